@@ -17,7 +17,7 @@ const MARKS = [
   ["q3-could-this-log-occur", 2, ".asked-log", /^\? 1 1 3 3 2 $/],
   ["q6b-tail-of-log-lost", 6, ".lost-entry", /replaced by x=2/],
   ["near-follower-fails", 2, ".bars-title", /no faults/],
-  ["stale-lease", 4, "[data-node=n1] .log", /←x=1/],
+  ["stale-lease", 4, ".log-row[aria-label^=n1] .summary", /x=1/],
   ["lock-free", 3, ".stage", /entry 2 applied on 1 of 3 servers.*read, then write/],
   ["lock-free", 3, ".lane-legend", /^Rows: n1–n3, c1–c3, store/],
   ["lock-paused-client", 4, "[data-node=vault]", /Refused: 1 < 2/],

@@ -81,17 +81,17 @@ test("on a phone, a story about logs shows them as aligned rows, and the reader 
     await show(page, "controls");
     await page.getByRole("button", { name: "Log table" }).click();
     await page.locator(".log-table").waitFor({ state: "detached" });
-    assert.equal(await page.locator(".server .entry").count(), 7 * 7);
+    assert.equal(await page.locator(".server").count(), 7);
   }));
 
-test("the laboratory shows the log table on request", () =>
+test("the laboratory shows the log table until it is switched off", () =>
   inStories(projector, async (page) => {
     await openStory(page, "leader-crash");
     await eachMoment(page, [0.9], async () => {
-      assert.equal(await page.locator(".log-table").count(), 0);
-      await choose(page, "view", "Log table");
       await page.locator(".log-row .committed").first().waitFor();
       assert.equal(await page.locator(".log-row").count(), 5);
+      await choose(page, "view", "Log table");
+      await page.locator(".log-table").waitFor({ state: "detached" });
     });
   }));
 

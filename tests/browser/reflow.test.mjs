@@ -210,7 +210,7 @@ const clippedTexts = (page) =>
   });
 
 // The lines in pictures that a reader has to see.
-const LINES = ".stage :is(line.link, .target, .spoke, .stems, .arc, .lease-rail, .place-link, .cut-line, .divide-line, .timer, .message:not(.dim) .tail)";
+const LINES = ".stage :is(.link, .target, .spoke, .stems, .arc, .lease-rail, .place-link, .cut-line, .divide-line, .timer, .message:not(.dim) .tail)";
 
 // Lists what has too little contrast in either theme: texts in drawings, borders of fields, and lines.
 const paleParts = (page) =>

@@ -72,8 +72,7 @@ pub(super) fn alone(
     let size_px = room.size_px.map(|[width, height]| [width, height.saturating_sub(footer_px)]);
     let (room, stage) = (Room { size_px, ..room }, STAGES.of(lab));
     let layout = match lab {
-        Lab::Raft if told => Layout::told(names.servers, 0, room),
-        Lab::Raft => Layout::new(names.servers, 0, room),
+        Lab::Raft => Layout::of_raft_layer(names.servers, room, told),
         Lab::Brokers if !shown.is_some_and(ring::is_shown) => Layout::of_queue(
             Names { clients: names.clients - names.producers, ..names },
             room,

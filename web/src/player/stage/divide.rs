@@ -176,6 +176,8 @@ fn fences(sides: &Sides, layout: &Layout) -> Border {
     let others = || (0..sides.len()).filter(|node| sides[*node] != smaller);
     let mut areas: Vec<Area> = Vec::new();
     for area in nodes.map(|node| bounds(&corners(layout, node), FENCE_GAP)) {
+        let top = area.top.max(1.0);
+        let area = Area { top, height: area.bottom() - top, ..area };
         let is_free = |it: &&mut Area| others().all(|node| !layout.covers(node, it.union(area)));
         match areas.iter_mut().find(is_free) {
             Some(shared) => *shared = shared.union(area),

@@ -90,7 +90,7 @@ fn body(run: &Run, language: Language, liar: &LiarView) -> Item {
 fn outline(layout: &Layout, node: usize) -> (Area, f64) {
     let (size, radius) = match layout.body(node) {
         Body::Disc { radius, .. } => {
-            let radius = radius + RING_GAP + 1.5;
+            let radius = radius + RING_GAP - 1.0;
             ((2.0 * radius, 2.0 * radius), radius)
         }
         Body::Card { half_width, half_height, .. } => {

@@ -19,7 +19,7 @@ pub(crate) mod message;
 pub(crate) mod node;
 pub(crate) mod resting;
 pub(crate) mod server;
-pub(crate) mod server_disc;
+mod server_disc;
 pub(crate) mod space_time;
 pub(crate) mod text;
 #[cfg(test)]

@@ -6,20 +6,8 @@ use lockstep_core::lab::{Lab, LabView};
 use lockstep_core::raft::store::Operation;
 use yew::prelude::*;
 
-use crate::shared::geometry::{Layout, RING_GAP};
-use crate::shared::words::number::{tenths, whole};
+use crate::shared::geometry::Layout;
 use crate::shared::words::{Language, Text, text, tr};
-
-/// A share of a ring, in thousandths. A finer step would not be visible.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Share(i64);
-
-impl Share {
-    /// Converts a fraction from 0 to 1.
-    pub(crate) const fn of(share: f64) -> Self {
-        Self(whole(share * 1_000.0))
-    }
-}
 
 /// One position in a server's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -192,23 +180,4 @@ pub(crate) fn votes(server: &ServerView) -> Votes {
 /// Returns the class of a term's colour. Terms cycle through eight colours.
 pub(crate) fn term_class(term: u64) -> Classes {
     classes!(format!("term-{}", term % 8))
-}
-
-/// Draws the election timer as a ring. Without a timer, only its track is visible.
-pub(crate) fn ring(radius: f64, share: Option<Share>) -> Html {
-    let radius = tenths(radius + RING_GAP);
-    let left = share.map_or(0, |Share(share)| share);
-    html! {
-        <>
-            <circle class="track" r={radius.clone()} />
-            <circle
-                class="timer"
-                r={radius}
-                pathLength="1000"
-                transform="rotate(-90)"
-                stroke-dasharray={format!("{left} 1000")}
-                visibility={if left > 0 { "visible" } else { "hidden" }}
-            />
-        </>
-    }
 }

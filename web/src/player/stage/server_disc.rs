@@ -83,7 +83,7 @@ pub(super) fn rim(server: &ServerView, radius: f64, now_us: u64) -> Item {
 }
 
 /// Draws the fraction of a timer that is left, clockwise from the top.
-pub(crate) fn timer(radius: f64, left: f64) -> Item {
+fn timer(radius: f64, left: f64) -> Item {
     disc("timer", Point::ORIGIN, radius)
         .role(Role::Hollow)
         .with("pathLength", "1000")

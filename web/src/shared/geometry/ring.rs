@@ -11,8 +11,8 @@ const MARGIN: f64 = RING_GAP + 1.0;
 const LEAST_RADIUS: f64 = 24.0;
 /// The height of a row of clients and two rows of the smallest servers.
 pub(super) const LEAST_HEIGHT: f64 = 206.0;
-/// The height at the bottom of a story on a phone that stays free for the log table's switch.
-const SWITCH_HEIGHT: f64 = 18.0;
+/// The height at the bottom of a story on a phone that stays free for a label's second line.
+const SPARE_HEIGHT: f64 = 18.0;
 
 /// Returns the width that a cluster needs.
 pub(super) fn least_width(servers: u8, clients: u8) -> f64 {
@@ -23,24 +23,29 @@ impl Layout {
     /// Lays out a cluster for the laboratory.
     #[must_use]
     pub fn new(servers: u8, clients: u8, room: Room) -> Self {
-        Self::of_ring(servers, clients, room, false)
+        Self::of_ring(servers, clients, room, false, 0)
     }
 
     /// Lays out a cluster for a story.
     #[must_use]
     pub fn told(servers: u8, clients: u8, room: Room) -> Self {
-        Self::of_ring(servers, clients, room, true)
+        Self::of_ring(servers, clients, room, true, 0)
     }
 
-    fn of_ring(servers: u8, clients: u8, room: Room, told: bool) -> Self {
+    /// Lays out the Raft layer of another lab. It has no table, so its logs lie below the servers.
+    pub(crate) fn of_raft_layer(servers: u8, room: Room, told: bool) -> Self {
+        Self::of_ring(servers, 0, room, told, 7)
+    }
+
+    fn of_ring(servers: u8, clients: u8, room: Room, told: bool, entries: usize) -> Self {
         let frame = Self::frame(servers, room.form);
         let ((width, height), free) = match room.form {
             Form::Wide => (room.filled(420.0, LOWEST), 0.0),
-            Form::Narrow if told => (room.upright(), SWITCH_HEIGHT),
+            Form::Narrow if told => (room.upright(), SPARE_HEIGHT),
             Form::Narrow => ((frame.width, LOWEST_NARROW), 0.0),
         };
         let area = Area::new(0.0, 0.0, width, height - free);
-        Self { width, height, told, ..frame }.with_ring(servers, clients, area)
+        Self { width, height, told, entries, ..frame }.with_ring(servers, clients, area)
     }
 
     /// Places the servers and the clients in an area.
@@ -58,7 +63,7 @@ impl Layout {
             ring = ring.inset(25.0, 0.0).shifted(25.0, 0.0);
         }
         let pitch = ring.width / f64::from(in_a_row(servers));
-        let fitting = (ring.height / 9.0).min(pitch / 2.0 - 12.0);
+        let fitting = (ring.height / 9.0).min(area.width / 12.0).min(pitch / 2.0 - 12.0);
         self.radius = self.radius.min(fitting).max(LEAST_RADIUS);
         let (above, below) = (self.radius + MARGIN, self.depth());
         let size = ((2.0 * above + 32.0).min(pitch), above + below);

@@ -63,7 +63,7 @@ fn touches(part: &Placed<'_>, area: Area) -> bool {
 
 /// Tells whether a text is written on a card, a disc or a sign.
 fn is_ground(shape: &Placed<'_>, text: &Placed<'_>) -> bool {
-    matches!(shape.item.role, Role::Body | Role::Sign)
+    matches!(shape.item.role, Role::Body | Role::Sign | Role::Replacement)
         && text.within.mover.is_none()
         && shape.area.contains(Area::around(text.area.centre(), (0.0, text.area.height)))
 }

@@ -22,8 +22,6 @@ const LEGIBLE_SCALE: f64 = 1.2;
 const TARGETS: [f64; 2] = [23.0, 37.0];
 /// The least height of a message for a pointer, where that gains a line of slots.
 const LOW_SLOT: f64 = 19.0;
-/// The width of a slot for the longest label.
-const LONG_SLOT: f64 = 360.0;
 /// The gap between two slots.
 const GAP: f64 = 2.0;
 /// The width that stays free at the left for the line on which replies wait.
@@ -203,7 +201,7 @@ impl LogRows {
     }
 
     /// Lists the slots of a server's row, from its node outwards. `waiting` is the number of its
-    /// messages: if each can have a line, they get the room that their labels need in words.
+    /// messages: a single one in a low row gets the room that its whole label needs.
     pub(crate) fn slots(&self, server: u8, waiting: usize) -> Vec<Area> {
         let inbox = self.server(server).inbox;
         let least = if self.is_stacked { self.target() } else { LOW_SLOT };
@@ -220,20 +218,17 @@ impl LogRows {
         if self.is_stacked {
             return (0..lines * columns).map(|nth| slot(nth % columns, nth / columns)).collect();
         }
-        if waiting == 1 {
-            let width = (inbox.width - 16.0).min(LONG_SLOT);
-            let top = inbox.centre().y - height / 2.0;
-            let [near, far] = [1, 0].map(|column| Area { top, ..slot(column, 0) });
-            let left = near.left + near.width - width;
-            return vec![Area { left, width, ..near }, Area { width, ..far }];
+        let whole = |line: u8| slot(0, line).union(slot(1, line));
+        let far = |line: u8, share: f64| Area { width: inbox.width * share - GAP, ..whole(line) };
+        let near =
+            |line: u8, share: f64| far(line, share).shifted(inbox.width * (1.0 - share), 0.0);
+        // The first request takes the first slot and the first reply the last, so those are long.
+        match lines {
+            1 if waiting == 1 => vec![near(0, 0.9), far(0, 0.9)],
+            1 => vec![slot(1, 0), slot(0, 0)],
+            2 => vec![near(0, 0.62), near(1, 0.38), far(0, 0.38), far(1, 0.62)],
+            _ => vec![whole(1), slot(1, 0), slot(0, 0), whole(2)],
         }
-        // The first and the last slot are those that are most level with the node.
-        let order: &[u8] = [&[0][..], &[0, 1], &[1, 0, 2]][usize::from(lines - 1)];
-        if (2..=order.len()).contains(&waiting) {
-            return order.iter().map(|line| slot(0, *line).union(slot(1, *line))).collect();
-        }
-        let near = order.iter().map(|line| slot(1, *line));
-        near.chain(order.iter().rev().map(|line| slot(0, *line))).collect()
     }
 
     /// Returns the parts of a client's share of the last line.

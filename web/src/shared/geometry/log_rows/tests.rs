@@ -45,7 +45,7 @@ fn nothing_overlaps_in_any_cluster() {
 
 #[test]
 fn a_projector_shows_nine_servers_in_18_pixels() {
-    for (servers, slots) in [(3, 6), (5, 4), (7, 2), (9, 2)] {
+    for (servers, slots) in [(3, 4), (5, 4), (7, 2), (9, 2)] {
         let layout = laid_out(servers, 1, 12, PROJECTOR, false);
         let scale = (1_248.0 / layout.width).min(490.0 / layout.height);
         assert!(12.0 * scale >= 18.0, "{servers} servers: {scale}");

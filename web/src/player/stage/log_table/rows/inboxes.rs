@@ -42,10 +42,10 @@ pub(crate) fn of(run: &Run) -> Option<Inboxes> {
     Some(Inboxes { text_size: TEXT_SIZE, inboxes, buttons, rest: rows.rest() })
 }
 
-/// Returns the width of the slots in a server's row.
+/// Returns the width of the longest slot in a server's row.
 pub(super) fn slot_width(run: &Run, rows: &LogRows, server: NodeId) -> Option<f64> {
     let inboxes = of_row(run, rows, run.scene.view.servers.get(server.index())?);
-    inboxes.iter().find_map(|inbox| Some(inbox.slots.first()?.width))
+    inboxes.iter().flat_map(|inbox| &inbox.slots).map(|slot| slot.width).reduce(f64::max)
 }
 
 /// Divides the slots of a server's row between its replies to each receiver and its own inbox.

@@ -59,7 +59,7 @@ fn the_rows_replace_the_ring_only_by_hand() {
 fn an_election_shows_its_candidate_and_its_votes() {
     let mut model = with_logs(&["1"; 5]);
     time_out(&mut model, 0);
-    assert_eq!(deliver(&mut model, 0, 1), "RequestVote (term 9) last entry 1 of term 1");
+    assert_eq!(deliver(&mut model, 0, 1), "RequestVote t9, last 1/t1");
     assert_eq!(deliver(&mut model, 1, 0), "yes (term 9)");
     assert_eq!(texts(&model, ".row-role")[..2], ["candidate", "follower"]);
     assert_eq!(texts(&model, ".row-note")[..2], ["2 votes", "voted n1"]);
