@@ -17,7 +17,7 @@ const MAX_COLUMNS: f64 = 0.7;
 /// The gap between two envelopes.
 const GAP: f64 = 2.0;
 /// The amount by which an envelope may be narrower than its label asks for.
-const SQUEEZE: f64 = 5.0;
+const SQUEEZE: f64 = 5.5;
 /// The greatest width of an envelope without a label.
 const MAX_PLAIN: f64 = 20.0;
 /// The height of a bar.
