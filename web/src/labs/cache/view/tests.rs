@@ -1,17 +1,26 @@
 //! Tests of the cards in stories.
 
-use crate::app::action::{Action, Page, Window};
-use crate::app::model::Model;
+use lockstep_core::scenario::gallery::Story;
+
+use crate::app::action::{Action, Open};
+use crate::app::model::{Model, Preferences};
 use crate::app::update::tests::{act, settle};
 use crate::app::view::rendered::Rendered;
 use crate::labs::cache::tests::told;
+use crate::screens::story::{self, Telling};
 use crate::shared::geometry::Form;
+use crate::shared::run::Surroundings;
 
-fn on_phone(link: &str) -> Model {
-    let mut model = told(link);
-    let window = [Window::Form(Form::Narrow), Window::Stage([360, 340])];
-    act(&mut model, window.map(|change| Action::Page(Page::Window(change))));
-    settle(&mut model);
+fn on_phone(name: &str, step: usize) -> Model {
+    let (form, stage_px) = (Form::Narrow, Some([360, 340]));
+    let window = Surroundings { form, stage_px, reduced_motion: true, ..Surroundings::default() };
+    let mut model = Model::new(Preferences::default(), window);
+    model.story = Some(Telling::default());
+    let story = Story::ALL.into_iter().find(|it| it.name() == name).expect("the story exists");
+    for action in [Action::Open(Open::Story(story)), Action::Story(story::Action::To(step - 1))] {
+        act(&mut model, [action]);
+        settle(&mut model);
+    }
     model
 }
 
@@ -22,18 +31,18 @@ fn words(model: &Model, selector: &str) -> String {
 
 #[test]
 fn the_directory_stands_within_the_room() {
-    let model = on_phone("story=cache-bug-write-back-without-data&step=2");
+    let model = on_phone("cache-bug-write-back-without-data", 2);
     assert!(model.run.scene.layout.card(3).bottom() <= model.run.window.room().upright().1);
 }
 
 #[test]
 fn a_crashed_cache_has_the_shared_sign_and_word() {
-    assert_eq!(words(&on_phone("story=cache-owner-crash&step=2"), ".node.down .state"), "down");
+    assert_eq!(words(&on_phone("cache-owner-crash", 2), ".node.down .state"), "down");
 }
 
 #[test]
 fn the_demo_draws_only_the_caches_that_take_part_in_the_words_of_the_shop() {
-    let model = on_phone("demo&step=20");
+    let model = on_phone("system-demo", 20);
     assert_eq!(words(&model, ".cache-card .name"), "n1 n2");
     assert_eq!(words(&model, ".cache-card .line-row"), "pen I pen M 5");
     assert_eq!(words(&model, ".state-key"), "Not shown: 5 other caches, 2 other homes");
