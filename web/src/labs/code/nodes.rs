@@ -14,11 +14,12 @@ use crate::labs::declared::state;
 use crate::labs::{Action, Shown};
 use crate::player::stage::node::{Node, Outline};
 use crate::player::stage::server::term_class;
+use crate::player::stage::server_disc::timer;
 use crate::shared::geometry::{Area, Point, RING_GAP};
 use crate::shared::picture::signs::{self, Lead};
 use crate::shared::picture::{Font, Item, Role, disc, group, list, rect, text};
 use crate::shared::ui::Page;
-use crate::shared::words::number::{fraction, real, tenths};
+use crate::shared::words::number::{fraction, real};
 use crate::shared::words::{Language, say, tr};
 
 /// The distance from one cell of a log to the next, for terms of one digit and of two.
@@ -137,7 +138,7 @@ pub(super) fn server(
     let font = Font::BOLD.sized(if radius >= 30.0 { 17.0 } else { 14.0 });
     let content = [
         disc("hit", Point::ORIGIN, radius + HALO - 1.0).role(Role::Hollow),
-        left.map(|left| ring(radius + RING_GAP, left)).into(),
+        left.map(|left| timer(radius + RING_GAP, left)).into(),
         centred("on-body", across(if term.is_some() { -8.0 } else { 0.0 }), font, &name),
         term.map(|term| centred("on-body", across(8.5), Font::PLAIN, &term)).into(),
         group("variables", lines.iter().enumerate().map(row)),
@@ -163,13 +164,4 @@ pub(super) fn client(shown: &Shown<'_>, page: &Page<Action>, node: &NodeView) ->
         write("", clear_of_badge(card, row(13.0)), Font::BOLD.sized(13.0).start(), &[&asked]);
     let outcome = write("state", row(30.0), Font::PLAIN.start(), &[&outcome]);
     shown.node(page, card, [asked, outcome]).class(tone(look))
-}
-
-/// Draws the fraction of a timer that is left, as an arc round the origin.
-fn ring(radius: f64, left: f64) -> Item {
-    disc("timer", Point::ORIGIN, radius)
-        .role(Role::Hollow)
-        .with("pathLength", "100")
-        .with("transform", "rotate(-90)")
-        .with("stroke-dasharray", format!("{} 100", tenths(100.0 * left)))
 }
