@@ -84,6 +84,12 @@ fn fixed_runs_stay_fixed() {
 }
 
 #[test]
+fn a_removed_server_does_not_keep_a_shop_from_finding_the_leader() {
+    let demand = Demand { lab: Lab::System, ..Demand::default() };
+    assert_eq!(draw(54_001_588, demand).violation(), None);
+}
+
+#[test]
 fn a_random_extension_does_not_sell_one_item_up_to_the_stock_of_another() {
     let demand = Demand { lab: Lab::System, ..Demand::default() };
     for seed in [53_001_211, 53_009_423, 53_011_704] {

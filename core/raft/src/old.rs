@@ -16,12 +16,16 @@ pub enum OldRule {
     /// Round numbers restart in each term, so a refusal of the old round 5 could confirm the new
     /// round 5. The leader could then serve stale reads.
     OldRoundsCount,
+    /// A server that may not campaign, such as a removed one, named its last leader to clients for
+    /// ever. A client could go back and forth between the two, and never reach the new leader.
+    SilentLeaderKept,
 }
 
 impl Old for OldRule {
     fn last(self) -> u32 {
         match self {
             Self::LostLogsNotServed | Self::EarlyDutiesForgotten | Self::OldRoundsCount => 1,
+            Self::SilentLeaderKept => 5,
         }
     }
 }

@@ -7,6 +7,7 @@ use lockstep_kernel::process::NodeId;
 use super::leadership::Leading;
 use super::log::{Payload, Proposal, Term};
 use super::note::Note;
+use super::old::OldRule;
 use super::progress::Progress;
 use super::server::{Ballot, MAX_SERVERS, PerServer, Role, Server, ServerContext};
 use super::state_machine::StateMachine;
@@ -63,7 +64,11 @@ impl<S: StateMachine> Server<S> {
             // Ignore the timeout. A leader has this timer only if a planted bug made it vote for
             // another server.
         } else if !self.may_campaign() {
-            // Not a voter, for example a learner: keep waiting for a leader.
+            // Not a voter, for example a learner: keep waiting for a leader. Forget the silent one,
+            // or clients would be sent back to it for ever (dissertation §6.2).
+            if !context.rules().has(OldRule::SilentLeaderKept) {
+                self.leader = None;
+            }
             self.untune();
             self.reset_election_timer(context);
         } else if self.settings.features.uses_pre_vote() {
