@@ -106,6 +106,7 @@ mod scaling;
 mod scenario_reference;
 mod sentences;
 mod settings;
+mod show;
 mod silence;
 mod situation;
 mod slow_disks;

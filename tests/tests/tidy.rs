@@ -134,6 +134,17 @@ fn the_page_imports_downwards() {
 }
 
 #[test]
+fn no_picture_depends_on_the_english_of_a_caption() {
+    let draws = |place: &str| {
+        let is_view = place.starts_with("web/src/labs/") || place.starts_with("web/src/player/");
+        is_view && !place.ends_with("tests.rs")
+    };
+    assert_tidy(draws, |_, text| {
+        words(text.split("#[cfg(test)]\nmod tests {").next().unwrap_or(text), &["english"])
+    });
+}
+
+#[test]
 fn nothing_but_the_registers_names_a_lab() {
     let shared = |place: &str| {
         let is_source =

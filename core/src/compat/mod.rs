@@ -8,6 +8,7 @@
 pub(crate) mod check;
 pub(crate) mod lab;
 mod methods;
+mod pictures;
 
 pub use crate::labs::generals::protocol as generals;
 pub use crate::labs::system::protocol as shop;

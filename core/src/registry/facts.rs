@@ -6,12 +6,13 @@
 use serde::{Deserialize, Serialize};
 
 use super::OwnConfig;
+use super::pictures::{Detail, Picture};
 use crate::lab::Choice;
 use crate::lab::LabConfig;
 use crate::labs::cache::protocol::workload::Workload;
 use crate::labs::locks::protocol::script::Script;
 use crate::raft::store::Operation;
-use crate::sim::network::{LinkSettings, Transport};
+use crate::sim::network::{LinkSettings, MessageId, Transport};
 use crate::sim::numbers::compact;
 use crate::sim::place::Place;
 use crate::sim::process::NodeId;
@@ -126,6 +127,35 @@ pub(crate) enum Fact {
     Program(u8, String),
     /// The user's Go program: the version of its sandbox, and the hash of its file.
     GoProgram(u8, String),
+    /// The picture of the caption at this index.
+    Show(u16, Vec<ShowFact>),
+    /// The screen that the run opens with.
+    Screen(Vec<ShowFact>),
+}
+
+/// A part of a picture or a screen. **Never reordered, never removed: new ones come last.**
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum ShowFact {
+    /// The index of the layer's lab.
+    Layer(u8),
+    Picture(Picture),
+    Subject(NodeId),
+    Observer(NodeId),
+    Range(u64, u64),
+    Scene(u8),
+    Metric(u8),
+    Detail(Detail),
+    /// The next term of the log that is asked about.
+    Term(u64),
+    Story(bool),
+    /// The selected node.
+    Node(NodeId),
+    /// The selected message.
+    Message(MessageId),
+    /// The step and the ordinal of the selected event.
+    Event(u32, u32),
+    Panel(u8),
+    Aspect(u8),
 }
 
 /// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**

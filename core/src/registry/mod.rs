@@ -17,6 +17,7 @@
 //! - [`messages`]: lab-specific messages and trace events.
 //! - [`numbered`]: the bugs and settings of all protocols.
 //! - [`numbering`]: the unique numbers and names of checks, bugs and settings.
+//! - `pictures`: the pictures that a story's step or a link can name.
 //! - `releases`: the contents of each released version, and the checks that have changed since.
 //! - [`requests`]: requests to nodes as one line of text.
 //! - [`view`]: the lab-specific part of a view.
@@ -31,6 +32,7 @@ pub mod landmarks;
 pub mod messages;
 pub mod numbered;
 pub mod numbering;
+pub(crate) mod pictures;
 pub(crate) mod releases;
 pub mod requests;
 pub mod view;

@@ -23,6 +23,7 @@ pub(crate) mod log;
 mod question;
 pub(crate) mod repair;
 mod report;
+pub mod show;
 pub(crate) mod source;
 mod translation;
 mod trial;
@@ -111,6 +112,8 @@ pub struct Scenario {
     pub metrics: bool,
     /// The layer that the page shows alone, in a lab that is made of other labs.
     pub layer: Option<Lab>,
+    /// The rest of the screen that the page opens it with. Files call it `show`.
+    pub screen: Option<Box<show::SavedScreen>>,
     /// The digest up to the cursor, as its author saw it.
     pub digest: Option<u64>,
     /// What to say at some moments, in order of branch and moment.
@@ -177,13 +180,15 @@ pub struct Caption {
     pub ask: Option<Question>,
     /// What the caption takes for granted at its moment: queries in order, each with its answer.
     pub expect: Vec<(String, String)>,
+    /// The step's picture.
+    pub show: Option<Box<show::Show>>,
 }
 
 impl Caption {
     /// Something to say.
     #[must_use]
     pub const fn new(at: Moment, english: String, indonesian: String) -> Self {
-        Self { branch: 0, at, english, indonesian, ask: None, expect: Vec::new() }
+        Self { branch: 0, at, english, indonesian, ask: None, expect: Vec::new(), show: None }
     }
 
     /// Whether there is a sentence in it.
@@ -258,6 +263,7 @@ impl Default for Scenario {
             beside: Vec::new(),
             metrics: false,
             layer: None,
+            screen: None,
             digest: None,
             captions: Vec::new(),
             bookmarks: Vec::new(),
@@ -298,6 +304,7 @@ impl Scenario {
         self.check_compared()?;
         self.check_beside()?;
         self.check_layer()?;
+        self.check_screen()?;
         self.check_captions()?;
         self.check_bookmarks()?;
         self.check_breakpoints()?;
@@ -335,11 +342,7 @@ impl Scenario {
     }
 
     fn check_layer(&self) -> Result<(), Problem> {
-        let Some(layer) = self.layer else { return Ok(()) };
-        let lab = self.config.lab();
-        // Raft is not listed among the layers that run beside it.
-        let is_raft_layer = layer == Lab::Raft && lab.has_raft() && !lab.layers().is_empty();
-        if is_raft_layer || lab.layers().contains(&layer) {
+        if self.layer.is_none_or(|layer| show::has_layer(self.config.lab(), layer)) {
             return Ok(());
         }
         Err(Problem::new("layer", Wrong::OutOfBounds(Must::BelongToLab)))
@@ -376,6 +379,9 @@ impl Scenario {
             }
             asked.map_or(Ok(()), |question| question.check(&path))?;
             self.check_queries(&path, caption)?;
+            if let Some(show) = &caption.show {
+                show.check(&format!("{path}.show"), &self.config, self.config.lab())?;
+            }
         }
         Ok(())
     }

@@ -45,6 +45,7 @@ impl Timeouts {
             expect: Vec::new(),
             exercise: None,
             hand_in: None,
+            screen: None,
             ..scenario.clone()
         }
     }

@@ -6,11 +6,12 @@
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Session, Timed};
 use lockstep_core::scenario::gallery::{Story, Unknown};
+use lockstep_core::scenario::show::SavedScreen;
 use lockstep_core::scenario::{Cursor, Problem, Scenario, Wrong};
 use lockstep_core::sim::choice::Ignored;
 
 use crate::app::features::drafts::Drafting;
-use crate::app::features::operation;
+use crate::app::features::{operation, saved_screen};
 use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
@@ -144,6 +145,8 @@ pub struct PerRun {
     pub operations: Option<operation::Playing>,
     pub film: Film,
     pub search: Search,
+    /// The screen that the run was opened with, until it has reached its cursor.
+    pub saved_screen: Option<Box<SavedScreen>>,
 }
 
 impl PerRun {
@@ -169,6 +172,7 @@ impl PerRun {
             operations: None,
             film: Film::default(),
             search: Search::default(),
+            saved_screen: None,
         }
     }
 }
@@ -431,7 +435,7 @@ impl Model {
         // A story shows one branch at a time.
         let compared = self.per_run.branches.compared.as_ref().filter(|_| self.story.is_none());
         let (shown, is_laboratory) = (self.run.scene.layout.lab, self.story.is_none());
-        Scenario {
+        let scenario = Scenario {
             compare: compared.map(|compared| compared.other),
             beside: self.per_run.side_by_side.configs.clone(),
             metrics: is_laboratory && self.per_run.metrics.is_open,
@@ -443,7 +447,8 @@ impl Model {
             quiz: self.per_run.quiz.is_some(),
             expect: if is_whole { self.per_run.branches.expect.clone() } else { Vec::new() },
             ..Scenario::capture(&self.run.session, self.run.until_us)
-        }
+        };
+        Scenario { screen: saved_screen::capture(self, &scenario), ..scenario }
     }
 
     /// Tells whether the picture is laid out large and plain, as for a story or an exercise.

@@ -15,6 +15,7 @@ mod place;
 pub(super) mod places;
 mod read;
 mod settings;
+mod show;
 mod syntax;
 mod write;
 

@@ -31,6 +31,7 @@ pub(crate) mod practice;
 pub(crate) mod quiz;
 pub(crate) mod recording;
 pub(crate) mod saved;
+pub(crate) mod saved_screen;
 pub(crate) mod script;
 pub(crate) mod search;
 pub(crate) mod settings;

@@ -69,7 +69,7 @@ pub(crate) fn link_of_story(model: &Model, telling: &Telling) -> Option<String> 
             None => {
                 let first =
                     Cursor { branch: telling.branch, at: telling.moment_of(&model.run, 0)? };
-                Scenario { cursor: Some(first), digest: None, ..scenario }.encode()
+                Scenario { cursor: Some(first), digest: None, screen: None, ..scenario }.encode()
             }
         };
     Some(format!("{}#{fragment}", model.saved.address))

@@ -157,6 +157,7 @@ pub(crate) fn reopen(model: &mut Model, script: &Scenario) -> Vec<Effect> {
     work.drafting.kind = kept.drafting.kind;
     work.by_hand = kept.by_hand.reopened();
     (run.player, run.focus.line, run.map) = (before.player, before.focus.line, before.map);
+    run.focus.picture = before.focus.picture;
     // A lecturer may add moves while the run plays.
     run.player.playing &= matches!(model.screen, Screen::ExerciseEditor);
     run.replay = Replay::Unclaimed;

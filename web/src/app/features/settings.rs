@@ -9,7 +9,6 @@ use crate::app::update::{gate, open, say};
 use crate::player::map;
 use crate::screens::screen::Screen;
 use crate::screens::side_by_side::Action::Add;
-use crate::shared::run::focus::Focus;
 use crate::shared::run::{Origin, Reason};
 use crate::tools::moves;
 use crate::tools::settings::edit::{Edit, form_of};
@@ -124,11 +123,10 @@ fn reopen(model: &mut Model, mut versions: Versions, version: Version) -> Vec<Ef
     }
     let is_same_lab = version.scenario.config.lab() == model.run.scene.lab;
     let (was_own, map) = (model.run.origin == Origin::Own, model.run.map.take());
-    let Focus { log_table, is_detailed, shows_lease, shows_raft, .. } = model.run.focus;
+    let picture = model.run.focus.picture;
     let effects = open::install(model, &version.scenario, version.origin);
     if is_same_lab {
-        let focus = Focus { log_table, is_detailed, shows_lease, shows_raft, ..model.run.focus };
-        (model.run.focus, model.run.map) = (focus, map);
+        (model.run.focus.picture, model.run.map) = (picture, map);
         map::update::forget_write(&mut model.run);
     }
     saved::restore_view(model, &version.scenario);

@@ -8,6 +8,7 @@ use crate::app::effect::Effect;
 use crate::app::features::script::reopen;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{open, say};
+use crate::labs::choice;
 use crate::screens::story;
 use crate::screens::story_editor;
 use crate::screens::story_editor::{Action, Request, SENTENCE_FIELD, Stage};
@@ -24,7 +25,12 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Tell => {
+            // The author goes on with the laboratory's picture.
+            let seen = model.story.is_none().then(|| choice::seen(&model.run));
             story::update::tell_here(&mut model.story, &mut model.run);
+            if let Some(seen) = seen {
+                choice::choose(&mut model.run, &seen);
+            }
             (model.dialog, model.notice) = (None, None);
         }
         Request::Focus => return vec![Effect::Focus(SENTENCE_FIELD)],
@@ -37,6 +43,20 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Replace(scenario) => return reopen(model, &scenario),
     }
     Vec::new()
+}
+
+/// Applies an action on the stage. If an author chooses another picture with it, the note at the
+/// cursor stores that.
+pub(crate) fn keep_picture(
+    model: &mut Model,
+    act: impl FnOnce(&mut Model) -> Vec<Effect>,
+) -> Vec<Effect> {
+    let before = model.per_run.author.writes().then(|| choice::seen(&model.run));
+    let mut effects = act(model);
+    if model.per_run.author.writes() && before.is_some_and(|it| it != choice::seen(&model.run)) {
+        effects.extend(update(model, Action::KeepPicture));
+    }
+    effects
 }
 
 /// Makes `choice` a part of the story that is being written.
@@ -57,5 +77,5 @@ pub(crate) fn from_its_beginning(model: &Model, scenario: Scenario) -> Scenario 
     let mut session = model.run.session.clone();
     session.go(Goal::Moment(first));
     let cursor = Some(Cursor { branch, at: session.moment() });
-    Scenario { cursor, digest: Some(session.digest()), ..scenario }
+    Scenario { cursor, digest: Some(session.digest()), screen: None, ..scenario }
 }

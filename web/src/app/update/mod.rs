@@ -15,6 +15,8 @@ pub(crate) mod open;
 pub(crate) mod page;
 pub(crate) mod playing;
 #[cfg(test)]
+mod show_tests;
+#[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod visit;
 pub(crate) mod window;
@@ -24,6 +26,7 @@ pub use crate::app::update::open::Opening;
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;
+use lockstep_core::scenario::show::Show;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Page};
@@ -168,6 +171,7 @@ pub(crate) fn arrange_picture(model: &mut Model) {
         demo.keep_up(model);
     }
     features::labs::follow_story(model);
+    features::saved_screen::restore(model);
     features::map::keep_up(model);
     crate::labs::arrange(&mut model.run);
 }
@@ -306,11 +310,15 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
             Vec::new()
         }
         Action::Branches(action) => features::branches::update(model, action),
-        Action::Labs(action) => features::labs::update(model, action),
+        Action::Labs(action) => features::story_editor::keep_picture(model, |model| {
+            features::labs::update(model, action)
+        }),
         Action::Search(action) => features::search::update(model, action),
         Action::Page(page) => page::page(model, page),
         Action::Timeline(action) => features::timeline::update(model, action),
-        Action::Map(action) => features::map::update(model, action),
+        Action::Map(action) => features::story_editor::keep_picture(model, |model| {
+            features::map::update(model, action)
+        }),
         Action::Metrics(action) => features::metrics::update(model, action),
         Action::Futures(action) => features::futures::update(model, action),
         Action::Saved(action) => features::saved::update(model, action),
@@ -361,11 +369,16 @@ pub(crate) fn share(model: &mut Model) -> Vec<Effect> {
 }
 
 /// Returns the short link of the current step of an unchanged built-in story. A moment between two
-/// steps has none.
+/// steps has none, nor has a step with a selection or with the reader's own picture.
 pub(crate) fn short_link(model: &Model) -> Option<ShortLink> {
     let (telling, run) = (model.story.as_ref()?, &model.run);
     let story = telling.story.filter(|_| run.session.current_branch() == 0)?;
-    if !is_only_told(&model.scenario(), &stories::scenario(story)) {
+    let scenario = model.scenario();
+    let is_plain = scenario
+        .screen
+        .as_ref()
+        .is_none_or(|it| it.show == Show::default() && it.selection.is_none());
+    if !is_plain || !is_only_told(&scenario, &stories::scenario(story)) {
         return None;
     }
     let step = telling.step(run)?;

@@ -138,6 +138,7 @@ pub(super) fn show(
             }
             let effects = install(model, &scenario, origin);
             features::saved::restore_view(model, &scenario);
+            model.per_run.saved_screen.clone_from(&scenario.screen);
             if let Some(problem) = scenario.warnings().into_iter().next() {
                 let is_older = matches!(model.notice, Some(Notice::OlderRules));
                 model.notice = Some(Notice::Warning { problem, is_older });
@@ -226,6 +227,10 @@ fn read(model: &mut Model, answer: Answer) -> Vec<Effect> {
                 return effects;
             }
             let scenario = Scenario::decode(&link);
+            if let Some(is_told) = scenario.as_ref().ok().and_then(features::saved_screen::is_told)
+            {
+                model.story = is_told.then(Telling::default);
+            }
             // Only the laboratory shows metrics.
             if scenario.as_ref().is_ok_and(|run| run.metrics) {
                 model.story = None;
@@ -299,7 +304,7 @@ pub(crate) fn replace_run(model: &mut Model, scenario: &Scenario, origin: Origin
         session,
         origin,
         until_us: scenario.until_us,
-        captions: scenario.notes().into(),
+        captions: scenario.notes_with_pictures().into(),
         title: scenario.title.clone(),
         source: scenario.source.clone(),
         is_outdated: false,

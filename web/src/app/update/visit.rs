@@ -98,7 +98,9 @@ fn is_told(model: &Model, run: &Scenario) -> bool {
     // Only the laboratory shows a comparison, metrics or a chosen layer.
     let needs_laboratory = compares(run) || run.metrics || run.layer.is_some();
     let is_embedded = model.run.window.embed.is_some();
-    is_story(run) && !needs_laboratory && (!is_embedded || begins_at_a_step(run))
+    let is_wanted = features::saved_screen::is_told(run)
+        .unwrap_or_else(|| !is_embedded || begins_at_a_step(run));
+    is_story(run) && !needs_laboratory && is_wanted
 }
 
 /// Returns the next part to load before [`open_early`] can open an address. That is the lazy UI if
@@ -131,7 +133,9 @@ const fn compares(run: &Scenario) -> bool {
 /// Tells whether a run opens and plays without any feature of the lazy UI.
 fn is_only_played(run: &Scenario) -> bool {
     let has_task = run.exercise.is_some() || run.quiz || run.config.lab().has_program();
-    !has_task && !compares(run) && !run.metrics && run.breakpoints.is_empty()
+    let inspects =
+        run.screen.as_ref().is_some_and(|it| it.panel.is_some() || it.selection.is_some());
+    !has_task && !inspects && !compares(run) && !run.metrics && run.breakpoints.is_empty()
 }
 
 /// Opens an address that [`lacks`] nothing, before the lazy UI has loaded. No list or dialog can be

@@ -17,6 +17,7 @@ use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::lab::{Lab, LabConfig, Names, NodeName, Session};
 use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::scenario::show::Show;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
@@ -110,8 +111,8 @@ impl LabPage for BrokersPage {
         if ring::is_shown(&run.scene.layout) { Html::default() } else { view::legend(page) }
     }
 
-    fn show_step(&self, run: &mut Run, step: usize) {
-        ring::show_step(run, step);
+    fn name_kept_picture(&self, run: &Run, show: &mut Show) {
+        show.picture = ring::wanted(run);
     }
 
     fn arrange(&self, run: &mut Run) {

@@ -3,6 +3,7 @@
 use lockstep_core::lab::{Choice, NodeName};
 use lockstep_core::labs::brokers::protocol::message::Order;
 use lockstep_core::raft::participant::Timer;
+use lockstep_core::scenario::show::Picture;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::transaction::Transaction;
 
@@ -38,7 +39,8 @@ pub(crate) fn deal(changed: &mut Changed<'_>, deal: Deal) -> Vec<Request> {
             return vec![Request::Inspect];
         }
         Deal::Point(message) => focus.pointed = message,
-        Deal::ShowRing(is_shown) => focus.is_detailed = Some(is_shown),
+        Deal::ShowRing(true) => focus.picture = Some(Picture::Ring),
+        Deal::ShowRing(false) => focus.picture = Some(Picture::Lines),
         Deal::Type(form) => *changed.tool = Tool::of_lab(form.producer, form),
         Deal::Ask(node, order) => {
             return vec![Request::Make(Choice::Operate { node, operation: order.into() })];

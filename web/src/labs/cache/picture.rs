@@ -2,26 +2,18 @@
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, Lab};
-use lockstep_core::labs::cache::protocol::state::CacheState;
+use lockstep_core::scenario::show::{Detail, Picture as Named};
 use lockstep_core::scenario::{Caption, Question};
 
 use crate::labs::cache::geometry::CachePlaces;
 use crate::labs::cache::{Lately, lately};
 use crate::shared::geometry::Layout;
-use crate::shared::run::{Origin, Run};
+use crate::shared::run::Run;
 use crate::shared::table::Own;
 
 /// The number of steps before a story's step that are searched for its last operation. The whole
 /// system takes this many in about half a second.
 const STEPS_BEFORE_CAPTION: u64 = 1_500;
-
-/// The times of the first steps of the introductory stories. They are recognised by these, so that
-/// they have the same picture when they are opened from a file or a full link.
-const INTRODUCTIONS_US: [[u64; 3]; 3] = [
-    [5_000, 22_000, 41_000],  // cache-silent-upgrade
-    [25_000, 46_000, 52_000], // cache-read-modified
-    [17_000, 57_000, 75_000], // cache-bus
-];
 
 /// A picture of the cache lab. Each has the cards of the caches and of the homes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,13 +29,13 @@ pub enum Picture {
 /// Shows the picture that the reader has chosen, or else the one that suits the run.
 pub(super) fn arrange(run: &mut Run) {
     let Some(places) = run.scene.layout.cache() else { return };
-    let wanted = match run.focus.is_detailed {
-        Some(false) => Picture::States,
-        Some(true) => Picture::Transient,
-        None if is_about_stable_states(run) => Picture::States,
-        None if run.is_told() => Picture::Cards,
-        None if is_about_transient_states(run) => Picture::Transient,
-        None => Picture::States,
+    let wanted = match run.picture() {
+        Some(Named::States) => Picture::States,
+        Some(Named::AllStates) => Picture::Transient,
+        Some(Named::Cards) => Picture::Cards,
+        _ if run.is_told() && run.scene.lab != Lab::Cache => Picture::Cards,
+        _ if !run.is_told() && names_transient_states(run) => Picture::Transient,
+        _ => Picture::States,
     };
     if places.picture != wanted {
         let own = Some(Own::new(CachePlaces { picture: wanted, ..places.clone() }));
@@ -55,41 +47,22 @@ pub(super) fn arrange(run: &mut Run) {
     }
 }
 
-/// Tells whether a run is told with the four states: an introduction, a user's own run, or a story
-/// of the whole system that is about a copy's state.
-fn is_about_stable_states(run: &Run) -> bool {
-    let steps = || run.captions.iter();
-    if run.scene.lab != Lab::Cache {
-        return steps().any(is_about_a_state);
-    }
-    let has_step = |time_us: &u64| steps().any(|step| step.at.time_us == *time_us);
-    // The notes that a user writes on the page state no expectations, unlike a story's file.
-    let is_own =
-        !matches!(run.origin, Origin::Gallery(_)) && steps().all(|it| it.expect.is_empty());
-    is_own || INTRODUCTIONS_US.iter().any(|times_us| times_us.iter().all(has_step))
-}
-
-/// Tells whether a caption names a transient state.
-fn is_about_transient_states(run: &Run) -> bool {
-    let names =
-        |text: &str| CacheState::ALL.iter().any(|it| !it.is_stable() && text.contains(it.name()));
-    run.captions.iter().any(|step| step.english.contains('_') && names(&step.english))
-}
-
 /// Tells whether transient states are shown by their names: where the reader has asked for them,
 /// or the story is about them.
 pub(crate) fn names_transient_states(run: &Run) -> bool {
-    run.focus.is_detailed.unwrap_or_else(|| is_about_transient_states(run))
+    match run.focus.picture {
+        Some(Named::States) => false,
+        _ if run.picture() == Some(Named::AllStates) => true,
+        _ if run.is_told() => {
+            run.step_show().is_some_and(|show| show.details.contains(&Detail::TransientNames))
+        }
+        _ => run.captions.iter().any(|step| step.shows(Detail::TransientNames)),
+    }
 }
 
 /// Tells whether a step asks for the state of a copy.
 pub(crate) fn asks_for_state(step: &Caption) -> bool {
     step.ask.as_ref().and_then(Question::query).is_some_and(|query| query.starts_with("state "))
-}
-
-/// Tells whether a step asks for the state of a copy, or explains the exclusive state.
-pub(crate) fn is_about_a_state(step: &Caption) -> bool {
-    asks_for_state(step) || step.english.contains("Exclusive")
 }
 
 /// Chooses the line of the latest request. A line that the reader chooses stays until the next one.

@@ -5,6 +5,7 @@ use lockstep_core::labs::cache::cells::CellExample;
 use lockstep_core::labs::cache::protocol::event::CellLandmark;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::show::Picture;
 use lockstep_core::scenario::{Cursor, Scenario};
 
 use crate::labs::cache::coherence::{Look, variant};
@@ -37,7 +38,8 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
             focus.second_table = of_directory;
             focus.mark = None;
         }
-        Look::Transient(is_shown) => focus.is_detailed = Some(is_shown),
+        Look::Transient(true) => focus.picture = Some(Picture::AllStates),
+        Look::Transient(false) => focus.picture = Some(Picture::States),
         Look::State(state) => return vec![Request::Answer(state.name())],
         Look::Cell(cell) => focus.mark = Some(OwnLandmark::Cell(cell)),
         Look::Example(cell) => return example(changed.run, cell).into_iter().collect(),
@@ -62,7 +64,7 @@ fn example(run: &Run, cell: CellLandmark) -> Option<Request> {
     let of_directory = matches!(cell, CellLandmark::Directory(..));
     let mark = Some(OwnLandmark::Cell(cell));
     let focus = Focus { line: example.line, second_table: of_directory, mark, ..Focus::default() };
-    let focus = Focus { is_detailed: Some(true), ..focus };
+    let focus = Focus { picture: Some(Picture::AllStates), ..focus };
     Some(Request::Open(Box::new(scenario), story, focus, example.node))
 }
 

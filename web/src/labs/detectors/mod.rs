@@ -21,6 +21,7 @@ use lockstep_core::lab::{Event, Lab, Session};
 use lockstep_core::labs::detectors::DetectorsView;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::raft::note::Note;
+use lockstep_core::scenario::show::Show;
 use lockstep_core::sim::event::What;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
@@ -97,6 +98,10 @@ impl LabPage for DetectorsPage {
     /// Colours the timeline by the detector that the step is about.
     fn show_step(&self, run: &mut Run, step: usize) {
         update::deal(run, update::Regard::By(subject::sole(&run.captions, step)));
+    }
+
+    fn name_kept_picture(&self, run: &Run, show: &mut Show) {
+        picture::name(run, show);
     }
 
     fn arrange(&self, run: &mut Run) {

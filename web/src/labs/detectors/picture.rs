@@ -1,5 +1,6 @@
 //! Keeps the layout in step with the picture's subject.
 
+use lockstep_core::scenario::show::{Picture, Show};
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::detectors::geometry::Places;
@@ -14,7 +15,9 @@ pub(super) fn arrange(run: &mut Run) {
     let layout = &run.scene.layout;
     let Some(mut subject) = Places::of(layout).map(|it| it.subject.clone()) else { return };
     // A node that the pair leaves out can still be selected by a key or on the timeline.
-    subject.is_pair &= !is_selection_hidden(run);
+    if subject.is_pair && is_selection_hidden(run) {
+        run.focus.picture = Some(Picture::Everyone);
+    }
     subject.follow(run);
     show(run, subject);
 }
@@ -25,7 +28,17 @@ pub(super) fn choose(run: &mut Run, is_pair: bool, pair: Option<(NodeId, NodeId)
     let is_free = is_pair && !subject.is_pair && !run.is_told();
     let pair = pair.or_else(|| most_suspicious(run, subject.pair).filter(|_| is_free));
     let subject = Subject { is_pair, pair: pair.unwrap_or(subject.pair), ..subject.clone() };
+    run.focus.picture = Some(subject.picture());
+    (run.focus.observer, run.focus.subject) = Some(subject.pair).filter(|(a, b)| a != b).unzip();
     show(run, subject);
+}
+
+/// Writes the picture on the stage and its pair into `show`.
+pub(super) fn name(run: &Run, show: &mut Show) {
+    if let Some(Places { subject, .. }) = Places::of(&run.scene.layout) {
+        show.picture = Some(subject.picture());
+        (show.observer, show.subject) = Some(subject.pair).filter(|(a, b)| a != b).unzip();
+    }
 }
 
 fn is_selection_hidden(run: &Run) -> bool {

@@ -7,6 +7,7 @@ use lockstep_core::lab::{Names, Session};
 use lockstep_core::labs::detectors::protocol::bug::Bug;
 use lockstep_core::labs::detectors::protocol::message::Group;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
+use lockstep_core::scenario::show::Picture;
 use lockstep_core::scenario::{Caption, Question};
 use lockstep_core::sim::process::NodeId;
 
@@ -75,17 +76,18 @@ impl Subject {
         let first = (!run.captions.is_empty()).then_some(0);
         let step = run.captions.iter().rposition(is_begun).or(self.step).or(first);
         // The laboratory opens with the picture of the story's step, and then keeps it.
-        if step != self.step && (run.is_told() || self.step.is_none()) {
+        if run.is_told() || self.step.is_none() {
             self.step = step;
             self.show_step(run);
         }
+        self.choose(run, run.focus.picture, run.focus.observer.zip(run.focus.subject));
         self.choose_detectors(run);
         self.branches = u8::try_from(run.scene.branches.len()).unwrap_or(u8::MAX).min(MAX_ROWS);
         let is_slow = self.by.contains(&Detector::PhiCassandra) || run.until_us > LONG_RUN_US;
         self.is_long = run.is_told() && is_slow;
     }
 
-    /// Chooses the pair or the grid for the current step.
+    /// Chooses the pair or the grid for the current step: by its `show`, or else by its queries.
     fn show_step(&mut self, run: &Run) {
         let Some(step) = self.step.and_then(|step| run.captions.get(step)) else { return };
         let names = run.session.names();
@@ -98,6 +100,20 @@ impl Subject {
         let needs_grid = counts_accusers || compares_lists(names, step);
         self.is_pair = !needs_grid && (named.is_some() || names.servers == 2);
         self.pair = named.unwrap_or(self.pair);
+        if let Some(show) = &step.show {
+            self.choose(run, show.picture, show.observer.zip(show.subject));
+        }
+    }
+
+    /// Takes over a picture and a pair, as far as they are given.
+    fn choose(&mut self, run: &Run, picture: Option<Picture>, pair: Option<(NodeId, NodeId)>) {
+        let takes_part = |node| own(&run.scene.view).nodes.iter().any(|it| it.node == node);
+        self.is_pair = picture.map_or(self.is_pair, |picture| picture == Picture::Pair);
+        self.pair = pair.filter(|it| takes_part(it.0) && takes_part(it.1)).unwrap_or(self.pair);
+    }
+
+    pub(super) const fn picture(&self) -> Picture {
+        if self.is_pair { Picture::Pair } else { Picture::Everyone }
     }
 
     fn choose_detectors(&mut self, run: &Run) {

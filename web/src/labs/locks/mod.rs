@@ -28,6 +28,7 @@ use lockstep_core::lab::view::{MessageView, ServerView};
 use lockstep_core::lab::{Event, Lab, LabConfig, NodeName, Session};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::show::Picture;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::transaction::Transaction;
@@ -163,10 +164,12 @@ impl LabPage for LocksPage {
 
     fn act(&self, changed: &mut Changed<'_>, action: Action) -> Vec<Request> {
         if let Action::ShowRaft(is_open) = action {
-            changed.run.focus.shows_raft = Some(is_open);
+            changed.run.focus.picture =
+                Some(if is_open { Picture::Servers } else { Picture::Folded });
         }
         if let Action::ShowLease(is_shown) = action {
-            changed.run.focus.shows_lease = Some(is_shown);
+            changed.run.focus.picture =
+                Some(if is_shown { Picture::Lease } else { Picture::Locks });
         }
         if let Action::Script(ordered) = action {
             update::ordered(changed.run, changed.tool, ordered)

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::scenario::show::Picture;
 
 use crate::labs::locks::geometry::{Cast, LockPlaces};
 use crate::labs::locks::own;
@@ -14,7 +15,11 @@ use crate::shared::run::Run;
 /// Opens or closes Raft's strips, and chooses the resources that are drawn.
 pub(super) fn arrange(run: &mut Run) {
     let Some(places) = run.scene.layout.locks() else { return };
-    let is_open = run.focus.shows_raft.unwrap_or_else(|| concerns_raft(run));
+    let is_open = match run.picture() {
+        Some(Picture::Servers) => true,
+        Some(Picture::Folded) => false,
+        _ => concerns_raft(run),
+    };
     let cast = Cast { is_open, resources: drawn_resources(run), ..places.cast };
     if places.cast != cast {
         let mut like = Layout::clone(&run.scene.layout);
@@ -57,17 +62,10 @@ pub(super) fn index(locks: &LocksView, client: NodeName) -> Option<usize> {
     locks.clients.iter().position(|it| it.name == client)
 }
 
-/// Tells whether the servers matter one by one: a link between two of them is faulty, or a story
-/// names several servers of one cluster.
+/// Tells whether the servers matter one by one: a link between two of them is faulty.
 fn concerns_raft(run: &Run) -> bool {
     let view = &*run.scene.view;
     let is_server = |name: NodeName| view.servers.iter().any(|server| server.name == name);
     let mut faulty = view.cuts.iter().chain(&view.clogged);
-    let is_named = |name: &&NodeName| {
-        let name = name.to_string();
-        run.captions.iter().any(|caption| caption.english.contains(&name))
-    };
     faulty.any(|(from, to)| is_server(*from) && is_server(*to))
-        || matches!(&own(view).tables[..], [table]
-            if run.is_told() && table.servers.iter().filter(is_named).count() > 1)
 }

@@ -5,6 +5,7 @@
 
 pub(crate) mod doors;
 pub(crate) mod metrics;
+mod pictures;
 
 use lockstep_core::lab::Lab;
 

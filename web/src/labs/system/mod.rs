@@ -127,7 +127,7 @@ impl LabPage for SystemPage {
     }
 
     fn show_layer(&self, run: &mut Run, layer: Lab) {
-        update::look(run, update::Sight::Alone(layer));
+        pictures::show_layer(run, layer);
     }
 
     fn signs(&self, language: Language) -> &'static str {
@@ -187,9 +187,8 @@ impl LabPage for SystemPage {
 
     fn act(&self, changed: &mut Changed<'_>, action: Action) -> Vec<Request> {
         if let Action::System(sight) = action {
-            let step = changed.run.focus.step;
             let request = update::look(changed.run, sight);
-            (changed.run.focus.step, changed.run.focus.keeps_layer) = (step, changed.run.is_told());
+            changed.run.focus.keeps_layer = changed.run.is_told();
             return request.into_iter().collect();
         }
         pages().flat_map(|layer| layer.act(changed, action.clone())).collect()

@@ -13,8 +13,8 @@ use crate::app::model::Model;
 use crate::app::update::tests::{open_file, page, seek};
 use crate::labs::locks::form::ScriptForm;
 use crate::labs::system::layers::{self, LAYERS};
+use crate::labs::system::orders;
 use crate::labs::system::update::{Sight, look};
-use crate::labs::system::{orders, pictures};
 use crate::player::interventions::{Command, Deed};
 use crate::shared::words::Language;
 use crate::tools::new_run::NewRun;
@@ -28,15 +28,6 @@ fn at(time_us: u64) -> Model {
     open_file(&mut model, CRASH);
     seek(&mut model, time_us);
     model
-}
-
-#[test]
-fn each_list_of_pictures_belongs_to_exactly_one_story() {
-    let steps = SystemStory::ALL.map(|story| Story::System(story).scenario().notes());
-    for list in pictures::PICTURES {
-        let stories = steps.iter().filter(|steps| pictures::of_story(steps) == Some(list));
-        assert_eq!(stories.count(), 1, "{list:?}");
-    }
 }
 
 #[test]

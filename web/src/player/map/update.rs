@@ -52,6 +52,19 @@ pub(crate) fn offer_menus(run: &mut Run, has_menus: bool) {
     }
 }
 
+/// Tells whether the lab's own picture replaces the map.
+pub(crate) fn is_hidden(run: &Run) -> bool {
+    Map::of(run).is_hidden
+}
+
+/// Replaces the map by the lab's own picture, or brings it back, from the next [`arrange`] on.
+pub(crate) fn hide(run: &mut Run, is_hidden: bool) {
+    let map = Map::of(run);
+    if map.is_hidden != is_hidden {
+        Map { is_hidden, ..map }.store(run);
+    }
+}
+
 /// Forgets the latest write. Call it when the run's session is replaced.
 pub(crate) fn forget_write(run: &mut Run) {
     Map { write: None, write_read_at: None, ..Map::of(run) }.store(run);

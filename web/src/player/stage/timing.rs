@@ -8,6 +8,7 @@ use lockstep_core::check::LaneState;
 use lockstep_core::lab::session::Lane;
 use lockstep_core::lab::view::ServerView;
 use lockstep_core::lab::{Lab, Session};
+use lockstep_core::scenario::show::Detail;
 use yew::prelude::*;
 
 use crate::player::stage::drawn::{letter_width, pressed, width, word};
@@ -39,7 +40,7 @@ pub(super) fn times(run: &Run, language: Language) -> Option<Html> {
         && (config.features.tuned_timeouts
             || 2 * config.network.delay_max_us >= config.election_min_us);
     let names_duration =
-        steps.iter().any(|step| step.at == run.scene.moment && step.english.contains(" ms"));
+        steps.iter().any(|step| step.at == run.scene.moment && step.shows(Detail::Outage));
     if !is_about_timeouts && !names_duration {
         return None;
     }

@@ -25,7 +25,9 @@ pub(super) fn towards(session: &Session, step: &Caption) -> Pace {
     let (from_us, to_us) = (session.moment().time_us, step.at.time_us);
     // No event stands out at the start or in the rush.
     if from_us == 0 || Scene::of(step) == Scene::Figures {
-        let start_us = Scene::of(step).start_us().max(from_us);
+        let range_us = step.show.as_ref().and_then(|show| show.range_us);
+        let start_us =
+            range_us.map_or(0, |(start_us, _)| start_us).clamp(from_us, to_us.max(from_us));
         let hurry_ms = if start_us > from_us { HURRY_MS } else { 0.0 };
         let even = Pace::even(from_us, to_us, lasts_ms);
         return even.in_phases(start_us, [hurry_ms, lasts_ms, lasts_ms]);

@@ -5,6 +5,7 @@ use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::{Choice, Lab, LabConfig};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
+use lockstep_core::scenario::show::Picture;
 use lockstep_core::sim::process::NodeId;
 
 use super::*;
@@ -180,10 +181,10 @@ fn an_unknown_name_shows_the_list_and_says_so() {
 #[test]
 fn a_move_keeps_the_view_of_the_picture_and_is_announced() {
     let mut model = started();
-    model.run.focus.log_table = Some(true);
+    model.run.focus.picture = Some(Picture::LogTable);
     isolate_leader(&mut model);
     crate::app::update::tests::settle(&mut model);
-    assert_eq!(model.run.focus.log_table, Some(true));
+    assert_eq!(model.run.focus.picture, Some(Picture::LogTable));
     assert!(model.speech.text.contains("Cut links"), "{}", model.speech.text);
 }
 

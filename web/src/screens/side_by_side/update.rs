@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use lockstep_core::lab::{LabConfig, Session};
 use lockstep_core::scenario::MAX_BESIDE;
+use lockstep_core::scenario::show::Picture;
 use lockstep_core::sim::rules::Rules;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -74,8 +75,9 @@ impl Variant {
     fn follow(&mut self, shown: &Run) -> bool {
         let (run, layout) = (&mut self.run, &shown.scene.layout);
         (run.window, run.player) = (shown.window, shown.player.clone());
-        let log_table = Some(layout.log_table().is_some());
-        run.focus = Focus { line: shown.focus.line, log_table, ..Focus::default() };
+        let picture =
+            Some(if layout.log_table().is_some() { Picture::LogTable } else { Picture::Ring });
+        run.focus = Focus { line: shown.focus.line, picture, ..Focus::default() };
         let is_moved = self.model.as_ref().is_none_or(|model| !Rc::ptr_eq(model, layout));
         if is_moved {
             run.lay_out_like(layout);

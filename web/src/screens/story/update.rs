@@ -107,11 +107,15 @@ pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool
 }
 
 /// Finds the built-in story with these captions, since a link does not record its origin. Only the
-/// English texts are compared.
+/// English texts are compared. Pictures count only for the demo, whose scenes they name.
 fn told_in(lab: Lab, captions: &[Caption]) -> Option<Story> {
     let told = Scenario { captions: captions.to_vec(), ..Scenario::default() }.in_english();
     let mut of_lab = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
-    of_lab.find(|story| stories::scenario(*story).captions == told.captions)
+    let plain = |step: &Caption| Caption { show: None, ..step.clone() };
+    of_lab.find(|story| match stories::scenario(*story).captions {
+        steps if *story == Story::DEMO => steps == told.captions,
+        steps => steps.iter().map(plain).eq(told.captions.iter().map(plain)),
+    })
 }
 
 /// Switches to `branch`, and plays it from where it diverges from the story's branch.

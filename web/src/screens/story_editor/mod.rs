@@ -8,6 +8,7 @@
 //! - `notes`: edits that keep the list of captions valid;
 //! - `asking`: the possible questions and their answers;
 //! - `faults`: faults that become part of the story's run;
+//! - `pictures`: the picture of each note;
 //! - `view`: the form, and the tools below the picture;
 //! - `course`: the timeline with the sentences;
 //! - `panel`: the list of questions;
@@ -18,6 +19,7 @@ pub(crate) mod course;
 pub(crate) mod faults;
 pub(crate) mod notes;
 pub(crate) mod panel;
+mod pictures;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -27,6 +29,7 @@ pub(crate) mod words;
 use std::rc::Rc;
 
 use lockstep_core::lab::Timed;
+use lockstep_core::scenario::show::Picture;
 use lockstep_core::scenario::{Caption, Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
@@ -135,6 +138,10 @@ pub enum Action {
     ShowAnswers,
     /// Shows the story as the class will see it.
     Preview,
+    /// Shows one of the lab's pictures, or its default, and stores that in the note at the cursor.
+    Picture(Option<Picture>),
+    /// Stores the picture on the stage in the note at the cursor.
+    KeepPicture,
     /// Sets a field's text.
     Type(Field, String),
     /// Moves the cursor to a time, in microseconds.

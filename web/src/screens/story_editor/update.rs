@@ -7,6 +7,7 @@ use lockstep_core::scenario::{
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
+use crate::labs::choice;
 use crate::player::playback::update as playback;
 use crate::screens::story_editor::asking::{Asking, Offer, Own};
 use crate::screens::story_editor::notes::{
@@ -16,7 +17,8 @@ use crate::screens::story_editor::view::title;
 use crate::screens::story_editor::{
     Action, Answers, Author, Draft, Dragged, Field, Request, Stage, Typing,
 };
-use crate::screens::story_editor::{faults, notes};
+use crate::screens::story_editor::{faults, notes, pictures};
+use crate::shared::run::focus::Focus;
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::Language;
 
@@ -50,11 +52,28 @@ pub(crate) fn update(
         Action::Preview => {
             (author.stage, author.asking) = (Stage::Preview, None);
             author.left_at = Some(run.scene.moment);
-            // The class begins with the first sentence.
+            // The class sees only what the notes hold, and begins with the first sentence.
+            choice::forget(run);
+            (run.focus, run.selection) = (Focus::default(), None);
             if let Some(first) = run.told_on(run.scene.branch).first().map(|note| note.at) {
                 playback::set_out(run, Goal::Moment(first));
             }
             return vec![Request::Tell];
+        }
+        Action::Picture(picture) => {
+            run.focus.picture = picture;
+            if let Some(nth) = at(run, run.scene.moment) {
+                change(author, run, None, |notes, _| {
+                    if let (None, Some(show)) = (picture, &mut notes[nth].show) {
+                        show.picture = None;
+                    }
+                });
+            }
+        }
+        Action::KeepPicture => {
+            if at(run, run.scene.moment).is_some() {
+                change(author, run, None, |_, _| {});
+            }
         }
         Action::Type(field, text) => type_text(author, run, language, field, text),
         Action::Seek(time_us) => leave(author, run, Moment::after(time_us)),
@@ -193,6 +212,9 @@ fn present(run: &Run, other: &Draft) -> Draft {
 fn leave(author: &mut Author, run: &mut Run, at: Moment) {
     (author.typing, author.asking) = (None, None);
     if run.scene.moment != at {
+        if notes::at(run, at).is_some() {
+            choice::forget(run);
+        }
         playback::set_out(run, Goal::Moment(at));
     }
 }
@@ -213,6 +235,7 @@ fn change(
     run.origin = Origin::Own;
     let mut notes = run.captions.to_vec();
     change(&mut notes, &mut run.title);
+    pictures::store(run, &mut notes);
     run.captions = notes.into();
     run.judge();
 }
@@ -226,6 +249,7 @@ fn restore(author: &mut Author, run: &mut Run, draft: Option<Draft>) -> Option<R
             return Some(Request::Replace(scenario));
         }
         (run.title, run.captions) = (title, captions);
+        choice::forget(run);
         run.judge();
     }
     if author.asking.is_some() {

@@ -6,7 +6,7 @@ use lockstep_core::scenario::{
 use yew::prelude::*;
 
 use crate::screens::story_editor::notes::{at, worded};
-use crate::screens::story_editor::{Action, Author, Field, SENTENCE_FIELD, panel};
+use crate::screens::story_editor::{Action, Author, Field, SENTENCE_FIELD, panel, pictures};
 use crate::shared::run::{Origin, Run};
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::{Page, inputs};
@@ -156,6 +156,7 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Opti
                 } else {
                     { button(page, "button", text!("Write my own question"), Action::AskOwn) }
                 }
+                { for pictures::menu(run, page) }
                 <span class="hint">{ hint() }</span>
             </>
         },

@@ -1,12 +1,16 @@
-//! The reader's focus within a run: the line that the lanes show, and the followed transaction.
+//! The reader's focus within a run: the picture, the lanes' line, and the followed transaction.
 //!
 //! A node can have several states at once, such as one per cache line. The timeline's lanes show
 //! the chosen one. Following a transaction keeps its messages lit and dims the rest.
 
 use lockstep_core::registry::OwnLandmark;
+use lockstep_core::scenario::show::{Picture, Show};
 use lockstep_core::sim::network::MessageId;
+use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::transaction::Transaction;
+
+use crate::shared::run::Run;
 
 /// The parts of a run that are chosen or highlighted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,21 +29,39 @@ pub struct Focus {
     pub second_table: bool,
     /// Whether a tap in the lock lab asks for a shared lock, and not an exclusive one.
     pub wants_shared: bool,
-    /// Whether the reader wants the logs as a table. `None` until the reader has chosen.
-    pub log_table: Option<bool>,
-    /// Whether the reader wants a lab's detailed picture in place of its simple one. `None` until
-    /// the reader has chosen.
-    pub is_detailed: Option<bool>,
-    /// Whether the reader wants the picture of a lock's lease. `None` until the reader has chosen.
-    pub shows_lease: Option<bool>,
+    /// The picture that the reader has chosen in place of the step's or the lab's own.
+    pub picture: Option<Picture>,
+    /// The node that the reader wants that picture to be about.
+    pub subject: Option<NodeId>,
+    /// The node whose opinion of the subject the reader wants to see.
+    pub observer: Option<NodeId>,
     /// The moment of the request that has last chosen `line` on the reader's behalf.
     pub request: Option<Moment>,
-    /// Whether the reader wants Raft's strips open. `None` until the reader has chosen.
-    pub shows_raft: Option<bool>,
-    /// The step of a story that has last chosen the layer on the stage.
+    /// The index of the caption that has last chosen the picture.
     pub step: Option<usize>,
     /// Whether the reader has chosen another layer since. It stays until the next step.
     pub keeps_layer: bool,
     /// The item that is highlighted in a lab's table.
     pub mark: Option<OwnLandmark>,
+}
+
+impl Focus {
+    /// Drops the reader's choice of picture.
+    pub(crate) const fn forget_picture(&mut self) {
+        (self.picture, self.subject, self.observer) = (None, None, None);
+    }
+}
+
+impl Run {
+    /// Returns what the latest step of the story shows, or else its first. Returns `None` if that
+    /// step is about another layer than the one on the stage.
+    pub(crate) fn step_show(&self) -> Option<&Show> {
+        let show = self.captions.get(self.focus.step.unwrap_or(0))?.show.as_deref()?;
+        (show.layer.unwrap_or(self.scene.lab) == self.scene.layout.lab).then_some(show)
+    }
+
+    /// Returns the picture that the reader has chosen, or else that of the step that is told.
+    pub(crate) fn picture(&self) -> Option<Picture> {
+        self.focus.picture.or_else(|| self.step_show().filter(|_| self.is_told())?.picture)
+    }
 }

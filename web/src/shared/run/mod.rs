@@ -22,10 +22,8 @@ use std::rc::Rc;
 
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::gallery::Story;
+pub use lockstep_core::scenario::show::Selection;
 use lockstep_core::scenario::{Caption, Problem, Source, Wording};
-use lockstep_core::sim::event::EventId;
-use lockstep_core::sim::network::MessageId;
-use lockstep_core::sim::process::NodeId;
 
 pub use crate::shared::run::action::{Action, Play, Reason};
 pub use crate::shared::run::scene::Scene;
@@ -236,14 +234,4 @@ pub struct Player {
     pub limit: Option<Problem>,
     /// The number of choices without effect that have been warned of.
     pub warned: usize,
-}
-
-/// The item that the inspector shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Selection {
-    Node(NodeId),
-    /// A message, whether or not it is still in flight.
-    Message(MessageId),
-    /// An event of the branch that the cursor is on.
-    Event(EventId),
 }

@@ -19,36 +19,7 @@ use crate::player::interventions;
 use crate::tools::futures;
 use crate::tools::search;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tab {
-    /// The details of the selection.
-    #[default]
-    Inspect,
-    /// All logs, side by side.
-    Logs,
-    Events,
-    Checks,
-    /// The clients' history.
-    Clients,
-    Rules,
-    Notes,
-    /// Questions about futures.
-    Futures,
-}
-
-impl Tab {
-    /// All tabs, in display order.
-    pub const ALL: [Self; 8] = [
-        Self::Inspect,
-        Self::Logs,
-        Self::Events,
-        Self::Rules,
-        Self::Checks,
-        Self::Clients,
-        Self::Notes,
-        Self::Futures,
-    ];
-}
+pub use lockstep_core::scenario::show::Panel as Tab;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {

@@ -80,6 +80,7 @@ impl Draft {
             compare: None,
             metrics: false,
             layer: None,
+            screen: None,
             expect: Vec::new(),
             ..run.clone()
         };

@@ -75,7 +75,7 @@ pub(crate) fn is_only_told(run: &Scenario, story: &Scenario) -> bool {
     by_hand.count() == 0
         && run.branches.iter().map(branch).eq(story.branches.iter().map(branch))
         && (run.seed, &run.first, &run.config) == (story.seed, &story.first, &story.config)
-        && (run.notes(), &run.title) == (story.notes(), &story.title)
+        && (run.notes_with_pictures(), &run.title) == (story.notes_with_pictures(), &story.title)
         && (&run.breakpoints, &run.beside) == (&story.breakpoints, &story.beside)
 }
 

@@ -29,7 +29,7 @@ use lockstep_core::labs::brokers::view::BrokerView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-pub(super) use self::choice::{arrange, show_step};
+pub(super) use self::choice::{arrange, wanted};
 pub(super) use self::controls::{switch, verb};
 pub(super) use self::geometry::{lane, layout};
 

@@ -7,7 +7,6 @@ use lockstep_core::labs::brokers::protocol::setting::Setting;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
-use super::choice::RingStory;
 use super::circle::Circle;
 use super::{geometry, is_shown};
 use crate::app::action::{Action, Open};
@@ -133,26 +132,6 @@ fn a_step_chooses_its_picture_and_the_readers_choice_lasts_until_the_next() {
     assert_eq!(texts(&model, ".picture-switch [aria-pressed=true]"), ["Lines"]);
     go_to(&mut model, 4);
     assert!(is_shown(&model.run.scene.layout));
-}
-
-#[test]
-fn only_the_stories_about_placement_are_recognised() {
-    let stories = Story::ALL.into_iter().filter(|story| story.section().lab() == Lab::Brokers);
-    let known = stories.filter(|story| RingStory::of(&story.scenario().captions).is_some());
-    let mut names: Vec<&str> = known.map(Story::name).collect();
-    names.sort_unstable();
-    let expected = [
-        "queue-blip",
-        "queue-bug-bound-forgotten",
-        "queue-bug-grace-ignored",
-        "queue-bug-modulo-placement",
-        "queue-bug-never-given-back",
-        "queue-bug-own-hash-seed",
-        "queue-hot-node",
-        "queue-next-clockwise",
-        "queue-one-leaves",
-    ];
-    assert_eq!(names, expected);
 }
 
 #[test]

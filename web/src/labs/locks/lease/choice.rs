@@ -2,6 +2,7 @@
 
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::leases::{LockLog, Tenure};
+use lockstep_core::scenario::show::{Picture, Show};
 use lockstep_core::sim::shared::SharedList;
 
 use crate::labs::locks::lease::geometry::{self, LeasePlaces, MAX_ROWS, Subject};
@@ -18,50 +19,11 @@ const AXIS_LEASES: [u64; 4] = [2, 3, 4, 6];
 /// The lease that measures the time axis before any lock was held, in microseconds.
 const FALLBACK_LEASE_US: u64 = 500_000;
 
-/// A story that is told with this picture. It is recognised by the times of its steps, so it has
-/// the same pictures when it is opened from a file or a full link.
-pub(super) struct LeaseStory {
-    /// The times of its first steps, in milliseconds.
-    pub(super) steps_ms: &'static [u16],
-    /// The indexes of the steps that show the locks instead.
-    without: &'static [usize],
-    /// The start and the end of the time axis, in milliseconds. A later moment extends it.
-    axis_ms: [u16; 2],
-}
-
-const fn story(
-    steps_ms: &'static [u16],
-    without: &'static [usize],
-    axis_ms: [u16; 2],
-) -> LeaseStory {
-    LeaseStory { steps_ms, without, axis_ms }
-}
-
-pub(super) const STORIES: [LeaseStory; 12] = [
-    story(&[190, 669, 1_001, 1_004], &[], [95, 1_020]), // lock-paused-client
-    story(&[190, 690, 1_001, 1_004], &[], [95, 1_020]), // incident-aws-2025
-    story(&[300, 690, 800, 1_200], &[], [95, 1_210]),   // lock-bug-ended-session-reopens
-    story(&[160, 408, 428, 543], &[1], [95, 560]),      // lock-bug-expire-unchecked
-    story(&[690, 800, 1_200], &[1], [95, 1_210]),       // lock-bug-lost-session-ignored
-    story(&[210, 260, 700, 2_200], &[], [95, 720]),     // lock-bug-office-without-leases
-    story(&[200, 1_900, 1_935, 4_900], &[], [95, 2_000]), // lock-bug-renew-too-late
-    story(&[165, 429, 701, 704], &[], [95, 720]),       // lock-bug-vault-forgets-reads
-    story(&[152, 160, 276, 280], &[0, 1], [95, 290]),   // lock-bug-release-unchecked
-    story(&[150, 260, 345], &[0], [95, 360]),           // lock-bug-readers-shut-out
-    story(&[127, 457, 474, 480], &[0, 1], [95, 520]),   // lock-bug-token-per-term
-    story(&[690, 760, 1_500, 2_740], &[0, 1], [1_290, 3_220]), // system-tour-6a
-];
-
-/// Finds the story that the run tells.
-pub(super) fn story_of(run: &Run) -> Option<&'static LeaseStory> {
-    STORIES.iter().find(|story| {
-        let times_us = run.captions.iter().take(story.steps_ms.len()).map(|step| step.at.time_us);
-        times_us.eq(story.steps_ms.iter().copied().map(microseconds))
-    })
-}
-
-fn microseconds(time_ms: u16) -> u64 {
-    u64::from(time_ms) * 1_000
+/// Returns what the step at the cursor shows. On the way to a step, that is already its picture.
+fn step_show(run: &Run) -> Option<&Show> {
+    let (steps, now) = (run.told_on(run.scene.branch), run.scene.moment);
+    let here = steps.iter().rfind(|step| step.at <= now && step.at.time_us == now.time_us);
+    here.or_else(|| steps.iter().find(|step| step.at > now)).or(steps.last())?.show.as_deref()
 }
 
 /// Shows the picture that the reader has chosen, or else the one that suits the story's step.
@@ -88,21 +50,16 @@ fn is_possible(run: &Run) -> bool {
 }
 
 fn is_wanted(run: &Run) -> bool {
-    let suits_step = || {
-        // On the way to a step, the picture is already that of the step.
-        let is_ahead = |time_us: u64| time_us >= run.scene.view.time_us;
-        let step = run.captions.iter().position(|step| is_ahead(step.at.time_us));
-        let story = story_of(run).filter(|_| run.is_told());
-        story.is_some_and(|story| step.is_none_or(|step| !story.without.contains(&step)))
-    };
-    is_possible(run) && run.focus.shows_lease.unwrap_or_else(suits_step)
+    let of_step = || step_show(run).filter(|_| run.is_told())?.picture;
+    is_possible(run) && run.focus.picture.or_else(of_step) == Some(Picture::Lease)
 }
 
 /// Tells whether the reader is offered both pictures: a holder has stopped renewing, or the lease
 /// has been shown.
 pub(super) fn is_offered(run: &Run) -> bool {
     let has_lapsed = || run.scene.view.locks().and_then(|locks| lapsed(run, locks)).is_some();
-    is_possible(run) && (run.focus.shows_lease.is_some() || super::is_shown(run) || has_lapsed())
+    let has_switched = run.focus.picture == Some(Picture::Locks);
+    is_possible(run) && (has_switched || super::is_shown(run) || has_lapsed())
 }
 
 /// Finds a lock whose holder has missed a renewal, or else the last one whose holder stopped.
@@ -148,11 +105,12 @@ pub(super) fn tenures_since(tenures: &SharedList<Tenure>, from_us: u64) -> Vec<T
 /// Returns the start and the end of the time axis, in microseconds.
 pub(super) fn period(run: &Run, log: &LockLog, clients: &[usize]) -> [u64; 2] {
     let now_us = run.scene.view.time_us;
-    if let Some(story) = story_of(run).filter(|_| now_us <= run.until_us) {
+    let range_us = step_show(run).and_then(|show| show.range_us);
+    if let Some((from_us, to_us)) = range_us.filter(|_| now_us <= run.until_us) {
         // The axis starts at a quarter of its length, and grows with the time that has passed.
-        let [from_us, to_us] = story.axis_ms.map(microseconds);
         let (passed_us, length_us) = (now_us.saturating_sub(from_us), to_us - from_us);
-        let length_us = (passed_us * 5 / 2).max(length_us / 4).min(length_us).max(passed_us);
+        let length_us =
+            (passed_us * 5 / 2).max(length_us.div_ceil(4)).min(length_us).max(passed_us);
         return [from_us, from_us + length_us];
     }
     let rows = || clients.iter().map(|client| &log.tenures[*client]);

@@ -10,7 +10,6 @@ use crate::app::model::Model;
 use crate::app::update::tests::{act, of_lab, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
 use crate::labs;
-use crate::labs::locks::lease::choice::STORIES;
 use crate::labs::locks::lease::geometry::{self, LeasePlaces, MAX_ROWS, Subject};
 use crate::labs::locks::lease::is_shown;
 use crate::screens::side_by_side::Action::Add;
@@ -100,17 +99,6 @@ fn a_bar_that_has_ended_has_no_label_beside_it() {
     let model = story_at("lock-bug-token-per-term", 474);
     assert_texts(&model, &["Does not hold stock", "Holds stock"], &[]);
     assert_eq!(texts(&model).matches("|holds|").count(), 1, "only c2 holds the lock");
-}
-
-#[test]
-fn each_listed_story_exists_once() {
-    let steps = |story: Story| story.scenario().captions.iter().map(|it| it.at.time_us).collect();
-    let has_locks = |story: &Story| matches!(story.section().lab(), Lab::Locks | Lab::System);
-    let all: Vec<Vec<u64>> = Story::ALL.into_iter().filter(has_locks).map(steps).collect();
-    for story in &STORIES {
-        let times_us: Vec<u64> = story.steps_ms.iter().map(|ms| u64::from(*ms) * 1_000).collect();
-        assert_eq!(all.iter().filter(|it| it.starts_with(&times_us)).count(), 1, "{times_us:?}");
-    }
 }
 
 #[test]

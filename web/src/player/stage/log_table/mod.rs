@@ -15,6 +15,7 @@ use lockstep_core::lab::{Choice, Lab, LabConfig, Session, Timed};
 use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::instruction::Instruction;
+use lockstep_core::scenario::show::Picture;
 
 use crate::shared::geometry::log_table::{LINE_HEIGHT, TWO_LINES_HEIGHT};
 use crate::shared::run::Run;
@@ -35,7 +36,8 @@ pub(crate) fn arrange(run: &mut Run) {
         return;
     }
     let is_story = run.is_told() && !run.captions.is_empty();
-    let is_wanted = run.focus.log_table.unwrap_or_else(|| match run.is_told() {
+    let chosen = run.picture().map(|picture| picture == Picture::LogTable);
+    let is_wanted = chosen.unwrap_or_else(|| match run.is_told() {
         true => is_story && is_about_logs(&run.session),
         false => longest_preset(run.session.config()) > 0,
     });

@@ -4,6 +4,7 @@ use std::ops::RangeInclusive;
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::view::{EntryView, PeerView, ServerView};
+use lockstep_core::scenario::show::Detail;
 use yew::prelude::*;
 
 use crate::player::stage::drawn::{fitted, width, word};
@@ -101,10 +102,10 @@ pub(crate) fn table(run: &Run, language: Language) -> Option<Html> {
     })
 }
 
-/// Returns the leader's records of its followers, if the caption speaks of `nextIndex`.
+/// Returns the leader's records of its followers, if the step shows `nextIndex`.
 fn named_peers(run: &Run) -> &[PeerView] {
     let view = &run.scene.view;
-    let is_named = run.caption().is_some_and(|step| step.english.contains("nextIndex"));
+    let is_named = run.caption().is_some_and(|step| step.shows(Detail::NextIndex));
     match view.servers.iter().find(|server| Some(server.name) == view.situation.leader) {
         Some(leader) if is_named => &leader.peers,
         _ => &[],

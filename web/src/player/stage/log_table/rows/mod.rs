@@ -14,6 +14,7 @@ mod tests;
 
 use lockstep_core::lab::view::RoleView;
 use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::scenario::show::Picture;
 use yew::prelude::*;
 
 use crate::player::interventions::{Action, Interventions};
@@ -37,7 +38,7 @@ const BASELINE: f64 = 4.3;
 pub(crate) fn arrange(run: &mut Run) {
     let is_wanted = run.scene.lab == Lab::Raft
         && run.scene.view.manual
-        && run.focus.log_table != Some(false)
+        && run.picture() != Some(Picture::Ring)
         && !run.window.has_columns
         && !run.scene.layout.is_map();
     match (is_wanted, run.scene.layout.log_rows().is_some()) {

@@ -1,0 +1,126 @@
+//! The pictures among which a story's step or a link can choose, and their optional details.
+
+use serde::{Deserialize, Serialize};
+use strum::VariantArray;
+
+use super::Lab;
+use crate::lab::LabConfig;
+use crate::labs::detectors::protocol::opinion::Detector;
+use crate::sim::enums::variants;
+
+/// A picture of a lab that has several. Links store its index: **never reordered.**
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Picture {
+    /// Raft's servers without the log table, or the queue's hash ring.
+    Ring,
+    /// Raft's servers with their logs as a table.
+    LogTable,
+    /// The locks and their clients. The servers unfold while a link between two of them is faulty.
+    Locks,
+    /// The locks, with each server drawn.
+    Servers,
+    /// The locks, with each cluster's servers folded into a strip.
+    Folded,
+    /// A lock's lease along time.
+    Lease,
+    /// The four stable states of a cache line.
+    States,
+    /// The diagram of stable and transient states.
+    AllStates,
+    /// The cards of caches and homes alone.
+    Cards,
+    /// The brokers' lines of messages.
+    Lines,
+    /// One observer's opinion of one node along time.
+    Pair,
+    /// Every node's opinion of every other.
+    Everyone,
+}
+
+impl Picture {
+    /// Returns its name in scenario files.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Ring => "ring",
+            Self::LogTable => "log_table",
+            Self::Locks => "locks",
+            Self::Servers => "servers",
+            Self::Folded => "folded",
+            Self::Lease => "lease",
+            Self::States => "states",
+            Self::AllStates => "all_states",
+            Self::Cards => "cards",
+            Self::Lines => "lines",
+            Self::Pair => "pair",
+            Self::Everyone => "everyone",
+        }
+    }
+}
+
+/// An optional change to a picture. Links store its index: **never reordered.**
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, VariantArray)]
+pub enum Detail {
+    /// The lab's own picture, although the nodes have places.
+    NoMap,
+    /// The leader's `nextIndex` for each follower, in Raft's log table.
+    NextIndex,
+    /// The length of an outage since the previous step, beside Raft's timeouts.
+    Outage,
+    /// The names of a cache's transient states.
+    TransientNames,
+}
+
+impl Detail {
+    /// All details.
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
+
+    /// Returns its name in scenario files.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::NoMap => "no_map",
+            Self::NextIndex => "next_index",
+            Self::Outage => "outage",
+            Self::TransientNames => "transient_names",
+        }
+    }
+}
+
+impl Lab {
+    /// Lists the lab's pictures. The list is empty if there is no choice.
+    #[must_use]
+    pub const fn pictures(self) -> &'static [Picture] {
+        match self {
+            Self::Raft => &[Picture::Ring, Picture::LogTable],
+            Self::Locks => &[Picture::Locks, Picture::Servers, Picture::Folded, Picture::Lease],
+            Self::Cache => &[Picture::States, Picture::AllStates, Picture::Cards],
+            Self::Brokers => &[Picture::Lines, Picture::Ring],
+            Self::Detectors => &[Picture::Pair, Picture::Everyone],
+            _ => &[],
+        }
+    }
+
+    /// Lists the details that the lab's pictures can have.
+    #[must_use]
+    pub const fn details(self) -> &'static [Detail] {
+        match self {
+            Self::Raft => &[Detail::NoMap, Detail::NextIndex, Detail::Outage],
+            Self::Cache => &[Detail::NoMap, Detail::TransientNames],
+            _ => &[Detail::NoMap],
+        }
+    }
+}
+
+impl LabConfig {
+    /// Returns the greatest aspect that a picture of `layer` can follow: a cache line from 0, or a
+    /// failure detector from 1.
+    #[must_use]
+    pub fn last_aspect(&self, layer: Lab) -> u8 {
+        match layer {
+            Lab::Cache => self.cache().map_or(0, |cache| cache.lines.saturating_sub(1)),
+            Lab::Detectors => u8::try_from(Detector::ALL.len()).unwrap_or(u8::MAX),
+            _ => 0,
+        }
+    }
+}
