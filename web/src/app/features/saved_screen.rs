@@ -57,7 +57,9 @@ pub(crate) fn restore(model: &mut Model) {
     let last = run.session.config().last_aspect(run.scene.layout.lab);
     run.focus.line = screen.aspect.filter(|it| *it <= last).unwrap_or(run.focus.line);
     run.selection = screen.selection.filter(|it| exists(run, *it));
-    if let Some(tab) = screen.panel.filter(|_| model.story.is_none()) && let Some(lazy_ui) = lazy_ui() {
+    if let Some(tab) = screen.panel.filter(|_| model.story.is_none())
+        && let Some(lazy_ui) = lazy_ui()
+    {
         // Opening a tab has no effects. A link with a panel waits for the lazy UI.
         lazy_ui.act(model, Action::Page(Page::Tab(tab)));
         model.uncover();

@@ -4,8 +4,6 @@ use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Choice, Lab, NodeName};
 use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::labs::system::lanes;
-use lockstep_core::labs::system::stories::SystemStory;
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::features::interventions::deed;

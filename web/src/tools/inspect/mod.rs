@@ -19,7 +19,7 @@ use crate::player::interventions;
 use crate::tools::futures;
 use crate::tools::search;
 
-pub use lockstep_core::scenario::show::Panel as Tab;
+pub(crate) use lockstep_core::scenario::show::Panel as Tab;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {

@@ -1,10 +1,9 @@
 //! Tests of the ring's picture.
 
+use lockstep_core::lab::Names;
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Lab, Names};
 use lockstep_core::labs::brokers::protocol::message::Order;
 use lockstep_core::labs::brokers::protocol::setting::Setting;
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use super::circle::Circle;

@@ -2,7 +2,6 @@
 
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names};
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open};
