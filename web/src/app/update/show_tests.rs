@@ -126,7 +126,7 @@ fn the_recipient_sees_the_senders_screen() {
     for (start, actions) in [
         (
             "story=first-election&step=4",
-            vec![laboratory(), table(true), Action::Select(Some(node)), checks],
+            vec![laboratory(), table(false), Action::Select(Some(node)), checks],
         ),
         ("story=first-election&step=4", vec![laboratory(), Action::SelectNextMessage]),
         ("story=first-election&step=4", vec![laboratory(), Action::Select(Some(event))]),
