@@ -70,7 +70,14 @@ fn shifting_rewording_or_deleting_a_note_changes_no_picture() {
         {
             does(&mut author, Action::Author(edit));
         }
-        assert_eq!(choices(&mut visited(&shared(&mut author))), named[1..], "{}", story.name());
+        let mut class = visited(&shared(&mut author));
+        // Raft's default follows from the run, so the notes must not change it either.
+        if scenario.config.lab() == Lab::Raft {
+            let original = visited(&format!("story={}&step=2", story.name()));
+            let has_table = |model: &Model| model.run.scene.layout.log_table().is_some();
+            assert_eq!(has_table(&class), has_table(&original), "{}", story.name());
+        }
+        assert_eq!(choices(&mut class), named[1..], "{}", story.name());
     }
 }
 

@@ -26,8 +26,6 @@ use crate::shared::run::Run;
 
 /// The most entries that a server may start with for entries to show their commands too.
 const MAX_SHORT_LOG: usize = 4;
-/// The fewest steps before the first request that are told as an election, without the table.
-const MIN_ELECTION_STEPS: usize = 3;
 
 /// Returns whether the run has logs that the table can show.
 pub(crate) fn is_offered(run: &Run) -> bool {
@@ -66,15 +64,13 @@ fn extras(run: &Run) -> Extras {
     }
 }
 
-/// Tells whether a story's clients make requests. A story that opens with an election has none
-/// until that part is over.
+/// Tells whether a story's clients make requests. A script that leaves the first election to the
+/// timers, and so begins with a request, has none until then.
 fn has_requests(run: &Run) -> bool {
-    let first = run.session.choices().iter().find(|(_, it)| matches!(it, Choice::Operate { .. }));
-    let is_near = |(at, _): &Timed| {
-        let before = run.captions.iter().filter(|step| step.branch == 0 && step.at < *at);
-        *at <= run.scene.moment || before.count() < MIN_ELECTION_STEPS
-    };
-    run.session.config().load_us.is_some() || first.is_some_and(is_near)
+    let choices = run.session.choices();
+    let first = choices.iter().position(|(_, it)| matches!(it, Choice::Operate { .. }));
+    let counts = |index: usize| index > 0 || choices[index].0 <= run.scene.moment;
+    run.session.config().load_us.is_some() || first.is_some_and(counts)
 }
 
 /// Returns whether a run starts with entries, compacts its logs, may apply a command twice, changes
