@@ -1,7 +1,7 @@
 //! Tests of the ring's picture.
 
-use lockstep_core::lab::Names;
 use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::lab::{Lab, Names};
 use lockstep_core::labs::brokers::protocol::message::Order;
 use lockstep_core::labs::brokers::protocol::setting::Setting;
 use lockstep_core::sim::process::NodeId;
