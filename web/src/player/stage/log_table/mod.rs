@@ -18,6 +18,7 @@ use lockstep_core::lab::{Choice, Lab, LabConfig, Session, Timed};
 use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::instruction::Instruction;
+use lockstep_core::scenario::show::Picture;
 
 pub(crate) use self::summary::Summary;
 use crate::shared::geometry::log_table::Extras;
@@ -25,8 +26,6 @@ use crate::shared::run::Run;
 
 /// The most entries that a server may start with for entries to show their commands too.
 const MAX_SHORT_LOG: usize = 4;
-/// The fewest steps before the first request that are told as an election, without the table.
-const MIN_ELECTION_STEPS: usize = 3;
 
 /// Returns whether the run has logs that the table can show.
 pub(crate) fn is_offered(run: &Run) -> bool {
@@ -40,7 +39,8 @@ pub(crate) fn arrange(run: &mut Run) {
         return;
     }
     let is_story = run.is_told() && !run.captions.is_empty();
-    let is_wanted = run.focus.log_table.unwrap_or_else(|| match run.is_told() {
+    let chosen = run.picture().map(|picture| picture == Picture::LogTable);
+    let is_wanted = chosen.unwrap_or_else(|| match run.is_told() {
         true => !is_story || is_about_logs(&run.session) || has_requests(run),
         false => true,
     });
@@ -64,15 +64,13 @@ fn extras(run: &Run) -> Extras {
     }
 }
 
-/// Tells whether a story's clients make requests. A story that opens with an election has none
-/// until that part is over.
+/// Tells whether a story's clients make requests. A script that leaves the first election to the
+/// timers, and so begins with a request, has none until then.
 fn has_requests(run: &Run) -> bool {
-    let first = run.session.choices().iter().find(|(_, it)| matches!(it, Choice::Operate { .. }));
-    let is_near = |(at, _): &Timed| {
-        let before = run.captions.iter().filter(|step| step.branch == 0 && step.at < *at);
-        *at <= run.scene.moment || before.count() < MIN_ELECTION_STEPS
-    };
-    run.session.config().load_us.is_some() || first.is_some_and(is_near)
+    let choices = run.session.choices();
+    let first = choices.iter().position(|(_, it)| matches!(it, Choice::Operate { .. }));
+    let counts = |index: usize| index > 0 || choices[index].0 <= run.scene.moment;
+    run.session.config().load_us.is_some() || first.is_some_and(counts)
 }
 
 /// Returns whether a run starts with entries, compacts its logs, may apply a command twice, changes

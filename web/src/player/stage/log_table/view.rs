@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::view::{EntryView, PeerView, RoleView, ServerView};
 use lockstep_core::lab::{LabView, NodeName};
+use lockstep_core::scenario::show::Detail;
 use yew::classes;
 
 use crate::player::stage::copies::{holders, tally};
@@ -127,10 +128,10 @@ fn head(language: Language, columns: &Columns, row: Area, last_title: Option<&st
     .unspoken()
 }
 
-/// Returns the leader's records of its followers, if the caption speaks of `nextIndex`.
+/// Returns the leader's records of its followers, if the step shows `nextIndex`.
 fn named_peers(run: &Run) -> &[PeerView] {
     let view = &run.scene.view;
-    let is_named = run.caption().is_some_and(|step| step.english.contains("nextIndex"));
+    let is_named = run.caption().is_some_and(|step| step.shows(Detail::NextIndex));
     match view.servers.iter().find(|server| Some(server.name) == view.situation.leader) {
         Some(leader) if is_named => &leader.peers,
         _ => &[],

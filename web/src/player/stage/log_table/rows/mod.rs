@@ -14,6 +14,7 @@ mod tests;
 
 use lockstep_core::lab::view::RoleView;
 use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::scenario::show::Picture;
 
 use crate::player::interventions::{Action, Interventions};
 use crate::player::stage::log_table::longest_preset;
@@ -33,7 +34,7 @@ const TEXT_SIZE: f64 = 12.0;
 pub(crate) fn arrange(run: &mut Run) {
     let is_wanted = run.scene.lab == Lab::Raft
         && run.scene.view.manual
-        && run.focus.log_table != Some(false)
+        && run.picture() != Some(Picture::Ring)
         && !run.window.has_columns
         && !run.scene.layout.is_map();
     match (is_wanted, run.scene.layout.log_rows().is_some()) {
