@@ -34,7 +34,7 @@ pub enum Shape {
     Ring,
     /// A circle with a tick: suits an acknowledgement.
     Tick,
-    /// A red octagon with a cross: suits a refusal.
+    /// An amber octagon with a bar: suits a refusal.
     Cross,
     /// A green page: suits data or a decision.
     Page,

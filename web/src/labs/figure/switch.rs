@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::labs::Action;
 use crate::shared::geometry::Area;
-use crate::shared::picture::{Font, Item, Role, fitted, group, hit, list, rect, svg};
+use crate::shared::picture::{Font, Item, Role, fitted, group, hit, list, rect};
 use crate::shared::ui::Page;
 
 /// The radius of a switch's corners.
@@ -34,10 +34,6 @@ pub(crate) struct Side {
 }
 
 impl Switch {
-    pub(crate) fn draw(self, page: &Page<Action>, sides: &[Side]) -> Html {
-        svg(self.item(page, sides))
-    }
-
     /// Draws the switch. Saved pictures leave it out.
     pub(crate) fn item(self, page: &Page<Action>, sides: &[Side]) -> Item {
         let track = rect("switch-track", self.area, CORNER).role(Role::Sign);

@@ -1,11 +1,11 @@
-//! Drawing helpers that several labs share: arrows, fitted texts and small tables.
+//! Drawing helpers that several labs share: arrows, shortened texts and small tables.
 
 use lockstep_core::lab::times::Times;
 use yew::prelude::*;
 
 use crate::player::timeline::strokes;
 use crate::shared::geometry::Point;
-use crate::shared::words::number::{real, tenths, whole};
+use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, columns, is_wide};
 
 /// Returns the paths of a curved line and its arrowhead. `half` is half the head's width.
@@ -40,92 +40,6 @@ pub(crate) fn shortened(text: &str, room: usize) -> String {
     };
     let kept: String = text.chars().take_while(fits).collect();
     format!("{}…", kept.trim_end())
-}
-
-/// Draws a text. A trailing space keeps words apart for screen readers.
-pub(crate) fn word(class: &'static str, at: Point, text: &str) -> Html {
-    fitted(class, at, text, f64::INFINITY)
-}
-
-/// The approximate width of a letter at font size 12.
-const LETTER: f64 = 6.9;
-/// The factor by which bold text can be wider than that.
-pub(crate) const BOLD: f64 = 1.12;
-/// The largest factor by which a text is squeezed to fit.
-const MAX_PRESSED: f64 = 1.15;
-
-/// Draws a text within `room`. A wider text is squeezed, and is cut only if it would become
-/// illegible.
-pub(crate) fn fitted(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    pressed(class, at, text, room, width)
-}
-
-/// Draws a text like [`fitted`], for a class whose type is bold or a little larger.
-pub(crate) fn fitted_bold(class: &'static str, at: Point, text: &str, room: f64) -> Html {
-    pressed(class, at, text, room, |text| 1.25 * text.chars().map(letter_width).sum::<f64>())
-}
-
-/// Draws a text that is pressed if `width` estimates it to be wider than its room.
-pub(crate) fn pressed(
-    class: &'static str,
-    at: Point,
-    text: &str,
-    room: f64,
-    width: fn(&str) -> f64,
-) -> Html {
-    let room = room.max(0.0);
-    let text = cut(text, room * MAX_PRESSED);
-    let length = (width(&text) > room).then(|| tenths(room));
-    html! {
-        <text
-            {class}
-            x={tenths(at.x)}
-            y={tenths(at.y)}
-            lengthAdjust={length.is_some().then_some("spacingAndGlyphs")}
-            textLength={length}
-        >
-            { format!("{text} ") }
-        </text>
-    }
-}
-
-/// Estimates the width of a letter at font size 12.
-pub(crate) fn letter_width(letter: char) -> f64 {
-    match letter {
-        _ if is_wide(letter) => 2.0 * LETTER,
-        _ if " .,:;()fijlrt".contains(letter) => 0.6 * LETTER,
-        _ => LETTER,
-    }
-}
-
-/// Cuts a text to `room`, allowing for thin letters. Never cuts within a number.
-fn cut(text: &str, room: f64) -> String {
-    let mut left = room;
-    let mut kept = 0;
-    for (place, letter) in text.char_indices() {
-        // Leave room for the ellipsis.
-        if left >= LETTER {
-            kept = place;
-        }
-        left -= letter_width(letter);
-    }
-    if left >= 0.0 {
-        return text.to_owned();
-    }
-    let (kept, rest) = text.split_at(kept);
-    let is_digit = |letter: char| letter.is_ascii_digit();
-    let kept = if rest.starts_with(is_digit) { kept.trim_end_matches(is_digit) } else { kept };
-    format!("{}…", kept.trim_end())
-}
-
-/// Estimates the width of a text at font size 12.
-pub(crate) fn width(text: &str) -> f64 {
-    real(columns(text) as u64) * LETTER
-}
-
-/// Returns the number of letters that fit into `room` at font size 12.
-pub(crate) fn letters(room: f64) -> usize {
-    usize::try_from(whole((room / LETTER).clamp(0.0, 1_000.0) - 0.49)).unwrap_or(0)
 }
 
 /// Draws a list of names and values.
@@ -179,17 +93,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_cut_only_where_it_has_no_room_and_never_within_a_number() {
-        assert_eq!(cut("write x 1234", 75.0), "write x 1234");
-        assert_eq!(cut("write x 1234", 65.0), "write x…");
-        assert_eq!(cut("customers", 40.0), "custo…");
-    }
-
-    #[test]
     fn a_wide_character_takes_the_room_of_two_letters() {
         assert_eq!(shortened("customers", 6), "custo…");
         assert_eq!(shortened("等待副本", 8), "等待副本");
         assert_eq!(shortened("等待副本", 6), "等待…");
-        assert_eq!(cut("等待副本", 40.0), "等待…");
     }
 }

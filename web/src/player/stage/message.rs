@@ -13,7 +13,6 @@ use crate::player::stage::crowd;
 use crate::player::stage::crowd::Flock;
 use crate::shared::geometry::flight::{is_crowd, nearest};
 use crate::shared::geometry::{Area, Lane, Layout, Point};
-pub(crate) use crate::shared::picture::translate;
 use crate::shared::picture::{
     Font, Handlers, Item, Role, disc, group, hit, line, list, path, rect, text,
 };
@@ -41,6 +40,8 @@ pub(crate) struct Mark {
     /// The name of its kind.
     pub(crate) what: &'static str,
     pub(crate) entries: u64,
+    /// Whether that number is written on it.
+    pub(crate) shows_count: bool,
     /// The end of its trail, relative to the message.
     pub(crate) tail: Point,
     /// Whether it will be lost in flight.
@@ -109,7 +110,7 @@ impl Mark {
     fn body(&self) -> Item {
         let Some(says) = &self.says else {
             let target = disc("hit", Point::ORIGIN, 13.0).role(Role::Hollow);
-            return list([target, emblem(self.kind, if self.dim { 0 } else { self.entries })]);
+            return list([target, emblem(self.kind, if self.shows_count { self.entries } else { 0 })]);
         };
         let (width, at) = (label_width(says), Point::new(self.shift, self.lift));
         if let Some(Shape(draw)) = self.shape {

@@ -225,6 +225,7 @@ impl Stage<'_> {
             kind: message.kind,
             what: page.language.message_in(scene.lab, message.kind, message.kind_name),
             entries: message.entries,
+            shows_count: !scene.layout.told && !(own.is_dim)(message),
             tail,
             doomed: message.breaks_us.is_some(),
             held: message.held && !scene.view.manual,
