@@ -27,7 +27,7 @@ test("a crash is seen across the picture, and in each layer alone", () =>
     await seek(page, 4);
     assert.match(await node(page, "n3").textContent(), /down.*off the ring/);
     assert.match(await page.locator(".stage .unit:has(.leader)").textContent(), /leader.*term [2-9]/);
-    assert.match(await node(page, "n1").locator(".pulses .bad").textContent(), /^n3 failed, say [56]\/6 detectors/);
+    assert.match(await node(page, "n1").locator(".pulses .bad").textContent(), /^n3: failed/);
     await assertAccessible(page);
     await page.locator("[data-layer=detectors]").press("Enter");
     await page.waitForSelector(".stage .detector-node");

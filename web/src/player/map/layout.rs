@@ -406,7 +406,7 @@ mod tests {
             assert_eq!((layout.width, layout.height), room.upright());
             for (place, site) in Chart::of(&layout).expect("it is a map").places() {
                 let (server, dot) = (layout.place(site.nodes[0]), site.dot.expect("it has one"));
-                assert!(server.distance(dot) < 80.0, "{place} in {size_px:?}");
+                assert!(server.distance(dot) < 80.0, "{size_px:?}: {place} at {server:?}, {dot:?}");
                 assert!(
                     site.nodes != [1] || (server.y - dot.y).abs() < 25.0,
                     "Singapore's latitude"

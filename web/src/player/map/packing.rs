@@ -141,6 +141,8 @@ fn best_spot(
                 let nuisance = |(other, anchor): &(Area, Point)| {
                     let crossings = u8::from(crosses(centre, group.anchor, *other))
                         + u8::from(crosses(other.card().centre(), *anchor, spot));
+                    // A line that passes a group of its own place misleads nobody.
+                    let crossings = if *anchor == group.anchor { 0 } else { crossings };
                     let gap = gap(spot, *other);
                     let crowding = 3.0 * (wanted_gap - gap).max(0.0);
                     (gap >= MIN_GAP).then(|| crowding + CROSSING_COST * f64::from(crossings))

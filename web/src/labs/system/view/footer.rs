@@ -1,13 +1,15 @@
 //! The line below a layer that is shown alone. It leads back to the whole system, and in a story it
 //! relates the layer to the shop.
 
+use lockstep_core::lab::{Lab, NodeName};
+
 use crate::labs::system::geometry::{self, LINE};
 use crate::labs::system::update::Sight;
 use crate::labs::system::view::texts::two_tones;
 use crate::labs::system::{orders, own};
 use crate::labs::{Action, Shown};
 use crate::shared::geometry::{Area, Form};
-use crate::shared::picture::{Font, Item, Role, group, list, paragraph, rect};
+use crate::shared::picture::{Font, Item, Role, group, list, paragraph, rect, text};
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
@@ -33,6 +35,14 @@ fn remarks(shown: &Shown<'_>, line: Area) -> Item {
     // A script that sold nothing says nothing about this moment, once it has ended.
     let order =
         orders::featured(shown).filter(|it| !it.route.is_lock_only || it.timing.stage.is_some());
+    // Raft's picture has only the machines, so the shop stands before its order.
+    let card = Area::new(line.left, line.top - 9.0, 26.0, 18.0);
+    let shop = (scene.layout.lab == Lab::Raft).then(|| {
+        let name = order.map_or(NodeName::Client(1), |order| order.shop);
+        let label = text("", card.centre(), Font::BOLD, &name.to_string());
+        group("party", [rect("figure", card, 4.0).role(Role::Body), label]).role(Role::Node(name))
+    });
+    let line = if shop.is_some() { line.inset(16.0, 0.0).shifted(16.0, 0.0) } else { line };
     let indent = (Font::PLAIN.width(&key) + 20.0).min(line.width / 2.0);
     let [first, second] = match scene.layout.form {
         _ if order.is_none() => [line; 2],
@@ -54,5 +64,5 @@ fn remarks(shown: &Shown<'_>, line: Area) -> Item {
     // A shorter key omits the layer's name, and then all but its first fact.
     let facts = key.split_once(" · ").map_or(key.as_str(), |(_, facts)| facts);
     let forms = [&key, facts, facts.split(" · ").next().unwrap_or(facts)].map(|it| ["", it]);
-    list([two_tones(["minor"; 2], first, Font::PLAIN, &forms), status.into()])
+    list([shop.into(), two_tones(["minor"; 2], first, Font::PLAIN, &forms), status.into()])
 }
