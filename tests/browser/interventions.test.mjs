@@ -135,7 +135,7 @@ test("a link is cut by dragging from one server to another, one way with Shift, 
     await seek(page, 0.6);
     const at = async (name) => middle(server(page, name));
     await drag(page, await at("n1"), await at("n3"), async () => {
-      assert.equal(await page.locator("line.drag.aims").count(), 1);
+      assert.equal(await page.locator(".drag.aims").count(), 1);
       await page.getByText("Release to cut n1 ↔ n3.").waitFor();
       await shoot(page, "drag-cut");
     });

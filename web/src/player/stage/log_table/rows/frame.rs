@@ -56,7 +56,7 @@ pub(super) fn wires(run: &Run, rows: &LogRows, language: Language) -> Item {
         data.push_str(&format!("H{}m-5-4 5 4-5 4", tenths(disc.left - 2.0)));
         let is_free = view.messages.iter().all(|it| inboxes::row_of(it) != server.node);
         let node = server.name;
-        let at = Point::new(inbox.column(1, 2).middle(), y - 8.0);
+        let at = Point::new(inbox.column(0, 2).middle(), y - 8.0);
         let label = || text("index", at, Font::PLAIN, &say!(language, "replies to {node}"));
         Some(list([path("reply-line", data), is_free.then(label).into()]))
     };

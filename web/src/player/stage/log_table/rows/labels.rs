@@ -11,8 +11,8 @@ use crate::shared::run::Run;
 use crate::shared::words::messages::paper_name;
 use crate::shared::words::{Language, say};
 
-/// The width of a slot that its tip and its padding take.
-const SLOT_PADDING: f64 = 24.0;
+/// The width of a slot that its tip, its × and its padding take.
+const SLOT_PADDING: f64 = 38.0;
 /// The width of a sender's or a receiver's name before a label.
 const NAME_WIDTH: f64 = 32.0;
 
