@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | `LOCKSTEP_STORIES` | Selects the stories whose names match a regular expression |
 //! | `LOCKSTEP_ALL` | Checks every language, and not only English |
-//! | `LOCKSTEP_SHOTS` | Names a folder that receives each picture and caption as markup, without styles |
+//! | `LOCKSTEP_SHOTS` | Names a folder for the markup of each picture and caption |
 
 use std::path::Path;
 use std::{env, fs};

@@ -6,9 +6,8 @@ use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::shared::geometry::{Lane, Layout, STAGES};
-use crate::shared::picture::{self, group, svg};
-use crate::shared::words::number::tenths;
+use crate::shared::geometry::{Layout, STAGES};
+use crate::shared::picture::{group, line, svg};
 
 /// A faulty link between two nodes, in one direction or both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,24 +58,6 @@ pub(crate) fn Links(props: &LinksProps) -> Html {
         .flat_map(|from| others.clone().filter(move |to| from < *to).map(move |to| (from, to)));
     let links = pairs
         .filter(|(from, to)| layout.talk(*from, *to) && whole(*from, *to))
-        .map(|(from, to)| picture::line("link", layout.link(from, to)));
+        .map(|(from, to)| line("link", layout.link(from, to)));
     svg(group("links", links))
-}
-
-pub(crate) fn line(class: &'static str, lane: Lane, key: String) -> Html {
-    if let Some(via) = lane.via {
-        let [from, via, to] = [lane.from, via, lane.to]
-            .map(|point| format!("{} {}", tenths(point.x), tenths(point.y)));
-        return html! { <path {key} {class} d={format!("M{from}Q{via} {to}")} fill="none" /> };
-    }
-    html! {
-        <line
-            {key}
-            {class}
-            x1={tenths(lane.from.x)}
-            y1={tenths(lane.from.y)}
-            x2={tenths(lane.to.x)}
-            y2={tenths(lane.to.y)}
-        />
-    }
 }

@@ -110,7 +110,10 @@ impl Mark {
     fn body(&self) -> Item {
         let Some(says) = &self.says else {
             let target = disc("hit", Point::ORIGIN, 13.0).role(Role::Hollow);
-            return list([target, emblem(self.kind, if self.shows_count { self.entries } else { 0 })]);
+            return list([
+                target,
+                emblem(self.kind, if self.shows_count { self.entries } else { 0 }),
+            ]);
         };
         let (width, at) = (label_width(says), Point::new(self.shift, self.lift));
         if let Some(Shape(draw)) = self.shape {

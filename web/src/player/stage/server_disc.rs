@@ -10,12 +10,12 @@ use crate::player::stage::node::{Node, Outline};
 use crate::player::stage::server::{Label, cell, state, term_class, votes};
 use crate::player::stage::view::BEAD_RADIUS;
 use crate::shared::geometry::{Area, Form, LOG_DROP, Layout, Point, RING_GAP};
-use crate::shared::picture::signs::{self, Lead, Outage};
+use crate::shared::picture::signs::{self, Lead, Outage, timer};
 use crate::shared::picture::{Font, Item, Role, disc, fitted, group, list, path, rect, text};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_class;
-use crate::shared::words::number::{fraction, real, whole};
+use crate::shared::words::number::{fraction, real};
 use crate::shared::words::{Language, say};
 
 /// The radius from which a disc has room for its term.
@@ -80,15 +80,6 @@ pub(super) fn rim(server: &ServerView, radius: f64, now_us: u64) -> Item {
         (_, Some(left_us)) => timer(radius + 4.0, fraction(0, server.lease_us, left_us)),
         (None, None) => Item::default(),
     }
-}
-
-/// Draws the fraction of a timer that is left, clockwise from the top.
-fn timer(radius: f64, left: f64) -> Item {
-    disc("timer", Point::ORIGIN, radius)
-        .role(Role::Hollow)
-        .with("pathLength", "1000")
-        .with("transform", "rotate(-90)")
-        .with("stroke-dasharray", format!("{} 1000", whole(left * 1_000.0)))
 }
 
 /// Draws the inside of a disc: the name, one of the forms of the term, and a candidate's votes.

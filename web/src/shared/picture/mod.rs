@@ -1,8 +1,8 @@
 //! A picture as a plain value: a tree of groups, boxes, discs, paths and measured texts.
 //!
-//! A lab builds an [`Item`] with the functions of this module, and [`svg`] draws it. Each part knows
-//! its bounds and its [`Role`], so messages find free places, and a test finds unreadable text,
-//! without a browser. Style sheets give the classes their colours, and change no geometry.
+//! A lab builds an [`Item`] with the functions of this module, and `svg` draws it. Each part knows
+//! its bounds and its role, so messages find free places, and a test finds unreadable text, without
+//! a browser. Style sheets give the classes their colours, and change no geometry.
 
 #[cfg(test)]
 pub(crate) mod findings;

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, Role, disc, group, path, raw, rect, text};
+use crate::shared::words::number::whole;
 use crate::shared::words::{Language, tr};
 
 /// The radius of an outage's badge.
@@ -77,6 +78,15 @@ pub(crate) enum Lead {
 pub(crate) fn entry(area: Area, is_committed: bool, content: Item) -> Item {
     let class = if is_committed { "entry committed" } else { "entry stored" };
     group(class, [rect("", area, (area.height / 5.0).min(5.0)).role(Role::Sign), content])
+}
+
+/// Draws the fraction of a timer that is left, clockwise from the top.
+pub(crate) fn timer(radius: f64, left: f64) -> Item {
+    disc("timer", Point::ORIGIN, radius)
+        .role(Role::Hollow)
+        .with("pathLength", "1000")
+        .with("transform", "rotate(-90)")
+        .with("stroke-dasharray", format!("{} 1000", whole(left * 1_000.0)))
 }
 
 /// Returns the width of a [`tag`].

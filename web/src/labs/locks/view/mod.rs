@@ -1,7 +1,7 @@
 //! The lock lab's picture, and its pages of the side panel.
 //!
 //! - `table`: the padlocks with their holders and lines;
-//! - `graph`, `reasons`, `deadlock`, `client`: the wait-for graph's arrows, labels, circle and nodes;
+//! - `graph`, `reasons`, `deadlock`, `client`: the parts of the wait-for graph;
 //! - `card`, `badge`, `keys`: the texts and the buttons of a client;
 //! - `vault`, `strip`: the store, and Raft with the collector;
 //! - `label`: the labels of messages;

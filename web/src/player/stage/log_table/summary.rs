@@ -18,7 +18,7 @@ impl Summary {
     pub(super) fn title(self, language: Language) -> &'static str {
         match self {
             Self::Members => tr!(language, "Members"),
-            Self::Applied => tr!(language, "State"),
+            Self::Applied => tr!(language, "Applied"),
         }
     }
 
