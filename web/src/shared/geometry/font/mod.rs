@@ -81,7 +81,7 @@ impl Font {
     }
 
     /// Breaks a text into lines. The last one takes the rest.
-    fn wrap<'a>(self, text: &'a str, room: f64, max_lines: usize) -> Vec<&'a str> {
+    fn wrap(self, text: &str, room: f64, max_lines: usize) -> Vec<&str> {
         let (mut lines, mut rest) = (Vec::new(), text.trim());
         while lines.len() + 1 < max_lines && !self.fits(rest, room) {
             let fitting = breaks(rest).take_while(|end| self.fits(rest[..*end].trim_end(), room));
