@@ -12,8 +12,8 @@ const names = IS_ALL ? STORIES.map(({ name }) => name) : LONGEST;
 
 const ANSWER = "[role=group][aria-label^='Your guess'] .button";
 
-for (const [width, height, least] of [[390, 664, [390, 340]], [360, 640, [360, 340]], [1280, 720, [1248, 436]]]) {
-  test(`at ${width} × ${height} the room keeps its size, and no question scrolls`, () =>
+for (const [width, height, least] of [[390, 664, [390, 340]], [360, 640, [360, 340]], [750, 340, [360, 340]], [1280, 720, [1248, 436]]]) {
+  test(`at ${width} × ${height} the room keeps its size and Next its place, and no question scrolls`, () =>
     withPage({ width, height, fresh: true }, async (page) => {
       await open(page, { told: true });
       const faults = [];
@@ -24,8 +24,9 @@ for (const [width, height, least] of [[390, 664, [390, 340]], [360, 640, [360, 3
             // At a desk, the lanes of futures take room from the picture.
             const room = document.querySelector(".telling:not(:has(> * > .story-player + .futures-course)) .room");
             const { scrollHeight, clientHeight } = document.querySelector(".sheet") ?? document.documentElement;
+            const { top } = document.querySelector(".next").getBoundingClientRect();
             const asks = Boolean(document.querySelector(answer));
-            return { size: room && [room.clientWidth, room.clientHeight], hidden: scrollHeight - clientHeight, asks };
+            return { size: room && [room.clientWidth, room.clientHeight, Math.round(top)], hidden: scrollHeight - clientHeight, asks };
           }, ANSWER);
           first ??= size;
           if (size?.some((px, axis) => px < least[axis] || px !== first[axis])) faults.push(`${name}, ${step}: ${size} after ${first}`);
