@@ -15,7 +15,7 @@ use crate::app::languages;
 use crate::app::model::{Dialog, Model, Notice, PerRun};
 use crate::app::parts::lazy_ui;
 use crate::app::screen;
-use crate::app::update::visit::visit;
+use crate::app::update::visit::{is_told, visit};
 use crate::app::update::{gate, playing, say};
 use crate::labs::sweep::Sweep;
 use crate::labs::{first_run, skip_start};
@@ -227,9 +227,10 @@ fn read(model: &mut Model, answer: Answer) -> Vec<Effect> {
                 return effects;
             }
             let scenario = Scenario::decode(&link);
-            if let Some(is_told) = scenario.as_ref().ok().and_then(features::saved_screen::is_told)
+            if let Ok(run) = &scenario
+                && features::saved_screen::is_told(run).is_some()
             {
-                model.story = is_told.then(Telling::default);
+                model.story = is_told(model, run).then(Telling::default);
             }
             // Only the laboratory shows metrics.
             if scenario.as_ref().is_ok_and(|run| run.metrics) {

@@ -10,14 +10,15 @@ use yew::Callback;
 
 use crate::app::action::{Action, Open, Page};
 use crate::app::model::Model;
-use crate::app::update::tests::{act, fragment, of_lab, page, seek, settle};
+use crate::app::update::tests::{act, fragment, of_lab, open_file, page, seek, settle};
 use crate::app::view::rendered::{self, Rendered};
 use crate::app::view::stage_card;
 use crate::labs::system::update::Sight;
 use crate::labs::{self, choice};
 use crate::player::map;
-use crate::screens::story::Action::{Tell, To};
-use crate::screens::story_editor::{Action as Edit, Field};
+use crate::screens::story::Action::{Controls, Halt, Next, Tell, To};
+use crate::screens::story::controls::play_action;
+use crate::screens::story_editor::{Action as Edit, Field, notes};
 use crate::shared::run::Selection;
 use crate::shared::run::embed::Embed;
 use crate::tools::inspect::Tab;
@@ -181,4 +182,96 @@ fn every_lab_opens_with_any_panel_and_an_event_that_never_happened() {
             assert!(!Rendered::of(&model).texts("main").is_empty());
         }
     }
+}
+
+/// Opens a run whose only step has this `show`.
+fn showing(lab: Lab, show: Show) -> Model {
+    let mut run = labs::first_story(lab).in_english();
+    run.captions.truncate(1);
+    (run.captions[0].ask, run.captions[0].show) = (None, Some(show.into()));
+    visited(&run.encode())
+}
+
+#[test]
+fn a_subject_needs_no_observer() {
+    let pair = |observer| {
+        let (picture, subject) = (Some(Picture::Pair), Some(NodeId(0)));
+        drawing(&showing(Lab::Detectors, Show { picture, subject, observer, ..Show::default() }))
+    };
+    assert!(pair(None) == pair(Some(NodeId(1))));
+}
+
+#[test]
+fn the_cache_laboratory_always_has_its_switches() {
+    let mut model = showing(Lab::Cache, Show::default());
+    does(&mut model, Action::Story(Tell(false)));
+    model.run.focus.picture = Some(Picture::Cards);
+    labs::arrange(&mut model.run);
+    assert!(model.run.scene.layout.cache().unwrap().bar.height > 0.0);
+}
+
+#[test]
+fn the_lease_stays_on_offer_when_the_servers_are_opened() {
+    let mut model = visited("story=lock-bug-expire-unchecked");
+    does(&mut model, of_lab(labs::Action::ShowLease(false)));
+    does(&mut model, of_lab(labs::Action::ShowRaft(true)));
+    assert!(drawing(&model).contains("lease-switch"));
+}
+
+#[test]
+fn an_asked_log_is_whole_or_ends_with_an_ellipsis() {
+    for (length, is_cut) in [(10, false), (100, true)] {
+        let show =
+            Show { picture: Some(Picture::LogTable), log: vec![7; length], ..Show::default() };
+        let row = Rendered::of(&showing(Lab::Raft, show)).text(".asked-log");
+        assert_eq!([row.matches('7').count() < length, row.contains('…')], [is_cut; 2], "{row}");
+    }
+}
+
+#[test]
+fn an_asked_log_goes_with_its_question() {
+    let mut steps = visited("story=q3-could-this-log-occur").run.captions.to_vec();
+    assert!(steps.iter().flat_map(|step| &step.show).any(|show| !show.log.is_empty()));
+    for nth in (0..steps.len()).rev() {
+        notes::ask(&mut steps, nth, None);
+    }
+    assert!(steps.iter().flat_map(|step| &step.show).all(|show| show.log.is_empty()));
+}
+
+#[test]
+fn a_file_without_captions_is_never_a_story() {
+    let mut model = page();
+    open_file(
+        &mut model,
+        r#"{ "lockstep": 1, "lab": "raft", "seed": 77, "show": { "story": true } }"#,
+    );
+    assert_eq!((model.scenario().seed, model.story.is_some()), (77, false), "{:?}", model.notice);
+}
+
+#[test]
+fn every_embedded_story_can_show_its_timeline() {
+    let embed = Embed::of_query("?embed&controls=speed").unwrap();
+    assert!(Action::Story(Controls(true)).is_allowed(embed));
+}
+
+#[test]
+fn play_pauses_at_once_and_passes_neither_a_question_nor_the_end() {
+    let action = |model: &Model| play_action(model.story.as_ref().unwrap(), &model.run);
+    let mut model = visited("story=first-election");
+    let asks: Vec<bool> = model.run.told_on(0).iter().map(|step| step.ask.is_some()).collect();
+    for step in (0..asks.len()).rev() {
+        does(&mut model, Action::Story(To(step)));
+        assert_eq!(action(&model), (!asks[step] && step + 1 < asks.len()).then_some(Next));
+    }
+    model.run.window.reduced_motion = false;
+    act(&mut model, [Action::Story(Next)]);
+    assert_eq!(action(&model), Some(Halt));
+}
+
+#[test]
+fn a_narrow_clients_name_has_the_whole_operation() {
+    let mut model = visited("story=q3-could-this-log-occur");
+    seek(&mut model, 90_000);
+    std::rc::Rc::make_mut(&mut model.run.scene.layout).card_width = 70.0;
+    assert!(drawing(&model).contains("(writes x=1 "));
 }

@@ -94,7 +94,7 @@ fn shared(model: &mut Model, link: &str) -> Vec<Effect> {
 }
 
 /// Tells whether a shared run is shown as a story.
-fn is_told(model: &Model, run: &Scenario) -> bool {
+pub(super) fn is_told(model: &Model, run: &Scenario) -> bool {
     // Only the laboratory shows a comparison, metrics or a chosen layer.
     let needs_laboratory = compares(run) || run.metrics || run.layer.is_some();
     let is_embedded = model.run.window.embed.is_some();

@@ -82,7 +82,11 @@ fn read(story: Story, screen: Screen, language: Language) -> Vec<String> {
     let is_system = story.section().lab() == Lab::System && screen.form == Form::Narrow;
     let min_text_px = if is_system { MIN_SYSTEM_TEXT_PX } else { screen.min_text_px };
     let (mut faults, mut first_scale) = (Vec::new(), None);
-    for step in 0..steps(&model).len().max(1) {
+    for (branch, step) in places(&model) {
+        if branch != model.run.scene.branch {
+            act(&mut model, [Action::Story(story::Action::Branch(branch))]);
+            settle(&mut model);
+        }
         act(&mut model, [Action::Story(story::Action::To(step))]);
         settle(&mut model);
         let page = rendered::context(&model, Callback::noop());
@@ -94,7 +98,12 @@ fn read(story: Story, screen: Screen, language: Language) -> Vec<String> {
         if screen.form == Form::Narrow && (scale - *first_scale.get_or_insert(scale)).abs() > 0.01 {
             found.push("the scale has changed".to_owned());
         }
-        let place = format!("{}.{}.{}.{}", story.name(), step + 1, screen.name, language.tag());
+        if branch != model.run.scene.branch {
+            found.push("the branch is not shown".to_owned());
+        }
+        let fork = if branch == 0 { String::new() } else { format!("b{branch}-") };
+        let place =
+            format!("{}.{fork}{}.{}.{}", story.name(), step + 1, screen.name, language.tag());
         if let Some(folder) = env::var_os("LOCKSTEP_SHOTS") {
             let markup = rendered::markup(stage_card::drawing(&model, &page), page);
             let file = Path::new(&folder).join(format!("{place}.html"));
@@ -113,6 +122,17 @@ fn open(story: Story, Screen { form, room_px, .. }: Screen, language: Language) 
     act(&mut model, [Action::Open(Open::Story(story))]);
     settle(&mut model);
     model
+}
+
+/// Lists the branch of each caption, and its index among the steps that are told there.
+fn places(model: &Model) -> Vec<(usize, usize)> {
+    let mut places = vec![(0, 0)];
+    for branch in 0..model.run.scene.branches.len() {
+        let steps = model.run.told_on(branch).into_iter().enumerate();
+        places.extend(steps.filter(|(_, it)| it.branch == branch).map(|(step, _)| (branch, step)));
+    }
+    places.dedup();
+    places
 }
 
 /// Lists the English sentence of each step.

@@ -46,10 +46,9 @@ impl Folding {
             let asked = requests(run).filter(|(node, _)| *node == cache.node).map(|(_, line)| line);
             let used = cache.operation.iter().chain(&cache.last).map(|it| it.line);
             let mut lines = cache.copies.iter().map(|copy| copy.line).chain(used).chain(asked);
-            let is_cut = |(from, to): &(NodeName, NodeName)| [*from, *to].contains(&cache.name);
             lines.any(|line| folding.shows_line(line))
                 || is_queried(run, cache.name, Line(only_line.unwrap_or(0)))
-                || run.scene.view.cuts.iter().any(is_cut)
+                || has_fault(run, cache)
                 || run.selection == Some(Selection::Node(cache.node))
         };
         // A line's first home stays, so that its move can be seen.
@@ -78,6 +77,13 @@ pub(super) fn update(run: &mut Run) {
             run.refresh();
         }
     }
+}
+
+/// Tells whether a cache is down or paused, or has a faulty link.
+fn has_fault(run: &Run, cache: &CacheNodeView) -> bool {
+    let view = &*run.scene.view;
+    let mut links = [&view.cuts, &view.clogged, &view.broken, &view.opening].into_iter().flatten();
+    !cache.up || cache.paused || links.any(|(from, to)| [*from, *to].contains(&cache.name))
 }
 
 /// Lists the cache and the line of each request in the run's script.

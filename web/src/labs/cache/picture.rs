@@ -32,7 +32,8 @@ pub(super) fn arrange(run: &mut Run) {
     let wanted = match run.picture() {
         Some(Named::States) => Picture::States,
         Some(Named::AllStates) => Picture::Transient,
-        Some(Named::Cards) => Picture::Cards,
+        // The cards have no switch that leads to the other pictures.
+        Some(Named::Cards) if run.is_told() => Picture::Cards,
         _ if run.is_told() && run.scene.lab != Lab::Cache => Picture::Cards,
         _ if !run.is_told() && names_transient_states(run) => Picture::Transient,
         _ => Picture::States,

@@ -80,7 +80,7 @@ impl Subject {
             self.step = step;
             self.show_step(run);
         }
-        self.choose(run, run.focus.picture, run.focus.observer.zip(run.focus.subject));
+        self.choose(run, run.focus.picture, run.focus.observer, run.focus.subject);
         self.choose_detectors(run);
         self.branches = u8::try_from(run.scene.branches.len()).unwrap_or(u8::MAX).min(MAX_ROWS);
         let is_slow = self.by.contains(&Detector::PhiCassandra) || run.until_us > LONG_RUN_US;
@@ -101,12 +101,21 @@ impl Subject {
         self.is_pair = !needs_grid && (named.is_some() || names.servers == 2);
         self.pair = named.unwrap_or(self.pair);
         if let Some(show) = &step.show {
-            self.choose(run, show.picture, show.observer.zip(show.subject));
+            self.choose(run, show.picture, show.observer, show.subject);
         }
     }
 
     /// Takes over a picture and a pair, as far as they are given.
-    fn choose(&mut self, run: &Run, picture: Option<Picture>, pair: Option<(NodeId, NodeId)>) {
+    fn choose(
+        &mut self,
+        run: &Run,
+        picture: Option<Picture>,
+        observer: Option<NodeId>,
+        subject: Option<NodeId>,
+    ) {
+        // By default the observer stays, unless it would watch itself.
+        let default = if subject == Some(self.pair.0) { self.pair.1 } else { self.pair.0 };
+        let pair = subject.map(|subject| (observer.unwrap_or(default), subject));
         let takes_part = |node| own(&run.scene.view).nodes.iter().any(|it| it.node == node);
         self.is_pair = picture.map_or(self.is_pair, |picture| picture == Picture::Pair);
         self.pair = pair.filter(|it| takes_part(it.0) && takes_part(it.1)).unwrap_or(self.pair);

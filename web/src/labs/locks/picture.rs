@@ -23,7 +23,9 @@ pub(super) fn arrange(run: &mut Run) {
         _ => concerns_raft(run),
     };
     let cast = Cast { is_open, resources: drawn_resources(run), ..places.cast };
-    let cast = Cast { hides_workers: run.is_told() && are_workers_idle(run, cast), ..cast };
+    // Runs side by side share this choice, and the workers of another may be busy.
+    let may_hide = run.is_told() && !run.window.has_columns;
+    let cast = Cast { hides_workers: may_hide && are_workers_idle(run, cast), ..cast };
     if places.cast != cast {
         let mut like = Layout::clone(&run.scene.layout);
         if let Some(own) = &mut like.own {

@@ -95,7 +95,7 @@ impl LabStage for SystemPage {
         layers::stage(layout, view);
     }
 
-    fn names_faults(&self) -> bool {
+    fn names_partition(&self) -> bool {
         true
     }
 

@@ -12,11 +12,13 @@ use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, of_lab, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
+use crate::labs::cache::folding::Folding;
 use crate::labs::system::journey::Journey;
 use crate::labs::system::update::Sight;
 use crate::labs::system::{geometry, orders, own};
 use crate::screens::story;
 use crate::shared::geometry::Form;
+use crate::shared::run::Origin;
 
 /// Opens a run with an order, a deadlock, a crashed worker and a crashed leader.
 fn eventful() -> Model {
@@ -206,5 +208,63 @@ fn messages_leave_and_return_when_a_paused_picture_becomes_the_miniature() {
     for (size_px, has_messages) in [([260, 190], false), ([1_248, 490], true)] {
         model.run.resize(size_px);
         assert_eq!(!model.run.scene.view.messages.is_empty(), has_messages, "{size_px:?}");
+    }
+}
+
+#[test]
+fn a_run_with_fewer_nodes_does_not_take_over_the_folding() {
+    let (shown, mut small) = (on_a_phone("system-demo", 20), page());
+    let file = r#"{ "lockstep": 1, "lab": "system", "config": { "workers": 1, "shops": 1 } }"#;
+    open_file(&mut small, file);
+    small.run.lay_out_like(&shown.run.scene.layout);
+    assert_eq!(small.run.scene.layout.cache().unwrap().folding, Folding::default());
+}
+
+/// Tells a run of so many machines on a phone, shortly after a choice.
+fn told_after(machines: u8, choice: &str, layer: Lab) -> Model {
+    let file = format!(
+        r#"{{ "lockstep": 1, "lab": "system", "seed": 3, "config": {{ "machines": {machines} }},
+        "choices": [{{ "at": "400ms", "client": "n1", "read": "x" }},
+        {{ "at": "900ms", {choice} }}] }}"#
+    );
+    let mut model = on_a_phone("system-tour-1", 1);
+    open_file(&mut model, &file);
+    assert_eq!(model.run.origin, Origin::File, "{:?}", model.notice);
+    act(&mut model, [Action::Story(story::Action::Tell(true))]);
+    seek(&mut model, 950_000);
+    if layer != Lab::System {
+        act(&mut model, [of_lab(crate::labs::Action::System(Sight::Alone(layer)))]);
+    }
+    settle(&mut model);
+    model
+}
+
+#[test]
+fn a_stopped_shop_is_marked_below_raft_and_among_the_caches() {
+    for (layer, part) in [(Lab::Raft, ".order-footer"), (Lab::Cache, "[data-node=c1]")] {
+        let page = Rendered::of(&told_after(3, r#""crash": "c1""#, layer));
+        assert_eq!(page.texts(&format!("{part} .outage-badge")).len(), 1, "{layer:?}");
+    }
+}
+
+#[test]
+fn narrow_machines_keep_their_labels() {
+    for (choice, expected) in [
+        (r#""partition": [["n2"], ["n1", "n3", "n4", "n5"]]"#, "cut off"),
+        (r#""crash": "n1""#, "lost?"),
+        (r#""client": "c1", "run": "lock book x; work 200ms""#, "5/5"),
+    ] {
+        let text = Rendered::of(&told_after(5, choice, Lab::System)).texts(".is-machine").concat();
+        assert!(text.contains(expected), "{expected}: {text}");
+    }
+}
+
+#[test]
+fn idle_workers_are_drawn_beside_other_runs() {
+    let mut model = told_after(3, r#""crash": "c1""#, Lab::Locks);
+    for has_columns in [false, true] {
+        model.run.window.has_columns = has_columns;
+        crate::labs::arrange(&mut model.run);
+        assert_eq!(model.run.scene.layout.locks().unwrap().cast.hides_workers, !has_columns);
     }
 }

@@ -36,8 +36,6 @@ const TITLE_HEIGHT: f64 = 24.0;
 const DOT_CLEARANCE: (f64, f64) = (11.0, 11.0);
 /// The size of a dot for the pointer.
 pub(super) const DOT_SIZE: (f64, f64) = (22.0, 22.0);
-/// The space of the button that switches to the lab's own picture.
-const SWITCH_SIZE: (f64, f64) = (60.0, 32.0);
 
 /// The sizes of nodes.
 #[derive(Clone, Copy, Debug)]
@@ -184,7 +182,6 @@ fn attempt(
     }
     let width = panel.map_or(area.width, |panel| panel.left + panel.width);
     let mut taken: Vec<Area> = dots.iter().map(|dot| Area::around(*dot, DOT_CLEARANCE)).collect();
-    taken.push(Area::new(width - SWITCH_SIZE.0, 0.0, SWITCH_SIZE.0, SWITCH_SIZE.1));
     let inside = Area::new(3.0, 3.0, area.width - 6.0, area.height - 6.0);
     let spots = pack(&groups, inside, &taken, sizes.gap)?;
 

@@ -18,11 +18,22 @@ use crate::shared::words::{Language, tr};
 pub(crate) struct Player {
     /// Whether the run plays, or `None` if it cannot be played.
     pub(crate) is_playing: Option<bool>,
+    pub(crate) press: Press,
     pub(crate) steps: Steps,
     /// The [menu of the speed](super::speed).
     pub(crate) speed: Html,
     /// The handler of "Deliver all", if the run is led by hand.
     pub(crate) deliver: Option<Callback<MouseEvent>>,
+}
+
+/// The effect of pressing Play or Pause.
+#[derive(Debug, Default)]
+pub(crate) enum Press {
+    /// The same as that of the space bar.
+    #[default]
+    Toggle,
+    /// The screen's handler, or `None` if the button is disabled.
+    Custom(Option<Callback<MouseEvent>>),
 }
 
 /// The buttons after Play.
@@ -39,7 +50,13 @@ pub(crate) enum Steps {
 impl Player {
     /// Creates the player of a run that is watched event by event.
     pub(crate) const fn of_events(run: &Run, speed: Html) -> Self {
-        Self { is_playing: Some(run.player.playing), steps: Steps::Events, speed, deliver: None }
+        Self {
+            is_playing: Some(run.player.playing),
+            press: Press::Toggle,
+            steps: Steps::Events,
+            speed,
+            deliver: None,
+        }
     }
 
     /// Draws the parts that an embedded page's controls allow.
@@ -57,7 +74,11 @@ impl Player {
                 true => (tr!(language, "Pause"), paths::PAUSE),
                 false => (tr!(language, "Play"), paths::PLAY),
             };
-            buttons.push(button("play", label, picture, true, send(Play::Toggle)));
+            let onclick = match self.press {
+                Press::Toggle => send(Play::Toggle),
+                Press::Custom(onclick) => onclick,
+            };
+            buttons.push(button("play", label, picture, onclick.is_some(), onclick));
         }
         let mut step = |label, picture, applies, onclick| {
             buttons.push(button("icon-button", label, picture, applies, onclick));

@@ -58,6 +58,7 @@ pub(super) fn card(
             }
         }
     };
+    let full = [request[0].clone(), status[0].clone()];
     let indent = bold.width(&name) + 4.0;
     let (request, status) =
         (fit(plain, request, inner.width - indent), fit(bold, status, inner.width));
@@ -67,10 +68,15 @@ pub(super) fn card(
         text(class, Point::new(inner.left, 9.0), bold, &status),
     ];
     let who = if last.is_some() { say!(language, "client {node}") } else { name };
+    // The name starts with the visible texts, for users of voice control.
+    let mut said = format!("{who} {request} {status}");
+    if full != [request, status] {
+        said = format!("{said} ({})", full.join(" "));
+    }
     Node::new(client.node, Outline::Card(area), outage)
         .draw(run, interventions, page, content)
         .class("client")
-        .named(format!("{who} {request} {status}"))
+        .named(said)
         .at(layout.place(client.node.index()))
 }
 

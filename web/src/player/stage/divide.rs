@@ -10,7 +10,7 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::player::interventions::{Action, Command};
 use crate::player::stage::faults::beside;
-use crate::shared::geometry::{Area, Lane, Layout, Point, RING_GAP};
+use crate::shared::geometry::{Area, Lane, Layout, Point, RING_GAP, STAGES};
 use crate::shared::picture::{Font, Item, group, line, path};
 use crate::shared::ui::Page;
 use crate::shared::words::number::tenths;
@@ -91,7 +91,8 @@ impl Partition {
         let button = group("divide", [border])
             .button(page, Action::Do(Command::Heal))
             .named(tr!(page.language, "Heal the partition"));
-        (button, beside(layout, near, is_upright, text, true))
+        let has_label = layout.is_map() || !STAGES.of(layout.lab).names_partition();
+        (button, has_label.then(|| beside(layout, near, is_upright, text, true)).into())
     }
 }
 

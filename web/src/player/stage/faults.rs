@@ -7,7 +7,7 @@ use yew::classes;
 use crate::player::interventions::Action;
 use crate::player::stage::links::{CutLink, pairs};
 use crate::player::stage::message::within;
-use crate::shared::geometry::{Area, Form, Lane, Layout, Point, STAGES};
+use crate::shared::geometry::{Area, Form, Lane, Layout, Point};
 use crate::shared::picture::{
     Font, Handlers, Item, Role, disc, group, line, list, path, rect, text, title,
 };
@@ -93,9 +93,6 @@ pub(super) fn beside(
     words: &str,
     is_bad: bool,
 ) -> Item {
-    if !layout.is_map() && STAGES.of(layout.lab).names_faults() {
-        return Item::default();
-    }
     let (class, font) =
         if is_bad { ("beside-mark bad", Font::BOLD) } else { ("beside-mark", Font::PLAIN) };
     let half = font.width(words) / 2.0 + 2.0;

@@ -151,10 +151,12 @@ fn strip(view: &LabView, layout: &Layout, server: &ServerView) -> Item {
     list((0..count).map(|nth| {
         let left = pitch * (real(nth) - real(count) / 2.0) + 1.0;
         let area = Area::new(left, layout.radius + LOG_DROP, pitch - 2.0, layout.entry_height);
-        match cell(server, view.last_index + 1 - count + nth).entry {
+        let index = view.last_index + 1 - count + nth;
+        match cell(server, index).entry {
             Some((term, is_committed)) => {
                 signs::entry(area, is_committed, Item::default()).class(term_class(term))
             }
+            None if index < server.first_index => rect("in-snapshot", area, 2.0),
             None => group("no-entry", [rect("", area, 2.0)]),
         }
     }))

@@ -2,10 +2,11 @@
 
 use yew::prelude::*;
 
-use crate::player::playback::controls::{Player, Steps};
+use crate::player::playback::controls::{Player, Press, Steps};
 use crate::player::playback::speed;
 use crate::screens::story::{Action, Telling};
 use crate::shared::run::Run;
+use crate::shared::run::embed::{Control, shows};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::tr;
@@ -17,7 +18,18 @@ pub(crate) fn player(telling: &Telling, run: &Run, page: &Page<Action>) -> Html 
     }
     let steps = Steps::Again(telling.way_behind(run).map(|_| page.on(Action::Again)));
     let is_playing = Some(telling.is_moving());
-    Player { is_playing, steps, speed: tempo(run, page), deliver: None }.draw(run, page)
+    let press = Press::Custom(play_action(telling, run).map(|action| page.on(action)));
+    Player { is_playing, press, steps, speed: tempo(run, page), deliver: None }.draw(run, page)
+}
+
+/// Returns the action of Play or Pause. It never skips a question or leaves the story.
+pub(crate) fn play_action(telling: &Telling, run: &Run) -> Option<Action> {
+    if telling.way.is_some() {
+        return Some(Action::Halt);
+    }
+    let is_past_steps = telling.steps(run).last().is_some_and(|last| last.at <= run.scene.moment);
+    let waits = telling.asked(run).is_some() || is_past_steps && !telling.is_left(run);
+    (!waits && shows(run.window.embed, Control::Step)).then_some(Action::Next)
 }
 
 /// Draws the menu of the speed.

@@ -125,6 +125,8 @@ pub(crate) fn say(notes: &mut Vec<Caption>, nth: usize, text: Wording) {
 
 /// Removes a caption, and the caption that only answered its question.
 pub(crate) fn remove(notes: &mut Vec<Caption>, nth: usize) {
+    // The other captions keep their pictures.
+    notes[nth].show = None;
     ask(notes, nth, None);
     notes.remove(nth);
     repair(notes);
@@ -135,7 +137,29 @@ pub(crate) fn ask(notes: &mut Vec<Caption>, nth: usize, question: Option<Questio
     if nth + 1 < notes.len() && only_answers(notes, nth + 1) {
         notes.remove(nth + 1);
     }
-    notes[nth].ask = question;
+    if notes[nth].ask != question {
+        let had_question = std::mem::replace(&mut notes[nth].ask, question).is_some();
+        if had_question {
+            forget_log(notes, nth);
+        }
+    }
+}
+
+/// Removes the log of a changed question from its caption and from the answering one, unless the
+/// question still names that log.
+fn forget_log(notes: &mut [Caption], nth: usize) {
+    let Some(log) = notes[nth].show.as_ref().map(|show| show.log.clone()) else { return };
+    let words = notes[nth].ask.as_ref().and_then(Question::written);
+    let is_named = words.is_some_and(|words| {
+        let numbers: Vec<Option<u64>> =
+            words.english.split([' ', '?']).map(|word| word.parse().ok()).collect();
+        numbers.split(Option::is_none).any(|row| row.iter().flatten().eq(&log))
+    });
+    for show in notes[nth..].iter_mut().take(2).filter_map(|note| note.show.as_mut()) {
+        if !is_named && show.log == log {
+            show.log.clear();
+        }
+    }
 }
 
 /// Moves a caption to another time. Two captions never share a moment, where one would hide the
@@ -173,7 +197,7 @@ pub(crate) fn repair(notes: &mut Vec<Caption>) {
                 let later_us = (at.time_us + SECOND_US).min(LONGEST_RUN_US);
                 open(notes, branch, Moment::before(later_us));
             } else {
-                notes[nth].ask = None;
+                ask(notes, nth, None);
             }
         }
         nth += 1;

@@ -58,9 +58,8 @@ pub trait LabStage: Debug + Sync {
         false
     }
 
-    /// Tells whether the picture's nodes say what is wrong with their links, so that the marks of
-    /// those links need no labels.
-    fn names_faults(&self) -> bool {
+    /// Tells whether the picture's nodes say that they are cut off, so a partition needs no label.
+    fn names_partition(&self) -> bool {
         false
     }
 

@@ -45,6 +45,15 @@ pub(crate) fn is_authors_exercise(run: &Scenario) -> bool {
     (!run.by_hand.is_empty() || run.first == UNWRITTEN) && run.hand_in.is_none()
 }
 
+/// Returns a run as the releases without `show` stored it.
+pub(super) fn without_shows(run: &Scenario) -> Scenario {
+    let mut bare = run.clone();
+    for step in &mut bare.captions {
+        step.show = None;
+    }
+    bare
+}
+
 /// One version of a draft.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Draft {
@@ -74,6 +83,9 @@ impl Draft {
     /// Returns the draft that a run is, if it is one. Its key ignores the cursor and the view.
     pub(crate) fn of_run(run: &Scenario, origin: Origin) -> Option<Self> {
         let kind = Kind::of(run, origin)?;
+        // Opening a released draft adds its default pictures, which must not change its key.
+        let bare = without_shows(run);
+        let written = if bare.notes_with_pictures() == run.notes() { bare } else { run.clone() };
         let contents = Scenario {
             cursor: None,
             digest: None,
@@ -82,7 +94,7 @@ impl Draft {
             layer: None,
             screen: None,
             expect: Vec::new(),
-            ..run.clone()
+            ..written
         };
         let task = run.exercise.iter().map(|exercise| exercise.task.clone());
         let notes = run

@@ -13,7 +13,7 @@ use lockstep_core::scenario::{Branch, Scenario};
 
 use crate::shared::run::Origin;
 use crate::shared::run::stories;
-use crate::tools::saved::draft::Kind;
+use crate::tools::saved::draft::{Kind, without_shows};
 use crate::tools::saved::link::Inside;
 
 /// The number of last runs that the browser keeps.
@@ -72,10 +72,13 @@ pub(crate) fn is_only_told(run: &Scenario, story: &Scenario) -> bool {
     let [run, story] = &[run, story].map(|it| it.clone().without_built_in_translation());
     let branch = |branch: &Branch| (branch.parent, branch.at, branch.name.clone());
     let by_hand = run.branches.iter().flat_map(|branch| &branch.by_hand).chain(&run.by_hand);
+    let notes = run.notes_with_pictures();
+    let has_notes_of = |other: &Scenario| notes == other.notes_with_pictures();
     by_hand.count() == 0
         && run.branches.iter().map(branch).eq(story.branches.iter().map(branch))
         && (run.seed, &run.first, &run.config) == (story.seed, &story.first, &story.config)
-        && (run.notes_with_pictures(), &run.title) == (story.notes_with_pictures(), &story.title)
+        && run.title == story.title
+        && (has_notes_of(story) || has_notes_of(&without_shows(story)))
         && (&run.breakpoints, &run.beside) == (&story.breakpoints, &story.beside)
 }
 
@@ -280,6 +283,7 @@ mod tests {
     use lockstep_core::sim::time::Moment;
 
     use super::*;
+    use crate::tools::saved::draft::Draft;
 
     #[test]
     fn a_story_is_recognised_with_its_indonesian_but_not_with_an_author_s() {
@@ -306,5 +310,17 @@ mod tests {
         let run = Scenario::decode(&reloaded.place.link).unwrap();
         assert_eq!((run.captions, run.cursor), (story.in_english().captions, cursor));
         assert_eq!(reloaded.view, Some(View::Story));
+    }
+
+    #[test]
+    fn opening_a_released_run_changes_neither_its_story_nor_its_drafts_key() {
+        for story in Story::ALL {
+            let current = story.in_english();
+            let released = without_shows(&current);
+            let opened = Scenario { captions: released.notes_with_pictures(), ..released.clone() };
+            assert!(is_only_told(&opened, &current), "{story:?}");
+            let key = |run: &Scenario| Draft::of_run(run, Origin::Own).map(|draft| draft.key);
+            assert_eq!(key(&opened), key(&released), "{story:?}");
+        }
     }
 }

@@ -58,7 +58,8 @@ fn is_wanted(run: &Run) -> bool {
 /// has been shown.
 pub(super) fn is_offered(run: &Run) -> bool {
     let has_lapsed = || run.scene.view.locks().and_then(|locks| lapsed(run, locks)).is_some();
-    let has_switched = run.focus.picture == Some(Picture::Locks);
+    let is_of_step = step_show(run).is_some_and(|show| show.picture == Some(Picture::Lease));
+    let has_switched = run.focus.picture.is_some_and(|it| it == Picture::Locks || is_of_step);
     is_possible(run) && (has_switched || super::is_shown(run) || has_lapsed())
 }
 

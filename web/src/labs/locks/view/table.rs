@@ -244,7 +244,9 @@ impl<'a> Lock<'a> {
             let is_shown = drawing.places.table.has_notes && !forms[0].is_empty();
             Item::from(is_shown.then(|| fitted(class, at, Font::PLAIN, forms, room)))
         };
-        let wish = note("wish", line, &[&wish, mode_name(language, "s")]);
+        let are_all_shared = seated().all(|it| it.mode == "s");
+        let short = if are_all_shared { mode_name(language, "s") } else { wish.as_str() };
+        let wish = note("wish", line, &[&wish, short]);
         list([note("quiet", body, &[&facts.join(" · ")]), wish])
     }
 

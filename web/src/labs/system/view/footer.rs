@@ -9,6 +9,7 @@ use crate::labs::system::view::texts::two_tones;
 use crate::labs::system::{orders, own};
 use crate::labs::{Action, Shown};
 use crate::shared::geometry::{Area, Form};
+use crate::shared::picture::signs::Outage;
 use crate::shared::picture::{Font, Item, Role, group, list, paragraph, rect, text};
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
@@ -36,13 +37,13 @@ fn remarks(shown: &Shown<'_>, line: Area) -> Item {
     let order =
         orders::featured(shown).filter(|it| !it.route.is_lock_only || it.timing.stage.is_some());
     // Raft's picture has only the machines, so the shop stands before its order.
-    let card = Area::new(line.left, line.top - 9.0, 26.0, 18.0);
-    let shop = (scene.layout.lab == Lab::Raft).then(|| {
-        let name = order.map_or(NodeName::Client(1), |order| order.shop);
-        let label = text("", card.centre(), Font::BOLD, &name.to_string());
-        group("party", [rect("figure", card, 4.0).role(Role::Body), label]).role(Role::Node(name))
-    });
-    let line = if shop.is_some() { line.inset(16.0, 0.0).shifted(16.0, 0.0) } else { line };
+    let name = order.map_or(NodeName::Client(1), |order| order.shop);
+    let (shop, taken) = if scene.layout.lab == Lab::Raft {
+        shop(shown, name, line)
+    } else {
+        (Item::default(), 0.0)
+    };
+    let line = Area { width: line.width - taken, ..line.shifted(taken, 0.0) };
     let indent = (Font::PLAIN.width(&key) + 20.0).min(line.width / 2.0);
     let [first, second] = match scene.layout.form {
         _ if order.is_none() => [line; 2],
@@ -64,5 +65,18 @@ fn remarks(shown: &Shown<'_>, line: Area) -> Item {
     // A shorter key omits the layer's name, and then all but its first fact.
     let facts = key.split_once(" · ").map_or(key.as_str(), |(_, facts)| facts);
     let forms = [&key, facts, facts.split(" · ").next().unwrap_or(facts)].map(|it| ["", it]);
-    list([shop.into(), two_tones(["minor"; 2], first, Font::PLAIN, &forms), status.into()])
+    list([shop, two_tones(["minor"; 2], first, Font::PLAIN, &forms), status.into()])
+}
+
+/// Draws a shop at the start of `line`, with the badge of its outage. Returns the width taken too.
+fn shop(shown: &Shown<'_>, name: NodeName, line: Area) -> (Item, f64) {
+    let card = Area::new(line.left, line.top - 9.0, 26.0, 18.0);
+    let node = own(&shown.run.scene.view).shop.nodes.iter().find(|(other, _)| *other == name);
+    let outage = node.and_then(|&(_, how)| Outage::of(how != "down", how == "paused"));
+    let parts = [
+        rect("figure", card, 4.0).role(Role::Body),
+        text("", card.centre(), Font::BOLD, &name.to_string()),
+        outage.map(|outage| outage.badge(card.centre().shifted(22.0, 0.0))).into(),
+    ];
+    (group("party", parts).role(Role::Node(name)), if outage.is_some() { 48.0 } else { 32.0 })
 }

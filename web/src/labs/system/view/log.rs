@@ -4,6 +4,7 @@ use lockstep_core::lab::view::{EntryView, RoleView, ServerView};
 
 use crate::labs::system::plan::Shape;
 use crate::labs::system::view::picture::{Picture, shape};
+use crate::labs::system::view::texts::wording;
 use crate::player::stage::server::term_class;
 use crate::shared::geometry::Area;
 use crate::shared::picture::{Font, Item, Role, group, list, rect, signs};
@@ -73,6 +74,7 @@ impl Picture<'_> {
         // A stopped machine may have the entry on its disk, but it takes no part.
         let stored = self.agreeing().filter(|it| it.up).count();
         let all = self.view.servers.len();
+        let mut short = String::new();
         let (tone, said) = match server.role {
             _ if behind > 0
                 && (!server.up || behind >= ENTRIES.into() || server.leader.is_none()) =>
@@ -84,6 +86,7 @@ impl Picture<'_> {
             }
             _ if !server.up => ("minor", tr!(language, "log on disk").to_owned()),
             RoleView::Leader if stored > 0 => {
+                short = format!("{stored}/{all}");
                 let tone = if 2 * stored > all { "good" } else { "busy" };
                 (
                     tone,
@@ -94,8 +97,8 @@ impl Picture<'_> {
             _ => ("", String::new()),
         };
         let font = if tone == "minor" { Font::PLAIN } else { Font::BOLD };
-        let label = (area.width > 80.0).then(|| self.label(tone, area, font, &said));
-        group("log-cells", [list(self.cells(area).map(cell)), label.into()])
+        let label = self.label(tone, area, font, wording(area, [&said, &short]));
+        group("log-cells", [list(self.cells(area).map(cell)), label])
     }
 
     /// Draws the band that joins the copies of the entry with the order's lock request. In columns

@@ -64,7 +64,9 @@ impl Picture<'_> {
             _ => ("minor", say!(language, "term {term}")),
         };
         if area.height <= 0.0 {
-            let forms = [[role, &term], [short, &term], [short, ""]];
+            // The disc shows the role too, but not the fault.
+            let least = if how == "cut off" { ["", term.as_str()] } else { [short, ""] };
+            let forms = [[role, &term], [short, &term], least];
             return two_tones([tone, tone_after], area, Font::BOLD, &forms);
         }
         list([

@@ -8,6 +8,7 @@ use crate::labs::system::geometry::LINE;
 use crate::labs::system::pictures;
 use crate::labs::system::view::picture::Picture;
 use crate::labs::system::view::shelves::{COUNT, MAX_SHOWN};
+use crate::labs::system::view::texts::wording;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, Role, disc, group, list, path};
 use crate::shared::words::number::{real, tenths};
@@ -126,12 +127,13 @@ impl Picture<'_> {
         let homed = items().find(|(item, _)| self.is_home(index, *item));
         let [lost, homed] =
             [lost, homed].map(|it| it.map(|(_, (item, _))| self.language.item(&item.name)));
-        let lost = lost.map(|item| ("bad", say!(self.language, "{item}: lost?")));
-        let homed = homed.map(|item| ("minor", say!(self.language, "home of {item}")));
-        let line = |(nth, (tone, said)): (u8, (&'static str, String))| {
+        let short = tr!(self.language, "lost?");
+        let lost = lost.map(|item| ("bad", say!(self.language, "{item}: lost?"), short));
+        let homed = homed.map(|item| ("minor", say!(self.language, "home of {item}"), ""));
+        let line = |(nth, (tone, said, short)): (u8, (&'static str, String, &str))| {
             let line = area.inset(-3.0, 0.0).shifted(0.0, 9.0 + LINE * f64::from(nth));
-            self.text(tone, line, Font::PLAIN, &[&said])
+            self.text(tone, line, Font::PLAIN, &[wording(area, [&said, short])])
         };
-        list((0..).zip(lost.into_iter().chain(homed)).filter(|_| area.width > 80.0).map(line))
+        list((0..).zip(lost.into_iter().chain(homed)).map(line))
     }
 }

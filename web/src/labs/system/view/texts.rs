@@ -37,6 +37,13 @@ impl Picture<'_> {
     }
 }
 
+/// Chooses the wording of a label for a machine's part. A narrow part gets the first of `forms`
+/// that fits, or an empty one.
+pub(super) fn wording(part: Area, forms: [&str; 2]) -> &str {
+    let fits = |form: &&str| part.width > 80.0 || Font::PLAIN.fits(form, part.width + 6.0);
+    forms.into_iter().find(fits).unwrap_or_default()
+}
+
 /// Writes the first of `forms` that fits along the top of `line`. A form has two parts, each with
 /// its class, and the second is plain.
 pub(super) fn two_tones(

@@ -113,7 +113,9 @@ fn longest_preset(config: &LabConfig) -> usize {
 /// entries show only their terms so that more of them fit.
 pub(crate) fn summary(run: &Run) -> Option<Summary> {
     run.scene.layout.log_table()?;
-    let is_short = longest_preset(run.session.config()) <= MAX_SHORT_LOG;
+    let asked = run.captions.iter().filter(|_| run.is_told()).filter_map(asked::in_question);
+    let longest = asked.map(|log| log.len()).fold(longest_preset(run.session.config()), usize::max);
+    let is_short = longest <= MAX_SHORT_LOG;
     let kind = || if is_about_members(&run.session) { Summary::Members } else { Summary::Applied };
     is_short.then(kind)
 }

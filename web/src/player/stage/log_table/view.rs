@@ -61,7 +61,8 @@ pub(crate) fn table(run: &Run, language: Language) -> Option<Item> {
     }
     let logs =
         Area { left: top.left + NAME_WIDTH, width: top.width - NAME_WIDTH - last_width, ..top };
-    let columns = columns(language, view, wording, logs);
+    let asked = asked::at_cursor(run);
+    let columns = columns(language, view, wording, logs, asked.as_ref().map_or(0, Vec::len));
     let is_selected = |row: &&Row<'_>| run.selection == Some(Selection::Node(row.server.node));
     let band = |row: &Row<'_>| rect("selected-row", row.area.inset(-4.0, 0.0), 4.0);
     let leaders = view.servers.iter().filter(|it| it.up && it.role == RoleView::Leader);
@@ -73,7 +74,7 @@ pub(crate) fn table(run: &Run, language: Language) -> Option<Item> {
         list(rows.iter().map(|row| row.draw(language, &columns, last_width))),
         list(rows.windows(2).filter_map(|two| border(view, &two[0], &two[1]))),
         list(leaders.filter_map(|it| majority(language, view, table, &columns, it))),
-        asked::at_cursor(run).map(|terms| asked_row(language, &columns, &terms, below)).into(),
+        asked.map(|terms| asked_row(language, &columns, &terms, below)).into(),
         key::draw(language, view, table, &columns),
     ];
     Some(group("log-table", parts).with("role", "group").named(language.log_table()))
@@ -95,8 +96,15 @@ fn rows<'a>(view: &'a LabView, twins: &'a [ServerView], table: &LogTable) -> Vec
     rows
 }
 
-/// Chooses the columns that fill the width of `area`. Long logs show their end.
-fn columns(language: Language, view: &LabView, wording: Wording, area: Area) -> Columns {
+/// Chooses the columns that fill the width of `area`. Long logs show their end. `asked` is the
+/// length of the log that a question asks about.
+fn columns(
+    language: Language,
+    view: &LabView,
+    wording: Wording,
+    area: Area,
+    asked: usize,
+) -> Columns {
     let is_term = wording == Wording::Term;
     let fitting = |width: f64| u64::try_from(whole((area.width / width).floor())).unwrap_or(0);
     let index_width = Font::PLAIN.width(&view.last_index.to_string()) + 4.0;
@@ -108,7 +116,7 @@ fn columns(language: Language, view: &LabView, wording: Wording, area: Area) -> 
     let is_long = view.last_index > most && most >= MIN_COLUMNS_WITH_TALLY && !is_term;
     let first =
         (view.last_index + 1 + u64::from(is_long)).saturating_sub(most).max(view.first_index);
-    let used = (view.last_index + 1 - first).max(fitting(AMPLE_TERM_WIDTH));
+    let used = (view.last_index.max(asked as u64) + 1 - first).max(fitting(AMPLE_TERM_WIDTH));
     let count = if is_term { used.clamp(1, most) } else { most };
     let width = area.width / real(count);
     Columns { indexes: first..=first + count - 1, left: area.left, width, wording }
@@ -219,14 +227,18 @@ fn majority(
     fits.then(|| group(classes!("log-copies", entry.committed.then_some("is-enough")), parts))
 }
 
-/// Draws the log that a question asks about, with dashed entries.
+/// Draws the log that a question asks about, with dashed entries. An ellipsis marks a cut end.
 fn asked_row(language: Language, columns: &Columns, terms: &[u64], row: Area) -> Item {
     let entry = |(index, term): (u64, &u64)| {
         let cell = columns.cell(row, index);
+        if index == *columns.indexes.end() && index < terms.len() as u64 {
+            return text("title", cell.centre(), Font::PLAIN, "…");
+        }
         let number = text("entry-term", cell.centre(), Font::BOLD, &term.to_string());
         signs::entry(cell, false, number).class(term_class(*term))
     };
     let entries = (1..).zip(terms).filter(|(index, _)| columns.indexes.contains(index));
-    let parts = [paragraph("", row, Font::BOLD.start(), &["?"]), list(entries.map(entry))];
+    let name = if *columns.indexes.start() > 1 { "? …" } else { "?" };
+    let parts = [paragraph("", row, Font::BOLD.start(), &[name]), list(entries.map(entry))];
     group("log-row asked-log", parts).with("role", "img").named(language.asked_log())
 }
