@@ -60,7 +60,8 @@ for (const [form, window] of variants([["phone", phone]], [["projector", project
       await withPage({ ...window, fresh: true }, async (student) => {
         await open(student, { fragment, told: true });
         await student.getByRole("heading", { name: /^Who is the leader at .* s\?$/ }).waitFor();
-        await student.getByText("Tap a server, or").waitFor();
+        const offer = form === "phone" ? student.getByRole("button", { name: "n5", exact: true }) : student.getByText("Tap a server, or");
+        await offer.waitFor();
         assert.equal(await student.locator(".ask-mark").count(), 5);
         await assertAccessible(student);
         await shoot(student, `author-student-${form}`);

@@ -66,7 +66,9 @@ test("the marks of a cut stand at the nodes that it concerns", () =>
     await visit("cache-partitioned-sharer", 3);
     assert.ok(isWithin(await box(".partition .beside-mark"), await box("[data-node=n2]")), "“cut off” is not on n2's neighbour");
     await visit("applied-twice", 2);
-    assert.ok(isAbove(await box(".message .pill-body"), await box(".cut .hit")), "the answer has not passed the cut");
+    const [client, answer, mark] = await Promise.all(["[data-node=c1]", ".message .pill-body", ".cut .hit"].map(box));
+    const away = ({ x, y, width, height }) => Math.hypot(x - client.x + (width - client.width) / 2, y - client.y + (height - client.height) / 2);
+    assert.ok(away(answer) > away(mark), "the answer has not passed the cut");
   }));
 
 test("on a phone, answers stand below their question, are large enough to tap, and leave the picture legible", () =>

@@ -64,7 +64,8 @@ test("a question is answered by a tap before the lazy UI has loaded", () =>
   }));
 
 test("a shared run plays in the laboratory before the lazy UI has loaded, and goes on after", async () => {
-  const link = await withOwnPage({}, async (page) => {
+  // A link would hold an open side panel, which needs the lazy UI.
+  const link = await withOwnPage({ folded: true }, async (page) => {
     await open(page);
     await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "locks", "seed": 3, "config": { "bugs": ["vote_twice"] } }'));
     await waitFor(page, () => globalThis.lockstep.state().origin === "file");

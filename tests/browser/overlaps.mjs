@@ -90,6 +90,13 @@ function inspect(selector) {
     return shares.some((x) => shares.some((y) => element.isPointInFill(point(x, y).matrixTransform(toShape))));
   }
 
+  // Returns whether a shape is filled anywhere on a slanted text, whose upright box is mostly empty.
+  function fillsSlanted(shape, text) {
+    const [{ x, y, width, height }, toShape] = [text.getBBox(), shape.getScreenCTM().inverse().multiply(text.getScreenCTM())];
+    const isFilled = (along, down) => shape.isPointInFill(new DOMPoint(x + width * along, y + height * down).matrixTransform(toShape));
+    return [0.1, 0.3, 0.5, 0.7, 0.9].some((along) => [0.3, 0.5, 0.7].some((down) => isFilled(along, down)));
+  }
+
   function describe(element) {
     const message = element.closest("[data-message]");
     if (message) return `the message ${quote(message.textContent || message.dataset.message)}`;
@@ -121,7 +128,8 @@ function inspect(selector) {
     if (cause) say(cause);
     const above = texts.slice(nth + 1).find((other) => !other.element.closest(".split") && overlap(text.seen, other.seen) > SLACK_PX);
     const hides = (shape) => isLater(shape.element, text.element) && !shape.element.contains(text.element);
-    const cover = shapes.find((shape) => hides(shape) && fills(shape, text.seen, SLACK_PX));
+    const isMissed = ({ element }) => text.element.getScreenCTM?.().b && element instanceof SVGElement && !fillsSlanted(element, text.element);
+    const cover = shapes.find((shape) => hides(shape) && fills(shape, text.seen, SLACK_PX) && !isMissed(shape));
     if (cover) say(`is under ${describe(cover.element)}`);
     else if (above) say(`is under ${quote(above.data)}`);
     // A text that is mostly on its node's card belongs into it.

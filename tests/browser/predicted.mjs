@@ -8,6 +8,8 @@
 export const findMispredicted = (page) =>
   page.evaluate(() => {
     const SLACK = 1.5;
+    // For a symbol that the font lacks, Chromium may give a canvas another substitute than the page.
+    const SYMBOL_SLACK = 2.5;
     const pen = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
     const texts = /** @type {SVGTextElement[]} */ ([...document.querySelectorAll(".stage text[text-anchor]")]);
     return texts.flatMap((text) => {
@@ -18,6 +20,7 @@ export const findMispredicted = (page) =>
       const halves = ["start", "middle", "end"].indexOf(text.getAttribute("text-anchor") ?? "");
       const left = Number(text.getAttribute("x")) - (halves * width) / 2;
       const error = Math.max(Math.abs(text.getStartPositionOfChar(0).x - left), Math.abs(text.getComputedTextLength() - width));
-      return error > SLACK ? [`“${line}” (${text.classList}) is ${error.toFixed(1)} units off its predicted box`] : [];
+      const slack = SLACK + SYMBOL_SLACK * (line.match(/[→✓]/g)?.length ?? 0);
+      return error > slack ? [`“${line}” (${text.classList}) is ${error.toFixed(1)} units off its predicted box`] : [];
     });
   });

@@ -139,6 +139,8 @@ fn a_released_run_may_expect_a_progress_check_to_hold_that_is_now_overdue() {
 #[test]
 fn a_hand_written_file_that_shows_a_bug_may_also_fail_a_stricter_check() {
     let mut file = expecting_nothing("detector-bug-deaf-to-refutation");
+    // No released file has `show`.
+    file.captions.iter_mut().for_each(|caption| caption.show = None);
     let [failing, _] = mismatches(&file, Origin::HandWritten);
     let others = failing.into_iter().filter(|name| *name != "greatest_counts");
     file.expect = others.map(|name| (Check::named(name).expect(name), Expected::Fails)).collect();
