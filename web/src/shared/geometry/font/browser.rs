@@ -1,5 +1,7 @@
 //! Widths in the reader's font, which a canvas measures.
 
+#![expect(clippy::disallowed_types, reason = "the cache is never iterated, and no run reads it")]
+
 use std::cell::RefCell;
 use std::collections::HashMap;
 
