@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, settled, show, withPage } from "./harness.mjs";
+import { assertAccessible, open, settled, show, site, withPage } from "./harness.mjs";
 import { STORIES, eachStep, tell } from "./legibility.mjs";
 import { IS_ALL } from "./sample.mjs";
 
@@ -64,4 +64,12 @@ test("on a phone, a node's menu and the controls stand below the picture, which 
     await show(page, "speed");
     await page.getByRole("slider", { name: "Speed" }).fill("1");
     await page.getByRole("button", { name: "Speed: 0.5×" }).waitFor();
+  }));
+
+test("in a frame of 640 × 480, the picture has half of the height", () =>
+  withPage({ width: 640, height: 480, fresh: true }, async (page) => {
+    await open(page, { url: `${site.url}?embed`, told: true, fragment: "#story=minority-leader&step=3" });
+    await page.locator(".log-table").waitFor();
+    const { height } = await page.locator(".room").boundingBox();
+    assert.ok(height >= 240, `${height} px`);
   }));
