@@ -3,9 +3,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chooseScenario, open, shoot, state, withPage } from "./harness.mjs";
+import { chooseScenario, open, shoot, showTab, state, withPage } from "./harness.mjs";
 
-const tab = (page, name) => page.getByRole("tab", { name }).click();
 const permissions = ["clipboard-read", "clipboard-write"];
 
 // Plays the story of the leader in the minority to its end: the network has healed, and the logs agree.
@@ -23,11 +22,11 @@ async function playTheStory(page) {
 
 // Finds the write whose outcome its client never learnt, and the event that removed it.
 async function findTheLoss(page) {
-  await tab(page, "Clients");
+  await showTab(page, "Clients");
   await page.waitForFunction(() => {
     return /put x 2[^]*unknown/.test(document.querySelector(".panel").innerText);
   });
-  await tab(page, "Events");
+  await showTab(page, "Events");
   await page.getByLabel("Find text").fill("removes");
   const rows = page.locator(".events li");
   await page.waitForFunction(() => {
@@ -65,7 +64,7 @@ test("a new user finds why an isolated leader's write was lost, and links to its
 test("a write that is pressed tells why it was lost, and leads to where it was removed @quick", () =>
   withPage({}, async (page) => {
     await playTheStory(page);
-    await tab(page, "Clients");
+    await showTab(page, "Clients");
     await page.locator(".operation button", { hasText: "put x 2" }).click();
     await page.waitForSelector(".fate :text('only n4 and n5 had stored it, and 3 of 5 were needed')");
     const steps = page.locator(".fate li");

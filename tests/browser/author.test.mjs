@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, remembered, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, pressEntry, remembered, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
@@ -126,7 +126,7 @@ for (const [form, window] of variants([["phone", phone]], [["projector", project
       await page.locator("#write-sentence").blur();
       await shoot(page, `author-new-${form}`);
       await page.locator('[data-node="n2"]').click();
-      await page.locator(".node-menu").getByRole("button", { name: "Crash" }).click();
+      await pressEntry(page, "Crash");
       await page.locator('.down[data-node="n2"]').click();
       await page.locator(".node-menu").getByRole("button", { name: "Restart" }).waitFor();
       assert.equal(await page.locator("#write-sentence").inputValue(), "n2 crashes.");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLab, compareWith, inEachLab, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, compareWith, inEachLab, open, seek, shoot, show, state, waitFor, withPage } from "./harness.mjs";
 import { findUnreadable } from "./overlaps.mjs";
 import { variants } from "./sample.mjs";
 import { settled } from "./waiting.mjs";
@@ -14,7 +14,7 @@ const button = (page, name) => page.getByRole("button", { name });
 const handSwitch = (page) => page.getByRole("switch", { name: "By hand" });
 const headline = (page) => page.locator("#headline");
 
-// Makes taps: A delivers all, T1 times n1 out, P1 lets n1 propose, V1 takes the first entry of n1's menu, and 1x5 drops a message from
+// Makes taps: A delivers all, T1 times n1 out, P1 lets n1 propose, V1 takes the first verb of n1's menu, and 1x5 drops a message from
 // n1 to n5. Returns the number of clicks.
 async function play(page, words) {
   let clicks = 0;
@@ -29,7 +29,7 @@ async function play(page, words) {
     else if (kind === "P") await click(button(page, `Propose: n${node}`));
     else if (kind === "V") {
       await click(page.locator(`.stage [data-node=n${node}]`));
-      await click(page.locator(".node-menu button"));
+      await click(page.locator(".node-menu .button:not(.main)"));
     } else await click(button(page, new RegExp(`^Drop .* from n${kind} to n${to}`)));
     await page.locator(".move-strip li").nth(moves).waitFor({ state: "attached" });
   }
@@ -41,6 +41,7 @@ for (const [name, options] of variants([["phone", phone]], [["laptop", laptop]])
     withPage(options, async (page) => {
       await open(page);
       await chooseLab(page, "Paxos");
+      if (name === "phone") await show(page, "run");
       await handSwitch(page).click();
       assert.equal(await play(page, "P1 A P3 A T1 A T3 A T1 A A"), 11);
       const { digest } = await state(page);

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, open, seek, settled, shoot, show, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, settled, shoot, show, showTab, state, waitFor, withPage } from "./harness.mjs";
 import { eachStep, openStory } from "./legibility.mjs";
 import { variants } from "./sample.mjs";
 
@@ -115,7 +115,7 @@ test("a chosen line paints the lanes, by mouse and by key", () =>
   }));
 
 test("a processor's write and eviction play to their ends, and the headline keeps their reasons @quick", () =>
-  withPage({ width: 1440, height: 900 }, async (page) => {
+  withPage({ width: 1440, height: 900, autoplay: true }, async (page) => {
     await load(page, { ...upgrade, choices: [] });
     await seek(page, 0.01);
     await page.locator(".cache-card [data-node=n3]").click({ position: { x: 14, y: 12 } });
@@ -123,15 +123,15 @@ test("a processor's write and eviction play to their ends, and the headline keep
       await panel(page).getByRole("button", { name }).click();
       await page.locator("#headline", { hasText: headline }).waitFor();
     };
-    await played("write x 1", "n3: I → M, because it writes x.");
+    await played("write x 1", "n3 writes x=1. It has the only copy, which is now Modified.");
     await seek(page, 0.011);
     assert.equal(await stateOf(page, "n3", "x"), "IM_AD");
     await seek(page, 0.1);
     assert.equal(await stateOf(page, "n3", "x"), "M");
-    assert.equal(await page.locator("#headline").innerText(), "n3: I → M, because it writes x.");
+    assert.equal(await page.locator("#headline").innerText(), "n3 writes x=1. It has the only copy, which is now Modified.");
     const { state: seen } = await state(page);
     assert.deepEqual(seen.cache.caches[2].copies[0].words, [1]);
-    await played("evict x", "n3: M → I, because it evicts x and writes it back.");
+    await played("evict x", "n3 evicts x. Its copy was Modified, so it writes it back to memory.");
     await seek(page, 0.101);
     assert.equal(await stateOf(page, "n3", "x"), "MI_A");
   }));
@@ -140,7 +140,7 @@ test("the table fills in, and a cell leads to where it was", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page);
     await seek(page, 0.15);
-    await page.locator("#tab-rules").click();
+    await showTab(page, "Table");
     const told = async (what) => Number(what.exec(await panel(page).locator(".cells-seen").innerText())[1]);
     const count = () => told(/seen (\d+) of/);
     const here = () => told(/(\d+) of them in\s+this run/);
@@ -164,7 +164,7 @@ test("the figures count what was served and what was not", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page);
     await seek(page, 0.15);
-    await page.locator("#tab-clients").click();
+    await showTab(page, "Figures");
     assert.match(await panel(page).innerText(), /hit rate\s+0 %/);
     assert.match(await panel(page).innerText(), /cold/);
   }));
@@ -183,7 +183,7 @@ test("what really has to wait counts as seen, and leads to where it had to", () 
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page, stalled);
     await seek(page, 0.15);
-    await page.locator("#tab-rules").click();
+    await showTab(page, "Table");
     await panel(page).getByRole("button", { name: /^Directory$/ }).click();
     await panel(page).getByRole("button", { name: "S_D × GetS: seen" }).click();
     await panel(page).getByRole("button", { name: "Earlier example" }).click();
@@ -254,7 +254,7 @@ test("what is broken is said first, with the values that show it", () =>
     await seek(page, 0.2);
     const shown = "n2 read x = 0, the last write was 1";
     assert.equal(await page.locator("#headline").innerText(), `“Data value” fails: ${shown}`);
-    await page.getByRole("tab", { name: /^Checks/ }).click();
+    await showTab(page, "Checks");
     await panel(page).locator(".failure", { hasText: shown }).waitFor();
     await assertAccessible(page);
     await shoot(page, "cache-broken");
@@ -315,7 +315,7 @@ for (const [width, height, hasTouch] of variants([[390, 844, true]], [[1440, 900
       await load(page);
       await seek(page, 0.15);
       if (hasTouch) await show(page, "details");
-      await page.locator("#tab-rules").click();
+      await showTab(page, "Table");
       await panel(page).getByRole("button", { name: "Enlarge" }).click();
       const dialog = page.getByRole("dialog", { name: "Transition table" });
       const cell = dialog.getByRole("button", { name: /send GetM → SM_AD \(seen\)/ });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, shoot, show, state, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, shoot, show, state, withPage } from "./harness.mjs";
 import { eachStep, measure, openStory } from "./legibility.mjs";
 
 const TRANSFER = JSON.stringify({
@@ -24,8 +24,8 @@ test("a coordinator that is crashed after the votes blocks the participants, who
     assert.equal(await page.locator(".key-moment title").textContent(), "commit point of T1");
     await seek(page, 0.24);
     await card(page, "coordinator").click();
-    await page.getByRole("button", { name: /^Crash/ }).click();
-    await choose(page, "run", "Operation");
+    await page.locator("[data-key=crash]").click();
+    await page.keyboard.press("o");
     await page.locator(".asking [type=submit]").click();
     await seek(page, 1.2);
     assert.equal((await state(page)).state.facts.in_doubt, "n1 n2 n3");

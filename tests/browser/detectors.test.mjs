@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, settled, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 const crash = {
@@ -67,7 +67,7 @@ test("a node shows how silent the others are, and the table who thinks what", ()
     const panel = page.getByRole("tabpanel");
     assert.equal(await panel.locator(".silence").count(), 3);
     assert.ok((await panel.locator(".silence .curve.by-phi").first().getAttribute("d")).length > 100);
-    await page.locator("#tab-logs").click();
+    await showTab(page, "Opinions");
     await panel.getByRole("button", { name: "φ", exact: true }).click();
     assert.equal(await panel.locator("td.given-up").count(), 3, "all others have given n3 up");
     await panel.getByRole("button", { name: "SWIM" }).click();
@@ -91,7 +91,7 @@ for (const [theme, width, height] of variants([["dark", 390, 844]], [["light", 1
 test("what other settings cost is found out while one watches, and can be stopped", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page);
-    await page.locator("#tab-clients").click();
+    await showTab(page, "Figures");
     const panel = page.getByRole("tabpanel");
     // A worker that does not come is waited for, until nobody wants to.
     await page.route(/worker-.*wasm/, () => {});

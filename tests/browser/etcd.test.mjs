@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, withPage } from "./harness.mjs";
+import { assertAccessible, open, pressEntry, seek, shoot, showTab, state, withPage } from "./harness.mjs";
 
 const button = (page, name) => page.getByRole("button", { name });
 const roles = async (page) => (await state(page)).state.servers.map((server) => server.role);
@@ -45,7 +45,7 @@ test("a read at a member that is cut off is named as stale", () =>
     await page.getByRole("combobox", { name: "at server" }).selectOption({ label: "n3" });
     await page.locator(".tools.asking [type=submit]").click();
     await seek(page, 0.6);
-    await page.getByRole("tab", { name: "Checks" }).click();
+    await showTab(page, "Checks");
     const report = await page.locator(".check-reports > .reports li.stale").innerText();
     assert.match(report, /stale read.*The read at 0\.500 s was stale: c1 get x → 1\./s);
     assert.equal(await page.locator(".check-reports li.fails").count(), 0);
@@ -57,7 +57,7 @@ test("a disk hangs, slows down and recovers @quick", () =>
     await openRun(page, { servers: 3, load: { every: "100ms" } }, []);
     await seek(page, 0.3);
     await page.locator(".stage [data-node=n1]").click();
-    await page.locator(".node-menu").getByRole("button", { name: "Disk" }).click();
+    await pressEntry(page, "Disk");
     await button(page, "Hang").click();
     await page.getByRole("img", { name: "Hung disk: n1." }).waitFor();
     await page.locator("[aria-live]", { hasText: "n1's disk hangs." }).waitFor({ state: "attached" });

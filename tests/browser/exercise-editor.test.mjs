@@ -41,6 +41,7 @@ test("an exercise is played, tested and handed out, and its draft survives Back 
     await next("task");
 
     await button("Copy the link").click();
+    await page.getByText("More results of the test").click();
     await page.getByText("It works in all 40 student variants").waitFor();
     await page.getByText(/As a recipe, .* passes in \d+ of \d+/).waitFor();
     await assertAccessible(page);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, shoot, started, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, settled, shoot, started, withPage } from "./harness.mjs";
 import { findUnreadable } from "./overlaps.mjs";
 import { variants } from "./sample.mjs";
 
@@ -48,17 +48,17 @@ const smallestText = (page) =>
 /** Returns the farthest that the page, or any part of it, can be scrolled. */
 const scrollRoom = (page) =>
   page.evaluate(() => {
-    const parts = [document.documentElement, ...document.querySelectorAll(".exercise, .scrolls .pane")];
+    const parts = [document.documentElement, ...document.querySelectorAll(".exercise, .exercise-task, .exercise-goal, .scrolls .pane")];
     return Math.max(...parts.flatMap((it) => [it.scrollHeight - it.clientHeight, it.scrollWidth - it.clientWidth]));
   });
 
 for (const language of variants(["en"], ["id", "zh"])) {
   test(`the exercises by hand fit a phone without scrolling, and have no text below 11 px: ${language} @quick`, () =>
-    withPage({ width: 390, height: 844, fresh: true, language }, async (page) => {
+    withPage({ width: 390, height: 664, fresh: true, language }, async (page) => {
       for (const name of ["blocked-by-hand", "duelling-proposers", "last-to-stand", "figure-8-by-hand"]) {
         await start(page, name);
         const room = await page.locator(".room").boundingBox();
-        assert.ok(room.width >= 366 && room.height >= 470, `${name}: ${room.width} × ${room.height}`);
+        assert.ok(room.width >= 366 && room.height >= 400, `${name}: ${room.width} × ${room.height}`);
         const first = name === "figure-8-by-hand" ? ".timer-button" : ".deliver-all";
         for (const target of [first, ".deliver-all", ".deliver-all", ".exercise-check"]) {
           await page.locator(target).first().click();
@@ -75,7 +75,7 @@ for (const language of variants(["en"], ["id", "zh"])) {
 }
 
 test("a student solves an exercise on a phone, reloads, and hands in a link that opens the same work @quick", () =>
-  withPage({ width: 390, height: 844, fresh: true }, async (page) => {
+  withPage({ width: 390, height: 664, fresh: true }, async (page) => {
     await open(page, { told: true });
     await page.locator(".door", { hasText: "Exercises" }).click();
     await page.locator(".exercise-list").first().waitFor();
@@ -97,7 +97,7 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     await page.getByText("Goal reached with 1 move.").waitFor();
     await button(page, "Hand in").click();
     await page.getByText("You hand in as student A11.2021.13456.").waitFor();
-    assert.ok((await button(page, "Copy my link").boundingBox()).y < 800, "the whole form is in view");
+    assert.ok((await button(page, "Copy my link").boundingBox()).y < 620, "the whole form is in view");
     // On a slow device, keys come faster than they are drawn.
     const [device, explanation] = [await page.context().newCDPSession(page), "<i>The old leader</i> has not heard of the new term."];
     await device.send("Emulation.setCPUThrottlingRate", { rate: 8 });
@@ -106,7 +106,7 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     assert.equal(await page.getByLabel("Explain your moves").inputValue(), explanation);
     await page.reload();
     await started(page);
-    await page.getByText("Goal reached with 1 move.").waitFor();
+    await page.getByText("Goal reached with 1 move.").waitFor({ state: "attached" });
     await button(page, "Copy my link").click();
     const link = await page.locator("#hand-in-link").inputValue();
     await page.getByText("Do not paste the link into a PDF report").waitFor();
@@ -154,14 +154,13 @@ test("an attempt is continued from the list and in another tab, and starting aga
   }));
 
 test("on a phone, an error stands at its field, and Check shows the whole picture of the deadlock", () =>
-  withPage({ width: 390, height: 844, fresh: true }, async (page) => {
+  withPage({ width: 390, height: 664, fresh: true }, async (page) => {
     await start(page, "cycle-of-three");
     await fillRequest(page, "Run", "c1", "lock");
     await assertInSight(page, "#move-help");
     await page.locator(".move-text input").fill("lock stock x; work 100ms; lock ledger x");
     await page.keyboard.press("Enter");
-    await fillRequest(page, "Run", "c3", "lock ledger x; work 100ms; lock orders x");
-    await page.keyboard.press("Enter");
+    for (const name of ["Run", "c3", "Lock ledger", "Lock orders", "Make the move"]) await button(page, name).last().click();
     await button(page, "Check").click();
     await page.getByRole("button", { name: /The goal is met at/ }).waitFor();
     assert.equal(await page.locator(".stage .wait.lit").count(), 3);
@@ -175,7 +174,8 @@ test("on a phone turned sideways, the picture stands beside the moves", () =>
   withPage({ width: 844, height: 390 }, async (page) => {
     await open(page, { fragment: "#exercise=two-leaders", told: true });
     await button(page, "Practise without a number").click();
-    await button(page, "+10 ms").click();
+    for (const name of ["Goal", "Speed: Normal", "+10 ms"]) await button(page, name).click();
+    await page.keyboard.press("Escape");
     await button(page, "Time out").click();
     await page.locator(".node-chip", { hasText: "n2" }).click();
     await shoot(page, "exercise-sideways");
@@ -207,7 +207,8 @@ test("an exercise of another lab opens from its address, the search and the cour
 test("blocked-by-hand takes at most 30 keys, and a guess leaves the focus on Next", () =>
   withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
     let keys = 0;
-    const press = (key) => (keys++, page.keyboard.press(key));
+    // The focus moves on only once a move has been drawn.
+    const press = (key) => (keys++, page.keyboard.press(key).then(() => settled(page)));
     const keyTowards = (it) => {
       if (it === document.activeElement) return "Enter";
       return it.compareDocumentPosition(document.activeElement) & Node.DOCUMENT_POSITION_FOLLOWING ? "Shift+Tab" : "Tab";

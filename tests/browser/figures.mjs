@@ -142,7 +142,8 @@ await describe();
 print("playing at 1×, the whole run in view", await play(1));
 print("scrubbing over the whole run", await scrub());
 await seek(LONG_S);
-await page.getByRole("tab", { name: "Clients" }).click();
+await page.locator("#tab-results").click();
+await page.locator("#section-clients").click();
 print("playing at 1×, with the list of operations", await play(1));
 
 async function toggleHeartbeats() {

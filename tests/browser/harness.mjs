@@ -143,7 +143,6 @@ export async function unfold(page, name) {
 const OPENERS = {
   more: ".page-menu > button",
   run: ".chooser > button",
-  network: ".faults > button",
   view: ".pictures > button",
   speed: ".skip > button",
   controls: ".to-controls",
@@ -154,6 +153,8 @@ const OPENERS = {
 // Opens menus, the details or the timeline's lanes, unless they are open: see `OPENERS`.
 export async function show(page, ...parts) {
   for (const part of parts) {
+    // A phone's laboratory shows the speed along with the lanes.
+    if (part === "speed" && (await page.locator(".transport.compact").count())) await show(page, "lanes");
     const button = page.locator(OPENERS[part]);
     if ((await button.getAttribute("aria-expanded")) === "false") await button.click();
     await button.and(page.locator("[aria-expanded=true]")).waitFor();
@@ -166,13 +167,32 @@ export async function choose(page, menu, name) {
   await page.locator(".dropdown-panel").getByRole("button", { name }).click();
 }
 
-// Presses a button in the open panel of settings: that of a pane, or one below the form.
+// Presses an entry in the open menu of a node, through More if need be.
+export async function pressEntry(page, name) {
+  const menu = page.locator(".node-menu");
+  const entry = menu.getByRole("button", { name });
+  await menu.waitFor();
+  while (!(await entry.count())) {
+    await menu.locator(".more-entries").click();
+    await settled(page);
+  }
+  await entry.click();
+}
+
+// Applies the form of settings to the run of this name, such as "a new run".
+export async function applySettings(page, label) {
+  await page.locator(".settings .dialog-foot select").selectOption({ label });
+  await pressInSettings(page, "Apply");
+}
+
+// Presses a button in the open panel of settings.
 export const pressInSettings = (page, name) =>
   page.locator("dialog.settings").getByRole("button", { name, exact: true }).click();
 
-// Opens the panel of settings from the run's menu, at the form or at the pane of this name.
+// Opens the panel of settings, at the form or at the pane of this name. A phone has its button in the run's menu.
 export async function showSettings(page, pane) {
-  await choose(page, "run", /^Settings/);
+  if (!(await page.locator(".to-settings").count())) await show(page, "run");
+  await page.locator(".to-settings").click();
   if (pane) await pressInSettings(page, pane);
 }
 
@@ -182,11 +202,25 @@ export async function compareWith(page, name, value) {
   await pressInSettings(page, `${name}: Compare with “${value}”`);
 }
 
-// Opens the details at the tab of this name.
+// The sections under each tab of the details, by the names that the labs give them.
+const SECTIONS = {
+  State: ["Inspect", "Replicated log", "List", "Opinions"],
+  Protocol: ["Events", "Rules", "Table", "Terms"],
+  Results: ["Checks", "Clients", "Figures", "Shop"],
+  Explore: ["Notes", "Futures"],
+};
+
+// Opens the details at the section of this English name, on a page in any language.
 export async function showTab(page, name) {
   await show(page, "details");
-  await page.getByRole("tab", { name }).click();
+  const [tab, names] = Object.entries(SECTIONS).find(([, sections]) => sections.includes(name));
+  await page.locator(`#tab-${tab.toLowerCase()}`).click();
+  await page.locator(`#tab-${tab.toLowerCase()}[aria-selected=true]`).waitFor();
+  if (name !== names[0]) await page.locator(".panel-sections button").nth(1).click();
 }
+
+// The sections of the Raft lab's details.
+export const RAFT_SECTIONS = Object.values(SECTIONS).flatMap((names) => names.slice(0, 2));
 
 // Opens a scenario of the current lab, by its value or `{ label }`.
 export async function chooseScenario(page, scenario) {

@@ -3,7 +3,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseScenario, open, pressInSettings, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import {
+  applySettings, assertAccessible, chooseScenario, open, pressInSettings, seek, shoot, showTab, state, waitFor, withPage,
+} from "./harness.mjs";
 
 const messages = async (page) => (await state(page)).state.messages;
 const middle = async (locator) => {
@@ -226,7 +228,7 @@ test("a new run is set up number by number: bounds at the field, warnings, and i
     await field(page, "servers").fill("12");
     await page.locator("#about-servers").getByText("Must be 1–9.").waitFor();
     assert.equal(await field(page, "servers").getAttribute("aria-invalid"), "true");
-    await page.locator("dialog").getByRole("button", { name: "New run" }).click({ force: true });
+    await page.locator("dialog").getByRole("button", { name: "Apply" }).click({ force: true });
     assert.equal((await state(page)).digest, digest, "nothing begins while something is wrong");
     await field(page, "servers").fill("4");
     await page.locator("#about-servers").getByText("tolerates only 1 down").waitFor();
@@ -242,7 +244,7 @@ test("a new run is set up number by number: bounds at the field, warnings, and i
     await field(page, "commit_old_term").check();
     await shoot(page, "new-run");
     await assertAccessible(page);
-    await pressInSettings(page, "New run");
+    await applySettings(page, "a new run");
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
     const begun = await state(page);
     assert.deepEqual([begun.state.servers.length, begun.state.clients.length], [4, 3]);
@@ -267,7 +269,7 @@ test("other settings keep the seed, and the interventions that still apply", () 
     await page.keyboard.press("e");
     await field(page, "servers").fill("3");
     await pressInSettings(page, "Apply");
-    await page.locator("dialog").getByText("Moves that no longer apply are left out: 1.").waitFor();
+    await page.locator(".notice").getByText("Moves that no longer apply are left out: 1.").waitFor();
     await waitFor(page, () => globalThis.lockstep.state().state.servers.length === 3);
     assert.equal((await state(page)).seed, seed);
     await seek(page, 1.5);
@@ -285,10 +287,10 @@ test("the clients' history is judged as it grows, off the frame, and found linea
     await judged(page, "linearizable");
     const { linearizability } = await state(page);
     assert.ok(linearizability.completed > 20);
-    await page.locator("#tab-checks").click();
+    await showTab(page, "Checks");
     await page.locator(".check-reports summary").click();
     await page.locator(".reports .holds").getByText("Linearizability").waitFor();
-    await page.locator("#tab-clients").click();
+    await showTab(page, "Clients");
     await page.getByText(/^Linearizable: \d+ operations/).waitFor();
     assert.ok((await page.locator(".operation-bar.ok").count()) > 5);
     // Going back, nothing has to be judged again; further on, it is.
@@ -310,8 +312,8 @@ test("a history that is not linearizable fails the check: the window and the ope
     await judged(page, "not linearizable");
     const { linearizability } = await state(page);
     assert.deepEqual(linearizability.unorderable, ["c2#1", "c2#2"]);
-    assert.equal(await page.locator("#tab-clients.alarm").count(), 1);
-    await page.locator("#tab-checks").click();
+    await showTab(page, "Checks");
+    assert.equal(await page.locator("#tab-results.alarm, #section-clients.alarm").count(), 2);
     await page.getByRole("button", { name: "See the history" }).click();
     await page.getByText(/^Not linearizable: no order explains what clients saw of x/).waitFor();
     assert.equal(await page.locator(".operation-bar.bad").count(), 2);

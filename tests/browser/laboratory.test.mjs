@@ -2,7 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLab, chooseScenario, inEachLab, open, seek, shoot, show, state, unfold, waitFor, withPage } from "./harness.mjs";
+import {
+  assertAccessible, chooseLab, chooseScenario, inEachLab, open, pressEntry, seek, shoot, show, state, unfold, waitFor, withPage,
+} from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
 import { variants } from "./sample.mjs";
 
@@ -11,13 +13,13 @@ const phone = { width: 390, height: 844, hasTouch: true };
 
 const button = (page, name) => page.getByRole("button", { name });
 const nodeMenu = (page) => page.locator(".node-menu");
-const offered = async (page) => nodeMenu(page).locator("div > button:first-child").evaluateAll((all) => all.map((it) => it.firstChild.textContent));
+const offered = async (page) => nodeMenu(page).locator(".button").allTextContents();
 
-// Returns the labels of the visible controls. Nodes, messages and steppers, which are part of the picture, do not count.
+// Returns the labels of the visible controls. Nodes, messages, keys and steppers, which belong to the picture, do not count.
 const controls = (page) =>
   page.evaluate(() => {
     const all = [...document.querySelectorAll("button, select, input, a[href], summary")];
-    const shown = all.filter((control) => control.checkVisibility() && !control.closest(".stepper"));
+    const shown = all.filter((control) => control.checkVisibility() && !control.closest("[data-counts], .move-keys"));
     return shown.map((control) => control.ariaLabel ?? control.textContent);
   });
 
@@ -83,15 +85,15 @@ test("the projector has the laboratory's controls and node menu in large type", 
     await page.locator(".page.large").waitFor();
     assert.deepEqual(await controls(page), usual);
     const size = (part) => page.locator(part).first().evaluate((it) => Number.parseFloat(getComputedStyle(it).fontSize));
-    assert.ok((await size(".headline")) >= 28 && (await size(".faults > button")) >= 18 && (await size(".last-step")) >= 18);
+    assert.ok((await size(".headline")) >= 28 && (await size(".to-settings")) >= 18 && (await size(".last-step")) >= 18);
     await page.locator(".stage [data-node=n1]").click();
-    await nodeMenu(page).getByRole("button", { name: "Propose" }).click();
+    await pressEntry(page, "Propose");
     await button(page, "One event forward").click();
     await waitFor(page, () => globalThis.lockstep.state().steps === 2);
     await assertAccessible(page);
     await page.locator(".stage [data-node=n2]").click();
     await shoot(page, "laboratory-projector");
-    await nodeMenu(page).getByRole("button", { name: "Crash" }).click();
+    await pressEntry(page, "Crash");
     await page.locator(".stage .down").first().waitFor();
     assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), laptop.height);
   }));
@@ -101,10 +103,11 @@ test("on a phone, Look inside opens the details, and the logo leads home", () =>
     await open(page, { fragment: "#story=first-election&step=3", told: true });
     await page.locator(".stage [data-node=n2]").tap();
     await nodeMenu(page).waitFor();
-    await nodeMenu(page).getByRole("button", { name: "Look inside" }).tap();
+    await pressEntry(page, "Look inside");
     await page.locator(".inspect-title h3").getByText("n2").waitFor();
     assert.notEqual(await page.evaluate(() => localStorage.getItem("lockstep/view")), "laboratory");
     await page.getByRole("button", { name: "Close details" }).tap();
+    await show(page, "more");
     await page.getByRole("button", { name: "Stories", exact: true }).tap();
     await page.locator(".finder").waitFor();
     await page.getByRole("button", { name: "Lockstep" }).tap();
@@ -116,7 +119,7 @@ for (const window of variants([phone], [laptop])) {
     withPage(window, async (page) => {
       await open(page);
       await page.locator(".lane-names").getByText("n2").click();
-      for (const name of ["run", "more", "network", "view", "speed", "Zoom and filter"]) {
+      for (const name of ["run", "more", "view", "speed", "Zoom and filter"]) {
         await (name.includes(" ") ? unfold : show)(page, name);
         const { x, y, width, height } = await page.locator(".dropdown-panel").boundingBox();
         assert.ok(x >= 0 && x + width <= window.width && y >= 0 && y + height <= window.height, name);
@@ -128,7 +131,7 @@ for (const window of variants([phone], [laptop])) {
         assert.equal(await page.locator(".server.selected").count(), 1);
       }
       await show(page, "more");
-      await page.locator(".last-step").click({ position: { x: 2, y: 2 } });
+      await page.locator(".situation").click({ position: { x: 2, y: 2 } });
       await page.locator(".dropdown-panel").waitFor({ state: "detached" });
     }));
 
@@ -139,17 +142,16 @@ for (const window of variants([phone], [laptop])) {
       const leader = page.locator(`[data-node=${(await state(page)).state.situation.leader}]`);
       await leader.click();
       await nodeMenu(page).waitFor();
-      assert.deepEqual(await offered(page), [
-        ...["Write here", "Read here", "Members", "Transfer leadership"],
-        ...["Crash", "Pause", "Cut off", "Cut link", "Clock", "Disk", "Make it lie", "Look inside"],
-      ]);
+      assert.deepEqual(await offered(page), ["Crash", "Write here", "Read here", "Cut off", "Pause", "Log lines", "More"]);
       assert.ok(await nodeMenu(page).evaluate((menu) => menu.scrollHeight <= menu.clientHeight), "all buttons fit");
-      await nodeMenu(page).getByRole("button", { name: "Crash" }).click();
+      await pressEntry(page, "Crash");
       await page.locator(".server.down").waitFor();
       assert.equal(await nodeMenu(page).count(), 0);
       await leader.click();
       await nodeMenu(page).waitFor();
-      assert.deepEqual(await offered(page), ["Restart", "Cut link", "Clock", "Disk", "Look inside"]);
+      assert.deepEqual(await offered(page), ["Restart", "Log lines", "More"]);
+      await pressEntry(page, "More");
+      assert.deepEqual(await offered(page), ["Look inside", "Cut link", "Clock", "Disk", "Back"]);
       await page.evaluate(() => globalThis.lockstep.play());
       await nodeMenu(page).waitFor({ state: "detached" });
     }));
@@ -166,7 +168,7 @@ for (const window of [laptop, phone]) {
       await page.locator(".notice").waitFor();
       await page.keyboard.press("Space");
       const [line, notice] = [await page.locator(".last-step").boundingBox(), await page.locator(".notice").boundingBox()];
-      assert.ok(notice.x >= line.x + line.width || notice.y >= line.y + line.height, JSON.stringify([line, notice]));
+      assert.ok(notice.x >= line.x + line.width || notice.y + notice.height <= line.y, JSON.stringify([line, notice]));
       await shoot(page, `laboratory-notice-${window.width}`);
     }));
 }
@@ -177,12 +179,12 @@ test("all links into a node are cut at once, and Heal is offered while one is cu
     await seek(page, 1);
     assert.equal(await button(page, "Heal").count(), 0);
     await page.locator("[data-node=n3]").click();
-    await button(page, "Cut link").click();
+    await pressEntry(page, "Cut link");
     await unfold(page, "All links");
     await button(page, "To n3 only").click();
     await waitFor(page, () => globalThis.lockstep.state().state.cuts.length > 0);
     assert.deepEqual((await state(page)).state.cuts, ["n1", "n2", "n4", "n5"].map((from) => [from, "n3"]));
-    await page.getByRole("toolbar").getByRole("button", { name: "Heal" }).click();
+    await button(page, /^Heal$/).click();
     await waitFor(page, () => globalThis.lockstep.state().state.cuts.length === 0);
   }));
 

@@ -3,7 +3,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { chooseLab, chooseLanguage, chooseScenario, open, remembered, seek, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import {
+  chooseLab, chooseLanguage, chooseScenario, open, remembered, seek, shoot, show, site, started, state, waitFor, withOwnPage, withPage,
+} from "./harness.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 // Opens the dialog, which lists what is kept when the browser has told.
@@ -215,7 +217,11 @@ for (const [name, deny] of [
   test(`where the browser's memory ${name}, it is said once, and Back works`, () =>
     withOwnPage({}, async (page) => {
       await page.addInitScript(deny);
-      await open(page);
+      await open(page, { fragment: "#story=first-election" });
+      // A closed memory cannot hold the harness's preference.
+      await show(page, "speed");
+      await page.getByLabel("Play automatically").uncheck();
+      await page.keyboard.press("Escape");
       await page.keyboard.press("1");
       await page.keyboard.press("k");
       const notice = page.getByRole("alert").getByText("storage is full or blocked");
@@ -234,7 +240,8 @@ for (const [name, deny] of [
 }
 
 test("within another page neither the history nor the memory is touched", () =>
-  withOwnPage({ fresh: true }, async (page) => {
+  // With these options the harness stores nothing either.
+  withOwnPage({ fresh: true, autoplay: true }, async (page) => {
     await open(page, { url: `${site.url}?embed&controls=act` });
     await seek(page, 0.5);
     await page.keyboard.press("1");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, pressEntry, seek, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
 
 const button = (page, name) => page.getByRole("button", { name });
 const sides = async (page) => (await state(page)).state.liars[0].sides;
@@ -15,7 +15,7 @@ test("a lying leader splits its followers, and its sides can be changed", () =>
     await page.evaluate((text) => globalThis.lockstep.open(text), file);
     await seek(page, 0.3);
     await page.locator(".stage [data-node=n1]").click();
-    await button(page, "Make it lie").click();
+    await pressEntry(page, "Make it lie");
     await seek(page, 0.6);
     assert.match(await page.locator("#headline").innerText(), /^Honest servers disagreed at 0\.\d+ s \(n[23] and n[23]/);
     assert.deepEqual((await page.locator(".copy-tag").allTextContents()).map((text) => text.trim()), ["↔n1a", "↔n1b", "↔n1a", "↔n1b"]);
@@ -31,7 +31,7 @@ test("a lying leader splits its followers, and its sides can be changed", () =>
 
     await page.keyboard.press("#");
     await page.locator(".split").waitFor({ state: "detached" });
-    await page.getByRole("tab", { name: "Checks" }).click();
+    await showTab(page, "Checks");
     const report = page.locator(".check-reports > .reports li", { hasText: "State machine safety" });
     assert.match(await report.innerText(), /not applicable.*so many lying servers.*Honest servers disagreed/s);
   }));

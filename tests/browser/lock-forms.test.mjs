@@ -3,7 +3,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, pressInSettings, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import {
+  applySettings, assertAccessible, open, pressEntry, pressInSettings, seek, shoot, showSettings, state, waitFor, withPage,
+} from "./harness.mjs";
 
 const field = (page, name) => page.locator(`dialog [name=${name}]`);
 const button = (page, name) => page.getByRole("button", { name });
@@ -31,7 +33,9 @@ test("a script is written with its error marked where it is, and the client does
     await page.keyboard.press("0");
     await page.keyboard.press("o");
     const script = page.locator(".scripting textarea");
-    await script.fill("lock orders y; write");
+    // The box has the focus, so these letters are no shortcuts.
+    await script.and(page.locator(":focus")).waitFor();
+    await page.keyboard.type("lock orders y; write");
     assert.equal(await script.getAttribute("aria-invalid"), "true");
     await page.locator("#about-script").getByText("s (shared) or x (exclusive)").waitFor();
     assert.equal(await page.locator(".script-place mark").textContent(), "y");
@@ -68,7 +72,8 @@ test("on a phone a script is written as well", () =>
     await open(page);
     await openFile(page, QUIET);
     await seek(page, 1);
-    await choose(page, "run", "Skrip");
+    await page.locator(".stage [data-node=c1]").press("Enter");
+    await pressEntry(page, "Skrip…");
     await page.locator(".scripting textarea").fill("lock orders x within; write");
     await page.locator("#about-script").getByText("di sini seharusnya waktu").waitFor();
     await shoot(page, "lock-script-phone");
@@ -83,9 +88,9 @@ test("the policy is switched from now on, and compared from the beginning on", (
     await page.keyboard.press("e");
     assert.equal(await field(page, "sessions").count(), 0, "these have sessions of their own");
     await field(page, "fencing").uncheck();
-    await pressInSettings(page, "From now on");
+    await applySettings(page, "this run, from now on");
     await waitFor(page, () => !globalThis.lockstep.state().state.locks.vault.fencing);
-    await pressInSettings(page, "Compare with…");
+    await showSettings(page, "Compare with…");
     assert.equal(await page.locator(".switches strong").first().textContent(), "Deadlock");
     await shoot(page, "lock-settings");
     await assertAccessible(page);
@@ -120,7 +125,7 @@ test("a new run of two groups is set up, with what is wrong said where it is", (
     await field(page, "lost_wake_up").check();
     await shoot(page, "lock-new-run-bugs");
     await field(page, "lost_wake_up").uncheck();
-    await pressInSettings(page, "New run");
+    await applySettings(page, "a new run");
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
     await seek(page, 3);
     const seen = await locks(page);

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLab, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, open, seek, settled, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 // Two clients that lock the same two things in opposite order, and one that reads.
@@ -43,18 +43,21 @@ async function until(page, kind) {
 const client = (page, name) => page.locator(`.locker[data-node=${name}]`);
 
 test("the lab chooser leads to the lock lab, where four taps make a deadlock, and back", () =>
-  withPage({}, async (page) => {
+  withPage({ autoplay: true }, async (page) => {
     await open(page);
     await chooseLab(page, "Locks");
     await page.waitForSelector(".lock-table");
     await page.getByRole("button", { name: "Lab: Locks" }).waitFor();
-    for (const key of ["c1 orders", "c2 stock", "c1 stock", "c2 orders"]) {
-      const { steps } = await state(page);
+    for (const [key, hasText] of [
+      ["c1 orders", "c1 gets an exclusive lock on orders"],
+      ["c2 stock", "c2 gets an exclusive lock on stock"],
+      ["c1 stock", "c1 waits for stock"],
+      ["c2 orders", "c1 waits for c2, and c2 waits for c1: a deadlock."],
+    ]) {
       await page.locator(`[data-key="${key}"]`).click();
-      await waitFor(page, (before) => globalThis.lockstep.state().steps > before && !globalThis.lockstep.state().playing, steps);
+      await page.locator("#headline", { hasText }).waitFor();
     }
-    await page.locator("#headline", { hasText: "c1 waits for c2, and c2 waits for c1: a deadlock." }).waitFor();
-    await page.locator(".abort").click();
+    await page.locator("[data-key=abort]").click();
     await waitFor(page, () => globalThis.lockstep.state().state.locks.resources[1].holders[0]?.client === "c1");
     await chooseLab(page, "Raft");
     await page.waitForSelector(".lock-table", { state: "detached" });
@@ -130,7 +133,7 @@ test("a client shows its script, the vault its shelves, and a server its table",
     assert.deepEqual(await panel.locator("tbody th").allInnerTexts(), ["orders", "stock", "ledger"]);
     await page.locator(".server[data-node=n1]").click();
     assert.match(await panel.locator("table.left").innerText(), /orders\s+c1 exclusive, token \d+/);
-    await page.locator("#tab-clients").click();
+    await showTab(page, "Clients");
     assert.equal(await panel.locator(".lock-figures table").first().locator("tbody tr").count(), 3);
     assert.match(await panel.innerText(), /p95/);
   }));

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, seek, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, pressEntry, seek, waitFor, withPage } from "./harness.mjs";
 
 const attributes = (page, selector, name) => page.locator(selector).evaluateAll((all, name) => all.map((one) => one.getAttribute(name)), name);
 
@@ -30,7 +30,7 @@ for (const [width, height] of [[1280, 720], [390, 664]]) {
 }
 
 test("a token travels along its arrow, and its cache's menu starts a read that plays itself @quick", () =>
-  withPage({ width: 1280, height: 720, reducedMotion: "no-preference" }, async (page) => {
+  withPage({ width: 1280, height: 720, reducedMotion: "no-preference", autoplay: true }, async (page) => {
     const choices = [{ at: "5ms", client: "n1", read: "x" }, { at: "50ms", client: "n1", write: ["x", 1] }];
     await open(page);
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ lockstep: 1, lab: "cache", choices }));
@@ -47,7 +47,7 @@ test("a token travels along its arrow, and its cache's menu starts a read that p
     });
     assert.ok(offset < 15, `halfway, it is ${offset} px from the middle of E → M`);
     await page.locator("[data-token=n2]").click();
-    await page.locator(".node-menu").getByRole("button", { name: /^Read/ }).first().click();
-    await page.locator("#headline", { hasText: "n2: I → S, because n1 also has x." }).waitFor();
-    assert.equal(await page.locator(".situation .subline").innerText(), "n1: M → S, because n2 reads x.");
+    await pressEntry(page, /^Read/);
+    await page.locator("#headline", { hasText: "n2 reads x=1. n1 sends its Modified copy, and both are now Shared." }).waitFor();
+    for (const cache of ["n1", "n2"]) await page.waitForSelector(`[data-token=${cache}][data-state=S]`);
   }));

@@ -5,11 +5,12 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import {
+  applySettings,
   assertAccessible,
   chooseLanguage,
   chooseScenario,
   open,
-  pressInSettings,
+  RAFT_SECTIONS,
   seek,
   settled,
   shoot,
@@ -236,8 +237,8 @@ test("Space plays after a click or the choice of a story, and presses what was r
 test("after nodes were clicked to be cut off, Enter confirms", () =>
   withPage({}, async (page) => {
     await open(page);
-    await show(page, "network");
-    await page.getByRole("button", { name: /^Partition/ }).click();
+    await showSettings(page, "Network");
+    await page.locator("dialog").getByRole("button", { name: /^Partition/ }).click();
     for (const name of ["n1", "n2"]) await server(page, name).click();
     await page.keyboard.press("Enter");
     await waitFor(page, () => globalThis.lockstep.state().state.cuts.length === 12);
@@ -269,11 +270,14 @@ test("a key or a button that makes no sense now says why", () =>
     await page.getByRole("status").getByText("Select a server or a client first.").waitFor();
     // The only client crashes.
     for (const key of ["0", "k"]) await page.keyboard.press(key);
-    await show(page, "run");
-    const operation = page.getByRole("button", { name: /^Operation/, disabled: true });
-    // Playwright takes such a button for one that cannot be clicked; a person can.
-    await operation.click({ force: true });
+    await page.keyboard.press("o");
     await page.getByRole("status").getByText(/is down/).waitFor();
+    await showSettings(page, "Network");
+    const heal = page.locator("dialog").getByRole("button", { name: /^Heal/, disabled: true });
+    const reason = await heal.getAttribute("title");
+    // Playwright takes such a button for one that cannot be clicked; a person can.
+    await heal.click({ force: true });
+    await page.getByRole("status").getByText(reason).waitFor();
   }));
 
 test("the language is switched and remembered", () =>
@@ -363,10 +367,8 @@ for (const [name, options] of variants(
       await assertAccessible(page);
       await show(page, "details");
       await seek(page, 1.3);
-      const tabs = await page.evaluate(() => [...document.querySelectorAll("[role=tab]")].map(({ id }) => id));
-      assert.ok(tabs.length >= 5, tabs.join());
-      for (const tab of tabs) {
-        await page.evaluate((id) => document.getElementById(id).click(), tab);
+      for (const name of RAFT_SECTIONS) {
+        await showTab(page, name);
         await assertAccessible(page);
       }
       await seek(page, 0.062);
@@ -422,7 +424,7 @@ test("a run is said to lose as many messages as it was set to", () =>
     await open(page);
     await showSettings(page);
     await page.locator("input[name=loss]").fill("15");
-    await pressInSettings(page, "New run");
+    await applySettings(page, "a new run");
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
     await settled(page);
     assert.match(await page.locator(".about .facts").innerText(), /messages lost\s+15 %/);

@@ -23,6 +23,7 @@ import { countWorkerMessages, evaluateNow, settled, waitBeforeEachCall } from ".
  * @property {import("./chromium.mjs").Font} [font]
  * @property {boolean} [fresh] whether the browser remembers nothing. Otherwise it remembers that the laboratory was used last
  * @property {boolean} [folded] whether that laboratory had its details and its timeline closed, as at a first visit
+ * @property {boolean} [autoplay] whether labs and moves play by themselves, as for a visitor. By default, only the test moves the cursor
  * @property {"reduce" | "no-preference"} [reducedMotion] by default, stories jump to their next step instead of playing
  * @property {string[]} [permissions]
  * @property {boolean} [hasTouch]
@@ -41,6 +42,7 @@ const DEFAULTS = {
   font: DEFAULT_FONT,
   fresh: false,
   folded: false,
+  autoplay: false,
   reducedMotion: "reduce",
   permissions: [],
   hasTouch: false,
@@ -116,11 +118,11 @@ class Tab {
       await context.clearPermissions();
     }
     if (options.permissions.length > 0) await context.grantPermissions(options.permissions);
-    const preference = options.fresh ? null : await context.addInitScript(preferLaboratory, options.folded);
+    const preference = await context.addInitScript(prefer, options);
     try {
       const result = await use(page, complaints);
       assert.deepEqual(complaints, [], "the page complained");
-      await preference?.dispose();
+      await preference.dispose();
       return result;
     } catch (/** @type {any} */ error) {
       // What the page said of itself may be why.
@@ -157,9 +159,9 @@ class Tab {
   /**
    * Clears what the browser remembers, and has the loaded program begin again at an address.
    * @param {string} address
-   * @param {{ fresh: boolean, folded: boolean }} options
+   * @param {Options} options
    */
-  async restart(address, { fresh, folded }) {
+  async restart(address, options) {
     this.session ??= await Object.getPrototypeOf(this.context).newCDPSession.call(this.context, this.page);
     await this.page.mouse.move(0, 0);
     await settled(this.page);
@@ -168,7 +170,7 @@ class Tab {
     await this.page.evaluate(`{
       (${forgetEverything})(${JSON.stringify(address)});
       (${fixRandomness})();
-      if (${!fresh}) (${preferLaboratory})(${folded});
+      (${prefer})(${JSON.stringify(options)});
       lockstepProbe.restart();
     }`);
   }
@@ -267,9 +269,11 @@ function fixRandomness() {
   };
 }
 
-/** @param {boolean} folded */
-function preferLaboratory(folded) {
+/** @param {Options} options */
+function prefer({ fresh, folded, autoplay }) {
   try {
+    if (!autoplay) globalThis.localStorage["lockstep/autoplay"] = "off";
+    if (fresh) return;
     globalThis.localStorage["lockstep/view"] ??= "laboratory";
     for (const part of ["details", "lanes"]) globalThis.localStorage[`lockstep/${part}`] ??= folded ? "closed" : "open";
   } catch {

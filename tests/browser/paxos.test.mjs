@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, pressInSettings, seek, shoot, showSettings, state, withPage } from "./harness.mjs";
+import { applySettings, assertAccessible, open, pressEntry, seek, shoot, showSettings, showTab, state, withPage } from "./harness.mjs";
 
 const load = async (page, scenario) => {
   await open(page);
@@ -19,7 +19,7 @@ test("a value that a user proposes is chosen without the crashed server @quick",
     await page.locator(".stage [data-node=n3]").click();
     await page.keyboard.press("k");
     await page.locator(".stage [data-node=n2]").click();
-    await choose(page, "run", "Operation");
+    await pressEntry(page, "Other request…");
     await page.locator(".asking").getByLabel("value").selectOption({ label: "Z" });
     await page.locator(".asking [type=submit]").click();
     await seek(page, 0.5);
@@ -29,8 +29,8 @@ test("a value that a user proposes is chosen without the crashed server @quick",
     await assertAccessible(page);
     await shoot(page, "paxos-decree");
 
-    assert.deepEqual(await page.getByRole("tab").allTextContents(), ["Inspect", "Events", "Rules", "Checks", "Notes", "Futures"]);
-    await page.getByRole("tab", { name: "Inspect" }).press("ArrowRight");
+    assert.deepEqual(await page.getByRole("tab").allTextContents(), ["State", "Protocol", "Results", "Explore"]);
+    await page.getByRole("tab", { name: "State" }).press("ArrowRight");
     await page.getByRole("button", { name: "n1 learns that Z is chosen" }).click();
     await page.getByRole("button", { name: "Why?" }).click();
     await page.locator(".chain").getByText("n2 begins ballot 1.2").first().waitFor();
@@ -46,15 +46,15 @@ test("switching to Multi-Paxos adds a client, whose write is chosen and lineariz
     await page.locator(".new-run-form").getByText("Heartbeat", { exact: true }).waitFor();
     await page.locator("[name=log]").check();
     assert.equal(await clients.inputValue(), "1");
-    await pressInSettings(page, "New run");
+    await applySettings(page, "a new run");
     await seek(page, 1);
-    await choose(page, "run", "Operation");
+    await page.keyboard.press("o");
     await page.locator(".asking [type=submit]").click();
     await seek(page, 1.5);
     assert.match(await headline(page), /^n\d leads in ballot/);
     assert.equal(await page.locator('[data-slot="1"] .learned').count(), 3);
     assert.equal((await state(page)).state.facts.log_length, 1);
-    await page.getByRole("tab", { name: "Clients" }).click();
+    await showTab(page, "Clients");
     await page.locator(".finding", { hasText: "Linearizable" }).waitFor();
     await assertAccessible(page);
     await shoot(page, "paxos-log");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, shoot, withPage } from "./harness.mjs";
+import { assertAccessible, open, pressEntry, seek, shoot, withPage } from "./harness.mjs";
 
 const load = async (page, scenario) => {
   await open(page);
@@ -19,7 +19,7 @@ test("a user's request is executed without the crashed backup @quick", () =>
     await card(page, "n4").click();
     await page.keyboard.press("k");
     await card(page, "c1").click();
-    await choose(page, "run", "Operation");
+    await pressEntry(page, "Other request…");
     await page.locator(".asking [type=submit]").click();
     await seek(page, 0.5);
     assert.equal(await card(page, "n2").locator("[data-votes=commit] .counts").count(), 3);

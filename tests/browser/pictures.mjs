@@ -1,24 +1,17 @@
 // Retakes the README's pictures and the link preview: `cargo xtask pictures` builds the page and runs this.
 
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { animate } from "./animation.mjs";
-import { compareWith, open, seek, waitFor, withPage } from "./harness.mjs";
+import { open, settled, waitFor, withPage } from "./harness.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
-const GALLERY = new URL("../../core/src/labs/raft/stories/", import.meta.url);
 
 // So that letters stay sharp on screens with many pixels, while a still picture has 100 KB at most.
 const SCALE = 1.5;
 const QUALITY = 50;
 // How long a moving picture shows each frame, in milliseconds.
 const FRAME_MS = 160;
-
-async function openFile(page, name) {
-  const text = await readFile(new URL(`${name}.json`, GALLERY), "utf8");
-  await page.evaluate((text) => globalThis.lockstep.open(text), text);
-  await waitFor(page, () => !globalThis.lockstep.state().travelling);
-}
 
 // Each brings the page to what is to be seen.
 const PICTURES = {
@@ -31,28 +24,29 @@ const PICTURES = {
       [26, 31],
     ],
   },
-  // A server that comes back disturbs the others, but not with PreVote: one seed, one switch.
-  compared: {
-    window: { width: 1180, height: 900 },
+  // Two leaders take a write each, and only the majority's commits it.
+  playground: {
+    window: { width: 1180, height: 660, font: "noto", fresh: true, autoplay: true },
     async show(page) {
-      await open(page);
-      await openFile(page, "disruptive-server");
-      await seek(page, 2.6);
-      await compareWith(page, "PreVote", "on");
-      await page.locator(".difference").waitFor();
+      await open(page, { fragment: "#lab=raft" });
+      for (const key of ["partition", "write", "write"]) {
+        await page.locator(`[data-key=${key}]`).click();
+        await waitFor(page, () => !globalThis.lockstep.state().playing);
+      }
+      await page.mouse.move(0, 0);
+      await settled(page);
     },
-    part: ".timeline",
   },
 };
 
-// Returns a screenshot of a part, in Base64. Playwright itself writes PNG and JPEG only.
-async function capture(page, part) {
+// Returns a screenshot of the page, in Base64. Playwright itself writes PNG and JPEG only.
+async function capture(page) {
   const browser = await page.context().newCDPSession(page);
-  const clip = { ...(await page.locator(part).boundingBox()), scale: SCALE };
+  const clip = { ...(await page.locator("body").boundingBox()), scale: SCALE };
   return (await browser.send("Page.captureScreenshot", { format: "webp", quality: QUALITY, clip })).data;
 }
 
-const still = async (page, part) => Buffer.from(await capture(page, part), "base64");
+const still = async (page) => Buffer.from(await capture(page), "base64");
 
 // Runs in the page. Replaces the browser's frames by those of `nextFrame`, which answers with the sentence on the screen.
 function takeOverFrames() {
@@ -74,9 +68,9 @@ function takeOverFrames() {
 }
 
 // Films stretches of the demo, each from its first step to its last.
-async function film(page, part, stretches) {
+async function film(page, stretches) {
   await page.emulateMedia({ reducedMotion: "no-preference" });
-  const clip = { ...(await page.locator(part).boundingBox()), scale: 1 };
+  const clip = { ...(await page.locator("body").boundingBox()), scale: 1 };
   // The harness would wait for frames after each call.
   const browser = await page.context().newCDPSession(page);
   const run = async (expression) => (await browser.send("Runtime.evaluate", { expression, awaitPromise: true })).result.value;
@@ -98,12 +92,12 @@ async function film(page, part, stretches) {
   return animate(page, frames, QUALITY);
 }
 
-for (const [name, { window, show, part = "body", moving }] of Object.entries(PICTURES)) {
+for (const [name, { window, show, moving }] of Object.entries(PICTURES)) {
   for (const theme of ["light", "dark"]) {
     test(`${name}, ${theme}`, () =>
       withPage({ ...window, theme }, async (page) => {
         await show(page);
-        const picture = await (moving ? film : still)(page, part, moving);
+        const picture = await (moving ? film : still)(page, moving);
         await mkdir(FOLDER, { recursive: true });
         await writeFile(new URL(`${name}-${theme}.webp`, FOLDER), picture);
         console.log(`docs/pictures/${name}-${theme}.webp: ${picture.length} bytes`);

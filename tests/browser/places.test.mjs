@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  applySettings,
   assertAccessible,
   choose,
   open,
-  pressInSettings,
   seek,
   settled,
   shoot,
@@ -39,7 +39,7 @@ test("an engineer picks three regions and sees what a leader in each costs @quic
     assert.equal(await page.locator(".new-run-form [type=submit]").getAttribute("aria-disabled"), "true");
     await page.locator("[name=trip-jakarta-singapore]").fill("40");
     await assertAccessible(page);
-    await pressInSettings(page, "New run");
+    await applySettings(page, "a new run");
 
     await page.locator(".stage .map").waitFor();
     assert.deepEqual(await trimmed(page.locator(".cost .bar-name")), ["Jakarta", "Singapore", "Virginia"]);
@@ -72,7 +72,7 @@ test("cloud regions stand on the land, and a drag from a dot cuts no link", () =
     await button(page, "Singapore").click();
     const trips = { "frankfurt-oregon": "142", "frankfurt-singapore": "158", "oregon-singapore": "168" };
     for (const [pair, time] of Object.entries(trips)) await page.locator(`[name=trip-${pair}]`).fill(time);
-    await pressInSettings(page, "New run");
+    await applySettings(page, "a new run");
     await page.locator(".stage .land").waitFor();
     await settled(page);
     await shoot(page, "places-regions");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, shoot, withPage } from "./harness.mjs";
+import { assertAccessible, open, pressEntry, seek, shoot, withPage } from "./harness.mjs";
 
 const card = (page, name) => page.locator(`.stage [data-node=${name}]`);
 
@@ -32,9 +32,9 @@ test("a user reads at a replica that a write has missed @quick", () =>
     assert.equal(await page.locator(".checks li.fails").count(), 0);
 
     await card(page, "c1").click();
-    await choose(page, "run", "Operation");
+    await pressEntry(page, "Other request…");
     const operations = page.locator(".asking select").first().locator("option");
-    assert.deepEqual(await operations.allTextContents(), ["put", "get"]);
+    assert.deepEqual(await operations.allTextContents(), ["write", "read"]);
     await page.keyboard.press("Escape");
 
     // With R = 2 the same read meets the write. The stepper keeps the focus, and stops at N.

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { choose, leaveStory, open, settled, show, showSettings, showTab, withPage } from "./harness.mjs";
+import { RAFT_SECTIONS, choose, leaveStory, open, settled, show, showSettings, showTab, withPage } from "./harness.mjs";
 import { STORIES, eachStep, goToStep, measure, tell } from "./legibility.mjs";
 import { IS_ALL, variants } from "./sample.mjs";
 
@@ -82,7 +82,7 @@ const WALKS = {
   },
   async menus(page, check) {
     await openLaboratory(page);
-    for (const menu of ["run", "network", "view", "speed"]) {
+    for (const menu of ["run", "view", "speed"]) {
       await show(page, menu);
       await check(`${menu} menu`);
       await page.keyboard.press("Escape");
@@ -100,7 +100,7 @@ const WALKS = {
   async tabs(page, check) {
     await openLaboratory(page);
     await show(page, "details");
-    for (const name of await page.getByRole("tab").allInnerTexts()) {
+    for (const name of RAFT_SECTIONS) {
       await showTab(page, name);
       await check(`tab ${name}`);
     }

@@ -33,7 +33,10 @@ const tasks = {
   metrics: (page) => page.keyboard.press("%"),
   "every tab": async (page) => {
     await page.keyboard.press("%");
-    for (const tab of await page.getByRole("tab").all()) await tab.click();
+    for (const tab of await page.getByRole("tab").all()) {
+      await tab.click();
+      await page.locator(".panel-sections button").last().click();
+    }
     await page.getByRole("tab").first().click();
   },
   "search backwards": async (page) => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, choose, inEachLab, leaveStory, open, seek, settled, shoot, show, showTab, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import { assertAccessible, choose, inEachLab, leaveStory, open, seek, settled, shoot, show, showSettings, showTab, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 const laptop = { width: 1280, height: 720 };
@@ -133,7 +133,7 @@ for (const [form, window] of variants([["phone", phone]], [["laptop", laptop]]))
         await page.locator(".scrubber").click({ position: { x: width / 2, y: height - 4 } });
         await waitFor(page, () => Math.abs(globalThis.lockstep.state().time_us / globalThis.lockstep.state().until_us - 0.5) < 0.01);
         await inEachLab(page, () => assertLarge(".run-bar .button"));
-        await choose(page, "run", /^Setelan/);
+        await showSettings(page);
         await assertLarge(".dialog h2");
       }));
   }

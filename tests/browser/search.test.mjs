@@ -3,10 +3,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, show, state, withPage } from "./harness.mjs";
+import { assertAccessible, open, shoot, show, showTab, state, withPage } from "./harness.mjs";
 
 const notice = (page) => page.locator(".notice");
-const tab = (page, name) => page.getByRole("tab", { name }).click();
 
 // Waits until the cursor stands at another step, and gives the state there.
 async function moved(page, from) {
@@ -58,7 +57,7 @@ test("a long search can be stopped", () =>
 test("playing stops when a leader is elected, at the very step @quick", () =>
   withPage({}, async (page) => {
     await open(page);
-    await tab(page, "Checks");
+    await showTab(page, "Checks");
     await page.getByLabel("Stop at…").selectOption({ label: "leader elected" });
     await page.locator(".breakpoints li").waitFor();
     await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -74,7 +73,7 @@ test("playing stops when a leader is elected, at the very step @quick", () =>
 test("any condition can be put together, is read aloud, and stops the run", () =>
   withPage({}, async (page) => {
     await open(page);
-    await tab(page, "Checks");
+    await showTab(page, "Checks");
     await page.getByRole("button", { name: "Other condition…" }).click();
     const form = page.getByRole("group", { name: "Condition" });
     const sentence = form.locator("output");
@@ -108,7 +107,7 @@ test("any condition can be put together, is read aloud, and stops the run", () =
 test("a condition that cannot be meant is refused, with what is possible", () =>
   withPage({}, async (page) => {
     await open(page);
-    await tab(page, "Checks");
+    await showTab(page, "Checks");
     await page.getByRole("button", { name: "Other condition…" }).click();
     const form = page.getByRole("group", { name: "Condition" });
     const stop = form.getByRole("button", { name: "Stop there" });
@@ -145,7 +144,7 @@ test("the list of events finds a text, follows, and leads to where it was", () =
     await open(page);
     await page.keyboard.press(".");
     const { state: { steps } } = await moved(page, 0);
-    await tab(page, "Events");
+    await showTab(page, "Events");
     await page.waitForSelector(".events li");
     assert.ok((await page.locator(".events li").count()) <= 200);
     await page.getByLabel("Find text").fill("becomes the LEADER");
@@ -155,7 +154,7 @@ test("the list of events finds a text, follows, and leads to where it was", () =
     assert.ok(there.steps < steps);
     await page.locator(".events li.selected").getByRole("button", { name: "Why?" }).click();
     await page.waitForSelector(".members");
-    await tab(page, "Events");
+    await showTab(page, "Events");
     await page.getByLabel("Find text").fill("");
     await page.getByLabel("Node", { exact: true }).selectOption("n2");
     await page.waitForFunction(() => {
@@ -179,7 +178,8 @@ test("the events are searched as with grep, by keys alone, and what matches is m
     await assertAccessible(page);
     await shoot(page, "search-phone");
     const count = await page.locator(".events li").count();
-    // A field of a message is shown where that is what matches.
+    // A field of a message is shown where that is what matches, on request.
+    await page.locator(".filters").getByRole("button", { name: "details" }).click();
     await field.fill("prevLogIndex [1-9]");
     await page.waitForSelector(".events small mark");
     // What is no expression hides nothing, and says why.
@@ -200,7 +200,7 @@ test("why shows the chain from a client's wish to the commit, and every member o
   withPage({}, async (page) => {
     await whyCommitted(page);
     const links = await page.locator(".inspect > .chain > li").allInnerTexts();
-    assert.match(links[0], /c1 is asked to put/);
+    assert.match(links[0], /c1 is asked to write/);
     assert.match(links.at(-1), /commits up to entry 1.*§5\.4\.2/s);
     assert.equal(await page.locator(".member").count(), 3);
     await page.locator(".member summary").first().click();
@@ -224,7 +224,7 @@ test("cause and effect are counted and drawn, and both clocks told", () =>
 test("the rule that just fired is lit, a press goes to its next firing, and its code can be read", () =>
   withPage({}, async (page) => {
     await open(page);
-    await tab(page, "Rules");
+    await showTab(page, "Rules");
     const rule = page.locator(".rules li", { hasText: "not behind: grant the vote" });
     await rule.locator("button").click();
     const first = await moved(page, 0);

@@ -3,7 +3,22 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseScenario, compareWith, open, pressInSettings, seek, shoot, state, waitFor, withPage } from "./harness.mjs";
+import {
+  applySettings,
+  assertAccessible,
+  chooseScenario,
+  compareWith,
+  open,
+  pressEntry,
+  pressInSettings,
+  seek,
+  shoot,
+  showSettings,
+  showTab,
+  state,
+  waitFor,
+  withPage,
+} from "./harness.mjs";
 
 const field = (page, name) => page.locator(`dialog [name=${name}]`);
 const button = (page, name) => page.getByRole("button", { name });
@@ -62,7 +77,7 @@ test("everything is switched on by one button, and a spare server stands apart",
     await field(page, "voters").fill("4");
     await assertAccessible(page);
     await shoot(page, "everything-on");
-    await pressInSettings(page, "New run");
+    await applySettings(page, "a new run");
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
     await seek(page, 1);
     assert.equal(await page.locator(".server.outside").getAttribute("data-node"), "n5");
@@ -97,13 +112,14 @@ test("the same seed with one switch turned is compared, and what differs is told
     assert.deepEqual(await total("Failed checks").allInnerTexts(), ["0", "0"]);
     await assertAccessible(page);
     await shoot(page, "one-switch");
-    // By keys alone, a setting is changed from now on. The panel stays open, and states the value in force.
+    // By keys alone, a setting is changed from now on. The panel then states the value in force.
     await page.keyboard.press("e");
     await field(page, "pre_vote").press("Space");
-    await button(page, "From now on").press("Enter");
+    await page.getByLabel("Use in").press("ArrowDown");
+    await button(page, "Apply").press("Enter");
     // While two runs are compared, this line gives its room to the picture.
     await page.locator("#headline").getByText("PreVote is now: on.").waitFor({ state: "attached" });
-    await pressInSettings(page, "Compare with…");
+    await showSettings(page, "Compare with…");
     await page.locator(".switches").getByText("PreVote: on").waitFor();
     await assertAccessible(page);
   }));
@@ -119,7 +135,7 @@ test("leadership is handed over, by click and by keys @quick", () =>
     const second = ["n1", "n2", "n3"].find((name) => name !== first);
     await page.locator(`.server[data-node=${first}]`).focus();
     await page.keyboard.press("Enter");
-    await page.locator(".node-menu").getByRole("button", { name: "Transfer leadership" }).click();
+    await pressEntry(page, "Transfer leadership");
     await page.getByRole("group", { name: "Transfer to" }).getByRole("button", { name: second }).click();
     await seek(page, 1.4);
     assert.equal((await leaderOf(page)).name, second);
@@ -143,7 +159,7 @@ test("servers join and leave, drawn as what they are", () =>
     await page.keyboard.press("Enter");
     await seek(page, 1.23);
     await page.locator(".server[data-node=n4] .role").getByText("learner").waitFor();
-    await page.locator("#tab-logs").click();
+    await showTab(page, "Replicated log");
     await page.locator(".entry-legend").getByText("snapshot").waitFor();
     await page.locator(".entry-legend").getByText("members").waitFor();
     await shoot(page, "learners");
@@ -154,7 +170,7 @@ test("servers join and leave, drawn as what they are", () =>
     assert.equal(await page.locator(".server.outside").count(), 0);
     // The leader itself leaves: by clicks.
     await page.locator(`.server[data-node=${five.name}]`).click();
-    await page.locator(".node-menu").getByRole("button", { name: "Members" }).click();
+    await pressEntry(page, "Members");
     await tool.getByRole("button", { name: `${five.name}: member` }).click();
     await tool.getByRole("button", { name: `${five.name}: learner` }).click();
     await tool.getByRole("button", { name: "Apply" }).click();
@@ -212,9 +228,9 @@ test("two leaders of one term are called that, and a failing check pushes no tab
     await chooseScenario(page, "bug-vote-twice");
     await seek(page, 0.5);
     await page.getByText(/n[12] and n[12] both lead term 1, which must never happen\./).waitFor();
-    await page.locator("#tab-checks.alarm").waitFor();
+    await page.locator("#tab-results.alarm").waitFor();
     const [tab, panel] = await Promise.all(
-      ["#tab-clients", ".panel"].map((one) => page.locator(one).boundingBox()),
+      ["#tab-explore", ".panel"].map((one) => page.locator(one).boundingBox()),
     );
     assert.ok(tab.x + tab.width <= panel.x + panel.width, "the last tab is whole");
   }));
@@ -228,7 +244,7 @@ test("the stage stays where it is when a leader is selected, and a branch not se
     const server = page.locator(`.server[data-node=${leader}] .body`);
     const before = await server.boundingBox();
     await page.locator(`.server[data-node=${leader}]`).click();
-    await page.locator(".node-menu").getByRole("button", { name: "Members" }).waitFor();
+    await page.locator(".node-menu").getByRole("button", { name: "Crash" }).waitFor();
     assert.deepEqual(await server.boundingBox(), before);
     const [from, to] = await page.locator(".limb").last().locator("> line").evaluate((line) =>
       ["x1", "x2"].map((name) => line[name].baseVal.value),

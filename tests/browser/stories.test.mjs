@@ -134,12 +134,12 @@ test("the queue's ring is switched by keyboard, and its buttons change the membe
     await page.locator(".hash-ring").waitFor({ state: "detached" });
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
-    await button("n3: Join").waitFor();
+    await button("n3: Add").waitFor();
     await assertAccessible(page);
 
-    await button("n2: Leave").click();
+    await button("n2: Remove").click();
     await seek(page, 1.8);
-    assert.match(await page.locator(".ring-summary").textContent(), /7 of 40.*n2 has left/);
+    assert.match(await page.locator(".ring-summary").textContent(), /7 of 40.*n2 removed/);
     await button("16").click();
     await page.locator(".ring-points").waitFor({ state: "attached" });
   }));

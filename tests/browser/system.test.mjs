@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, show, state, withPage } from "./harness.mjs";
+import { assertAccessible, open, pressEntry, seek, show, showTab, state, withPage } from "./harness.mjs";
 
 const load = async (page) => {
   await open(page);
@@ -23,7 +23,7 @@ test("a crash is seen across the picture, and in each layer alone", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await load(page);
     await node(page, "n3").click();
-    await page.getByRole("button", { name: /^Crash/ }).click();
+    await pressEntry(page, "Crash");
     await seek(page, 4);
     assert.match(await node(page, "n3").textContent(), /down.*off the ring/);
     assert.match(await page.locator(".stage .unit:has(.leader)").textContent(), /leader.*term [2-9]/);
@@ -44,14 +44,14 @@ test("a crash is seen across the picture, and in each layer alone", () =>
 test("on a phone, an order is edited, sold and shipped @quick", () =>
   withPage({ width: 390, height: 844 }, async (page) => {
     await load(page);
-    await choose(page, "run", /^Script/);
+    await node(page, "c1").click();
+    await pressEntry(page, "Script…");
     const script = page.locator("textarea.script");
     await script.fill((await script.inputValue()).replaceAll("book", "cup"));
     await script.press("Enter");
     await seek(page, 2);
     assert.match(await page.locator(".order-status").textContent(), /cup, price 7 · shipped/);
-    await show(page, "details");
-    await page.getByRole("tab", { name: "Shop" }).click();
+    await showTab(page, "Shop");
     await page.locator(".books .plain").first().click();
     assert.match(await page.locator(".trail").innerText(), /shipped.*cup.*Parcels\s*1/s);
   }));
@@ -64,11 +64,11 @@ test("the shop goes on while each machine is stopped in turn", () =>
       const start = 1 + 8 * turn;
       await seek(page, start);
       await node(page, machine).click();
-      await page.getByRole("button", { name: /^Crash/ }).click();
+      await pressEntry(page, "Crash");
       // By now c1's copy of the price has expired, if its home was on that machine.
       await seek(page, start + 1.2);
       await node(page, "c1").click();
-      await choose(page, "run", /^Script/);
+      await pressEntry(page, "Script…");
       await page.locator("textarea.script").press("Enter");
       await seek(page, start + 5);
       assert.match(await page.locator(".order-status").textContent(), new RegExp(`c1-${turn + 1}: book.*shipped`), machine);
@@ -77,7 +77,7 @@ test("the shop goes on while each machine is stopped in turn", () =>
       assert.doesNotMatch(await node(page, "c1").textContent(), /lease expired/, "its lines have moved");
       await (await layers(page)).first().click();
       await node(page, machine).click();
-      await page.getByRole("button", { name: /^Restart/ }).click();
+      await pressEntry(page, "Restart");
     }
   }));
 

@@ -50,8 +50,7 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
     await page.getByRole("button", { name: "Lab:" }).click();
     await page.locator(".file-button input").first().setInputFiles({ name: "a.json", mimeType: "application/json", buffer });
     await page.waitForFunction(() => Number(globalThis.lockstep?.state().seed) === 77);
-    await page.getByRole("button", { name: "Lab:" }).click();
-    await page.locator(".dropdown-panel").getByRole("button", { name: /^Settings/ }).click();
+    await page.locator(".to-settings").click();
     rounds.push(await page.locator(".panes").getByRole("button", { name: "Find better settings" }).evaluate(measure));
     await page.close();
   }

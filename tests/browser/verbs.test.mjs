@@ -2,10 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLab, open, site, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, open, pressEntry, showTab, site, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
-
-const choose = (page, name) => page.locator(".node-menu").getByRole("button", { name }).click();
 
 for (const window of variants([{ width: 390, height: 844, hasTouch: true }], [{ width: 1280, height: 720 }])) {
   test(`a new run says what to do, and a verb's step is told with its rule: ${window.width}`, () =>
@@ -16,12 +14,12 @@ for (const window of variants([{ width: 390, height: 844, hasTouch: true }], [{ 
       await page.locator(".stage [data-node=n1]").click();
       await page.locator(".node-menu").waitFor();
       await assertAccessible(page, ".node-menu");
-      await choose(page, "Propose");
+      await pressEntry(page, "Propose");
       await page.locator("#headline").getByText("You asked n1 to propose X. n1 begins ballot 1.1").waitFor();
       assert.match(await page.locator(".situation .rule").innerText(), /^Rule: A proposer begins a ballot/);
 
       await page.keyboard.press("i");
-      await page.getByRole("tab", { name: "Rules" }).click();
+      await showTab(page, "Rules");
       assert.match(await page.locator(".rules .fired").innerText(), /^n1 A proposer begins a ballot/);
       const link = await page.locator(".rules li.lit a").first().getAttribute("href");
       const code = await page.request.get(site.url + link);
@@ -33,8 +31,8 @@ test("a verb's default is changed in a story @quick", () =>
   withPage({}, async (page) => {
     await open(page, { fragment: "#story=first-election&step=5", told: true });
     await page.locator(".stage [data-node=n2]").click();
-    await choose(page, "Change x = 10");
+    await pressEntry(page, "Other request…");
     await page.getByLabel("Value").fill("77");
     await page.keyboard.press("Enter");
-    await page.locator(".sentence").getByText("You asked c1 to put x 77.").waitFor();
+    await page.locator(".sentence").getByText("You asked c1 to write x=77.").waitFor();
   }));

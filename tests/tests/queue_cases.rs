@@ -37,6 +37,8 @@ cases! {
     a_rejection_counts_for_its_own_delivery: "one-number-for-two-deliveries",
     the_copies_of_one_put_have_no_order: "copy-of-a-put-goes-first",
     a_retry_under_an_outdated_ring_voids_the_order_of_puts: "retry-under-an-old-ring",
+    manual_consumers_wait_without_an_alarm: "taken-and-acked-by-hand",
+    consumers_become_manual_and_automatic_in_the_middle_of_a_job: "manual-for-a-while",
 }
 
 fn read(text: &str) -> Scenario {

@@ -163,7 +163,7 @@ fn every_lab_is_looked_for_and_every_register_is_explained() {
         let is_known = LABS.into_iter().chain([DECLARED_LABS]).any(|lab| lab.contains(&&*name));
         assert!(
             is_known
-                || ["declared", "figure", "register"].contains(&&*name)
+                || ["declared", "figure", "raft", "register"].contains(&&*name)
                 || entry.path().is_file(),
             "`LABS` does not know {name}"
         );

@@ -63,7 +63,7 @@ impl Kind {
             Self::WebPage => "the address of a page, such as \"https://example.org/report\"",
             Self::Order => text!("one of run, stop, extend"),
             Self::Access => text!("one of read, write, cas, own, evict, flush, invalidate"),
-            Self::Task => text!("one of put, leave, join, add, remove"),
+            Self::Task => text!("one of put, leave, join, add, remove, take, ack"),
             Self::Line => "a line such as \"x\"",
             Self::Address => "a word such as \"x\", or \"x.1\" for the second word of that line",
         }

@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 
 use super::LabConfig;
 pub use super::about::Field;
-use super::machine::{Ask, Own};
+use super::machine::Ask;
 use super::{Lab, Names, Session};
 use crate::check::{Evidence, Failure};
 use crate::format::lazy::LazyJson;
@@ -39,11 +39,6 @@ pub(crate) trait JsonCodec: Sync {
     /// Writes a request to a node.
     fn write_ask(&self, _: &Ask) -> Map<String, Value> {
         Map::new()
-    }
-
-    /// Returns the fields of a trace event, apart from its name.
-    fn note(&self, _: &Own, _: Names) -> Vec<Field> {
-        Vec::new()
     }
 
     /// Describes the state of the lab-specific nodes for golden scripts, one line per node.

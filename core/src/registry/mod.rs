@@ -14,6 +14,7 @@
 //! - `facts`: the items that a share link consists of.
 //! - `lab`: the enum of all labs.
 //! - [`landmarks`]: lab-specific events to jump to or to stop at.
+//! - `log`: the fields and log phrases of lab-specific trace events.
 //! - [`messages`]: lab-specific messages and trace events.
 //! - [`numbered`]: the bugs and settings of all protocols.
 //! - [`numbering`]: the unique numbers and names of checks, bugs and settings.
@@ -29,6 +30,7 @@ pub(crate) mod contenders;
 pub(crate) mod facts;
 mod lab;
 pub mod landmarks;
+mod log;
 pub mod messages;
 pub mod numbered;
 pub mod numbering;

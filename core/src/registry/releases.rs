@@ -329,7 +329,7 @@ pub(crate) static RELEASES: [Release; 6] = [
         ],
         changed_declared: &[],
         has_more_overdue: true,
-        added: &["show"],
+        added: &["choices.ack", "choices.take", "manual_consumers", "show"],
     },
 ];
 

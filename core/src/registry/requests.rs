@@ -49,6 +49,9 @@ impl LabConfig {
                 &[("run", "lock orders x; work 100ms"), ("stop", ""), ("extend", "lock orders x")]
             }
             Lab::System => &[("run", "lock book x; ask price book; write below 10; ask send")],
+            Lab::Brokers if self.brokers().is_some_and(|it| it.features.manual_consumers) => {
+                &[("put", "job"), ("leave", ""), ("join", ""), ("take", "n1"), ("ack", "")]
+            }
             Lab::Brokers => &[("put", "job"), ("leave", ""), ("join", "")],
             _ => &[],
         };
@@ -87,10 +90,7 @@ impl Ask {
             {
                 operation.into()
             }
-            (Lab::Raft, "connect", [server]) => match server.parse().ok()? {
-                NodeName::Server(number) => Self::Connect(NodeId(number.checked_sub(1)?)),
-                _ => return None,
-            },
+            (Lab::Raft, "connect", [name]) => Self::Connect(server(name)?),
             (Lab::Cache, ..) => access(verb, &words)?.into(),
             (Lab::Locks | Lab::System, "run", _) => LockOrder::Run(arguments.parse().ok()?).into(),
             (Lab::Locks, "stop", []) => LockOrder::Stop.into(),
@@ -102,6 +102,8 @@ impl Ask {
             }
             (Lab::Brokers, "leave", []) => QueueOrder::Leave.into(),
             (Lab::Brokers, "join", []) => QueueOrder::Join.into(),
+            (Lab::Brokers, "take", [name]) => QueueOrder::Take(server(name)?).into(),
+            (Lab::Brokers, "ack", []) => QueueOrder::Ack.into(),
             _ => {
                 let mut requests = lab.manifest()?.requests.iter().enumerate();
                 let (kind, row) = requests.find(|(_, row)| row.name == verb)?;
@@ -112,6 +114,11 @@ impl Ask {
             }
         })
     }
+}
+
+fn server(name: &str) -> Option<NodeId> {
+    let NodeName::Server(number) = name.parse::<NodeName>().ok()? else { return None };
+    number.checked_sub(1).map(NodeId)
 }
 
 fn operation(verb: &str, words: &[&str]) -> Option<Operation> {

@@ -10,7 +10,7 @@ use super::link::{LONGEST_LINK, payload_in};
 use super::repair::{sifted, unescaped};
 
 /// The words that an address can begin with.
-const KEYS: [&str; 14] = [
+const KEYS: [&str; 15] = [
     "compare",
     "course",
     "demo",
@@ -18,6 +18,7 @@ const KEYS: [&str; 14] = [
     "exercises",
     "find",
     "go",
+    "lab",
     "list",
     "logs",
     "marking",

@@ -1,13 +1,16 @@
-//! The log of a node: what it would write down of itself, a line an event.
+//! The logs of nodes, with one line for each event.
 //!
-//! Protocols say what they do in notes, and those are most of a log. Of the kernel's events it has
-//! those that a node can know of: that it came up, and what became of its connections. A node that
-//! crashes does not write that down, and nobody knows of a message that was lost.
-//!
-//! A line is made of what [`event_json`](super::event_json) says of the same event. So whatever
-//! has a name there has its line here, and a new lab has its log.
+//! A [`LogLine`] is for people: the page shows it, and `lockstep log --plain` prints it.
+//! [`log_line`] is the form for scripts, with the names of [`event_json`](super::event_json). Both
+//! follow from a trace event's name and fields, so a new lab has its log. Logs are not translated.
+
+mod line;
+mod raft;
+mod simulator;
 
 use serde_json::Value;
+
+pub use line::{LogLine, LogText};
 
 use super::report::what_json;
 use crate::lab::{Event, Names, What};
@@ -34,13 +37,24 @@ pub fn log_line(event: &Event, names: Names) -> Option<String> {
     let Value::Object(mut fields) = what_json(&event.what, names) else { return None };
     let kind = fields.remove("event");
     let name = fields.remove("note").or(kind)?;
-    let (seconds, rest_us) = (event.time_us / SECOND_US, event.time_us % SECOND_US);
     let (node, what) = (names.name(event.node), sentence(name.as_str()?));
-    let mut line = format!("{seconds}.{rest_us:06} {node} {what}");
+    let mut line = format!("{} {node} {what}", seconds(event.time_us));
     for (field, value) in &fields {
         line.push_str(&format!(" {field}={}", text(value)));
     }
     Some(line)
+}
+
+/// Formats a time in seconds, to the microsecond.
+fn seconds(time_us: u64) -> String {
+    format!("{}.{:06}", time_us / SECOND_US, time_us % SECOND_US)
+}
+
+/// Puts a text in quotes, unless it is one word.
+fn quoted(text: &str) -> String {
+    let is_word =
+        !text.is_empty() && !text.contains(|letter: char| letter.is_whitespace() || letter == '"');
+    if is_word { text.to_owned() } else { format!("{text:?}") }
 }
 
 /// A name in words: `became_leader` is `Became leader`.
@@ -54,11 +68,7 @@ fn sentence(name: &str) -> String {
 pub fn text(value: &Value) -> String {
     match value {
         Value::Null => UNKNOWN.to_owned(),
-        Value::String(text) => {
-            let is_word = !text.is_empty()
-                && !text.contains(|letter: char| letter.is_whitespace() || letter == '"');
-            if is_word { text.clone() } else { format!("{text:?}") }
-        }
+        Value::String(text) => quoted(text),
         Value::Array(values) => values.iter().map(text).collect::<Vec<_>>().join(","),
         Value::Object(fields) => {
             let fields = fields.iter().map(|(name, value)| format!("{name}:{}", text(value)));

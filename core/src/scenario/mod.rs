@@ -34,7 +34,7 @@ use strum::VariantArray;
 pub use asking::{Untrue, caption_answer, contradiction};
 pub use bookmark::{Bookmark, rehomed};
 pub use expectations::{Expectations, Mismatches, Origin};
-pub use log::log_line;
+pub use log::{LogLine, LogText, log_line};
 pub use question::{
     ANSWERS, Answer, LONGEST_ANSWER, LONGEST_QUESTION, LONGEST_TITLE, Question, Wording, Words,
 };

@@ -45,3 +45,12 @@ fn a_flush_without_a_copy_needs_no_message() {
     let log = printed("log", "flush-without-a-copy", &["--grep", "began"]);
     assert!(log.contains("hit=true"), "{log}");
 }
+
+#[test]
+fn a_plain_log_has_words_and_shows_packets_on_request() {
+    let log = |flag| printed("log", "relayer-named-as-accuser", &[flag, "--node", "n2"]);
+    let (plain, all) = (log("--plain"), log("--packets"));
+    assert!(plain.contains("n2: suspects n") && !plain.contains("n1: started"), "{plain}");
+    assert!(all.contains("n2: sent to n") && !plain.contains("sent to"), "{all}");
+    assert!(plain.lines().all(|line| all.contains(line)));
+}

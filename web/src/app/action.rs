@@ -40,6 +40,7 @@ use crate::tools::futures;
 use crate::tools::inspect;
 use crate::tools::inspect::Tab;
 use crate::tools::log_editor;
+use crate::tools::log_lines;
 use crate::tools::metrics;
 use crate::tools::moves;
 use crate::tools::new_run;
@@ -91,6 +92,7 @@ pub enum Action {
     Branches(branches::Action),
     Labs(labs::Action),
     Search(search::Action),
+    LogLines(log_lines::Action),
     Page(Page),
     Timeline(timeline::Action),
     Marking(marking::Action),
@@ -169,6 +171,9 @@ pub enum Page {
     HostTheme(Option<Theme>),
     /// Switches the shortcuts that are one character on or off.
     ToggleSingleKeys,
+    ToggleAutoplay,
+    /// Goes to the laboratory from the navigation.
+    Laboratory,
     Backup(backup::Action),
     Projector(bool),
     ToggleProjector,
@@ -177,6 +182,8 @@ pub enum Page {
     NextTab,
     /// Opens or closes the side panel.
     Details(bool),
+    /// Opens a node's log lines.
+    LogLines(NodeId),
     /// Shows the first page.
     Home,
     /// Shows the catalogue.

@@ -47,6 +47,8 @@ pub enum Effect {
     DrawMarkingSeed(Challenge),
     /// Put the focus on the element of this id, once it is drawn.
     Focus(&'static str),
+    /// Put the focus on the first text box of the open tool, once it is drawn.
+    FocusForm,
     /// Scroll the tree of branches to this offset in pixels, once it is drawn.
     ScrollTree(i32),
     /// Scroll back to a story's sentence or a screen's top, in a window too small for all of it.

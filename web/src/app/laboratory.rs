@@ -9,10 +9,14 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::app::{features, view};
+use crate::labs::raft::playground::{Playground, WholePlayground};
 use crate::player::timeline;
 
 /// The interface through which the first chunk and the viewer call the laboratory chunk.
 pub trait Laboratory: Sync {
+    /// Returns the keys and answers of the Raft lab, which has no chunk of its own.
+    fn raft(&self) -> &'static dyn Playground;
+
     /// Applies a gesture on the timeline.
     fn act(&self, model: &mut Model, action: timeline::Action) -> Vec<Effect>;
 
@@ -28,6 +32,10 @@ pub trait Laboratory: Sync {
 pub struct WholeLaboratory;
 
 impl Laboratory for WholeLaboratory {
+    fn raft(&self) -> &'static dyn Playground {
+        &WholePlayground
+    }
+
     fn act(&self, model: &mut Model, action: timeline::Action) -> Vec<Effect> {
         features::timeline::update(model, action)
     }

@@ -23,6 +23,7 @@ use crate::app::view::Context;
 use crate::app::view::sentence::Sentence;
 use crate::app::{features, screen, update, view};
 use crate::labs::Shown;
+use crate::labs::play;
 use crate::player::interventions;
 use crate::player::map;
 use crate::player::stage::log_table;
@@ -135,14 +136,23 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the log table into the stage's details, if it has replaced the ring.
     fn add_log_rows(&self, details: &mut Details, shown: &Shown<'_>, page: &Context);
 
+    /// Draws the stepper of the servers, if the lab has any.
+    fn server_count(&self, model: &Model, page: &Context) -> Option<Html>;
+
     /// Draws the marks of the user's moves over the timeline.
     fn move_marks(&self, model: &Model, page: &Context) -> Html;
+
+    /// Lists the stretches of the ruler that those marks take, in pixels.
+    fn flagged(&self, model: &Model) -> Vec<std::ops::Range<i64>>;
 
     /// Draws the steppers, and the open menu of a message or a node.
     fn menu(&self, model: &Model, page: &Context) -> Item;
 
     /// Asks for the Go program of a run, unless that is loaded.
     fn ask_for_program(&self, model: &mut Model, scenario: &Scenario) -> Option<Vec<Effect>>;
+
+    /// Draws the log lines, if they are open.
+    fn log_lines(&self, model: &Model, page: &Context) -> Option<Html>;
 
     /// Draws the open dialog.
     fn dialog(&self, model: &Model, page: &Context) -> Html;
@@ -176,6 +186,9 @@ pub static LAZY_UI: WholeLazyUi = WholeLazyUi;
 fn in_link(link: &str) -> Option<Lab> {
     if crate::screens::code_editor::list::name_in(link).is_some() {
         return Some(code_editor::LAB);
+    }
+    if let Some(named) = play::lab_in(link) {
+        return named.ok();
     }
     if let Some(named) = exercise::list::named_in(link) {
         return named.ok().map(|exercise| exercise.lab);
@@ -290,6 +303,10 @@ impl LazyUi for WholeLazyUi {
         effects
     }
 
+    fn server_count(&self, model: &Model, page: &Context) -> Option<Html> {
+        settings::stepper::of_servers(&model.run.session, &page.of(Action::Settings))
+    }
+
     fn page_tools(&self, model: &Model, page: &Context) -> Html {
         let is_editing =
             model.per_run.author.stage != story_editor::Stage::Closed && model.screen.shows_run();
@@ -307,6 +324,11 @@ impl LazyUi for WholeLazyUi {
 
     fn panel(&self, model: &Model, page: &Context) -> Html {
         view::panel::content(model, page)
+    }
+
+    fn log_lines(&self, model: &Model, page: &Context) -> Option<Html> {
+        let lines = model.per_run.log_lines.as_ref().filter(|_| !model.run.window.prints)?;
+        Some(crate::tools::log_lines::view::panel(lines, &model.run, &page.of(Action::LogLines)))
     }
 
     fn futures(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Instead> {
@@ -346,6 +368,9 @@ impl LazyUi for WholeLazyUi {
 
     fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String> {
         let moves = run.moves_in_words(language)?;
+        if let Some(answer) = play::answer(run, language) {
+            return Some(sentences([moves, answer]));
+        }
         let answer = run.answer_since_move(language).unwrap_or_default();
         Some(sentences([&moves, situation, &answer]))
     }
@@ -373,6 +398,11 @@ impl LazyUi for WholeLazyUi {
     fn add_log_rows(&self, details: &mut Details, shown: &Shown<'_>, page: &Context) {
         let (own, hint) = (page.of(Action::Interventions), by_hand::words::hint(page.language));
         log_table::rows::add_to(details, shown.run, shown.interventions, &own, hint);
+    }
+
+    fn flagged(&self, model: &Model) -> Vec<std::ops::Range<i64>> {
+        let (language, frame) = (model.preferences.language, features::timeline::frame(model));
+        crate::tools::moves::flags::spans(&model.per_run.moves, &model.run, language, frame)
     }
 
     fn move_marks(&self, model: &Model, page: &Context) -> Html {

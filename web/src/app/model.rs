@@ -49,6 +49,7 @@ use crate::tools::film::Film;
 use crate::tools::futures::Futures;
 use crate::tools::inspect::Tab;
 use crate::tools::log_editor::TypedLog;
+use crate::tools::log_lines::LogLines;
 use crate::tools::metrics::Metrics;
 use crate::tools::moves::Moves;
 use crate::tools::new_run::NewRun;
@@ -84,6 +85,8 @@ pub struct Model {
     pub notice: Option<Notice>,
     /// The form in the panel of settings.
     pub new_run: NewRun,
+    /// Whether that panel has paused a living run, which goes on when it closes.
+    pub resumes_after_settings: bool,
     /// The practice questions, once they have been opened.
     pub practice: Option<Box<Practice>>,
     /// The comparison of protocols. It stays while one of its runs is open.
@@ -141,10 +144,11 @@ pub struct PerRun {
     pub metrics: Metrics,
     pub futures: Futures,
     pub interventions: Interventions,
-    /// The playback of the operations that the user has started.
-    pub operations: Option<operation::Playing>,
+    pub autoplay: operation::Autoplay,
     pub film: Film,
     pub search: Search,
+    /// The log lines, while they are open.
+    pub log_lines: Option<Box<LogLines>>,
     /// The screen that the run was opened with, until it has reached its cursor.
     pub saved_screen: Option<Box<SavedScreen>>,
 }
@@ -169,9 +173,10 @@ impl PerRun {
             metrics: Metrics::default(),
             futures: Futures::default(),
             interventions: Interventions::default(),
-            operations: None,
+            autoplay: operation::Autoplay::default(),
             film: Film::default(),
             search: Search::default(),
+            log_lines: None,
             saved_screen: None,
         }
     }
@@ -220,6 +225,8 @@ pub enum Notice {
     NotWritten(String),
     /// The run has reached a limit and goes no further.
     AtLimit(Problem),
+    /// The run has reached the greatest length.
+    AtEnd,
     /// The run exceeds the limits of a link.
     CannotShare(Problem),
     Branched,
@@ -289,6 +296,7 @@ impl Notice {
             | Self::BadFile(_)
             | Self::NotWritten(_)
             | Self::AtLimit(_)
+            | Self::AtEnd
             | Self::Warning { .. }
             | Self::NoLanguage(_)
             | Self::CannotShare(_) => true,
@@ -325,6 +333,8 @@ pub struct Preferences {
     pub lanes: bool,
     /// Whether the shortcuts that are one character are switched off (WCAG 2.1.4).
     pub ignores_characters: bool,
+    /// Whether labs open alive and moves play to their results. A new visitor has it on.
+    pub autoplay: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -380,6 +390,7 @@ impl Model {
                 is_outdated: false,
                 replay: Replay::Unclaimed,
                 player: Player::default(),
+                last_move: None,
                 selection: None,
                 focus: Focus::default(),
                 watch: Watch::default(),
@@ -399,6 +410,7 @@ impl Model {
             shows_details: preferences.details && window.form == Form::Wide,
             notice: None,
             new_run: NewRun::default(),
+            resumes_after_settings: false,
             practice: None,
             comparison: None,
             recording: None,
@@ -473,9 +485,21 @@ impl Model {
         self.run.window.form == Form::Narrow
     }
 
-    /// Closes the details if they cover the picture.
+    /// Tells whether the side panel is open, with the details or with log lines.
+    pub(crate) const fn shows_panel(&self) -> bool {
+        self.shows_details || self.per_run.log_lines.is_some()
+    }
+
+    /// Closes the side panel.
+    pub(crate) fn close_panel(&mut self) {
+        (self.shows_details, self.per_run.log_lines) = (false, None);
+    }
+
+    /// Closes the side panel if it covers the picture.
     pub(crate) fn uncover(&mut self) {
-        self.shows_details &= !self.has_sheet();
+        if self.has_sheet() {
+            self.close_panel();
+        }
     }
 
     /// Lists the tabs of the side panel that this run has, with their names.

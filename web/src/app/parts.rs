@@ -151,6 +151,7 @@ pub fn install_viewer(parts: &'static ViewerParts) {
 
 /// Installs the laboratory chunk once it has loaded.
 pub fn install_laboratory(laboratory: &'static dyn Laboratory) {
+    crate::labs::raft::playground::install(laboratory.raft());
     let _ = LABORATORY.set(laboratory);
 }
 

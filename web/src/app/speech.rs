@@ -22,6 +22,8 @@ const PAUSE_MS: f64 = 2_000.0;
 pub struct Speech {
     /// The text of the live region.
     pub text: String,
+    /// The answer to the user's last move, which is announced in place of the situation.
+    pub answer: Option<String>,
     told: Option<Told>,
     spoken_ms: Option<f64>,
 }
@@ -113,7 +115,8 @@ impl Speech {
             Pace::Played(now_ms) if self.is_too_soon(now_ms) => return,
             Pace::Played(_) | Pace::Still => {}
         }
-        let now = Told::of(scene, names, language);
+        let mut now = Told::of(scene, names, language);
+        now.headline = self.answer.take().unwrap_or(now.headline);
         let said = match &self.told {
             None => now.headline.clone(),
             Some(told) => {

@@ -73,6 +73,10 @@ impl Language {
             }
             Notice::Catalogue(report) => report.text.clone(),
             Notice::Backup(report) => self.backup_report(*report),
+            Notice::AtEnd => say!(
+                self,
+                "A run ends after one simulated hour. Choose the lab again for a new one.",
+            ),
             Notice::AtLimit(problem) => {
                 let problem = self.problem(problem);
                 say!(self, "This run cannot continue — {problem}.")

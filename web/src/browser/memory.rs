@@ -31,6 +31,7 @@ const LABORATORY: &str = "laboratory";
 const DETAILS: &str = "details";
 const LANES: &str = "lanes";
 const KEYS: &str = "single-keys";
+const AUTOPLAY: &str = "autoplay";
 const OFF: &str = "off";
 const OPEN: &str = "open";
 const CELLS: &str = "cells";
@@ -102,13 +103,15 @@ fn recalled(name: &str) -> impl Iterator<Item = String> {
 #[must_use]
 pub fn recall() -> Preferences {
     let is_open = |part| recalled(part).next().is_some_and(|state| state == OPEN);
+    let is_off = |switch| recalled(switch).next().is_some_and(|state| state == OFF);
     Preferences {
         language: texts::first(),
         theme: recalled(THEME).next().and_then(|name| Theme::of_name(&name)),
         laboratory: recalled(VIEW).next().is_some_and(|view| view == LABORATORY),
         details: is_open(DETAILS),
         lanes: is_open(LANES),
-        ignores_characters: recalled(KEYS).next().is_some_and(|state| state == OFF),
+        ignores_characters: is_off(KEYS),
+        autoplay: !is_off(AUTOPLAY),
     }
 }
 
@@ -121,10 +124,14 @@ pub fn remember(preferences: Preferences) {
     for (part, is_open) in [(DETAILS, preferences.details), (LANES, preferences.lanes)] {
         let _ = storage.set_item(&key(part), if is_open { OPEN } else { "closed" });
     }
-    let _ = match preferences.ignores_characters {
-        true => storage.set_item(&key(KEYS), OFF),
-        false => storage.remove_item(&key(KEYS)),
-    };
+    for (switch, is_off) in
+        [(KEYS, preferences.ignores_characters), (AUTOPLAY, !preferences.autoplay)]
+    {
+        let _ = match is_off {
+            true => storage.set_item(&key(switch), OFF),
+            false => storage.remove_item(&key(switch)),
+        };
+    }
     if let Some(theme) = preferences.theme {
         let _ = storage.set_item(&key(THEME), theme.name());
     }

@@ -6,13 +6,14 @@ use std::rc::Rc;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-use crate::app::action::Action;
+use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::parts::{Fetch, Part, lazy_ui};
 use crate::app::update::update;
 use crate::app::view::Context as PageContext;
 use crate::browser::runner::Runner;
 use crate::browser::{chores, memory, surroundings, texts, timeline, visits};
+use crate::labs;
 use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::Play;
@@ -77,6 +78,10 @@ impl Component for App {
         match visited {
             Some(visited) => dispatch.emit(Action::Open(visited)),
             None if is_home => dispatch.emit(Action::Story(story::Action::RunTimers)),
+            None if !is_told && embed.is_none() && model.borrow().preferences.autoplay => {
+                let address = labs::play::address(model.borrow().run.scene.lab);
+                dispatch.emit(Action::Open(Open::Visit(None, address)));
+            }
             None => {}
         }
         if embed.is_some_and(|embed| embed.plays) {

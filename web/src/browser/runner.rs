@@ -45,8 +45,8 @@ pub struct Runner {
     judgement: Option<Timeout>,
     /// The timer that wakes the trail, which limits how often it writes to the browser.
     rest: Option<Timeout>,
-    /// The ids to focus after the next render. The last one that exists wins.
-    focus: Vec<&'static str>,
+    /// The selectors to focus after the next render. The last one that exists wins.
+    focus: Vec<String>,
     /// The position to scroll the tree of branches to after the next render.
     scroll: Option<i32>,
     worker: Option<WebWorker>,
@@ -115,7 +115,7 @@ impl Runner {
         {
             tree.set_scroll_top(to);
         }
-        self.focus.drain(..).for_each(focus);
+        self.focus.drain(..).for_each(|selector| focus(&selector));
         self.measures.iter_mut().for_each(Measure::watch);
     }
 
@@ -202,7 +202,8 @@ impl Runner {
                 let call = move || dispatch.emit(Action::Judge);
                 self.judgement = Some(Timeout::new(wait_ms, call));
             }
-            Effect::Focus(id) => self.focus.push(id),
+            Effect::Focus(id) => self.focus.push(["#", id].concat()),
+            Effect::FocusForm => self.focus.push("form.tools :is(input, textarea)".to_owned()),
             Effect::ScrollTree(to) => self.scroll = Some(to),
             Effect::Fullscreen(on) => fullscreen(on),
             Effect::DrawSeed => self.dispatch.emit(Action::NewRun(new_run::Action::Seed(drawn()))),
@@ -343,13 +344,13 @@ fn document() -> Option<web_sys::Document> {
     web_sys::window()?.document()
 }
 
-fn focus(id: &str) {
-    let element = document().and_then(|document| document.get_element_by_id(id));
+fn focus(selector: &str) {
+    let element = document().and_then(|document| document.query_selector(selector).ok()?);
     if let Some(element) = element {
-        // Unchecked, because an SVG element has the same method.
+        // Unchecked, because an SVG element and a text area have the same methods.
         let _ = element.unchecked_ref::<web_sys::HtmlElement>().focus();
-        if let Some(field) = element.dyn_ref::<web_sys::HtmlInputElement>() {
-            field.select();
+        if element.matches("input, form.tools textarea").unwrap_or(false) {
+            element.unchecked_ref::<web_sys::HtmlInputElement>().select();
         }
     }
 }

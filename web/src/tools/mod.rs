@@ -6,6 +6,7 @@ pub mod film;
 pub mod futures;
 pub(crate) mod inspect;
 pub mod log_editor;
+pub mod log_lines;
 pub mod metrics;
 pub mod moves;
 pub mod new_run;

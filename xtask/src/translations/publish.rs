@@ -32,7 +32,7 @@ const VIEWER: &str = "viewer";
 const REST: &str = "rest";
 
 /// The folders whose texts neither a story nor a shared run shows before the lazy UI has loaded.
-const LATER: [&str; 18] = [
+const LATER: [&str; 19] = [
     "catalogue",
     "code_editor",
     "comparison",
@@ -42,6 +42,7 @@ const LATER: [&str; 18] = [
     "film",
     "futures",
     "list",
+    "log_lines",
     "marking",
     "metrics",
     "paper",

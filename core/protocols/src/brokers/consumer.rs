@@ -7,6 +7,10 @@
 //! If there is a *ledger* (a database outside the queue), processing has an effect there. The
 //! consumer has the ledger record the effect before it acknowledges the message.
 //!
+//! A *manual* consumer (the setting `manual_consumers`) gives brokers no credit. When it is told to
+//! *take*, it gives one broker credit for one message, like a long poll in Amazon SQS. It then
+//! processes that message until it is told to *ack*.
+//!
 //! *True time* is the simulator's own clock. It is recorded only for the *checks*, which test the
 //! queue's guarantees. The protocol uses the node's *steady clock*, which never jumps.
 
@@ -109,6 +113,8 @@ pub struct Consumer {
     pub(super) prefetched: VecDeque<Held>,
     /// Whether the timer for extending visibility timeouts is set.
     pub(super) is_extending: bool,
+    /// The broker that a manual consumer has asked for a message, until one arrives.
+    pub(super) asked: Option<NodeId>,
     /// The number of deliveries accepted so far.
     given: u64,
     /// The last delivery refused for lack of room, with its broker. It is kept for the checks.
@@ -135,6 +141,7 @@ impl Consumer {
             life: 0,
             prefetched: VecDeque::new(),
             is_extending: false,
+            asked: None,
             given: 0,
             refused: None,
             run: None,
@@ -187,6 +194,24 @@ impl Consumer {
         self.pending_acks.iter().map(|done| (done.held.id, done.held.delivery))
     }
 
+    /// Tells whether the first of [`Self::pending_acks`] is held back until the ledger answers.
+    #[must_use]
+    pub fn awaits_ledger(&self) -> bool {
+        self.pending_acks.first().is_some_and(|done| !done.is_booked)
+    }
+
+    /// Tells whether the consumer takes and acknowledges messages only when it is told to.
+    #[must_use]
+    pub const fn is_manual(&self) -> bool {
+        self.setup.features.manual_consumers
+    }
+
+    /// Returns the broker from which a manual consumer awaits a message.
+    #[must_use]
+    pub const fn asked(&self) -> Option<NodeId> {
+        self.asked
+    }
+
     /// Tells whether the consumer is subscribed, that is, has not left.
     #[must_use]
     pub const fn is_subscribed(&self) -> bool {
@@ -228,8 +253,48 @@ impl Consumer {
         let is_told = Self::reports_held_messages(kernel);
         let own = self.prefetched.iter().filter(|held| is_told && held.from == broker);
         let has = own.map(|held| (held.id, held.delivery)).collect();
-        let (credit, life) = (self.setup.features.credit, self.life);
+        let (credit, life) = (self.credit(broker), self.life);
         kernel.send(broker, Packet::Subscribe { credit, life, has });
+    }
+
+    /// Returns the number of messages that the consumer is willing to hold from `broker`.
+    fn credit(&self, broker: NodeId) -> u32 {
+        if self.is_manual() {
+            u32::from(self.asked == Some(broker))
+        } else {
+            self.setup.features.credit
+        }
+    }
+
+    /// Asks `broker` for one message, in place of any earlier request. Returns `false` unless the
+    /// consumer is manual, subscribed and without a message.
+    pub(super) fn take(&mut self, broker: NodeId, kernel: &mut Kernel<'_>) -> bool {
+        let is_free = self.is_manual() && self.is_subscribed && self.prefetched.is_empty();
+        if !is_free || broker.0 >= self.setup.layout.brokers {
+            return false;
+        }
+        if self.asked != Some(broker) {
+            self.stop_asking(kernel);
+        }
+        self.asked = Some(broker);
+        self.subscribe(broker, kernel);
+        true
+    }
+
+    /// Withdraws the credit that a manual consumer has given, if any.
+    fn stop_asking(&mut self, kernel: &mut Kernel<'_>) {
+        if let Some(broker) = self.asked.take() {
+            self.subscribe(broker, kernel);
+        }
+    }
+
+    /// Finishes the current message. Returns `false` unless the consumer is manual and has one.
+    pub(super) fn ack(&mut self, kernel: &mut Kernel<'_>) -> bool {
+        let has_message = self.is_manual() && self.run.is_some();
+        if has_message {
+            self.finish(kernel);
+        }
+        has_message
     }
 
     /// Tells whether subscriptions list the messages that the consumer holds.
@@ -270,11 +335,16 @@ impl Consumer {
                 // Over the prefetch limit: reject the message, so that the broker requeues it.
                 if Self::reports_held_messages(kernel) && !self.has_room_for(from) {
                     self.refused = Some((id, delivery, from));
+                    // The broker has missed that a manual consumer has withdrawn its credit.
+                    if self.is_manual() {
+                        self.subscribe(from, kernel);
+                    }
                     return kernel.send(from, Packet::Nack { id, delivery });
                 }
                 let until_us = steady_us(kernel) + visible_us;
                 self.prefetched.push_back(Held { from, id, content, delivery, until_us });
                 self.given += 1;
+                self.stop_asking(kernel);
                 self.extend_later(kernel);
                 self.start_processing(kernel);
             }
@@ -304,7 +374,7 @@ impl Consumer {
     /// have changed since the broker sent it.
     fn has_room_for(&self, broker: NodeId) -> bool {
         let own = self.prefetched.iter().filter(|held| held.from == broker);
-        own.count() < self.setup.features.credit as usize
+        own.count() < self.credit(broker) as usize
     }
 
     /// Records a broker's reply to an acknowledgement, and stops repeating that acknowledgement.
@@ -337,9 +407,7 @@ impl Consumer {
     /// Starts processing the next message, if the consumer is idle.
     fn start_processing(&mut self, kernel: &mut Kernel<'_>) {
         let Some(held) = self.prefetched.front().filter(|_| self.run.is_none()) else { return };
-        let (low, high) = self.work_us;
-        let default_us = kernel.random_between(WORK_STREAM, low, high);
-        set_timer(kernel, Timer::Work, held.content.draft.work_us.unwrap_or(default_us));
+        self.schedule_work(kernel);
         let (id, content) = (held.id, Rc::clone(&held.content));
         kernel.note(|| Note::Began(id));
         self.run = Some(self.runs.len());
@@ -353,6 +421,16 @@ impl Consumer {
             acked_us: None,
             too_late: false,
         });
+    }
+
+    /// Sets the timer that ends the processing of the first message. A manual consumer has none.
+    pub(super) fn schedule_work(&self, kernel: &mut Kernel<'_>) {
+        let Some(held) = self.prefetched.front().filter(|_| !self.is_manual()) else {
+            return kernel.cancel_timer(Timer::Work);
+        };
+        let (low, high) = self.work_us;
+        let default_us = kernel.random_between(WORK_STREAM, low, high);
+        set_timer(kernel, Timer::Work, held.content.draft.work_us.unwrap_or(default_us));
     }
 
     pub(super) fn timeout(&mut self, timer: Timer, kernel: &mut Kernel<'_>) {
@@ -502,6 +580,7 @@ impl Consumer {
             kernel.cancel_timer(Timer::Work);
         }
         self.prefetched.clear();
+        self.asked = None;
         let life = self.life;
         self.setup
             .layout

@@ -372,6 +372,10 @@ pub enum Order {
     Add(NodeId),
     /// The keeper removes this broker from the ring.
     Remove(NodeId),
+    /// A manual consumer asks this broker for one message.
+    Take(NodeId),
+    /// A manual consumer finishes its message and acknowledges it.
+    Ack,
 }
 
 impl fmt::Display for Order {
@@ -383,6 +387,8 @@ impl fmt::Display for Order {
             Self::Join => formatter.write_str("join"),
             Self::Add(node) => write!(formatter, "add n{}", node.0 + 1),
             Self::Remove(node) => write!(formatter, "remove n{}", node.0 + 1),
+            Self::Take(node) => write!(formatter, "take n{}", node.0 + 1),
+            Self::Ack => formatter.write_str("ack"),
         }
     }
 }
@@ -398,6 +404,8 @@ impl Encode for Order {
             Self::Join => digest.word(3),
             Self::Add(node) => digest.word(4 | u64::from(node.0) << 8),
             Self::Remove(node) => digest.word(5 | u64::from(node.0) << 8),
+            Self::Take(node) => digest.word(6 | u64::from(node.0) << 8),
+            Self::Ack => digest.word(7),
         }
     }
 }

@@ -181,6 +181,8 @@ impl Process for Node {
             }
             (Self::Consumer(consumer), Order::Leave) => consumer.set_subscribed(false, kernel),
             (Self::Consumer(consumer), Order::Join) => consumer.set_subscribed(true, kernel),
+            (Self::Consumer(consumer), Order::Take(broker)) => consumer.take(broker, kernel),
+            (Self::Consumer(consumer), Order::Ack) => consumer.ack(kernel),
             (Self::Keeper(keeper), Order::Add(node)) => keeper.set_member(node, true, kernel),
             (Self::Keeper(keeper), Order::Remove(node)) => keeper.set_member(node, false, kernel),
             _ => false,

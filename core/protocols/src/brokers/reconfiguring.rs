@@ -40,7 +40,9 @@ impl Broker {
         // Apply the new credit (prefetch limit). Skip consumers with credit 0: they are
         // disconnected, and must get nothing until they subscribe again.
         let connected = self.subscriptions.iter_mut().filter(|one| one.credit > 0);
-        connected.for_each(|one| one.credit = features.credit);
+        // A manual consumer that waits for a message says so again when it renews.
+        let credit = if features.manual_consumers { 0 } else { features.credit };
+        connected.for_each(|one| one.credit = credit);
         if self.has_flush_timer {
             set_timer(kernel, Timer::Flush, features.sync.every_us());
         }
@@ -62,6 +64,10 @@ impl Consumer {
             set_timer(kernel, Timer::Visibility, 0);
         } else {
             kernel.cancel_timer(Timer::Visibility);
+        }
+        if features.manual_consumers != before.manual_consumers {
+            self.asked = None;
+            self.schedule_work(kernel);
         }
         // Renew the subscriptions, which tells the brokers the new credit.
         set_timer(kernel, Timer::Renewal, 0);

@@ -91,6 +91,8 @@ pub enum Setting {
     Watched,
     /// Whether the ledger, the consumers' database, records a message's effect only once.
     EffectsOnce,
+    /// Whether a consumer takes a message and acknowledges it only when it is told to.
+    ManualConsumers,
 }
 
 impl Setting {
@@ -138,7 +140,8 @@ impl Setting {
             | Self::Extending
             | Self::Ordered
             | Self::Watched
-            | Self::EffectsOnce => Bounds::SWITCH,
+            | Self::EffectsOnce
+            | Self::ManualConsumers => Bounds::SWITCH,
             Self::Credit => Bounds::new(1, 100),
             Self::Copies | Self::Confirm => Bounds::new(1, 5),
             Self::Placement => Bounds::new(0, Placement::ALL.len() as u64 - 1),
@@ -184,6 +187,8 @@ pub struct Features {
     pub watched: bool,
     /// [`Setting::EffectsOnce`].
     pub effects_once: bool,
+    /// [`Setting::ManualConsumers`].
+    pub manual_consumers: bool,
 }
 
 impl Default for Features {
@@ -209,6 +214,7 @@ impl Default for Features {
             rest_us: 100 * MILLISECOND_US,
             watched: true,
             effects_once: false,
+            manual_consumers: false,
         }
     }
 }
@@ -240,6 +246,7 @@ impl Features {
             Setting::Rest => self.rest_us / MILLISECOND_US,
             Setting::Watched => self.watched as u64,
             Setting::EffectsOnce => self.effects_once as u64,
+            Setting::ManualConsumers => self.manual_consumers as u64,
         }
     }
 
@@ -267,6 +274,7 @@ impl Features {
             Setting::Rest => self.rest_us = value * MILLISECOND_US,
             Setting::Watched => self.watched = value != 0,
             Setting::EffectsOnce => self.effects_once = value != 0,
+            Setting::ManualConsumers => self.manual_consumers = value != 0,
         }
     }
 }

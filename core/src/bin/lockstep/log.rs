@@ -4,8 +4,9 @@ use std::io::{self, Write};
 use std::process::ExitCode;
 
 use clap::Args;
+use lockstep_core::lab::Event;
 use lockstep_core::lab::json_codec::node_of;
-use lockstep_core::scenario::{Problem, log_line};
+use lockstep_core::scenario::{LogLine, Problem, log_line};
 use regex::Regex;
 use regex_syntax::Error;
 
@@ -30,6 +31,12 @@ pub(crate) struct Arguments {
     /// Print only matching lines. If repeated, one match is enough.
     #[arg(long = "grep", value_name = "REGEX", value_parser = expression)]
     expressions: Vec<Regex>,
+    /// Print the lines as the page shows them, with faults.
+    #[arg(long)]
+    plain: bool,
+    /// Like --plain, with packets and other routine lines.
+    #[arg(long)]
+    packets: bool,
     #[command(flatten)]
     until: Until,
     #[command(flatten)]
@@ -38,7 +45,7 @@ pub(crate) struct Arguments {
 
 /// Prints the matching lines as the run proceeds. As with grep, the exit code is 1 if none matches.
 pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
-    let Arguments { source, nodes, expressions, until, seed } = arguments;
+    let Arguments { source, nodes, expressions, plain, packets, until, seed } = arguments;
     let scenario = seed.apply(read(&source)?);
     let end = until.end(&scenario)?;
     let session = scenario.open();
@@ -46,6 +53,17 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let in_words = |problem: Problem| Failure::Input(problem.to_string());
     let nodes = nodes.iter().map(|name| node_of("--node", name, names).map_err(in_words));
     let nodes = nodes.collect::<Result<Vec<_>, _>>()?;
+    let line_of = |event: &Event| {
+        if plain || packets {
+            let line = LogLine::of(event, session.config().lab())?;
+            let is_wanted = nodes.is_empty() || nodes.iter().any(|node| line.concerns(*node));
+            (is_wanted && (packets || !line.is_routine)).then(|| line.printed(names))
+        } else if nodes.is_empty() || nodes.contains(&event.node) {
+            log_line(event, names)
+        } else {
+            None
+        }
+    };
 
     // A reader drops the events that it has returned, so memory does not grow with the run.
     let mut reader = session.reader(session.current_branch(), 0);
@@ -54,10 +72,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     loop {
         let before = reader.steps();
         for event in session.read_until(&mut reader, end.moment, SLICE - before % SLICE) {
-            if !nodes.is_empty() && !nodes.contains(&event.node) {
-                continue;
-            }
-            let Some(line) = log_line(&event, names) else { continue };
+            let Some(line) = line_of(&event) else { continue };
             if expressions.is_empty() || expressions.iter().any(|one| one.is_match(&line)) {
                 writeln!(output, "{line}")?;
                 code = ExitCode::SUCCESS;

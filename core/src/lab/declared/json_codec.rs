@@ -7,10 +7,10 @@ use super::{Manifest, Number, Program, Request};
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::{Kind, Must, Problem, Wrong};
-use crate::lab::json_codec::{Field, JsonCodec, read_disk};
-use crate::lab::machine::{Ask, Own};
+use crate::lab::LabConfig;
+use crate::lab::json_codec::{JsonCodec, read_disk};
+use crate::lab::machine::Ask;
 use crate::lab::store_codec::{read_clients, read_request, write_operation};
-use crate::lab::{LabConfig, Names};
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;
 
@@ -133,9 +133,5 @@ impl JsonCodec for Manifest {
         let pairs = row.arguments.iter().zip(&request.arguments);
         let arguments = pairs.map(|(row, value)| (row.name.to_owned(), row.write(*value)));
         Map::from_iter([(row.name.to_owned(), Value::Object(arguments.collect()))])
-    }
-
-    fn note(&self, note: &Own, names: Names) -> Vec<Field> {
-        if let Own::Declared(event) = note { event.fields.texts(names) } else { Vec::new() }
     }
 }

@@ -125,8 +125,8 @@ impl BrokerConfig {
                     && work_us.is_none_or(|work_us| WORK_US.contains(work_us))
                     && TIMES.contains(u64::from(*times))
             }
-            Order::Add(node) | Order::Remove(node) => node.0 < self.brokers,
-            Order::Leave | Order::Join => true,
+            Order::Add(node) | Order::Remove(node) | Order::Take(node) => node.0 < self.brokers,
+            Order::Leave | Order::Join | Order::Ack => true,
         }
     }
 }

@@ -163,7 +163,7 @@ impl FaultModel for BrokerFaults {
         let with = |shrinker: &mut Shrinker, change: &dyn Fn(&mut BrokerConfig)| {
             shrinker.try_with(|config| config.brokers_mut().into_iter().for_each(change))
         };
-        for setting in Setting::ALL {
+        for setting in drawn_settings() {
             with(shrinker, &|own| own.features.set(setting, defaults.get(setting)));
         }
         with(shrinker, &|own| own.ledger = false);
@@ -183,6 +183,11 @@ impl FaultModel for BrokerFaults {
         let Own::Broker(note) = note else { return None };
         if matches!(note, Note::Put(_)) { None } else { Some(note.name()) }
     }
+}
+
+/// Lists the settings that random runs vary. The nemesis tells no consumer to take a message.
+fn drawn_settings() -> impl Iterator<Item = Setting> {
+    Setting::ALL.into_iter().filter(|setting| *setting != Setting::ManualConsumers)
 }
 
 fn draw(rng: &mut Rng) -> FaultProfile {
@@ -216,7 +221,7 @@ fn draw(rng: &mut Rng) -> FaultProfile {
         let high = if setting.is_time() { high.min(500) } else { high.min(8) };
         (AnySetting::Broker(setting), Bounds { low, high })
     };
-    let drawn = Setting::ALL.into_iter().filter(|_| rng.once_in(3)).map(settable).collect();
+    let drawn = drawn_settings().filter(|_| rng.once_in(3)).map(settable).collect();
     // Occasionally, use a slow disk.
     let slowest_ms = if rng.once_in(6) { 60 } else { 4 };
     let sync_us = rng.scale(1, slowest_ms) * MILLISECOND_US;
@@ -267,6 +272,7 @@ fn draw_features(rng: &mut Rng) -> Features {
         rest_us: rng.scale(1, 100) * MILLISECOND_US,
         watched: !rng.once_in(6),
         effects_once: rng.once_in(2),
+        manual_consumers: false,
     }
 }
 

@@ -4,14 +4,13 @@
 use serde_json::{Map, Value, json};
 
 use super::BrokerConfig;
-use super::fields::note_fields;
 use super::view::MessageItem;
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::{Kind, Problem};
 use crate::lab::LabConfig;
-use crate::lab::json_codec::{Field, JsonCodec, named_node};
-use crate::lab::machine::{Ask, Own};
+use crate::lab::json_codec::{JsonCodec, named_node};
+use crate::lab::machine::Ask;
 use crate::lab::{Names, Session};
 use crate::labs::brokers::protocol::message::Order;
 use crate::labs::brokers::protocol::record::Draft;
@@ -23,7 +22,7 @@ pub(crate) struct BrokerCodec;
 pub(crate) static JSON_CODEC: BrokerCodec = BrokerCodec;
 
 /// The JSON names of the operations.
-const ORDERS: [&str; 5] = ["put", "leave", "join", "add", "remove"];
+const ORDERS: [&str; 7] = ["put", "leave", "join", "add", "remove", "take", "ack"];
 
 impl JsonCodec for BrokerCodec {
     fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
@@ -42,10 +41,6 @@ impl JsonCodec for BrokerCodec {
 
     fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
         if let Ask::Broker(order) = ask { write_order(order) } else { Map::new() }
-    }
-
-    fn note(&self, note: &Own, names: Names) -> Vec<Field> {
-        if let Own::Broker(note) = note { note_fields(note, names) } else { Vec::new() }
     }
 
     /// Describes the state and location of each listed message.
@@ -111,6 +106,8 @@ fn order(fields: &Fields<'_>, names: Names) -> Result<Order, Problem> {
         "join" => is_so(Order::Join),
         "add" => node().map(Order::Add),
         "remove" => node().map(Order::Remove),
+        "take" => node().map(Order::Take),
+        "ack" => is_so(Order::Ack),
         _ => put(&field, fields),
     }
 }
@@ -135,6 +132,8 @@ fn write_order(order: &Order) -> Map<String, Value> {
         Order::Join => json!({ "join": true }),
         Order::Add(node) => json!({ "add": broker(node) }),
         Order::Remove(node) => json!({ "remove": broker(node) }),
+        Order::Take(node) => json!({ "take": broker(node) }),
+        Order::Ack => json!({ "ack": true }),
         Order::Put(draft, times) => {
             let Draft { body, group, work_us, fails, kills } = draft;
             let mut value = json!({ "put": body });

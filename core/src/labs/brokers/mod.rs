@@ -11,6 +11,7 @@ mod faults;
 pub mod fields;
 mod json_codec;
 mod link;
+pub(crate) mod log;
 pub mod messages;
 mod meter;
 pub mod metrics;

@@ -130,6 +130,19 @@ pub struct ConsumerView {
     /// The first processed message whose acknowledgement no broker has confirmed yet.
     #[serde(skip)]
     pub unconfirmed: Option<String>,
+    /// Whether the ledger, if there is one, has answered for that message, so that its
+    /// acknowledgement has left.
+    #[serde(skip)]
+    pub is_booked: bool,
+    /// Whether the consumer takes and acknowledges messages only when it is told to.
+    #[serde(skip)]
+    pub is_manual: bool,
+    /// The broker from which a manual consumer awaits a message.
+    #[serde(skip)]
+    pub asked: Option<NodeName>,
+    /// The message of its last finished attempt, if a broker has refused its acknowledgement.
+    #[serde(skip)]
+    pub too_late: Option<String>,
     /// The poison message that has crashed it, if its last finished attempt ended so.
     #[serde(skip)]
     pub crashed_on: Option<String>,
@@ -427,8 +440,10 @@ fn consumer_view(
     let under_way = consumer.run().filter(|run| run.outcome == Outcome::Working);
     let runs = consumer.runs();
     let finished = runs.len().checked_sub(1 + usize::from(under_way.is_some()));
-    let crash = finished.and_then(|it| runs.get(it)).filter(|run| run.outcome == Outcome::Killed);
+    let finished = finished.and_then(|it| runs.get(it));
+    let crash = finished.filter(|run| run.outcome == Outcome::Killed);
     ConsumerView {
+        too_late: finished.filter(|run| run.too_late).map(|run| id_name(run.id, names)),
         crashed_on: crash.map(|run| id_name(run.id, names)),
         node,
         name,
@@ -438,6 +453,9 @@ fn consumer_view(
         pocket: held.collect(),
         since_us: under_way.map(|run| run.began_us),
         works: consumer.works(),
+        is_booked: !consumer.awaits_ledger(),
+        is_manual: consumer.is_manual(),
+        asked: consumer.asked().map(|broker| names.name(broker)),
         unconfirmed: consumer.pending_acks().next().map(|(id, _)| id_name(id, names)),
     }
 }

@@ -6,7 +6,6 @@ use std::fmt::Display;
 use serde_json::{Map, Value, json};
 
 use super::CacheConfig;
-use super::fields::note_fields;
 use super::view::{CacheNodeView, CopyView, LineView};
 use crate::check::coherence::Memory;
 use crate::check::linearizability::Operation as Seen;
@@ -16,8 +15,8 @@ use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::{Kind, Problem, Wrong};
 use crate::lab::LabConfig;
-use crate::lab::json_codec::{Field, JsonCodec};
-use crate::lab::machine::{self, Ask};
+use crate::lab::json_codec::JsonCodec;
+use crate::lab::machine::Ask;
 use crate::lab::{Names, Session};
 use crate::labs::cache::checks::Evidence as Own;
 use crate::labs::cache::protocol::address::{Address, Line, Word};
@@ -50,10 +49,6 @@ impl JsonCodec for CacheCodec {
 
     fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
         if let Ask::Cache(asked) = ask { write_operation(*asked) } else { Map::new() }
-    }
-
-    fn note(&self, note: &machine::Own, names: Names) -> Vec<Field> {
-        if let machine::Own::Cache(note) = note { note_fields(note, names) } else { Vec::new() }
     }
 
     /// Describes the final copies in each cache, and each line's directory entry and memory.

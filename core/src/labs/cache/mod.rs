@@ -13,6 +13,7 @@ pub mod fields;
 pub(crate) mod history;
 mod json_codec;
 mod link;
+pub(crate) mod log;
 mod memory;
 pub mod messages;
 mod meter;

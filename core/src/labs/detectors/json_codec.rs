@@ -2,14 +2,13 @@
 
 use serde_json::{Map, Value, json};
 
-use super::fields::note_fields;
 use super::view::NodeView;
 use crate::format::reader::{Fields, Reader};
 use crate::format::{Kind, Problem};
 use crate::lab::LabConfig;
-use crate::lab::json_codec::{Field, JsonCodec, named_node};
-use crate::lab::machine::{Ask, Own};
-use crate::lab::{Names, Session};
+use crate::lab::Session;
+use crate::lab::json_codec::{JsonCodec, named_node};
+use crate::lab::machine::Ask;
 use crate::labs::detectors::protocol::message::Order;
 
 /// This lab's JSON codec.
@@ -51,10 +50,6 @@ impl JsonCodec for DetectorsCodec {
             Order::Ask(node) => json!({ "ask": format!("n{}", node.0 + 1) }),
         };
         value.as_object().cloned().unwrap_or_default()
-    }
-
-    fn note(&self, note: &Own, names: Names) -> Vec<Field> {
-        if let Own::Detector(note) = note { note_fields(note, names) } else { Vec::new() }
     }
 
     /// Lists, for each node, the nodes that it does not consider alive, by detector.

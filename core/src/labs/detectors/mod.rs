@@ -10,6 +10,7 @@ mod faults;
 pub mod fields;
 mod json_codec;
 mod link;
+pub(crate) mod log;
 pub mod messages;
 mod meter;
 mod monitor;

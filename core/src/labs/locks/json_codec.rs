@@ -4,7 +4,6 @@
 use serde_json::{Map, Value, json};
 
 use super::LockConfig;
-use super::fields::note_fields;
 use super::view::{BeliefView, LockerView, ShelfView};
 use crate::check::linearizability::Operation;
 use crate::format::lazy::LazyJson;
@@ -12,8 +11,8 @@ use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::{Kind, Must, Problem, Wrong};
 use crate::lab::LabConfig;
-use crate::lab::json_codec::{Field, JsonCodec, named_node};
-use crate::lab::machine::{Ask, Own};
+use crate::lab::json_codec::{JsonCodec, named_node};
+use crate::lab::machine::Ask;
 use crate::lab::{Names, Session};
 use crate::labs::locks::checks::history::FencedLock;
 use crate::labs::locks::protocol::Resource;
@@ -55,10 +54,6 @@ impl JsonCodec for LockCodec {
             _ => return Map::new(),
         };
         [(name.to_owned(), value)].into_iter().collect()
-    }
-
-    fn note(&self, note: &Own, names: Names) -> Vec<Field> {
-        if let Own::Lock(note) = note { note_fields(note, names) } else { Vec::new() }
     }
 
     /// Describes the final state of each client and of the vault.

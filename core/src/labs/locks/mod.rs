@@ -16,6 +16,7 @@ mod json_codec;
 pub mod landmarks;
 pub mod leases;
 mod link;
+pub(crate) mod log;
 mod machine;
 mod meter;
 pub mod metrics;

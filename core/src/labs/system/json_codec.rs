@@ -9,10 +9,9 @@ use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
 use crate::format::{Kind, Must, Problem, Wrong};
 use crate::lab::LabConfig;
-use crate::lab::json_codec::{Field, JsonCodec};
-use crate::lab::machine::{Ask, Own};
-use crate::lab::{Lab, Names, Session};
-use crate::labs::system::protocol::note::Note;
+use crate::lab::json_codec::JsonCodec;
+use crate::lab::machine::Ask;
+use crate::lab::{Lab, Session};
 
 /// This lab's JSON codec.
 pub(crate) struct SystemCodec;
@@ -40,7 +39,7 @@ const DERIVED: [&str; 11] = [
 const VERBS: [(Lab, &[&str]); 4] = [
     (Lab::Locks, &["run", "stop", "extend"]),
     (Lab::Cache, &["read", "write", "cas", "own", "evict", "flush", "invalidate"]),
-    (Lab::Brokers, &["put", "leave", "join", "add", "remove"]),
+    (Lab::Brokers, &["put", "leave", "join", "add", "remove", "take", "ack"]),
     (Lab::Detectors, &["work", "ask"]),
 ];
 
@@ -111,16 +110,6 @@ impl JsonCodec for SystemCodec {
                 Err(fields.only(&all, Kind::Order).expect_err("none of them is there"))
             }
         }
-    }
-
-    fn note(&self, note: &Own, _: Names) -> Vec<Field> {
-        let Own::Shop(note) = note else { return Vec::new() };
-        let more = match note {
-            Note::Priced(_, price) => Some(("price", price.to_string())),
-            Note::Ended(_, end) => Some(("end", end.name().to_owned())),
-            Note::Began(_) | Note::Shipped(_) | Note::ShippedBefore(_) => None,
-        };
-        [("order", note.order().to_string())].into_iter().chain(more).collect()
     }
 
     /// Summarizes the final state of each layer, and the stock.

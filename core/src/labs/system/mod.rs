@@ -26,6 +26,7 @@ mod json_codec;
 pub mod lanes;
 mod layers;
 mod link;
+pub(crate) mod log;
 mod meter;
 mod monitor;
 mod part;

@@ -142,6 +142,7 @@ impl Promises {
             (machines.any(|node| node.disk.destroyed() > 0), Assumption::DisksDestroyed),
             (!workers.any(|worker| worker.is_subscribed()), Assumption::TooManyFaults),
             (is_tight, Assumption::TimeoutsTight),
+            (queue.features.manual_consumers, Assumption::SettingsChanged),
         ]);
         let within_us = DEADLINE_US
             + 2 * (self.all_timeouts_us() + u64::from(queue.features.credit) * queue.work_us.1)

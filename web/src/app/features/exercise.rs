@@ -14,6 +14,7 @@ use crate::player::playback::update as playback;
 use crate::screens::exercise::{self, Action, Request, Solving};
 use crate::screens::list;
 use crate::screens::screen::Screen;
+use crate::shared::run::Play;
 use crate::tools::moves;
 use crate::tools::quiz;
 
@@ -63,6 +64,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     let effect = match request {
         Request::Replay(cursor) => return replay(model, cursor),
         Request::Refuse(ignored) => return update::say(model, Notice::Ignored(ignored)),
+        Request::Step(steps) => return update::update(model, Any::Play(Play::Step(steps))),
         Request::UseNumber => return super::list::take_number(model),
         Request::Next => return super::list::update(model, list::Action::Next),
         Request::Solved(name) => model.find.progress.solve(name).map(Effect::RememberProgress),
@@ -82,6 +84,7 @@ pub(crate) fn keep_work(model: &mut Model, frame_ms: Option<f64>) -> Vec<Effect>
         playback::set_out(&mut model.run, Goal::Moment(cursor));
     }
     update::ask_for_frame(solving.is_playing_on(), &mut effects);
+    solving.follow_cursor(&model.run);
     if is_here(Part::Judge) {
         solving.follow(&model.run);
     }

@@ -12,6 +12,8 @@ use crate::app::update::{page, say, select};
 use crate::app::view::lab_page;
 use crate::labs;
 use crate::player::interventions;
+use crate::player::interventions::drag::Grip;
+use crate::player::interventions::node_menu::MENU;
 use crate::player::interventions::view::Offer;
 use crate::player::interventions::{Action, Command, Deed, Request, Verb, condition, lie, verb};
 use crate::shared::run::{Reason, Run, Selection};
@@ -20,25 +22,56 @@ use crate::tools::branches;
 use crate::tools::settings::Pane;
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    let own = if let Action::Do(command) = &action { own_deed(model, *command) } else { None };
-    if matches!(action, Action::Press(_) | Action::Do(_)) {
+    let command = if let Action::Do(it) | Action::Choose(it) = &action { Some(*it) } else { None };
+    let own = command.and_then(|command| own_deed(model, command));
+    if command.is_some() || matches!(action, Action::Press(_)) {
         crate::player::map::update::close_menu(&mut model.run);
     }
+    if command.is_some_and(|command| Command::FAULTS.contains(&command)) {
+        features::settings::close(model);
+    }
+    let ends_selection = ends_selection(model, &action);
+    let focus = matches!(action, Action::TurnMenu(_)).then_some(Effect::Focus(MENU));
     let interventions = &mut model.per_run.interventions;
-    // An entry that only a node's menu has ends the selection, unless the side panel may show that
-    // node. A command keeps it, because the next key may be meant for the same node.
-    let is_entry = matches!(action, Action::Call(_) | Action::CutOff(_) | Action::Set(..));
-    if is_entry && interventions.node_menu.is_some() && !model.shows_details {
+    let had_form = interventions.tool.is_form() && command.is_none();
+    let asked = interventions::update::update(interventions, &mut model.run, own, action);
+    if ends_selection {
         model.run.selection = None;
     }
-    let asked = interventions::update::update(interventions, &mut model.run, own, action);
-    carry_out_all(model, asked)
+    let mut effects = carry_out_all(model, asked);
+    effects.extend(focus.or_else(|| focus_new_form(model, had_form)));
+    effects
+}
+
+/// Tells whether an action ends a node's selection, as an entry of its menu and a tap on the
+/// background do. A shortcut keeps it for the next one, and so does a panel that shows the node.
+fn ends_selection(model: &Model, action: &Action) -> bool {
+    let interventions = &model.per_run.interventions;
+    let is_done = match action {
+        Action::Choose(_)
+        | Action::Call(_)
+        | Action::Make(_)
+        | Action::CutOff(_)
+        | Action::Take(_)
+        | Action::Set(..) => interventions.node_menu.is_some(),
+        Action::Drop => interventions.drag.is_some_and(|drag| drag.grip == Grip::Stage),
+        _ => false,
+    };
+    is_done && matches!(model.run.selection, Some(Selection::Node(_))) && !model.shows_panel()
+}
+
+/// Focuses a form that has just opened, or typed letters would act as shortcuts.
+fn focus_new_form(model: &Model, had_form: bool) -> Option<Effect> {
+    (!had_form && model.per_run.interventions.tool.is_form()).then_some(Effect::FocusForm)
 }
 
 /// Applies the current tool to a clicked node.
 pub(crate) fn touch(model: &mut Model, node: NodeId) -> Vec<Effect> {
+    let had_form = model.per_run.interventions.tool.is_form();
     let asked = interventions::update::touch(&mut model.per_run.interventions, &model.run, node);
-    carry_out_all(model, asked)
+    let mut effects = carry_out_all(model, asked);
+    effects.extend(focus_new_form(model, had_form));
+    effects
 }
 
 /// Returns what a command would do now.
@@ -107,6 +140,7 @@ fn carry_out(model: &mut Model, request: Request, choices: &mut Vec<Choice>) -> 
         Request::OpenNodeMenu(node) => {
             let effects = select(model, Some(Selection::Node(node)));
             model.per_run.interventions.node_menu = Some(node);
+            model.per_run.interventions.menu_page = 0;
             effects
         }
         Request::OpenMenu(message) => {

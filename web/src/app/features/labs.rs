@@ -52,6 +52,9 @@ impl Model {
 
 /// Applies an action that only one lab has.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    if let Action::Plan(plan) = action {
+        return operation::plan::carry_out(model, plan);
+    }
     if let Action::Sweep(action) = action {
         let asked = labs::sweep::update(&mut model.labs.sweep, action);
         return carry_out(model, asked);
@@ -89,7 +92,7 @@ fn carry_out(model: &mut Model, asked: impl IntoIterator<Item = Request>) -> Vec
         Request::Make(choice) => interventions::make(model, choice),
         Request::Move(choices) => script::make_move(model, choices),
         Request::Play(node) => {
-            operation::play_at(model, vec![node]);
+            operation::play_operation(model, node);
             Vec::new()
         }
         Request::Say(reason) => say(model, Notice::CannotDo(reason)),

@@ -21,6 +21,7 @@ pub(crate) mod interventions;
 pub(crate) mod labs;
 pub(crate) mod list;
 pub(crate) mod log_editor;
+pub(crate) mod log_lines;
 pub(crate) mod map;
 pub(crate) mod marking;
 pub(crate) mod metrics;

@@ -1,8 +1,8 @@
 //! The form for a new run on the page: its requests.
 
 use crate::app::effect::Effect;
-use crate::app::features::exercise_editor;
-use crate::app::model::{Dialog, Model};
+use crate::app::features::{exercise_editor, settings};
+use crate::app::model::Model;
 use crate::app::update::{gate, open, say};
 use crate::labs;
 use crate::screens::screen::Screen;
@@ -18,12 +18,12 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             if let Err(refusal) = gate::check_run(&scenario) {
                 return say(model, refusal);
             }
-            model.dialog.take_if(|dialog| matches!(dialog, Dialog::Settings(_)));
+            settings::close(model);
             if model.screen == Screen::ExerciseEditor {
                 return exercise_editor::begin_with(model, &scenario);
             }
             labs::skip_start(&mut scenario);
-            open::install(model, &scenario, Origin::Own)
+            settings::keeping_alive(model, |model| open::install(model, &scenario, Origin::Own))
         }
     }
 }

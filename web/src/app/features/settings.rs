@@ -3,12 +3,13 @@
 use lockstep_core::lab::Session;
 
 use crate::app::effect::Effect;
-use crate::app::features::{exercise_editor, saved, script, side_by_side, story};
+use crate::app::features::{exercise_editor, operation, saved, script, side_by_side, story};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{gate, open, say};
 use crate::player::map;
 use crate::screens::screen::Screen;
 use crate::screens::side_by_side::Action::Add;
+use crate::shared::geometry::stepper::Counted;
 use crate::shared::run::{Origin, Reason};
 use crate::tools::moves;
 use crate::tools::settings::edit::{Edit, form_of};
@@ -18,33 +19,68 @@ use crate::tools::settings::{Action, Pane, Versions, count};
 
 /// Applies an input to a stepper or to the panel.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    if let Action::Step(counted, value) = action {
-        let (config, seed) = (model.run.session.config(), model.run.session.seed());
-        let pinned = Vec::from_iter(count::setting(config, counted));
-        let wanted =
-            count::stepped(config, counted, value).map(|config| Wanted { config, seed, pinned });
-        return wanted.map(|wanted| change(model, wanted)).unwrap_or_default();
+    match action {
+        Action::Step(counted, value) => step(model, counted, value),
+        Action::Aim(pane) => {
+            model.dialog = Some(Dialog::Settings(pane));
+            None
+        }
+        Action::Compare => edit(model)
+            .filter(Edit::can_compare)
+            .map(|edit| side_by_side::update(model, Add(Box::new(edit.config)))),
+        Action::FromNowOn => edit(model).and_then(|edit| edit.choices()).map(|choices| {
+            close(model);
+            script::make_move(model, choices)
+        }),
+        Action::Apply => apply(model),
     }
-    let Some(edit) = edit(model) else { return Vec::new() };
-    let effects = match (action, edit.choices()) {
-        (Action::Compare, _) if edit.can_compare() => {
-            return side_by_side::update(model, Add(Box::new(edit.config)));
-        }
-        (Action::FromNowOn, Some(choices)) => script::make_move(model, choices),
-        (Action::Apply, _) if edit.changes_run() => {
-            let seed = model.new_run.seed;
-            change(model, Wanted { config: edit.config, seed, pinned: edit.settings })
-        }
-        _ => return Vec::new(),
-    };
-    // The panel stays open for the next change, which Enter then applies too.
-    model.dialog = model.dialog.take().map(|_| Dialog::Settings(Pane::Values));
+    .unwrap_or_default()
+}
+
+fn step(model: &mut Model, counted: Counted, value: u64) -> Option<Vec<Effect>> {
+    let (config, seed) = (model.run.session.config(), model.run.session.seed());
+    let pinned = Vec::from_iter(count::setting(config, counted));
+    let wanted = Wanted { config: count::stepped(config, counted, value)?, seed, pinned };
+    Some(keeping_alive(model, |model| change(model, wanted)))
+}
+
+fn apply(model: &mut Model) -> Option<Vec<Effect>> {
+    let edit = edit(model)?;
+    close(model);
+    edit.changes_run().then(|| {
+        let wanted =
+            Wanted { config: edit.config, seed: model.new_run.seed, pinned: edit.settings };
+        keeping_alive(model, |model| change(model, wanted))
+    })
+}
+
+/// Lets `replace` open another run, which plays if the open one does.
+pub(crate) fn keeping_alive(
+    model: &mut Model,
+    replace: impl FnOnce(&mut Model) -> Vec<Effect>,
+) -> Vec<Effect> {
+    let was_alive = operation::plays_on(model);
+    let effects = replace(model);
+    if was_alive {
+        operation::bring_to_life(model);
+    }
     effects
+}
+
+/// Closes the panel if it is open. A living run that it has paused goes on.
+pub(crate) fn close(model: &mut Model) {
+    let panel = model.dialog.take_if(|dialog| matches!(dialog, Dialog::Settings(_)));
+    if panel.is_some() && model.resumes_after_settings {
+        operation::bring_to_life(model);
+    }
 }
 
 /// Opens the panel at a pane. The form keeps what has been typed while the user looks at the
 /// comparisons. The search takes long enough for another run to be opened.
 pub(crate) fn show(model: &mut Model, pane: Pane) -> Vec<Effect> {
+    if !matches!(model.dialog, Some(Dialog::Settings(_))) {
+        model.resumes_after_settings = operation::plays_on(model);
+    }
     model.run.player.playing = false;
     if !matches!(model.dialog, Some(Dialog::Settings(open)) if open != Pane::Search) {
         (model.new_run, model.notice) = (form_of(&model.run.session, conceals(model)), None);

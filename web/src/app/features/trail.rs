@@ -7,7 +7,7 @@ use lockstep_core::scenario::gallery::ShortLink;
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{linkable, say};
-use crate::labs::first_run;
+use crate::labs::{first_run, play};
 use crate::screens::screen::Screen;
 use crate::shared::geometry::Form;
 use crate::shared::run::Origin;
@@ -60,7 +60,7 @@ fn view(model: &Model) -> View {
         _ if !model.screen.shows_run() => View::Cover(model.screen.name()),
         Some(telling) if telling.is_home => View::Welcome,
         Some(_) => View::Story,
-        _ if model.shows_details && is_narrow => View::Sheet,
+        _ if model.shows_panel() && is_narrow => View::Sheet,
         _ => View::Laboratory,
     }
 }
@@ -70,6 +70,9 @@ fn address(model: &Model, view: View, place: &Place) -> String {
     match place.origin {
         Origin::Gallery(story) if view == View::Story && place.is_mere_story => {
             ShortLink::to(story).to_string()
+        }
+        Origin::Own if model.screen == Screen::Laboratory && place.is_mere_story => {
+            play::address(model.run.scene.lab)
         }
         _ => model.screen.fragment(),
     }
@@ -102,10 +105,10 @@ pub(crate) fn comes_back(model: &mut Model, state: Option<&str>, fragment: &str)
     match trail.view {
         _ if was_asked => {}
         Some(View::Dialog) => model.dialog = None,
-        Some(View::Sheet) if view == Some(View::Laboratory) => model.shows_details = false,
+        Some(View::Sheet) if view == Some(View::Laboratory) => model.close_panel(),
         _ => return false,
     }
-    (trail.view, trail.is_behind) = (view, true);
+    (model.trail.view, model.trail.is_behind) = (view, true);
     true
 }
 

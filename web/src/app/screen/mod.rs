@@ -99,6 +99,7 @@ const fn needed_for(action: &Action) -> Option<Ability> {
         | Action::Branch(_)
         | Action::NextBranch
         | Action::Timeline(_)
+        | Action::Interventions(interventions::Action::TurnMenu(_))
         | Action::Map(_) => Ability::Watch,
         Action::ByHand(_) | Action::Moves(_) => Ability::Move,
         Action::Interventions(_) => Ability::Intervene,
@@ -107,11 +108,12 @@ const fn needed_for(action: &Action) -> Option<Ability> {
         | Action::ExerciseEditor(exercise_editor::Action::Begin) => Ability::Edit,
         Action::Branches(_)
         | Action::Search(_)
+        | Action::LogLines(_)
         | Action::Metrics(_)
         | Action::SideBySide(_)
         | Action::Futures(futures::Action::Open)
         | Action::Film(film::Action::Show)
-        | Action::Page(Page::Tab(_) | Page::NextTab) => Ability::Analyse,
+        | Action::Page(Page::Tab(_) | Page::NextTab | Page::LogLines(_)) => Ability::Analyse,
         Action::Page(Page::Dialog(Dialog::Keys)) => Ability::Help,
         Action::Page(Page::Dialog(_)) | Action::Settings(_) | Action::LogEditor(_) => {
             Ability::Configure

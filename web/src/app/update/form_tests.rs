@@ -136,7 +136,9 @@ struct Walk {
 /// Names the kind of an action by its outermost variants.
 fn kind_of(action: &Action) -> String {
     let text = format!("{action:?}");
-    let depth = if text.starts_with("Interventions(Do") { 3 } else { 2 };
+    let is_command =
+        ["Interventions(Do", "Interventions(Choose"].iter().any(|it| text.starts_with(it));
+    let depth = if is_command { 3 } else { 2 };
     let names = text.split(['(', ' ']).take(depth);
     names.flat_map(str::chars).filter(char::is_ascii_alphabetic).collect()
 }
@@ -326,9 +328,9 @@ fn an_invalid_move_or_run_is_refused_in_the_laboratory_and_in_both_editors() {
 fn a_run_of_another_lab_cannot_be_compared() {
     let mut model = page();
     let form = new_run::NewRun::of_lab(Lab::Paxos, model.run.session.config());
-    let show = Action::Page(Page::Dialog(Dialog::Settings(Pane::Values)));
+    let show = Action::Page(Page::Dialog(Dialog::Settings(Pane::Beside)));
     act(&mut model, [show, Action::NewRun(new_run::Action::Change(Box::new(form)))]);
-    assert!(Rendered::of(&model).texts("[aria-disabled=true]").contains(&"Compare".to_owned()));
+    assert!(Rendered::of(&model).texts("[aria-disabled=true]").contains(&"Apply".to_owned()));
     act(&mut model, [Action::Settings(settings::Action::Compare)]);
     assert_eq!(model.scenario().beside, []);
 }

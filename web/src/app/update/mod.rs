@@ -13,6 +13,8 @@ pub(crate) mod gate;
 mod link_tests;
 pub(crate) mod open;
 pub(crate) mod page;
+#[cfg(test)]
+pub(crate) mod playground;
 pub(crate) mod playing;
 #[cfg(test)]
 mod show_tests;
@@ -130,6 +132,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     log_table::rows::arrange(&mut model.run);
     features::by_hand::keep_up(model);
     let mut goes_on = features::search::keep_up(model);
+    goes_on |= features::log_lines::keep_up(model);
     features::search::find_cone(model);
     features::timeline::reveal(model);
     goes_on |= features::timeline::keep_up(model);
@@ -183,12 +186,13 @@ pub(crate) fn ask_for_frame(goes_on: bool, effects: &mut Vec<Effect>) {
     }
 }
 
-/// Updates the screen reader's text, and scrolls to the sentence of a story's new step.
+/// Updates the headline's move and the screen reader's text, and scrolls to a story's new sentence.
 pub(crate) fn narrate(model: &mut Model, before: Before) -> Option<Effect> {
     let now = Before::of(model, None);
     if before.branch != now.branch {
         model.speech.forget();
     }
+    features::operation::find_last_move(model);
     speak(model, before.frame_ms);
     let is_new_step = before.step.zip(now.step).is_some_and(|(before, now)| before != now);
     let starts_over = before.screen != now.screen || is_new_step && !model.per_run.author.writes();
@@ -198,6 +202,7 @@ pub(crate) fn narrate(model: &mut Model, before: Before) -> Option<Effect> {
 /// Tells whether a search or a comparison is still running.
 pub(crate) fn is_looking(model: &Model) -> bool {
     features::search::is_busy(model)
+        || features::log_lines::lags(model)
         || model.per_run.side_by_side.lags()
         || branches::update::lags(&model.per_run.branches, &model.run)
 }
@@ -314,6 +319,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
             features::labs::update(model, action)
         }),
         Action::Search(action) => features::search::update(model, action),
+        Action::LogLines(action) => features::log_lines::update(model, action),
         Action::Page(page) => page::page(model, page),
         Action::Timeline(action) => features::timeline::update(model, action),
         Action::Map(action) => features::story_editor::keep_picture(model, |model| {
@@ -430,6 +436,7 @@ fn speak(model: &mut Model, frame_ms: Option<f64>) {
         _ => Pace::Rushed,
     };
     let (names, language) = (model.run.session.names(), model.preferences.language);
+    model.speech.answer = crate::labs::play::answer(&model.run, language);
     model.speech.look(&model.run.scene, names, language, pace);
 }
 

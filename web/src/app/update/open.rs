@@ -2,6 +2,7 @@
 
 use std::mem::replace;
 
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
 use lockstep_core::scenario::{LONGEST_NAME, Problem, Scenario, Wrong};
 use lockstep_core::sim::rules::Rules;
@@ -18,7 +19,7 @@ use crate::app::screen;
 use crate::app::update::visit::{is_told, visit};
 use crate::app::update::{gate, playing, say};
 use crate::labs::sweep::Sweep;
-use crate::labs::{first_run, skip_start};
+use crate::labs::{first_run, play, skip_start};
 use crate::player::interventions::Interventions;
 use crate::player::playback::update as playback;
 use crate::screens::backup;
@@ -74,7 +75,11 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
         Open::Lab(lab) | Open::FirstRun(lab) => {
             let (mut scenario, origin) = first_run(lab);
             skip_start(&mut scenario);
-            install(model, &scenario, origin)
+            let effects = install(model, &scenario, origin);
+            if matches!(open, Open::Lab(_)) {
+                features::operation::bring_to_life(model);
+            }
+            effects
         }
         Open::Link(link) => {
             of_short(model, &link).unwrap_or_else(|| decoded(model, &link, Origin::Link))
@@ -166,13 +171,15 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
     {
         return Some(features::code_editor::open(model, &name));
     }
+    if let Some(named) = play::lab_in(link) {
+        return Some(of_lab(model, named));
+    }
     if let Some(named) = exercise::list::named_in(link) {
         return Some(match named {
             Ok(exercise) => install(model, &exercise.in_english(), Origin::Link),
             Err(name) => {
                 let mut effects = screen::cover(model, Screen::Exercises);
-                let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
-                effects.extend(say(model, Notice::BadLink(Problem::new("exercise", wrong))));
+                effects.extend(refuse_name(model, "exercise", &name));
                 effects
             }
         });
@@ -191,6 +198,23 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
             effects
         }
     })
+}
+
+/// Opens the lab that an address names. An unknown name leaves the run as it is.
+fn of_lab(model: &mut Model, named: Result<Lab, String>) -> Vec<Effect> {
+    let lab = match named {
+        Ok(lab) => lab,
+        Err(name) => return refuse_name(model, "lab", &name),
+    };
+    model.story = None;
+    let effects = open(model, Open::FirstRun(lab));
+    features::operation::bring_to_life(model);
+    effects
+}
+
+fn refuse_name(model: &mut Model, key: &str, name: &str) -> Vec<Effect> {
+    let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
+    say(model, Notice::BadLink(Problem::new(key, wrong)))
 }
 
 /// Shows the screen that a link leads to, unless it is a list. Returns `None` for any other link.
@@ -311,6 +335,7 @@ pub(crate) fn replace_run(model: &mut Model, scenario: &Scenario, origin: Origin
         is_outdated: false,
         replay: scenario.digest.map_or(Replay::Unclaimed, underway),
         player: Player { speed, tempo, ..Player::default() },
+        last_move: None,
         selection: None,
         focus: Focus::default(),
         watch: Watch::default(),

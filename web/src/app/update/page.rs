@@ -9,6 +9,8 @@ use crate::app::update::{say, update};
 use crate::player::interventions::Tool;
 use crate::screens::catalogue;
 use crate::screens::screen::Screen;
+use crate::screens::story;
+use crate::shared::run::Origin;
 use crate::tools::branches;
 use crate::tools::futures;
 use crate::tools::inspect::Tab;
@@ -30,6 +32,12 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
             model.preferences.ignores_characters ^= true;
             return prefer(model);
         }
+        Page::ToggleAutoplay => {
+            model.preferences.autoplay ^= true;
+            model.run.player.playing &= model.preferences.autoplay;
+            return prefer(model);
+        }
+        Page::Laboratory => return enter_laboratory(model),
         Page::Backup(action) => return features::backup::update(model, action),
         Page::Projector(on) => return project(model, on),
         Page::ToggleProjector => return project(model, !model.run.window.projector),
@@ -49,6 +57,7 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
                 return prefer(model);
             }
         }
+        Page::LogLines(node) => return features::log_lines::open(model, node),
         Page::Home => return leave(model, Action::Open(Open::Welcome)),
         Page::Stories => {
             return leave(model, Action::Find(catalogue::Action::Show(Screen::Catalogue)));
@@ -56,7 +65,10 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
         Page::Dialog(dialog) => return open_dialog(model, dialog),
         Page::ShowCode => return features::paper::show_code(model),
         Page::Print => return features::paper::print(model),
-        Page::CloseDialog => model.dialog = None,
+        Page::CloseDialog => {
+            features::settings::close(model);
+            model.dialog = None;
+        }
         Page::Escape => return escape(model),
         Page::Dismiss => model.notice = None,
         // A notice that has appeared since may be one that stays.
@@ -79,6 +91,18 @@ fn leave(model: &mut Model, action: Action) -> Vec<Effect> {
     effects
 }
 
+/// Goes to the laboratory. A story that is being read comes along, and so does the user's own run.
+fn enter_laboratory(model: &mut Model) -> Vec<Effect> {
+    let is_untouched = matches!(model.run.origin, Origin::Gallery(_))
+        && features::trail::here(model).is_ok_and(|place| place.is_mere_story);
+    let is_unread = !model.screen.shows_run() || model.story.as_ref().is_some_and(|it| it.is_home);
+    let mut effects = update(model, Action::Story(story::Action::Tell(false)));
+    if is_untouched && is_unread && model.preferences.autoplay {
+        effects.extend(update(model, Action::Open(Open::Lab(model.run.scene.lab))));
+    }
+    effects
+}
+
 /// Enters or leaves projector mode.
 fn project(model: &mut Model, on: bool) -> Vec<Effect> {
     if model.run.window.projector == on {
@@ -91,6 +115,7 @@ fn project(model: &mut Model, on: bool) -> Vec<Effect> {
 /// Opens the details at one of their sections.
 pub(crate) fn open_tab(model: &mut Model, tab: Tab) -> Vec<Effect> {
     model.shows_details |= model.story.is_none();
+    model.per_run.interventions.node_menu = None;
     if tab == Tab::Futures {
         return features::futures::update(model, futures::Action::Open);
     }
@@ -142,8 +167,8 @@ fn escape(model: &mut Model) -> Vec<Effect> {
         model.per_run.interventions.tool = Tool::None;
     } else if model.notice.is_some() {
         model.notice = None;
-    } else if model.shows_details && model.has_sheet() {
-        model.shows_details = false;
+    } else if model.shows_details && model.has_sheet() || model.per_run.log_lines.is_some() {
+        model.close_panel();
     } else if model.run.window.projector && model.per_run.interventions.node_menu.take().is_none() {
         return project(model, false);
     } else {

@@ -11,6 +11,7 @@ use crate::app::model::Model;
 use crate::app::parts::Part;
 use crate::app::screen;
 use crate::app::update::open::{decoded, of_short, open, show, tell};
+use crate::labs::play;
 use crate::screens::screen::Screen;
 use crate::screens::story::{Telling, begins_at_a_step, is_story};
 use crate::shared::run::{Origin, stories};
@@ -48,6 +49,9 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
     }
     if held.is_some() {
         features::tuning::come_back(model);
+        if play::lab_in(fragment).is_some() && model.run.session.choices().is_empty() {
+            features::operation::bring_to_life(model);
+        }
     }
     trail::visited(model, is_back);
     effects

@@ -10,7 +10,6 @@ use crate::screens::backup;
 use crate::shared::run::Origin;
 use crate::shared::ui::file::read_first;
 use crate::shared::ui::form::as_set;
-use crate::shared::words::number::digest;
 use crate::shared::words::{Text, text, tr, words};
 use crate::tools::film;
 use crate::tools::quiz;
@@ -29,7 +28,6 @@ pub(crate) fn run(model: &Model, page: &Context) -> Html {
         (delay, range(Field::DelayMin, Field::DelayMax)),
         (text!("messages lost"), set(Field::Loss)),
         (text!("seed"), model.run.session.seed().to_string()),
-        (text!("digest"), digest(model.run.scene.digest)),
     ];
     // A lab without Raft has no election settings.
     let first = if config.lab().has_raft() { 0 } else { 2 };

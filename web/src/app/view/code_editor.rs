@@ -45,9 +45,9 @@ pub(crate) fn page(model: &Model, page: &Context, pane: Pane) -> Option<Html> {
                 }
                 { pane(writing, run, &own, additions) }
                 if has_run && substitute.is_none() {
-                    <div class={classes!("layout", model.shows_details.then_some("has-details"))}>
+                    <div class={classes!("layout", model.shows_panel().then_some("has-details"))}>
                         { stage_card::card_under(model, page, banner) }
-                        if model.shows_details {
+                        if model.shows_panel() {
                             { panel::card(model, page) }
                         }
                         { timeline_card::card(model, page) }

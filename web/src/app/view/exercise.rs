@@ -19,9 +19,8 @@ use crate::shared::words::tr;
 pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     let (own, notice) = (page.of(Action::Exercise), notice::shown(model, page));
     let added = |notice| {
-        let player = || (timeline_card::speed(model, page), line(model, solving, page));
         let controls = Controls {
-            player: (!solving.is_by_hand()).then(player),
+            line: (!solving.is_by_hand()).then(|| line(model, solving, page)),
             hand: page.of(Action::ByHand),
             undoing: page.of(Action::Moves),
             way_back: way_back(model, page),
@@ -56,6 +55,7 @@ fn top_bar(model: &Model, solving: &Solving, page: &Context) -> Html {
             { for header::parts(&model.screen, page, "lab wide-only") }
             { view::head::title(solving, language) }
             <div class="page-tools">
+                { for view::head::task_switch(solving, &page.of(Action::Exercise)) }
                 { language_menu::menu(model, page) }
                 { features::list::bar(model, page) }
                 { page_menu::menu_with(model, page, items) }
@@ -68,7 +68,9 @@ fn top_bar(model: &Model, solving: &Solving, page: &Context) -> Html {
 /// is read.
 fn line(model: &Model, solving: &Solving, page: &Context) -> Html {
     let input = features::timeline::input(model);
-    let over = Over { below_cursor: view::too_early(solving, &input.frame), ..Over::default() };
+    let rest =
+        if solving.is_reading() { Over::default() } else { timeline_card::under_marks(model) };
+    let over = Over { below_cursor: view::too_early(solving, &input.frame), ..rest };
     let own = page.of(Action::Timeline);
     let line = timeline::line((&model.per_run.timeline, &input), &model.run, &own, over);
     if solving.is_reading() { line } else { timeline_card::marked(model, page, line) }

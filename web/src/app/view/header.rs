@@ -10,7 +10,6 @@ use crate::app::view::{Context, language_menu};
 use crate::screens::catalogue;
 use crate::screens::exercise;
 use crate::screens::screen::Screen;
-use crate::screens::story;
 use crate::screens::story::strip;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::{Language, columns, plural, tr};
@@ -30,6 +29,20 @@ pub(crate) fn bar(model: &Model, page: &Context) -> Html {
 
 /// Draws the bar. A `title` takes the place of the three parts, which the menu then has.
 pub(crate) fn titled(model: &Model, page: &Context, title: Option<String>) -> Html {
+    let class = title.is_some().then_some("titled");
+    let title = title.map(|title| {
+        let long = (columns(&title) > LONG).then_some("long");
+        html! { <p class={classes!("asked", long)}>{ title }</p> }
+    });
+    draw(model, page, class, title)
+}
+
+/// Draws the bar. The run's `menus` take the place of the three parts in the same way.
+pub(crate) fn with_menus(model: &Model, page: &Context, menus: Option<Html>) -> Html {
+    draw(model, page, menus.is_some().then_some("of-run"), menus)
+}
+
+fn draw(model: &Model, page: &Context, class: Option<&'static str>, middle: Option<Html>) -> Html {
     let (screen, is_home) = (&model.screen, is_home(model));
     let in_laboratory = matches!(screen, Screen::Laboratory | Screen::CodeEditor);
     let shares = in_laboratory
@@ -46,7 +59,7 @@ pub(crate) fn titled(model: &Model, page: &Context, title: Option<String>) -> Ht
         }
     };
     html! {
-        <header class={classes!("bar", title.is_some().then_some("titled"))}>
+        <header class={classes!("bar", class)}>
             if is_home {
                 { logo() }
                 <div class="product">
@@ -64,11 +77,7 @@ pub(crate) fn titled(model: &Model, page: &Context, title: Option<String>) -> Ht
                 { exercises }
             }
             { laboratory }
-            if let Some(title) = title {
-                <p class={classes!("asked", (columns(&title) > LONG).then_some("long"))}>
-                    { title }
-                </p>
-            }
+            { middle.unwrap_or_default() }
             <div class="page-tools">
                 { lazy_ui().map_or_else(awaited, |lazy_ui| lazy_ui.page_tools(model, page)) }
                 if shares {
@@ -91,7 +100,7 @@ pub(crate) fn parts(screen: &Screen, page: &Context, class: &'static str) -> [Ht
     let in_stories =
         !in_laboratory && !in_exercises && !matches!(screen, Screen::Logs | Screen::Go(_));
     let to_exercises = || Action::Find(catalogue::Action::Show(Screen::Exercises));
-    let to_laboratory = || Action::Story(story::Action::Tell(false));
+    let to_laboratory = || Action::Page(Page::Laboratory);
     [
         part(tr!(page.language, "Stories"), in_stories, || Action::Page(Page::Stories)),
         part(exercise::list::heading(page.language), in_exercises, to_exercises),

@@ -13,8 +13,11 @@ pub(crate) mod exercise;
 pub(crate) mod exercise_editor;
 pub(crate) mod finder;
 pub(crate) mod header;
+#[cfg(test)]
+mod laboratory_tests;
 pub(crate) mod language_menu;
 pub(crate) mod metrics;
+pub(crate) mod move_keys;
 pub(crate) mod node_menu;
 pub(crate) mod notice;
 pub(crate) mod page_menu;
@@ -76,7 +79,7 @@ pub(crate) fn said(model: &Model, language: Language) -> String {
         return story::sentence(&model.run, telling, language);
     }
     let caption = model.run.said(language).map(str::to_owned);
-    caption.unwrap_or_else(|| {
+    caption.or_else(|| crate::labs::play::answer(&model.run, language)).unwrap_or_else(|| {
         crate::labs::head(model.run.scene.layout.lab, language, &model.run.scene).0
     })
 }
@@ -137,12 +140,20 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
         return editor;
     }
     let window = &model.run.window;
+    let class = classes!(
+        "page",
+        if has_lab_sheet(model) { "lab-sheet" } else { "lab-desk" },
+        window.projector.then_some("large"),
+        (!model.run.captions.is_empty()).then_some("captioned"),
+        (!model.per_run.timeline.is_folded(&model.run)).then_some("has-lanes"),
+    );
+    let menus = has_lab_sheet(model).then(|| run_bar::in_top_bar(model, page));
     html! {
-        <div class={classes!("page", window.projector.then_some("large"))}>
-            { header::bar(model, page) }
+        <div {class}>
+            { header::with_menus(model, page, menus) }
             <main class="layout">
                 { stage_card::card(model, page) }
-                if model.shows_details || window.prints {
+                if model.shows_panel() || window.prints {
                     { panel::card(model, page) }
                 }
                 { timeline_card::card(model, page) }
@@ -151,6 +162,12 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
             { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
         </div>
     }
+}
+
+/// Tells whether the laboratory has a phone's frame: see `web/style/lab-sheet.css`.
+pub(crate) fn has_lab_sheet(model: &Model) -> bool {
+    let is_alone = model.run.window.embed.is_none() && !model.run.window.prints;
+    is_alone && model.has_sheet() && matches!(model.screen, Screen::Laboratory)
 }
 
 /// Returns the bugs that are planted now, unless the user is still to guess them.

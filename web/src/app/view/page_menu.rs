@@ -69,6 +69,7 @@ fn Menu(props: &Props) -> Html {
     };
     let is_story = matches!(screen, Screen::Story | Screen::StoryEditor) && !is_home;
     let is_laboratory = matches!(screen, Screen::Laboratory | Screen::CodeEditor);
+    let has_parts = is_story || matches!(screen, Screen::Exercise | Screen::Laboratory);
     let has_run = (is_story || is_laboratory) && !is_embedded;
     let can_project = has_run || matches!(screen, Screen::Comparison(_) | Screen::Exercise);
     let print = if is_story { text!("Print a handout") } else { text!("Print") };
@@ -84,7 +85,7 @@ fn Menu(props: &Props) -> Html {
     html! {
         <Dropdown class="page-menu" {name} label={icon(paths::MORE)}>
             { own.clone() }
-            if (is_story || *screen == Screen::Exercise) && !*is_embedded {
+            if has_parts && !*is_embedded {
                 <div class="narrow-only page-parts">{ for parts(screen, page, "button") }</div>
             }
             if !*is_home {

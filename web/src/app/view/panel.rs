@@ -10,37 +10,45 @@ use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, about, lab_page};
 use crate::player::interventions::lie;
-use crate::shared::run::Selection;
+use crate::player::playback::view::replay_state;
+use crate::shared::run::{Run, Selection};
 use crate::shared::ui::icons::{icon_button, paths};
 use crate::shared::words::liars::failure_by_liars;
+use crate::shared::words::number::{digest, grouped, rest_of_seconds};
 use crate::shared::words::tr;
 use crate::tools::branches::{compare, figures, notes};
 use crate::tools::futures;
+use crate::tools::inspect::group::Group;
 use crate::tools::inspect::{Tab, checks, clients, liar, logs, rules, view as inspect};
 use crate::tools::quiz;
 use crate::tools::search::{events, view as breakpoints};
 
-/// Draws the panel.
+/// Draws the panel, or the log lines in its place.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
-    let current = shown_tab(model);
+    if let Some(lines) = lazy_ui().and_then(|lazy_ui| lazy_ui.log_lines(model, page)) {
+        return lines;
+    }
+    let (current, alarms) = (shown_tab(model), alarms(model));
     let close = tr!(page.language, "Close details");
     let loading = || html! { <p class="hint">{ tr!(page.language, "Loading …") }</p> };
     html! {
         <aside class="panel" aria-label={tr!(page.language, "Details")}>
             <div class="panel-head">
-                { tabs(page, current, &alarms(model), &model.tabs(page.language)) }
+                { tabs(page, Group::of(current), &alarms) }
                 { icon_button(&page.of(Action::Page), close, paths::CLOSE, Page::Details(false)) }
             </div>
+            { sections(model, page, current, &alarms) }
             <div
-                key={tab_id(current)}
+                key={current.name()}
                 class="panel-body"
                 role="tabpanel"
                 id="panel"
-                aria-labelledby={tab_id(current)}
+                aria-labelledby={Group::of(current).id()}
                 tabindex="0"
             >
                 { lazy_ui().map_or_else(loading, |lazy_ui| lazy_ui.panel(model, page)) }
             </div>
+            { position(&model.run, page) }
         </aside>
     }
 }
@@ -130,50 +138,74 @@ pub(crate) fn alarms(model: &Model) -> Vec<Tab> {
     checks.into_iter().chain(clients).collect()
 }
 
-const fn tab_id(tab: Tab) -> &'static str {
-    match tab {
-        Tab::Inspect => "tab-inspect",
-        Tab::Logs => "tab-logs",
-        Tab::Events => "tab-events",
-        Tab::Checks => "tab-checks",
-        Tab::Clients => "tab-clients",
-        Tab::Rules => "tab-rules",
-        Tab::Notes => "tab-notes",
-        Tab::Futures => "tab-futures",
+/// Draws the exact time, the number of steps, and the digest with the verdict on a link's replay.
+fn position(run: &Run, page: &Context) -> Html {
+    let (language, time_us) = (page.language, run.scene.moment.time_us);
+    let (steps, digest) = (grouped(run.scene.steps()), digest(run.scene.digest));
+    html! {
+        <div class="panel-foot">
+            <span class="exact-time">
+                { format!("{} {} s", language.seconds(time_us), rest_of_seconds(time_us)) }
+            </span>
+            <span class="steps">{ format!("{} {steps}", tr!(language, "step")) }</span>
+            <span class="digest">{ format!("{} {digest}", tr!(language, "digest")) }</span>
+            { replay_state(run, page) }
+        </div>
     }
 }
 
-/// Draws the tabs. The left and right arrows move between them.
-fn tabs(page: &Context, current: Tab, alarms: &[Tab], shown: &[(Tab, &'static str)]) -> Html {
-    let tab = |(index, &(tab, name)): (usize, &(Tab, &'static str))| {
-        let beside = [shown.len() - 1, 1].map(|step| shown[(index + step) % shown.len()].0);
-        let selected = tab == current;
-        let alarm = alarms.contains(&tab);
+/// Draws the buttons for the sections of the open tab.
+fn sections(model: &Model, page: &Context, current: Tab, alarms: &[Tab]) -> Html {
+    let mut sections = model.tabs(page.language);
+    sections.retain(|(section, _)| Group::of(*section) == Group::of(current));
+    let button = |(section, name): (Tab, &'static str)| {
         html! {
             <button
-                key={tab_id(tab)}
-                id={tab_id(tab)}
-                class={classes!("tab", alarm.then_some("alarm"))}
-                role="tab"
-                aria-selected={selected.to_string()}
-                aria-controls="panel"
-                tabindex={if selected { "0" } else { "-1" }}
-                onclick={page.on::<MouseEvent>(Action::Page(Page::Tab(tab)))}
-                onkeydown={neighbours(page, beside)}
+                key={section.name()}
+                id={format!("section-{}", section.name())}
+                class={classes!(alarms.contains(&section).then_some("alarm"))}
+                aria-pressed={(section == current).to_string()}
+                onclick={page.on::<MouseEvent>(Action::Page(Page::Tab(section)))}
             >
                 { name }
             </button>
         }
     };
+    html! { <div class="panel-sections">{ for sections.into_iter().map(button) }</div> }
+}
+
+/// Draws the tabs. The left and right arrows move between them.
+fn tabs(page: &Context, current: Group, alarms: &[Tab]) -> Html {
+    let tab = |(index, group): (usize, Group)| {
+        let count = Group::ALL.len();
+        let beside = [count - 1, 1].map(|step| Group::ALL[(index + step) % count]);
+        let selected = group == current;
+        let alarm = alarms.iter().any(|section| Group::of(*section) == group);
+        html! {
+            <button
+                key={group.id()}
+                id={group.id()}
+                class={classes!("tab", alarm.then_some("alarm"))}
+                role="tab"
+                aria-selected={selected.to_string()}
+                aria-controls="panel"
+                tabindex={if selected { "0" } else { "-1" }}
+                onclick={page.on::<MouseEvent>(Action::Page(Page::Tab(group.first())))}
+                onkeydown={neighbours(page, beside)}
+            >
+                { group.name(page.language) }
+            </button>
+        }
+    };
     html! {
         <div class="tabs" role="tablist" aria-label={tr!(page.language, "Details")}>
-            { for shown.iter().enumerate().map(tab) }
+            { for Group::ALL.into_iter().enumerate().map(tab) }
         </div>
     }
 }
 
 /// Returns the handler that moves to a neighbouring tab, and moves the focus with it.
-fn neighbours(page: &Context, [left, right]: [Tab; 2]) -> Callback<KeyboardEvent> {
+fn neighbours(page: &Context, [left, right]: [Group; 2]) -> Callback<KeyboardEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         let next = match event.key().as_str() {
@@ -182,12 +214,49 @@ fn neighbours(page: &Context, [left, right]: [Tab; 2]) -> Callback<KeyboardEvent
             _ => return,
         };
         event.prevent_default();
-        dispatch.emit(Action::Page(Page::Tab(next)));
+        dispatch.emit(Action::Page(Page::Tab(next.first())));
         let document =
             event.target_dyn_into().and_then(|tab: web_sys::Element| tab.owner_document());
-        let neighbour = document.and_then(|document| document.get_element_by_id(tab_id(next)));
+        let neighbour = document.and_then(|document| document.get_element_by_id(next.id()));
         if let Some(neighbour) = neighbour.as_ref().and_then(wasm_bindgen::JsCast::dyn_ref) {
             let _ = web_sys::HtmlElement::focus(neighbour);
         }
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::lab::Lab;
+
+    use super::{Action, Group, Page, digest};
+    use crate::app::action::Open;
+    use crate::app::update::tests::{act, page, seek};
+    use crate::app::view::rendered::Rendered;
+    use crate::shared::words::Language;
+
+    #[test]
+    fn every_section_of_every_lab_is_under_one_of_four_tabs() {
+        for lab in Lab::with_protocol() {
+            let mut model = page();
+            act(&mut model, [Action::Open(Open::FirstRun(lab))]);
+            assert!(Group::ALL.iter().all(|group| model.has_tab(group.first())), "{lab:?}");
+            for (section, name) in model.tabs(Language::ENGLISH) {
+                act(&mut model, [Action::Page(Page::Tab(section))]);
+                let drawn = Rendered::of(&model);
+                assert_eq!(drawn.texts(".panel .tab"), ["State", "Protocol", "Results", "Explore"]);
+                assert_eq!(drawn.text(".panel-sections [aria-pressed=true]"), name);
+            }
+        }
+    }
+
+    #[test]
+    fn the_details_have_the_exact_time_the_steps_and_the_digest() {
+        let mut model = page();
+        seek(&mut model, 211_758);
+        act(&mut model, [Action::Page(Page::Details(true))]);
+        let (drawn, scene) = (Rendered::of(&model), &model.run.scene);
+        assert_eq!(drawn.text(".exact-time"), "0.211 758 s");
+        assert_eq!(drawn.text(".panel .steps"), format!("step {}", scene.steps()));
+        assert!(drawn.text(".panel .digest").ends_with(&digest(scene.digest)));
+    }
 }

@@ -1,14 +1,16 @@
-//! Looks at the picture of every step of every story, on a phone and at a desk.
+//! Looks at the picture of every step of every story, and after every key of every lab, on
+//! a phone and at a desk.
 //!
 //! | Variable | Effect |
 //! | --- | --- |
-//! | `LOCKSTEP_STORIES` | Selects the stories whose names match a regular expression |
+//! | `LOCKSTEP_STORIES` | A regular expression for story names, `lab-NAME` or `exercise-NAME` |
 //! | `LOCKSTEP_ALL` | Checks every language, and not only English |
 //! | `LOCKSTEP_SHOTS` | Names a folder for the markup of each picture and caption |
 
 use std::path::Path;
 use std::{env, fs};
 
+use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 use regex::Regex;
@@ -16,14 +18,17 @@ use yew::Callback;
 
 use crate::app::action::{Action, Open};
 use crate::app::model::{Model, Preferences};
+use crate::app::update::playground;
 use crate::app::update::tests::{act, settle};
 use crate::app::view::{rendered, stage_card};
+use crate::screens::exercise;
 use crate::screens::story::{self, Telling};
 use crate::shared::geometry::{Area, Form};
 use crate::shared::picture::findings::findings;
 use crate::shared::picture::{Item, Role};
 use crate::shared::run::Surroundings;
 use crate::shared::words::Language;
+use crate::tools::by_hand;
 
 /// The room that a story's screen leaves for its picture, and the least size of text in it.
 #[derive(Clone, Copy)]
@@ -32,6 +37,20 @@ struct Screen {
     form: Form,
     room_px: [u32; 2],
     min_text_px: f64,
+}
+
+impl Screen {
+    fn page(self, language: Language) -> Model {
+        let (form, stage_px) = (self.form, Some(self.room_px));
+        let window =
+            Surroundings { form, stage_px, reduced_motion: true, ..Surroundings::default() };
+        Model::new(Preferences { language, ..Preferences::default() }, window)
+    }
+
+    fn min_text_px(self, lab: Lab) -> f64 {
+        let is_system = lab == Lab::System && self.form == Form::Narrow;
+        if is_system { MIN_SYSTEM_TEXT_PX } else { self.min_text_px }
+    }
 }
 
 /// A window of 360 × 640 with a long caption.
@@ -63,7 +82,11 @@ fn every_step_can_be_read_at_a_desk() {
 fn check(screen: Screen) {
     let pattern = Regex::new(&env::var("LOCKSTEP_STORIES").unwrap_or_default()).unwrap();
     let stories: Vec<_> = Story::ALL.into_iter().filter(|it| pattern.is_match(it.name())).collect();
-    assert!(!stories.is_empty(), "no story has such a name");
+    let is_chosen = |lab: &Lab| pattern.is_match(&format!("lab-{}", lab.name()));
+    let labs: Vec<_> = Lab::with_protocol().filter(is_chosen).collect();
+    let exercises: Vec<_> =
+        BuiltIn::all().filter(|it| pattern.is_match(&format!("exercise-{}", it.name))).collect();
+    assert!(stories.len() + labs.len() + exercises.len() > 0, "nothing has such a name");
     let languages = if env::var_os("LOCKSTEP_ALL").is_some() {
         Language::all()
     } else {
@@ -72,15 +95,19 @@ fn check(screen: Screen) {
     let mut faults = Vec::new();
     for language in languages {
         faults.extend(stories.iter().flat_map(|story| read(*story, screen, language)));
+        faults.extend(exercises.iter().flat_map(|it| attempt(*it, screen, language)));
+        faults.extend(labs.iter().flat_map(|lab| play(*lab, screen, language)));
     }
     assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
 }
 
 /// Goes through a story, and lists the faults of its pictures.
 fn read(story: Story, screen: Screen, language: Language) -> Vec<String> {
-    let mut model = open(story, screen, language);
-    let is_system = story.section().lab() == Lab::System && screen.form == Form::Narrow;
-    let min_text_px = if is_system { MIN_SYSTEM_TEXT_PX } else { screen.min_text_px };
+    let mut model = screen.page(language);
+    model.story = Some(Telling::default());
+    act(&mut model, [Action::Open(Open::Story(story))]);
+    settle(&mut model);
+    let min_text_px = screen.min_text_px(story.section().lab());
     let (mut faults, mut first_scale) = (Vec::new(), None);
     for (branch, step) in places(&model) {
         if branch != model.run.scene.branch {
@@ -104,24 +131,65 @@ fn read(story: Story, screen: Screen, language: Language) -> Vec<String> {
         let fork = if branch == 0 { String::new() } else { format!("b{branch}-") };
         let place =
             format!("{}.{fork}{}.{}.{}", story.name(), step + 1, screen.name, language.tag());
-        if let Some(folder) = env::var_os("LOCKSTEP_SHOTS") {
-            let markup = rendered::markup(stage_card::drawing(&model, &page), page);
-            let file = Path::new(&folder).join(format!("{place}.html"));
-            fs::write(file, format!("{markup}<p>{caption}</p>")).expect("the folder exists");
-        }
+        shoot(&model, &place, &caption);
         faults.extend(found.into_iter().map(|fault| format!("{place}: {fault}")));
     }
     faults
 }
 
-fn open(story: Story, Screen { form, room_px, .. }: Screen, language: Language) -> Model {
-    let stage_px = Some(room_px);
-    let window = Surroundings { form, stage_px, reduced_motion: true, ..Surroundings::default() };
-    let mut model = Model::new(Preferences { language, ..Preferences::default() }, window);
-    model.story = Some(Telling::default());
-    act(&mut model, [Action::Open(Open::Story(story))]);
-    settle(&mut model);
-    model
+/// Taps each of a lab's keys in two rounds, and lists the faults of the pictures.
+fn play(lab: Lab, screen: Screen, language: Language) -> Vec<String> {
+    let mut model = screen.page(language);
+    model.preferences.autoplay = true;
+    playground::play(&mut model, Action::Open(Open::Lab(lab)));
+    let mut faults = Vec::new();
+    for tap in 0..=2 * playground::keys(&model).len() {
+        let page = rendered::context(&model, Callback::noop());
+        let (mut picture, bounds) = stage_card::picture_of(&model, &page);
+        let min_size = screen.min_text_px(lab) / scale(screen, bounds) - 0.01;
+        let place = format!("lab-{}.{tap}.{}.{}", lab.name(), screen.name, language.tag());
+        shoot(&model, &place, &playground::headline(&model));
+        let found = findings(&mut picture, bounds, min_size);
+        faults.extend(found.into_iter().map(|fault| format!("{place}: {fault}")));
+        let key = playground::keys(&model).into_iter().cycle().nth(tap);
+        if let Some(Ok(action)) = key.map(|key| key.action) {
+            playground::play(&mut model, action);
+        }
+    }
+    faults
+}
+
+/// Starts an exercise, delivers some rounds if it is by hand, and checks it. Lists the faults of
+/// the pictures.
+fn attempt(built_in: BuiltIn, screen: Screen, language: Language) -> Vec<String> {
+    let (mut model, name) = (screen.page(language), built_in.name);
+    act(&mut model, [Action::Open(Open::Link(format!("#exercise={name}")))]);
+    let rounds = if built_in.assignment().is_manual() { 4 } else { 0 };
+    let mut actions = vec![Action::Exercise(exercise::Action::StartWithoutNumber)];
+    actions.extend((0..rounds).map(|_| Action::ByHand(by_hand::Action::DeliverAll)));
+    actions.push(Action::Exercise(exercise::Action::Check));
+    let mut faults = Vec::new();
+    for (tap, action) in actions.into_iter().enumerate() {
+        act(&mut model, [action]);
+        settle(&mut model);
+        let page = rendered::context(&model, Callback::noop());
+        let (mut picture, bounds) = stage_card::picture_of(&model, &page);
+        let min_size = screen.min_text_px(built_in.lab) / scale(screen, bounds) - 0.01;
+        let place = format!("exercise-{name}.{tap}.{}.{}", screen.name, language.tag());
+        shoot(&model, &place, "");
+        let found = findings(&mut picture, bounds, min_size);
+        faults.extend(found.into_iter().map(|fault| format!("{place}: {fault}")));
+    }
+    faults
+}
+
+/// Saves the markup of the picture with its caption, if `LOCKSTEP_SHOTS` asks for it.
+fn shoot(model: &Model, place: &str, caption: &str) {
+    let Some(folder) = env::var_os("LOCKSTEP_SHOTS") else { return };
+    let page = rendered::context(model, Callback::noop());
+    let markup = rendered::markup(stage_card::drawing(model, &page), page);
+    let file = Path::new(&folder).join(format!("{place}.html"));
+    fs::write(file, format!("{markup}<p>{caption}</p>")).expect("the folder exists");
 }
 
 /// Lists the branch of each caption, and its index among the steps that are told there.

@@ -1,68 +1,69 @@
-//! The row above the laboratory's sentence: the run's menu, the state of the checks, the menus of
-//! the network and the view, and the button that opens the details.
+//! The row above the laboratory's sentence: the run's menu, the state of the checks, the menu of
+//! the view, the settings and the details. A phone has them in its top bar.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::numbered::AnyBug;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::viewer;
-use crate::app::view::{Context, about, doors, header, lab_page, named_bugs, panel, picker};
+use crate::app::view::{
+    Context, about, doors, has_lab_sheet, header, lab_page, move_keys, named_bugs, panel, picker,
+    timeline_card,
+};
 use crate::labs;
 use crate::player::interventions::Command;
-use crate::player::interventions::view::{Offer, network_menu, offered};
+use crate::player::interventions::view::network_menu;
 use crate::player::playback::view as playback;
 use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::small_quorums::failure_by_quorums;
-use crate::shared::run::{Origin, Reason};
+use crate::shared::run::{Origin, Replay};
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::icons::icon;
 use crate::shared::words::tr;
+use crate::tools::by_hand;
 use crate::tools::inspect::Tab;
 use crate::tools::metrics;
 use crate::tools::saved;
 
 /// The icon of a window with a panel at its right.
 const PANEL: &str = "M2.5 4h15v12h-15zM4 5.5v9h7.5v-9zm9 0v9h3v-9z";
+/// The icon of an eye.
+const EYE: &str = "M1 10q9-12 18 0-9 12-18 0zm2 0q7 9 14 0-7-9-14 0zm4.5 0a2.5 2.5 0 0 1 5 0 \
+                   2.5 2.5 0 0 1-5 0z";
 
 /// Draws the row. An embedded page has only the parts that its controls allow.
 pub(crate) fn row(model: &Model, page: &Context) -> Html {
     let (embed, own) = (model.run.window.embed, page.of(Action::Interventions));
     let offer = |command| features::interventions::offer(model, command, page.language);
-    let acts = shows(embed, Control::Act);
-    let of_run = || Command::OF_RUN.into_iter().map(offer).filter(is_offered);
-    let operate = || Some(offer(Command::Operate)).filter(is_offered);
+    // Elsewhere the keys and the settings have the network's faults.
+    let has_network = shows(embed, Control::Act) && (embed.is_some() || !move_keys::applies(model));
     let open_alone = || page.on::<MouseEvent>(Action::Saved(saved::Action::OpenAlone));
     html! {
         <div class="run-bar">
             if embed.is_none() {
-                <Run
-                    page={page.clone()}
-                    lab={model.run.session.config().lab()}
-                    origin={model.run.origin}
-                    is_quiz={model.per_run.quiz.is_some()}
-                    is_draft={matches!(model.screen, Screen::ExerciseEditor)}
-                    offers={of_run().collect::<Vec<_>>()}
-                    bugs={named_bugs(model)}
-                />
+                { run_menu(model, page) }
+                { warnings(model, page) }
+            } else {
+                { playback::replay_state(&model.run, page) }
             }
-            { playback::replay_state(&model.run, page) }
             if has_details(model) {
                 { checks(model, page) }
             }
-            if acts {
+            if has_network {
                 { network_menu(&own, offer) }
             }
             { view_menu(model, page) }
+            if embed.is_none() && !model.has_sheet() {
+                { settings(page) }
+            }
             if has_details(model) {
-                { details(model.shows_details, page) }
+                { details(model, page) }
             }
             if embed.is_some() {
-                { for acts.then(operate).flatten().map(|offer| offered(&own, offer, false)) }
                 <button class="button" onclick={open_alone()}>
                     { tr!(page.language, "Open in Lockstep") }
                 </button>
@@ -71,13 +72,59 @@ pub(crate) fn row(model: &Model, page: &Context) -> Html {
     }
 }
 
+/// Draws the menus for a phone's top bar.
+pub(crate) fn in_top_bar(model: &Model, page: &Context) -> Html {
+    html! {
+        <div class="run-bar">
+            { run_menu(model, page) }
+            { view_menu(model, page) }
+            { details(model, page) }
+        </div>
+    }
+}
+
+/// Names the planted bugs, and reports a link's replay unless it has been verified.
+pub(crate) fn warnings(model: &Model, page: &Context) -> Html {
+    let (run, bugs) = (&model.run, named_bugs(model));
+    let is_settled = matches!(run.replay, Replay::Unclaimed | Replay::Verified(_));
+    html! {
+        <>
+            if !bugs.is_empty() {
+                { header::planted("planted", page.language, &bugs) }
+            }
+            if !is_settled || playback::is_replaying(run) {
+                { playback::replay_state(run, page) }
+            }
+        </>
+    }
+}
+
+fn settings(page: &Context) -> Html {
+    let onclick = page.click(|| Action::from(Command::Settings));
+    html! {
+        <button class="button to-settings" aria-keyshortcuts={Command::Settings.key()} {onclick}>
+            { page.language.command(Command::Settings) }
+        </button>
+    }
+}
+
+fn run_menu(model: &Model, page: &Context) -> Html {
+    html! {
+        <Run
+            page={page.clone()}
+            lab={model.run.session.config().lab()}
+            origin={model.run.origin}
+            is_quiz={model.per_run.quiz.is_some()}
+            is_draft={matches!(model.screen, Screen::ExerciseEditor)}
+            has_settings={model.has_sheet()}
+            has_switch={timeline_card::is_compact(model)}
+        />
+    }
+}
+
 /// Tells whether the page has details. An embedded page and the exercise editor do not.
 pub(crate) const fn has_details(model: &Model) -> bool {
     model.run.window.embed.is_none() && !matches!(model.screen, Screen::ExerciseEditor)
-}
-
-fn is_offered(offer: &Offer) -> bool {
-    offer.reason != Some(Reason::NoClients)
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -89,55 +136,53 @@ struct RunProps {
     is_quiz: bool,
     /// Whether the run is the draft of an exercise, which is opened and saved in its editor.
     is_draft: bool,
-    /// The interventions that concern the whole run.
-    offers: Vec<Offer>,
-    /// The planted bugs that may be named.
-    bugs: Vec<AnyBug>,
+    /// Whether the menu has Settings, because the row has no room for it.
+    has_settings: bool,
+    /// Whether it has the switch "By hand", which is then off.
+    has_switch: bool,
 }
 
-/// Draws the run's name, which opens the menu of labs, scenarios, settings and files. The planted
-/// bugs stand beside it.
+/// Draws the run's name, which opens the menu of labs, scenarios and files.
 #[component]
 fn Run(props: &RunProps) -> Html {
-    let RunProps { page, lab, origin, is_quiz, is_draft, offers, bugs } = props;
+    let RunProps { page, lab, origin, is_quiz, is_draft, has_settings, has_switch } = props;
     let language = page.language;
     let title = match origin {
         _ if *is_quiz => tr!(language, "Find the planted bug").to_owned(),
         Origin::Gallery(story) => language.story(*story),
         Origin::Link => tr!(page.language, "From a link").to_owned(),
         Origin::File => tr!(page.language, "From a file").to_owned(),
-        Origin::Own => tr!(page.language, "Your own run").to_owned(),
+        Origin::Own => String::new(),
     };
-    let path = format!("{} › {title}", language.lab(*lab));
+    let title = if title.is_empty() { title } else { format!(" › {title}") };
+    let name = format!("Lab: {}{title}", language.lab(*lab));
+    let label =
+        html! { <span>{ language.lab(*lab) }<span class="wide-only">{ title }</span></span> };
     let button = |label: &'static str, action: Action| {
         html! { <button class="button" onclick={page.on::<MouseEvent>(action)}>{ label }</button> }
     };
     let save = Action::Saved(saved::Action::Show);
-    let (own, tell) = (page.of(Action::Interventions), Action::Story(story::Action::Tell(true)));
+    let tell = Action::Story(story::Action::Tell(true));
     html! {
-        <>
-            <Dropdown
-                class="chooser"
-                name={format!("Lab: {path}")}
-                label={path.clone()}
-            >
-                if !is_draft {
-                    { picker::list(page, *lab, *origin, *is_quiz) }
-                }
-                <div class="run-tools">
-                    <>{ for offers.iter().map(|offer| offered(&own, *offer, false)) }</>
-                    if !is_draft {
-                        { about::open_file(page, tr!(language, "Open…")) }
-                        { button(tr!(language, "Save…"), save) }
-                        { button(tr!(language, "Show as a story"), tell) }
-                    }
-                </div>
-                { doors::choices(page, *lab) }
-            </Dropdown>
-            if !bugs.is_empty() {
-                { header::planted("planted", language, bugs) }
+        <Dropdown class="chooser" {name} {label}>
+            if !is_draft {
+                { picker::list(page, *lab, *origin, *is_quiz) }
             }
-        </>
+            <div class="run-tools">
+                if *has_settings {
+                    { settings(page) }
+                }
+                if *has_switch {
+                    { by_hand::view::switch_at(false, &page.of(Action::ByHand)) }
+                }
+                if !is_draft {
+                    { about::open_file(page, tr!(language, "Open…")) }
+                    { button(tr!(language, "Save…"), save) }
+                    { button(tr!(language, "Show as a story"), tell) }
+                }
+            </div>
+            { doors::choices(page, *lab) }
+        </Dropdown>
     }
 }
 
@@ -167,9 +212,10 @@ fn view_menu(model: &Model, page: &Context) -> Html {
     if model.run.window.prints {
         return legend;
     }
-    let label = tr!(page.language, "View", context = "noun: menu of pictures");
+    let name = tr!(page.language, "View", context = "noun: menu of pictures");
+    let label = if has_lab_sheet(model) { icon(EYE) } else { Html::from(name) };
     html! {
-        <Dropdown class="pictures" {label}>
+        <Dropdown class="pictures" {name} {label}>
             if model.run.window.embed.is_none() {
                 { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
                 { metrics::view::button(model.per_run.metrics.is_open, &page.of(Action::Metrics)) }
@@ -180,11 +226,13 @@ fn view_menu(model: &Model, page: &Context) -> Html {
     }
 }
 
-/// Draws the button that opens and closes the details. A phone shows only its icon.
-fn details(is_open: bool, page: &Context) -> Html {
+/// Draws the button that opens and closes the details. A phone shows only its icon, with a mark
+/// while a check fails.
+fn details(model: &Model, page: &Context) -> Html {
+    let (is_open, fails) = (model.shows_details, !panel::alarms(model).is_empty());
     html! {
         <button
-            class="button details"
+            class={classes!("button", "details", fails.then_some("alarm"))}
             aria-label={tr!(page.language, "Details")}
             aria-expanded={is_open.to_string()}
             onclick={page.of(Action::Page).on::<MouseEvent>(Page::Details(!is_open))}

@@ -1,18 +1,22 @@
-//! The laboratory's sentence: a violated check, impossible logs or a wrong read, else the lab's
-//! latest outcome, else the step at which the run rests, else the situation.
+//! The laboratory's sentence: a violated check, impossible logs or a wrong read, else the answer to
+//! the last move, else the lab's latest outcome, else the step at which the run rests, else the
+//! situation.
 
 use lockstep_core::check::Assumption;
 use lockstep_core::lab::Lab;
 use yew::prelude::*;
 
+use crate::app::features::operation;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::lab_page;
 use crate::app::words::stated;
+use crate::labs::play;
 use crate::player::interventions::lie;
 use crate::player::stage;
 use crate::shared::run::history::Judged;
 use crate::shared::run::narration::Narrated;
+use crate::shared::run::{Origin, Run};
 use crate::shared::words::joining::without_reason;
 use crate::shared::words::{Language, columns, sentences, tr};
 
@@ -73,6 +77,22 @@ impl Sentence {
             let remark = verdict.unwrap_or_else(|| stated(language, &headline, &remark));
             return Self { headline: wrong, is_failure: true, remark, rule: None, below };
         }
+        if operation::is_on(model) && !(run.player.has_stepped && run.rests_at_step()) {
+            let is_empty = run.applied().is_empty() && is_unscripted(run);
+            let opening = || is_empty.then(|| lab_page(model).opening(language, view))?;
+            if let Some(headline) = play::answer(run, language).or_else(opening) {
+                return Self {
+                    headline,
+                    remark: verdict.or(lies).unwrap_or_default(),
+                    ..Self::default()
+                };
+            }
+            let is_unanswered = run.last_move.is_some() && !has_outcome;
+            if let Some(moved) = is_unanswered.then(|| run.moves_in_words(language)).flatten() {
+                let remark = stated(language, &headline, &lies.unwrap_or(remark));
+                return Self { headline: moved, remark, ..Self::default() };
+            }
+        }
         if has_outcome {
             let headline = stated(language, &headline, "");
             let (is_failure, remark) = (is_expected, verdict.unwrap_or(remark));
@@ -94,15 +114,16 @@ impl Sentence {
     }
 
     /// Draws the sentence. The second line is the author's note, or the rule, or says how to begin.
-    pub(crate) fn draw(&self, model: &Model, language: Language) -> Html {
+    /// `last` follows it. Text that has no room scrolls, so the keyboard must reach it.
+    pub(crate) fn draw(&self, model: &Model, language: Language, last: Html) -> Html {
         let caption = model.run.said(language);
         let rule_class = if caption.is_some() { "subline rule" } else { "second-line rule" };
-        let has_room = caption.is_none() && self.rule.is_none();
+        let has_room = caption.is_none() && self.rule.is_none() && !operation::is_on(model);
         let lazy_ui = lazy_ui().filter(|_| has_room);
         let long = (columns(&self.headline) > LONG_HEADLINE).then_some("long");
         let class = classes!("headline", self.is_failure.then_some("failed"), long);
         html! {
-            <div class="situation">
+            <div class="situation" tabindex="0">
                 <h2 id="headline" {class}>{ &self.headline }</h2>
                 <p class="subline">{ &self.remark }</p>
                 { stage::liars::legend(&model.run, language) }
@@ -117,9 +138,17 @@ impl Sentence {
                 if let Some(invitation) = lazy_ui.and_then(|it| it.invitation(model, language)) {
                     <p class="second-line invitation">{ invitation }</p>
                 }
+                { last }
             </div>
         }
     }
+}
+
+/// Tells whether nothing happens in a run unless the user acts.
+fn is_unscripted(run: &Run) -> bool {
+    let is_whole = run.scene.layout.lab == run.scene.lab;
+    let is_quiet = run.session.config().load_us.is_none() && run.captions.is_empty();
+    is_whole && is_quiet && run.origin == Origin::Own
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The panel of settings: the form with all values, the comparisons, and the search.
+//! The panel of settings: the form with all values, the network, the comparisons, and the search.
 
 use yew::prelude::*;
 
@@ -7,6 +7,7 @@ use crate::app::features;
 use crate::app::model::{Dialog, Model};
 use crate::app::view::dialogs::Frame;
 use crate::app::view::{Context, notice};
+use crate::player::interventions::view::network;
 use crate::screens::screen::Screen;
 use crate::screens::side_by_side;
 use crate::shared::words::{text, tr};
@@ -18,7 +19,11 @@ use crate::tools::tuning;
 /// Draws the panel at one of its panes.
 pub(crate) fn panel(model: &Model, page: &Context, pane: Pane) -> Html {
     let content = match pane {
-        Pane::Values | Pane::NewRun => form(model, page, pane),
+        Pane::Values | Pane::FromNowOn | Pane::NewRun | Pane::Beside => form(model, page, pane),
+        Pane::Network => {
+            let offer = |command| features::interventions::offer(model, command, page.language);
+            network(&page.of(Action::Interventions), offer)
+        }
         Pane::Compare => comparisons(model, page),
         Pane::Search => {
             let own = page.of(Action::Tuning);
@@ -44,7 +49,7 @@ fn tabs(model: &Model, page: &Context, open: Pane) -> Html {
     let can_search =
         model.run.scene.lab.has_raft() && !is_embedded && model.screen != Screen::ExerciseEditor;
     let tab = |pane: Pane, label: &'static str| {
-        let is_open = pane == open || (pane, open) == (Pane::Values, Pane::NewRun);
+        let is_open = pane == open || pane == Pane::Values && Pane::OF_FORM.contains(&open);
         let action = match pane {
             Pane::Search => Action::Tuning(tuning::Action::Show),
             _ => Action::Page(Page::Dialog(Dialog::Settings(pane))),
@@ -55,6 +60,7 @@ fn tabs(model: &Model, page: &Context, open: Pane) -> Html {
     html! {
         <div class="panes">
             { tab(Pane::Values, tr!(language, "Values")) }
+            { tab(Pane::Network, language.network_menu()) }
             { tab(Pane::Compare, tr!(language, "Compare with…")) }
             if can_search {
                 { tab(Pane::Search, tr!(language, "Find better settings")) }
@@ -64,19 +70,17 @@ fn tabs(model: &Model, page: &Context, open: Pane) -> Html {
 }
 
 fn form(model: &Model, page: &Context, pane: Pane) -> Html {
-    let begin = Action::NewRun(new_run::Action::Begin);
-    let submit = if pane == Pane::NewRun {
-        begin.clone()
-    } else {
-        Action::Settings(settings::Action::Apply)
-    };
-    let onsubmit = page.submit(submit);
+    let onsubmit = page.submit(match pane {
+        Pane::NewRun => Action::NewRun(new_run::Action::Begin),
+        Pane::FromNowOn => Action::Settings(settings::Action::FromNowOn),
+        Pane::Beside => Action::Settings(settings::Action::Compare),
+        _ => Action::Settings(settings::Action::Apply),
+    });
     let foot = Foot {
         page: &page.of(Action::Settings),
         pane,
         edit: features::settings::edit(model),
         warnings: model.new_run.warnings().len(),
-        begin: page.on(begin),
     };
     html! {
         <form class="new-run-form" {onsubmit}>
@@ -94,7 +98,7 @@ fn comparisons(model: &Model, page: &Context) -> Html {
             <p class="hint">{ tr!(
                 page.language,
                 "Tap a value to see this run beside one that has it, with the same seed and moves. \
-                 For any other value, change it under “Values” and press “Compare”.",
+                 For any other value, change it under “Values” and choose “a run to compare”.",
             ) }</p>
             <ul class="switches">{ for settings }</ul>
             <ul class="switches">{ for fixed }</ul>

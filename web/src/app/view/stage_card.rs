@@ -1,4 +1,4 @@
-//! The stage: the sentence, the drawing or the metrics, and the line below them.
+//! The stage: the sentence, the drawing or the metrics, and the row below them.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::{lazy_ui, viewer};
 use crate::app::view::sentence::Sentence;
-use crate::app::view::{Context, notice, run_bar};
+use crate::app::view::{Context, has_lab_sheet, move_keys, notice, run_bar};
 use crate::labs;
 use crate::labs::Shown;
 use crate::player::interventions::{self, Tool};
@@ -16,7 +16,7 @@ use crate::player::stage::view::Additions;
 use crate::screens::story::marks::marks;
 use crate::shared::geometry::Area;
 use crate::shared::geometry::room::LEAST_SCALE;
-use crate::shared::picture::{Item, list, raw};
+use crate::shared::picture::{Item, list};
 use crate::shared::run::Selection;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::table::Own;
@@ -27,8 +27,8 @@ use crate::tools::inspect::Tab;
 /// The size of the text round a drawing, in pixels at the usual text size.
 const EM_PX: f64 = 14.0;
 
-/// Draws the sentence, and below it the picture. The line under the picture says what happened
-/// last, and has the notice and the actions for the selection beside that.
+/// Draws the sentence, the picture, and the row with the keys and the last step. A phone has the
+/// sentence below the picture.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
     card_under(model, page, None)
 }
@@ -39,41 +39,76 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     // A class is used instead of `:has`, which would make the browser restyle the card in every
     // frame.
     let asks = interventions.tool != Tool::None || interventions.is_dragging();
-    // A node's menu has this button itself.
-    let is_selected = matches!(run.selection, Some(Selection::Message(_) | Selection::Event(_)));
-    let is_hidden = is_selected && run_bar::has_details(model) && !model.shows_details;
     let mut sentence = Sentence::of(model, page.language);
     if let Some(step) = banner.as_ref().and_then(|_| run.last_step(page.language)) {
         sentence.below = step.sentence;
     }
+    // The steps of a run that plays pass too quickly to be read.
+    if run.player.playing && run.window.embed.is_none() {
+        sentence.below.clear();
+    }
     let charts = lazy_ui().filter(|_| model.per_run.metrics.is_open);
     let charts = charts.map(|lazy_ui| lazy_ui.metrics(model, page, &mut sentence));
     let by_hand = run.scene.view.manual.then_some("by-hand");
-    let look_inside = || page.click(|| Action::Page(Page::Tab(Tab::Inspect)));
+    let head = |first: Html, last: Html| {
+        html! {
+            <div class={classes!("stage-head", by_hand)}>
+                { first }
+                { banner.unwrap_or_else(|| sentence.draw(model, page.language, last)) }
+            </div>
+        }
+    };
+    let last_step = html! { <p class="last-step">{ sentence.below.clone() }</p> };
+    // The headline precedes the headings of charts, although a phone's grid shows it below them.
+    let (above, sheet, below) = match has_lab_sheet(model) {
+        true => (Html::default(), head(run_bar::warnings(model, page), last_step), Html::default()),
+        false => (head(run_bar::row(model, page), Html::default()), Html::default(), last_step),
+    };
     html! {
         <>
-            <div class={classes!("stage-head", by_hand)}>
-                { run_bar::row(model, page) }
-                { banner.unwrap_or_else(|| sentence.draw(model, page.language)) }
-            </div>
+            { above }
             <section
                 class={classes!("stage-card", asks.then_some("has-form"), by_hand)}
                 aria-labelledby="headline"
             >
+                { sheet }
                 { charts.unwrap_or_else(|| drawing(model, page)) }
-                { last_step(&sentence.below) }
-                <div class="tools-box">
-                    if shows(run.window.embed, Control::Act) {
-                        { actions(model, page) }
-                    }
-                    if is_hidden && !asks {
-                        <button class="button" onclick={look_inside()}>
-                            { tr!(page.language, "Look inside") }
-                        </button>
-                    }
-                </div>
+                { below }
+                { controls(model, page, asks) }
                 { notice::shown(model, page) }
             </section>
+        </>
+    }
+}
+
+/// Draws the keys and the number of servers. A form, if the page `asks`, takes their place, and so
+/// do the actions for a selected message.
+fn controls(model: &Model, page: &Context, asks: bool) -> Html {
+    let (run, embed) = (&model.run, model.run.window.embed);
+    let is_free = !asks && !interventions::view::is_message(run);
+    let keys = if is_free { move_keys::of(model, page) } else { Vec::new() };
+    // Beside keys, the only action is Heal. A low frame hides its keys.
+    let is_repeated = embed.is_none() && keys.iter().any(move_keys::heals);
+    let has_count = is_free && embed.is_none() && !model.has_sheet() && move_keys::applies(model);
+    let count = lazy_ui().filter(|_| has_count).and_then(|it| it.server_count(model, page));
+    // A node's menu has this button itself, and a phone's top bar opens the details too.
+    let is_selected = matches!(run.selection, Some(Selection::Message(_) | Selection::Event(_)));
+    let is_hidden = is_selected && run_bar::has_details(model) && !model.shows_details;
+    let look_inside = || page.click(|| Action::Page(Page::Tab(Tab::Inspect)));
+    html! {
+        <>
+            { move_keys::row(model, page, keys) }
+            <div class="tools-box">
+                if shows(embed, Control::Act) && !is_repeated {
+                    { actions(model, page) }
+                }
+                if is_hidden && !asks && !has_lab_sheet(model) {
+                    <button class="button" onclick={look_inside()}>
+                        { tr!(page.language, "Look inside") }
+                    </button>
+                }
+            </div>
+            { count.unwrap_or_default() }
         </>
     }
 }
@@ -123,7 +158,12 @@ pub(crate) fn is_cramped(model: &Model) -> bool {
         || window.has_columns
         || telling.is_some_and(|telling| telling.is_home || model.per_run.author.writes());
     let asks = telling.is_some_and(|telling| telling.asked(&model.run).is_some());
-    !is_whole && (too_narrow || too_low && !asks)
+    // A notice or a form takes height from a phone's picture only for a moment.
+    let is_squeezed = (model.notice.is_some() || model.per_run.interventions.tool != Tool::None)
+        && model.has_sheet()
+        && telling.is_none()
+        && !model.run.scene.view.manual;
+    !is_whole && (too_narrow || too_low && !asks && !is_squeezed)
 }
 
 /// Draws any run's whole picture, without marks.
@@ -182,8 +222,8 @@ fn composed(
     let (mut bounds, has_inboxes) = (shown.run.scene.layout.bounds(), inboxes.is_some());
     if let Some(inboxes) = inboxes {
         bounds = inboxes.bounds;
-        details.faults = list([raw(inboxes.below), details.faults]);
-        menu = list([raw(inboxes.above), menu]);
+        details.faults = list([inboxes.below, details.faults]);
+        menu = list([inboxes.above, menu]);
     }
     let (backdrop, cast) = if shown.run.scene.layout.is_map() {
         (Item::default(), std::mem::take(&mut details.cast))
@@ -229,9 +269,4 @@ pub(crate) fn actions(model: &Model, page: &Context) -> Html {
         labs::page(model.run.scene.lab).tool(&model.shown(), &page.of(Action::from), form)
     };
     interventions::view::bar(&model.per_run.interventions, &model.run, &own, offer, form)
-}
-
-/// Draws a line of text below the picture.
-pub(crate) fn last_step(text: &str) -> Html {
-    html! { <p class="last-step">{ text }</p> }
 }

@@ -8,7 +8,7 @@ use crate::app::features;
 use crate::app::features::script;
 use crate::app::model::{Model, PerRun};
 use crate::app::parts::lazy_ui;
-use crate::app::view::{Context, lab_page};
+use crate::app::view::{Context, has_lab_sheet, lab_page};
 use crate::player::playback::controls::{Player, Steps};
 use crate::player::playback::speed;
 use crate::player::timeline::view::Over;
@@ -38,6 +38,12 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
     }
 }
 
+/// Tells whether the bar is a phone's single row, which leaves "By hand" to the run's menu.
+pub(crate) fn is_compact(model: &Model) -> bool {
+    let run = &model.run;
+    has_lab_sheet(model) && model.per_run.timeline.is_folded(run) && !run.scene.view.manual
+}
+
 /// Draws the bottom bar: one flex row, in which the folded timeline takes the room that is left.
 fn bar(model: &Model, page: &Context) -> Html {
     let (run, own) = (&model.run, page.of(Action::Timeline));
@@ -57,9 +63,9 @@ fn bar(model: &Model, page: &Context) -> Html {
         (player.is_playing, player.steps) = (None, Steps::None);
     }
     html! {
-        <div class="transport">
+        <div class={classes!("transport", is_compact(model).then_some("compact"))}>
             { player.draw(run, page) }
-            if is_whole_page {
+            if is_whole_page && !is_compact(model) {
                 { by_hand::view::switch(run, &hand) }
             }
             <div class="line-box">{ line }</div>
@@ -81,8 +87,13 @@ fn bar(model: &Model, page: &Context) -> Html {
 pub(crate) fn speed(model: &Model, page: &Context) -> Html {
     let (run, language) = (&model.run, page.language);
     let onclick = page.click(|| Action::Page(Page::Tab(Tab::Checks)));
+    let onchange = page.on::<Event>(Action::Page(Page::ToggleAutoplay));
     let more = html! {
         if model.per_run.exercise.is_none() && run.window.embed.is_none() {
+            <label class="button autoplay">
+                { tr!(language, "Play automatically") }
+                <input type="checkbox" checked={model.preferences.autoplay} {onchange} />
+            </label>
             { search::steps(model.per_run.search.target, run, &page.of(Action::Search)) }
             <button class="button" data-closes="" {onclick}>
                 { tr!(language, "Breakpoints") }
@@ -103,11 +114,17 @@ pub(crate) fn marked(model: &Model, page: &Context, line: Html) -> Html {
     }
 }
 
+/// Keeps the labels of a timeline's ruler clear of those marks.
+pub(crate) fn under_marks(model: &Model) -> Over {
+    let lazy_ui = lazy_ui().filter(|_| model.run.window.embed.is_none() && model.story.is_none());
+    Over { flagged: lazy_ui.map(|it| it.flagged(model)).unwrap_or_default(), ..Over::default() }
+}
+
 /// Draws the folded timeline, with the flags of the notes.
 fn folded(model: &Model, page: &Context) -> Html {
     let input = features::timeline::input(model);
     let flags = notes::flags(&model.run, &page.of(Action::Branches), &input.frame);
-    let over = Over { below_cursor: html! { <g>{ for flags }</g> }, ..Over::default() };
+    let over = Over { below_cursor: html! { <g>{ for flags }</g> }, ..under_marks(model) };
     timeline::line((&model.per_run.timeline, &input), &model.run, &page.of(Action::Timeline), over)
 }
 
@@ -160,6 +177,7 @@ pub(crate) fn lanes(model: &Model, page: &Context) -> Html {
             </>
         },
         above_cursor: metrics::pointed(model.per_run.metrics.pointed_us, frame, page.language),
+        ..under_marks(model)
     };
     let own = page.of(Action::Timeline);
     timeline::line((&model.per_run.timeline, &input), &model.run, &own, over)

@@ -5,7 +5,6 @@
 
 use lockstep_core::lab::{Lab, Names};
 
-use crate::shared::geometry::room::UPRIGHT;
 use crate::shared::geometry::{Area, Form, LOWEST, Layout, Room};
 use crate::shared::table::Own;
 
@@ -122,9 +121,8 @@ impl Layout {
         prefetches: bool,
     ) -> Self {
         let layout = match room.form {
-            Form::Wide => Self::wide_queue(names, room, told, prefetches),
-            Form::Narrow if told => Self::narrow_queue(names, room.upright(), prefetches),
-            Form::Narrow => Self::narrow_queue(names, UPRIGHT, prefetches),
+            Form::Wide => Self::wide_queue(names, room, prefetches),
+            Form::Narrow => Self::narrow_queue(names, room.upright(), prefetches),
         };
         Self { told, ..layout }
     }
@@ -135,7 +133,7 @@ impl Layout {
         self.own.as_ref()?.get()
     }
 
-    fn wide_queue(names: Names, room: Room, told: bool, prefetches: bool) -> Self {
+    fn wide_queue(names: Names, room: Room, prefetches: bool) -> Self {
         let Names { servers, clients, producers, ledger, .. } = names;
         let consumer_width = if prefetches && clients <= MAX_FULL { 232.0 } else { 184.0 };
         let below = if ledger { SERVICE + 4.0 } else { 0.0 };
@@ -147,7 +145,7 @@ impl Layout {
         let (least_width, least_height) = (480.0 + consumer_width, least_height.max(LOWEST));
         let (width, height) = match room.size_px {
             _ if is_sparse && is_large => room.filled_by_few(840.0, 290.0),
-            Some([_, px]) if told && names.is_shared() => {
+            Some([_, px]) if names.is_shared() => {
                 let legible = (f64::from(px) / LEGIBLE_SCALE).min(MAX_HEIGHT_WITH_FOOTER);
                 room.filled_by_few(least_width, legible.max(least_height))
             }

@@ -1,7 +1,9 @@
 //! The queue lab's part of the page.
 
+mod answer;
 pub mod form;
 pub mod geometry;
+mod keys;
 mod lanes;
 mod progress;
 pub(crate) mod ring;
@@ -24,6 +26,7 @@ use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
 use crate::labs::brokers::form::PutForm;
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
 use crate::player::stage::message::Shape;
@@ -233,29 +236,36 @@ impl LabPage for BrokersPage {
 
     fn tool(&self, shown: &Shown<'_>, page: &Page<Action>, form: &Own) -> Html {
         let Some(form) = form.get::<PutForm>() else { return Html::default() };
-        view::put_bar(page, shown.run.session.names(), form)
+        let is_manual = progress::is_manual(own(&shown.run.scene.view));
+        view::put_bar(page, shown.run.session.names(), form, is_manual)
     }
 
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
-        let mut verbs = verbs::of(run, language, node);
-        verbs.extend(ring::verb(run, language, node));
-        Some(verbs)
+        Some(verbs::of(&run.scene.view, language, node))
     }
 
-    /// Opens with several brokers, which the ring and the copies need. Each has one point, so that
-    /// the ring's rule can be read off the picture.
     fn first_config(&self) -> Option<LabConfig> {
-        let mut config = LabConfig::usual(Lab::Brokers);
-        config.brokers_mut()?.features.points = 1;
-        Some(config)
+        keys::first_config()
     }
 
-    fn is_under_way(&self, view: &LabView, node: NodeId) -> bool {
-        let view = own(view);
-        if node == view.keeper.node {
-            return ring::is_rebalancing(view);
-        }
-        view.producers.iter().any(|it| it.node == node && progress::is_sending(view, it))
+    fn opening(&self, language: Language, _: &LabView) -> Option<String> {
+        let opening = tr!(
+            language,
+            "Brokers keep a message until a consumer takes it and acks it. Send one."
+        );
+        Some(opening.to_owned())
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::all(run, language)
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        answer::of(language, moved)
+    }
+
+    fn awaits_key(&self, view: &LabView) -> bool {
+        progress::awaits_key(view)
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

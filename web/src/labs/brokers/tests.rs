@@ -6,17 +6,16 @@ use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::transaction::Transaction;
 
-use crate::app::action::{Action, Open};
-use crate::app::features::interventions::{deed, verbs};
+use crate::app::action::Action;
+use crate::app::features::interventions::deed;
 use crate::app::model::Model;
-use crate::app::update::tests::{act, of_lab, open_file, page, seek, settle};
+use crate::app::update::tests::{act, of_lab, open_file, page, seek};
 use crate::app::update::update;
-use crate::labs::LabPage;
 use crate::labs::brokers::form::{PutForm, WorkOutcome};
 use crate::labs::brokers::update::Deal;
-use crate::labs::brokers::{BROKERS, named, own};
+use crate::labs::brokers::{named, own};
 use crate::player::interventions::{Action as Act, Command, Deed, Tool};
-use crate::shared::run::{Reason, Selection};
+use crate::shared::run::{Play, Reason, Selection};
 use crate::shared::words::Language;
 use crate::tools::inspect::Tab;
 use crate::tools::new_run::NewRun;
@@ -52,7 +51,7 @@ fn the_headline_follows_a_message_until_it_is_done() {
     assert_eq!(told(&at(170_000)), "1 delivered, 0 waiting");
     assert_eq!(told(&at(900_000)), "No messages waiting");
     let again = at(680_000);
-    assert_eq!(told(&again), "c2 holds p1-1: delivery 2");
+    assert_eq!(told(&again), "c2 holds message 1: delivery 2");
 }
 
 #[test]
@@ -63,27 +62,19 @@ fn the_headline_names_a_producer_whose_put_gets_no_answer() {
         { "at": "1s", "client": "p1", "put": "letter" } ] }"#;
     open_file(&mut model, file);
     seek(&mut model, 5_000_000);
-    assert_eq!(told(&model), "p1 keeps retrying a put");
+    assert_eq!(told(&model), "p1 keeps trying to send");
 }
 
 #[test]
-fn a_send_is_under_way_until_its_message_is_acknowledged_or_can_get_no_further() {
-    let is_under_way = |model: Model| BROKERS.is_under_way(&model.run.scene.view, P1);
-    let seen = [90_000, 101_000, 170_000, 185_000, 400_000, 900_000].map(at).map(is_under_way);
-    assert_eq!(seen, [false, true, true, false, true, false], "at 185 ms no consumer runs");
-}
-
-#[test]
-fn in_a_new_run_a_send_plays_until_its_consumer_is_idle_again() {
-    let mut model = page();
-    act(&mut model, [Action::Open(Open::Lab(Lab::Brokers))]);
-    let call = verbs(&model.run, Language::ENGLISH, P1).remove(0).call;
-    act(&mut model, [Action::Interventions(Act::Call(call))]);
-    settle(&mut model);
-    let view = own(&model.run.scene.view);
-    assert_eq!((view.brokers.len(), view.metrics.waiting), (3, 0));
-    assert_eq!(view.consumers.iter().map(|it| it.works).sum::<u64>(), 1);
-    assert!(view.consumers.iter().all(|it| it.unconfirmed.is_none()));
+fn steps_call_a_message_by_its_number() {
+    let mut model = at(99_000);
+    let step = |_| {
+        act(&mut model, [Action::Play(Play::Step(1))]);
+        model.run.last_step(Language::ENGLISH).map(|step| step.sentence)
+    };
+    let told: Vec<String> = (0..30).filter_map(step).collect();
+    let is_told = |part: &str| told.iter().any(|it| it.contains(part));
+    assert!(is_told("accepts message 1.") && !is_told("p1-1"), "{told:#?}");
 }
 
 #[test]

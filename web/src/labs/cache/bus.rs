@@ -30,15 +30,19 @@ pub struct BusPlace {
 }
 
 impl BusPlace {
-    /// Places the memory within `row`, between so many `caches` above and below it. Its taps lie
-    /// between two caches, so that every message travels some way along the line.
-    pub(super) fn new(row: Area, caches: [u8; 2]) -> Self {
+    /// Places the line along `row` and the memory within `room`, between so many `caches` above and
+    /// below it. Its taps lie between two caches, so that every message travels along the line.
+    pub(super) fn new(row: Area, room: Area, caches: [u8; 2]) -> Self {
         let between = |count: u8| f64::from(count.div_ceil(2)) / f64::from(count.max(1));
         let [upper, lower] = caches.map(|count| row.left + row.width * between(count));
-        let (width, right) = (row.width.min(MEMORY_WIDTH), row.left + row.width);
-        let memory = Area { left: (upper - width / 2.0).min(right - width), width, ..row };
+        let width = room.width.min(MEMORY_WIDTH);
+        let memory = Area {
+            left: (upper - width / 2.0).max(room.left).min(room.right() - width),
+            width,
+            ..row
+        };
         let taps = [upper, lower.min(memory.left + width * 0.9)];
-        Self { left: row.left, right, taps, memory }
+        Self { left: row.left, right: row.right(), taps, memory }
     }
 
     /// Returns the stub from a cache's card to the line.

@@ -45,7 +45,7 @@ pub(super) fn all(shown: &Shown<'_>, page: &Page<Action>, situation: Situation<'
     let wiring = by_hand::wiring(&shown.run.scene.layout);
     all.push(node(scene.coordinator.node, &|card, area| {
         let width = wiring.map_or(area.width, |it| it.coordinator_face);
-        coordinator(situation, situation.node(card.id), Area { width, ..area })
+        coordinator(shown, situation, situation.node(card.id), Area { width, ..area })
     }));
     for view in &scene.acceptors {
         all.push(node(view.node, &|card, area| acceptor(situation, card, view, area)));
@@ -88,15 +88,23 @@ fn client(situation: Situation<'_>, card: Node, view: &ClientView, area: Area) -
     (Some(State::Idle), list([title, list(texts)]))
 }
 
-/// Draws the coordinator: its phase or decision, the replies that it has, and its disk.
-fn coordinator(situation: Situation<'_>, node: &NodeView, area: Area) -> Face {
+/// Draws the coordinator: its phase or decision, the replies that it has, and its disk. While
+/// it waits for votes, its disk is empty and its timeout has that line.
+fn coordinator(shown: &Shown<'_>, situation: Situation<'_>, node: &NodeView, area: Area) -> Face {
     let (state, [status, replies, disk]) = coordinator_texts(situation, node);
+    let Situation { language, view, scene } = situation;
+    let is_voting = matches!(scene.coordinator.round, Some((Phase::Voting, _))) && !view.manual;
+    let timer = shown.run.session.timers(node.node).pop().filter(|_| is_voting && !node.paused);
+    let last = timer.map_or(disk, |(_, countdown)| {
+        let left = language.duration(countdown.due_us.saturating_sub(view.time_us) / 1_000 * 1_000);
+        say!(language, "timeout: {left}")
+    });
     let row = |fraction: f64| strip(area, fraction * area.height);
     let texts = [
         centred("", row(0.15), Font::BOLD, &situation.language.node_label(node.name)),
         centred("state", row(0.39), Font::BOLD.sized(16.0), &status),
         centred("", row(0.63), Font::PLAIN, &replies),
-        centred("quiet", row(0.85), Font::PLAIN, &disk),
+        centred("quiet", row(0.85), Font::PLAIN, &last),
     ];
     (state, list(texts))
 }

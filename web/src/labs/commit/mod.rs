@@ -4,15 +4,18 @@
 //! - `participant`, `cards`: the participants' cards, and those of the other nodes;
 //! - `backdrop`: the links, the explanations and the sum of the money;
 //! - `by_hand`: the layout and the cards of the manual mode;
+//! - `keys`, `answer`: the usual moves, and their results in words;
 //! - `situation`: the sentences that are derived from the run;
 //! - `dictionary`, `checks`, `sentences`: the words for the lab's table.
 
+mod answer;
 mod backdrop;
 mod by_hand;
 mod cards;
 mod checks;
 mod dictionary;
 mod geometry;
+mod keys;
 mod participant;
 mod rules;
 mod sentences;
@@ -38,6 +41,7 @@ pub use crate::labs::commit::dictionary::WORDS;
 use crate::labs::commit::situation::Situation;
 use crate::labs::declared::shapes::SMALL;
 use crate::labs::declared::{Cards, Drawing};
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::Verb;
 use crate::player::stage::drawn::facts;
@@ -88,6 +92,18 @@ impl Drawing for Accounts {
 
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
         geometry::lane(layout, from, to, beside)
+    }
+
+    fn opening(&self, language: Language, _: &LabView) -> Option<String> {
+        Some(answer::opening(language))
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::of(run, language).unwrap_or_default()
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        answer::of(language, moved)
     }
 
     fn head(&self, language: Language, _: Lab, view: &LabView) -> (String, String) {

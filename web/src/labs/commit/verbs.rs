@@ -10,7 +10,7 @@ use crate::shared::words::{Language, tr};
 
 /// The indexes of `spread` and `read` among the lab's requests.
 pub(super) const SPREAD: u8 = 0;
-const READ: u8 = 2;
+pub(super) const READ: u8 = 2;
 /// The amount of a transfer.
 const AMOUNT: u64 = 30;
 

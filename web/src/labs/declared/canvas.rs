@@ -4,14 +4,17 @@
 //! projector mode at 1280 × 720, and on a phone a unit is a pixel.
 
 use crate::shared::geometry::inbox::Direction;
+use crate::shared::geometry::room::LEAST_SCALE;
 use crate::shared::geometry::{Area, Form, Room};
 
 /// The least size of a wide picture.
 const LEAST_WIDE: (f64, f64) = (808.0, 290.0);
-/// The least size of a narrow picture. It needs no scrolling in an exercise.
+/// The least size of a narrow picture, unless it is [low](Canvas::low).
 const LEAST_NARROW: (f64, f64) = (366.0, 470.0);
 /// The least and the greatest height of a slot: in a wide picture, and in a narrow one.
 const SLOT_HEIGHTS: [(f64, f64); 2] = [(19.5, 26.0), (36.0, 44.0)];
+/// The least height of a slot or a button in a low picture.
+const LOW_TARGET: f64 = 26.0;
 /// The space between two slots.
 pub(crate) const SLOT_GAP: f64 = 2.0;
 /// The space that the tip of a message needs above or below its slot.
@@ -23,6 +26,7 @@ pub(crate) struct Canvas {
     pub(crate) width: f64,
     pub(crate) height: f64,
     pub(crate) is_wide: bool,
+    pub(crate) is_low: bool,
 }
 
 impl Canvas {
@@ -32,14 +36,33 @@ impl Canvas {
         if room.form == Form::Wide {
             let (width, height) =
                 room.filled_by_few(width.max(LEAST_WIDE.0), height.max(LEAST_WIDE.1));
-            return Self { width, height, is_wide: true };
+            return Self { width, height, is_wide: true, is_low: false };
         }
-        Self { width: LEAST_NARROW.0, height: height.max(LEAST_NARROW.1), is_wide: false }
+        Self {
+            width: LEAST_NARROW.0,
+            height: height.max(LEAST_NARROW.1),
+            is_wide: false,
+            is_low: false,
+        }
+    }
+
+    /// Fills a phone's room that is too low for the usual picture, if it has `least_height` units.
+    pub(crate) fn low(room: Room, least_height: f64) -> Option<Self> {
+        let ([_, height_px], (width, height)) = (room.size_px?, room.upright());
+        let is_low =
+            room.form == Form::Narrow && f64::from(height_px) < LEAST_NARROW.1 * LEAST_SCALE;
+        (is_low && height >= least_height).then_some(Self { width, height, is_wide: false, is_low })
     }
 
     /// Returns the height of a button.
     pub(crate) const fn button(self) -> f64 {
-        if self.is_wide { 22.0 } else { 36.0 }
+        if self.is_wide {
+            22.0
+        } else if self.is_low {
+            LOW_TARGET
+        } else {
+            36.0
+        }
     }
 
     /// Fills an area with `columns` of slots, in at most `rows` rows. The slots nearest to the
@@ -51,6 +74,7 @@ impl Canvas {
         points: Direction,
     ) -> Vec<Area> {
         let (least, greatest) = SLOT_HEIGHTS[usize::from(!self.is_wide)];
+        let least = least.min(self.button());
         let pitch = |rows: u8| (area.height + SLOT_GAP) / f64::from(rows);
         let rows = (1..=rows).rfind(|rows| pitch(*rows) + 0.01 >= least + SLOT_GAP).unwrap_or(1);
         let pitch = pitch(rows).min(greatest + SLOT_GAP);

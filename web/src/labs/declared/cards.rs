@@ -9,9 +9,10 @@ use crate::labs::declared::geometry::{LINE, MAX_FIELDS, TITLE};
 use crate::labs::declared::node::{card_of, clear_of_badge, tone};
 use crate::labs::declared::shapes::{heading, strip, write};
 use crate::labs::{Action, Shown, timers};
+use crate::shared::picture::emblems::message_icon;
 use crate::shared::picture::{Font, Item, list};
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::{message_icon, state_icon};
+use crate::shared::ui::icons::state_icon;
 use crate::shared::words::{Language, say, tr, words};
 use crate::tools::inspect::view as inspect;
 

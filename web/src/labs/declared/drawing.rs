@@ -4,11 +4,12 @@ use std::fmt::Debug;
 
 use lockstep_core::lab::declared::{Label, NodeView, Shape, Value};
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::labs::declared::{cards, geometry, request};
+use crate::labs::declared::{cards, geometry, keys, request, store};
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::Verb;
 use crate::player::timeline::moments::KeyMoment;
@@ -53,6 +54,28 @@ pub trait Drawing: Debug + Sync {
     /// last step.
     fn outcome(&self, _: Language, _: &LabView) -> Option<(String, String)> {
         None
+    }
+
+    /// Returns the configuration that the lab opens with, unless it is that of its first story.
+    fn first_config(&self) -> Option<LabConfig> {
+        None
+    }
+
+    /// Returns the headline of a run without moves, unless it is that of [`Self::head`].
+    fn opening(&self, _: Language, _: &LabView) -> Option<String> {
+        None
+    }
+
+    /// Lists the keys beside the picture. By default, they are the requests of the lab's table, a
+    /// crash and a partition.
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::of_table(run, language, self)
+    }
+
+    /// Says what has come of the user's last move. By default, only the store's operations have an
+    /// answer; the page names any other move, and adds [`Self::head`].
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        store::begun(moved).map(|(_, asked)| store::answer(language, asked, None))
     }
 
     /// Draws the parts that lie below links, nodes and messages.

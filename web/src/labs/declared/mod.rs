@@ -9,17 +9,20 @@ pub mod dictionary;
 mod drawing;
 pub(super) mod form;
 mod geometry;
+pub(crate) mod keys;
 pub(crate) mod node;
+pub(crate) mod reach;
 mod request;
 pub(crate) mod shapes;
 pub(crate) mod steppers;
+pub(crate) mod store;
 #[cfg(test)]
 mod tests;
 mod words;
 
 use lockstep_core::lab::declared::{Label, Manifest, Shape};
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
@@ -31,17 +34,18 @@ pub use crate::labs::declared::drawing::{Cards, Drawing};
 pub use crate::labs::declared::request::RequestForm;
 pub use crate::labs::declared::words::{DeclaredUi, Sentences};
 
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb, fire, selected_node};
 use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{self, Inboxes};
 use crate::shared::geometry::stepper::Stepper;
 use crate::shared::geometry::{Form, LabStage, Lane, Layout, Room};
+use crate::shared::picture::emblems::message_icon;
 use crate::shared::picture::{Item, svg};
 use crate::shared::run::{Reason, Run, Scene};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::message_icon;
 use crate::shared::ui::kinds::Group;
 use crate::shared::words::Language;
 use crate::tools::branches::figures::Figure;
@@ -61,8 +65,9 @@ impl<D: Drawing> LabStage for DeclaredPage<D> {
     }
 
     fn layout(&self, session: &Session, room: Room) -> Layout {
-        // On a phone, the laboratory's room follows its picture.
-        let room = if room.form == Form::Narrow { room.form.into() } else { room };
+        // On a phone, the room below a program follows its picture.
+        let room =
+            if room.form == Form::Narrow && self.0.has_program() { room.form.into() } else { room };
         Layout { lab: self.0, ..self.1.layout(session, room, false) }
     }
 
@@ -86,6 +91,22 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
 
     fn outcome(&self, language: Language, scene: &Scene) -> Option<(String, String)> {
         self.1.outcome(language, &scene.view)
+    }
+
+    fn first_config(&self) -> Option<LabConfig> {
+        self.1.first_config()
+    }
+
+    fn opening(&self, language: Language, view: &LabView) -> Option<String> {
+        self.1.opening(language, view)
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        if self.0.has_program() { Vec::new() } else { self.1.keys(run, language) }
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        self.1.answer(language, moved)
     }
 
     fn legend(&self, run: &Run, page: &Page<Action>) -> Html {

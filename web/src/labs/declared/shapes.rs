@@ -5,8 +5,9 @@ use lockstep_core::sim::process::NodeId;
 use yew::Classes;
 
 use crate::shared::geometry::font::Anchor;
-use crate::shared::geometry::{Area, Layout, Point};
+use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, Role, group, left_out, line, list, rect, text};
+use crate::shared::run::Run;
 
 /// The smallest font size on the stage.
 pub(crate) const SMALL: f64 = Font::PLAIN.size;
@@ -54,10 +55,14 @@ pub(crate) fn clipped(value: &str, room: f64) -> String {
     Font::PLAIN.fit(&[value], room, 1).concat()
 }
 
-/// Draws the links between the servers.
-pub(crate) fn arcs(layout: &Layout, servers: usize) -> Item {
-    let pairs = (0..servers).flat_map(|to| (0..to).map(move |from| (from, to)));
-    list(pairs.map(|(from, to)| line("arc", layout.link(from, to))))
+/// Draws the links between the servers, except those that are cut in both directions.
+pub(crate) fn arcs(run: &Run) -> Item {
+    let (names, scene) = (run.session.names(), &run.scene);
+    let is_cut =
+        |from, to| scene.view.cuts.contains(&(names.name(NodeId(from)), names.name(NodeId(to))));
+    let pairs = (0..names.servers).flat_map(|to| (0..to).map(move |from| (from, to)));
+    let whole = pairs.filter(|&(from, to)| !(is_cut(from, to) && is_cut(to, from)));
+    list(whole.map(|(from, to)| line("arc", scene.layout.link(usize::from(from), usize::from(to)))))
 }
 
 /// Joins the areas of a set of servers in a row: one area for each group of neighbours.
@@ -80,6 +85,12 @@ pub(crate) fn two_lines(area: Area, title: &str, (class, below): (&'static str, 
     let font = Font::BOLD.sized((0.33 * area.height).clamp(13.0, 18.0));
     if below.is_empty() {
         return centred("", area, font, title);
+    }
+    let (first, second) = (font.width(title) + 5.0, Font::PLAIN.width(below));
+    if area.height < 30.0 && first + second <= area.width - 8.0 {
+        let at = area.centre().shifted(-f64::midpoint(first, second), 0.0);
+        let beside = text(class, at.shifted(first, 0.0), Font::PLAIN.start(), below);
+        return list([text("", at, font.start(), title), beside]);
     }
     if area.height < 30.0 || !Font::PLAIN.fits(below, area.width - 4.0) {
         return list([centred("", area, font, title), left_out(below)]);

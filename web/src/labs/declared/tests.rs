@@ -12,6 +12,7 @@ use lockstep_core::sim::run::Goal;
 
 use crate::app::features::interventions::{deed, touch, update, verbs};
 use crate::app::model::Model;
+use crate::app::update::playground;
 use crate::app::update::tests::{open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
 use crate::labs::declared::dictionary::Kind;
@@ -236,4 +237,17 @@ fn a_crashed_node_has_the_same_word_and_badge_in_every_lab() {
         );
         assert_eq!(page.texts(".node.down .is-down").len(), count, "{lab:?}");
     }
+}
+
+#[test]
+fn a_lab_gets_its_keys_from_its_table() {
+    let mut model = playground::opened(Lab::Example);
+    let labels =
+        |model: &Model| Vec::from_iter(playground::keys(model).into_iter().map(|it| it.label));
+    assert_eq!(labels(&model), ["Write", "Crash n3", "Partition"]);
+    playground::press(&mut model, "crash");
+    playground::press(&mut model, "write");
+    assert_eq!(labels(&model)[1], "Restart n3");
+    let fields = cards::fields(&model.shown(), &model.run.scene.view.declared_nodes()[0]);
+    assert_eq!(fields[1], ("version", "1".to_owned()));
 }

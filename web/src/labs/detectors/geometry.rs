@@ -18,8 +18,7 @@ pub(super) const GUTTER: f64 = 140.0;
 const GUTTER_FROM: f64 = 780.0;
 /// The most height that the picture needs. A higher room enlarges it instead.
 const AMPLE_HEIGHT: f64 = 330.0;
-/// The height of the laboratory's picture on a phone, and the least height of a pair's two charts.
-const NARROW_HEIGHT: f64 = 430.0;
+/// The least height of a pair's two charts on a phone.
 const LEAST_CHARTS: f64 = 194.0;
 /// The width of the column of verdicts.
 const VERDICTS: f64 = 200.0;
@@ -64,8 +63,7 @@ fn of_nodes(nodes: u8, mut subject: Subject, room: Room, told: bool) -> Layout {
     let is_narrow = room.form == Form::Narrow;
     let (width, height) = match room.form {
         Form::Wide => wide_size(room),
-        Form::Narrow if told => room.upright(),
-        Form::Narrow => (frame.width, NARROW_HEIGHT),
+        Form::Narrow => room.upright(),
     };
     let has_gutter = width >= GUTTER_FROM;
     let whole = Area::new(0.0, 0.0, width, if has_gutter { height } else { height.max(290.0) });

@@ -1,8 +1,10 @@
 //! The failure detector lab's part of the page.
 
+mod answer;
 pub mod form;
 pub(crate) mod geometry;
 mod history;
+mod keys;
 mod picture;
 pub(crate) mod said;
 pub(crate) mod subject;
@@ -17,18 +19,21 @@ pub(crate) mod words;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::view::{MessageKind, MessageView};
-use lockstep_core::lab::{Event, Lab, Session};
+use lockstep_core::lab::{Event, Lab, LabConfig, Session};
 use lockstep_core::labs::detectors::DetectorsView;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::raft::note::Note;
+use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::show::Show;
 use lockstep_core::sim::event::What;
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::{Moment, SECOND_US};
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
 use crate::labs::detectors::geometry::Places;
 use crate::labs::detectors::subject::Subject;
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Verb};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
@@ -91,6 +96,27 @@ impl LabStage for DetectorsPage {
 }
 
 impl LabPage for DetectorsPage {
+    fn first_config(&self) -> Option<LabConfig> {
+        Some(keys::first_config())
+    }
+
+    /// Opens the first run once the chart has some heartbeats.
+    fn start(&self, scenario: &Scenario) -> Option<Moment> {
+        (scenario.config == keys::first_config()).then(|| Moment::after(SECOND_US))
+    }
+
+    fn opening(&self, language: Language, view: &LabView) -> Option<String> {
+        answer::opening(language, view)
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::of(run, language).unwrap_or_default()
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        answer::of(language, moved)
+    }
+
     fn head(&self, language: Language, view: &LabView) -> (String, String) {
         language.detector_situation(&own(view).situation)
     }

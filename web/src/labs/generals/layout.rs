@@ -9,8 +9,6 @@ use crate::shared::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
 const MAX_ROWS: u8 = 5;
 /// The least and the greatest distance between two rows.
 const PITCH: (f64, f64) = (27.0, 50.0);
-/// The top of the chain, below the clock.
-const CHAIN_TOP: f64 = 38.0;
 /// The height above the ground at which a messenger carries his message.
 const CARRIED: f64 = 43.0;
 
@@ -32,8 +30,6 @@ pub(super) struct Valley {
 pub(super) fn layout(room: Room, told: bool) -> Layout {
     let (width, height) = match room.form {
         Form::Wide => room.filled(700.0, LOWEST),
-        // The laboratory's page grows with its picture, so only a story's room is filled.
-        Form::Narrow if !told => (366.0, 384.0),
         Form::Narrow => room.upright(),
     };
     let frame = Layout::frame(2, room.form);
@@ -95,9 +91,14 @@ impl Valley {
         self.curve(general, if self.is_wide { 66.0 } else { 24.0 }, CARRIED)
     }
 
+    /// Returns the top of the chain: below the clock and, on a phone, the outcome.
+    const fn chain_top(self) -> f64 {
+        if self.is_wide { 38.0 } else { 46.0 }
+    }
+
     /// Returns the height that the chain's rows share. A note and the messengers are below it.
     fn chain_height(self) -> f64 {
-        self.plateau - 58.0 - CHAIN_TOP
+        self.plateau - 58.0 - self.chain_top()
     }
 
     /// Returns the number of rows for a chain of this many links. Folding needs three.
@@ -110,7 +111,7 @@ impl Valley {
     pub(super) fn row(self, row: u8, rows: u8) -> Area {
         let pitch = (self.chain_height() / f64::from(rows)).min(PITCH.1);
         let spare = self.chain_height() - pitch * f64::from(rows);
-        let top = CHAIN_TOP + spare / 2.0 + pitch * f64::from(row);
+        let top = self.chain_top() + spare / 2.0 + pitch * f64::from(row);
         Area::new(self.side, top, self.width - 2.0 * self.side, pitch)
     }
 }

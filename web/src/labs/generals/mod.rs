@@ -1,7 +1,9 @@
 //! The page's part of the two generals lab.
 
+mod answer;
 mod chain;
 pub mod form;
+mod keys;
 mod layout;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -12,7 +14,7 @@ pub(crate) mod words;
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Event, Lab, Session};
+use lockstep_core::lab::{Event, Lab, LabConfig, Session};
 use lockstep_core::labs::generals::GeneralView;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
@@ -21,6 +23,7 @@ use yew::prelude::*;
 
 use crate::labs::generals::chain::Trace;
 use crate::labs::generals::layout::Valley;
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, LabPage, Shown};
 use crate::player::interventions::{Command, Deed, fire, selected_node};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
@@ -85,6 +88,22 @@ impl LabStage for GeneralsPage {
 }
 
 impl LabPage for GeneralsPage {
+    fn first_config(&self) -> Option<LabConfig> {
+        Some(LabConfig::of_generals())
+    }
+
+    fn opening(&self, language: Language, view: &LabView) -> Option<String> {
+        answer::opening(language, view)
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::of(run, language)
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        answer::of(language, moved)
+    }
+
     fn head(&self, language: Language, view: &LabView) -> (String, String) {
         let [headline, remark] = language.generals_situation(own(view));
         (headline.to_owned(), remark.to_owned())

@@ -1,127 +1,114 @@
-//! The controls in the lock lab's picture: the keys, the mode of the next lock, and Abort.
-//!
-//! A client has one *key* per resource. A tap on it extends the client's open transaction by a lock
-//! or a release.
+//! The keys of the lock lab. Each chooses its client, so that four taps make a deadlock: four times
+//! Lock, or twice Lock shared and twice Upgrade.
 
-use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::lab::Choice;
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Order;
-use lockstep_core::labs::locks::protocol::script::{MAX_STEPS, Script, Step};
-use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::labs::locks::view::LockerView;
 
 use crate::labs::Action;
-use crate::labs::locks::own;
+use crate::labs::fault_keys::crash_or_restart;
+use crate::labs::locks::steps::{self, Claim, is_running};
 use crate::labs::locks::update::Ordered;
-use crate::shared::run::Run;
-use crate::shared::run::embed::{Control, shows};
-use crate::shared::words::{Language, say};
+use crate::labs::locks::{own, playing};
+use crate::labs::play::Key;
+use crate::shared::run::{Reason, Run};
+use crate::shared::words::{Language, say, tr};
 
-/// A client's relation to a resource, as the client sees it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum KeyState {
-    /// The client neither holds the lock nor wants it.
-    Free,
-    /// The client has asked for the lock, or waits in its queue.
-    Awaited,
-    /// The client believes that it holds the lock.
-    Held,
-}
-
-impl KeyState {
-    pub(super) fn of(client: &LockerView, resource: &str) -> Self {
-        if client.waits.as_ref().is_some_and(|wait| wait.resource == resource) {
-            Self::Awaited
-        } else if client.holds.iter().any(|held| held.resource == resource) {
-            Self::Held
-        } else {
-            Self::Free
+/// Lists the keys. At a deadlock, Abort takes the place of Release.
+pub(super) fn keys(run: &Run, language: Language) -> Vec<Key> {
+    let view = own(&run.scene.view);
+    let key = |name, label: &str, tap: Option<(&LockerView, Order)>, reason| match tap {
+        Some((client, order)) => {
+            let (node, label) = (client.node, language.with_label(&client.name, &label));
+            // An embedded page takes moves, but none of a lab's own actions.
+            if run.window.embed.is_some() {
+                let choice = Choice::Operate { node, operation: order.into() };
+                return Key::making(name, &label, Ok(vec![choice]));
+            }
+            Key::new(name, &label, Ok(Action::Script(Ordered::Key(node, order))))
         }
+        None => Key::new(name, label, Err(reason)),
+    };
+    let writer = next_writer(view);
+    let label = match writer {
+        Some((_, resource)) => say!(language, "Lock {resource}"),
+        None => say!(language, "Lock", context = "button: take a lock"),
+    };
+    let lock = writer.map(|(client, it)| (client, steps::lock(it, Mode::Exclusive)));
+    let share = next_reader(view).map(|(client, it)| (client, steps::lock(it, Mode::Shared)));
+    let upgrade =
+        ready(view).find_map(|it| Some((it, steps::upgrade(steps::upgradable(it).next()?))));
+    let holder = main_holder(view);
+    let abort = playing::victim(view).map(|(victim, _)| {
+        Key::new("abort", &say!(language, "Abort {victim}"), Ok(Action::Script(Ordered::Abort)))
+    });
+    let release = tr!(language, "Release", context = "button: release locks");
+    let release = key("release", release, holder.map(|it| (it, Order::Stop)), Reason::NothingHeld);
+    vec![
+        key("lock", &label, lock, Reason::NobodyCanAcquire),
+        key("share", tr!(language, "Lock shared"), share, Reason::NobodyCanAcquire),
+        key("upgrade", tr!(language, "Upgrade"), upgrade, Reason::NothingShared)
+            .minor(abort.is_some()),
+        abort.unwrap_or(release),
+        crash(run, language, holder).minor(true),
+    ]
+}
+
+/// Lists the clients that can take a step, and have none left over from an earlier tap.
+fn ready(view: &LocksView) -> impl Iterator<Item = &LockerView> {
+    view.clients.iter().filter(move |client| {
+        let has_backlog = client.is_open && client.step + 1 < client.script.len() as u64;
+        steps::can_extend(view, client) && !has_backlog
+    })
+}
+
+fn resources(view: &LocksView) -> impl Iterator<Item = &str> {
+    view.resources.iter().map(|it| it.name.as_str())
+}
+
+/// Tells whether no client holds a resource or has asked for it.
+fn is_unclaimed(view: &LocksView, resource: &str) -> bool {
+    view.clients.iter().all(|client| Claim::of(client, resource) == Claim::Free)
+}
+
+/// Chooses the next exclusive lock. The first two clients take turns: each locks one resource, and
+/// then wants that of the other.
+fn next_writer(view: &LocksView) -> Option<(&LockerView, &str)> {
+    let claims = |client: &LockerView| client.holds.len() + usize::from(client.waits.is_some());
+    let wishes = ready(view).filter_map(|client| {
+        let own = resources(view).take(2).find(|it| claims(client) == 0 && is_unclaimed(view, it));
+        let other = || resources(view).find(|it| Claim::of(client, it) == Claim::Free);
+        Some((client, own.or_else(other)?))
+    });
+    let third = view.clients.iter().filter(|it| is_running(it)).nth(2);
+    wishes.min_by_key(|(it, _)| (third.is_some_and(|third| it.node >= third.node), claims(it)))
+}
+
+/// Chooses the next shared lock: on a resource that has a reader, or else on a free one.
+fn next_reader(view: &LocksView) -> Option<(&LockerView, &str)> {
+    let held = view.clients.iter().flat_map(|it| &it.holds).map(|it| (&it.resource, it.mode));
+    let asked = view.clients.iter().flat_map(|it| &it.waits).map(|it| (&it.resource, it.mode));
+    let read = held.chain(asked).filter(|it| it.1 == Mode::Shared.letter()).map(|it| it.0.as_str());
+    let free = resources(view).filter(|it| is_unclaimed(view, it));
+    read.chain(free).chain(resources(view)).find_map(|resource| {
+        Some((ready(view).find(|it| Claim::of(it, resource) == Claim::Free)?, resource))
+    })
+}
+
+/// Chooses a running client that holds a lock, if possible one that another waits for.
+fn main_holder(view: &LocksView) -> Option<&LockerView> {
+    let holders = view.clients.iter().filter(|it| is_running(it) && !it.holds.is_empty());
+    holders.min_by_key(|it| view.edges.iter().all(|edge| edge.to != it.name))
+}
+
+/// Returns the key that crashes a holder, or else the leader.
+fn crash(run: &Run, language: Language, holder: Option<&LockerView>) -> Key {
+    if let Some(LockerView { name, node, .. }) = holder {
+        return crash_or_restart(run, language, &say!(language, "Crash {name}"), Some(*node));
     }
-}
-
-/// A client's key for one resource.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Key {
-    pub state: KeyState,
-    /// The action of a tap. A key without one is drawn flat.
-    pub action: Option<Action>,
-}
-
-impl Key {
-    /// Returns the key of `client` for `resource`.
-    pub(crate) fn of(run: &Run, client: &LockerView, resource: &str) -> Self {
-        let state = KeyState::of(client, resource);
-        let step = match state {
-            _ if !are_offered(run) || !can_extend(own(&run.scene.view), client) => None,
-            KeyState::Free => Some(lock(run, resource)),
-            KeyState::Awaited => None,
-            KeyState::Held => Some(Step::Release { resource: resource.into() }),
-        };
-        let action = step.and_then(extension).map(|order| Ordered::Key(client.node, order).into());
-        Self { state, action }
-    }
-
-    /// Returns the key's text: what a tap does, or else what the client holds or waits for.
-    pub(crate) fn label(&self, language: Language, resource: &str) -> String {
-        match self.state {
-            KeyState::Free => say!(language, "Lock {resource}"),
-            KeyState::Awaited => say!(language, "waits for {resource}"),
-            KeyState::Held if self.action.is_some() => say!(language, "Unlock {resource}"),
-            KeyState::Held => say!(language, "holds {resource}"),
-        }
-    }
-}
-
-/// Tells whether the picture has controls. Stories, exercises and the whole system have none.
-pub(crate) fn are_offered(run: &Run) -> bool {
-    run.scene.lab == Lab::Locks && !run.is_told() && shows(run.window.embed, Control::Act)
-}
-
-/// Returns the mode in which the next tap locks.
-pub(crate) const fn mode(run: &Run) -> Mode {
-    if run.focus.wants_shared { Mode::Shared } else { Mode::Exclusive }
-}
-
-/// Returns the action that chooses the mode of the next lock.
-pub(crate) const fn switch(mode: Mode) -> Action {
-    Action::Script(Ordered::Mode(mode))
-}
-
-/// Returns the client that the protocol aborts to break the shown cycle, and whether the setting
-/// `victim` selects it. Returns `None` without a cycle, and if no victim is known or needed.
-pub(crate) fn victim(view: &LocksView) -> Option<(NodeName, bool)> {
-    let Going::Deadlock { victim, by_rule, .. } = view.situation.going else { return None };
-    victim.map(|victim| (victim, by_rule)).or(view.next_victim.map(|victim| (victim, true)))
-}
-
-/// Returns the action of Abort, if the button is offered. It only lets the run go on until the
-/// protocol has aborted the [`victim`].
-pub(crate) fn abort(run: &Run) -> Option<Action> {
-    let is_offered = are_offered(run) && victim(own(&run.scene.view)).is_some();
-    is_offered.then_some(Action::Script(Ordered::Abort))
-}
-
-/// Tells whether a client can take another step. One that waits, or whose script is full, cannot.
-pub(super) fn can_extend(view: &LocksView, client: &LockerView) -> bool {
-    let is_busy = matches!(client.doing, Doing::Waiting | Doing::LettingGo);
-    let has_room = client.script.len() < MAX_STEPS;
-    client.up && !client.paused && has_room && !is_busy && !is_queued(view, client.name)
-}
-
-/// Tells whether a table has a client in one of its queues.
-pub(super) fn is_queued(view: &LocksView, client: NodeName) -> bool {
-    view.resources.iter().any(|it| it.queue.iter().any(|waiter| waiter.client == client))
-}
-
-/// Returns the step that locks `resource` in the chosen mode.
-pub(super) fn lock(run: &Run, resource: &str) -> Step {
-    Step::Lock { resource: resource.into(), mode: mode(run), within_us: None }
-}
-
-/// Returns the order that extends a client's transaction by `step`.
-pub(super) fn extension(step: Step) -> Option<Order> {
-    Script::new(vec![step]).ok().map(Order::Extend)
+    let leader = own(&run.scene.view).tables.iter().find_map(|table| table.raft.leader);
+    let leader = leader.and_then(|name| run.session.names().id(name));
+    crash_or_restart(run, language, tr!(language, "Crash the leader"), leader)
 }

@@ -1,10 +1,12 @@
 //! The lock lab's part of the page.
 
+mod answer;
+#[cfg(test)]
+mod button_tests;
+mod buttons;
 pub mod form;
 pub(crate) mod geometry;
-#[cfg(test)]
-mod key_tests;
-pub(crate) mod keys;
+mod keys;
 mod lease;
 pub(crate) mod new_run;
 mod picture;
@@ -14,6 +16,7 @@ mod playing;
 mod route;
 pub(crate) mod said;
 mod seating;
+mod steps;
 mod strips;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -36,6 +39,7 @@ use yew::prelude::*;
 
 use crate::labs::locks::form::ScriptForm;
 use crate::labs::locks::geometry::Cast;
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::side_panel::{self, SidePanel};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb, selected_node};
@@ -44,7 +48,7 @@ use crate::shared::picture::Item;
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, say};
 use crate::tools::branches::figures::Figure;
 use crate::tools::inspect::Tab;
 
@@ -71,12 +75,10 @@ fn lay_out(session: &Session, room: Room, told: bool, before: Option<Cast>) -> L
         clients: names.clients,
         workers: names.id(NodeName::Client(1)).map_or(0, |first| first.0 - names.servers),
         resources: before.map_or(u8::try_from(resources).unwrap_or(u8::MAX), |it| it.resources),
-        has_keys: !told && session.config().lab() == Lab::Locks,
+        has_buttons: !told && room.form == Form::Wide && session.config().lab() == Lab::Locks,
         is_open: before.is_some_and(|it| it.is_open),
         hides_workers: before.is_some_and(|it| it.hides_workers),
     };
-    // On a phone, only a story fits its picture into the room.
-    let room = if told || room.form == Form::Wide { room } else { room.form.into() };
     Layout { told, ..Layout::of_locks(cast, room) }
 }
 
@@ -106,6 +108,11 @@ impl LabStage for LocksPage {
     /// Omits what passes between the servers of a folded strip.
     fn omits(&self, layout: &Layout, [one, other]: [usize; 2]) -> bool {
         one.max(other) < layout.server_count() && layout.locks().is_some_and(|it| !it.cast.is_open)
+    }
+
+    /// Refuses the line, which would cross the table.
+    fn allows_partition_line(&self) -> bool {
+        false
     }
 
     fn stage(&self, layout: &Layout, view: &mut LabView) {
@@ -200,6 +207,19 @@ impl LabPage for LocksPage {
         (command == Command::Operate).then(|| language.script())
     }
 
+    fn script_parts(&self, language: Language, config: &LabConfig) -> Vec<(String, String)> {
+        let resources = config.locks().into_iter().flat_map(|own| &own.resources);
+        // Without work, the script would end before another client could act.
+        let parts = resources.map(|resource| {
+            (say!(language, "Lock {resource}"), format!("lock {resource} x; work 100ms"))
+        });
+        parts.collect()
+    }
+
+    fn script_fault(&self, language: Language, script: &str) -> Option<String> {
+        language.wrong_step(script)
+    }
+
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
         Some(verbs::of(run, language, node))
     }
@@ -210,6 +230,21 @@ impl LabPage for LocksPage {
 
     fn start(&self, scenario: &Scenario) -> Option<Moment> {
         playing::first_leader(scenario)
+    }
+
+    fn opening(&self, language: Language, view: &LabView) -> Option<String> {
+        let is_empty = own(view).clients.iter().all(|it| it.script.is_empty() && it.ended == 0);
+        is_empty.then(|| {
+            say!(language, "All locks are free. Can you make two clients wait for each other?")
+        })
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::keys(run, language)
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        answer::answer(language, moved)
     }
 
     fn is_under_way(&self, view: &LabView, node: NodeId) -> bool {

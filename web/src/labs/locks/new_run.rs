@@ -42,6 +42,7 @@ pub(super) fn scripts(parts: &Parts<'_>, locks: &LockForm, shown: &Session) -> H
         let name = NodeName::Client(client + 1).to_string();
         let editor = Editor {
             sells: false,
+            open: None,
             name: &name,
             label: parts.page.language.script_of(&name),
             text,

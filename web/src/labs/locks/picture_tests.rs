@@ -19,9 +19,10 @@ fn layouts() -> Vec<(Layout, String)> {
     let mut all = Vec::new();
     for (servers, groups) in [(1, 1), (3, 1), (9, 1), (6, 2), (8, 2)] {
         for (clients, resources) in (0..=8).flat_map(|it| [1, 3, 4, 8].map(|other| (it, other))) {
-            for (has_keys, is_open) in [(false, false), (false, true), (true, false), (true, true)]
+            for (has_buttons, is_open) in
+                [(false, false), (false, true), (true, false), (true, true)]
             {
-                let workers = if has_keys || resources != 3 { 0 } else { clients / 2 };
+                let workers = if has_buttons || resources != 3 { 0 } else { clients / 2 };
                 let cast = Cast {
                     servers,
                     groups,
@@ -29,7 +30,7 @@ fn layouts() -> Vec<(Layout, String)> {
                     workers,
                     resources,
                     hides_workers: false,
-                    has_keys,
+                    has_buttons,
                     is_open,
                 };
                 let layout = |room| (Layout::of_locks(cast, room), format!("{cast:?} {room:?}"));
@@ -49,7 +50,6 @@ fn no_parts_overlap_or_leave_the_drawing_at_any_size() {
         areas.extend((0..layout.others.len()).map(|nth| layout.card(layout.bodies() - 1 - nth)));
         areas.extend(places.strips.iter().map(|strip| strip.area));
         areas.extend(&places.cards);
-        areas.extend(places.keys.iter().filter(|_| layout.form == Form::Narrow));
         for slot in &places.table.slots {
             let shackle = places.table.shackle;
             let (top, height) = (slot.body.top - shackle, slot.body.height + shackle);
@@ -206,4 +206,10 @@ fn the_shop_s_deadlock_has_only_those_who_take_part_and_no_script() {
     assert_eq!(page.texts(".locker .name"), ["c1 ", "c2 "]);
     assert_eq!(page.texts(".resource"), ["book ", "pen "]);
     assert_eq!(page.texts(".lock-card .step"), ["wants pen ", "will want book "]);
+}
+
+#[test]
+fn a_card_keeps_the_value_that_its_client_has_read() {
+    let beliefs = Rendered::of(&at_step("exam-not-two-phase", 1)).texts("[data-card=c1] .belief");
+    assert!(beliefs.concat().starts_with("read stock = 0"), "{beliefs:?}");
 }

@@ -2,7 +2,7 @@
 //! delivers.
 
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Choice, Event, Note, Session, What};
+use lockstep_core::lab::{Choice, Event, NodeName, Note, Session, What};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::note::Note as LockNote;
@@ -15,7 +15,8 @@ use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
-use crate::labs::locks::{keys, own};
+use crate::labs::locks::own;
+use crate::labs::locks::steps::{is_running, queue_of};
 use crate::shared::run::Run;
 
 /// The most rounds of deliveries in one move. A lock takes four, and an abort about ten.
@@ -25,19 +26,25 @@ const PROBE_US: u64 = 10_000;
 /// The latest time at which a new run opens.
 const LATEST_START_US: u64 = 2_000_000;
 
+/// Returns the client that the protocol aborts to break the shown cycle, and whether the setting
+/// `victim` selects it. Returns `None` without a cycle, and if no victim is known or needed.
+pub(super) fn victim(view: &LocksView) -> Option<(NodeName, bool)> {
+    let Going::Deadlock { victim, by_rule, .. } = view.situation.going else { return None };
+    victim.map(|victim| (victim, by_rule)).or(view.next_victim.map(|victim| (victim, true)))
+}
+
 /// Tells whether a client has yet to hold its lock or to wait for it. A deadlock that the leader
 /// is about to break is no place to rest, and neither is a wait whose end is on its way.
 pub(super) fn is_under_way(view: &LocksView, node: NodeId) -> bool {
     let Some(client) = view.clients.iter().find(|client| client.node == node) else { return false };
-    let runs = |client: &LockerView| client.up && !client.paused;
     let is_busy =
         matches!(client.doing, Doing::Asking | Doing::Reading | Doing::Writing | Doing::LettingGo);
     let is_woken = |other: &LockerView| {
-        runs(other) && other.doing == Doing::Waiting && !keys::is_queued(view, other.name)
+        is_running(other) && other.doing == Doing::Waiting && queue_of(view, other.name).is_none()
     };
     let is_deadlocked = |(victim, _)| victim == client.name || view.cycle.contains(&client.name);
-    runs(client) && is_busy
-        || keys::victim(view).is_some_and(is_deadlocked)
+    is_running(client) && is_busy
+        || victim(view).is_some_and(is_deadlocked)
         || view.clients.iter().any(is_woken)
 }
 

@@ -12,7 +12,7 @@ pub(crate) struct Strip {
     pub(crate) summary: Area,
 }
 
-pub(crate) const FOLDED_HEIGHT: f64 = 40.0;
+const FOLDED_HEIGHT: f64 = 40.0;
 /// The height of an open strip's first line.
 const HEAD: f64 = 26.0;
 /// The least width and the height of a server in an open strip, with its role and its log.

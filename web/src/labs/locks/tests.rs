@@ -246,7 +246,7 @@ fn a_badge_shows_a_lease_or_an_age_only_where_it_matters() {
             .map(|it| it.text)
             .unwrap_or_default()
     };
-    assert!(text("lock-paused-client", 190, 0).ends_with(" ms left"));
+    assert!(text("lock-paused-client", 190, 0).ends_with(" ms"));
     assert_eq!(text("lock-paused-client", 669, 0), "lease expired");
     assert_eq!(text("lock-bug-office-without-leases", 700, 0), "lease: no timer");
     assert_eq!(text("lock-opposite-order", 140, 1), "");

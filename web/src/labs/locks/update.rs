@@ -1,18 +1,20 @@
-//! The lock lab's actions: editing, running and stopping a client's script, and taps on the
-//! picture's controls.
+//! The lock lab's actions: editing, running and stopping a client's script, and taps on keys
+//! and buttons.
 
 use lockstep_core::lab::Choice;
+use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::view::LockerView;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::Request;
-use crate::labs::locks::form::{LONGEST_SCRIPT, ScriptForm};
-use crate::labs::locks::{keys, own, playing};
+use crate::labs::locks::form::{LONGEST_SCRIPT, ScriptForm, parse_order};
+use crate::labs::locks::{own, playing};
 use crate::player::interventions::Tool;
 use crate::shared::run::{Reason, Run};
 
-/// An action on a client's script, or a tap on a control of the picture.
+/// An action on a client's script, or a tap on a key or a button.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ordered {
     /// Edits the script.
@@ -21,7 +23,7 @@ pub enum Ordered {
     RunAfter,
     /// Abandons the client's current script.
     Stop(NodeId),
-    /// Gives a client the order of one of its keys.
+    /// Gives a client the order of a key or a button.
     Key(NodeId, Order),
     /// Chooses the mode of the next lock.
     Mode(Mode),
@@ -59,7 +61,7 @@ pub(crate) fn ordered(run: &mut Run, tool: &mut Tool, ordered: Ordered) -> Vec<R
 
 /// Returns the request that lets the run go on until the victim of the deadlock is aborted.
 fn abort(run: &Run) -> Option<Request> {
-    let (victim, _) = keys::victim(own(&run.scene.view))?;
+    let (victim, _) = playing::victim(own(&run.scene.view))?;
     let victim = run.session.names().id(victim)?;
     if !run.session.is_manual() {
         return Some(Request::Play(victim));
@@ -72,22 +74,31 @@ fn abort(run: &Run) -> Option<Request> {
     })
 }
 
-/// Runs the typed script: `at_once` abandons the current one, and otherwise it is queued. Does
-/// nothing while the script is invalid, which the form itself shows.
+/// Runs the typed script. Unless it continues an open transaction, `at_once` abandons the current
+/// script, and otherwise it is queued. Does nothing while it is invalid, which the form shows.
 pub(crate) fn start(run: &Run, tool: &mut Tool, at_once: bool) -> Vec<Request> {
     let Some(form) = tool.own::<ScriptForm>() else { return Vec::new() };
-    let Ok(script) = form.script() else { return Vec::new() };
-    if !form.can_run(&run.session) {
-        return Vec::new();
-    }
+    let Some(typed) = typed_order(run, form) else { return Vec::new() };
     let client = form.client;
     if run.session.is_travelling() {
         return vec![Request::Say(Reason::Travelling)];
     }
     *tool = Tool::None;
-    let gives_up = at_once && is_busy(run, client);
+    let gives_up = at_once && is_busy(run, client) && matches!(typed, Order::Run(_));
     let stop = gives_up.then(|| order(client, Order::Stop));
-    stop.into_iter().chain([order(client, Order::Run(script))]).collect()
+    stop.into_iter().chain([order(client, typed)]).collect()
+}
+
+/// Returns the order that the form gives, if the client can take it.
+pub(crate) fn typed_order(run: &Run, form: &ScriptForm) -> Option<Order> {
+    let order = parse_order(&form.text, open_transaction(run, form.client));
+    order.ok().filter(|_| form.can_run(&run.session))
+}
+
+/// Returns a client's view, if it has an open transaction that is not ending.
+pub(crate) fn open_transaction(run: &Run, client: NodeId) -> Option<&LockerView> {
+    let mut lockers = run.scene.view.locks()?.clients.iter();
+    lockers.find(|it| it.node == client && it.is_open && it.doing != Doing::LettingGo)
 }
 
 /// Returns whether a client is running a script.

@@ -169,6 +169,10 @@ impl Scene<'_> {
             _ if decree.last_answered() == Some(row) => {
                 outline("quorum answerers", row.quorum, 3.0)
             }
+            true if row.adopted_from.is_some() && row.quorum != row.voted => list([
+                outline("quorum voters", row.voted, 10.0),
+                outline("quorum answerers", row.quorum, 3.0),
+            ]),
             true => outline("quorum voters", row.voted, 10.0),
             false => Item::default(),
         };

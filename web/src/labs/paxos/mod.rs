@@ -2,6 +2,7 @@
 //! Multi-Paxos. Both tell a vote from a chosen value, and a chosen value from a learned one.
 //! In the manual mode each node is a row, and the ballots are columns.
 
+mod answer;
 mod by_hand;
 #[cfg(test)]
 mod by_hand_tests;
@@ -11,6 +12,7 @@ mod columns;
 mod decree;
 mod dictionary;
 mod geometry;
+mod keys;
 mod log;
 mod nodes;
 mod notes;
@@ -36,6 +38,7 @@ use crate::labs::declared::shapes::arcs;
 use crate::labs::declared::steppers::above_row;
 use crate::labs::declared::{Drawing, fact_figures};
 use crate::labs::paxos::rows::Rows;
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::Verb;
 use crate::player::timeline::moments::KeyMoment;
@@ -73,6 +76,18 @@ impl Drawing for PaxosDrawing {
         geometry::lane(layout, from, to, beside)
     }
 
+    fn opening(&self, language: Language, view: &LabView) -> Option<String> {
+        answer::opening(language, view)
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::of(run, language)
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        answer::of(language, moved)
+    }
+
     fn head(&self, language: Language, _: Lab, view: &LabView) -> (String, String) {
         match view.picture() {
             Some(Board::Decree(decree)) => notes::decree_head(language, decree),
@@ -95,8 +110,7 @@ impl Drawing for PaxosDrawing {
                 Board::Log(log) => log::draw(language, layout, *parts.get()?, log),
             })
         };
-        group("paxos", [draw().into(), arcs(layout, shown.run.session.names().servers.into())])
-            .unspoken()
+        group("paxos", [draw().into(), arcs(shown.run)]).unspoken()
     }
 
     fn describe(&self, shown: &Shown<'_>) -> Vec<String> {
@@ -121,7 +135,9 @@ impl Drawing for PaxosDrawing {
         let run = shown.run;
         let mut labelled: Vec<&MessageView> = Vec::new();
         for next in run.scene.view.messages.iter().filter(|it| !is_routine(it.kind)) {
-            match labelled.iter_mut().find(|other| other.kind == next.kind) {
+            // Held messages of two proposers carry different values.
+            let is_rival = |other: &MessageView| next.held && other.from != next.from;
+            match labelled.iter_mut().find(|other| other.kind == next.kind && !is_rival(other)) {
                 Some(other) if other.breaks_us.is_some() => *other = next,
                 Some(_) => {}
                 None => labelled.push(next),

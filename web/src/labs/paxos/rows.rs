@@ -17,6 +17,8 @@ use crate::shared::words::{Language, tr};
 const LOW_ROW: f64 = 25.0;
 /// The least height of a row whose button stands below its node.
 const STACKED_ROW: f64 = 68.0;
+/// The least height of such a row in a low room.
+const LOW_STACKED_ROW: f64 = 56.0;
 /// The width of the lines from the messages to their node.
 const WIRES: f64 = 16.0;
 /// The width of the column that shows who has learned the value.
@@ -52,6 +54,8 @@ const NARROW: Measures = Measures {
     button: 62.0,
     column: 42.0,
 };
+/// A low card has its state beside its name.
+const LOW: Measures = Measures { node: 84.0, button: 84.0, ..NARROW };
 const LOG: Measures = Measures { foot: 0.0, node: 96.0, column: 62.0, ..WIDE };
 
 /// The parts of the picture.
@@ -117,7 +121,9 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     };
     let lines = f64::from(names.servers + u8::from(has_log));
     let fixed = measures.head + measures.foot + LOW_ROW * f64::from(names.clients);
-    let canvas = Canvas::new(room, (0.0, fixed + measures.rows.0 * lines));
+    let canvas = Canvas::low(room, fixed + LOW_STACKED_ROW * lines)
+        .unwrap_or_else(|| Canvas::new(room, (0.0, fixed + measures.rows.0 * lines)));
+    let measures = if canvas.is_low { &LOW } else { measures };
     let pitch = ((canvas.height - fixed) / lines).min(measures.rows.1);
     let head = Area::new(0.0, 0.0, canvas.width, measures.head);
     let body = Area { top: head.bottom(), height: pitch * f64::from(names.servers), ..head };
@@ -140,7 +146,7 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     let height = pitch * lines;
     let table = Table { rows: Area { width, height, ..state }, slots, servers: names.servers };
 
-    let is_stacked = !has_log && pitch >= STACKED_ROW;
+    let is_stacked = !has_log && (canvas.is_low || pitch >= STACKED_ROW);
     let place = |node: u8| {
         let (top, height) = match node.checked_sub(names.servers) {
             Some(client) => (foot.bottom() + LOW_ROW * f64::from(client), LOW_ROW),

@@ -1,4 +1,4 @@
-//! The steppers below the picture: the servers, and the quorum of each phase.
+//! The steppers below the picture: the quorum of each phase.
 
 use crate::labs::Shown;
 use crate::labs::declared::steppers::row;
@@ -14,7 +14,6 @@ pub(super) fn of(shown: &Shown<'_>) -> Vec<Stepper> {
         return Vec::new();
     }
     let counts = [
-        (Counted::Servers, tr!(shown.language, "Servers")),
         (Counted::Named("phase1_quorum"), tr!(shown.language, "Promises needed")),
         (Counted::Named("phase2_quorum"), tr!(shown.language, "Votes needed")),
     ];

@@ -17,17 +17,19 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     if run.scene.view.declared_nodes()[node.index()].state == State::LearningOnly.row() {
         return Vec::new();
     }
-    let proposals = || {
-        run.applied().iter().rev().filter_map(|(_, choice)| match choice {
-            Choice::Operate { node, operation: Ask::Declared(request) } => {
-                Some((*node, *request.arguments.first()?))
-            }
-            _ => None,
-        })
-    };
+    let proposals = || run.applied().iter().rev().filter_map(|(_, choice)| proposal(choice));
     let own = proposals().find(|(proposer, _)| *proposer == node).map(|(_, value)| value);
-    let mut values = Letter::ALL.into_iter().map(|letter| letter as u64);
-    let value = own.or_else(|| values.find(|value| proposals().all(|(_, it)| it != *value)));
-    let form = RequestForm::with(Lab::Paxos, node, 0, &[value.unwrap_or(0)]);
-    form.into_verb(tr!(language, "Propose")).into_iter().collect()
+    let unused = || Letter::ALL.into_iter().find(|value| proposals().all(|(_, it)| it != *value));
+    propose(language, node, own.or_else(unused).unwrap_or(Letter::X)).into_iter().collect()
+}
+
+/// Returns the verb that asks a server to propose a value.
+pub(super) fn propose(language: Language, node: NodeId, value: Letter) -> Option<Verb> {
+    RequestForm::with(Lab::Paxos, node, 0, &[value as u64]).into_verb(tr!(language, "Propose"))
+}
+
+/// Returns the server and the value of a choice that asks for a proposal.
+pub(super) fn proposal(choice: &Choice) -> Option<(NodeId, Letter)> {
+    let Choice::Operate { node, operation: Ask::Declared(request) } = choice else { return None };
+    Some((*node, *Letter::ALL.get(usize::try_from(*request.arguments.first()?).ok()?)?))
 }

@@ -2,7 +2,8 @@
 
 use lockstep_core::lab::view::{ClientView, OutcomeView};
 use lockstep_core::labs::pbft::picture::ClientCard;
-use lockstep_core::raft::store::Answer;
+use lockstep_core::raft::store::{Answer, Operation};
+use lockstep_core::sim::liar::Edit;
 
 use crate::labs::declared::shapes::{clipped, plate, strip, write};
 use crate::labs::pbft::request::chip;
@@ -32,21 +33,36 @@ pub(super) fn card(situation: Situation<'_>, node: Node, client: &ClientView, ar
     };
     let (matching, needed) = (card.matching, card.needed);
     let (class, font, verdict) = match (last.outcome, language.outcome(last)) {
+        (OutcomeView::Ok, result) if is_lie(situation, card, last.answer.as_ref()) => {
+            ("bad", bold, say!(language, "✕ accepts: {result}"))
+        }
         (OutcomeView::Ok, result) => ("good", bold, say!(language, "✓ accepts: {result}")),
         (OutcomeView::Unknown, it) => ("bad", bold, it),
         (OutcomeView::Pending, _) => {
             ("quiet", plain, say!(language, "matching replies: {matching}/{needed}"))
         }
     };
+    let asked = match &last.operation {
+        Operation::Put(key, value) => say!(language, "write {key}={value}"),
+        Operation::Get(key) => say!(language, "read {key}"),
+        other => other.to_string(),
+    };
     let first = row(0.2);
     let operation = Area { width: first.width - 42.0, ..first.shifted(42.0, 0.0) };
     list([
         write("", first, bold, &[&name]),
         chip(card.request.as_ref(), Area { width: 15.0, ..first.shifted(21.0, 0.0) }, true),
-        write("", operation, plain, &[&last.operation.to_string()]),
+        write("", operation, plain, &[&asked]),
         replies(situation, card, last.answer.as_ref(), row(0.53)),
         write(class, row(0.83), font, &[&verdict]),
     ])
+}
+
+/// Tells whether only replicas that falsify results have given this reply.
+fn is_lie(situation: Situation<'_>, card: &ClientCard, reply: Option<&Answer>) -> bool {
+    let liars = situation.view.liars.iter().filter(|liar| liar.edit == Some(Edit::WrongResult));
+    let lies = liars.filter(|liar| card.replies[liar.node.index()].as_ref() == reply).count();
+    lies > 0 && lies == card.replies.iter().filter(|it| it.as_ref() == reply).count()
 }
 
 /// Lists each result among a client's replies, with a label that says who has sent it.
@@ -87,7 +103,12 @@ fn replies(
         let pitch = scale * (Font::PLAIN.width(&label) + PADDING);
         let place = Area { left, width: pitch - 3.0, ..area };
         left += pitch;
-        let verdict = accepted.map(|it| if it == answer { "counts" } else { "request-forged" });
+        let verdict =
+            accepted.and_then(|it| match (it == answer, is_lie(situation, card, accepted)) {
+                (true, false) => Some("counts"),
+                (false, true) => None,
+                _ => Some("request-forged"),
+            });
         let words = write("", place, Font::PLAIN, &[&label, &answer.to_string()]);
         plate("seat replies", place, 7.5, words).class(verdict)
     });

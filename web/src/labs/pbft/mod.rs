@@ -5,14 +5,17 @@
 //! - `replica`, `twin`, `client`: the cards;
 //! - `labels`: the labels of messages in flight;
 //! - `request`: the letters and colours of requests;
+//! - `keys`, `answer`: the usual moves, and their results in words;
 //! - `situation`: the sentences that are derived from the run;
 //! - `text`: the picture for screen readers;
 //! - `dictionary`, `checks`, `sentences`: the words for the lab's table.
 
+mod answer;
 mod checks;
 mod client;
 mod dictionary;
 mod geometry;
+mod keys;
 mod labels;
 mod replica;
 mod request;
@@ -25,7 +28,7 @@ mod text;
 mod twin;
 
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
 use lockstep_core::labs::pbft::phases::Beginning;
 use lockstep_core::labs::pbft::picture::Board;
 use yew::prelude::*;
@@ -37,10 +40,12 @@ use crate::labs::declared::shapes::{centred, plate, strip};
 use crate::labs::declared::{Drawing, fact_figures};
 use crate::labs::pbft::geometry::SUMMARY_LINE;
 use crate::labs::pbft::situation::Situation;
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Shown};
 use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::{Area, Lane, Layout, Room};
 use crate::shared::picture::{Font, Item, group, list};
+use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr, words};
 use crate::tools::branches::figures::Figure;
@@ -56,6 +61,22 @@ impl Drawing for Seats {
 
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
         geometry::lane(layout, from, to, beside)
+    }
+
+    fn first_config(&self) -> Option<LabConfig> {
+        Some(keys::first_config())
+    }
+
+    fn opening(&self, language: Language, view: &LabView) -> Option<String> {
+        answer::opening(language, view)
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::of(run, language)
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        answer::of(language, moved)
     }
 
     fn head(&self, language: Language, _: Lab, view: &LabView) -> (String, String) {

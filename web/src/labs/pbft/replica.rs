@@ -71,7 +71,7 @@ pub(super) fn card(
     shown.node(page, figure, [title, content]).class(tone(look)).class(liar.map(|_| "lying"))
 }
 
-/// Draws a replica's name and role, and says whether it lies. In a view change, the time left on
+/// Draws a replica's name and role, and says whether it lies. While it waits, the time left on
 /// its `timer` replaces the role.
 fn title(
     situation: Situation<'_>,

@@ -49,10 +49,14 @@ impl<'a> Situation<'a> {
         state.rounds.get(self.focus)
     }
 
-    /// Formats the time left on the view timer of a running replica that is changing its view.
+    /// Formats the time left on the view timer of a running replica that is changing its view, or
+    /// that waits for a request which the primary has not proposed.
     pub(super) fn view_timer(self, session: &Session, card: &ReplicaCard) -> Option<String> {
         let node = &self.view.declared_nodes()[card.node.index()];
-        if !card.own.is_changing || !node.up || node.paused {
+        let is_proposed = |tag| card.own.rounds.iter().any(|it| it.told.as_ref() == Some(tag));
+        let waits =
+            card.own.is_changing || card.own.awaited.as_ref().is_some_and(|it| !is_proposed(it));
+        if !waits || !node.up || node.paused {
             return None;
         }
         let mut timers = session.timers(card.node).into_iter();

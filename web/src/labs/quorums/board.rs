@@ -51,7 +51,7 @@ impl Scene<'_> {
         let tints = holders
             .map(|(server, _)| rect("tint", self.cell(band, server), 10.0).role(Role::Hollow));
         let mut heading = notes::copies(language, board);
-        if !self.layout.told || Parts::of(self.layout).is_some() {
+        if !self.layout.told && self.has_sides() || Parts::of(self.layout).is_some() {
             // The steppers state N, R and W.
             heading.remark.clear();
         }
@@ -126,7 +126,8 @@ impl Scene<'_> {
             }
             _ => result.title.clone(),
         };
-        let cell = |(server, cell)| self.content(row, cell, self.cell(area, server));
+        let cell =
+            |(server, cell)| self.content(row, (NodeId(server), cell), self.cell(area, server));
         let notes = if self.has_sides() {
             list([self.beside(&request, area, true), self.beside(&result, area, false)])
         } else {
@@ -142,7 +143,7 @@ impl Scene<'_> {
     }
 
     /// Draws a server's part in an operation: a value, a word, or both.
-    fn content(self, row: &Row, cell: &Cell, area: Area) -> Item {
+    fn content(self, row: &Row, (server, cell): (NodeId, &Cell), area: Area) -> Item {
         let Self { language, board, .. } = self;
         let (above, below) = if area.height < LOW_CELL && area.width > 3.5 * area.height {
             // A low cell has its word beside its value.
@@ -162,12 +163,18 @@ impl Scene<'_> {
         let written = || values::chip(value, board.last_write == Some(row.request), above);
         let on_its_way = tr!(language, "on its way");
         let gone = |word, sign| both(written(), [word, sign]).class("absent");
+        let repairs = |read: &Row| {
+            matches!(read.cells[server.index()], Cell::Replied { is_repaired: true, .. })
+        };
+        let mut later = board.rows.iter().skip_while(|other| other.request != row.request);
+        let is_by_repair = !row.quorum.contains(server) && later.any(repairs);
         match cell {
             Cell::Idle => Item::default(),
             Cell::OnItsWay if row.is_query => word(on_its_way),
             Cell::OnItsWay => gone(on_its_way, "…"),
             Cell::Silent => word(tr!(language, "no reply")),
             Cell::Late => word(tr!(language, "too late")),
+            Cell::Stored if is_by_repair => both(written(), [tr!(language, "by repair"), "↻"]),
             Cell::Stored => both(written(), [tr!(language, "stored"), "✓"]),
             Cell::Replaced => gone(tr!(language, "replaced"), "✕"),
             Cell::Discarded => gone(tr!(language, "discarded"), "✕"),

@@ -2,11 +2,13 @@
 //! outline in a row, and an overlap is a column that two outlines share.
 
 mod anomaly;
+mod answer;
 mod board;
 mod by_hand;
 mod checks;
 mod dictionary;
 mod geometry;
+mod keys;
 mod notes;
 mod rules;
 mod sentences;
@@ -18,7 +20,7 @@ mod values;
 
 use lockstep_core::lab::declared::NodeView;
 use lockstep_core::lab::view::{ClientView, MessageView};
-use lockstep_core::lab::{Lab, LabView, Session};
+use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
 use lockstep_core::labs::quorums::picture::Board;
 use lockstep_core::labs::quorums::{Bug, MessageKind, State};
 use yew::prelude::*;
@@ -27,14 +29,16 @@ pub use crate::labs::quorums::dictionary::WORDS;
 
 use crate::labs::declared::node::{card_of, clear_of_badge, tone};
 use crate::labs::declared::shapes::{SMALL, arcs, centred, clipped, heading, strip, write};
-use crate::labs::declared::steppers::above_row;
 use crate::labs::declared::{Drawing, fact_figures, state};
+use crate::labs::fault_words::clock_offset;
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::quorums::by_hand::Parts;
 use crate::labs::{Action, Shown};
 use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::stepper::Stepper;
-use crate::shared::geometry::{Area, Form, Lane, Layout, Room};
+use crate::shared::geometry::{Area, Lane, Layout, Room};
 use crate::shared::picture::{Font, Item, group, rect};
+use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::is_routine;
 use crate::shared::words::{Language, say, tr};
@@ -52,19 +56,33 @@ const LINE: f64 = 17.0;
 pub struct Replicas;
 
 impl Drawing for Replicas {
-    fn layout(&self, session: &Session, room: Room, is_told: bool) -> Layout {
+    fn layout(&self, session: &Session, room: Room, _: bool) -> Layout {
         if session.is_manual()
             && let Some(layout) = by_hand::layout(session.names(), room)
         {
             return layout;
         }
-        let lay_out = |room| geometry::layout(session.names(), room);
-        // A wide picture has its steppers beside the servers.
-        if room.form == Form::Wide { lay_out(room) } else { above_row(room, is_told, &lay_out) }
+        geometry::layout(session.names(), room)
     }
 
     fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
         geometry::lane(layout, from, to, beside)
+    }
+
+    fn first_config(&self) -> Option<LabConfig> {
+        Some(keys::first_config())
+    }
+
+    fn opening(&self, language: Language, _: &LabView) -> Option<String> {
+        Some(answer::opening(language))
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::of(run, language).unwrap_or_default()
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        answer::of(language, moved)
     }
 
     fn head(&self, language: Language, lab: Lab, view: &LabView) -> (String, String) {
@@ -87,7 +105,7 @@ impl Drawing for Replicas {
         let parts = shown.run.scene.view.picture::<Board>().zip(geometry::any_grid(layout));
         let Some((board, grid)) = parts else { return Item::default() };
         // In the manual mode, the waiting messages have the room of the arcs.
-        let arcs = Parts::of(layout).is_none().then(|| arcs(layout, board.columns.len()));
+        let arcs = Parts::of(layout).is_none().then(|| arcs(shown.run));
         group("quorums", [board::Scene { language, layout, grid, board }.draw(), arcs.into()])
             .unspoken()
     }
@@ -110,13 +128,15 @@ impl Drawing for Replicas {
         is_alone.then(|| self.text(shown, message))?
     }
 
-    /// Names a client's request as the user would type it, and adds the value to other messages.
+    /// Names a client's request as its key does, and adds the value to other messages.
     fn text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let fields = shown.run.session.message_fields(message.id).unwrap_or_default();
         let value = fields.iter().find(|(name, value)| *name == "value" && value != "—");
         let kind = match value {
-            Some(_) if message.kind_name == MessageKind::Request.name() => "put",
-            None if message.kind_name == MessageKind::Request.name() => "get",
+            Some(_) if message.kind_name == MessageKind::Request.name() => {
+                tr!(shown.language, "write")
+            }
+            None if message.kind_name == MessageKind::Request.name() => tr!(shown.language, "read"),
             _ => shown.language.message_kind_in(Lab::Quorums, message.kind),
         };
         let with_value = |(_, value): &(_, String)| format!("{kind} {}", clipped(value, MAX_VALUE));
@@ -170,8 +190,9 @@ fn server(shown: &Shown<'_>, page: &Page<Action>, board: &Board, node: &NodeView
     let is_running = node.up && !node.paused;
     let is_fallback = !board.cluster.replicas.contains(node.node);
     let fallback = tr!(language, "fallback");
+    let offset = clock_offset(shown.run, language, node.node);
     let role = if is_running && node.state != State::Coordinating.row() {
-        is_fallback.then_some(fallback)
+        is_fallback.then_some(fallback).or(offset.as_deref())
     } else {
         Some(label)
     };

@@ -1,7 +1,7 @@
 //! The texts beside the rows of the picture.
 
 use lockstep_core::labs::quorums::checks::{Anomaly, Outcome};
-use lockstep_core::labs::quorums::picture::{Board, Row};
+use lockstep_core::labs::quorums::picture::{Board, Cell, Row};
 use lockstep_core::labs::quorums::protocol::{Object, Phase};
 
 use crate::labs::declared::shapes::clipped;
@@ -70,6 +70,11 @@ pub(super) fn result(language: Language, row: &Row) -> Note {
 fn progress(language: Language, row: &Row) -> Note {
     let (count, needed) = row.tally;
     let waiting = tr!(language, "The client is waiting.");
+    let is_stale = |cell: &Cell| {
+        matches!(cell, Cell::Replied { has_last_write: false, is_repaired: false, .. })
+    };
+    // Only a planted bug waits for more than a quorum.
+    let awaited = row.cells.iter().position(is_stale).filter(|_| count >= needed).map(|it| it + 1);
     let title = match (row.phase, &row.value) {
         (None, _) => say!(language, "Request sent"),
         (Some(Phase::Answered), _) => say!(language, "Answer sent"),
@@ -82,6 +87,9 @@ fn progress(language: Language, row: &Row) -> Note {
         }
         (Some(Phase::Store), Some(_)) => {
             say!(language, "Acknowledged: {count} of {needed}")
+        }
+        (Some(Phase::Store), None) if let Some(server) = awaited => {
+            say!(language, "Still waits for n{server}")
         }
         (Some(Phase::Store), None) => {
             say!(language, "Write-back: {count} of {needed}")

@@ -19,6 +19,7 @@ use crate::labs::cache::form::AccessForm;
 use crate::labs::declared::{RequestForm, Sentences};
 use crate::labs::detectors::update::Regard;
 use crate::labs::locks::update::Ordered;
+use crate::labs::plan::Plan;
 use crate::labs::side_panel::SidePanel;
 use crate::labs::sweep::SweepAction;
 use crate::labs::system::update::Sight;
@@ -252,6 +253,8 @@ pub enum Action {
     System(Sight),
     /// Edits a request to a node of a declared lab.
     Request(RequestForm),
+    /// Injects a fault at a moment that is yet to come.
+    Plan(Plan),
     Sweep(SweepAction),
     Search(search::Action),
     Interventions(interventions::Action),

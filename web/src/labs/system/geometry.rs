@@ -13,7 +13,7 @@ use crate::shared::words::number::whole;
 
 /// The distance from one line of text to the next.
 pub(super) const LINE: f64 = 14.0;
-/// The size of a story's pictures on a phone, relative to that in other labs. It gives a layer room
+/// The size of the pictures on a phone, relative to that in other labs. It gives a layer room
 /// for the footer, and the whole picture the same scale. In 360 × 340 pixels, text has 10.
 pub(super) const ENLARGED: f64 = 12.0 / 11.0;
 /// The length of the line that stands for a link to the store.
@@ -26,7 +26,7 @@ pub(super) fn plan(layout: &Layout) -> Option<&Plan> {
 
 /// Lays out the whole picture.
 pub(super) fn whole_system(names: Names, room: Room, told: bool) -> Layout {
-    let plan = Plan::new(names, room, told);
+    let plan = Plan::new(names, room);
     Layout {
         width: plan.size.0,
         height: plan.size.1,
@@ -39,19 +39,17 @@ pub(super) fn whole_system(names: Names, room: Room, told: bool) -> Layout {
     }
 }
 
-/// Returns the height of the footer below a layer, except in a story on a phone.
-const fn fixed_footer(form: Form, told: bool) -> Option<f64> {
+/// Returns the height of the footer below a layer, except on a phone.
+const fn fixed_footer(form: Form) -> Option<f64> {
     match form {
         Form::Wide => Some(22.0),
-        Form::Narrow if told => None,
-        Form::Narrow => Some(33.0),
+        Form::Narrow => None,
     }
 }
 
 /// Returns the place of the footer, if a layer is shown alone.
 pub(super) fn footer(layout: &Layout) -> Option<Area> {
-    let height =
-        fixed_footer(layout.form, layout.told).unwrap_or(layout.height * (1.0 - 1.0 / ENLARGED));
+    let height = fixed_footer(layout.form).unwrap_or(layout.height * (1.0 - 1.0 / ENLARGED));
     let area = Area::new(2.0, layout.height - height, layout.width - 4.0, height);
     (layout.lab != Lab::System).then_some(area)
 }
@@ -66,7 +64,7 @@ pub(super) fn alone(
     shown: Option<&Layout>,
 ) -> Layout {
     let names = session.names();
-    let footer = fixed_footer(room.form, told);
+    let footer = fixed_footer(room.form);
     // A unit is about 5/4 of a pixel.
     let footer_px = u32::try_from(whole(footer.unwrap_or(0.0) * 1.25)).unwrap_or(0);
     let size_px = room.size_px.map(|[width, height]| [width, height.saturating_sub(footer_px)]);

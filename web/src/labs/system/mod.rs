@@ -3,9 +3,11 @@
 //! Each layer is delegated to its own lab through the tables of labs, so this chunk has only
 //! their shapes. A layer can also be shown alone, with that lab's layout and picture.
 
+mod answer;
 pub(crate) mod form;
 pub(crate) mod geometry;
 mod journey;
+mod keys;
 pub(crate) mod layers;
 pub(crate) mod orders;
 #[cfg(test)]
@@ -30,13 +32,16 @@ pub(crate) mod words;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
-use lockstep_core::lab::{Lab, Session};
+use lockstep_core::lab::{Lab, LabConfig, NodeName, Session};
 use lockstep_core::labs::system::SystemView;
+use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
 use crate::labs;
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
@@ -111,6 +116,30 @@ impl LabStage for SystemPage {
 impl LabPage for SystemPage {
     fn head(&self, language: Language, view: &LabView) -> (String, String) {
         (language.headline(&view.situation), language.shop_remark(&own(view).shop))
+    }
+
+    fn first_config(&self) -> Option<LabConfig> {
+        keys::first_config()
+    }
+
+    fn start(&self, scenario: &Scenario) -> Option<Moment> {
+        keys::start(scenario)
+    }
+
+    fn opening(&self, language: Language, _: &LabView) -> Option<String> {
+        let opening = tr!(
+            language,
+            "An online shop runs on these machines. Order, and follow the order's way."
+        );
+        Some(opening.to_owned())
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        keys::all(run, language)
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        answer::of(language, moved)
     }
 
     /// Draws no legend, because the picture has its own labels.
@@ -210,6 +239,10 @@ impl LabPage for SystemPage {
         labs::page(Lab::Locks).command(language, command)
     }
 
+    fn script_fault(&self, language: Language, script: &str) -> Option<String> {
+        labs::page(Lab::Locks).script_fault(language, script)
+    }
+
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Option<Vec<Verb>> {
         Some(verbs::of(run, language, node))
     }
@@ -220,7 +253,8 @@ impl LabPage for SystemPage {
         language: Language,
         node: NodeId,
     ) -> Option<(&'static str, AnySetting, u64)> {
-        verbs::rush(run, language, node)
+        let is_shop = matches!(run.session.names().name(node), NodeName::Client(_));
+        is_shop.then(|| verbs::rush(run, language))
     }
 
     fn deed(&self, run: &Run, command: Command) -> Option<Result<Deed, Reason>> {

@@ -130,7 +130,7 @@ fn the_picture_tells_each_event_in_words() {
         (2_570, "[data-node=w1]", "down"),
         (2_570, "[data-node=w2]", "delivery 2"),
         (2_600, ".order-status", "the post refused a second parcel"),
-        (2_600, ".shipped-count", "2 parcels"),
+        (2_600, ".shipped-count", "2 in all"),
         (3_600, ".order-status", "waits for lock: there is no leader"),
         (3_930, ".failed-try", "no answer"),
         (3_930, "[data-node=n2] .log-cells", "2 of 3 agree"),
@@ -154,6 +154,11 @@ fn on_a_phone_the_picture_shows_what_a_caption_says_of_caches_and_copies() {
         (early, 2, "[data-node=n1]", "wants 15"),
         (early, 3, "[data-node=n1]", "home of book"),
         (early, 3, "[data-node=c1]", "E 12 stale"),
+        ("system-tour-6a", 2, ".order-footer", "granted"),
+        ("system-tour-6b", 3, ".order-footer", "waits for worker"),
+        ("system-tour-6b", 4, ".order-footer", "is lost"),
+        ("system-bug-removals-forgotten", 2, "[data-node=store]", "restarted"),
+        ("system-bug-till-not-restarted", 3, ".order-status", "the checkout has not asked"),
         ("system-demo", 20, ".order-footer", "pen 5"),
     ] {
         let model = on_a_phone(story, step);

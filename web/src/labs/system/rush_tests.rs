@@ -1,18 +1,15 @@
 //! Tests of the rush's preset and of its entry in a shop's menu.
 
-use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Lab, NodeName};
-use lockstep_core::labs::system::protocol::rules::Setting;
 
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, seek};
 use crate::app::view::rendered::Rendered;
 use crate::labs::system::form::with_rush;
+use crate::labs::system::verbs::RUSH;
 use crate::player::interventions;
 use crate::tools::new_run::NewRun;
-
-const RUSH: AnySetting = AnySetting::Shop(Setting::Rush);
 
 /// Opens a node's menu, and returns its entries about the rush.
 fn entries(model: &mut Model, name: NodeName) -> Vec<String> {

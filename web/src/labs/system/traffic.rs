@@ -50,6 +50,9 @@ pub(super) fn thin_out(layout: &Layout, view: &mut LabView) {
     if view.manual {
         return;
     }
+    // The picture draws no connections, so their labels would stand alone.
+    view.broken.clear();
+    view.opening.clear();
     let is_miniature = geometry::plan(layout).is_some_and(|plan| plan.shape == Shape::Miniature);
     let has_dots = !layout.told || own(view).shop.under_way.len() > 1;
     let mut room = [has_dots, true].map(|has| if has && !is_miniature { MAX_FLYING } else { 0 });

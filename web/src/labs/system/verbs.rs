@@ -1,9 +1,9 @@
-//! The verbs of the whole system: Order, and the switch of the rush.
+//! The verbs of the whole system: Order, Raise the price, and the switch of the rush.
 
-use lockstep_core::lab::NodeName;
 use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::labs::cache::protocol::address::{Address, Line};
+use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::locks::protocol::payload::Order;
-use lockstep_core::labs::locks::protocol::script::Script;
 use lockstep_core::labs::system::protocol::rules::Setting;
 use lockstep_core::sim::process::NodeId;
 
@@ -14,41 +14,55 @@ use crate::player::interventions::{Tool, Verb};
 use crate::shared::run::Run;
 use crate::shared::words::{Language, tr};
 
-/// Lists the verbs of a node: an order for the first item, at the node if it is a shop and else at
-/// the first shop that runs. A layer without Raft that is shown alone has its own lab's verbs.
+pub(super) const RUSH: AnySetting = AnySetting::Shop(Setting::Rush);
+
+/// Lists the verbs of a node. A layer without Raft that is shown alone has its own lab's verbs.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let layer = run.scene.layout.lab;
     if !layer.has_raft() {
         return page(layer).verbs(run, language, node).unwrap_or_default();
     }
-    let clients = own(&run.scene.view).locks.clients.iter();
-    let shops = clients.filter(|it| it.up && !it.paused && matches!(it.name, NodeName::Client(_)));
-    let Some(shop) = shops.map(|shop| shop.node).min_by_key(|shop| *shop != node) else {
-        return Vec::new();
-    };
-    let order = |script: Script| {
-        let item = script.steps().iter().find_map(|step| step.locks())?.to_string();
-        let form = ScriptForm { client: shop, text: script.to_string() };
-        let verb = Verb::new(
-            tr!(language, "Order", context = "button: place an order"),
-            shop,
-            Order::Run(script),
-        );
-        Some(verb.changed_by(item, Tool::of_lab(shop, form)))
-    };
-    orders(&run.session, shop).into_iter().take(1).filter_map(order).collect()
+    let price = (node.0 < run.session.names().servers).then(|| raise_price(run, language, node));
+    order(run, language, Some(node)).into_iter().chain(price).collect()
 }
 
-/// Returns the entry of a shop's menu that starts or ends the rush, with the setting's new value.
-pub(super) fn rush(
-    run: &Run,
-    language: Language,
-    node: NodeId,
-) -> Option<(&'static str, AnySetting, u64)> {
-    let NodeName::Client(_) = run.session.names().name(node) else { return None };
-    let rush = AnySetting::Shop(Setting::Rush);
-    Some(match run.session.setting(rush)? {
-        0 => (tr!(language, "Start a rush"), rush, 1),
-        _ => (tr!(language, "End the rush"), rush, 0),
-    })
+pub(super) fn order_label(language: Language) -> &'static str {
+    tr!(language, "Order", context = "button: place an order")
+}
+
+pub(super) fn price_label(language: Language) -> &'static str {
+    tr!(language, "Raise the price")
+}
+
+/// Returns the index of the item that the verbs concern: the first that is in stock.
+fn item(run: &Run) -> u8 {
+    let mut stock = (0..).zip(&own(&run.scene.view).shop.stock);
+    stock.find(|(_, it)| it.sold < it.pieces).map_or(0, |(index, _)| index)
+}
+
+/// Returns the verb that orders at `node` if that is a shop, and else at the first shop that runs.
+pub(super) fn order(run: &Run, language: Language, node: Option<NodeId>) -> Option<Verb> {
+    let shops = own(&run.scene.view).queue.producers.iter().filter(|it| it.up && !it.paused);
+    let shop = shops.map(|shop| shop.node).min_by_key(|shop| Some(*shop) != node)?;
+    let script = orders(&run.session, shop).into_iter().nth(item(run).into())?;
+    let name = script.item()?.to_string();
+    let form = ScriptForm { client: shop, text: script.to_string() };
+    let verb = Verb::new(order_label(language), shop, Order::Run(script));
+    Some(verb.changed_by(name, Tool::of_lab(shop, form)))
+}
+
+/// Returns the verb with which a machine raises the item's price by one, through its cache.
+pub(super) fn raise_price(run: &Run, language: Language, machine: NodeId) -> Verb {
+    let item = item(run);
+    let price = own(&run.scene.view).shop.stock[usize::from(item)].price.saturating_add(1);
+    let write = Operation::Write(Address { line: Line(item), word: 0 }, price);
+    Verb::new(price_label(language), machine, write)
+}
+
+/// Returns the label that starts or ends the rush, with the setting and its new value.
+pub(super) fn rush(run: &Run, language: Language) -> (&'static str, AnySetting, u64) {
+    match run.session.setting(RUSH) {
+        Some(1..) => (tr!(language, "End the rush"), RUSH, 0),
+        _ => (tr!(language, "Start a rush"), RUSH, 1),
+    }
 }

@@ -25,6 +25,8 @@ pub(crate) enum Cause {
     Home(NodeName, &'static str),
     /// An unavailable broker is still on the ring.
     Broker(NodeName, &'static str),
+    /// The shop's cache has no request for the price.
+    NotAsked,
     /// The shop is in a `work` step of its script.
     ShopWorks,
     /// The shop considers the message sent, but no broker has it.
@@ -92,6 +94,10 @@ fn of_lock(view: &LabView, order: &OrderView) -> Option<Cause> {
 }
 
 fn of_price(system: &SystemView, order: &OrderView) -> Option<Cause> {
+    let shop = system.shop.nodes.iter().position(|(name, _)| *name == order.shop)?;
+    if system.cache.caches.get(shop)?.operation.is_none() {
+        return Some(Cause::NotAsked);
+    }
     let item = system.shop.stock.iter().find(|item| Some(&item.name) == order.item.as_ref())?;
     let line = system.cache.lines.iter().find(|line| line.name == item.line)?;
     if let Some(NodeName::Home(number)) = line.home

@@ -110,11 +110,8 @@ impl Command {
     /// The additional interventions in a leader's menu.
     pub(crate) const OF_LEADERS: [Self; 2] = [Self::Members, Self::Transfer];
 
-    /// The interventions in the network's menu.
+    /// The interventions for the whole network.
     pub(crate) const FAULTS: [Self; 4] = [Self::Partition, Self::Heal, Self::Network, Self::Luck];
-
-    /// The interventions in the run's menu.
-    pub(crate) const OF_RUN: [Self; 2] = [Self::Settings, Self::Operate];
 }
 
 #[cfg(test)]
@@ -128,7 +125,7 @@ mod tests {
             &Command::OF_NODES,
             &Command::OF_LEADERS,
             &Command::FAULTS,
-            &Command::OF_RUN,
+            &[Command::Settings, Command::Operate],
         ];
         for command in Command::ALL {
             let buttons = lists.iter().filter(|list| list.contains(&command));

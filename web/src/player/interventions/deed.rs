@@ -46,10 +46,7 @@ pub fn deed(run: &Run, one_way: bool, command: Command) -> Result<Deed, Reason> 
             if alone { Err(Reason::NobodyElse) } else { Ok(Deed::Ask(tool)) }
         }
         Command::Partition if node_count(view) < 2 => Err(Reason::NobodyElse),
-        Command::Partition => {
-            let side = selected_node(run).into_iter().collect();
-            Ok(Deed::Ask(Tool::Partition { side }))
-        }
+        Command::Partition => Ok(Deed::Ask(Tool::Partition { side: Vec::new() })),
         Command::Heal if view.cuts.is_empty() => Err(Reason::NothingCut),
         Command::Heal => Ok(Deed::Make(Choice::HealAll)),
         Command::Lose | Command::Duplicate | Command::Delay | Command::Hold | Command::Deliver => {

@@ -7,7 +7,7 @@
 //! - `drag`: the effect of dragging a line or a message;
 //! - `lie`: the choices that make a server lie;
 //! - `verb`: the requests that a node's menu offers first;
-//! - `placement`: the place of that menu in the drawing;
+//! - `sides`: the move of a node across a partition;
 //! - `update`: the handling of actions;
 //! - `view`, `node_menu`, `asking`, `numbers`: the controls;
 //! - `words`: the texts.
@@ -19,7 +19,7 @@ pub mod drag;
 pub(crate) mod lie;
 pub(crate) mod node_menu;
 pub(crate) mod numbers;
-mod placement;
+pub(crate) mod sides;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -60,6 +60,8 @@ pub struct Interventions {
     pub menu: Option<MessageId>,
     /// The node whose menu is open, while it is selected.
     pub node_menu: Option<NodeId>,
+    /// The number of that menu's open page.
+    pub menu_page: usize,
     /// Whether links are cut in one direction only.
     pub one_way: bool,
 }
@@ -159,8 +161,16 @@ impl OperationKind {
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     Do(Command),
+    /// Does a command from a node's menu. Unlike a shortcut, it ends the selection.
+    Choose(Command),
+    /// Shows the page of a node's menu that has this number.
+    TurnMenu(usize),
     /// Sends the request of a verb.
     Call(Call),
+    /// Makes these choices as one move.
+    Make(Vec<Choice>),
+    /// Explains why a key does not apply now.
+    Refuse(Reason),
     /// Partitions a node from all others.
     CutOff(NodeId),
     /// Opens a tool, or changes the options of the open one.
@@ -246,6 +256,11 @@ impl Tool {
             Self::Numbers(form) => [Asked::Clock(node), Asked::Disk(node)].contains(&form.asked),
             Self::Members { voters, learners, .. } => voters.union(*learners).contains(node),
         }
+    }
+
+    /// Returns whether the tool has fields to fill in.
+    pub(crate) const fn is_form(&self) -> bool {
+        matches!(self, Self::Operate(_) | Self::Own { .. } | Self::Numbers(_))
     }
 
     /// Returns whether the tool waits for the user to pick nodes.

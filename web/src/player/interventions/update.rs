@@ -25,7 +25,7 @@ pub(crate) fn update(
     action: Action,
 ) -> Vec<Request> {
     match action {
-        Action::Do(command) => {
+        Action::Do(command) | Action::Choose(command) => {
             (interventions.menu, interventions.node_menu) = (None, None);
             match own.unwrap_or_else(|| deed(run, interventions.one_way, command)) {
                 Ok(Deed::Make(choice)) => {
@@ -37,10 +37,19 @@ pub(crate) fn update(
                 Err(reason) => return vec![Request::Say(reason)],
             }
         }
+        Action::TurnMenu(number) => interventions.menu_page = number,
         Action::Call(call) => {
-            interventions.node_menu = None;
+            // Only a client's own menu adds to its queue.
+            if interventions.node_menu.take() != Some(call.node) && verb::would_wait(run, &call) {
+                return vec![Request::Say(Reason::ClientsBusy)];
+            }
             return verb::choices(run, call).into_iter().map(Request::Make).collect();
         }
+        Action::Make(choices) => {
+            interventions.node_menu = None;
+            return choices.into_iter().map(Request::Make).collect();
+        }
+        Action::Refuse(reason) => return vec![Request::Say(reason)],
         Action::CutOff(node) => {
             interventions.node_menu = None;
             return vec![cut_off(run, node).map_or_else(Request::Say, Request::Make)];

@@ -4,6 +4,7 @@
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::view::{ClientView, OutcomeView};
 use lockstep_core::raft::setting::Reads;
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::process::NodeId;
@@ -14,7 +15,7 @@ use crate::shared::run::Run;
 use crate::shared::words::{Language, tr};
 
 /// The key that the verbs of the store use.
-const KEY: &str = "x";
+pub(crate) const KEY: &str = "x";
 
 /// A request to a node.
 #[derive(Clone, Debug, PartialEq)]
@@ -67,14 +68,33 @@ pub(crate) fn choices(run: &Run, Call { node, server, ask }: Call) -> Vec<Choice
     connect.into_iter().chain([ask]).map(|operation| Choice::Operate { node, operation }).collect()
 }
 
-/// Lists the verbs of a client or a server of the key-value store. At a server they take a free
-/// client, or else the one with the shortest queue.
+/// Tells whether a call to the store would have to wait, because no client is free. By hand it
+/// never does: a busy client gives up first.
+pub(crate) fn would_wait(run: &Run, call: &Call) -> bool {
+    let is_client = run.scene.view.clients.iter().any(|client| client.node == call.node);
+    is_client && !run.session.is_manual() && free_clients(run).next().is_none()
+}
+
+/// Chooses the client for a request to a server: a free one, or else the one with the shortest
+/// queue. It prefers one that reaches the server, and then one whose last outcome is known, so that
+/// an unanswered request stays in the picture.
+pub(crate) fn client_for(run: &Run, server: NodeId) -> Option<NodeId> {
+    let (view, server) = (&run.scene.view, run.session.names().name(server));
+    let rank = |client: &&ClientView| {
+        let is = |outcome| client.last.as_ref().is_some_and(|last| last.outcome == outcome);
+        let flaws = [view.cuts.contains(&(client.name, server)), is(OutcomeView::Unknown)];
+        (is(OutcomeView::Pending), client.waiting, flaws.map(|flaw| flaw && !view.manual))
+    };
+    let running = view.clients.iter().filter(|client| client.up && !client.paused);
+    running.min_by_key(rank).map(|client| client.node)
+}
+
+/// Lists the verbs of a client or a server of the key-value store.
 pub(crate) fn of_store(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
     let clients = || run.scene.view.clients.iter().filter(|client| client.up && !client.paused);
     let is_server = node.0 < run.session.names().servers;
-    let least_busy = || Some(clients().min_by_key(|client| client.waiting)?.node);
     let client = if is_server {
-        free_clients(run).next().or_else(least_busy)
+        client_for(run, node)
     } else {
         clients().map(|client| client.node).find(|client| *client == node)
     };
@@ -102,7 +122,7 @@ pub(crate) fn of_store(run: &Run, language: Language, node: NodeId) -> Vec<Verb>
 }
 
 /// Returns a number above all that the run's choices write, so that each write can be told apart.
-fn next_value(run: &Run) -> u64 {
+pub(crate) fn next_value(run: &Run) -> u64 {
     let written = run.session.choices().iter().filter_map(|(_, choice)| match choice {
         Choice::Operate { operation: Ask::Store(Operation::Put(_, value)), .. } => {
             value.parse::<u32>().ok()

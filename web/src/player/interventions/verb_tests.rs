@@ -8,9 +8,10 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open};
 use crate::app::features::interventions::verbs;
-use crate::app::model::Model;
+use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, open_file, page, seek};
 use crate::player::interventions::{self, Verb};
+use crate::shared::run::Reason;
 use crate::shared::words::Language;
 
 fn in_lab(lab: Lab) -> Model {
@@ -76,6 +77,10 @@ fn a_write_goes_to_its_server_from_a_free_client_with_the_next_value() {
         assert_eq!(requests, [(one, NodeName::Server(3)), (other, NodeName::Server(2))]);
 
         tap(&mut model, 0, "Read here");
+        assert_eq!(model.notice, Some(Notice::CannotDo(Reason::ClientsBusy)));
+        let client = model.run.scene.view.clients[0].node;
+        act(&mut model, [Action::Touch(client)]);
+        tap(&mut model, client.0, "Read");
         assert_eq!(model.run.scene.view.clients[0].waiting, 1, "a busy client queues it");
         let scenario = model.scenario();
         let saved = Scenario::from_json(&scenario.to_json()).expect("the file opens");

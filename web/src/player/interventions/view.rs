@@ -63,7 +63,7 @@ fn drag_bar(page: &Page<Action>, names: Names, aim: &Aim) -> Html {
 }
 
 /// Returns whether the selection is a message in flight.
-fn is_message(run: &Run) -> bool {
+pub(crate) fn is_message(run: &Run) -> bool {
     let messages = &run.scene.view.messages;
     messages.iter().any(|message| run.selection == Some(Selection::Message(message.id)))
 }
@@ -89,8 +89,17 @@ fn at_hand(run: &Run, page: &Page<Action>, offer: impl Fn(Command) -> Offer) -> 
     }
 }
 
-/// Draws the menu of the network's faults.
+/// Draws the network's faults as a menu, for a page without the lab's keys.
 pub(crate) fn network_menu(page: &Page<Action>, offer: impl Fn(Command) -> Offer) -> Html {
+    html! {
+        <Dropdown class="faults" label={page.language.network_menu()}>
+            { network(page, offer) }
+        </Dropdown>
+    }
+}
+
+/// Draws the network's faults.
+pub(crate) fn network(page: &Page<Action>, offer: impl Fn(Command) -> Offer) -> Html {
     html! { <Network faults={Command::FAULTS.map(offer)} page={page.clone()} /> }
 }
 
@@ -114,10 +123,10 @@ fn Network(props: &NetworkProps) -> Html {
         }
     };
     html! {
-        <Dropdown class="faults" label={language.network_menu()}>
+        <div class="network-faults">
             <ul>{ for faults.iter().map(fault) }</ul>
             <p>{ language.other_faults() }</p>
-        </Dropdown>
+        </div>
     }
 }
 
@@ -126,11 +135,10 @@ pub(crate) fn button(page: &Page<Action>, command: Command) -> Html {
     offered(page, Offer { command, name: None, reason: None }, false)
 }
 
-/// Draws a command's button. With `resumes`, it is labelled to resume a node or release a message.
+/// Draws a command's button. With `resumes`, it is labelled to release a message.
 pub(crate) fn offered(page: &Page<Action>, offer: Offer, resumes: bool) -> Html {
     let Offer { command, name, reason } = offer;
     let label = name.unwrap_or_else(|| match command {
-        Command::Pause if resumes => tr!(page.language, "Resume"),
         Command::Hold if resumes => page.language.release(),
         _ => page.language.command(command),
     });
@@ -334,7 +342,7 @@ fn partition_bar(page: &Page<Action>, names: Names, side: &[NodeId]) -> Html {
                 } else {
                     { say!(
                         page.language,
-                        "Choose the servers on one side: click them, or press their numbers.",
+                        "Tap the nodes of one side, or drag a line between the sides.",
                     ) }
                 }
             </p>
@@ -406,11 +414,16 @@ fn kinds(page: &Page<Action>, config: &LabConfig, form: &OperationForm) -> Html 
             dispatch.emit(Action::Form(form));
         }
     });
+    let label = |kind| match kind {
+        OperationKind::Put => tr!(page.language, "write", context = "operation on a key"),
+        OperationKind::Get => tr!(page.language, "read", context = "operation on a key"),
+        other => OperationKind::name(other),
+    };
     let list = html! {
         <select class="field" aria-label={tr!(page.language, "Operation")}>
             { for OperationKind::ALL.iter().filter(is_offered).map(|kind| html! {
                 <option key={kind.name()} value={kind.name()} selected={*kind == form.kind}>
-                    { kind.name() }
+                    { label(*kind) }
                 </option>
             }) }
         </select>

@@ -24,8 +24,6 @@ pub(super) const BROAD_PANEL_WIDTH: f64 = 700.0;
 const MAP_HEIGHT: f64 = 264.0;
 /// The least height of such a map. In a lower room, the panel moves beside it.
 const MIN_MAP_HEIGHT: f64 = 215.0;
-/// The least height of the laboratory's map on a phone.
-const NARROW_MAP_HEIGHT: f64 = 300.0;
 /// The height that a drawing gains when its nodes do not fit. The first step needs no scrolling.
 const GROWTH: f64 = 15.0;
 /// The type of a place's name.
@@ -121,7 +119,7 @@ pub(super) fn lay_out(plain: &Layout, contents: &Contents, room: Room) -> Layout
     let sizes = &SIZES[if room.form == Form::Narrow { 2 } else { 0 }..];
     let mut extra_height = 0.0;
     loop {
-        let frame = frame(room, plain.told, contents.lines, extra_height);
+        let frame = frame(room, contents.lines, extra_height);
         if let Some(layout) = sizes.iter().find_map(|it| attempt(plain, contents, frame, *it)) {
             return layout;
         }
@@ -130,7 +128,7 @@ pub(super) fn lay_out(plain: &Layout, contents: &Contents, room: Room) -> Layout
 }
 
 /// Divides a room into the map and the panel. The panel is below the map, unless the room is low.
-fn frame(room: Room, told: bool, lines: usize, extra_height: f64) -> (Area, Option<Area>) {
+fn frame(room: Room, lines: usize, extra_height: f64) -> (Area, Option<Area>) {
     let panel_height = |legend: u64| match lines {
         0 => 0.0,
         _ => LINE_HEIGHT * real(lines as u64 + legend) + 8.0,
@@ -139,11 +137,10 @@ fn frame(room: Room, told: bool, lines: usize, extra_height: f64) -> (Area, Opti
     let below = panel_height(u64::from(room_width < BROAD_PANEL_WIDTH || room.form != Form::Wide));
     let is_low = room_height < MIN_MAP_HEIGHT + below + extra_height;
     let (width, height) = match room.form {
-        Form::Narrow if told => {
+        Form::Narrow => {
             let (width, height) = room.upright();
             (width, height.max(MIN_MAP_HEIGHT + below) + extra_height)
         }
-        Form::Narrow => (366.0, NARROW_MAP_HEIGHT + extra_height + below),
         Form::Wide if lines == 0 => room.filled(500.0, LOWEST + extra_height),
         Form::Wide if is_low && room_width >= BROAD_PANEL_WIDTH => {
             let least_height = (LOWEST + extra_height).max(panel_height(1));

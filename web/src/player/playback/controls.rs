@@ -43,6 +43,8 @@ pub(crate) enum Steps {
     None,
     /// One event back, and one forward.
     Events,
+    /// The previous and the next change of the picture, with their handlers.
+    Changes([Callback<MouseEvent>; 2]),
     /// The replay of a story's step, with its handler if there is a step to replay.
     Again(Option<Callback<MouseEvent>>),
 }
@@ -89,6 +91,11 @@ impl Player {
                 step(tr!(language, "One event back"), paths::BACK, has_past, send(Play::Step(-1)));
                 step(tr!(language, "One event forward"), paths::FORWARD, true, send(Play::Step(1)));
             }
+            Steps::Changes([back, forward]) => {
+                let has_past = run.scene.moment != Moment::START;
+                step(tr!(language, "Previous change"), paths::BACK, has_past, Some(back));
+                step(tr!(language, "Next change"), paths::FORWARD, true, Some(forward));
+            }
             Steps::Again(onclick) if has(Control::Play) => {
                 step(tr!(language, "Once more"), paths::AGAIN, onclick.is_some(), onclick);
             }
@@ -127,17 +134,23 @@ fn button(
     }
 }
 
-/// Draws the time of the run to the microsecond, and how many steps it took.
+/// Draws the time of the run. An embedded page has no details, so it adds microseconds and steps.
 fn clock(run: &Run, language: Language) -> Html {
-    let (time_us, steps) = (run.scene.moment.time_us, grouped(run.scene.steps()));
+    let (time_us, is_exact) = (run.scene.moment.time_us, run.window.embed.is_some());
     html! {
         <>
             <span class="time">
                 { language.seconds(time_us) }
-                <small>{ rest_of_seconds(time_us) }</small>
+                if is_exact {
+                    <small>{ rest_of_seconds(time_us) }</small>
+                }
                 { " s" }
             </span>
-            <span class="steps">{ format!("{} {steps}", tr!(language, "step")) }</span>
+            if is_exact {
+                <span class="steps">
+                    { format!("{} {}", tr!(language, "step"), grouped(run.scene.steps())) }
+                </span>
+            }
         </>
     }
 }

@@ -17,7 +17,7 @@ const LED_STEPS: u64 = 10_000;
 /// The steps taken before testing whether the cursor is close enough to the scrubbing pointer.
 const FIRST_STEPS: u64 = 500;
 /// The most real time that one frame accounts for, so that a late frame causes no jump.
-const LONGEST_FRAME_MS: f64 = 100.0;
+pub(crate) const LONGEST_FRAME_MS: f64 = 100.0;
 /// The interval between updates of the stage if the user prefers reduced motion.
 const REDUCED_MOTION_FRAME_MS: f64 = 500.0;
 /// The interval between updates of a grid in fast playback. Six changes a second are at most three
@@ -84,6 +84,8 @@ pub(crate) fn passed_ms(run: &mut Run, now_ms: f64) -> f64 {
 /// Ends a frame of playback: moves the cursor towards `goal`, and draws.
 pub(crate) fn play_to(run: &mut Run, now_ms: f64, goal: Option<Goal>) {
     if let Some(goal) = goal {
+        // Only a breakpoint ends playback at a step.
+        run.player.has_stepped = matches!(goal, Goal::Steps(_));
         run.session.seek(goal);
         run.session.work(PLAYED_STEPS);
     }
@@ -183,6 +185,7 @@ pub(crate) fn set_out(run: &mut Run, goal: Goal) {
     if matches!(run.replay, Replay::Underway { .. }) {
         run.replay = Replay::Unclaimed;
     }
+    run.player.has_stepped = matches!(goal, Goal::Steps(_));
     run.player.sought = match goal {
         Goal::Moment(Moment { time_us, taken: u32::MAX }) => {
             Some((time_us, run.session.revision()))

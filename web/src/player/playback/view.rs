@@ -7,13 +7,17 @@ use crate::shared::ui::Page;
 use crate::shared::words::number::digest;
 use crate::shared::words::tr;
 
+/// Tells whether the user waits for a long seek.
+pub(crate) fn is_replaying(run: &Run) -> bool {
+    run.session.is_travelling() && !run.player.playing && !run.player.is_held
+}
+
 /// Says whether the replay matches the digest in its link.
 pub(crate) fn replay_state<A>(run: &Run, page: &Page<A>) -> Html {
-    let travelling = run.session.is_travelling() && !run.player.playing && !run.player.is_held;
     let short = |value| digest(value)[..4].to_owned();
     let (class, text) = match run.replay {
         Replay::Underway { .. } => ("underway", tr!(page.language, "Replaying…").to_owned()),
-        _ if travelling => ("underway", tr!(page.language, "Replaying…").to_owned()),
+        _ if is_replaying(run) => ("underway", tr!(page.language, "Replaying…").to_owned()),
         Replay::Unclaimed => ("own", String::new()),
         Replay::Verified(value) => {
             ("verified", format!("✓ {} #{}", tr!(page.language, "Replay verified"), short(value)))

@@ -1,8 +1,8 @@
 //! A client's card on the stage, with its latest operation and the outcome.
 
-use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{ClientView, OperationView, OutcomeView, RoleView};
-use lockstep_core::raft::store::Operation;
+use lockstep_core::lab::{Lab, LabView};
+use lockstep_core::raft::store::{Answer, Operation};
 
 use crate::player::interventions::{Action, Interventions};
 use crate::player::stage::copies::{holders, tally};
@@ -25,7 +25,7 @@ pub(crate) fn lines(language: Language, client: &ClientView) -> [String; 2] {
         Some(last) => last,
     };
     let sign = if last.outcome == OutcomeView::Pending { '…' } else { '→' };
-    [last.operation.to_string(), format!("{sign} {}", language.outcome(last))]
+    [language.store_operation(&last.operation), format!("{sign} {}", language.outcome(last))]
 }
 
 /// Draws a client. The answer has its own line, so that a long operation cannot push it out.
@@ -53,6 +53,9 @@ pub(super) fn card(
                 OutcomeView::Pending => {
                     ("was-told is-awaited", awaited(language, &run.scene.view, client, last))
                 }
+                OutcomeView::Ok if is_commit(run, last) => {
+                    ("was-told is-answered", [say!(language, "committed"), answer])
+                }
                 OutcomeView::Ok => ("was-told is-answered", [answer, language.outcome(last)]),
                 OutcomeView::Unknown => ("was-told", [answer, "→ ?".to_owned()]),
             }
@@ -78,6 +81,14 @@ pub(super) fn card(
         .class("client")
         .named(said)
         .at(layout.place(client.node.index()))
+}
+
+/// Tells whether an answer stands for a commit, as the Raft laboratory's headline calls it. Stories
+/// quote the answer itself.
+fn is_commit(run: &Run, answered: &OperationView) -> bool {
+    let view = &run.scene.view;
+    let is_raft = run.scene.lab == Lab::Raft && view.situation.sound && view.liars.is_empty();
+    is_raft && !run.is_told() && answered.answer == Some(Answer::Done)
 }
 
 /// Says what a client does, after its name.

@@ -13,8 +13,12 @@ pub(super) fn holders<'a>(
 ) -> Vec<&'a ServerView> {
     let members = &leader.members;
     let holds = |server: &&ServerView| {
-        let is_stored =
-            server.log.iter().any(|it| (it.index, it.term) == (entry.index, entry.term));
+        // After a lie or a lost vote, two commands may have the same index and term.
+        let is_copy = |it: &EntryView| {
+            (it.index, it.term, &it.operation) == (entry.index, entry.term, &entry.operation)
+        };
+        let is_unsynced = server.syncing && view.hung_disks.contains(server.node);
+        let is_stored = server.log.iter().any(is_copy) && !is_unsynced;
         let votes =
             members.voters.contains(&server.name) || members.outgoing.contains(&server.name);
         votes && (is_stored || entry.committed && entry.index < server.first_index)

@@ -7,7 +7,7 @@ use crate::player::interventions::Action;
 use crate::player::stage::divide::{Partition, partition};
 use crate::player::stage::faults::faults;
 use crate::player::stage::view::Details;
-use crate::player::stage::{disks, labels, liars, log_table, lost, timing};
+use crate::player::stage::{disks, labels, liars, log_table, lost, seats, timing};
 use crate::shared::picture::{Item, list};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
@@ -24,7 +24,7 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     let lost = lost::note(run, page.language).filter(|_| !is_asking).unwrap_or_default();
     Details {
         divide: partition.as_ref().and_then(Partition::line),
-        faults: list([liars::links(run), faults, times]),
+        faults: list([liars::links(run), faults, times, seats::idle_clients(run, page).into()]),
         liars: list([liars::marks(run, page.language), disks, fault_labels, lost]),
         border,
         partition: partition_label,

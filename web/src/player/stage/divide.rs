@@ -4,12 +4,11 @@
 //! smaller group. Clients that still reach every node belong to neither group. Any other set of
 //! cuts is no partition, and each of its links gets an icon.
 
-use lockstep_core::lab::LabView;
-use lockstep_core::lab::Names;
+use lockstep_core::lab::{Lab, LabView, Names};
 use lockstep_core::sim::process::NodeId;
 
 use crate::player::interventions::{Action, Command};
-use crate::player::stage::faults::beside;
+use crate::player::stage::faults::{beside, plate};
 use crate::shared::geometry::{Area, Lane, Layout, Point, RING_GAP, STAGES};
 use crate::shared::picture::{Font, Item, group, line, path};
 use crate::shared::ui::Page;
@@ -24,6 +23,8 @@ const GRAZE: f64 = 26.0;
 const OVERHANG: f64 = 2.0;
 /// The distance between a fence and the nodes inside it.
 const FENCE_GAP: f64 = 3.0;
+/// The width of a fence that has room for a role such as "stale leader".
+const ROLE_FENCE_WIDTH: f64 = 104.0;
 
 /// For each node, whether it is in the first group. `None`: it is in neither.
 type Sides = Vec<Option<bool>>;
@@ -92,8 +93,25 @@ impl Partition {
             .button(page, Action::Do(Command::Heal))
             .named(tr!(page.language, "Heal the partition"));
         let has_label = layout.is_map() || !STAGES.of(layout.lab).names_partition();
-        (button, has_label.then(|| beside(layout, near, is_upright, text, true)).into())
+        let label = || match self.line().and_then(|lane| free_place(layout, lane, text)) {
+            Some(at) => plate(at, text, true),
+            None => beside(layout, near, is_upright, text, true),
+        };
+        (button, has_label.then(label).into())
     }
+}
+
+/// Returns the first place on a line through Raft's ring where a label is well clear of all nodes.
+/// Near one, it would read as that node's state.
+fn free_place(layout: &Layout, lane: Lane, text: &str) -> Option<Point> {
+    let size = (Font::BOLD.width(text) + 8.0, 44.0);
+    let is_free = |at: &Point| {
+        let area = Area::around(*at, size);
+        layout.beside_table().contains(area)
+            && (0..layout.bodies()).all(|node| !layout.covers(node, area))
+    };
+    let mut places = (2..19).map(|nth| lane.at(f64::from(nth) / 20.0));
+    (layout.lab == Lab::Raft && !layout.is_map()).then(|| places.find(is_free))?
 }
 
 /// Returns the path of the shortest line between two outlines, which joins them into one figure.
@@ -120,7 +138,9 @@ fn fence_anchor(layout: &Layout, fence: Area, text: &str) -> (Point, bool) {
 
 /// Returns the partition that the cut links form, if they form one.
 pub(crate) fn partition(view: &LabView, names: Names, layout: &Layout) -> Option<Partition> {
-    if view.cuts.is_empty() || !(0..layout.bodies()).all(|node| layout.shows(node)) {
+    // The Raft lab hides only clients that reach every server.
+    let hides_side = |node| layout.lab != Lab::Raft && !layout.shows(node);
+    if view.cuts.is_empty() || (0..layout.bodies()).any(hides_side) {
         return None;
     }
     let number = |name| names.id(name).map_or(usize::MAX, NodeId::index);
@@ -130,7 +150,10 @@ pub(crate) fn partition(view: &LabView, names: Names, layout: &Layout) -> Option
         is_client && cuts.iter().all(|(from, to)| node != *from && node != *to)
     };
     let sides = sides(&cuts, layout, &|_| false).or_else(|| sides(&cuts, layout, &is_spared))?;
-    let border = between(&sides, layout).map_or_else(|| fences(&sides, layout), Border::Line);
+    let allows_line = layout.is_map() || STAGES.of(layout.lab).allows_partition_line();
+    let border = between(&sides, layout)
+        .filter(|_| allows_line)
+        .map_or_else(|| fences(&sides, layout), Border::Line);
     Some(Partition { border, sides })
 }
 
@@ -179,6 +202,12 @@ fn fences(sides: &Sides, layout: &Layout) -> Border {
     for area in nodes.map(|node| bounds(&corners(layout, node), FENCE_GAP)) {
         let top = area.top.max(1.0);
         let area = Area { top, height: area.bottom() - top, ..area };
+        let wide = area.union(Area::around(area.centre(), (ROLE_FENCE_WIDTH, 0.0)));
+        let has_room = layout.lab == Lab::Raft
+            && wide.left > 0.0
+            && wide.right() < layout.beside_table().right()
+            && others().all(|node| !layout.covers(node, wide));
+        let area = if has_room { wide } else { area };
         let is_free = |it: &&mut Area| others().all(|node| !layout.covers(node, it.union(area)));
         match areas.iter_mut().find(is_free) {
             Some(shared) => *shared = shared.union(area),

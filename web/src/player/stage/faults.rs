@@ -93,9 +93,7 @@ pub(super) fn beside(
     words: &str,
     is_bad: bool,
 ) -> Item {
-    let (class, font) =
-        if is_bad { ("beside-mark bad", Font::BOLD) } else { ("beside-mark", Font::PLAIN) };
-    let half = font.width(words) / 2.0 + 2.0;
+    let half = label_style(is_bad).1.width(words) / 2.0 + 2.0;
     let mut offsets = [(0.0, -18.0), (0.0, 20.0), (half + 12.0, 0.0), (-half - 12.0, 0.0)];
     if is_upright {
         offsets.rotate_left(2);
@@ -109,9 +107,17 @@ pub(super) fn beside(
     };
     // Between nodes that stand close together, the only clear place is above or below them.
     let mut places = offsets.into_iter().chain([(0.0, -46.0), (half + 12.0, 56.0)]).map(place);
-    let at = places.find(is_clear).unwrap_or_else(|| place(offsets[0]));
-    // No line shows between the words.
-    let gap = rect("label-gap", Area::around(at, (2.0 * half, 13.0)), 4.0);
+    plate(places.find(is_clear).unwrap_or_else(|| place(offsets[0])), words, is_bad)
+}
+
+const fn label_style(is_bad: bool) -> (&'static str, Font) {
+    if is_bad { ("beside-mark bad", Font::BOLD) } else { ("beside-mark", Font::PLAIN) }
+}
+
+/// Draws a mark's label on a plate, so that no line shows between its words.
+pub(super) fn plate(at: Point, words: &str, is_bad: bool) -> Item {
+    let (class, font) = label_style(is_bad);
+    let gap = rect("label-gap", Area::around(at, (font.width(words) + 4.0, 13.0)), 4.0);
     list([gap, text(class, at, font, words)]).role(Role::Loose)
 }
 

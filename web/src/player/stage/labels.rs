@@ -36,6 +36,7 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
     let is_raft_story = run.scene.lab == Lab::Raft && run.is_told() && !run.captions.is_empty();
     let shows_votes =
         is_raft_story && run.session.config().bugs.iter().any(|bug| VOTE_BUGS.contains(bug));
+    let winner = fresh_leader(run).filter(|_| is_raft_story && !is_asking);
     // A leader keeps track of its lease even if no read relies on it.
     let shows_lease = run.session.features().reads.uses_leases();
     let label = |server: &ServerView| {
@@ -51,6 +52,7 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
         }
         let role = language.lane_state(state(server));
         let detail = detail(language, server, shows_votes, shows_lease)
+            .or_else(|| has_elected(server, winner?).then(|| language.voted_for(server.voted_for)))
             .filter(|_| run.scene.lab == Lab::Raft);
         let weakness = weakness(view, server).filter(|it| !is_asking || *it == Weakness::Stale);
         let text = match (weakness, detail) {
@@ -78,6 +80,24 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
         label
     };
     view.servers.iter().map(finished).collect()
+}
+
+/// Returns the leader, at the step that follows its election, unless all servers have voted for it.
+fn fresh_leader(run: &Run) -> Option<&ServerView> {
+    let view = &*run.scene.view;
+    let leader = view.servers.iter().find(|it| Some(it.name) == view.situation.leader)?;
+    let is_fresh = view.time_us < leader.role_since_us + run.session.config().heartbeat_us;
+    let steps = run.captions.iter().filter(|step| step.branch == run.scene.branch);
+    let first = steps.map(|step| step.at).find(|at| at.time_us >= leader.role_since_us);
+    let is_contested = view.servers.iter().any(|it| it.up && it.voted_for != Some(leader.name));
+    let is_told = first == Some(run.scene.moment) && leader.last_term < leader.current_term;
+    (is_fresh && is_told && is_contested).then_some(leader)
+}
+
+/// Tells whether another running server has voted for a leader.
+fn has_elected(server: &ServerView, leader: &ServerView) -> bool {
+    state(server) == LaneState::Follower
+        && (server.current_term, server.voted_for) == (leader.current_term, Some(leader.name))
 }
 
 /// Lists the servers that have refused an administrator's request since the previous step of a

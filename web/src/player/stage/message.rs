@@ -13,6 +13,7 @@ use crate::player::stage::crowd;
 use crate::player::stage::crowd::Flock;
 use crate::shared::geometry::flight::{is_crowd, nearest};
 use crate::shared::geometry::{Area, Lane, Layout, Point};
+use crate::shared::picture::emblems::emblem;
 use crate::shared::picture::{
     Font, Handlers, Item, Role, disc, group, hit, line, list, path, rect, text,
 };
@@ -136,19 +137,6 @@ impl Mark {
         list([disc("badge", Point::ORIGIN, 7.0), path("bars", "M-2-3v6M2-3v6")])
             .at(self.says.as_deref().map_or(Point::new(9.0, -9.0), corner))
     }
-}
-
-/// Draws the shape of a kind of message round the origin, with its number of log entries.
-pub(crate) fn emblem(kind: MessageKind, entries: u64) -> Item {
-    let part = |class: &'static str, shape| path(class, ["M0 0", shape].concat());
-    let has_entries = kind == MessageKind::Entries;
-    let area = Area::around(Point::ORIGIN, (if has_entries { 23.0 } else { 16.0 }, 16.0));
-    let count = || text("count", Point::ORIGIN, Font::BOLD, &format!("+{entries}"));
-    list([
-        part("body", look(kind).body).filling(area),
-        look(kind).sign.map(|sign| part("sign", sign)).into(),
-        (has_entries && entries > 0).then(count).into(),
-    ])
 }
 
 /// Returns the lane of a message. One that will be lost on its way flies as far as the line of

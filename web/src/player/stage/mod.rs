@@ -18,6 +18,7 @@ mod lost;
 pub(crate) mod message;
 pub(crate) mod node;
 pub(crate) mod resting;
+mod seats;
 pub(crate) mod server;
 mod server_disc;
 pub(crate) mod space_time;

@@ -25,7 +25,7 @@ pub(crate) fn short_operation(operation: &Operation) -> String {
         Operation::Put(key, value) => format!("{key}={value}"),
         Operation::Append(key, value) => format!("{key}…{value}"),
         Operation::Add(key, amount) => format!("{key}+{amount}"),
-        Operation::Get(key) => format!("get {key}"),
+        Operation::Get(key) => format!("read {key}"),
         Operation::CompareAndSet(key, _, new) => format!("{key}→{new}"),
     }
 }

@@ -7,7 +7,7 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::session::Lane;
 use lockstep_core::lab::view::ServerView;
-use lockstep_core::lab::{Lab, Session};
+use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::show::Detail;
 use yew::classes;
 
@@ -45,6 +45,8 @@ pub(super) fn times(run: &Run, language: Language) -> Option<Item> {
     let previous = steps.iter().rfind(|step| step.at < run.scene.moment);
     let outage = outage(&run.session)
         .filter(|(_, end_us)| previous.is_none_or(|step| step.at.time_us < *end_us))
+        // The moment between two leaders of a transfer is no outage.
+        .filter(|_| names_duration || !is_transfer(run))
         .map(|(start_us, end_us)| (end_us - start_us).next_multiple_of(1_000))
         .map(|length_us| (length_us, length_us));
     if !is_about_timeouts && outage.is_none() {
@@ -66,6 +68,13 @@ pub(super) fn times(run: &Run, language: Language) -> Option<Item> {
     let labels = links.iter().filter(|_| is_about_timeouts && is_few);
     let labels = labels.map(|(ends, delay)| on_link(layout, *ends, &text(language, *delay)));
     Some(group("timing", [bars(layout, language, &rows, config.election_max_us), list(labels)]))
+}
+
+/// Tells whether the latest choice that can end a leader's term is an administrator's instruction.
+fn is_transfer(run: &Run) -> bool {
+    let choices = run.applied().iter().map(|(_, choice)| choice);
+    let last = choices.rev().find(|it| matches!(it, Choice::Instruct { .. } | Choice::Crash(_)));
+    matches!(last, Some(Choice::Instruct { .. }))
 }
 
 fn hull(one: Span, other: Span) -> Span {

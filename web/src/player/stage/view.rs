@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::Names;
-use lockstep_core::lab::view::{ClientView, MessageView, ServerView};
+use lockstep_core::lab::view::{ClientView, MessageView, OutcomeView, ServerView};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -86,6 +86,26 @@ struct Stage<'a> {
     has_labels: bool,
 }
 
+/// A message with its place and its label in this frame.
+struct Flight<'a> {
+    message: &'a MessageView,
+    lane: Lane,
+    /// The fraction of the lane at which it is drawn.
+    share: f64,
+    says: Option<AttrValue>,
+    /// The label's offset to the right.
+    shift: f64,
+}
+
+impl Flight<'_> {
+    /// Returns its position and size, for keeping labels apart.
+    fn chip(&self) -> Chip {
+        let (from, to) = (self.message.id.from.index(), self.message.id.to.index());
+        let at = self.lane.at(self.share).shifted(self.shift, 0.0);
+        ((from.min(to), from.max(to)), at, self.says.as_deref().map_or(0.0, half_width))
+    }
+}
+
 /// Draws the stage's picture. Each kind of part has its own keyed list.
 pub(crate) fn picture(
     run: &Run,
@@ -98,30 +118,37 @@ pub(crate) fn picture(
     let labelled = view.messages.iter().filter(|message| (own.says)(message).is_some());
     let has_room = !layout.is_map() && layout.form == Form::Wide;
     // In the manual mode, the inboxes show the labels.
-    let has_labels = !view.manual && (has_room || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM);
+    let has_labels = !view.manual
+        && (has_room
+            || view.messages.len() <= MAX_LABELS_IN_LITTLE_ROOM
+            || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM);
     let stage = Stage { run, interventions, page, own: &own, has_labels };
     let names = run.session.names();
     let lab = STAGES.of(layout.lab);
     let is_omitted = |it: &MessageView| lab.omits(layout, [it.id.from.index(), it.id.to.index()]);
     let is_drawn =
         |it: &&MessageView| stage.is_apart(it) && !is_omitted(it) && !(it.held && own.has_inboxes);
-    let apart: Vec<_> = view.messages.iter().filter(is_drawn).collect();
-    let chips: Vec<_> = apart.iter().map(|message| stage.chip(message)).collect();
+    let apart: Vec<_> = view.messages.iter().filter(is_drawn).map(|it| stage.flight(it)).collect();
+    let chips: Vec<_> = apart.iter().map(Flight::chip).collect();
     let servers = view.servers.iter().take(layout.server_count());
-    let clients = view.clients.iter().filter(|_| !layout.has_own_clients);
+    let shown = view.clients.iter().filter(|client| layout.shows(client.node.index()));
+    let clients = shown.clone().filter(|_| !layout.has_own_clients);
     let lifts = lifts(&chips);
     let marks = apart.into_iter().zip(lifts).zip(&chips);
     // A message with a label is drawn last, so that no other message covers the label.
     let (plain, labelled): (Vec<_>, Vec<_>) = marks.partition(|(_, (.., half))| *half == 0.0);
     let marks = plain.into_iter().chain(labelled);
-    let messages = list(marks.map(|((message, lift), _)| stage.message(message, lift)));
+    let messages = list(marks.map(|((flight, lift), _)| stage.message(flight, lift)));
     let servers = list(servers.map(|server| stage.server(server)));
     let clients = list(clients.map(|client| client::card(run, interventions, page, client)));
     let crosses = path("cross", crowd::crosses(view, |message| stage.way(message)));
     let crowd = crowded(run, &page.run, &|it| stage.is_apart(it) || is_omitted(it));
     let drag_line = stage.drag_line();
     let cuts = pairs(&view.cuts, names, layout);
-    let asking = view.clients.iter().filter(|it| it.last.is_some() && layout.log_rows().is_none());
+    // A client that has given up has a new target, which has never seen its request.
+    let has_asked =
+        |it: &ClientView| it.last.as_ref().is_some_and(|last| last.outcome != OutcomeView::Unknown);
+    let asking = shown.filter(|it| has_asked(it) && layout.log_rows().is_none());
     let Additions { details, backdrop, cast, marks, menu, .. } = own;
     let mut picture = list([
         signs::hatching(),
@@ -193,9 +220,12 @@ impl Stage<'_> {
         is_apart(self.run, message, is_fleeting(self.run, message) && !(self.own.is_dim)(message))
     }
 
-    /// Returns a message's label, if it has one and labels have room.
-    fn says(&self, message: &MessageView) -> Option<AttrValue> {
-        if self.has_labels { (self.own.says)(message) } else { None }
+    fn flight<'m>(&self, message: &'m MessageView) -> Flight<'m> {
+        let says = if self.has_labels { (self.own.says)(message) } else { None };
+        let lane = self.way(message);
+        let share = self.share(message, lane, says.as_deref());
+        let shift = shift(says.as_deref(), lane.at(share), &self.run.scene.layout);
+        Flight { message, lane, share, says, shift }
     }
 
     fn server(&self, server: &ServerView) -> Item {
@@ -208,12 +238,10 @@ impl Stage<'_> {
         server_disc::draw(run, interventions, page, server, &label)
     }
 
-    fn message(&self, message: &MessageView, lift: f64) -> Item {
+    fn message(&self, flight: Flight<'_>, lift: f64) -> Item {
         let Self { run, page, own, .. } = *self;
         let scene = &run.scene;
-        let lane = self.way(message);
-        let says = self.says(message);
-        let share = self.share(message, lane, says.as_deref());
+        let Flight { message, lane, share, says, shift } = flight;
         let (at, behind) = (lane.at(share), lane.behind(share, crowd::TRAIL));
         // Round, or the props would change invisibly in every frame.
         let tail = Point::new((behind.x - at.x).round(), (behind.y - at.y).round());
@@ -231,7 +259,7 @@ impl Stage<'_> {
             held: message.held && !scene.view.manual,
             selected: run.selection == Some(Selection::Message(message.id)),
             lit: run.focus.lit == Some(message.id),
-            shift: shift(says.as_deref(), at, &scene.layout),
+            shift,
             says,
             shape: (own.shape)(message),
             lift,
@@ -253,17 +281,6 @@ impl Stage<'_> {
         let Some(says) = says.filter(|_| scene.layout.told) else { return flown };
         let ends = [message.id.from.index(), message.id.to.index()];
         scene.layout.label_fraction(lane, ends, (2.0 * half_width(says), 20.0), flown)
-    }
-
-    /// Returns a message's position and size, for keeping labels apart.
-    fn chip(&self, message: &MessageView) -> Chip {
-        let (scene, says) = (&self.run.scene, self.says(message));
-        let (from, to) = (message.id.from.index(), message.id.to.index());
-        let lane = self.way(message);
-        let at = lane.at(self.share(message, lane, says.as_deref()));
-        let aside = shift(says.as_deref(), at, &scene.layout);
-        let half = says.map_or(0.0, |says| half_width(&says));
-        ((from.min(to), from.max(to)), Point::new(at.x + aside, at.y), half)
     }
 
     /// Draws the line of the current drag.

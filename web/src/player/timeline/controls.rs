@@ -6,10 +6,11 @@ use yew::prelude::*;
 use crate::player::timeline::hit::Hit;
 use crate::player::timeline::words::TOO_DENSE;
 use crate::player::timeline::{Action, Filter, Timeline};
+use crate::shared::picture::emblems::message_icon;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
-use crate::shared::ui::icons::{icon, icon_button, message_icon, paths};
+use crate::shared::ui::icons::{icon, icon_button, paths};
 use crate::shared::ui::kinds::Group;
 use crate::shared::words::{Language, Text, text, tr};
 

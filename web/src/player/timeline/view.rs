@@ -3,6 +3,7 @@
 //! The lanes are one picture of a few paths. Their items have no elements, so the update finds the
 //! one under the pointer.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_core::lab::{Names, NodeName};
@@ -36,6 +37,8 @@ const NAMES: u32 = 34;
 pub(crate) struct Over {
     pub below_cursor: Html,
     pub above_cursor: Html,
+    /// The stretches of the ruler that the flags of moves take, in pixels.
+    pub flagged: Vec<Range<i64>>,
 }
 
 /// Draws the card's upper edge, which resizes the lanes when it is dragged.
@@ -127,6 +130,7 @@ pub(crate) fn line(
                     <Marks
                         key={frame.width}
                         marks={marks(run.session.choices(), &scene.checks, frame)}
+                        flagged={over.flagged}
                         names={run.session.names()}
                         language={page.language}
                         grown={grown.map(|time_us| tenths(frame.x(time_us)))}
@@ -404,6 +408,7 @@ pub(crate) fn tick(frame: &Frame, time_us: u64, label: Option<String>) -> Html {
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct MarksProps {
     marks: Vec<Mark>,
+    flagged: Vec<Range<i64>>,
     names: Names,
     language: Language,
     grown: Option<String>,
@@ -416,7 +421,8 @@ struct MarksProps {
 fn Marks(props: &MarksProps) -> Html {
     let language = props.language;
     let width = i64::from(props.width);
-    // A label is written where there is room before the next mark.
+    // A label is written where there is room before the next mark, and no flag or other label.
+    let mut taken = props.flagged.clone();
     let next = props.marks.iter().skip(1).map(|mark| mark.at).chain([width + 60]);
     let mark = |(nth, (mark, next)): (usize, (&Mark, i64))| {
         let x = mark.at.to_string();
@@ -435,8 +441,13 @@ fn Marks(props: &MarksProps) -> Html {
             _ => "operation",
         };
         let length = label_length(&label);
-        let room = next - mark.at > length.max(72);
-        let anchor = if mark.at + length.max(70) > width { "end" } else { "start" };
+        let (anchor, span) = match mark.at + length.max(70) > width {
+            true => ("end", mark.at - length..mark.at),
+            false => ("start", mark.at..mark.at + length),
+        };
+        let is_free = taken.iter().all(|it| it.end <= span.start || span.end <= it.start);
+        let room = is_free && span.start >= 0 && next - mark.at > length.max(72);
+        taken.extend(room.then_some(span));
         html! {
             <g key={nth} {class}>
                 <title>{ title }</title>

@@ -10,8 +10,7 @@ impl Language {
         match report {
             Report::AtRisk => say!(
                 self,
-                "Your work is stored only in this browser, which may delete it: Safari does after \
-                 a week without a visit. You can back it up now, or later under More.",
+                "Your work is stored only in this browser, which may delete it after a week.",
             ),
             Report::NothingToSave => say!(self, "This browser has no work to back up."),
             Report::Saved => {

@@ -59,6 +59,10 @@ pub enum Action {
     Discard(usize),
     /// Moves the cursor.
     GoTo(Moment),
+    /// Moves the cursor to the next change of the picture, or to the previous one.
+    Step { is_forward: bool },
+    /// Shows the task or the goal, where a phone has room for only one.
+    ShowTask(bool),
     /// Names the setting that the goal asks for.
     Name(Option<(AnySetting, u64)>),
     /// Evaluates the goal, and shows the moment that decides it.
@@ -86,6 +90,8 @@ pub enum Action {
 pub enum Request {
     /// Show the attempt's run again, with the cursor at this moment.
     Replay(Moment),
+    /// Move the cursor by this many steps.
+    Step(i64),
     /// Say that this move has not been made, because it would have no effect.
     Refuse(Ignored<Ask>),
     /// Record that the exercise with this name is solved.

@@ -16,9 +16,11 @@ use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::place::Place;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
+use crate::labs;
 use crate::player::interventions::condition;
 use crate::player::interventions::lie::default_sides;
 use crate::player::interventions::update::parted;
+use crate::shared::words::Language;
 use crate::tools::settings::edit::bounds;
 
 /// The number of groups that a partition can have.
@@ -59,6 +61,7 @@ impl MoveForm {
             MoveKind::Disk => "0".to_owned(),
             MoveKind::Delay => "100".to_owned(),
             MoveKind::Set(setting) => config.setting(*setting).unwrap_or(0).to_string(),
+            kind if has_script_keys(kind, config) => String::new(),
             MoveKind::Request(verb) => example(verb, config),
             _ => String::new(),
         };
@@ -175,6 +178,13 @@ impl MoveForm {
         Self { text: words.join(" "), ..self.clone() }
     }
 
+    /// Returns the form with these steps at the end of its script, or without them if it has them.
+    pub(super) fn with_steps_toggled(&self, steps: &str) -> Self {
+        let (before, after) = self.text.split_once(steps).unwrap_or((self.text.as_str(), steps));
+        let parts = [before, after].map(|part| part.trim_matches([';', ' ']));
+        Self { text: parts.join("; ").trim_matches([';', ' ']).to_owned(), ..self.clone() }
+    }
+
     /// Returns the move, or `None` if the form is incomplete or its text does not fit.
     pub(super) fn choice(&self, config: &LabConfig) -> Option<Choice> {
         let both_ways = !self.is_one_way;
@@ -218,6 +228,7 @@ impl MoveForm {
     /// Tells whether the text is what keeps the form from giving a move.
     pub(super) fn is_refused(&self, config: &LabConfig) -> bool {
         match self.permission.kind {
+            _ if is_script(&self.permission.kind) && self.text.is_empty() => false,
             MoveKind::Delay => self.number(3).is_none(),
             MoveKind::Clock | MoveKind::Request(_) | MoveKind::Set(_) => {
                 Self { picked: vec![NodeId(0)], ..self.clone() }.choice(config).is_none()
@@ -258,6 +269,16 @@ impl MoveForm {
         let groups: Vec<_> = (0..GROUPS).map(members).filter(|group| !group.is_empty()).collect();
         (groups.len() > 1).then_some(groups)
     }
+}
+
+/// Tells whether a kind of move gives a lock client a script.
+pub(super) fn is_script(kind: &MoveKind) -> bool {
+    matches!(kind, MoveKind::Request(verb) if verb == "run" || verb == "extend")
+}
+
+/// Tells whether buttons put the text of a move together.
+pub(super) fn has_script_keys(kind: &MoveKind, config: &LabConfig) -> bool {
+    is_script(kind) && !labs::page(config.lab()).script_parts(Language::ENGLISH, config).is_empty()
 }
 
 /// Parses a request's arguments. A key and its value may be written as tasks write them: `x = 7`.

@@ -4,9 +4,10 @@ use lockstep_core::lab::Choice;
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::sim::process::NodeId;
 
-use crate::player::interventions::node_menu::Entry;
+use crate::player::interventions::node_menu::{Entry, Rank};
 use crate::player::interventions::update::cut_off;
 use crate::player::interventions::{Verb, condition, verb};
+use crate::screens::exercise::form::is_script;
 use crate::screens::exercise::{Action, MoveForm, Solving, words};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
@@ -28,11 +29,23 @@ pub(crate) fn entries(
         }
         None if *kind == MoveKind::Partition => {
             let label = tr!(page.language, "Cut off", context = "button in a story");
-            Entry::new(label, page.on(action))
+            Entry::new(label, page.on(action)).at(Rank::CutOff)
         }
-        None => Entry::new(&words::move_kind(page.language, run.scene.lab, kind), page.on(action)),
+        None => Entry::new(&words::move_kind(page.language, run.scene.lab, kind), page.on(action))
+            .at(rank(kind)),
     };
     offers(solving, run, node, verbs).into_iter().map(entry).collect()
+}
+
+/// Returns the place of a move in the menu. An exercise allows few, so none is behind More.
+const fn rank(kind: &MoveKind) -> Rank {
+    match kind {
+        MoveKind::Crash | MoveKind::Restart => Rank::Crash,
+        MoveKind::Timeout => Rank::TimeOut,
+        MoveKind::Cut => Rank::CutOff,
+        MoveKind::Pause | MoveKind::Resume => Rank::Pause,
+        _ => Rank::Verb,
+    }
 }
 
 /// An allowed move that starts at a node.
@@ -87,7 +100,9 @@ pub(super) fn offers<'a>(
             let offer = |it| Offer { kind: &permission.kind, action: Action::Make(it), verb: None };
             offers.extend(choice.map(offer));
         }
-        let is_offered = offers.iter().any(|offer| *offer.kind == permission.kind);
+        // A verb's script is only one of many.
+        let is_offered = !is_script(&permission.kind)
+            && offers.iter().any(|offer| *offer.kind == permission.kind);
         let Some(form) = form_at(permission, node).filter(|_| !is_offered) else { continue };
         let choice = form.choice(assignment.config()).filter(|_| form.takes_one_pick());
         let action = choice.map_or(Action::Form(Some(form)), Action::Make);

@@ -4,6 +4,7 @@
 //! opened again whenever they change.
 //!
 //! - `action`: inputs and requests;
+//! - `changes`: the steps that change the picture;
 //! - `form`: a move that is being put together;
 //! - `kept`: the attempts in the browser's storage;
 //! - `list`: the built-in exercises;
@@ -14,12 +15,15 @@
 //! - `words`: the wording of moves and goals, which the editor and marking share.
 
 mod action;
+mod changes;
 mod form;
 pub(crate) mod kept;
 #[cfg(test)]
 mod kept_tests;
 pub(crate) mod list;
 pub(crate) mod menu;
+#[cfg(test)]
+mod phone_tests;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -41,6 +45,7 @@ pub use crate::screens::exercise::action::{Action, Request};
 pub use crate::screens::exercise::form::MoveForm;
 use crate::screens::exercise::kept::Kept;
 use crate::screens::exercise::verdict::{Checked, Forecast, PlayingOn};
+use crate::shared::run::Run;
 use crate::shared::words::Language;
 use crate::tools::moves::History;
 
@@ -54,6 +59,10 @@ pub struct Solving {
     /// The built-in exercise that this is, if any.
     built_in: Option<BuiltIn>,
     stage: Stage,
+    /// Whether a phone shows the task in place of the goal, as it does until the work begins.
+    shows_task: bool,
+    /// The moment at which the cursor last rested.
+    cursor: Option<Moment>,
     /// The text of the field for the student number.
     number: String,
     /// The moves, in the order in which the student made them.
@@ -144,6 +153,8 @@ impl Solving {
             built_in,
             assignment,
             stage,
+            shows_task: false,
+            cursor: None,
             moves: handed_in.as_ref().map_or_else(Vec::new, |_| Attempt::claimed(scenario).moves),
             history: History::default(),
             taps: Vec::new(),
@@ -160,6 +171,7 @@ impl Solving {
             is_listed: false,
             is_last_item: false,
         };
+        solving.shows_task = solving.moves.is_empty();
         solving.detach();
         solving.count_taps();
         Ok(solving)
@@ -179,12 +191,21 @@ impl Solving {
         self.stage == Stage::Reading
     }
 
-    /// Returns the student number.
+    /// Puts the task away once the cursor moves, or there is something else to say.
+    pub(crate) fn follow_cursor(&mut self, run: &Run) {
+        if !run.session.is_travelling() {
+            let now = run.session.moment();
+            let rests = self.cursor.replace(now).is_none_or(|before| before == now);
+            self.shows_task &= rests && self.note.is_none();
+        }
+    }
+
     /// Returns the exercise's title, which may be empty.
     pub(crate) fn title(&self, language: Language) -> String {
         self.text(language, |it| &it.start().title)
     }
 
+    /// Returns the student number.
     pub(crate) fn student(&self) -> &str {
         &self.number
     }

@@ -54,7 +54,7 @@ fn request(model: &mut Model, (kind, role): (usize, &str), text: &str) {
     send(model, Action::Submit);
 }
 
-fn open_form(model: &mut Model, index: usize) {
+pub(super) fn open_form(model: &mut Model, index: usize) {
     let assignment = &solving(model).assignment;
     let form = MoveForm::new(&assignment.exercise().allow.moves[index], assignment);
     send(model, Action::Form(Some(form)));

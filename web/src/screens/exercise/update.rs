@@ -12,13 +12,16 @@ use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 use crate::screens::exercise::form::valid;
 use crate::screens::exercise::kept::Work;
 use crate::screens::exercise::view::{CHECK, FORM, LINK, MOVES, NUMBER, REASON, SHEET, TASK};
-use crate::screens::exercise::{Action, Request, Solving, Stage};
+use crate::screens::exercise::{Action, Request, Solving, Stage, changes};
 use crate::shared::run::Run;
 use crate::tools::by_hand;
 
 /// Applies an action, and returns the work that the rest of the page must do.
 pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
-    let only_looks = matches!(action, Action::GoTo(_) | Action::ShowMove(_) | Action::TakeOver);
+    let only_looks = matches!(
+        action,
+        Action::GoTo(_) | Action::ShowMove(_) | Action::Step { .. } | Action::TakeOver
+    );
     if solving.is_reading() && !only_looks {
         return Vec::new();
     }
@@ -27,6 +30,7 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
         (solving.link, solving.playing_on) = (None, None);
     }
     let before = (!matches!(action, Action::Undo | Action::Redo)).then(|| solving.moves.clone());
+    solving.shows_task &= !matches!(action, Action::Form(_) | Action::Make(_) | Action::Check);
     let requests = apply(solving, run, action);
     if before.is_some_and(|moves| moves != solving.moves) {
         solving.history.forget_undone();
@@ -114,6 +118,14 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
             return vec![Request::Focus(SHEET)];
         }
         Action::GoTo(moment) => return vec![Request::Replay(moment)],
+        Action::Step { is_forward } => {
+            return vec![Request::Step(changes::distance(run, is_forward))];
+        }
+        Action::ShowTask(shows) => {
+            run.player.playing = false;
+            (solving.stage, solving.form, solving.note) = (Stage::Moves, None, None);
+            solving.shows_task = shows;
+        }
         Action::Name(setting) => (solving.own.setting, solving.checked) = (setting, None),
         Action::Check => return check(solving, run),
         Action::HandingIn(is_open) => {
@@ -157,6 +169,7 @@ fn start(solving: &mut Solving, student: &str) -> Vec<Request> {
     }
     student.trim().clone_into(&mut solving.own.student);
     (solving.stage, solving.checked, solving.note) = (Stage::Moves, None, None);
+    (solving.shows_task, solving.cursor) = (true, None);
     solving.continue_last();
     vec![Request::Replay(solving.assignment.cursor_after(&solving.moves)), Request::Focus(TASK)]
 }

@@ -17,7 +17,7 @@ use crate::screens::marking;
 use crate::tools::by_hand::Action::{DeliverAll, Tap};
 use crate::tools::moves;
 
-fn practising(name: &str) -> Model {
+pub(super) fn practising(name: &str) -> Model {
     let mut model = page();
     model.run.window.reduced_motion = true;
     act(&mut model, [Any::Open(Open::Link(format!("#exercise={name}")))]);
@@ -25,7 +25,7 @@ fn practising(name: &str) -> Model {
     model
 }
 
-fn node(model: &Model, name: &str) -> NodeId {
+pub(super) fn node(model: &Model, name: &str) -> NodeId {
     model.run.session.names().id(name.parse().unwrap()).unwrap()
 }
 

@@ -15,6 +15,7 @@ use crate::app::effect::Effect;
 use crate::app::features::{interventions, trail};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek, settle};
+use crate::app::view::rendered::Rendered;
 use crate::screens::{exercise, story_editor};
 use crate::shared::worker::{Answer, Errand, carry_out};
 use crate::tools::by_hand;
@@ -325,4 +326,14 @@ fn taps_are_removed_undone_and_restored_whole() {
 
     edit(&mut model, [Action::Remove(0)]);
     assert!(model.run.session.choices().is_empty() && !draft(&model).is_by_hand());
+}
+
+#[test]
+fn the_trial_gives_one_verdict_with_its_remedy() {
+    let mut model = finished();
+    edit(&mut model, [Action::Show(Step::Trial)]);
+    let shown = Rendered::of(&model);
+    assert_eq!(shown.text(".editor-verdict"), "The exercise works, but could be better.");
+    assert_eq!(shown.texts(".editor-status > ul > li .editor-hint").len(), 1);
+    assert!(shown.text(".editor-status details").contains("Your solution reaches the goal"));
 }

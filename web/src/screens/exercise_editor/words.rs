@@ -76,6 +76,9 @@ pub(super) const NOT_ALLOWED: Text =
 pub(super) const UNMET: Text = text!("Your solution does not meet:");
 pub(super) const NEEDS_NO_MOVE: Text =
     text!("Doing nothing reaches the goal. Add a condition that needs your moves.");
+pub(super) const READY: Text = text!("The exercise is ready to hand out.");
+pub(super) const WEAK: Text = text!("The exercise works, but could be better.");
+pub(super) const OTHER_RESULTS: Text = text!("More results of the test");
 pub(super) const REACHES: Text = text!("Your solution reaches the goal; doing nothing does not.");
 pub(super) const SAME_FOR_ALL: Text = text!(
     "All students get the same exercise, so a copied solution always passes. No variation was \
@@ -237,7 +240,8 @@ pub(super) fn shortest(language: Language, found: usize, own: usize) -> String {
         // Translators: the count includes its noun, such as "2 moves".
         true => say!(
             language,
-            "There is a shorter solution than yours, with {count}. Is the goal too weak?"
+            "There is a shorter solution than yours, with {count}. If it misses your point, add a \
+             condition."
         ),
         // Translators: the count includes its noun, such as "2 moves".
         false => say!(language, "No solution shorter than yours ({count}) was found."),

@@ -13,10 +13,8 @@ mod words;
 
 use lockstep_core::scenario::gallery::TourPart;
 
-/// Matches the events in which a node is declared failed or trusted again. It has every language,
-/// so the list stays the same when the language changes.
-pub(crate) const FAILED_OR_RECOVERED: &str =
-    "declares n. failed:|trusts n. again|menganggap n. (gagal|hidup)";
+/// The search for failures and recoveries. It matches log lines, which no language changes.
+pub(crate) const FAILED_OR_RECOVERED: &str = "^n. (failed|recovered)$";
 
 /// The user's position in the tour.
 #[derive(Clone, Debug, Default)]

@@ -58,6 +58,11 @@ pub trait LabStage: Debug + Sync {
         false
     }
 
+    /// Tells whether a partition may be a line across the picture, and need not be a fence.
+    fn allows_partition_line(&self) -> bool {
+        true
+    }
+
     /// Tells whether the picture's nodes say that they are cut off, so a partition needs no label.
     fn names_partition(&self) -> bool {
         false

@@ -9,8 +9,6 @@ pub(crate) const LINE_HEIGHT: f64 = 19.0;
 pub(crate) const TWO_LINES_HEIGHT: f64 = 32.0;
 /// The least and the greatest height of a row.
 const ROW_HEIGHTS: (f64, f64) = (17.0, 44.0);
-/// The height of a row in the laboratory on a phone, where a tap edits it.
-const TAPPED_ROW_HEIGHT: f64 = 27.0;
 /// The least width of a table beside the ring.
 const LEAST_WIDTH: f64 = 240.0;
 /// The space round the table.
@@ -76,15 +74,13 @@ impl Layout {
         let (width, height) = match room.form {
             Form::Wide if is_beside => room.filled(ring_width + LEAST_WIDTH, least.max(LOWEST)),
             Form::Wide => room.filled_by_few(500.0, least + LOWEST),
-            Form::Narrow if self.told => {
+            Form::Narrow => {
                 let (width, height) = room.upright();
                 (width, height.max(least + ring::LEAST_HEIGHT))
             }
-            Form::Narrow => (self.width, needed(TAPPED_ROW_HEIGHT) + ring_height + 20.0),
         };
         let spare = if is_beside { height } else { (height - ring_height).min(0.44 * height) };
         let row_height = match room.form {
-            Form::Narrow if !self.told => TAPPED_ROW_HEIGHT,
             Form::Narrow => ((spare - needed(0.0)) / rows).clamp(ROW_HEIGHTS.0, 34.0),
             Form::Wide => ((spare - needed(0.0)) / rows).clamp(ROW_HEIGHTS.0, ROW_HEIGHTS.1),
         };
@@ -109,6 +105,24 @@ impl Layout {
 mod tests {
     use super::*;
     use crate::shared::geometry::area::assert_apart;
+
+    #[test]
+    fn clients_in_all_seats_cover_nothing() {
+        for (room, servers) in Room::samples().flat_map(|room| (1..=9).map(move |it| (room, it))) {
+            let plain = Layout::new(servers, 4, room);
+            for layout in [plain.with_log_table(room, Extras::default()), plain] {
+                let (layout, clients) = layout.with_seats();
+                let layout = Layout { clients, ..layout };
+                let mut areas = layout.drawn();
+                areas.extend(layout.log_table().map(|table| table.area));
+                assert_apart(
+                    &areas,
+                    (layout.width, layout.height),
+                    &format!("{servers}, {room:?}"),
+                );
+            }
+        }
+    }
 
     #[test]
     fn the_table_and_the_nodes_do_not_overlap_in_any_cluster() {

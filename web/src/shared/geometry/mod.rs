@@ -166,8 +166,6 @@ pub const LABEL_DROP: f64 = 17.5;
 pub const LOG_DROP: f64 = 24.0;
 /// The least height of a wide drawing. It fits the laboratory at 1280 × 720.
 pub(crate) const LOWEST: f64 = 246.0;
-/// The least height of a narrow drawing. It still fills a phone in landscape.
-pub(crate) const LOWEST_NARROW: f64 = 340.0;
 /// The distance between a link and the lane of each of its directions.
 pub(crate) const LANE_OFFSET: f64 = 4.5;
 /// The gap between a node and the start of a lane.

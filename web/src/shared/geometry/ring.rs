@@ -1,7 +1,7 @@
 //! The layout of a Raft cluster: a ring of servers, with the clients in the corners above it.
 
 use crate::shared::geometry::rows::{in_a_row, rows};
-use crate::shared::geometry::{Area, Form, LOWEST, LOWEST_NARROW, Layout, Point, RING_GAP, Room};
+use crate::shared::geometry::{Area, Form, LOWEST, Layout, OFF_STAGE, Point, RING_GAP, Room};
 
 /// The height of a client's card, which is a target for a finger.
 const CARD_HEIGHT: f64 = 46.0;
@@ -11,8 +11,13 @@ const MARGIN: f64 = RING_GAP + 1.0;
 const LEAST_RADIUS: f64 = 24.0;
 /// The height of a row of clients and two rows of the smallest servers.
 pub(super) const LEAST_HEIGHT: f64 = 206.0;
-/// The height at the bottom of a story on a phone that stays free for a label's second line.
+/// The height at the bottom of a picture on a phone that stays free for a label's second line.
 const SPARE_HEIGHT: f64 = 18.0;
+/// The width of a client's card in a corner.
+const SEAT_WIDTH: f64 = 114.0;
+/// The greatest distance between the outer servers of five, as a share of the height, at which the
+/// lower corners are free too.
+const ROUND_SPREAD: f64 = 0.86;
 
 /// Returns the width that a cluster needs.
 pub(super) fn least_width(servers: u8, clients: u8) -> f64 {
@@ -41,11 +46,53 @@ impl Layout {
         let frame = Self::frame(servers, room.form);
         let ((width, height), free) = match room.form {
             Form::Wide => (room.filled(420.0, LOWEST), 0.0),
-            Form::Narrow if told => (room.upright(), SPARE_HEIGHT),
-            Form::Narrow => ((frame.width, LOWEST_NARROW), 0.0),
+            // The first page has so low a room that an upright picture's text would be too small.
+            Form::Narrow if told && room.is_too_low_for_upright() => {
+                (room.filled(least_width(servers, clients), LOWEST), 0.0)
+            }
+            Form::Narrow => (room.upright(), SPARE_HEIGHT),
         };
         let area = Area::new(0.0, 0.0, width, height - free);
         Self { width, height, told, entries, ..frame }.with_ring(servers, clients, area)
+    }
+
+    /// Lays out the same servers again, with room for this many clients.
+    fn with_clients(&self, clients: usize) -> Self {
+        let [servers, clients] =
+            [self.servers.len(), clients].map(|count| u8::try_from(count).unwrap_or(u8::MAX));
+        Self { radius: Self::frame(servers, self.form).radius, ..self.clone() }.with_ring(
+            servers,
+            clients,
+            self.beside_table(),
+        )
+    }
+
+    /// Lays out the same nodes with all clients above the ring.
+    pub(crate) fn with_row_of_clients(&self) -> Self {
+        self.with_clients(self.clients.len())
+    }
+
+    /// Lays out the same nodes with all clients off the stage. Also returns the corners that have
+    /// room for a client.
+    pub(crate) fn with_seats(&self) -> (Self, Vec<Point>) {
+        let (mut layout, area) = (self.with_clients(2), self.beside_table());
+        let outwards = (layout.card_width - SEAT_WIDTH) / 2.0;
+        let upper =
+            [layout.clients[0].shifted(-outwards, 0.0), layout.clients[1].shifted(outwards, 0.0)];
+        layout.card_width = SEAT_WIDTH;
+        layout.clients = vec![OFF_STAGE.centre(); self.clients.len()];
+        let mut seats = upper.to_vec();
+        if let (Form::Wide, &[top, right, bottom, _, left]) = (self.form, &layout.servers[..]) {
+            let share =
+                (ROUND_SPREAD * area.height.min(0.62 * area.width) / (right.x - left.x)).min(1.0);
+            layout.servers.iter_mut().for_each(|it| it.x = top.x + (it.x - top.x) * share);
+            let is_free = |seat: &Point| {
+                let card = Area::around(*seat, (SEAT_WIDTH, CARD_HEIGHT)).inset(-MARGIN, 0.0);
+                (0..layout.server_count()).all(|server| !layout.covers(server, card))
+            };
+            seats.extend(upper.map(|it| Point::new(it.x, bottom.y)).into_iter().filter(is_free));
+        }
+        (layout, seats)
     }
 
     /// Places the servers and the clients in an area.
@@ -83,7 +130,7 @@ impl Layout {
     fn place_clients(&mut self, count: u8, area: Area) {
         let row = area.inset(MARGIN, MARGIN);
         let share = row.width / f64::from(count.max(1)) - 4.0;
-        self.card_width = (0.25 * area.width).clamp(114.0, 150.0).min(share);
+        self.card_width = (0.25 * area.width).clamp(SEAT_WIDTH, 150.0).min(share);
         self.card_height = CARD_HEIGHT;
         let pitch = (row.width - self.card_width) / f64::from(count.max(2) - 1);
         let first = Point::new(row.left + self.card_width / 2.0, row.top + CARD_HEIGHT / 2.0);

@@ -54,6 +54,12 @@ impl Room {
         [lacks(width, layout.width), lacks(height, layout.height)]
     }
 
+    /// Returns whether a flat room lacks the height for a legible [upright](Self::upright) picture.
+    pub(crate) fn is_too_low_for_upright(self) -> bool {
+        let is_low = |[_, height]: [u32; 2]| f64::from(height) < UPRIGHT.1 * LEAST_NARROW_SCALE;
+        self.is_flat() && self.size_px.is_some_and(is_low)
+    }
+
     /// Returns the size of a story's picture on a phone. It fills the room, has at least the size
     /// [`UPRIGHT`], and depends on nothing else, so all pictures of a story have one scale.
     #[must_use]
@@ -111,6 +117,12 @@ mod tests {
 
     fn filled(size: [u32; 2]) -> (f64, f64) {
         Room { form: Form::Wide, size_px: Some(size) }.filled(600.0, 250.0)
+    }
+
+    #[test]
+    fn the_ring_of_the_first_page_is_not_scaled_down_on_a_phone() {
+        let layout = Layout::told(5, 1, Room { form: Form::Narrow, size_px: Some([390, 280]) });
+        assert_eq!((layout.width, layout.height), (390.0, 280.0));
     }
 
     #[test]

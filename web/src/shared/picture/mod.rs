@@ -4,6 +4,7 @@
 //! its bounds and its role, so messages find free places, and a test finds unreadable text, without
 //! a browser. Style sheets give the classes their colours, and change no geometry.
 
+pub(crate) mod emblems;
 #[cfg(test)]
 pub(crate) mod findings;
 mod item;

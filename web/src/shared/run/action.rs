@@ -80,8 +80,30 @@ pub enum Reason {
     NoAmount,
     /// The node is no server, or the lab's servers cannot lie.
     CannotLie,
+    /// Every client of the lock manager waits, has a fault, or holds all locks.
+    NobodyCanAcquire,
+    /// No running client holds a lock.
+    NothingHeld,
+    /// No client that can act holds a shared lock.
+    NothingShared,
+    /// Every cache is down, paused or waiting for a line.
+    ProcessorsBusy,
+    /// No cache that can act has a copy of the line.
+    NoCopy,
     /// The node writes to no disk.
     NoDisk,
+    /// No producer of the queue runs.
+    NoProducer,
+    /// Every consumer is down, paused, away or busy.
+    NoConsumer,
+    /// No free consumer can reach a message that is ready.
+    NothingToTake,
+    /// No running consumer holds a message.
+    NothingTaken,
+    /// No broker can be added to the ring.
+    NoSpareNode,
+    /// No node of the kind that a request needs is available.
+    NobodyRuns,
     /// Every client is down, paused or waiting for an answer.
     ClientsBusy,
 }

@@ -128,6 +128,7 @@ impl Run {
             Choice::Operate { node, operation }
                 if is_plain(language, names.name(*node), operation) =>
             {
+                let operation = language.ask_text(operation);
                 say!(language, "{script} asks {object} to {operation}")
             }
             _ => return None,
@@ -160,13 +161,10 @@ fn by_user(language: Language, names: Names, choice: &Choice) -> String {
             say!(language, "You partitioned the network.")
         }
         Choice::Operate { node, operation } if is_plain(language, names.name(*node), operation) => {
+            let operation = language.ask_text(operation);
             say!(language, "You asked {object} to {operation}.")
         }
-        Choice::Manual(_) => language.choice(names, choice),
-        _ => {
-            let sentence = language.choice(names, choice);
-            say!(language, "Your move: {sentence}")
-        }
+        _ => language.choice(names, choice),
     }
 }
 

@@ -8,6 +8,7 @@ pub(crate) mod attribution;
 pub mod embed;
 pub mod focus;
 pub mod history;
+pub mod last_move;
 pub mod narration;
 pub mod scene;
 pub(crate) mod small_quorums;
@@ -32,6 +33,7 @@ pub use crate::shared::run::window::Surroundings;
 use crate::shared::geometry::{Form, Layout, STAGES};
 use crate::shared::run::focus::Focus;
 use crate::shared::run::history::Watch;
+use crate::shared::run::last_move::LastMove;
 use crate::shared::run::scene::{Narration, layout, listed};
 use crate::shared::run::speed::{Speed, Tempo};
 use crate::shared::table::Own;
@@ -58,6 +60,8 @@ pub struct Run {
     pub replay: Replay,
     pub scene: Scene,
     pub player: Player,
+    /// The move that the headline answers.
+    pub last_move: Option<Box<LastMove>>,
     pub selection: Option<Selection>,
     pub focus: Focus,
     pub watch: Watch,
@@ -100,6 +104,7 @@ impl Run {
             source: self.source.clone(),
             scene: Scene::of(&self.session, form.into(), false, true),
             player: Player::default(),
+            last_move: None,
             selection: None,
             focus: Focus::default(),
             watch: Watch::default(),
@@ -228,6 +233,8 @@ pub struct Player {
     /// The time that the cursor was last sent to, if it was sent to a time and not to a step, with
     /// the session's revision then.
     pub sought: Option<(u64, u64)>,
+    /// Whether the user has gone to this very step, and so wants to hear of it.
+    pub has_stepped: bool,
     /// The fraction of a microsecond that is carried over from the last frame.
     pub remainder_us: f64,
     /// The limit that the run has hit, until the user has been told.

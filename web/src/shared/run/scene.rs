@@ -18,7 +18,7 @@ use crate::shared::words::number::whole;
 /// The most messages that a waiting message is drawn behind.
 const MAX_QUEUED: usize = 4;
 /// The number of entries of each log that the side panel shows.
-const LISTED_ENTRIES: u64 = 16;
+pub(crate) const LISTED_ENTRIES: u64 = 16;
 /// The number of operations that the side panel shows.
 const LISTED_OPERATIONS: usize = 100;
 /// The number of operations shown during playback. Rows move in every frame, and only these are

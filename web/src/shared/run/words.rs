@@ -36,6 +36,13 @@ impl Language {
             Reason::CannotLie => {
                 tr!(self, "This node cannot lie.")
             }
+            Reason::NobodyCanAcquire => {
+                tr!(self, "No client can take another lock. Release one first.")
+            }
+            Reason::NothingHeld => tr!(self, "Take a lock first."),
+            Reason::NothingShared => tr!(self, "Take a shared lock first."),
+            Reason::ProcessorsBusy => tr!(self, "Every cache is waiting, paused or down."),
+            Reason::NoCopy => tr!(self, "Read or write the line first."),
             Reason::NoDisk => tr!(self, "This node has no disk."),
             Reason::NothingWaits => {
                 tr!(self, "No message waits. Fire a timer, or tap a node for its menu.")
@@ -52,7 +59,7 @@ impl Language {
                  branch."
             ),
             Reason::ClientsBusy => {
-                tr!(self, "No client is free. Play on until one has its answer.")
+                tr!(self, "All clients are busy. Play on until one has its answer or gives up.")
             }
             Reason::SelectServer => {
                 tr!(self, "Select a server first.")
@@ -66,6 +73,14 @@ impl Language {
             Reason::IsPaused => {
                 tr!(self, "This node is paused: resume it.")
             }
+            Reason::NoProducer => tr!(self, "No producer is running."),
+            Reason::NoConsumer => {
+                tr!(self, "No consumer is free. Ack a message, or bring one back.")
+            }
+            Reason::NothingToTake => tr!(self, "No message is ready to be taken. Send one."),
+            Reason::NothingTaken => tr!(self, "No consumer holds a message. Take one first."),
+            Reason::NoSpareNode => tr!(self, "No spare broker is running. Add one in Settings."),
+            Reason::NobodyRuns => tr!(self, "No node that can do this is available."),
             Reason::NoTimer => tr!(self, "No timer is running on this server."),
             Reason::NobodyElse => {
                 tr!(self, "There is no other node.")

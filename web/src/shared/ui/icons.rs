@@ -1,11 +1,9 @@
 //! Icons that several views share.
 
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::view::MessageKind;
 use yew::prelude::*;
 
 use crate::shared::ui::Page;
-use crate::shared::ui::kinds::look;
 
 /// Returns a state's CSS class.
 #[must_use]
@@ -99,31 +97,6 @@ pub(crate) fn state_icon(state: LaneState) -> Html {
     html! {
         <svg class={classes!("mark", state_class(state))} viewBox="-8 -8 16 16" aria-hidden="true">
             { shape }
-        </svg>
-    }
-}
-
-/// Draws a message's shape, centred on the origin. Entries show their count unless it is zero.
-pub(crate) fn message_shape(kind: MessageKind, entries: u64) -> Html {
-    let path = |class: &'static str, shape: &'static str| {
-        html! { <path key={class} {class} d={["M0 0", shape].concat()} /> }
-    };
-    let count = (entries > 0 && kind == MessageKind::Entries)
-        .then(|| html! { <text class="count" y="3.8">{ format!("+{entries}") }</text> });
-    let sign = look(kind).sign.map(|sign| path("sign", sign));
-    let parts = [Some(path("body", look(kind).body)), sign, count];
-    html! { <g>{ for parts.into_iter().flatten() }</g> }
-}
-
-/// Draws a message's shape as an inline icon.
-pub(crate) fn message_icon(kind: MessageKind, entries: u64) -> Html {
-    html! {
-        <svg
-            class={classes!("mark", "message", look(kind).class)}
-            viewBox="-13 -13 26 26"
-            aria-hidden="true"
-        >
-            { message_shape(kind, entries) }
         </svg>
     }
 }

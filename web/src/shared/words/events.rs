@@ -145,7 +145,8 @@ impl Language {
                 let node = name(node);
                 let own = words(operation.lab()).asked(self, node, operation);
                 own.unwrap_or_else(|| {
-                    // Translators: {operation} is an untranslated command, such as "put x 1".
+                    let operation = self.ask_text(operation);
+                    // Translators: {operation} is a command, such as "write x=1".
                     say!(self, "{node} is asked to {operation}.")
                 })
             }
@@ -272,7 +273,7 @@ impl Language {
     pub fn choice_label(self, names: Names, choice: &Choice) -> String {
         match choice {
             Choice::Operate { node, operation } => {
-                let (node, text) = (names.name(*node), operation.to_string());
+                let (node, text) = (names.name(*node), self.ask_text(operation));
                 let first = text.split(';').next().unwrap_or_default();
                 let own = words(operation.lab()).asked_briefly(self, node, operation);
                 own.unwrap_or_else(|| format!("{node} {first}"))

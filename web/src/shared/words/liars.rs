@@ -113,9 +113,9 @@ impl Language {
             Edit::OtherRequest => tr!(self, "another request"),
             Edit::OffByOne => tr!(self, "number off by one"),
             Edit::WrongResult => tr!(self, "wrong result"),
-            Edit::DamagedCertificate => tr!(self, "damaged certificate"),
+            Edit::DamagedCertificate => tr!(self, "forged certificate"),
             Edit::Replay => tr!(self, "old statement"),
-            Edit::Censor => tr!(self, "censored client"),
+            Edit::Censor => tr!(self, "censors a client"),
         }
     }
 }

@@ -2,11 +2,13 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Lab;
+use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::machine::Machine;
 use lockstep_core::lab::view::{
     MessageKind, OperationView, OutcomeView, RoleView, message_kind, message_kind_name,
 };
 use lockstep_core::raft::message::Message;
+use lockstep_core::raft::store::Operation;
 
 use crate::shared::words::{Language, say, text, tr, words};
 
@@ -215,10 +217,27 @@ impl Language {
         })
     }
 
+    /// Names an operation on the store in the words of its key: "write x=1".
+    pub(crate) fn store_operation(self, operation: &Operation) -> String {
+        match operation {
+            Operation::Put(key, value) => say!(self, "write {key}={value}"),
+            Operation::Get(key) => say!(self, "read {key}"),
+            other => other.to_string(),
+        }
+    }
+
+    /// Names a request. Except for a write or a read of the store, that is its text in a file.
+    pub(crate) fn ask_text(self, ask: &Ask) -> String {
+        match ask {
+            Ask::Store(operation) => self.store_operation(operation),
+            other => other.to_string(),
+        }
+    }
+
     /// Says which answer a client has received.
     pub(crate) fn answer_received(self, answered: &OperationView) -> String {
         let (client, answer) = (answered.client, self.outcome(answered));
-        let operation = &answered.operation;
+        let operation = self.store_operation(&answered.operation);
         say!(self, "{client} accepts the answer to “{operation}”: {answer}.")
     }
 

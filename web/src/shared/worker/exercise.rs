@@ -1,5 +1,7 @@
 //! Proposes goal lines for a lecturer's draft, and runs its trial, in the web worker.
 
+use std::collections::BTreeSet;
+
 use lockstep_core::exercise::proposal::propose_goal;
 use lockstep_core::exercise::trial::{Flaw, MAX_TRIAL_STEPS, Report};
 use lockstep_core::exercise::{Assignment, Attempt};
@@ -34,7 +36,7 @@ impl Job {
 /// Does the job with this name. Returns `None` if there is none, or a trial has no exercise.
 pub(super) fn answer(job: &str, solved: &Scenario, give: &mut dyn FnMut(Piece)) -> Option<String> {
     match [Job::Goal, Job::Trial].into_iter().find(|known| known.name() == job)? {
-        Job::Goal => Some(pack(&propose_goal(solved).ok())),
+        Job::Goal => Some(pack(&propose_goal(solved).ok().map(one_for_each_idea))),
         Job::Trial => {
             let (assignment, moves) =
                 (Assignment::new(solved).ok()?, Attempt::claimed(solved).moves);
@@ -43,5 +45,29 @@ pub(super) fn answer(job: &str, solved: &Scenario, give: &mut dyn FnMut(Piece)) 
             let tried: Tried = trial.map(|it| (it.assignment.handout().encode(), it.report));
             Some(pack(&tried))
         }
+    }
+}
+
+/// Keeps only the first of the goal lines that say of the same server that it leads.
+fn one_for_each_idea(mut lines: Vec<String>) -> Vec<String> {
+    let mut leaders = BTreeSet::new();
+    lines.retain(|line| match line.split(' ').collect::<Vec<_>>()[..] {
+        ["leader" | "leaders", "is", who, ..] | ["role", who, "is", "leader", ..] => {
+            leaders.insert(who.to_owned())
+        }
+        _ => true,
+    });
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_winner_is_proposed_once() {
+        let kept = ["role n2 is leader", "leader is nobody at any time", "leader 2 times"];
+        let lines = kept.into_iter().chain(["leader is n2", "leaders is n2"]);
+        assert_eq!(one_for_each_idea(lines.map(str::to_owned).collect()), kept);
     }
 }

@@ -25,7 +25,7 @@ pub(crate) type Offers<'a> = &'a dyn Fn(NodeId, Purpose) -> Option<Offer>;
 
 /// The content of a slot or a button.
 #[derive(Clone, Debug)]
-pub(super) enum Item<'a> {
+pub(super) enum Content<'a> {
     Message(&'a Waiting),
     Timer(Alarm),
     Move(NodeId, Offer),
@@ -34,7 +34,7 @@ pub(super) enum Item<'a> {
     More(usize, Unfolded),
 }
 
-impl Item<'_> {
+impl Content<'_> {
     /// Returns the node at which it waits.
     pub(super) const fn node(&self) -> Option<NodeId> {
         match self {
@@ -48,7 +48,7 @@ impl Item<'_> {
 /// An item with its place.
 #[derive(Clone, Debug)]
 pub(super) struct Placed<'a> {
-    pub(super) item: Item<'a>,
+    pub(super) item: Content<'a>,
     pub(super) area: Area,
     /// The inbox whose slot it takes, if any.
     pub(super) inbox: Option<&'a Inbox>,
@@ -76,7 +76,7 @@ impl Placed<'_> {
 pub(super) struct Contents<'a> {
     pub(super) placed: Vec<Placed<'a>>,
     /// The items that only a list shows, each with the node of that list.
-    pub(super) folded: Vec<(Option<NodeId>, Item<'a>)>,
+    pub(super) folded: Vec<(Option<NodeId>, Content<'a>)>,
     places: &'a Inboxes,
     queue: &'a Queue,
 }
@@ -92,7 +92,7 @@ impl<'a> Contents<'a> {
         let homeless = queue.waiting.iter().rev();
         let homeless =
             homeless.filter(|it| inbox_of(places, it.message.id, it.message.kind).is_none());
-        contents.folded.extend(homeless.map(|it| (None, Item::Message(it))));
+        contents.folded.extend(homeless.map(|it| (None, Content::Message(it))));
         let hidden = contents.folded.iter().filter(|(list, _)| list.is_none()).count();
         contents.put_more(None, hidden, places.rest);
         contents
@@ -103,10 +103,10 @@ impl<'a> Contents<'a> {
         for button in self.places.buttons.iter().filter(|button| button.node == node) {
             let item = match button.purpose {
                 _ if self.placed.iter().any(|it| it.area == button.area) => None,
-                Purpose::Timer => (!timers.is_empty()).then(|| Item::Timer(timers.remove(0))),
-                Purpose::Name => Some(Item::Name(node)),
+                Purpose::Timer => (!timers.is_empty()).then(|| Content::Timer(timers.remove(0))),
+                Purpose::Name => Some(Content::Name(node)),
                 Purpose::More => None,
-                purpose => offers(node, purpose).map(|offer| Item::Move(node, offer)),
+                purpose => offers(node, purpose).map(|offer| Content::Move(node, offer)),
             };
             self.placed.extend(item.map(|item| Placed { item, area: button.area, inbox: None }));
         }
@@ -126,7 +126,7 @@ impl<'a> Contents<'a> {
             }
         }
         hidden += timers.len();
-        self.folded.extend(timers.into_iter().map(|it| (more.map(|_| node), Item::Timer(it))));
+        self.folded.extend(timers.into_iter().map(|it| (more.map(|_| node), Content::Timer(it))));
         if let Some(more) = more {
             self.put_more(Some(node), hidden, more.area);
         }
@@ -150,7 +150,7 @@ impl<'a> Contents<'a> {
         seated.resize(count, None);
         for waiting in queue.waiting.iter().rev().filter(|it| takes(it.message.id, it.message.kind))
         {
-            let item = Item::Message(waiting);
+            let item = Content::Message(waiting);
             match seated.iter().position(|id| *id == Some(waiting.message.id)) {
                 Some(slot) => {
                     let own = inbox_of(places, waiting.message.id, waiting.message.kind);
@@ -164,9 +164,9 @@ impl<'a> Contents<'a> {
         let is_shown = timers.len() <= free && self.folded.len() == folded_before;
         for (nth, timer) in timers.into_iter().enumerate() {
             if is_shown {
-                self.put(Item::Timer(timer), inbox, count - 1 - nth);
+                self.put(Content::Timer(timer), inbox, count - 1 - nth);
             } else {
-                self.folded.push((Some(inbox.node), Item::Timer(timer)));
+                self.folded.push((Some(inbox.node), Content::Timer(timer)));
             }
         }
         let hidden = self.folded.len() - folded_before;
@@ -195,13 +195,13 @@ impl<'a> Contents<'a> {
         }
     }
 
-    fn put(&mut self, item: Item<'a>, inbox: &'a Inbox, slot: usize) {
+    fn put(&mut self, item: Content<'a>, inbox: &'a Inbox, slot: usize) {
         self.placed.push(Placed { item, area: inbox.slots[slot], inbox: Some(inbox) });
     }
 
     fn put_more(&mut self, node: Option<NodeId>, hidden: usize, area: Area) {
         if hidden > 0 {
-            let item = Item::More(hidden, Unfolded { node, page: 0 });
+            let item = Content::More(hidden, Unfolded { node, page: 0 });
             self.placed.push(Placed { item, area, inbox: None });
         }
     }

@@ -3,6 +3,8 @@
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
+use crate::shared::picture::{Handlers, Item, group, list, title};
+
 /// The id of the button that takes the focus after a key has made a move or opened a list.
 pub(crate) const NEXT: &str = "next-tap";
 
@@ -22,8 +24,8 @@ impl Control {
         Self { name, title: None, press, is_next: false }
     }
 
-    pub(super) fn draw(self, class: &'static str, face: Html) -> Html {
-        let onclick = self.press.as_ref().map(|press| {
+    pub(super) fn draw(self, class: &'static str, face: Vec<Item>) -> Item {
+        let click = self.press.as_ref().map(|press| {
             #[cfg(test)]
             crate::shared::ui::offered::values(press, [false]);
             press.reform(|event: MouseEvent| {
@@ -37,7 +39,7 @@ impl Control {
                 event.detail() == 0
             })
         });
-        let onkeydown = self.press.clone().map(|press| {
+        let key = self.press.clone().map(|press| {
             Callback::from(move |event: KeyboardEvent| {
                 if matches!(event.key().as_str(), "Enter" | " ") {
                     event.prevent_default();
@@ -45,23 +47,15 @@ impl Control {
                 }
             })
         });
+        let tooltip = title(self.title.unwrap_or_else(|| self.name.clone()));
+        let button = group(class, face)
+            .on(Handlers { click, key, ..Handlers::default() })
+            .with("role", "button")
+            .named(self.name)
+            .with_some("id", self.is_next.then_some(NEXT))
+            .with_some("tabindex", self.press.is_some().then_some("0"))
+            .with_some("aria-disabled", self.press.is_none().then_some("true"));
         // The tooltip stands outside the button, whose text has to be a part of its name.
-        html! {
-            <g role="none">
-                <title>{ self.title.unwrap_or_else(|| self.name.clone()) }</title>
-                <g
-                    id={self.is_next.then_some(NEXT)}
-                    {class}
-                    role="button"
-                    tabindex={self.press.is_some().then_some("0")}
-                    aria-label={self.name}
-                    aria-disabled={self.press.is_none().then_some("true")}
-                    {onclick}
-                    {onkeydown}
-                >
-                    { face }
-                </g>
-            </g>
-        }
+        list([tooltip, button]).with("role", "none")
     }
 }

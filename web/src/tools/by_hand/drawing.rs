@@ -10,17 +10,19 @@ use yew::prelude::*;
 use crate::player::interventions::condition;
 use crate::shared::geometry::inbox::{Direction, Inboxes, Label};
 use crate::shared::geometry::{Area, Point};
-use crate::shared::picture::translate;
+use crate::shared::picture::{
+    Font, Handlers, Item, Role, group, list, path, rect, text, translate,
+};
 use crate::shared::run::{self, Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::ui::kinds::look;
 use crate::shared::words::events::called;
 use crate::shared::words::number::tenths;
 use crate::shared::words::{say, tr};
-use crate::tools::by_hand::contents::{Contents, Item, Offers, Placed};
+use crate::tools::by_hand::contents::{Content, Contents, Offers, Placed};
 use crate::tools::by_hand::control::Control;
 use crate::tools::by_hand::queue::{Queue, Waiting};
-use crate::tools::by_hand::shapes::{self, CROSS, PULSE, STOPWATCH, Tag, rectangle};
+use crate::tools::by_hand::shapes::{self, CROSS, PULSE, STOPWATCH, Tag};
 use crate::tools::by_hand::timers::Alarm;
 use crate::tools::by_hand::unfolded::List;
 use crate::tools::by_hand::{Action, ByHand, Layers, label, margin, words};
@@ -54,46 +56,41 @@ impl Drawing<'_> {
             &unread
         };
         let mut contents = Contents::of(run, places, queue, self.offers);
-        let list =
+        let open =
             state.unfolded.and_then(|it| List::open(&mut contents, it, frame, places.text_size));
-        let next = self.next(list.as_ref().map_or(&contents.placed, |list| &list.cells));
-        let items = |placed: &[Placed<'_>]| -> Html {
-            placed.iter().map(|it| self.item(it, next == Some(it.area))).collect()
+        let next = self.next(open.as_ref().map_or(&contents.placed, |list| &list.cells));
+        let items = |placed: &[Placed<'_>]| {
+            list(placed.iter().map(|it| self.item(it, next == Some(it.area))))
         };
         let wires = contents.placed.iter().filter_map(|it| self.wire(it));
         let picture = Area::new(0.0, 0.0, run.scene.layout.width, run.scene.layout.height);
-        Layers {
-            bounds: frame,
-            below: html! {
-                <>
-                    if frame != picture {
-                        { rectangle("picture-box", picture, 0.0) }
-                    }
-                    <path class="inbox-leads" d={margin::leads(&run.scene.layout, places, queue)} />
-                    <path class="inbox-wires" d={wires.collect::<String>()} />
-                </>
-            },
-            above: html! {
-                <g
-                    class="inboxes"
-                    role="group"
-                    aria-label={tr!(self.page.language, "Waiting at each node")}
-                    font-size={tenths(places.text_size + 0.05)}
-                >
-                    <g>{ items(&contents.placed) }</g>
-                    { for list.as_ref().map(|list| self.list(list, items(&list.cells))) }
-                </g>
-            },
-        }
+        let below = list([
+            (frame != picture).then(|| rect("picture-box", picture, 0.0).role(Role::Hollow)).into(),
+            path("inbox-leads", margin::leads(&run.scene.layout, places, queue)),
+            path("inbox-wires", wires.collect::<String>()),
+        ]);
+        let open = open.as_ref().map(|open| self.list(open, items(&open.cells)));
+        let above = group("inboxes", [items(&contents.placed), open.into()])
+            .with("role", "group")
+            .named(tr!(self.page.language, "Waiting at each node"))
+            // The style sheet gives the widths of outlines in ems.
+            .with("font-size", tenths(places.text_size));
+        Layers { bounds: frame, below, above }
+    }
+
+    /// Returns the font. Its size is rounded up to the tenths in which it is drawn.
+    fn font(self, is_bold: bool) -> Font {
+        Font { is_bold, ..Font::PLAIN.sized((self.places.text_size * 10.0).ceil() / 10.0) }
     }
 
     /// Returns the place of the item that takes the focus: the next message from the receiver of
     /// the last one on, or else the first message, or else the first button.
     fn next(self, placed: &[Placed<'_>]) -> Option<Area> {
         let ready =
-            || placed.iter().filter(|it| matches!(it.item, Item::Message(it) if !it.is_behind));
+            || placed.iter().filter(|it| matches!(it.item, Content::Message(it) if !it.is_behind));
         let receiver = self.state.tapped.map(|id| id.to);
-        let button = || placed.iter().find(|it| matches!(it.item, Item::Timer(_) | Item::Move(..)));
+        let button =
+            || placed.iter().find(|it| matches!(it.item, Content::Timer(_) | Content::Move(..)));
         let message = ready().find(|it| it.item.node() >= receiver).or_else(|| ready().next());
         message.or_else(button).map(|it| it.area)
     }
@@ -102,33 +99,32 @@ impl Drawing<'_> {
         called(self.run.session.names().name(node))
     }
 
-    fn list(self, list: &List<'_>, cells: Html) -> Html {
+    fn list(self, list: &List<'_>, cells: Item) -> Item {
         let (language, em, head) = (self.page.language, self.places.text_size, list.head);
         let title = match list.unfolded.node.map(|node| self.name(node)) {
             Some(node) => say!(language, "Waiting at {node}"),
             None => say!(language, "Waiting at other nodes"),
         };
         let area = Area { left: head.left + head.width - head.height, width: head.height, ..head };
-        let face = shapes::button(area, em, Some(CROSS), "");
+        let face = shapes::button(area, self.font(false), Some(CROSS), "");
         let close = Control::new(say!(language, "Close"), Some(self.page.on(Action::Unfold(None))));
-        html! {
-            <g class="inbox-list" role="group" aria-label={title.clone()}>
-                { rectangle("list-sheet", list.area, 0.6 * em) }
-                <text x={tenths(head.left + 0.3 * em)} y={tenths(head.centre().y + 0.36 * em)}>
-                    { title }
-                </text>
-                <g transform={translate(origin(area))}>{ close.draw("node-button", face) }</g>
-                <g>{ cells }</g>
-            </g>
-        }
+        let at = Point::new(head.left + 0.3 * em, head.centre().y);
+        let parts = [
+            rect("list-sheet", list.area, 0.6 * em).role(Role::Replacement),
+            text("", at, self.font(true).start(), &title),
+            close.draw("node-button", face).at(origin(area)),
+            cells,
+        ];
+        group("inbox-list", parts).with("role", "group").named(title)
     }
 
-    fn item(self, placed: &Placed<'_>, is_next: bool) -> Html {
+    fn item(self, placed: &Placed<'_>, is_next: bool) -> Item {
         let (language, area) = (self.page.language, self.trimmed(placed));
-        let face = |icon, text: &str| shapes::button(area, self.places.text_size, icon, text);
+        let font = self.font(matches!(placed.item, Content::Name(_) | Content::More(..)));
+        let face = |icon, text: &str| shapes::button(area, font, icon, text);
         let (class, control, face) = match &placed.item {
-            Item::Message(waiting) => return self.message(placed, waiting, is_next),
-            Item::Timer(alarm) => {
+            Content::Message(waiting) => return self.message(placed, waiting, is_next),
+            Content::Timer(alarm) => {
                 let name =
                     words::alarm_name(language, self.run.session.names().name(alarm.node), *alarm);
                 let control = Control::new(name, self.making(vec![alarm.choice()], self.may_tap));
@@ -138,14 +134,14 @@ impl Drawing<'_> {
                     face(Some(icon(*alarm)), &words::alarm(language, *alarm)),
                 )
             }
-            Item::Move(node, offer) => {
+            Content::Move(node, offer) => {
                 let name = language.with_label(&offer.label, &self.name(*node));
                 let control = Control::new(name, self.making(offer.choices.clone(), self.may_tap));
                 let is_harmful = matches!(offer.choices[..], [Choice::Crash(_)]);
                 let class = if is_harmful { "node-button harmful" } else { "node-button" };
                 (class, control, face(None, &offer.label))
             }
-            Item::Name(node) => {
+            Content::Name(node) => {
                 let (name, touch) = (self.name(*node), run::Action::Touch(*node));
                 let control =
                     Control::new(say!(language, "{name}: menu"), Some(self.page.act(touch)));
@@ -153,24 +149,23 @@ impl Drawing<'_> {
                 let class = if is_up { "inbox-name" } else { "inbox-name off" };
                 (class, control, face(None, &name.to_string()))
             }
-            Item::More(hidden, list) => {
+            Content::More(hidden, list) => {
                 let name = words::more_name(language, *hidden, list.node.map(|it| self.name(it)));
                 let control = Control::new(name, Some(self.page.on(Action::Unfold(Some(*list)))));
                 ("node-button more", control, face(None, &format!("+{hidden}")))
             }
         };
-        let at = translate(origin(area));
         let button = Control { is_next, ..control }.draw(class, face);
-        html! { <g key={at.clone()} transform={at}>{ button }</g> }
+        button.key(translate(origin(area))).at(origin(area))
     }
 
     /// Returns an item's area. A timer in a slot takes only the width of its text.
     fn trimmed(self, placed: &Placed<'_>) -> Area {
-        let (Item::Timer(alarm), Some(inbox)) = (&placed.item, placed.inbox) else {
+        let (Content::Timer(alarm), Some(inbox)) = (&placed.item, placed.inbox) else {
             return placed.area;
         };
         let (area, text) = (placed.area, words::alarm(self.page.language, *alarm));
-        let needed = (label::width(&text) + 2.8) * self.places.text_size;
+        let needed = self.font(false).width(&text) + 2.8 * self.places.text_size;
         let width = needed.max(2.1 * area.height).min(area.width);
         let is_right = inbox.points == Direction::Right;
         Area { left: area.left + if is_right { area.width - width } else { 0.0 }, width, ..area }
@@ -188,12 +183,12 @@ impl Drawing<'_> {
     }
 
     fn wire(self, placed: &Placed<'_>) -> Option<String> {
-        let Item::Message(waiting) = placed.item else { return None };
+        let Content::Message(waiting) = placed.item else { return None };
         let to = placed.inbox?.wire_to.filter(|_| placed.is_in_front(self.places.text_size))?;
         self.tag(placed, waiting).wire(origin(placed.area), to)
     }
 
-    fn message(self, placed: &Placed<'_>, waiting: &Waiting, is_next: bool) -> Html {
+    fn message(self, placed: &Placed<'_>, waiting: &Waiting, is_next: bool) -> Item {
         let (page, message, tag) = (self.page, &waiting.message, self.tag(placed, waiting));
         let (id, (text, label)) = (message.id, (self.texts)(message));
         let (from, to) = (called(message.from), called(message.to));
@@ -205,7 +200,9 @@ impl Drawing<'_> {
             _ => format!("{from}: "),
         };
         let [deliver, drop] = words::message_names(page.language, &text, message);
-        let (face, shown) = tag.face(message.kind, &prefix, &label);
+        let spans =
+            label::fit(&label, &prefix, self.font(!waiting.is_behind).start(), tag.room().width);
+        let shown: String = spans.iter().map(|(_, _, words)| words.as_str()).collect();
         // A user who speaks to the browser names a button by its text.
         let is_named = deliver.contains(&format!(" {shown} "));
         let deliver = if is_named { deliver } else { page.language.with_label(&deliver, &shown) };
@@ -216,32 +213,21 @@ impl Drawing<'_> {
             ..Control::new(deliver, self.making(vec![Choice::Deliver(id)], may_tap))
         };
         let drop = Control::new(drop, self.making(vec![Choice::Lose(id)], may_tap));
-        let body = html! {
-            <>
-                { rectangle("tap-area", tag.body(), 0.35 * tag.em) }
-                { face }
-            </>
-        };
         let is_selected = self.run.selection == Some(Selection::Message(id));
         let state =
             classes!(waiting.is_behind.then_some("behind"), is_selected.then_some("selected"));
-        html! {
-            <g
-                key={message.name.to_string()}
-                class={classes!("waiting", "glides", look(message.kind).class, state)}
-                transform={translate(origin(placed.area))}
-                data-message={message.name.to_string()}
-                onpointerover={page.act::<PointerEvent>(run::Action::Light(Some(id)))}
-                onpointerout={page.act::<PointerEvent>(run::Action::Light(None))}
-                oncontextmenu={self.menu(id)}
-            >
-                <path class="outline" d={tag.outline()} />
-                { deliver.draw("deliver", body) }
-                if tag.has_cross {
-                    { drop.draw("drop screen-only", tag.cross_face()) }
-                }
-            </g>
-        }
+        let parts = [
+            path("outline", tag.outline()).filling(tag.body().union(tag.cross())).role(Role::Sign),
+            deliver.draw("deliver", tag.face(message.kind, &spans)),
+            tag.has_cross.then(|| drop.draw("drop screen-only", tag.cross_face())).into(),
+        ];
+        let [over, out] =
+            [Some(id), None].map(|lit| Some(page.act::<PointerEvent>(run::Action::Light(lit))));
+        group(classes!("waiting", "glides", look(message.kind).class, state), parts)
+            .key(message.name.to_string())
+            .at(origin(placed.area))
+            .with("data-message", message.name.to_string())
+            .on(Handlers { over, out, menu: Some(self.menu(id)), ..Handlers::default() })
     }
 
     fn menu(self, id: MessageId) -> Callback<MouseEvent> {

@@ -1,4 +1,4 @@
-//! Fits a message's label into its slot. Words go before numbers do, and nothing is cut.
+//! Fits a message's label into its slot. Bold type goes first, then words, and never a number.
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::view::{MessageKind, MessageView};
@@ -6,11 +6,6 @@ use lockstep_core::lab::view::{MessageKind, MessageView};
 use crate::shared::geometry::Font;
 use crate::shared::geometry::inbox::Label;
 use crate::shared::words::{Language, tr};
-
-/// The width of the icon of a message's kind, with its gap, in text sizes.
-pub(super) const ICON: f64 = 1.3;
-/// The factor by which a label is squeezed before it loses a word.
-const MAX_SQUEEZE: f64 = 1.15;
 
 /// Returns the text of a message: `own`, its lab's, or else its kind with its entries and term.
 pub(crate) fn text(
@@ -39,43 +34,34 @@ pub(crate) fn plain(language: Language, message: &MessageView, text: &str) -> La
     Label { bold: text.to_owned(), plain: String::new(), short: short.unwrap_or_default() }
 }
 
-/// Measures a plain text, in text sizes.
-pub(super) fn width(text: &str) -> f64 {
-    Font::PLAIN.sized(1.0).width(text)
+/// A part of a label: its class, its font and its words.
+pub(super) type Span = (&'static str, Font, String);
+
+/// Measures spans that follow each other.
+pub(super) fn width(spans: &[Span]) -> f64 {
+    spans.iter().map(|(_, font, words)| font.width(words)).sum()
 }
 
-/// Measures a bold text, in text sizes.
-pub(super) fn bold_width(text: &str) -> f64 {
-    Font::BOLD.sized(1.0).width(text)
-}
-
-/// The form of a label that fits its room.
-#[derive(Debug, PartialEq)]
-pub(super) struct Fitted {
-    pub(super) has_icon: bool,
-    pub(super) bold: String,
-    pub(super) plain: String,
-    /// The width to which the text is squeezed, in text sizes, if it is wider than its room.
-    pub(super) length: Option<f64>,
-}
-
-/// Returns the longest form of a label that fits into `room` text sizes, behind `prefix`.
-pub(super) fn fit(label: &Label, prefix: &str, room: f64) -> Fitted {
-    let mut plain =
-        if label.plain.is_empty() { String::new() } else { format!(" {}", label.plain) };
-    let mut bold = label.bold.clone();
-    let mut short =
-        Some(label.short.clone()).filter(|it| !it.is_empty() && *it != bold.clone() + &plain);
+/// Returns the longest form of a label that fits into `room` behind its `sender`, who is left out
+/// if none does. `strong` is the font of the label's first part.
+pub(super) fn fit(label: &Label, sender: &str, strong: Font, room: f64) -> Vec<Span> {
+    let plain = Font { is_bold: false, ..strong };
+    let gap = if label.plain.is_empty() { "" } else { " " };
+    let (mut first, mut rest) = (label.bold.clone() + gap, label.plain.clone());
+    let mut short = Some(label.short.clone()).filter(|it| !it.is_empty());
     loop {
-        let needed = width(prefix) + bold_width(&bold) + width(&plain);
-        let next = short.take().or_else(|| without_a_word(&(bold.clone() + &plain)));
-        match next.filter(|_| needed > room * MAX_SQUEEZE) {
-            Some(next) => (bold, plain) = (next, String::new()),
-            None => {
-                let has_icon = needed + ICON <= room;
-                let length = (needed > room).then_some(room);
-                return Fitted { has_icon, bold, plain, length };
+        for font in [strong, plain] {
+            let spans = [("sender", plain, sender), ("", font, &*first), ("", plain, &*rest)];
+            let spans = spans.map(|(class, font, words)| (class, font, words.to_owned()));
+            if width(&spans) <= room {
+                return spans.into_iter().filter(|span| !span.2.is_empty()).collect();
             }
+        }
+        let whole = first + &rest;
+        match short.take().or_else(|| without_a_word(&whole)) {
+            Some(next) => (first, rest) = (next, String::new()),
+            None if sender.is_empty() => return vec![("", plain, whole)],
+            None => return fit(label, "", strong, room),
         }
     }
 }

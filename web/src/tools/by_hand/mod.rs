@@ -22,9 +22,9 @@ pub mod words;
 use lockstep_core::lab::Choice;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
-use yew::Html;
 
 use crate::shared::geometry::Area;
+use crate::shared::picture::Item;
 use crate::shared::run::{Reason, Run};
 use crate::tools::by_hand::margin::{Circumstances, Margin};
 use crate::tools::by_hand::queue::Queue;
@@ -65,9 +65,9 @@ pub struct Layers {
     /// The stage's view box, which includes the margin.
     pub(crate) bounds: Area,
     /// The lines, which lie below the nodes.
-    pub(crate) below: Html,
+    pub(crate) below: Item,
     /// The messages and buttons.
-    pub(crate) above: Html,
+    pub(crate) above: Item,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

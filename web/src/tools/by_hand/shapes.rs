@@ -2,15 +2,14 @@
 //! its upper left corner, and `em` is the text size.
 
 use lockstep_core::lab::view::MessageKind;
-use yew::prelude::*;
 
-use crate::shared::geometry::inbox::{Direction, Label};
+use crate::shared::geometry::inbox::Direction;
 use crate::shared::geometry::{Area, Point};
-use crate::shared::picture::translate;
-use crate::shared::ui::icons::message_shape;
+use crate::shared::picture::emblems::emblem;
+use crate::shared::picture::{Font, Item, Role, group, list, paragraph, path, rect, text};
 use crate::shared::ui::kinds::look;
 use crate::shared::words::number::tenths;
-use crate::tools::by_hand::label::{self, Fitted, ICON};
+use crate::tools::by_hand::label::{self, Span};
 
 /// A stopwatch, in a box of 20 × 20 round the origin.
 pub(super) const STOPWATCH: &str = "M-2.5-8.5h5M0-2.5v4M0-5.5a7 7 0 1 0 .01 0";
@@ -21,6 +20,8 @@ pub(super) const CROSS: &str = "M-5-5 5 5M5-5-5 5";
 
 /// The length of a tip to the left or right, in text sizes.
 const TIP: f64 = 0.7;
+/// The width of the icon of a message's kind, with its gap, in text sizes.
+const ICON: f64 = 1.3;
 
 /// The outline of a message.
 #[derive(Clone, Copy, Debug)]
@@ -95,53 +96,40 @@ impl Tag {
         path + "z"
     }
 
-    /// Draws the icon of the message's kind, `prefix` and as much of the label as fits.
-    /// Also returns the text that it shows.
-    pub(super) fn face(self, kind: MessageKind, prefix: &str, label: &Label) -> (Html, String) {
-        let (body, em) = (self.body(), self.em);
-        let inset = |side| if self.points == Some(side) { 0.65 } else { 0.35 };
-        let room = body.width / em - inset(Direction::Left) - inset(Direction::Right);
-        let Fitted { has_icon, bold, plain, length } = label::fit(label, prefix, room);
-        let (left, middle) = (body.left + inset(Direction::Left) * em, self.height / 2.0);
-        let length = length.map(|length| tenths(length * em));
-        let text = [prefix, &bold, &plain].concat();
-        let face = html! {
-            <>
-                if has_icon {
-                    <g
-                        class={classes!("message", look(kind).class)}
-                        transform={placed(Point::new(left + 0.52 * em, middle), em)}
-                    >
-                        { message_shape(kind, 0) }
-                    </g>
-                }
-                <text
-                    x={tenths(left + if has_icon { ICON * em } else { 0.0 })}
-                    y={tenths(middle + 0.36 * em)}
-                    lengthAdjust={length.is_some().then_some("spacingAndGlyphs")}
-                    textLength={length}
-                >
-                    <tspan class="sender">{ prefix }</tspan>
-                    <tspan class="strong">{ bold }</tspan>
-                    { plain }
-                </text>
-            </>
-        };
-        (face, text)
+    /// Returns the room for the icon and the label.
+    pub(super) fn room(self) -> Area {
+        let inset = |side| self.em * if self.points == Some(side) { 0.6 } else { 0.25 };
+        let (body, left, right) = (self.body(), inset(Direction::Left), inset(Direction::Right));
+        Area { left: body.left + left, width: body.width - left - right, ..body }
+    }
+
+    /// Draws a label, behind the icon of the message's kind if that fits too.
+    pub(super) fn face(self, kind: MessageKind, spans: &[Span]) -> Vec<Item> {
+        let (room, em) = (self.room(), self.em);
+        let mut at = Point::new(room.left, self.height / 2.0);
+        let mut face = vec![rect("tap-area", self.body(), 0.35 * em).role(Role::Hollow)];
+        if label::width(spans) + ICON * em <= room.width {
+            let icon = scaled(emblem(kind, 0), at.shifted(0.55 * em, 0.0), em);
+            face.push(group("message", [icon]).class(look(kind).class));
+            at.x += ICON * em;
+        }
+        for (class, font, words) in spans {
+            face.push(text(*class, at, *font, words.trim_end()));
+            at.x += font.width(words);
+        }
+        face
     }
 
     /// Draws the cross, and the line that parts it from the label.
-    pub(super) fn cross_face(self) -> Html {
+    pub(super) fn cross_face(self) -> Vec<Item> {
         let cross = self.cross();
         let x = if cross.left > 0.0 { cross.left } else { cross.width };
         let line = format!("M{}v{}", pair(x, 0.22 * self.height), tenths(0.56 * self.height));
-        html! {
-            <>
-                { rectangle("tap-area", cross, 0.35 * self.em) }
-                <path class="parting" d={line} />
-                { icon(CROSS, cross.centre(), self.em) }
-            </>
-        }
+        vec![
+            rect("tap-area", cross, 0.35 * self.em).role(Role::Hollow),
+            path("parting", line),
+            scaled(path("glyph", CROSS), cross.centre(), self.em),
+        ]
     }
 
     /// Returns the path of an arrow from the tip to `to`, or `None` if that is too near.
@@ -164,47 +152,24 @@ impl Tag {
 }
 
 /// Draws a round button. It drops its icon if both do not fit, and its text if that does not.
-pub(super) fn button(size: Area, em: f64, path: Option<&'static str>, text: &str) -> Html {
-    let (area, centre) =
-        (Area { left: 0.0, top: 0.0, ..size }, Point::new(size.width / 2.0, size.height / 2.0));
-    let (needed, room) = (label::width(text) * em, size.width - 0.7 * em);
-    let has_text = path.is_none() || size.width >= 2.0 * size.height && needed <= 1.2 * room;
-    let path = path.filter(|_| !has_text || needed + 1.6 * em <= room);
-    let shift = if has_text && path.is_some() { 0.75 * em } else { 0.0 };
-    let icon_x = if has_text { centre.x - needed / 2.0 - 0.2 * em } else { centre.x };
-    let length = (needed > room).then(|| tenths(room));
+pub(super) fn button(size: Area, font: Font, icon: Option<&'static str>, words: &str) -> Vec<Item> {
+    let (area, em) = (Area { left: 0.0, top: 0.0, ..size }, font.size);
+    let (needed, room) = (font.width(words), area.inset(0.15 * em, 0.0));
+    let has_text = icon.is_none() || size.width >= 2.0 * size.height && needed <= room.width;
+    let icon = icon.filter(|_| !has_text || needed + 2.0 * em <= room.width);
+    let room = room.shifted(if icon.is_some() { 0.75 * em } else { 0.0 }, 0.0);
+    let at = area.centre().shifted(if has_text { -needed / 2.0 - 0.2 * em } else { 0.0 }, 0.0);
     let radius = (size.height / 2.0).min(if has_text { em } else { size.width });
-    html! {
-        <>
-            { rectangle("button-face", area, radius) }
-            { for path.map(|path| icon(path, Point::new(icon_x, centre.y), 1.1 * em)) }
-            if has_text {
-                <text
-                    x={tenths(centre.x + shift)}
-                    y={tenths(centre.y + 0.36 * em)}
-                    lengthAdjust={length.is_some().then_some("spacingAndGlyphs")}
-                    textLength={length}
-                >
-                    { text }
-                </text>
-            }
-        </>
-    }
+    vec![
+        rect("button-face", area, radius).role(Role::Sign),
+        icon.map(|icon| scaled(path("glyph", icon), at, 1.1 * em)).into(),
+        has_text.then(|| paragraph("", room, font, &[words])).into(),
+    ]
 }
 
-pub(super) fn rectangle(class: &'static str, area: Area, radius: f64) -> Html {
-    let [x, y, width, height, rx] =
-        [area.left, area.top, area.width, area.height, radius].map(tenths);
-    html! { <rect {class} {x} {y} {width} {height} {rx} /> }
-}
-
-fn icon(path: &'static str, centre: Point, size: f64) -> Html {
-    html! { <path class="glyph" d={path} transform={placed(centre, size)} /> }
-}
-
-/// Returns the transform that gives a shape of 20 × 20 this centre and size.
-fn placed(centre: Point, size: f64) -> String {
-    format!("{}scale({}e-1)", translate(centre), tenths(size / 2.0))
+/// Gives a shape of 20 × 20 this centre and size.
+fn scaled(shape: Item, centre: Point, size: f64) -> Item {
+    list([shape.with("transform", format!("scale({}e-1)", tenths(size / 2.0)))]).at(centre)
 }
 
 pub(super) fn pair(x: f64, y: f64) -> String {

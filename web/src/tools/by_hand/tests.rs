@@ -5,7 +5,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 
-use super::contents::{Contents, Item};
+use super::contents::{Content, Contents};
 use super::label::fit;
 use super::timers::alarms;
 use super::unfolded::List;
@@ -17,7 +17,7 @@ use crate::app::view::by_hand::reserved;
 use crate::app::view::rendered::Rendered;
 use crate::shared::geometry::area::assert_apart;
 use crate::shared::geometry::inbox::{Inboxes, Label};
-use crate::shared::geometry::{Area, Form};
+use crate::shared::geometry::{Area, Font, Form};
 use crate::shared::run::{self, Play, Reason};
 use crate::tools::moves;
 
@@ -31,6 +31,10 @@ fn send(model: &mut Model, action: Action) {
 fn by_hand(lab: Lab) -> Model {
     let mut model = page();
     act(&mut model, [Any::Open(Open::Lab(lab))]);
+    // Raft opens after its first election.
+    if lab == Lab::Raft {
+        seek(&mut model, 0);
+    }
     send(&mut model, Action::Switch);
     model
 }
@@ -87,8 +91,9 @@ fn filled<'a>(model: &'a Model, places: &'a Inboxes) -> Contents<'a> {
 fn seated(model: &Model) -> Vec<(MessageId, Area)> {
     let (places, _) = places(model);
     let placed = filled(model, &places).placed.into_iter();
-    let seat =
-        |item, area| if let Item::Message(it) = item { Some((it.message.id, area)) } else { None };
+    let seat = |item, area| {
+        if let Content::Message(it) = item { Some((it.message.id, area)) } else { None }
+    };
     placed.filter_map(|it| seat(it.item, it.area)).collect()
 }
 
@@ -138,7 +143,7 @@ fn a_full_inbox_shows_its_newest_messages_and_unfolds_all_on_pages() {
         let list = list.expect("messages are folded");
         assert!(frame.contains(list.head) && list.cells.iter().all(|it| frame.contains(it.area)));
         for cell in list.cells {
-            listed.extend(if let Item::Message(it) = cell.item {
+            listed.extend(if let Content::Message(it) = cell.item {
                 Some(it.message.id.count)
             } else {
                 None
@@ -159,11 +164,16 @@ fn every_lab_offers_each_message_and_timer_once_and_nothing_overlaps() {
             let (places, frame) = places(&model);
             let Contents { placed, folded, .. } = filled(&model, &places);
             let items = || placed.iter().map(|it| &it.item).chain(folded.iter().map(|it| &it.1));
-            let messages = items().filter(|it| matches!(it, Item::Message(_))).count();
+            let messages = items().filter(|it| matches!(it, Content::Message(_))).count();
             assert_eq!(messages, run.session.waiting().len(), "{what}");
             let timers = run.session.names().nodes().flat_map(|it| alarms(run, it.0)).count();
-            assert_eq!(items().filter(|it| matches!(it, Item::Timer(_))).count(), timers, "{what}");
-            let counted = items().map(|it| if let Item::More(count, _) = it { *count } else { 0 });
+            assert_eq!(
+                items().filter(|it| matches!(it, Content::Timer(_))).count(),
+                timers,
+                "{what}"
+            );
+            let counted =
+                items().map(|it| if let Content::More(count, _) = it { *count } else { 0 });
             assert_eq!(counted.sum::<usize>(), folded.len(), "{what}");
 
             let picture = Area::new(0.0, 0.0, run.scene.layout.width, run.scene.layout.height);
@@ -203,22 +213,24 @@ fn the_margin_goes_with_the_manual_mode_and_the_stage_draws_no_message_twice() {
 }
 
 #[test]
-fn a_label_loses_its_icon_and_its_words_but_never_its_numbers() {
+fn a_label_loses_its_weight_and_its_words_but_never_its_numbers() {
     let label = |bold: &str, plain: &str, short: &str| Label {
         bold: bold.to_owned(),
         plain: plain.to_owned(),
         short: short.to_owned(),
     };
     let shown = |label: &Label, room| {
-        let fitted = fit(label, "", room);
-        (fitted.bold + &fitted.plain, fitted.has_icon)
+        let spans = fit(label, "", Font::BOLD.sized(1.0), room);
+        (spans.iter().map(|span| span.2.as_str()).collect::<String>(), spans[0].1.is_bold)
     };
     let append = label("append t8,", "after 9/t6", "t8, 9/t6");
     assert_eq!(shown(&append, 13.0), ("append t8, after 9/t6".to_owned(), true));
-    assert_eq!(shown(&append, 10.5), ("append t8, after 9/t6".to_owned(), false));
+    assert_eq!(
+        shown(&append, Font::PLAIN.sized(1.01).width("append t8, after 9/t6")),
+        ("append t8, after 9/t6".to_owned(), false)
+    );
     assert_eq!(shown(&append, 7.0), ("t8, 9/t6".to_owned(), true));
     assert_eq!(shown(&append, 1.0).0, "t8, 9/t6");
-    assert_eq!([10.5, 13.0].map(|room| fit(&append, "", room).length.is_some()), [true, false]);
     let grant = label("granted, token 3", "", "");
     assert_eq!([6.0, 2.0].map(|room| shown(&grant, room).0), ["granted, 3", "3"]);
     assert_eq!(shown(&label("accept 1.1 X", "", ""), 3.0).0, "1.1 X");

@@ -2,7 +2,7 @@
 
 use crate::shared::geometry::Area;
 use crate::tools::by_hand::Unfolded;
-use crate::tools::by_hand::contents::{Contents, Item, Placed};
+use crate::tools::by_hand::contents::{Content, Contents, Placed};
 use crate::tools::by_hand::margin::{count, fitting};
 
 /// The least width of a cell, in text sizes. It fits a long label.
@@ -31,7 +31,7 @@ impl<'a> List<'a> {
     ) -> Option<Self> {
         let node = unfolded.node;
         let is_opener =
-            |it: &&Placed<'_>| matches!(it.item, Item::More(_, list) if list.node == node);
+            |it: &&Placed<'_>| matches!(it.item, Content::More(_, list) if list.node == node);
         let opener = contents.placed.iter().find(is_opener)?.area;
         let mut items = Vec::new();
         contents.placed.retain(|it| {
@@ -57,7 +57,7 @@ impl<'a> List<'a> {
 
         let head =
             Area::new(area.left + 2.0 * gap, area.top + 2.0 * gap, size.0 - 4.0 * gap, height);
-        let cell = |(index, item): (usize, Item<'a>)| {
+        let cell = |(index, item): (usize, Content<'a>)| {
             let left = head.left + count(index / rows) * width;
             let area =
                 Area::new(left, head.top + count(index % rows + 1) * pitch, width - gap, height);
@@ -73,13 +73,13 @@ impl<'a> List<'a> {
 }
 
 /// Returns the items of the open page. If they need several pages, its last cell leads to the next.
-fn page(items: Vec<Item<'_>>, cells: usize, unfolded: Unfolded) -> Vec<Item<'_>> {
+fn page(items: Vec<Content<'_>>, cells: usize, unfolded: Unfolded) -> Vec<Content<'_>> {
     if items.len() <= cells {
         return items;
     }
     let (all, each) = (items.len(), cells - 1);
     let page = unfolded.page % all.div_ceil(each);
     let mut shown: Vec<_> = items.into_iter().skip(page * each).take(each).collect();
-    shown.push(Item::More(all - shown.len(), Unfolded { page: page + 1, ..unfolded }));
+    shown.push(Content::More(all - shown.len(), Unfolded { page: page + 1, ..unfolded }));
     shown
 }

@@ -9,11 +9,16 @@ use crate::tools::by_hand::Action;
 
 /// Draws the switch for the manual mode.
 pub(crate) fn switch(run: &Run, page: &Page<Action>) -> Html {
+    switch_at(run.scene.view.manual, page)
+}
+
+/// Draws the switch in a position.
+pub(crate) fn switch_at(is_on: bool, page: &Page<Action>) -> Html {
     html! {
         <button
             class="hand-switch"
             role="switch"
-            aria-checked={run.scene.view.manual.to_string()}
+            aria-checked={is_on.to_string()}
             onclick={page.click(|| Action::Switch)}
         >
             <i aria-hidden="true" />

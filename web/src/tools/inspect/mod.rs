@@ -1,13 +1,14 @@
 //! The tabs of the side panel, which explain the state of the run.
 //!
 //! `view` draws the selected node or message, with `liar` for a split server and `tuning` for tuned
-//! timeouts. `logs`, `rules`, `checks` and `clients` draw one tab each, and [`search`] draws the
-//! events.
+//! timeouts. `logs`, `rules`, `checks` and `clients` draw one section each, and [`search`] draws
+//! the events. `group` puts the sections under four tabs.
 //!
 //! The panel's only state is the open tab. Its other actions are forwarded to other features.
 
 pub(crate) mod checks;
 pub(crate) mod clients;
+pub(crate) mod group;
 pub(crate) mod liar;
 pub(crate) mod logs;
 pub(crate) mod rules;

@@ -8,7 +8,7 @@ impl Language {
     pub fn tab(self, tab: Tab) -> &'static str {
         self.translate(match tab {
             Tab::Inspect => text!("Inspect"),
-            Tab::Logs => text!("Logs"),
+            Tab::Logs => text!("Replicated log"),
             Tab::Events => text!("Events"),
             Tab::Checks => text!("Checks"),
             Tab::Clients => text!("Clients"),

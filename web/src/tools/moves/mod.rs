@@ -3,11 +3,13 @@
 //! The session knows the moves of each branch, so Undo also works in a run that came as a link.
 //! This feature keeps only what can be redone, and which branches came from changing a mark.
 //!
+//! - `flags`: the layout of the marks;
 //! - `history`: the stacks of undo and redo, which exercises and the editors use too;
 //! - `update`: action handling;
 //! - `view`: the buttons and the marks;
 //! - `words`: the label of a move.
 
+pub(crate) mod flags;
 mod history;
 #[cfg(test)]
 mod tests;

@@ -1,15 +1,19 @@
 //! Undo, redo and the marks of moves, through the whole page.
 
-use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::lab::Choice;
 use lockstep_core::scenario::Caption;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use super::Action;
+use super::flags::Flags;
 use crate::app::action::{Action as Any, Open};
+use crate::app::features::timeline::frame;
 use crate::app::model::{Model, Notice};
-use crate::app::update::tests::{act, page, seek, settle};
+use crate::app::update::tests::{act, open_file, page, seek, settle};
+use crate::app::view::rendered::Rendered;
 use crate::player::interventions::{self, Way};
+use crate::player::timeline::Frame;
 use crate::shared::run::Reason;
 
 fn send(model: &mut Model, action: Action) {
@@ -32,7 +36,7 @@ fn times_us(model: &Model) -> Vec<u64> {
 
 fn laboratory() -> Model {
     let mut model = page();
-    act(&mut model, [Any::Open(Open::Lab(Lab::Raft))]);
+    open_file(&mut model, "{lockstep: 1, lab: 'raft', until: '2s'}");
     crate::app::features::story::visit_laboratory(&mut model);
     model
 }
@@ -115,4 +119,33 @@ fn undo_in_a_story_returns_to_the_story() {
         (branches, 100_000)
     );
     assert!(model.story.as_ref().is_some_and(|telling| !telling.is_left(&model.run)));
+}
+
+#[test]
+fn flags_are_legible_or_counted_and_never_overlap() {
+    let mut model = laboratory();
+    for (node, time_ms) in (0..).zip([600, 600, 620, 1_200, 1_990]) {
+        crash(&mut model, time_ms * 1_000, node);
+    }
+    for is_unfolded in [false, true] {
+        model.per_run.timeline.is_unfolded = is_unfolded;
+        let shown = Rendered::of(&model);
+        assert_eq!(shown.texts(".move-marks text"), ["3 moves", "crash n4", "crash n5"]);
+        assert_eq!(shown.texts(".marks text").concat(), "", "no label lies under a flag");
+    }
+    for index in 0..5 {
+        send(&mut model, Action::Select(index));
+        let (run, moves, language) = (&model.run, &model.per_run.moves, model.preferences.language);
+        let made = run.session.moves();
+        for width in [100, 160, 360, 1_200] {
+            let frame = Frame { width, ..frame(&model) };
+            let flags = Flags { moves, run, language, frame, made: &made }.lay_out();
+            assert!(flags.iter().flat_map(|it| it.moves.clone()).eq(0..5), "{flags:?}");
+            assert!(
+                flags.iter().any(|it| it.selected == Some(index) && it.label.starts_with("cra"))
+            );
+            let edges = flags.iter().flat_map(|it| [it.left, it.left + it.width]);
+            assert!(edges.chain([f64::from(width)]).is_sorted(), "{flags:?}");
+        }
+    }
 }

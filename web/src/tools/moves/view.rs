@@ -7,13 +7,13 @@ use yew::prelude::*;
 
 use crate::player::timeline::Frame;
 use crate::player::timeline::frame::RULER;
-use crate::player::timeline::ruler::label_length;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, icon_button, paths};
 use crate::shared::ui::scale::{ems, view_box};
-use crate::shared::words::number::{real, tenths};
+use crate::shared::words::number::tenths;
 use crate::shared::words::{say, tr};
+use crate::tools::moves::flags::{BUTTON_PX, Flag, Flags};
 use crate::tools::moves::{Action, Moves, words};
 
 const REDO: &str =
@@ -22,10 +22,9 @@ const REDO: &str =
 const MAX_LISTED: usize = 100;
 /// The number of moves from which the strip no longer explains the taps.
 const HINTED_MOVES: usize = 3;
-/// The room of a mark besides its label, in pixels.
-const PADDING_PX: f64 = 14.0;
-/// The room of the cross that removes a selected mark, in pixels.
-const CROSS_PX: f64 = 20.0;
+/// The signs on the buttons of a selected flag.
+const CROSS: &str = "m7 5.5 8 8m0-8-8 8";
+const ARROW: &str = "m10 5 4.5 4.5-4.5 4.5";
 /// The distance that a pointer moves before it drags, and that an arrow key shifts, in pixels.
 const SLACK_PX: u32 = 6;
 
@@ -115,11 +114,8 @@ fn remove_label(page: &Page<Action>) -> &'static str {
 /// Draws the moves as marks over the timeline's ruler. The script's choices keep their plain lines.
 pub(crate) fn marks(moves: &Moves, run: &Run, page: &Page<Action>, frame: Frame) -> Html {
     let made = run.session.moves();
-    let marks = Marks { moves, run, page, frame, made: &made };
-    let mut shown: Vec<_> =
-        (0..made.len()).filter(|it| frame.shows(made[*it].at.time_us)).collect();
-    // Of moves that lie on each other, the last one is drawn.
-    shown.retain(|it| marks.room_px(*it) >= f64::from(SLACK_PX) || moves.is_selected(run, *it));
+    let flags = Flags { moves, run, language: page.language, frame, made: &made };
+    let (marks, shown) = (Marks { flags, page }, flags.lay_out());
     html! {
         if !shown.is_empty() {
             <svg
@@ -129,7 +125,7 @@ pub(crate) fn marks(moves: &Moves, run: &Run, page: &Page<Action>, frame: Frame)
                 role="group"
                 aria-label={title(page)}
             >
-                { for shown.into_iter().map(|index| marks.mark(index)) }
+                { for shown.into_iter().map(|flag| marks.mark(flag)) }
             </svg>
         }
     }
@@ -138,40 +134,35 @@ pub(crate) fn marks(moves: &Moves, run: &Run, page: &Page<Action>, frame: Frame)
 /// The inputs of the marks.
 #[derive(Clone, Copy)]
 struct Marks<'a> {
-    moves: &'a Moves,
-    run: &'a Run,
+    flags: Flags<'a>,
     page: &'a Page<Action>,
-    frame: Frame,
-    made: &'a [Move],
 }
 
 impl Marks<'_> {
-    /// Returns the distance from a mark to the next, in pixels.
-    fn room_px(self, index: usize) -> f64 {
-        let x = |index: usize| self.made.get(index).map(|it| self.frame.x(it.at.time_us));
-        x(index + 1).zip(x(index)).map_or(f64::INFINITY, |(next, own)| next - own)
-    }
-
-    fn mark(self, index: usize) -> Html {
-        let Self { moves, run, page, frame, made } = self;
-        let dragged = moves.dragged.filter(|it| it.index == index && moves.is_valid(run));
-        let to_us = dragged.and_then(|it| it.to_us);
-        let time_us = to_us.unwrap_or(made[index].at.time_us);
-        let label = words::label(page.language, run.session.names(), &made[index].choices);
-        let is_selected = moves.is_selected(run, index);
-        let label_px = real(label_length(&label).unsigned_abs()) + PADDING_PX;
+    /// Draws a flag. Taps, drags and keys apply to its selected move, or else to its first.
+    fn mark(self, flag: Flag) -> Html {
+        let Self { flags, page } = self;
+        let first = flag.moves.start;
+        let index = flag.selected.unwrap_or(first);
+        let dragged = flags.moves.dragged.filter(|_| flags.moves.is_valid(flags.run));
+        let to_us = dragged.filter(|it| it.index == index).and_then(|it| it.to_us);
+        let Flag { moves, selected, label: text, left, width } =
+            to_us.map_or(flag, |to_us| flags.flag(index..index + 1, to_us));
+        let (is_selected, is_shared) = (selected.is_some(), moves.len() > 1);
         let is_open = is_selected || to_us.is_some();
-        let has_label = is_open || label_px <= self.room_px(index);
-        let width = if has_label { label_px } else { self.room_px(index).min(PADDING_PX) - 1.0 };
-        let whole_px = width + if is_selected { CROSS_PX } else { 0.0 };
-        let left = frame.x(time_us).min(f64::from(frame.width) - whole_px).max(0.0);
-        let time = page.language.seconds(time_us);
+        let (label, tone) = match is_shared && !is_selected {
+            true => (text.clone(), flags.made[moves].iter().find_map(kind)),
+            false => (flags.label(index), kind(&flags.made[index])),
+        };
+        let next = Action::Select(if index + 1 < flags.made.len() { index + 1 } else { first });
+        let (next_label, remove) = (tr!(page.language, "Next move"), Action::Remove(index));
+        let time = page.language.seconds(to_us.unwrap_or(flags.time_us(index)));
         let name = say!(page.language, "{label} at {time} s");
         let hint = tr!(page.language, "Drag to move. With keys: ← → and Enter, or Delete.");
         html! {
             <g
-                key={index}
-                class={classes!("move", kind(&made[index]), is_open.then_some("open"))}
+                key={first}
+                class={classes!("move", tone, is_open.then_some("open"))}
                 transform={format!("translate({} 0)", tenths(left))}
             >
                 <title>{ say!(page.language, "{name}. {hint}") }</title>
@@ -186,30 +177,40 @@ impl Marks<'_> {
                     onpointercancel={page.on::<PointerEvent>(Action::Cancel)}
                     onkeydown={self.keys(index, to_us.is_some())}
                 >
-                    <rect y="0.5" width={tenths(whole_px)} height="18" rx="5" />
-                    <text x="7" y="13.5">{ if has_label { label } else { String::new() } }</text>
+                    <rect y="0.5" width={tenths(width)} height="18" rx="5" />
+                    <text x="7" y="13.5">{ text }</text>
                 </g>
-                if is_selected {
-                    <g
-                        class="remove"
-                        role="button"
-                        tabindex="0"
-                        aria-label={remove_label(page)}
-                        transform={format!("translate({} 0)", tenths(width))}
-                        onclick={page.on::<MouseEvent>(Action::Remove(index))}
-                        onkeydown={page.on_key(Action::Remove(index))}
-                    >
-                        <rect x="-4" y="-4" width="28" height="28" />
-                        <path d="m5 5.5 8 8m0-8-8 8" />
-                    </g>
+                if is_selected && is_shared {
+                    { self.button(width - 2.0 * BUTTON_PX, next_label, ARROW, next) }
                 }
+                if is_selected {
+                    { self.button(width - BUTTON_PX, remove_label(page), CROSS, remove) }
+                }
+            </g>
+        }
+    }
+
+    /// Draws a button within a flag.
+    fn button(self, left: f64, label: &'static str, sign: &'static str, action: Action) -> Html {
+        html! {
+            <g
+                class="flag-button"
+                role="button"
+                tabindex="0"
+                aria-label={label}
+                transform={format!("translate({} 0)", tenths(left))}
+                onclick={self.page.on::<MouseEvent>(action)}
+                onkeydown={self.page.on_key(action)}
+            >
+                <rect y="-4" width={tenths(BUTTON_PX)} height="28" />
+                <path d={sign} />
             </g>
         }
     }
 
     /// Follows a pointer that grips the mark `gripped`, or else pulls the one that it holds.
     fn pointer(self, gripped: Option<usize>) -> Callback<PointerEvent> {
-        let (dispatch, frame) = (self.page.dispatch.clone(), self.frame);
+        let (dispatch, frame) = (self.page.dispatch.clone(), self.flags.frame);
         let action = move |event: &PointerEvent| {
             let target = event.target_dyn_into::<Element>().filter(|_| event.buttons() & 1 == 1)?;
             let area = target.closest("svg").ok()??.get_bounding_client_rect();
@@ -225,7 +226,7 @@ impl Marks<'_> {
     }
 
     fn keys(self, index: usize, is_shifted: bool) -> Callback<KeyboardEvent> {
-        let (dispatch, by_us) = (self.page.dispatch.clone(), self.frame.stretch_us(SLACK_PX));
+        let (dispatch, by_us) = (self.page.dispatch.clone(), self.flags.frame.stretch_us(SLACK_PX));
         Callback::from(move |event: KeyboardEvent| {
             let action = match event.key().as_str() {
                 "ArrowLeft" => Action::Nudge(index, -by_us.cast_signed()),

@@ -113,7 +113,7 @@ fn what_the_timeline_shows_becomes_a_picture() {
     let [Effect::Download { name, text }, ..] = effects.as_slice() else { panic!("{effects:?}") };
     assert!(name.starts_with("lockstep-") && name.ends_with(".svg"), "{name}");
     assert!(text.contains("<title>How does a cluster get its first leader? 0.000 – 2.000 s"));
-    assert!(text.contains(">c1 put x 9</text>"), "{text}");
+    assert!(text.contains(">c1 write x=9</text>"), "{text}");
 }
 
 #[test]

@@ -86,7 +86,7 @@ fn row(run: &Run, page: &Page<Action>, sieve: &Sieve<'_>, event: &Event, is_firs
 }
 
 /// Draws a text with its search matches highlighted.
-fn marked(text: &str) -> Html {
+pub(crate) fn marked(text: &str) -> Html {
     let mut parts = text.split(FROM);
     let before = parts.next().unwrap_or_default().to_owned();
     let found = parts.map(|part| {

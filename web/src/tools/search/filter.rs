@@ -3,6 +3,7 @@
 use lockstep_core::lab::view::message_fields;
 use lockstep_core::lab::{Event, Lab, Names, What};
 use lockstep_core::raft::note::Topic;
+use lockstep_core::scenario::LogLine;
 use lockstep_core::sim::process::NodeId;
 
 use crate::shared::words::Language;
@@ -79,7 +80,8 @@ pub struct Filter {
     pub kind: Option<Kind>,
     /// The [expression](Expression) to match. An invalid one matches everything.
     pub text: String,
-    /// Whether message sends and the starts of disk writes are listed too.
+    /// Whether message sends and the starts of disk writes are listed too, and the fields of
+    /// messages are searched.
     pub details: bool,
 }
 
@@ -130,7 +132,7 @@ impl Sieve<'_> {
     }
 
     /// Returns an event's sentence, with [markers](Expression::mark) around the matches. If only
-    /// its message's name or fields match, also returns those with markers.
+    /// its log line or its message matches, also returns that with markers.
     #[must_use]
     pub fn line(&self, event: &Event) -> (String, Option<String>) {
         let sentence = || self.language.sentence(self.names, event);
@@ -147,11 +149,16 @@ impl Sieve<'_> {
         | What::Sent { id, message, .. }
         | What::Lost { id, message, .. }) = &event.what
         else {
-            return None;
+            // The lab decides only whether a line is routine.
+            let words = LogLine::of(event, Lab::default())?.text(self.names).words;
+            return expression.mark(&words).map(|marked| (sentence, Some(marked)));
         };
         let mut fields = self.names.message(*id).to_string();
-        for (name, value) in message_fields(message, self.names) {
-            fields.push_str(&format!(" {name} {value}"));
+        // Only on request, because `leader` would otherwise find every heartbeat.
+        if self.filter.details || self.filter.kind == Some(Kind::Messages) {
+            for (name, value) in message_fields(message, self.names) {
+                fields.push_str(&format!(" {name} {value}"));
+            }
         }
         expression.mark(&fields).map(|marked| (sentence, Some(marked)))
     }
@@ -191,7 +198,8 @@ mod tests {
         let text = |text: &str| Filter { text: text.to_owned(), ..Filter::default() };
         assert!(count(&text("becomes the LEADER")) > 0);
         assert!(count(&text("n4>n1#1")) > 0, "by the name of a message");
-        assert!(count(&text("prevlogindex 0")) > 0, "by a field");
+        assert!(count(&Filter { details: true, ..text("prevlogindex 0") }) > 0, "by a field");
+        assert_eq!(count(&text("leaderCommit")), 0, "only on request");
         assert_eq!(count(&text("no such words")), 0);
     }
 
@@ -218,7 +226,7 @@ mod tests {
     fn what_was_found_is_marked_where_it_stands() {
         let (names, events) = events();
         let lines = |text: &str| -> Vec<(String, Option<String>)> {
-            let filter = Filter { text: text.to_owned(), ..Filter::default() };
+            let filter = Filter { text: text.to_owned(), details: true, ..Filter::default() };
             let sieve = filter.sieve(Language::ENGLISH, names);
             events.iter().filter(|event| sieve.admits(event)).map(|one| sieve.line(one)).collect()
         };

@@ -1,7 +1,8 @@
-//! The buttons that put the form's values to use, and the line that explains them.
+//! The foot of the form: Apply, the choice of the run that it applies to, and a line on its effect.
 
 use yew::prelude::*;
 
+use crate::player::interventions::asking;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, tr};
 use crate::tools::settings::edit::Edit;
@@ -15,63 +16,69 @@ pub(crate) struct Foot<'a> {
     pub(crate) edit: Option<Edit>,
     /// The number of warnings about the form's values.
     pub(crate) warnings: usize,
-    /// Begins a new run.
-    pub(crate) begin: Callback<MouseEvent>,
 }
 
 impl Foot<'_> {
-    /// Draws the foot. The button of the pane's purpose submits the form.
+    /// Draws the foot. Its button submits the form.
     pub(crate) fn draw(self) -> Html {
-        let Self { page, pane, ref edit, .. } = self;
-        let language = page.language;
-        let allows = |test: fn(&Edit) -> bool| edit.as_ref().is_some_and(test);
-        let button = |label: &'static str, is_possible: bool, is_main: bool, onclick| {
-            html! {
-                <button
-                    type={if is_main { "submit" } else { "button" }}
-                    class={if is_main { "primary" } else { "button" }}
-                    aria-disabled={(!is_possible).to_string()}
-                    onclick={(!is_main).then_some(onclick)}
-                >
-                    { label }
-                </button>
-            }
+        let language = self.page.language;
+        let outcome = self.outcome(language);
+        let (class, status) = match outcome {
+            Err(reason) => ("effect wrong", reason.to_owned()),
+            Ok(_) if self.warnings > 0 => ("effect unwise", language.unwise(self.warnings)),
+            Ok(effect) => ("effect", effect.to_owned()),
         };
-        let of_edit = |label, action, test| {
-            let is_main = action == Action::Apply && pane != Pane::NewRun;
-            button(label, allows(test), is_main, page.on::<MouseEvent>(action))
-        };
-        let (class, status) = self.status(language);
-        let begin = self.begin.clone();
-        let is_move: fn(&Edit) -> bool = |edit| edit.choices().is_some();
         html! {
             <div class="dialog-foot">
                 <p {class} role="status">{ status }</p>
-                { button(tr!(language, "New run"), edit.is_some(), pane == Pane::NewRun, begin) }
-                { of_edit(tr!(language, "Compare"), Action::Compare, Edit::can_compare) }
-                { of_edit(tr!(language, "From now on"), Action::FromNowOn, is_move) }
-                { of_edit(tr!(language, "Apply"), Action::Apply, Edit::changes_run) }
+                { self.aims() }
+                <button type="submit" class="primary" aria-disabled={outcome.is_err().to_string()}>
+                    { language.apply() }
+                </button>
             </div>
         }
     }
 
-    /// Returns the class and the text of the line above the buttons.
-    fn status(&self, language: Language) -> (&'static str, String) {
-        let text = match &self.edit {
-            None => return ("effect wrong", tr!(language, "Fix the marked fields first.").into()),
-            Some(_) if self.warnings > 0 => {
-                return ("effect unwise", language.unwise(self.warnings));
-            }
-            Some(edit) if !edit.changes_run() => tr!(language, "These values are in force."),
-            Some(edit) if edit.choices().is_some() => tr!(
-                language,
-                "“Apply” replays this run with these values. “From now on” keeps its past.",
-            ),
-            Some(_) => tr!(
-                language,
-                "“Apply” replays this run with these values. “New run” starts without its moves.",
-            ),
+    /// Draws the choice of the run that gets the values.
+    fn aims(&self) -> Html {
+        let language = self.page.language;
+        let name = |pane| match pane {
+            Pane::FromNowOn => tr!(language, "this run, from now on"),
+            Pane::NewRun => tr!(language, "a new run"),
+            Pane::Beside => tr!(language, "a run to compare"),
+            _ => tr!(language, "this run"),
         };
-        ("effect", text.to_owned())
+        let panes = || (0_u8..).zip(Pane::OF_FORM);
+        let now = panes().find(|(_, pane)| *pane == self.pane).map_or(0, |(number, _)| number);
+        let options = panes().map(|(number, pane)| (number, name(pane).to_owned()));
+        let choose =
+            self.page.dispatch.reform(|it: u8| Action::Aim(Pane::OF_FORM[usize::from(it)]));
+        // Translators: A list follows, with entries such as "this run" and "a new run".
+        asking::choice(tr!(language, "Use in"), now, options, choose)
+    }
+
+    /// Says what Apply will do, or why it cannot.
+    fn outcome(&self, language: Language) -> Result<&'static str, &'static str> {
+        let Some(edit) = &self.edit else {
+            return Err(tr!(language, "Fix the marked fields first."));
+        };
+        match self.pane {
+            Pane::NewRun => Ok(tr!(language, "A run with these values starts, without any moves.")),
+            Pane::FromNowOn | Pane::Beside if !edit.changes_config() => {
+                Err(tr!(language, "Change a value first."))
+            }
+            Pane::FromNowOn if edit.choices().is_none() => {
+                Err(tr!(language, "One of these values cannot change during a run."))
+            }
+            Pane::FromNowOn => Ok(tr!(language, "The values change now. The past stays as it is.")),
+            Pane::Beside if !edit.can_compare() => {
+                Err(tr!(language, "Only runs of the same lab can be compared."))
+            }
+            Pane::Beside => Ok(tr!(language, "A run with these values appears beside this one.")),
+            _ if edit.changes_run() => {
+                Ok(tr!(language, "Your moves are replayed with these values."))
+            }
+            _ => Ok(tr!(language, "These values are in force.")),
+        }
     }
 }

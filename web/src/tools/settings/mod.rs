@@ -5,7 +5,7 @@
 //! - `compare`: the values that one tap compares the run with;
 //! - `count`: the value of a stepper, and the configuration that a step leads to;
 //! - `edit`: the values in force, and how the form differs from them;
-//! - `foot`: the buttons that put the form's values to use;
+//! - `foot`: the button that puts the form's values to use;
 //! - `replay`: a run's moves under another configuration;
 //! - `stepper`: the drawing of a stepper;
 //! - `versions`: the runs that Undo and Redo return to.
@@ -26,14 +26,26 @@ pub use crate::tools::settings::versions::Versions;
 /// A page of the panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pane {
-    /// The form with all values. Enter applies them to the open run.
+    /// The form with all values. Apply replays the open run with them.
     Values,
-    /// The same form with a fresh seed. Enter begins a new run.
+    /// The same form. Apply changes the values at the cursor.
+    FromNowOn,
+    /// The same form. Apply begins a new run. Opening the panel here draws a fresh seed.
     NewRun,
+    /// The same form. Apply shows a second run beside the open one.
+    Beside,
+    /// The faults of the whole network.
+    Network,
     /// The values to compare the run with.
     Compare,
     /// The search for better settings.
     Search,
+}
+
+impl Pane {
+    /// The panes that show the form.
+    pub(crate) const OF_FORM: [Self; 4] =
+        [Self::Values, Self::FromNowOn, Self::NewRun, Self::Beside];
 }
 
 /// An input to a stepper or to the panel.
@@ -41,6 +53,8 @@ pub enum Pane {
 pub enum Action {
     /// Replays the run with this value of a stepper.
     Step(Counted, u64),
+    /// Chooses what the form's values are for, and leaves them as they are.
+    Aim(Pane),
     /// Replays the run with the form's values.
     Apply,
     /// Changes the form's settings at the cursor, as one move.

@@ -1,12 +1,14 @@
-//! Draws a stepper inside the stage.
+//! Draws a stepper inside the stage, or that of the servers below it.
 
 use lockstep_core::lab::Session;
+use lockstep_core::sim::bounds::Bounds;
 use yew::prelude::*;
 
 use crate::shared::geometry::stepper::{Counted, Stepper};
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, Role, fitted, group, list, path, raw, rect, text};
 use crate::shared::ui::Page;
+use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, say, tr, words};
 use crate::tools::settings::{Action, count};
@@ -34,8 +36,7 @@ pub(crate) fn draw(
     let value_x = if is_beside && page.is_none() { pill.left + 0.3 * size } else { pill.middle() };
     let at = Point::new(value_x, pill.centre().y);
     let count = text("count", at, Font::BOLD.sized(size), &value.to_string());
-    let steps = [value.checked_sub(1), Some(value + 1)];
-    let steps = steps.map(|step| step.filter(|value| bounds.contains(*value)));
+    let steps = neighbours(value, bounds);
     let parts = [
         page.map(|_| face(pill, size, steps)).into(),
         label,
@@ -45,6 +46,57 @@ pub(crate) fn draw(
     Some(
         group("stepper", parts).key(key).with("data-counts", key).with("role", "group").named(name),
     )
+}
+
+/// Draws the stepper beside the keys, unless the lab has no servers.
+pub(crate) fn of_servers(session: &Session, page: &Page<Action>) -> Option<Html> {
+    let config = session.config();
+    if !config.lab().has_raft() && config.declared().is_none() {
+        return None;
+    }
+    let (value, bounds) = count::value(session, Counted::Servers)?;
+    let name = tr!(page.language, "Servers");
+    let [less, more] = pair(page, Counted::Servers, name, neighbours(value, bounds), true);
+    Some(html! {
+        <div class="server-count" data-counts="servers" role="group" aria-label={name}>
+            { name }
+            { less }
+            <b class="count" aria-live="polite">{ value }</b>
+            { more }
+        </div>
+    })
+}
+
+/// Returns the next lower and the next higher value, where the bounds have them.
+fn neighbours(value: u64, bounds: Bounds) -> [Option<u64>; 2] {
+    [value.checked_sub(1), Some(value + 1)].map(|step| step.filter(|it| bounds.contains(*it)))
+}
+
+/// Draws the buttons for one less and one more. A picture draws their signs itself.
+fn pair(
+    page: &Page<Action>,
+    counted: Counted,
+    name: &str,
+    [lower, higher]: [Option<u64>; 2],
+    has_signs: bool,
+) -> [Html; 2] {
+    // Translators: {name} is the name of a number, such as "Servers".
+    let less = say!(page.language, "{name}: one less");
+    // Translators: {name} is the name of a number, such as "Servers".
+    let more = say!(page.language, "{name}: one more");
+    [(less, lower, paths::MINUS), (more, higher, paths::PLUS)].map(|(label, step, sign)| {
+        // A disabled button would lose the focus at the end of its range.
+        let is_at_end = step.is_none().to_string();
+        let onclick = step.map(|value| page.on::<MouseEvent>(Action::Step(counted, value)));
+        let class = classes!(has_signs.then_some("icon-button"));
+        html! {
+            <button type="button" {class} aria-label={label} aria-disabled={is_at_end} {onclick}>
+                if has_signs {
+                    { icon(sign) }
+                }
+            </button>
+        }
+    })
 }
 
 /// Draws the pill with its − and +. Saved pictures leave it out.
@@ -66,23 +118,13 @@ fn face(pill: Area, size: f64, [lower, higher]: [Option<u64>; 2]) -> Item {
 fn buttons(page: &Page<Action>, stepper: &Stepper, name: &str, steps: [Option<u64>; 2]) -> Html {
     let Stepper { counted, pill, .. } = *stepper;
     let [x, y, width, height] = [pill.left, pill.top, pill.width, pill.height].map(tenths);
-    // Translators: {name} is the name of a number, such as "Servers".
-    let lower = say!(page.language, "{name}: one less");
-    // Translators: {name} is the name of a number, such as "Servers".
-    let higher = say!(page.language, "{name}: one more");
-    let button = |(label, step): (String, Option<u64>)| {
-        // A disabled button would lose the focus at the end of its range.
-        let is_at_end = step.is_none().to_string();
-        let onclick = step.map(|value| page.on::<MouseEvent>(Action::Step(counted, value)));
-        html! { <button type="button" aria-label={label} aria-disabled={is_at_end} {onclick} /> }
-    };
     // The stage would take a press for the start of a drag.
     let keep = Callback::from(|event: PointerEvent| event.stop_propagation());
     html! {
         <foreignObject {x} {y} {width} {height} onpointerdown={keep.clone()} onpointermove={keep}>
             // Without `xmlns`, Yew would create these as SVG elements.
             <div xmlns="http://www.w3.org/1999/xhtml">
-                { for [lower, higher].into_iter().zip(steps).map(button) }
+                { for pair(page, counted, name, steps, false) }
             </div>
         </foreignObject>
     }

@@ -9,17 +9,19 @@ use super::*;
 use crate::app::action::{Action as Any, Open, Page};
 use crate::app::features::interventions::verbs;
 use crate::app::model::{Dialog, Model, Notice};
+use crate::app::update::playground;
 use crate::app::update::tests::{act, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
 use crate::labs;
 use crate::player::interventions::Action::Call;
+use crate::player::interventions::Command;
 use crate::screens::story;
 use crate::shared::geometry::area::assert_apart;
 use crate::shared::geometry::{Form, Room};
 use crate::shared::run::Origin;
 use crate::shared::run::embed::Embed;
 use crate::shared::words::Language;
-use crate::tools::{by_hand, moves};
+use crate::tools::{by_hand, moves, new_run};
 
 const N: Counted = Counted::Named("replicas");
 const R: Counted = Counted::Named("read_replies");
@@ -52,9 +54,11 @@ fn deliver(model: &mut Model, from: u8, to: u8) {
     tap(model, Choice::Deliver(id));
 }
 
-/// Returns the values of the steppers in the picture.
+/// Returns the values of the steppers, beginning with the servers.
 fn counts(model: &Model) -> String {
-    Rendered::of(model).texts(".stepper .count").concat().trim().to_owned()
+    let shown = Rendered::of(model);
+    let values = [".server-count .count", ".stepper .count"].map(|it| shown.texts(it).concat());
+    values.join(" ").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 fn setting(name: &str) -> AnySetting {
@@ -196,7 +200,7 @@ fn a_replay_under_the_same_configuration_is_the_same_run_in_every_lab() {
 }
 
 #[test]
-fn the_panel_offers_only_possible_quorums_and_stays_open() {
+fn the_panel_offers_only_possible_quorums_and_closes_with_its_only_button() {
     let mut model = opened("quorums", "");
     seek(&mut model, 100_000);
     let show = |pane| Any::Page(Page::Dialog(Dialog::Settings(pane)));
@@ -208,6 +212,8 @@ fn the_panel_offers_only_possible_quorums_and_stays_open() {
     model.new_run.type_setting(setting("read_replies"), "3".to_owned());
     does(&mut model, Any::Settings(Action::FromNowOn));
     assert_eq!((counts(&model).as_str(), model.run.session.moves().len()), ("3 3 3 2", 1));
+    assert_eq!((page.text(".dialog-foot button").as_str(), &model.dialog), ("Apply", &None));
+    does(&mut model, show(Pane::Values));
     assert_eq!(Rendered::of(&model).text(".dialog-foot p"), "These values are in force.");
 
     model.new_run.type_setting(setting("write_acks"), "1".to_owned());
@@ -237,10 +243,10 @@ fn applying_fewer_servers_keeps_the_seed_and_the_choices_that_name_the_others() 
 #[test]
 fn a_story_and_an_embedded_page_without_actions_have_no_buttons() {
     let mut model = opened("quorums", "");
-    assert_eq!(Rendered::of(&model).texts(".stepper button").len(), 8);
+    assert_eq!(Rendered::of(&model).texts("[data-counts] button").len(), 8);
     model.run.window.embed = Embed::of_query("?embed&controls=play");
-    assert!(Rendered::of(&model).texts(".stepper button").is_empty());
-    assert_eq!(counts(&model), "3 3 2 2");
+    assert!(Rendered::of(&model).texts("[data-counts] button").is_empty());
+    assert_eq!(counts(&model), "3 2 2");
     does(&mut model, Any::Story(story::Action::Tell(true)));
     assert_eq!(counts(&model), "");
 }
@@ -260,10 +266,35 @@ fn steppers_overlap_neither_each_other_nor_a_node() {
             let (layout, what) = (&model.run.scene.layout, format!("{config} {size_px:?}"));
             let steppers = labs::page(layout.lab).steppers(&model.shown());
             let is_low = form == Form::Wide && size_px.is_some_and(|[_, height]| height < 285);
-            assert!(is_low || steppers.len() >= 3, "{what}");
+            assert!(is_low || form == Form::Narrow || steppers.len() >= 2, "{what}");
             let mut areas = layout.drawn();
             areas.extend(steppers.iter().flat_map(|it| [it.pill, it.label_area]));
             assert_apart(&areas, (layout.width, layout.height), &what);
+        }
+    }
+}
+
+#[test]
+fn a_living_run_goes_on_after_the_panel_and_a_paused_one_rests() {
+    let ways_out = [
+        Any::Settings(Action::Apply),
+        Any::Settings(Action::FromNowOn),
+        Any::NewRun(new_run::Action::Begin),
+        Any::Page(Page::CloseDialog),
+        Command::Luck.into(),
+    ];
+    for is_alive in [true, false] {
+        for way_out in &ways_out {
+            let mut model = playground::opened(Lab::Quorums);
+            model.run.player.playing = is_alive;
+            let panes = [Pane::Values, Pane::Network];
+            act(&mut model, panes.map(|pane| Any::Page(Page::Dialog(Dialog::Settings(pane)))));
+            assert_eq!(Rendered::of(&model).texts("dialog .network-faults button").len(), 4);
+            model.new_run.type_setting(setting("read_replies"), "3".to_owned());
+            playground::play(&mut model, way_out.clone());
+            assert_eq!((model.run.player.playing, &model.dialog), (is_alive, &None), "{way_out:?}");
+            playground::play(&mut model, Any::Settings(Action::Step(N, 4)));
+            assert_eq!(model.run.player.playing, is_alive, "{way_out:?}");
         }
     }
 }

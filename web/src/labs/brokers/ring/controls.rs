@@ -1,29 +1,26 @@
 //! The controls of the ring's picture, and the switch that both pictures have.
 
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::labs::brokers::QueueView;
-use lockstep_core::labs::brokers::protocol::message::Order;
 use lockstep_core::labs::brokers::protocol::setting::Setting;
 use lockstep_core::labs::brokers::protocol::setup::HEARTBEAT_US;
 use lockstep_core::labs::brokers::view::BrokerView;
-use lockstep_core::sim::process::NodeId;
 use yew::{Callback, classes};
 
 use super::geometry::{BUTTON, switch_area};
 use super::{Picture, is_shown};
-use crate::labs::brokers::own;
 use crate::labs::brokers::update::Deal;
+use crate::labs::brokers::verbs::membership;
 use crate::labs::figure::{Side, Switch};
 use crate::labs::{Action, Shown};
-use crate::player::interventions::{self, Verb};
+use crate::player::interventions;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, Role, fitted, group, hit, list, rect, text};
-use crate::shared::run::{self, Play, Run};
+use crate::shared::run::{self, Play};
 use crate::shared::ui::Page;
-use crate::shared::words::Language;
 
 /// The numbers of points per broker that are offered.
 const POINTS: [u64; 4] = [1, 4, 16, 256];
+const POINTS_WIDTH: f64 = 148.0;
 /// The greatest height of a button's visible part. A finger's target is higher.
 const MAX_HEIGHT: f64 = 30.0;
 
@@ -52,37 +49,19 @@ pub(in crate::labs::brokers) fn switch(shown: &Shown<'_>, page: &Page<Action>) -
     switch.item(page, &[side(lines, false), side(ring, true)])
 }
 
-/// Returns the request that makes a broker leave the ring or join it. The last member cannot leave,
-/// and a broker that the keeper misses must come back by itself.
-fn membership(view: &QueueView, language: Language, broker: &BrokerView) -> Option<Verb> {
-    let (order, is_possible) = if broker.member {
-        (Order::Remove(broker.node), view.ring.shares.len() > 1)
-    } else {
-        (Order::Add(broker.node), !view.keeper.missing.contains(&broker.name))
-    };
-    is_possible.then(|| Verb::new(language.ring_membership(broker.member), view.keeper.node, order))
-}
-
-/// Returns the verb that a broker's menu has while the ring is shown.
-pub(in crate::labs::brokers) fn verb(run: &Run, language: Language, node: NodeId) -> Option<Verb> {
-    let view = own(&run.scene.view);
-    let broker = view.brokers.get(node.index()).filter(|_| is_shown(&run.scene.layout))?;
-    membership(view, language, broker)
-}
-
 impl Picture<'_> {
     /// Draws the button that removes a broker from the ring or adds it.
     pub(super) fn membership_button(&self, broker: &BrokerView) -> Option<Item> {
         let (language, places) = (self.page.language, self.places);
-        let Verb { label: text, call, .. } =
-            membership(self.view, language, broker).filter(|_| self.has_buttons())?;
+        let call = membership(self.view, language, broker).filter(|_| self.has_buttons())?.call;
+        let text = language.ring_membership(broker.member);
         let x = places.rows.left + places.rows.width - BUTTON / 2.0;
         let area =
             Area::around(Point::new(x, places.disc(broker.node.0).y), (BUTTON, places.pitch));
-        let label = language.with_label(&broker.name, &text);
+        let label = language.with_label(&broker.name, text);
         let action = Action::Interventions(interventions::Action::Call(call));
         let class = classes!("ring-change", "screen-only", (!broker.member).then_some("joins"));
-        let words = fitted("", area.centre(), Font::BOLD, &[&text], area.width - 2.0);
+        let words = fitted("", area.centre(), Font::BOLD, &[text], area.width - 2.0);
         let parts = [hit(area), rect("face", face(area), 7.0).role(Role::Sign), words];
         Some(group(class, [group("ring-button", parts).button(self.page, action).named(label)]))
     }
@@ -92,8 +71,7 @@ impl Picture<'_> {
         let (language, heading) = (self.page.language, self.places.heading);
         let setting = AnySetting::Broker(Setting::Points);
         let now = self.shown.run.session.setting(setting);
-        let wide = if self.places.is_narrow { 168.0 } else { 148.0 };
-        let area = Area { left: heading.left + heading.width - wide, width: wide, ..heading };
+        let area = Area { left: heading.right() - POINTS_WIDTH, width: POINTS_WIDTH, ..heading };
         // The keeper applies a setting at its next heartbeat, so the run moves on past that.
         let (dispatch, run) = (self.page.dispatch.clone(), self.page.run.clone());
         let is_manual = self.shown.run.scene.view.manual;

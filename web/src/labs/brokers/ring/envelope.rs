@@ -9,9 +9,9 @@ use lockstep_core::sim::transaction::Transaction;
 use yew::{Classes, classes};
 
 use super::circle::{push, turn};
-use super::is_rebalancing;
 use crate::labs::Shown;
 use crate::labs::brokers::named;
+use crate::labs::brokers::progress::is_rebalancing;
 use crate::labs::brokers::view::short;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, Role, group, path, text};

@@ -31,8 +31,6 @@ const COUNT: f64 = 36.0;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct RingPlaces {
     pub(super) is_narrow: bool,
-    /// Whether there is room for the buttons that change the ring.
-    pub(super) has_buttons: bool,
     pub(super) circle: Circle,
     /// The distance from the circle to the outer edge of the envelopes around it.
     pub(super) reach: f64,
@@ -60,7 +58,7 @@ impl RingPlaces {
 
     /// Returns the part of the rows that holds messages.
     pub(super) fn shelves(&self) -> Area {
-        let after = COUNT + if self.has_buttons { BUTTON } else { 0.0 };
+        let after = COUNT + if self.is_narrow { 0.0 } else { BUTTON };
         Area { left: self.rows.left + 42.0, width: self.rows.width - 42.0 - after, ..self.rows }
     }
 }
@@ -89,8 +87,7 @@ pub(in crate::labs::brokers) fn layout(names: Names, room: Room, told: bool) -> 
     let brokers = f64::from(names.servers);
     let (places, (width, height)) = match room.form {
         Form::Wide => wide(brokers, strips, room),
-        Form::Narrow if told => narrow(brokers, strips, room.upright(), true),
-        Form::Narrow => narrow(brokers, strips, (frame.width, 0.0), false),
+        Form::Narrow => narrow(brokers, strips, room.upright()),
     };
     let disc = |broker| Body::Disc { centre: places.disc(broker), radius: places.radius() };
     let slot = (places.rows.width / f64::from(in_row)).clamp(MIN_SLOT, 132.0);
@@ -124,7 +121,6 @@ fn wide(brokers: f64, strips: f64, room: Room) -> (RingPlaces, (f64, f64)) {
     let rows = Area::new(left, top + HEADING, (width - left - 2.0).min(640.0), pitch * brokers);
     let places = RingPlaces {
         is_narrow: false,
-        has_buttons: true,
         circle: Circle { centre, radius: outer - REACH },
         reach: REACH,
         key: Point::new(2.0, height - 10.0),
@@ -136,27 +132,20 @@ fn wide(brokers: f64, strips: f64, room: Room) -> (RingPlaces, (f64, f64)) {
     (places, (width, height))
 }
 
-/// Lays out a phone's picture. A story has no buttons, so that it fits without scrolling.
-fn narrow(
-    brokers: f64,
-    strips: f64,
-    (width, height): (f64, f64),
-    told: bool,
-) -> (RingPlaces, (f64, f64)) {
+/// Lays out a phone's picture. It has no buttons, so that it fits without scrolling.
+fn narrow(brokers: f64, strips: f64, (width, height): (f64, f64)) -> (RingPlaces, (f64, f64)) {
     /// The width of the texts beside the circle.
     const COLUMN: f64 = 142.0;
     // The rows leave room for the marks of a question.
     let (least, free) = (MIN_PITCH + 2.0, height - strips - 4.0);
     let widest = (width - COLUMN) / 2.0 - 4.0;
-    let outer = if told { ((free - least * brokers) / 2.0).clamp(99.0, widest) } else { widest };
-    let pitch = if told { ((free - 2.0 * outer) / brokers).clamp(least, 48.0) } else { TARGET };
-    let (left, heading) = if told { (20.0, 0.0) } else { (12.0, TARGET) };
-    let heading = Area::new(left, 2.0 * outer + 3.0, width - left - 2.0, heading);
+    let outer = ((free - least * brokers) / 2.0).clamp(99.0, widest);
+    let pitch = ((free - 2.0 * outer) / brokers).clamp(least, 48.0);
+    let heading = Area::new(20.0, 2.0 * outer + 3.0, width - 22.0, 0.0);
     let rows = Area { top: heading.bottom(), height: pitch * brokers, ..heading };
     let centre = Point::new(widest + 2.0, outer + 1.0);
     let places = RingPlaces {
         is_narrow: true,
-        has_buttons: !told,
         circle: Circle { centre, radius: outer - NARROW_REACH },
         reach: NARROW_REACH,
         key: Point::new(width - COLUMN, 190.0),

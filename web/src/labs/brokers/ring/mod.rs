@@ -29,7 +29,7 @@ use lockstep_core::labs::brokers::view::BrokerView;
 use lockstep_core::sim::process::NodeId;
 
 pub(super) use self::choice::{arrange, wanted};
-pub(super) use self::controls::{switch, verb};
+pub(super) use self::controls::switch;
 pub(super) use self::geometry::{lane, layout};
 
 use self::envelope::Envelope;
@@ -44,16 +44,6 @@ use crate::shared::ui::Page;
 /// Tells whether a layout is that of the ring.
 pub(crate) fn is_shown(layout: &Layout) -> bool {
     geometry::places(layout).is_some()
-}
-
-/// Tells whether a new ring is still spreading, or messages are still being handed over. A broker
-/// that does not run, or that waits for such a broker, does not count.
-pub(super) fn is_rebalancing(view: &QueueView) -> bool {
-    let is_behind = |broker: &BrokerView| {
-        let is_able = broker.up && !broker.paused && broker.member && broker.awaits.is_empty();
-        is_able && (broker.epoch < view.ring.epoch || !broker.settled)
-    };
-    view.placement.is_changing || view.brokers.iter().any(is_behind)
 }
 
 /// The inputs of the picture's parts.
@@ -87,7 +77,7 @@ impl Picture<'_> {
 
     /// Tells whether the picture offers to change the ring. It does not at a story's question.
     fn has_buttons(&self) -> bool {
-        self.places.has_buttons && self.shown.step.is_none_or(|step| step.ask.is_none())
+        !self.places.is_narrow && self.shown.step.is_none_or(|step| step.ask.is_none())
     }
 }
 

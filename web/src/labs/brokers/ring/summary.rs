@@ -12,6 +12,7 @@ use crate::labs::Shown;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, Role, fitted, group, list, paragraph, path, text};
 use crate::shared::words::number::{real, tenths};
+use crate::shared::words::tr;
 
 /// The least radius of the free middle of the ring that holds the notes too.
 const ROOMY: f64 = 74.0;
@@ -20,23 +21,32 @@ const LINE: f64 = 16.0;
 
 /// Returns the placement in use and its rival, each with the number of messages that it moves.
 ///
-/// With a planted bug, brokers use modulo against the setting. Only a story says so, because a quiz
-/// asks for the bug.
+/// With a planted bug, brokers use modulo against the setting.
 pub(super) fn shares(
     shown: &Shown<'_>,
     view: &QueueView,
     change: &MembershipChange,
 ) -> [(Placement, u64); 2] {
     let (set, rival) = ((view.placement.algorithm, change.moved), change.rival);
-    let config = shown.run.session.config().brokers().filter(|_| shown.run.is_told());
-    let is_ignored = config.is_some_and(|it| it.bugs.contains(&Bug::ModuloPlacement));
+    let is_ignored = tells_of(shown, Bug::ModuloPlacement);
     if is_ignored && rival.0 == Placement::Modulo { [rival, set] } else { [set, rival] }
+}
+
+/// Tells whether a story is about `bug`. Only a story may show it, because a quiz asks for the bug.
+fn tells_of(shown: &Shown<'_>, bug: Bug) -> bool {
+    let config = shown.run.session.config().brokers().filter(|_| shown.run.is_told());
+    config.is_some_and(|it| it.bugs.contains(&bug))
 }
 
 impl<'a> Picture<'a> {
     /// Returns the last change of the members, if there were messages then.
     fn counted_change(&self) -> Option<&'a MembershipChange> {
         self.change.filter(|change| change.all > 0)
+    }
+
+    /// Tells whether the messages that should move have stayed where they were.
+    fn is_stuck(&self) -> bool {
+        tells_of(self.shown, Bug::NeverGivenBack) && self.envelopes.iter().any(|it| it.is_misplaced)
     }
 
     /// Draws the count in the middle of the ring, the notes, and the key to the highlighted arcs.
@@ -48,7 +58,8 @@ impl<'a> Picture<'a> {
         let (count, unit) = match self.counted_change() {
             Some(change) => {
                 let [(_, moved), _] = shares(self.shown, self.view, change);
-                language.ring_moved(moved, change.all, free > 55.0)
+                let (count, unit) = language.ring_moved(moved, change.all, free > 55.0);
+                (count, if self.is_stuck() { tr!(language, "should move") } else { unit })
             }
             None => language.ring_waiting(self.view.metrics.waiting),
         };
@@ -114,6 +125,9 @@ impl<'a> Picture<'a> {
             let hint = || paragraph("rule", area, Font::PLAIN.start(), &[language.ring_hint()]);
             return self.has_circle().then(hint).into();
         };
+        if self.is_stuck() {
+            return Item::default();
+        }
         let half = Area { height: area.height / 2.0, ..area };
         let [actual, rival] = shares(self.shown, self.view, change);
         let rival = self.share(half.shifted(0.0, half.height), rival, change.all, true);

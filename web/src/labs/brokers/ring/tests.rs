@@ -125,7 +125,7 @@ fn a_story_counts_the_messages_that_its_bug_has_moved() {
 fn points_have_the_name_and_the_colour_of_their_broker() {
     let mut model = page();
     act(&mut model, [Action::Open(Open::Lab(Lab::Brokers)), of_lab(Deal::ShowRing(true))]);
-    assert_eq!(texts(&model, ".ring-point").len(), 3, "a new run has one point for each");
+    assert_eq!(texts(&model, ".ring-point").len(), 2, "a new run has one point for each member");
     assert_eq!(texts(&model, ".ring-point.hue-1"), ["n2"]);
     let names = texts(&told("queue-one-leaves", 1), ".hue-0 .point-name");
     assert!(!names.is_empty() && names.iter().all(|name| name == "n1"), "{names:?}");
@@ -202,4 +202,19 @@ fn a_group_is_one_stack_on_the_ring() {
     let model = told("queue-hot-node", 1);
     assert_eq!(texts(&model, ".orbit .mail"), ["×10"]);
     assert_eq!(texts(&model, ".shelves .mail").len(), 10);
+}
+
+#[test]
+fn a_step_shows_the_trace_of_what_its_caption_tells() {
+    for (story, step, selector, expected) in [
+        ("queue-bug-never-given-back", 2, ".ring-summary .unit, .ring-share", "should move"),
+        ("queue-bug-timers-lost", 0, ".stored-count", "1 message"),
+        ("queue-bug-timers-lost", 1, ".stage [data-node=n1]", "restarted"),
+        ("queue-too-late", 2, ".consumer .is-alarm", "ack 1: too late"),
+        ("queue-bug-extends-once", 1, ".stage .consumer", "has extended"),
+        ("queue-bug-back-of-line", 3, "[data-line] .is-done", "✓1 ×2"),
+    ] {
+        let text = texts(&told(story, step), selector).concat();
+        assert!(text.contains(expected), "{story}: {text}");
+    }
 }

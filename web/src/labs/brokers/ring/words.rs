@@ -33,9 +33,9 @@ impl Language {
     /// Names the button that removes a member from the ring, or adds another broker.
     pub(super) fn ring_membership(self, is_member: bool) -> &'static str {
         if is_member {
-            tr!(self, "Leave", context = "verb: leave the queue")
+            tr!(self, "Remove", context = "verb: a broker from the ring")
         } else {
-            tr!(self, "Join", context = "verb: join the ring")
+            tr!(self, "Add", context = "verb: a broker to the ring")
         }
     }
 
@@ -85,12 +85,7 @@ impl Language {
 
     /// Says which broker has joined or left, if only one has.
     pub(super) fn ring_event(self, change: &MembershipChange, names: Names) -> Option<String> {
-        let broker = changed_broker(change, names)?;
-        Some(if change.left.is_empty() {
-            say!(self, "{broker} has joined")
-        } else {
-            say!(self, "{broker} has left")
-        })
+        Some(self.queue_membership(changed_broker(change, names)?, change.left.is_empty()))
     }
 
     /// Counts the messages that their owners lack.

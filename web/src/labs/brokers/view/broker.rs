@@ -31,6 +31,9 @@ impl Picture<'_> {
         let (tone, font, state) = match (outage, &unusual) {
             (Some(outage), _) => ("state", Font::BOLD, outage.word(language)),
             (_, Some(state)) => ("is-unusual", Font::BOLD, state.as_str()),
+            _ if self.shown.has_restarted(broker.node) => {
+                ("", Font::PLAIN, tr!(language, "restarted"))
+            }
             _ => ("", Font::PLAIN, tr!(language, "broker")),
         };
         let copies = stock.copies.count;
@@ -51,12 +54,22 @@ impl Picture<'_> {
             text("broker-name", head, Font::BOLD.sized(16.0).start(), &broker.name.to_string()),
             text(tone, head.shifted(NAME_WIDTH, 1.0), font.start(), state),
             copies.into(),
+            self.stored(broker, line.free_disk).into(),
             list(line.words.iter().map(word)),
         ];
         let node = self.node(Node::new(broker.node, Outline::Card(card), outage), content);
         let class = classes!("broker", (!broker.member).then_some("is-outside"));
         list([node.class(class), self.envelopes(line.placed)])
             .with("data-line", broker.name.to_string())
+    }
+
+    /// Counts the messages of the line in the `free` part of a disk that would else look empty.
+    fn stored(&self, broker: &BrokerView, free: Area) -> Option<Item> {
+        let count = broker.contents.line.saturating_sub(broker.contents.line_in_memory);
+        let said = plural!(self.language, count, "{count} message", "{count} messages");
+        let at = Point::new(free.right() - 9.0, free.centre().y);
+        (count > 0 && Font::PLAIN.fits(&said, free.width - 18.0))
+            .then(|| text("stored-count", at, Font::PLAIN.end(), &said))
     }
 
     /// Draws the disk, and the floor between it and the line.

@@ -2,14 +2,16 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::NodeName;
+use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::session::Lane;
 use lockstep_core::labs::brokers::contents::Wait;
+use lockstep_core::labs::brokers::protocol::setting::Setting;
 use lockstep_core::labs::brokers::view::{ConsumerView, HeldView, ProducerView};
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::MILLISECOND_US;
 use yew::classes;
 
 use crate::labs::Shown;
-use crate::labs::brokers::about;
 use crate::labs::brokers::geometry::{Client, TEXT};
 use crate::labs::brokers::view::items::{Letter, Row};
 use crate::labs::brokers::view::line::{Placed, fitting};
@@ -123,16 +125,6 @@ impl Picture<'_> {
         text("", self.layout.corner(node.index()).shifted(2.0, -10.0), Font::PLAIN.start(), role)
     }
 
-    /// Tells whether a consumer holds back a message's ack, because the ledger has yet to answer.
-    fn awaits_ledger(&self, consumer: NodeId, name: &str) -> bool {
-        let Some(ledger) = &self.view.ledger else { return false };
-        let flying = self.shown.run.scene.view.messages.iter().filter(|it| about(it) == Some(name));
-        match flying.map(|it| [it.id.from, it.id.to]).find(|ends| ends.contains(&consumer)) {
-            Some(ends) => ends.contains(&ledger.node),
-            None => !ledger.up || ledger.paused || ledger.effects == 0,
-        }
-    }
-
     /// Says what a consumer does, with the class of that text.
     fn status(&self, consumer: &ConsumerView) -> (&'static str, String) {
         let language = self.language;
@@ -147,7 +139,7 @@ impl Picture<'_> {
                 let message = language.queue_try(&short(self.names, &held.message), held.delivery);
                 ("is-busy", say!(language, "works on {message}"))
             }
-            (_, Some(name)) if self.awaits_ledger(consumer.node, name) => {
+            (_, Some(_)) if !consumer.is_booked => {
                 let status = match self.names.is_shared() {
                     true => tr!(language, "waits for the post office"),
                     false => tr!(language, "waits for the ledger"),
@@ -155,6 +147,11 @@ impl Picture<'_> {
                 ("", status.to_owned())
             }
             (_, Some(name)) => ("", language.queue_unconfirmed(&short(self.names, name))),
+            _ if let Some(broker) = consumer.asked => ("", say!(language, "asks {broker}")),
+            _ if let Some(name) = &consumer.too_late => {
+                let message = short(self.names, name);
+                ("is-alarm", say!(language, "ack {message}: too late"))
+            }
             _ => ("", tr!(language, "idle", context = "without work").to_owned()),
         }
     }
@@ -166,6 +163,7 @@ impl Picture<'_> {
             return say!(self.language, "crashed on {message}");
         }
         match (&consumer.pocket[..], consumer.works) {
+            ([held], _) if self.is_extended(consumer, held) => say!(self.language, "has extended"),
             ([held], _) => {
                 // An order's payload begins with its name, which the envelope has already.
                 let rest =
@@ -175,6 +173,16 @@ impl Picture<'_> {
             (_, 0) => String::new(),
             (_, works) => say!(self.language, "{works} processed"),
         }
+    }
+
+    /// Tells whether a consumer has more time for its message than one visibility timeout.
+    fn is_extended(&self, consumer: &ConsumerView, held: &HeldView) -> bool {
+        let run = self.shown.run;
+        let setting = |it| run.session.setting(AnySetting::Broker(it)).unwrap_or(0);
+        let worked_us = consumer.since_us.map_or(0, |it| run.scene.view.time_us.saturating_sub(it));
+        setting(Setting::Extending) > 0
+            && held.left_us > 0
+            && (worked_us + held.left_us) / MILLISECOND_US > setting(Setting::Visibility)
     }
 
     /// Names the messages for whose acks brokers still wait, if this consumer has crashed.

@@ -11,11 +11,12 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::labs::brokers::update::Deal;
+use crate::labs::brokers::view::short;
 use crate::labs::{Action, Shown, timers};
 use crate::player::interventions::{Command, view as tools};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
-use crate::shared::words::{Text, text, tr};
+use crate::shared::words::{Text, say, text, tr};
 use crate::tools::inspect::view as inspect;
 
 /// A node of this lab.
@@ -60,6 +61,11 @@ impl Inside<'_> {
     fn fact(&self, word: Text, value: String) -> Html {
         let name = self.page.language.translate(word);
         html! { <div key={name}><dt>{ name }</dt><dd>{ value }</dd></div> }
+    }
+
+    fn message(&self, name: &str) -> String {
+        let number = short(self.shown.run.session.names(), name);
+        say!(self.page.language, "message {number}")
     }
 
     /// Who it is and how it is, facts, what is asked of it, and its timers.
@@ -132,7 +138,7 @@ impl Inside<'_> {
         let held = |held: &HeldView| {
             let again =
                 if held.delivery > 1 { format!(" ×{}", held.delivery) } else { String::new() };
-            let name = format!("{}{again}", held.message);
+            let name = self.message(&held.message) + &again;
             let value = format!("{} · {}", held.from, self.page.language.duration(held.left_us));
             html! { <div key={name.clone()}><dt>{ name }</dt><dd>{ value }</dd></div> }
         };
@@ -153,10 +159,9 @@ impl Inside<'_> {
     fn producer(&self, producer: &ProducerView) -> Html {
         let is_putting = producer.putting.is_some();
         let state = if is_putting { LaneState::Working } else { LaneState::Idle };
-        let putting = producer
-            .putting
-            .as_ref()
-            .map(|(message, attempts)| self.fact(text!("sends"), format!("{message} ×{attempts}")));
+        let putting = producer.putting.as_ref().map(|(message, attempts)| {
+            self.fact(text!("sends"), format!("{} ×{attempts}", self.message(message)))
+        });
         let mut facts: Vec<Html> = putting.into_iter().collect();
         facts.push(self.fact(
             text!("sent", context = "state of a queue's message"),

@@ -77,7 +77,8 @@ impl Letter {
         let mut letter = Self::new(names, &message.name, look);
         if look == Look::Done {
             letter.text.insert(0, '✓');
-        } else if look == Look::Ghost
+        }
+        if matches!(look, Look::Ghost | Look::Done | Look::Dead)
             && let Some(deliveries @ 2..) = view.message(&message.name).map(|it| it.deliveries)
         {
             letter.text = format!("{} ×{deliveries}", letter.text);
@@ -178,6 +179,8 @@ impl Stock {
         };
         let stored = contents.messages.iter().filter(is_drawn);
         let mut all: Vec<_> = stored.map(|it| Letter::stored(language, names, view, it)).collect();
+        // Done messages stay in the order in which they were finished.
+        let done = all.extract_if(.., |item| item.look == Look::Done).collect();
         arrange(&mut all, Letter::order);
         let mut row = |look: Look, count: u64, belongs: &dyn Fn(&Letter) -> bool| {
             Row::new(look, all.extract_if(.., |item| belongs(item)).collect(), count)
@@ -201,7 +204,7 @@ impl Stock {
             lost: Row::new(Look::Lost, lost, 0),
             copies: rest(Look::Copy, if is_whole { 0 } else { copies }),
             dead: rest(Look::Dead, contents.dead_letters),
-            done: rest(Look::Done, 0),
+            done: Row::new(Look::Done, done, 0),
         }
     }
 }

@@ -52,6 +52,8 @@ pub(super) struct Line {
     head: f64,
     note_width: f64,
     pub(super) disk: Area,
+    /// The part of the disk without envelopes.
+    pub(super) free_disk: Area,
     lane: Area,
     /// The size of an envelope in the lane.
     size: (f64, f64),
@@ -87,14 +89,13 @@ impl Line {
         let lane = Area::new(card.left, card.top, card.width - 9.0, card.height - depth);
         let disk = Area { top: lane.bottom(), height: depth, ..card };
         let (size, placed, words) = ((1.5 * high, high), Vec::new(), Vec::new());
-        Self { height, head, note_width: 0.0, disk, lane, size, placed, words }
+        let free_disk = Area { width: 0.0, ..disk };
+        Self { height, head, note_width: 0.0, disk, free_disk, lane, size, placed, words }
     }
 
     /// Places a broker's messages. The highlighted message `lit` is kept out of stacks.
     pub(super) fn fill(&mut self, language: Language, stock: Stock, lit: Option<Transaction>) {
-        let Stock { ghosts, waiting, floating, lost, copies, dead, mut done } = stock;
-        // A row is filled from the right, but done messages are read from the left.
-        done.items.reverse();
+        let Stock { ghosts, waiting, floating, lost, copies, dead, done } = stock;
         let raised = floating.count + lost.count;
         let is_in_front = |ghost: &Letter| waiting.items.iter().all(|it| it.turn >= ghost.turn);
         // Envelopes that stand on the floor fit below the broker's name.
@@ -267,6 +268,7 @@ impl Line {
         let part = |from: f64, (width, height): (f64, f64)| {
             Area::new(disk.left + from, disk.centre().y - height / 2.0 + 0.5, width, height)
         };
+        let mut free_from = start;
         for (nth, row) in rows.into_iter().enumerate().filter(|(_, row)| row.count > 0) {
             let slots = share(&mut free, row.count, &counts[nth + 1..]);
             let items = row.folded(slots, lit);
@@ -281,6 +283,10 @@ impl Line {
                 self.placed.push(Placed { item, area: part(from, size), note: None });
                 from += pitch;
             }
+            if nth == 2 {
+                free_from = from;
+            }
         }
+        self.free_disk = part(free_from, (end - start, TEXT));
     }
 }

@@ -14,8 +14,13 @@ use crate::shared::words::text;
 /// The most digits of a number.
 const DIGITS: usize = 6;
 
-/// The row for what is put together.
-pub(in crate::labs::brokers) fn bar(page: &Page<Action>, names: Names, form: &PutForm) -> Html {
+/// Draws the form. It has no processing time if `is_manual`, because Ack ends the processing.
+pub(in crate::labs::brokers) fn bar(
+    page: &Page<Action>,
+    names: Names,
+    form: &PutForm,
+    is_manual: bool,
+) -> Html {
     let language = page.language;
     let word = |word| language.translate(word);
     let longest = usize::try_from(LONGEST_TEXT).unwrap_or(usize::MAX);
@@ -59,9 +64,11 @@ pub(in crate::labs::brokers) fn bar(page: &Page<Action>, names: Names, form: &Pu
             { asking::text(word(times), &form.times, small, changed(
                 |form, text| form.times = text,
             )) }
-            { asking::text(word(text!("Work, ms")), &form.work, small, changed(
-                |form, text| form.work = text,
-            )) }
+            if !is_manual {
+                { asking::text(word(text!("Work, ms")), &form.work, small, changed(
+                    |form, text| form.work = text,
+                )) }
+            }
             { asking::choice(word(text!("Consumer")), form.work_outcome as u8, outcomes, chosen(
                 |form, nth| {
                     form.work_outcome = WorkOutcome::ALL[usize::from(nth) % WorkOutcome::ALL.len()];

@@ -4,8 +4,8 @@ use lockstep_core::lab::view::MessageKind;
 use lockstep_core::labs::brokers::view::MessageState;
 use yew::classes;
 
-use crate::player::stage::message::emblem;
 use crate::shared::geometry::{Area, Point};
+use crate::shared::picture::emblems::emblem;
 use crate::shared::picture::{Font, Item, Role, disc, fitted, group, list, path, rect, text};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, tr};

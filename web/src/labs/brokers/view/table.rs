@@ -7,11 +7,11 @@ use yew::prelude::*;
 
 use crate::labs::brokers::named;
 use crate::labs::brokers::update::Deal;
-use crate::labs::brokers::view::point;
+use crate::labs::brokers::view::{point, short};
 use crate::labs::{Action, Shown};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::{Text, text, tr};
+use crate::shared::words::{Text, say, text, tr};
 use crate::tools::search::followed::{hops, messages as trail};
 
 /// All messages that are not done, and the last that are.
@@ -29,6 +29,7 @@ pub(in crate::labs::brokers) fn messages(
     let row = |message: &MessageItem| {
         let id = named(shown.run.session.names(), &message.name);
         let follow = id.map(|id| page.on::<MouseEvent>(Action::from(Deal::Follow(id))));
+        let name = short(shown.run.session.names(), &message.name);
         let is_lit = id.is_some() && id == lit;
         let again = if message.deliveries > 1 {
             format!(" ×{}", message.deliveries)
@@ -47,7 +48,7 @@ pub(in crate::labs::brokers) fn messages(
                 onpointerout={point(page, None)}
             >
                 <th scope="row">
-                    <button class="plain" onclick={follow}>{ message.name.clone() }</button>
+                    <button class="plain" onclick={follow}>{ name }</button>
                 </th>
                 <td class="word">{ message.body.clone() }{ for group }</td>
                 <td class="word">
@@ -115,11 +116,13 @@ pub(in crate::labs::brokers) fn followed(
         ];
         html! { <dl class="facts words">{ for all.map(fact) }</dl> }
     });
+    let number = short(shown.run.session.names(), &name);
+    let title = say!(language, "Message {number}");
     let hops = hops(shown.timeline_data, shown.run, id);
     html! {
-        <div class="inspect trail" data-transaction={name.clone()}>
+        <div class="inspect trail" data-transaction={name}>
             <div class="inspect-title">
-                <h3>{ name }</h3>
+                <h3>{ title }</h3>
                 <span class="remark">{ state }</span>
                 <button
                     class="icon-button"

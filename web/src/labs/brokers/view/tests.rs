@@ -71,8 +71,8 @@ fn a_consumer_waits_for_the_ledger_until_its_ack_leaves() {
 #[test]
 fn a_phone_has_low_rows_in_a_picture_of_one_size() {
     let room = Room { form: Form::Narrow, size_px: Some([360, 340]) };
-    for brokers in 1..=3 {
-        let layout = Layout::of_queue(names(brokers, 3, 1, true), room, true);
+    for (brokers, told) in (1..=3).flat_map(|it| [(it, false), (it, true)]) {
+        let layout = Layout::of_queue(names(brokers, 3, 1, true), room, told);
         assert_eq!((layout.width, layout.height), room.upright());
         assert!(layout.card(0).width > 3.0 * layout.card(0).height);
     }
@@ -104,7 +104,7 @@ fn each_broker_shows_its_own_record_of_a_message() {
 fn a_group_waits_for_its_first_message_until_that_is_a_dead_letter() {
     let blocked = story("queue-head-of-line", 190);
     assert_eq!(read(&blocked, "[data-line] .is-waiting"), "2 waits for 1 3");
-    assert_eq!(read(&story("queue-head-of-line", 1_250), "[data-line] .is-dead"), "1");
+    assert_eq!(read(&story("queue-head-of-line", 1_250), "[data-line] .is-dead"), "1 ×5");
 }
 
 #[test]

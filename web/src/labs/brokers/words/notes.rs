@@ -6,7 +6,9 @@ use lockstep_core::labs::brokers::protocol::message::Order;
 use lockstep_core::labs::brokers::protocol::note::Note;
 use lockstep_core::labs::brokers::protocol::record::Draft;
 use lockstep_core::labs::brokers::protocol::ring::Ring;
+use lockstep_core::sim::process::NodeId;
 
+use crate::labs::brokers::view::short;
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
@@ -16,39 +18,42 @@ impl Language {
         node: NodeName,
         note: &Note,
     ) -> String {
-        let message = note.id().map(|id| id_name(id, names)).unwrap_or_default();
+        let message = note.id().map(|id| short(names, &id_name(id, names))).unwrap_or_default();
         match note {
             Note::Accepted(_) => {
-                say!(self, "{node} accepts {message}.")
+                say!(self, "{node} accepts message {message}.")
             }
             Note::Deduplicated(_) => say!(
                 self,
-                "{node} recognises {message} as a duplicate and does not store it again.",
+                "{node} recognises message {message} as a duplicate, and stores it only once.",
             ),
             Note::PassedOn(_, to) => {
                 let to = names.name(*to);
-                say!(self, "{node} is at its load limit and forwards {message} to {to}.")
+                say!(self, "{node} is at its load limit and forwards message {message} to {to}.")
             }
             Note::Delivered(_, to, 1) => {
                 let to = names.name(*to);
-                say!(self, "{node} delivers {message} to {to}.")
+                say!(self, "{node} delivers message {message} to {to}.")
             }
             Note::Delivered(_, to, delivery) => {
                 let to = names.name(*to);
-                say!(self, "{node} redelivers {message} to {to} (delivery {delivery}).")
+                say!(self, "{node} redelivers message {message} to {to} (delivery {delivery}).")
             }
             Note::TimedOut(_) => {
-                say!(self, "{message}'s visibility timeout expires, so it can be redelivered.")
+                say!(self, "The timeout of message {message} expires, so it can be redelivered.")
             }
             Note::Requeued(_) => {
-                say!(self, "{node} requeues {message}.")
+                say!(self, "{node} requeues message {message}.")
             }
             Note::DeadLettered(_) => {
-                say!(self, "{message} reaches the delivery limit and becomes a dead letter.")
+                say!(
+                    self,
+                    "Message {message} reaches the delivery limit and becomes a dead letter."
+                )
             }
-            Note::Done(_) => say!(self, "{node} learns that {message} is done."),
+            Note::Done(_) => say!(self, "{node} learns that message {message} is done."),
             Note::TooLate(_) => {
-                say!(self, "The ack for {message} arrives too late, so {node} rejects it.")
+                say!(self, "The ack for message {message} arrives too late, so {node} rejects it.")
             }
             Note::RingChanged(Ring { epoch, members, .. }) => {
                 let members: Vec<String> =
@@ -70,22 +75,27 @@ impl Language {
                 say!(self, "{node} removes {broker} from the ring.")
             }
             Note::Began(_) => {
-                say!(self, "{node} starts processing {message}.")
+                say!(self, "{node} starts processing message {message}.")
             }
             Note::Worked(_) => {
-                say!(self, "{node} finishes processing {message}.")
+                say!(self, "{node} finishes processing message {message}.")
             }
-            Note::Failed(_) => say!(self, "{node} fails to process {message} and rejects it."),
+            Note::Failed(_) => {
+                say!(self, "{node} fails to process message {message} and rejects it.")
+            }
             Note::Killed(_) => {
-                say!(self, "{node} crashes on {message} and restarts with an empty buffer.")
+                say!(self, "{node} crashes on message {message} and restarts with an empty buffer.")
             }
-            Note::Put(_) => say!(self, "{node} sends {message}."),
-            Note::Stored(_) => say!(self, "{node} is told that {message} is stored."),
+            Note::Put(_) => say!(self, "{node} sends message {message}."),
+            Note::Stored(_) => say!(self, "{node} is told that message {message} is stored."),
             Note::Booked(_) => {
-                say!(self, "The ledger records {message}.")
+                say!(self, "The ledger records message {message}.")
             }
             Note::BookedBefore(_) => {
-                say!(self, "The ledger has already recorded {message} and ignores the duplicate.")
+                say!(
+                    self,
+                    "The ledger has already recorded message {message} and ignores the duplicate."
+                )
             }
         }
     }
@@ -105,6 +115,11 @@ impl Language {
             },
             Order::Leave => say!(self, "{node} is told to leave."),
             Order::Join => say!(self, "{node} is told to rejoin."),
+            Order::Take(broker) => {
+                let broker = NodeName::Server(broker.0 + 1);
+                say!(self, "{node} is told to take a message from {broker}.")
+            }
+            Order::Ack => say!(self, "{node} is told to ack its message."),
             Order::Add(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
                 say!(self, "{node} is told to add {broker} to the ring.")
@@ -114,6 +129,34 @@ impl Language {
                 say!(self, "{node} is told to remove {broker} from the ring.")
             }
         }
+    }
+
+    /// Labels a request on the timeline, with the word of its key.
+    pub(in crate::labs::brokers) fn queue_asked_briefly(
+        self,
+        node: NodeName,
+        order: &Order,
+    ) -> String {
+        let name = |broker: NodeId| NodeName::Server(broker.0 + 1);
+        match *order {
+            Order::Put(_, 1) => say!(self, "{node} sends"),
+            Order::Put(_, count) => say!(self, "{node} sends ×{count}"),
+            Order::Take(_) => say!(self, "{node} takes"),
+            Order::Ack => say!(self, "{node} acks"),
+            Order::Leave => say!(self, "{node} leaves"),
+            Order::Join => say!(self, "{node} rejoins"),
+            Order::Add(broker) => self.queue_membership(name(broker), true),
+            Order::Remove(broker) => self.queue_membership(name(broker), false),
+        }
+    }
+
+    /// Says briefly that a broker was added to the ring, or removed.
+    pub(in crate::labs::brokers) fn queue_membership(
+        self,
+        broker: NodeName,
+        is_added: bool,
+    ) -> String {
+        if is_added { say!(self, "{broker} added") } else { say!(self, "{broker} removed") }
     }
 
     /// Groups the planted bugs by area, for the bug hunt.

@@ -78,6 +78,15 @@ impl Language {
                      leaves time to fix the cause, but blocks the message's group.",
                 ),
             ],
+            Setting::ManualConsumers => [
+                tr!(self, "Manual consumers"),
+                tr!(
+                    self,
+                    "A consumer gets a message only when you choose Take, and works on it until \
+                     you choose Ack, so you can crash it in between. If off, consumers do both by \
+                     themselves.",
+                ),
+            ],
             _ => self.queue_storing_setting(setting),
         }
     }

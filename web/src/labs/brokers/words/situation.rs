@@ -10,8 +10,15 @@ use crate::shared::words::{Language, plural, say, tr};
 
 impl Language {
     pub(in crate::labs::brokers) fn queue_headline(self, view: &QueueView) -> String {
+        let short = |name: &str| match &view.producers[..] {
+            [_] => name.trim_start_matches("p1-").to_owned(),
+            _ => name.to_owned(),
+        };
         match &view.situation {
-            QueueSituation::Lost { message } => say!(self, "{message} is lost"),
+            QueueSituation::Lost { message } => {
+                let message = short(message);
+                say!(self, "Message {message} is lost")
+            }
             QueueSituation::OwnerDown { broker, waiting: 1 } => {
                 say!(self, "{broker} is down: one of its messages waits")
             }
@@ -28,11 +35,12 @@ impl Language {
                 say!(self, "Messages are moving to {brokers}")
             }
             QueueSituation::Twice { message, consumers } => {
-                let consumers = self.enumerated(consumers);
-                say!(self, "{consumers} both hold {message}")
+                let (consumers, message) = (self.enumerated(consumers), short(message));
+                say!(self, "{consumers} both hold message {message}")
             }
             QueueSituation::Again { message, delivery, consumer } => {
-                say!(self, "{consumer} holds {message}: delivery {delivery}")
+                let message = short(message);
+                say!(self, "{consumer} holds message {message}: delivery {delivery}")
             }
             QueueSituation::NobodyWorks { waiting } => {
                 say!(self, "{waiting} waiting, no consumer available")
@@ -43,7 +51,7 @@ impl Language {
             QueueSituation::Quiet => {
                 let retries = |it: &&ProducerView| it.up && matches!(it.putting, Some((_, 3..)));
                 match view.producers.iter().find(retries).map(|it| it.name) {
-                    Some(producer) => say!(self, "{producer} keeps retrying a put"),
+                    Some(producer) => say!(self, "{producer} keeps trying to send"),
                     None => tr!(self, "No messages waiting").to_owned(),
                 }
             }
@@ -167,7 +175,7 @@ impl Language {
             Group::Votes => tr!(self, "ring"),
             Group::Entries => tr!(self, "copies"),
             Group::Acks => tr!(self, "ack"),
-            Group::Clients => tr!(self, "put, deliver"),
+            Group::Clients => tr!(self, "send, deliver"),
             Group::Beats => tr!(self, "heartbeats"),
         }
     }

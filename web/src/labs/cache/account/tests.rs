@@ -10,9 +10,8 @@ use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, of_lab, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
-use crate::labs::cache::CACHE;
 use crate::labs::cache::coherence::Look;
-use crate::labs::{LabPage, head};
+use crate::labs::head;
 use crate::shared::words::Language;
 
 /// Opens a run of three caches in which every message takes 5 ms. `config` has further fields, each
@@ -141,20 +140,6 @@ fn the_headline_outlasts_renewals_but_not_the_lease_or_the_cache() {
     assert_eq!(said(&mut model, 5_900).0, "n1: E → I, because it has lost its lease on x");
     let mut model = run("", &[(10, READ_1), (50, r#""crash": "n1""#), (70, r#""restart": "n1""#)]);
     assert_eq!([60, 80].map(|ms| said(&mut model, ms).0), ["Nothing in progress"; 2]);
-}
-
-#[test]
-fn an_access_is_under_way_until_its_last_message_arrives() {
-    let slow = r#""network": { "delay": ["20ms", "20ms"] }, "on": ["n1", "h1"]"#;
-    let mut model = run("", &[(10, WRITE_1), (30, slow), (50, READ_2), (200, EVICT_1)]);
-    let mut is_under_way = |ms, node| {
-        said(&mut model, ms);
-        CACHE.is_under_way(&model.run.scene.view, NodeId(node))
-    };
-    assert_eq!([9, 11, 19, 21].map(|ms| is_under_way(ms, 0)), [false, true, true, false]);
-    // n2 has its data after 80 ms, and memory after 95 ms.
-    assert_eq!([51, 90, 96].map(|ms| is_under_way(ms, 1)), [true, true, false]);
-    assert_eq!([90, 201, 241].map(|ms| is_under_way(ms, 0)), [false, true, false]);
 }
 
 /// Tells whether the page's text names a transient state.

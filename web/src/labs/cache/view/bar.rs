@@ -1,5 +1,5 @@
 //! The bar above the picture: the switches for the line and for the transient states, and the
-//! legend of the arrows.
+//! legend of the arrows. On a phone, the switches stand beside the home.
 
 use lockstep_core::labs::cache::CacheView;
 
@@ -10,7 +10,7 @@ use crate::labs::cache::view::card::PLAIN;
 use crate::labs::cache::view::line_name;
 use crate::labs::{Action, Shown};
 use crate::shared::geometry::{Area, Lane, Point};
-use crate::shared::picture::{Font, Item, Role, group, hit, line, list, rect, text};
+use crate::shared::picture::{Font, Item, Role, group, hit, line, list, paragraph, rect, text};
 use crate::shared::ui::Page;
 use crate::shared::words::Language;
 
@@ -45,6 +45,27 @@ pub(super) fn bar(
         "picture-bar",
         [lines, group("screen-only", [details]), legend.filter(|_| !is_transient).into()],
     )
+}
+
+/// Draws the switches of a phone. That for the line goes on to the next line.
+pub(super) fn beside_home(
+    shown: &Shown<'_>,
+    page: &Page<Action>,
+    cache: &CacheView,
+    [left, right]: [Area; 2],
+) -> Item {
+    let (language, chosen) = (page.language, shown.run.focus.line);
+    let button = |area: Area, label: &str, look: Look| {
+        let face = Area::around(area.centre(), (area.width, 38.0));
+        let label = paragraph("", face.inset(3.0, 2.0), Font::PLAIN, &[label]);
+        group("switch", [hit(area), rect("body", face, 6.0).role(Role::Sign), label])
+            .button(page, Action::from(look))
+    };
+    let next = cache.lines.get(usize::from(chosen) + 1).map_or(0, |it| it.line);
+    let label = format!("{} {}\u{a0}▸", language.line_switch(), line_name(shown, chosen));
+    let lines = (next != chosen).then(|| button(left, &label, Look::Line(next)));
+    let details = button(right, language.transient_switch(), Look::Transient(true)).pressed(false);
+    group("picture-bar screen-only", [lines.into(), details])
 }
 
 /// Returns the width of a switch of this height.

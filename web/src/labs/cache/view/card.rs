@@ -66,6 +66,7 @@ impl Card<'_> {
         line: u8,
         state: Option<&'static str>,
         height: f64,
+        is_focusable: bool,
         texts: Item,
     ) -> Item {
         let is_chosen = line == self.shown.run.focus.line;
@@ -78,15 +79,20 @@ impl Card<'_> {
             state.map(|state| tile(state, tile_at)).into(),
             texts,
         ];
+        let row = group(classes!("line-row", is_chosen.then_some("chosen")), parts)
+            .key(line)
+            .with("data-line", name)
+            .with_some("data-state", state);
+        // Beside a phone's switches, the only row is too low for a finger and belongs to the card.
+        if self.places.switches.is_some() {
+            return row.on(Handlers::acting(self.page, run::Action::Touch(self.node)));
+        }
         // The key determines the listeners, so a card that has not changed can be skipped.
         let identity = Some(run::Action::Touch(self.node));
-        group(classes!("line-row", is_chosen.then_some("chosen")), parts)
-            .on(Handlers { identity, ..Handlers::sending(self.page, Look::Line(line).into()) })
-            .key(line)
+        row.on(Handlers { identity, ..Handlers::sending(self.page, Look::Line(line).into()) })
             .with("role", "button")
+            .with_some("tabindex", is_focusable.then_some("0"))
             .pressed(is_chosen)
-            .with("data-line", name)
-            .with_some("data-state", state)
     }
 
     /// Writes the number of lines that the card leaves out, at its foot.

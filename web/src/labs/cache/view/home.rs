@@ -33,8 +33,7 @@ pub(super) fn draw(card: &Card<'_>, home: Option<&HomeView>) -> Item {
     arrange(&mut lines, |line| (line.line.into(), 0));
     let row = |(nth, line): (u8, &LineView)| {
         let texts = if home.is_some() { texts(card, line) } else { bus_texts(card, line) };
-        card.row(line.line, line.state, places.home_row, texts)
-            .with("tabindex", "0")
+        card.row(line.line, line.state, places.home_row, true, texts)
             .at(Point::new(0.0, HOME_HEAD + places.home_row * (f64::from(nth) + 0.5)))
     };
     card.draw(name.to_string(), parts, list((0..).zip(lines).map(row))).class("home-card")

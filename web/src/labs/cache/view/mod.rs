@@ -87,6 +87,7 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, view: &CacheView) -> 
         |area: Area, draw: &dyn Fn(Area) -> Item| (area.height > 0.0).then(|| draw(area)).into();
     let parts = [
         within(places.bar, &|_| bar::bar(shown, page, view, places)),
+        places.switches.map(|areas| bar::beside_home(shown, page, view, areas)).into(),
         within(places.states, &|area| mesi::diagram(shown, page, view, area)),
         list(of_lit.map(|message| line("way-of", layout.way(message)))),
         list(caches),

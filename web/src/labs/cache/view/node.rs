@@ -6,7 +6,7 @@ use lockstep_core::labs::cache::view::{CacheNodeView, CopyView, OperationView};
 use lockstep_core::sim::order::arrange;
 
 use crate::labs::Action;
-use crate::labs::cache::geometry::{FINGER, HEAD};
+use crate::labs::cache::geometry::{FINGER, HEAD, SLIM};
 use crate::labs::cache::picture::names_transient_states;
 use crate::labs::cache::view::card::{BOLD, Card, NAME, PLAIN};
 use crate::labs::cache::view::values::Values;
@@ -33,8 +33,7 @@ pub(super) fn draw(card: &Card<'_>, cache: &CacheNodeView, is_chosen: bool) -> I
     let row = |(nth, line): (u8, u8)| {
         let copy = cache.copies.iter().find(|copy| copy.line == line);
         let texts = copy.map(|copy| texts(card, cache, copy)).into();
-        card.row(line, Some(copy.map_or("I", |copy| copy.state)), places.row, texts)
-            .with_some("tabindex", is_chosen.then_some("0"))
+        card.row(line, Some(copy.map_or("I", |copy| copy.state)), places.row, is_chosen, texts)
             .at(Point::new(0.0, places.head + places.row * (f64::from(nth) + 0.5)))
     };
     card.draw(cache.name.to_string(), parts, list((0..).zip(lines).map(row)))
@@ -193,6 +192,7 @@ fn transient(card: &Card<'_>, copy: &CopyView, room: f64) -> Item {
     let both = format!("{}: {long}", copy.state);
     let forms: &[&str] = match (names_transient_states(card.shown.run), from == to) {
         (false, true) => &[],
+        (false, false) if card.area.width < SLIM => &[&end],
         (false, false) => &[&long, &short, &end],
         (true, true) => &[copy.state],
         (true, false) => &[&both, copy.state, &short, &end],

@@ -57,3 +57,10 @@ fn a_home_that_moves_early_shows_the_lease_the_wanted_price_and_the_new_home() {
     assert_eq!(at(3, ".home-card .face > .aside"), "home old home");
     assert_eq!(at(3, ".home-card .name"), "n1 n2");
 }
+
+#[test]
+fn a_small_phone_has_the_switches_within_its_room() {
+    let model = on_phone("cache-silent-upgrade", 2);
+    assert_eq!(words(&model, ".picture-bar .switch"), "Line x ▸ Transient states");
+    assert!(model.run.scene.layout.height <= model.run.window.room().upright().1);
+}

@@ -13,6 +13,7 @@ use lockstep_core::labs::cache::view::CacheNodeView;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::cache::account::{Account, Change, Why};
+use crate::labs::cache::state_of;
 use crate::labs::cache::transitions::stable;
 use crate::shared::words::{Language, plural, say, sentences};
 
@@ -21,11 +22,6 @@ const MAX_OTHERS: usize = 2;
 
 fn cache(view: &CacheView, node: NodeId) -> Option<&CacheNodeView> {
     view.caches.iter().find(|cache| cache.node == node)
-}
-
-fn state(cache: &CacheNodeView, line: u8) -> CacheState {
-    let copy = cache.copies.iter().find(|copy| cache.up && copy.line == line);
-    copy.map_or(I, |copy| copy.status)
 }
 
 impl Language {
@@ -61,7 +57,7 @@ impl Language {
             // Translators: {reason} is a clause such as "because nobody else has x".
             return say!(self, "{names}: {from} → {to}, {reason}");
         }
-        let state = cache(view, change.node).map_or(I, |cache| state(cache, change.line));
+        let state = cache(view, change.node).map_or(I, |cache| state_of(cache, change.line));
         let state = stable(state).name();
         // Translators: {reason} is a clause such as "because reading x is a hit".
         say!(self, "{names} stays in {state}, {reason}")
@@ -109,7 +105,7 @@ impl Language {
         states: (CacheState, CacheState),
     ) -> String {
         let line = operation.line();
-        let has_copy = |it: &&CacheNodeView| it.node != node && state(it, line.0).may_read();
+        let has_copy = |it: &&CacheNodeView| it.node != node && state_of(it, line.0).may_read();
         let holders: Vec<NodeName> =
             view.caches.iter().filter(has_copy).map(|it| it.name).collect();
         let (count, others) = (holders.len(), self.list(&holders));

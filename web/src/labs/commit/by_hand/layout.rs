@@ -25,6 +25,8 @@ const LEAST_BAND: f64 = 98.5;
 /// The height of a row with two slots, and that of a row with one.
 const ROW: f64 = 79.0;
 const LOW_ROW: f64 = 40.0;
+/// The least height of a narrow picture with wires, without its clients.
+const LOW_HEIGHT: f64 = 330.0;
 /// The width of the button for the messages to idle servers.
 const REST: f64 = 40.0;
 
@@ -58,9 +60,10 @@ struct Plan {
 pub(in crate::labs::commit) fn layout(names: Names, involved: NodeSet, room: Room) -> Layout {
     let least_width = CLIENTS + 4.0 * MARGIN + COLUMNS.0 * f64::from(involved.len());
     let is_wide = room.form == Form::Wide;
-    let canvas = Canvas::new(room, (least_width, 0.0));
     let nothing = Area::new(0.0, 0.0, 0.0, 0.0);
     let has_wires = is_wide || involved.len() <= 2 && names.acceptors == 0;
+    let low = Canvas::low(room, LOW_HEIGHT + LOW_ROW * f64::from(names.clients));
+    let canvas = low.filter(|_| has_wires).unwrap_or_else(|| Canvas::new(room, (least_width, 0.0)));
     let text_size = if has_wires && !is_wide { 13.0 } else { SMALL };
     let inboxes = Inboxes { text_size, inboxes: Vec::new(), buttons: Vec::new(), rest: nothing };
     let (face, coordinator_face, idle, stepper) = (FACE, 0.0, None, None);
@@ -162,7 +165,7 @@ impl Plan {
             self.names.clients + u8::from(self.wiring.involved.len() < self.names.servers.into());
         let height = height - MARGIN - LOW_ROW * f64::from(lines) - LINE;
         let area = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, height);
-        self.wires(area, FACE + 50.0);
+        self.wires(area, FACE + self.canvas.button() + 14.0);
         let mut line = Area { top: area.bottom() + 4.0, height: 36.0, ..area };
         for client in self.clients() {
             let (rest, button) = split(line, 84.0);
@@ -183,7 +186,7 @@ impl Plan {
         let upper = Area { top: bar.bottom() + TIP, height: band / 2.0 - TIP - 1.0, ..bar };
         let lower = Area { top: upper.bottom() + 2.0, ..upper };
         let cards = Area { top: bar.bottom() + band, height: card_height, ..bar };
-        let button_height = if is_wide { self.canvas.button() } else { 40.0 };
+        let button_height = self.canvas.button() + if is_wide { 0.0 } else { 4.0 };
         let count = u8::try_from(self.wiring.involved.len()).unwrap_or(1);
         for (index, node) in (0..).zip(self.wiring.involved.iter()) {
             let column = |row: Area| {

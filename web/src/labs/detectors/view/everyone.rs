@@ -12,7 +12,7 @@ use crate::labs::detectors::{own, subject};
 use crate::labs::{Action, Shown};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
-use crate::shared::picture::{Font, Item, Role, fitted, group, list, path, rect, text};
+use crate::shared::picture::{Font, Item, Role, fitted, group, left_out, list, path, rect, text};
 use crate::shared::ui::Page;
 
 /// The least width of a cell with a word, and the least height of one with two lines.
@@ -73,6 +73,8 @@ impl Grid<'_> {
         let fits = |text: &String| {
             area.height >= TWO_LINES_FROM && Font::PLAIN.fits(text, area.width - 2.0)
         };
+        let dropped =
+            remark.as_ref().filter(|it| holders.is_none() && !fits(it)).map(|it| left_out(it));
         let remark = remark.filter(fits);
         // A cell of one line shows a disagreement as the share of the worst opinion.
         let share = holders.filter(|_| remark.is_none()).map(|(some, all)| format!("{some}/{all}"));
@@ -102,6 +104,7 @@ impl Grid<'_> {
             path("sign", sign),
             has_word.then(|| text("said", at, font, said)).into(),
             remark.map(|it| text("opinion-note", below, Font::PLAIN, &it)).into(),
+            dropped.into(),
         ];
         group(classes!("opinion", class), parts)
             .key(about.node.0)
@@ -136,8 +139,9 @@ impl Grid<'_> {
             }
             _ => None,
         };
-        let lines = lines.filter(|_| area.width >= WORD_FROM && area.height >= TWO_LINES_FROM);
+        let has_room = area.width >= WORD_FROM && area.height >= TWO_LINES_FROM;
         let parts = match lines {
+            Some((name, _)) if !has_room => vec![left_out(name)],
             Some((name, value)) => vec![
                 fitted("quiet", centre.shifted(0.0, -7.0), Font::PLAIN, &[name], area.width + 6.0),
                 fitted("", centre.shifted(0.0, 9.0), Font::BOLD, &[&value], area.width),

@@ -43,7 +43,7 @@ pub(in crate::labs::detectors) fn backdrop(shown: &Shown<'_>, page: &Page<Action
     };
     let ground = rect("belief-ground", Area::new(0.0, y, whole.width, whole.height - y), 0.0);
     let divider = line("divider", Lane::straight(Point::new(0.0, y), Point::new(whole.width, y)));
-    Some(group("detectors", [ground, divider, titles, contents]))
+    Some(group("detectors", [ground, divider, contents, titles.class("half-titles")]))
 }
 
 /// Draws a half's title and subtitle: above each other in the gutter, or else in a line that ends

@@ -117,6 +117,10 @@ fn messages(pair: &Pair<'_>, all: &[Arrow<'_>], wanted: Role, labels: &mut Annot
     // If nothing concerns the watched node, the other probes are named.
     let is_idle = all.iter().all(|arrow| arrow.role == Role::Aside);
     let label_role = if is_idle { Role::Probe } else { wanted };
+    // Two pieces of news leave no room to name plain pings and acks.
+    let mut news = all.iter().filter(|it| it.role == Role::News).map(|it| it.hop.claim);
+    let is_crowded =
+        pair.places.is_narrow && news.next().is_some_and(|first| news.any(|it| it != first));
     for &Arrow { hop, lane, .. } in all.iter().filter(|arrow| arrow.role == wanted) {
         if hop.is_lost && pair.past(hop.end).is_some() {
             strokes::line(&mut lines, (lane.from.x, lane.from.y), (lane.to.x, lane.to.y));
@@ -132,7 +136,8 @@ fn messages(pair: &Pair<'_>, all: &[Arrow<'_>], wanted: Role, labels: &mut Annot
             Role::News => (class, hop.claim, None),
             _ => (hop.name, None, Some([hop.id.from, hop.id.to].contains(&pair.observer.node))),
         };
-        if !said.contains(&gist) {
+        let is_plain = wanted != Role::News && !hop.is_lost && matches!(hop.name, "ping" | "ack");
+        if !(said.contains(&gist) || is_crowded && is_plain) {
             labels.put(class, &beside(pair, lane, hop, &text), &text);
             said.push(gist);
         }

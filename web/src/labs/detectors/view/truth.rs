@@ -8,12 +8,14 @@ use crate::labs::detectors::history::spells::Fault;
 use crate::labs::detectors::view::annotations::{Annotations, half_width};
 use crate::labs::detectors::view::pair::Pair;
 use crate::labs::detectors::view::{STRONG, Trust};
+use crate::labs::fault_words::clock_offset;
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::signs::Outage;
 use crate::shared::picture::{Handlers, Item, Role, disc, fitted, group, list, path, rect};
 use crate::shared::run;
 use crate::shared::words::number::tenths;
+use crate::shared::words::say;
 
 /// The path of the sign of a cut link, relative to its centre.
 const CUT: &str = "m-4 4l3-8m2 8l3-8";
@@ -47,6 +49,14 @@ pub(super) fn rows(pair: &Pair<'_>, logs: &[Log], labels: &mut Annotations) -> (
         let drawn = list([life, pulses(pair, log, (y, height), labels), name]);
         let row = if logs.len() == 1 { drawn } else { choice(pair, log, area, drawn) };
         rows.push(row.class("truth-row").key(log.key.branch));
+    }
+    if let Some(offset) = clock_offset(pair.shown.run, pair.language, pair.observer.node) {
+        let (heard, text) = (pair.places.heard(), say!(pair.language, "clock {offset}"));
+        labels.put(
+            "tag fault-note lasting",
+            &[Point::new(heard.left, heard.bottom() - 8.0)],
+            &text,
+        );
     }
     (list(rows), sent_y)
 }

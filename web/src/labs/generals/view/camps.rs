@@ -43,7 +43,8 @@ pub(super) fn camp(
         LaneState::Waiting => language.generals_needs(general),
         _ => language.lane_state(state).to_owned(),
     };
-    let (label, value) = if state == LaneState::StayingBack { needs } else { has };
+    let lacks_reply = state == LaneState::StayingBack && general.heard.is_some();
+    let (label, value) = if lacks_reply { needs } else { has };
     let tent = if valley.is_wide { valley.side - 118.0 } else { 27.0 };
     let tent = Point::new(valley.inset(index, tent), valley.plateau);
     let top =

@@ -1,7 +1,8 @@
 //! Collects the shapes and texts of the lease picture, and keeps its labels apart.
 //!
-//! The run decides where things stand, so a label tries several places and is dropped if none is
-//! free. Stories must have room for those of an expiry, a faulty access and an access in flight.
+//! The run decides where things stand, so a label tries several places. If none is free, it is
+//! recorded as left out, which fails a story's test. Only a renewal and a period that has ended may
+//! go without a label, since they can be narrower than a letter.
 
 use crate::labs::locks::lease::geometry::LeasePlaces;
 use crate::labs::locks::lease::switch;

@@ -110,9 +110,9 @@ pub(super) fn period(run: &Run, log: &LockLog, clients: &[usize]) -> [u64; 2] {
     if let Some((from_us, to_us)) = range_us.filter(|_| now_us <= run.until_us) {
         // The axis starts at a quarter of its length, and grows with the time that has passed.
         let (passed_us, length_us) = (now_us.saturating_sub(from_us), to_us - from_us);
-        let length_us =
-            (passed_us * 5 / 2).max(length_us.div_ceil(4)).min(length_us).max(passed_us);
-        return [from_us, from_us + length_us];
+        let length_us = (passed_us * 5 / 2).max(length_us.div_ceil(4)).min(length_us);
+        // The labels of the present need some room to its right.
+        return [from_us, from_us + length_us.max(passed_us + passed_us / 6)];
     }
     let rows = || clients.iter().map(|client| &log.tenures[*client]);
     let leases = rows().flat_map(|row| tenures_since(row, 0)).filter_map(|tenure| tenure.lease);

@@ -89,19 +89,34 @@ pub(super) fn draw(chart: &Chart<'_>, canvas: &mut Canvas) {
 /// Labels the bars. A bar that reaches the present may have its label beside it.
 pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
     for row in &chart.rows {
+        let mut last_word = "";
         for (bar, Stretch { area, next, .. }) in bars(chart, row) {
             let words = bar.words(chart.language);
             let hue = if matches!(bar, Bar::Lost | Bar::LostWhilePaused) { BAD } else { row.hue };
             let pen = if bar == Bar::Holds { INSIDE } else { (Font::BOLD, hue) };
-            if !label_inside(canvas, pen, words, area) && next.is_none() {
-                let room = Area { left: area.right() + 3.0, width: 400.0, ..area };
-                let size = (Font::BOLD.width(words[1]) + 6.0, LINE);
-                if let Some(area) = canvas.find(room, size, &[0.0]) {
-                    canvas.rectangle(("over-rail", ""), area);
-                    canvas.text((Font::BOLD, hue), area.centre(), words[1]);
-                }
+            let is_new = std::mem::replace(&mut last_word, words[1]) != words[1];
+            if !label_inside(canvas, pen, words, area) && next.is_none() && is_new {
+                label_beside(canvas, hue, words[1], area);
             }
         }
+    }
+}
+
+/// Writes a word to the right of a bar, or else above or below its end.
+fn label_beside(canvas: &mut Canvas, hue: &'static str, word: &str, bar: Area) {
+    let room = Area { left: bar.right() + 3.0, width: 400.0, ..bar };
+    for (font, margin) in [(Font::BOLD, 6.0), (Font::PLAIN, 0.0)] {
+        if let Some(area) = canvas.find(room, (font.width(word) + margin, LINE), &[0.0]) {
+            canvas.rectangle(("over-rail", ""), area);
+            return canvas.text((font, hue), area.centre(), word);
+        }
+    }
+    let width = 2.0 * Font::BOLD.width(word) + 14.0;
+    let levels = [bar.top - LINE, bar.bottom() + LINE / 2.0];
+    let mut rooms =
+        levels.into_iter().map(|y| Area::around(Point::new(bar.right(), y), (width, LINE)));
+    if !rooms.any(|room| canvas.label((Font::BOLD, hue), word, room, &[0.5, 0.25, 0.0])) {
+        canvas.miss(word);
     }
 }
 

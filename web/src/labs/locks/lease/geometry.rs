@@ -97,7 +97,7 @@ pub(super) fn layout(names: Names, subject: Subject, room: Room, told: bool) -> 
         let store = places.card(places.store);
         (places, store, Point::new(width - 22.0, 21.0))
     } else {
-        (layout.width, layout.height) = if told { room.upright() } else { (layout.width, 404.0) };
+        (layout.width, layout.height) = room.upright();
         let store = Area::new(8.0, layout.height - CARD - 3.0, layout.width - 16.0, CARD + 2.0);
         let plot = Area::new(72.0, 62.0, layout.width - 86.0, store.top - 62.0 - AXIS - 3.0);
         let places = LeasePlaces::new(subject, plot, Area::new(12.0, 0.0, 56.0, store.top), None);

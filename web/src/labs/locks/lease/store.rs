@@ -76,9 +76,15 @@ struct Arrow<'a> {
 fn arrows<'a>(chart: &'a Chart<'a>) -> Vec<Arrow<'a>> {
     let arrow = |(nth, judged): (usize, &&'a JudgedAccess)| {
         let is_refused = !judged.verdict.is_accepted();
-        let is_shown = judged.at_us >= chart.from_us && (is_refused || is_drawn(&judged.access));
-        Some(Arrow {
-            row: chart.row_of(judged.client).filter(|_| is_shown)?,
+        let row = chart.row_of(judged.client)?;
+        // A writer's read is drawn until another access or the release follows it.
+        let is_last = nth + 1 == chart.accesses.len()
+            && !row.client.holds.is_empty()
+            && in_flight(chart).next().is_none();
+        let is_shown =
+            judged.at_us >= chart.from_us && (is_refused || is_last || is_drawn(&judged.access));
+        is_shown.then(|| Arrow {
+            row,
             judged,
             x: chart.x(judged.at_us),
             is_bad: is_refused || is_let_in(judged),
@@ -166,13 +172,18 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
     }
     // Before a refusal the rule would answer a story's question, and with a bug it may be false.
     let is_fenced = arrows.iter().any(|it| matches!(it.judged.verdict, Verdict::Stale { .. }));
-    let word = if is_fenced && chart.locks.vault.fencing {
-        tr!(language, "or higher gets in")
-    } else {
-        tr!(language, "seen", context = "highest token")
-    };
-    for stair in stairs(chart) {
-        label_stair(canvas, &stair, word);
+    let words =
+        [tr!(language, "or higher gets in"), tr!(language, "seen", context = "highest token"), ""];
+    let mut stairs = stairs(chart);
+    let Some(last) = stairs.pop() else { return };
+    let own = if is_fenced && chart.locks.vault.fencing { &words[..] } else { &words[1..] };
+    let beside =
+        Stair { area: Area { left: last.area.right(), width: 400.0, ..last.area }, ..last };
+    if !label_stair(canvas, &last, own) && !label_stair(canvas, &beside, own) {
+        canvas.miss(&last.token.to_string());
+    }
+    for stair in &stairs {
+        label_stair(canvas, stair, &words[1..]);
     }
 }
 
@@ -196,17 +207,19 @@ fn label_arrows(chart: &Chart<'_>, canvas: &mut Canvas, group: &[Arrow<'_>]) {
     // With low rows the no-entry sign takes this place, so the ticket stays below its client.
     let levels =
         [chart.above(chart.places.store) - 2.0, row.area.bottom() + chart.places.gap / 2.0];
-    if !levels.into_iter().any(|y| canvas.ticket(&ticket, span, y)) && is_bad {
+    if !levels.into_iter().any(|y| canvas.ticket(&ticket, span, y)) {
         canvas.miss(&word);
     }
 }
 
-fn label_stair(canvas: &mut Canvas, stair: &Stair, word: &str) {
+/// Writes a stair's token with the first of `words` that fits, and tells whether one did.
+fn label_stair(canvas: &mut Canvas, stair: &Stair, words: &[&str]) -> bool {
     let number = stair.token.to_string();
     let font = Font::BOLD.sized(18.0);
     let own = font.width(&number);
     let room = Area { left: stair.area.left + 5.0, width: stair.area.width - 7.0, ..stair.area };
-    for word_width in [Font::PLAIN.width(word) + 3.0, 0.0] {
+    for word in words {
+        let word_width = if word.is_empty() { 0.0 } else { Font::PLAIN.width(word) + 3.0 };
         let Some(area) = canvas.find(room, (own + word_width, 16.0), &[0.0, 0.5, 1.0]) else {
             continue;
         };
@@ -215,6 +228,7 @@ fn label_stair(canvas: &mut Canvas, stair: &Stair, word: &str) {
         if word_width > 0.0 {
             canvas.text((Font::PLAIN.start(), QUIET), Point::new(area.left + own + 3.0, y), word);
         }
-        return;
+        return true;
     }
+    false
 }

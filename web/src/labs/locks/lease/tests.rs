@@ -50,13 +50,18 @@ fn assert_texts(model: &Model, present: &[&str], absent: &[&str]) {
 #[test]
 fn the_present_uncovers_the_expiry_and_then_the_refusal() {
     let mut model = story_at("lock-paused-client", 190);
-    assert_texts(&model, &["c1’s lease: 500 ms", "Held by c1"], &["expires", "lost", "write"]);
+    assert_texts(
+        &model,
+        &["c1’s lease: 500 ms", "Held by c1", "1|read"],
+        &["expires", "lost", "write"],
+    );
     seek(&mut model, 1_001_000);
     let present = ["the lease expires", "and cannot know", "Thinks it holds stock", "Free"];
     assert_texts(&model, &present, &["Refused", "gets in"]);
     assert_eq!(count(&model, ".no-entry"), 0);
     seek(&mut model, 1_004_000);
     assert_texts(&model, &["Refused: 1 < 2", "c2’s write is kept.", "2|or higher gets in"], &[]);
+    assert_texts(&model, &["1|seen"], &["1|or higher"]);
     assert_eq!((count(&model, ".no-entry"), count(&model, ".lease-strike")), (1, 0));
 }
 

@@ -144,23 +144,35 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
         let (hue, word) = (grant.row.hue, tr!(language, "token"));
         let ticket = Ticket { token, hue, word, pen: (Font::PLAIN, QUIET), is_struck_out: false };
         let lower = if grant.row.area.top < lease.top { lease } else { grant.row.area };
-        canvas.ticket(&ticket, [x, x], chart.above(lower));
+        // The ticket of a grant that still stands may go beyond the present.
+        let mut place = |end| canvas.ticket(&ticket, [x, end], chart.above(lower));
+        let is_placed = place(x) || place(x + 2.0 * ARROW_INSET);
+        if !is_placed && grant.stretch.next.is_none() && !place(grant.area.right()) {
+            canvas.miss(word);
+        }
     }
     for grant in &grants {
         let later = grants.iter().map(|it| it.area.left).filter(|left| *left > grant.area.left);
         label_wedge(chart, canvas, grant, later.fold(f64::INFINITY, f64::min));
     }
+    label_renewal(chart, canvas, &grants);
+}
+
+/// Labels the first renewal that has room.
+fn label_renewal(chart: &Chart<'_>, canvas: &mut Canvas, grants: &[Grant<'_>]) {
+    let (lease, text) = (chart.places.lease, tr!(chart.language, "renewed", context = "a lease"));
     // A renewal has its client's colour, because it may stand below another client's row.
     let pairs = grants
         .iter()
         .flat_map(|grant| grant.stretch.tenures.windows(2).map(move |pair| (grant.row.hue, pair)));
     for (hue, pair) in pairs {
-        let (at_us, text) = (pair[1].at_us, tr!(language, "renewed", context = "a lease"));
+        let at_us = pair[1].at_us;
         let is_refilled = left(pair[1].lease, at_us) - left(pair[0].lease, at_us) >= MIN_RENEWAL;
         let at = Point::new(chart.x(at_us), lease.top - 9.0);
         let room = Area::around(at, (2.0 * Font::BOLD.width(text), LINE));
-        if is_refilled && canvas.label((Font::PLAIN, hue), text, room, &[0.5, 0.0, 1.0]) {
-            break;
+        if is_refilled && canvas.label((Font::PLAIN, hue), text, room, &[0.5, 0.25, 0.75, 0.0, 1.0])
+        {
+            return;
         }
     }
 }
@@ -176,12 +188,17 @@ fn label_wedge(chart: &Chart<'_>, canvas: &mut Canvas, grant: &Grant<'_>, next_x
         let is_inside = right - left > Font::BOLD.width(text) + 8.0;
         let (left, width) = if is_inside { (left, right - left) } else { (right + 6.0, 400.0) };
         let along = if is_inside { 0.5 } else { 0.0 };
-        canvas.label((Font::BOLD, BAD), text, Area { left, width, ..area }, &[along]);
+        if !canvas.label((Font::BOLD, BAD), text, Area { left, width, ..area }, &[along]) {
+            canvas.miss(text);
+        }
     }
     let Some(lease) = grant.stretch.tenures[0].lease else { return };
     let duration = language.duration(lease.length_us);
-    let texts =
-        [say!(language, "{client}’s lease: {duration}"), say!(language, "{client}’s lease")];
+    let texts = [
+        say!(language, "{client}’s lease: {duration}"),
+        say!(language, "{client}’s lease"),
+        client.to_string(),
+    ];
     let inside = Area { left: area.left + 4.0, width: grant.solid_width(chart) - 6.0, ..line };
     let left = area.right() + 6.0;
     let outside = Area { left, width: (next_x - left - 4.0).min(400.0), ..line };
@@ -192,5 +209,7 @@ fn label_wedge(chart: &Chart<'_>, canvas: &mut Canvas, grant: &Grant<'_>, next_x
             return;
         }
     }
-    canvas.label(INSIDE, &client.to_string(), inside, &[0.0]);
+    if grant.stretch.next.is_none() && untimed.is_none() {
+        canvas.miss(&texts[1]);
+    }
 }

@@ -52,8 +52,8 @@ fn lease(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
                 (!client.up || client.paused).then_some(())?;
             }
             let left = language.duration(left_us);
-            // Translators: {left} is a duration.
-            let text = say!(language, "lease: {left} left");
+            // Translators: {left} is the time that is left.
+            let text = say!(language, "lease {left}");
             return Some(Badge {
                 class: "badge-note",
                 text,

@@ -1,6 +1,8 @@
 //! A client's card: its activity, the locks that it believes it holds, and its current step.
 
+use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::view::{BeliefView, LockerView, MishapView};
 
 use crate::labs::locks::geometry::CARD_HEAD;
@@ -12,19 +14,22 @@ use crate::shared::picture::{Font, Item, Role, group, left_out, list, paragraph,
 use crate::shared::words::number::real;
 use crate::shared::words::{Language, say};
 
+/// The number of a resource's latest accesses that are searched for a client's read.
+const RECENT_ACCESSES: usize = 16;
+
 /// A remark on a card: its class, its text, and the share of a bar behind it.
 type Remark = (&'static str, String, f64);
 
-/// Draws the card of the `nth` client. `keys` is the part of its room that its keys take.
-pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, keys: Option<Area>) -> Item {
+/// Draws the card of the `nth` client. `buttons` is the part of its room that its buttons take.
+pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, buttons: Option<Area>) -> Item {
     let (client, language) = (&drawing.locks.clients[nth], drawing.page.language);
     let Area { left, width, .. } = room.inset(if room.width < 108.0 { 4.0 } else { 5.0 }, 0.0);
-    let mut top = keys.map_or(room.top + CARD_HEAD - 3.0, Area::bottom);
+    let mut top = buttons.map_or(room.top + CARD_HEAD - 3.0, Area::bottom);
     let (font, mut drawn) = (Font::PLAIN.start(), Vec::new());
-    for (class, remark, filled) in remarks(drawing, nth, keys.is_some(), width) {
+    for (class, remark, filled) in remarks(drawing, nth, buttons.is_some(), width) {
         let height = font.line_height() * real(font.fit(&[&remark], width, 3).len() as u64);
         if top + height > room.bottom() + 1.0 {
-            // The table shows a valid lock too.
+            // The table shows a valid lock too, and the store a value.
             drawn.extend((class != "belief").then(|| left_out(&remark)));
         } else if height > 0.0 {
             let bar = Area::new(left - 2.0, top, (width + 4.0) * filled.min(1.0), height);
@@ -38,7 +43,7 @@ pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, keys: Option<A
     let (name, bold) = (client.name.to_string(), Font::BOLD.start());
     let (at, indent) = (Point::new(left, room.top + CARD_HEAD / 2.0), bold.width(&name) + 6.0);
     let parts = [
-        keys.is_none().then(|| plate().role(Role::Body)).into(),
+        buttons.is_none().then(|| plate().role(Role::Body)).into(),
         text("name", at, bold, &name),
         heading("doing", at.shifted(indent, 0.0), bold, doing(language, client), width - indent),
         list(drawn),
@@ -46,8 +51,8 @@ pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, keys: Option<A
     group(["lock-card", client::state(client)], parts).key(name.clone()).with("data-card", name)
 }
 
-/// Lists the remarks on a client, the most important first. Its keys show the locks that it holds.
-fn remarks(drawing: &Drawing<'_>, nth: usize, has_keys: bool, width: f64) -> Vec<Remark> {
+/// Lists the remarks on a client, the most important first. Its buttons show its locks.
+fn remarks(drawing: &Drawing<'_>, nth: usize, has_buttons: bool, width: f64) -> Vec<Remark> {
     let (client, language) = (&drawing.locks.clients[nth], drawing.page.language);
     let is_shop = is_shop_story(drawing.shown);
     let belief = |BeliefView { resource, token, valid, .. }: &BeliefView| {
@@ -66,14 +71,32 @@ fn remarks(drawing: &Drawing<'_>, nth: usize, has_keys: bool, width: f64) -> Vec
     let has_failed = mishap(client).is_some();
     if is_shop && !has_failed && client.doing != Doing::Idle {
         remarks.extend(wish(language, client).map(|text| ("step", text, 0.0)));
-    } else if has_failed || !has_keys || client.doing == Doing::Idle {
+    } else if has_failed || !has_buttons || client.doing == Doing::Idle {
         let class = if has_failed { "step bad" } else { "step" };
-        let room = if has_keys { width } else { 1.7 * width };
+        let room = if has_buttons { width } else { 1.7 * width };
         remarks.push((class, step(language, client, room), 0.0));
     }
     remarks.extend(attempt.map(|text| ("step", text, 0.0)));
-    remarks.extend(beliefs(true).filter(|_| !has_keys));
+    remarks.extend(last_read(language, drawing.locks, client).map(|text| ("belief", text, 0.0)));
+    remarks.extend(beliefs(true).filter(|_| !has_buttons));
     remarks
+}
+
+/// Says what a client has read in this attempt, until it writes.
+fn last_read(language: Language, locks: &LocksView, client: &LockerView) -> Option<String> {
+    let mut done = client.script.iter().take(usize::try_from(client.step).ok()?);
+    let is_over = matches!(client.doing, Doing::BackingOff | Doing::Resting | Doing::LettingGo);
+    if is_over || !done.any(|step| step.starts_with("read")) {
+        return None;
+    }
+    let logs = locks.leases.locks.iter().map(|log| &log.accesses);
+    let recent = logs.flat_map(|all| all.iter_from(all.len().saturating_sub(RECENT_ACCESSES)));
+    let last =
+        recent.filter(|it| it.client.node() == Some(client.node)).max_by_key(|it| it.at_us)?;
+    let (Verdict::Read { value }, resource) = (last.verdict, &last.access.resource) else {
+        return None;
+    };
+    Some(say!(language, "read {resource} = {value}", context = "past tense"))
 }
 
 /// Returns a word for the client's current activity.
@@ -119,7 +142,8 @@ pub(crate) fn step(language: Language, client: &LockerView, room: f64) -> String
         let full = say!(language, "{done}, aborted {aborted}×");
         return if aborted > 0 && fits(&full) { full } else { done };
     }
-    let write = client.writes.as_ref().map(|(name, value)| format!("▸ write {name} = {value}"));
+    let write =
+        client.writes.as_ref().map(|(name, value)| format!("▸ write {name}\u{a0}=\u{a0}{value}"));
     let next =
         // Translators: "lock" is a keyword of scripts, and {lock} is its arguments.
         next_lock(client).map(|lock| say!(language, "▸ next: lock {lock}"));

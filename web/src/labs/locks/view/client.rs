@@ -5,7 +5,7 @@ use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::labs::locks::view::{LockerView, VictimView};
 
-use crate::labs::locks::keys;
+use crate::labs::locks::playing;
 use crate::labs::locks::view::{Drawing, card, is_asking};
 use crate::player::stage::node::{Node, Outline};
 use crate::shared::geometry::Point;
@@ -44,7 +44,7 @@ fn is_victim(locks: &LocksView, client: &LockerView) -> bool {
     let attempt = (client.name, client.transaction, client.attempt);
     let is_over = |it: &VictimView| (it.client, it.transaction, it.attempt) == attempt;
     match &locks.situation.going {
-        Going::Deadlock { .. } => keys::victim(locks).is_some_and(|(it, _)| it == client.name),
+        Going::Deadlock { .. } => playing::victim(locks).is_some_and(|(it, _)| it == client.name),
         Going::Aborted { .. } => {
             locks.tables.iter().filter_map(|table| table.victim.as_ref()).any(is_over)
         }

@@ -1,12 +1,12 @@
-//! The inside of a deadlock's circle: its title, the reason for its victim, and Abort.
+//! The inside of a deadlock's circle: its title, the reason for its victim, and by hand Abort.
 
 use lockstep_core::lab::NodeName;
 
-use crate::labs::locks::keys;
 use crate::labs::locks::picture::{cycle, index};
 use crate::labs::locks::seating::Circle;
 use crate::labs::locks::view::shapes::{LINE, pill};
 use crate::labs::locks::view::{Drawing, badge, is_asking};
+use crate::labs::locks::{buttons, playing};
 use crate::shared::geometry::{Area, Form, Point};
 use crate::shared::picture::{Font, Item, group, list, text};
 use crate::shared::words::number::real;
@@ -19,8 +19,8 @@ pub(super) fn inscription(
 ) -> (Item, Area) {
     let Drawing { shown, page, locks, places, .. } = *drawing;
     let room = 2.0 * (radius - places.seating.radius) - 4.0;
-    let victim = keys::victim(locks).map(|(victim, _)| victim).filter(|_| !is_asking(shown));
-    let abort = keys::abort(shown.run).zip(victim);
+    let victim = playing::victim(locks).map(|(victim, _)| victim).filter(|_| !is_asking(shown));
+    let abort = buttons::abort(shown.run).zip(victim);
     let button_height = match shown.run.scene.layout.form {
         _ if abort.is_none() => 0.0,
         Form::Wide => 30.0,

@@ -42,10 +42,13 @@ pub(crate) fn of(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
         MessageKind::Answer => reply(language, text),
         _ => {
             let token = text;
-            Some(match field("writes") {
+            let access = match field("writes") {
                 Some(value) => say!(language, "write {value}, token {token}"),
                 None => say!(language, "read, token {token}"),
-            })
+            };
+            // On its way to the store, an access may pass a third client.
+            let is_ambiguous = own(view).clients.len() > 2 && !view.manual && !is_shop_story(shown);
+            Some(if is_ambiguous { language.with_label(&message.from, &access) } else { access })
         }
     }
 }

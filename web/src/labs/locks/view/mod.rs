@@ -2,7 +2,7 @@
 //!
 //! - `table`: the padlocks with their holders and lines;
 //! - `graph`, `reasons`, `deadlock`, `client`: the parts of the wait-for graph;
-//! - `card`, `badge`, `keys`: the texts and the buttons of a client;
+//! - `card`, `badge`, `buttons`: the texts and the buttons of a client;
 //! - `vault`, `strip`: the store, and Raft with the collector;
 //! - `label`: the labels of messages;
 //! - `shapes`: the parts that all of these are made of;
@@ -10,13 +10,13 @@
 //! - `figures`: the outcomes of transactions, and their durations.
 
 pub(crate) mod badge;
+mod buttons;
 pub(crate) mod card;
 mod client;
 mod deadlock;
 pub(crate) mod figures;
 pub(crate) mod graph;
 pub(crate) mod inspect;
-mod keys;
 pub(crate) mod label;
 pub(crate) mod legend;
 mod reasons;
@@ -96,18 +96,18 @@ pub(crate) fn backdrop(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView
     })
 }
 
-/// Draws the clients with their cards and keys, the store and the collector.
+/// Draws the clients with their cards and buttons, the store and the collector.
 pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) -> Item {
     draw(shown, page, locks, |drawing| {
-        let LockPlaces { cast, cards, keys, .. } = drawing.places;
+        let LockPlaces { cast, cards, buttons, .. } = drawing.places;
         let card = |(place, (nth, room)): (usize, (usize, Area))| {
-            card::card(drawing, nth, room, keys.get(place).copied())
+            card::card(drawing, nth, room, buttons.get(place).copied())
         };
         let clients = usize::from(cast.hidden())..drawing.seats.len();
         list([
             list(drawing.owners(cards).enumerate().map(card)),
             list(clients.filter_map(|nth| client::disc(drawing, nth))),
-            keys::keys(drawing),
+            buttons::buttons(drawing),
             list([vault::vault(drawing), strip::collector(drawing).into()]),
         ])
     })

@@ -3,17 +3,18 @@
 use lockstep_core::lab::Names;
 use lockstep_core::labs::locks::protocol::Resource;
 use lockstep_core::labs::locks::protocol::script::{Script, ScriptError};
+use lockstep_core::labs::locks::view::LockerView;
 use yew::prelude::*;
 
 use crate::labs::locks::form::{
-    LONGEST_SCRIPT, ScriptForm, Snippet, cut, orders, resources, stranger,
+    LONGEST_SCRIPT, ScriptForm, Snippet, cut, orders, parse_order, resources, stranger,
 };
-use crate::labs::locks::update::{Ordered, is_busy};
+use crate::labs::locks::update::{Ordered, is_busy, open_transaction, typed_order};
 use crate::labs::{Action, Shown};
 use crate::player::interventions::{Action as Act, view as tools};
 use crate::shared::ui::inputs;
 use crate::shared::ui::{ENTER, Page};
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 
 /// The text of a script.
 pub(crate) struct Editor<'a> {
@@ -33,13 +34,15 @@ pub(crate) struct Editor<'a> {
     pub(crate) sells: bool,
     /// What can be locked.
     pub(crate) resources: &'a [Resource],
+    /// The client whose open transaction the script continues.
+    pub(crate) open: Option<&'a LockerView>,
 }
 
 impl Editor<'_> {
     /// What is wrong with the script, if something is.
     fn error(&self) -> Option<ScriptError> {
         let blank = self.optional && self.text.trim().is_empty();
-        if blank { None } else { self.text.parse::<Script>().err() }
+        if blank { None } else { parse_order(self.text, self.open).err() }
     }
 
     /// The field, and what is wrong with what stands in it.
@@ -108,7 +111,7 @@ impl Editor<'_> {
                 </>
             };
         }
-        let script: Option<Script> = self.text.parse().ok();
+        let script = Script::extension(self.text).ok();
         if !self.sells && script.as_ref().is_some_and(Script::is_order) {
             return html! { <span class="wrong">{ language.only_shops() }</span> };
         }
@@ -117,6 +120,10 @@ impl Editor<'_> {
             Some(resource) => html! {
                 <span class="unwise">{ format!("⚠ {}", language.no_such_resource(resource)) }</span>
             },
+            None if self.open.is_some() => Html::from(tr!(
+                language,
+                "These steps continue the open transaction, unless they end in “repeat”.",
+            )),
             None if self.sells => html! { language.order_hint() },
             None => html! { language.script_hint() },
         }
@@ -139,9 +146,10 @@ pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &S
         change: typed(page, form),
         enter: Some(Callback::from(move |()| send.emit(enter.clone()))),
         resources: &resources,
+        open: open_transaction(shown.run, form.client),
         sells: !orders(&shown.run.session, form.client).is_empty(),
     };
-    let wrong = !form.can_run(&shown.run.session);
+    let wrong = typed_order(shown.run, form).is_none();
     let (stop, after) = [Ordered::Stop(form.client), Ordered::RunAfter].map(Action::from).into();
     html! {
         <form class="tools asking scripting" aria-label={language.script()} {onsubmit}>
@@ -153,8 +161,10 @@ pub(crate) fn bar(shown: &Shown<'_>, page: &Page<Action>, names: Names, form: &S
                     { language.run_script() }
                     <kbd>{ ENTER }</kbd>
                 </button>
-                if busy {
+                if busy && editor.open.is_none() {
                     { button(page, language.run_after(), wrong, after) }
+                }
+                if busy {
                     { button(page, language.stop_script(), false, stop) }
                 }
             </span>
@@ -229,6 +239,7 @@ mod tests {
             enter: None,
             resources: &[],
             sells: false,
+            open: None,
         };
         editor.error()
     }

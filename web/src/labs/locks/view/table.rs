@@ -6,7 +6,7 @@ use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 use yew::classes;
 
-use crate::labs::locks::geometry::{GUTTER, Slot};
+use crate::labs::locks::geometry::Slot;
 use crate::labs::locks::view::shapes::{LINE, heading, padlock};
 use crate::labs::locks::view::{Drawing, held_lock, mode_name};
 use crate::player::stage::drawn::arrow;
@@ -34,20 +34,13 @@ pub(super) fn table(drawing: &Drawing<'_>) -> Item {
 /// Names the places of holders and of waiters.
 fn heads(drawing: &Drawing<'_>, Slot { body, line, .. }: Slot) -> Item {
     let (language, table) = (drawing.page.language, &drawing.places.table);
-    if table.has_rows {
-        let y = body.top - table.shackle - 14.0;
-        let head = |area: Area, forms: &[&str]| {
-            fitted("quiet", Point::new(area.middle(), y), Font::BOLD, forms, area.width + 6.0)
-        };
-        let short = tr!(language, "Waiting", context = "the clients in a lock's queue");
-        let waiting = head(line, &[tr!(language, "Waiting, in order"), short]);
-        return list([head(body, &[tr!(language, "Held by")]), waiting]);
-    }
-    let head = |area: Area, text| {
-        fitted("quiet", Point::new(3.0, area.centre().y), Font::PLAIN.start(), &[text], GUTTER)
+    let y = body.top - table.shackle - 14.0;
+    let head = |area: Area, forms: &[&str]| {
+        fitted("quiet", Point::new(area.middle(), y), Font::BOLD, forms, area.width + 6.0)
     };
-    let holds = head(body, tr!(language, "holds", context = "legend of locks"));
-    list([holds, head(line, tr!(language, "waits", context = "legend of locks"))])
+    let short = tr!(language, "Waiting", context = "the clients in a lock's queue");
+    let waiting = head(line, &[tr!(language, "Waiting, in order"), short]);
+    list([head(body, &[tr!(language, "Held by")]), waiting])
 }
 
 /// Explains why a client does not believe that it holds `resource`, although the table says so.
@@ -107,20 +100,17 @@ struct Lock<'a> {
     drawing: &'a Drawing<'a>,
     lock: &'a ResourceView,
     slot: Slot,
-    is_row: bool,
     holders: Bench,
     waiters: Bench,
 }
 
 impl<'a> Lock<'a> {
     fn new(drawing: &'a Drawing<'a>, lock: &'a ResourceView, slot: Slot) -> Self {
-        let is_row = drawing.places.table.has_rows;
         let Slot { body, line, .. } = slot;
         let inside = Area::around(body.centre(), (body.width - 4.0, body.height));
         let holders = Bench::new(inside, lock.holders.len(), 1);
-        let line = if is_row { line } else { Area::around(line.centre(), (line.width, 36.0)) };
-        let waiters = Bench::new(line, lock.queue.len(), if is_row { EMPTY_PLACES } else { 1 });
-        Self { drawing, lock, slot, is_row, holders, waiters }
+        let waiters = Bench::new(line, lock.queue.len(), EMPTY_PLACES);
+        Self { drawing, lock, slot, holders, waiters }
     }
 
     fn draw(&self) -> Item {
@@ -162,9 +152,6 @@ impl<'a> Lock<'a> {
             dots += &format!("M{} {}h.1", tenths(at.x), tenths(at.y));
         }
         let dots = path("places", dots);
-        if !self.is_row {
-            return dots;
-        }
         let [x, y, across, down] = [line.left, line.top, line.width, line.height].map(tenths);
         let ends = [line.left - 3.0, body.right() + 4.0];
         let [from, to] = ends.map(|x| Point::new(x, line.centre().y));
@@ -192,12 +179,9 @@ impl<'a> Lock<'a> {
         facts
     }
 
-    /// Draws the resource's name, and in a row as many facts below it as have room.
+    /// Draws the resource's name, and as many facts below it as have room.
     fn name(&self) -> Item {
         let (area, name) = (self.slot.name, &self.lock.name);
-        if !self.is_row {
-            return heading("resource", area.centre(), Font::BOLD.sized(15.0), name, area.width);
-        }
         let (font, mut lines) = (Font::PLAIN.start(), Vec::new());
         for fact in self.facts().iter().map(|fact| font.fit(&[fact], area.width, 3)) {
             if LINE * real((1 + lines.len() + fact.len()) as u64) <= area.height {
@@ -224,12 +208,6 @@ impl<'a> Lock<'a> {
                 doubt(language, drawing.locks, holder.client, &lock.name)
             )
         });
-        // A column has no other place for the facts.
-        let mut facts = if self.is_row { Vec::new() } else { self.facts() };
-        facts.extend(doubt);
-        while facts.len() > 1 && !Font::PLAIN.fits(&facts.join(" · "), body.width) {
-            facts.pop();
-        }
         let seated = || lock.queue.iter().take(self.waiters.seated);
         let readers = seated().filter(|it| it.mode == "s").map(|it| it.client.to_string());
         let readers = readers.collect::<Vec<_>>().join(", ");
@@ -240,14 +218,14 @@ impl<'a> Lock<'a> {
         };
         let note = |class, area: Area, forms: &[&str]| {
             let at = Point::new(area.middle(), area.bottom() + 8.5);
-            let room = area.width + if self.is_row { 12.0 } else { 4.0 };
+            let room = area.width + 12.0;
             let is_shown = drawing.places.table.has_notes && !forms[0].is_empty();
             Item::from(is_shown.then(|| fitted(class, at, Font::PLAIN, forms, room)))
         };
         let are_all_shared = seated().all(|it| it.mode == "s");
         let short = if are_all_shared { mode_name(language, "s") } else { wish.as_str() };
         let wish = note("wish", line, &[&wish, short]);
-        list([note("quiet", body, &[&facts.join(" · ")]), wish])
+        list([note("quiet", body, &[&doubt.unwrap_or_default()]), wish])
     }
 
     /// Draws a client in the padlock and in the line. It is in both while it waits for an upgrade.

@@ -10,7 +10,7 @@ use crate::labs::locks::view::shapes::{LINE, heading};
 use crate::player::stage::node::{Node, Outline};
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::signs::Outage;
-use crate::shared::picture::{Font, Item, fitted, group, list, paragraph, text};
+use crate::shared::picture::{Font, Item, group, list, paragraph};
 use crate::shared::words::{Language, say, tr};
 
 /// Draws the store.
@@ -28,18 +28,11 @@ pub(super) fn vault(drawing: &Drawing<'_>) -> Item {
     let name = tr!(language, "Store", context = "noun: the fenced store");
     let forms = [&status, tr!(language, "refused", context = "operations at the fenced store")];
     let (forms, y) = (&forms[..if state == "refusing" { 2 } else { 1 }], area.top + 10.0);
-    let head = if let Some(first) = places.table.slots.first().filter(|_| places.table.has_rows) {
-        let height = (first.shelf.centre().y - y - 19.0).min(2.0 * LINE);
-        let below = Area { top: y + 7.0, height, ..area.inset(3.0, 0.0) };
-        let name = heading("quiet", Point::new(area.middle(), y), Font::BOLD, name, below.width);
-        [name, paragraph("fencing state", below, Font::PLAIN, forms)]
-    } else {
-        let start = Point::new(area.left + 8.0, y);
-        let after = start.shifted(Font::BOLD.width(name) + 10.0, 0.0);
-        let status =
-            fitted("fencing state", after, Font::PLAIN.start(), forms, area.width - after.x);
-        [text("quiet", start, Font::BOLD.start(), name), status]
-    };
+    let end = places.table.slots.first().map_or(area.bottom(), |first| first.shelf.centre().y);
+    let below =
+        Area { top: y + 7.0, height: (end - y - 19.0).min(2.0 * LINE), ..area.inset(3.0, 0.0) };
+    let name = heading("quiet", Point::new(area.middle(), y), Font::BOLD, name, below.width);
+    let head = [name, paragraph("fencing state", below, Font::PLAIN, forms)];
     let is_sales = shown.run.scene.lab != shown.run.scene.layout.lab;
     let cell = |(one, slot): (&ShelfView, &Slot)| shelf(language, one, is_sales, slot.shelf);
     let has_lost = vault.shelves.iter().any(|shelf| shelf.lost > 0);

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::protocol::mode::Mode;
+use lockstep_core::labs::locks::protocol::payload::Order;
 use lockstep_core::labs::locks::protocol::script::{
     Expected, LONGEST_TIME_US, MAX_STEPS, Problem, Script, ScriptError, Step,
 };
@@ -9,8 +10,11 @@ use lockstep_core::labs::locks::protocol::script::{
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// Says what a client sets out to do with a script: "c1 asks for orders."
-    pub(crate) fn script_in_words(self, node: NodeName, script: &Script) -> String {
+    /// Says what a client sets out to do with an order: "c1 asks for orders."
+    pub(crate) fn order_in_words(self, node: NodeName, order: &Order) -> String {
+        let (Order::Run(script) | Order::Extend(script)) = order else {
+            return say!(self, "{node} stops, and releases its locks.");
+        };
         if let Some(item) = script.item() {
             return say!(self, "{node} takes an order for {item}.");
         }
@@ -23,7 +27,10 @@ impl Language {
                 say!(self, "{node} asks for a shared lock on {resource}.")
             }
             (_, Some(resource), None) => say!(self, "{node} asks for {resource}."),
-            ([Step::Release { resource }], ..) => say!(self, "{node} unlocks {resource}."),
+            ([Step::Release { resource }], ..) => say!(self, "{node} releases {resource}."),
+            ([Step::Upgrade { resource, .. }], ..) => {
+                say!(self, "{node} asks to upgrade its lock on {resource}.")
+            }
             _ => say!(self, "{node} is given a script."),
         }
     }
@@ -33,6 +40,15 @@ impl Language {
     pub fn script_error(self, error: ScriptError) -> String {
         let (problem, at) = (self.script_problem(error.problem), error.at + 1);
         say!(self, "{problem} (character {at})")
+    }
+
+    /// Names the first wrong step of a script, and says what is wrong with it.
+    pub(crate) fn wrong_step(self, script: &str) -> Option<String> {
+        let error = script.parse::<Script>().err()?;
+        let index = script.chars().take(error.at).filter(|letter| *letter == ';').count();
+        let (number, step) = (index + 1, script.split(';').nth(index)?.trim());
+        let problem = self.script_problem(error.problem);
+        Some(say!(self, "Step {number}, “{step}”: {problem}."))
     }
 
     /// Says why an order is refused.

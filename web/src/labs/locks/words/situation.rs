@@ -155,7 +155,7 @@ impl Language {
     }
 
     /// Says who waits for whom in a deadlock.
-    fn deadlock_headline(self, cycle: &[NodeName]) -> String {
+    pub(crate) fn deadlock_headline(self, cycle: &[NodeName]) -> String {
         if let [one, other] = cycle {
             return say!(self, "{one} waits for {other}, and {other} waits for {one}: a deadlock.");
         }

@@ -8,8 +8,6 @@ use crate::shared::geometry::{Area, Point, Room};
 
 /// The height for which the positions in this file are written.
 const HEIGHT: f64 = 403.0;
-/// The size in the laboratory.
-const LABORATORY: (f64, f64) = (390.0, 450.0);
 /// The width of the headings.
 const LEFT: f64 = 66.0;
 /// The gap between two columns.
@@ -21,10 +19,10 @@ const MIN_NOTE: f64 = 50.0;
 /// The diameter of a server's ring.
 const RING: f64 = 31.0;
 
-pub(super) fn plan(names: Names, room: Room, told: bool) -> Plan {
+pub(super) fn plan(names: Names, room: Room) -> Plan {
     let Names { servers, clients, producers: shops, .. } = names;
     let (width, height) = room.upright();
-    let (width, height) = if told { (width * ENLARGED, height * ENLARGED) } else { LABORATORY };
+    let (width, height) = (width * ENLARGED, height * ENLARGED);
     let stretch = height / HEIGHT;
     let y = |y: f64| y * stretch;
     let columns = Area::new(LEFT, 0.0, width - LEFT - 7.0 + GAP, 0.0);

@@ -86,12 +86,12 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    pub(super) fn new(names: Names, room: Room, told: bool) -> Self {
+    pub(super) fn new(names: Names, room: Room) -> Self {
         match (room.form, room.size_px) {
             (Form::Wide, Some([width, _]))
                 if (MIN_COLUMNS_PX..MIN_LANDSCAPE_PX).contains(&width) && !room.is_flat() =>
             {
-                columns::plan(names, room, told)
+                columns::plan(names, room)
             }
             (Form::Wide, Some(size @ [..=MAX_MINIATURE_PX, _]))
             | (Form::Narrow, Some(size @ [300..=MAX_MINIATURE_PX, ..=MAX_STRIP_PX])) => {
@@ -101,7 +101,7 @@ impl Plan {
             (Form::Narrow, Some([width, _])) if width >= MIN_LANDSCAPE_PX && room.is_flat() => {
                 rows::plan(names, room)
             }
-            (Form::Narrow, _) => columns::plan(names, room, told),
+            (Form::Narrow, _) => columns::plan(names, room),
         }
     }
 

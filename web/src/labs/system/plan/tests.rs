@@ -30,7 +30,7 @@ fn nodes_and_the_parts_of_machines_stay_apart_in_every_size_and_room() {
     let small = [room(Form::Wide, [270, 160]), room(Form::Wide, [320, 500])];
     for room in Room::samples().chain(more).chain(small) {
         for names in all_sizes() {
-            let (plan, what) = (Plan::new(names, room, true), format!("{names:?}, {room:?}"));
+            let (plan, what) = (Plan::new(names, room), format!("{names:?}, {room:?}"));
             let cards = plan.machines.iter().flat_map(|it| [it.front, it.back]);
             let cards: Vec<_> = cards.chain(plan.spots.iter().map(|it| it.card)).collect();
             assert_apart(&cards, plan.size, &what);
@@ -54,7 +54,7 @@ fn a_story_has_text_of_14_pixels_on_a_desk_and_of_11_on_a_phone() {
         (Form::Narrow, [390, 600], 11.0),
     ] {
         for names in all_sizes() {
-            let size = Plan::new(names, room(form, [width, height]), true).size;
+            let size = Plan::new(names, room(form, [width, height])).size;
             let scale = (f64::from(width) / size.0).min(f64::from(height) / size.1);
             assert!(12.0 * scale >= least_px, "{names:?} in {width} × {height}: {scale}");
         }
@@ -72,6 +72,6 @@ fn the_room_chooses_the_shape() {
         (Form::Narrow, [390, 250], Shape::Columns),
         (Form::Narrow, [820, 260], Shape::Rows),
     ] {
-        assert_eq!(Plan::new(names, room(form, size_px), true).shape, shape);
+        assert_eq!(Plan::new(names, room(form, size_px)).shape, shape);
     }
 }

@@ -10,7 +10,7 @@ use crate::labs::system::view::picture::Picture;
 use crate::labs::system::view::texts::{LARGE, two_tones};
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, Role, group, list, rect, title};
-use crate::shared::words::{plural, say, tr};
+use crate::shared::words::{say, tr};
 
 /// The time from which a stage is marked as slow, in microseconds.
 const SLOW_US: u64 = 200_000;
@@ -25,7 +25,7 @@ impl Picture<'_> {
             _ => say!(language, "{count} open", context = "orders under way"),
         };
         let shipped = shop.shipped;
-        let parcels = plural!(language, shipped, "{shipped} parcel", "{shipped} parcels");
+        let parcels = say!(language, "{shipped} in all", context = "parcels shipped");
         let hears = [
             tr!(language, "and the heartbeats it hears"),
             tr!(language, "heartbeats", context = "heading"),

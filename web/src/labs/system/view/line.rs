@@ -1,6 +1,6 @@
 //! The line of the followed order with its ticket, and the dots of the other orders.
 
-use lockstep_core::labs::system::route::FailedTry;
+use lockstep_core::labs::system::route::{FailedTry, Setback};
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
 
@@ -181,7 +181,11 @@ impl Picture<'_> {
             let said = cause.map(|cause| language.with_label(&state, &cause)).unwrap_or(state);
             return first(&said);
         }
-        let failed = order.route.failed.last().map(|failed| {
+        // A node that runs again is no longer silent.
+        let is_current = |it: &&FailedTry| {
+            it.why != Setback::NoAnswer || self.system.shop.nodes[it.node.index()].1 != "up"
+        };
+        let failed = order.route.failed.last().filter(is_current).map(|failed| {
             let name = self.system.shop.nodes[failed.node.index()].0;
             ("bad", language.with_label(&name, language.setback(failed.why)))
         });

@@ -4,11 +4,10 @@ use lockstep_core::lab::view::{EntryView, RoleView, ServerView};
 
 use crate::labs::system::plan::Shape;
 use crate::labs::system::view::picture::{Picture, shape};
-use crate::labs::system::view::texts::wording;
 use crate::player::stage::server::term_class;
 use crate::shared::geometry::Area;
 use crate::shared::picture::{Font, Item, Role, group, list, rect, signs};
-use crate::shared::words::{plural, say, tr};
+use crate::shared::words::{plural, say};
 
 /// The most log entries that are shown.
 const ENTRIES: u8 = 4;
@@ -74,30 +73,27 @@ impl Picture<'_> {
         // A stopped machine may have the entry on its disk, but it takes no part.
         let stored = self.agreeing().filter(|it| it.up).count();
         let all = self.view.servers.len();
-        let mut short = String::new();
-        let (tone, said) = match server.role {
-            _ if behind > 0
-                && (!server.up || behind >= ENTRIES.into() || server.leader.is_none()) =>
-            {
-                (
-                    "busy",
-                    plural!(language, behind, "lacks {behind} entry", "lacks {behind} entries"),
-                )
+        let is_behind =
+            behind > 0 && (!server.up || behind >= ENTRIES.into() || server.leader.is_none());
+        let (tone, said, short) = match server.role {
+            _ if is_behind => (
+                "busy",
+                plural!(language, behind, "lacks {behind} entry", "lacks {behind} entries"),
+                format!("−{behind}"),
+            ),
+            _ if !server.up => ("minor", say!(language, "log on disk"), say!(language, "disk")),
+            RoleView::Leader if stored > 0 => (
+                if 2 * stored > all { "good" } else { "busy" },
+                say!(language, "{stored} of {all} agree", context = "machines, on a log entry"),
+                format!("{stored}/{all}"),
+            ),
+            RoleView::Candidate | RoleView::PreCandidate => {
+                ("busy", language.votes(server.votes), format!("{}/{all}", server.votes))
             }
-            _ if !server.up => ("minor", tr!(language, "log on disk").to_owned()),
-            RoleView::Leader if stored > 0 => {
-                short = format!("{stored}/{all}");
-                let tone = if 2 * stored > all { "good" } else { "busy" };
-                (
-                    tone,
-                    say!(language, "{stored} of {all} agree", context = "machines, on a log entry"),
-                )
-            }
-            RoleView::Candidate | RoleView::PreCandidate => ("busy", language.votes(server.votes)),
-            _ => ("", String::new()),
+            _ => ("", String::new(), String::new()),
         };
         let font = if tone == "minor" { Font::PLAIN } else { Font::BOLD };
-        let label = self.label(tone, area, font, wording(area, [&said, &short]));
+        let label = self.label(tone, area, font, &[&said, &short]);
         group("log-cells", [list(self.cells(area).map(cell)), label])
     }
 

@@ -41,7 +41,7 @@ impl Picture<'_> {
         let (figure, is_active, name_at) = match name {
             NodeName::Client(_) => self.shop(node, name, spot),
             NodeName::Worker(_) => self.worker(node, spot),
-            NodeName::Store => (self.store(spot, how), true, (0.0, -12.0)),
+            NodeName::Store => (self.store(node, spot, how), true, (0.0, -12.0)),
             _ => (self.post(spot), true, (-13.0, -29.0)),
         };
         let at = base.shifted(zoom * name_at.0, zoom * name_at.1);
@@ -90,6 +90,9 @@ impl Picture<'_> {
             let number = route.deliveries;
             return ("busy", say!(language, "delivery {number}", context = "of one message"));
         }
+        if self.shown.has_restarted(node) {
+            return ("busy", say!(language, "restarted"));
+        }
         match system.cache.caches.get(node.index()).map(|it| (it.hits, it.hits + it.misses)) {
             Some((hits, accesses @ MIN_ACCESSES..)) => {
                 let percent = 100 * hits / accesses;
@@ -114,7 +117,10 @@ impl Picture<'_> {
         } else {
             (zoom > 0.8).then(|| Area::new(base.x - 2.0, base.y - 30.0, 32.0 * zoom, 28.0))
         };
-        let tag = self.copy(node.index(), self.item).zip(place);
+        // Once the shop has read the price, a missing copy is an invalid one.
+        let copy = self.copy(node.index(), self.item);
+        let has_read = self.order.is_some_and(|it| it.shop == name && it.price.is_some());
+        let tag = place.filter(|_| copy.is_some() || has_read);
         let door = if tag.is_some() && !self.is_upright() { "" } else { DOOR };
         let mut open = self.system.shop.under_way.iter();
         let is_active = self.order.is_none_or(|order| order.shop == name)
@@ -122,11 +128,12 @@ impl Picture<'_> {
         let parts =
             [("figure", SHOP), ("shop-door", door), ("figure", AWNING), ("stripes", STRIPES)];
         let about = tag
+            .and(copy)
             .filter(|_| self.is_upright())
-            .and_then(|(copy, _)| self.validity(node.index(), copy, note.shifted(0.0, LINE)));
+            .and_then(|copy| self.validity(node.index(), copy, note.shifted(0.0, LINE)));
         let figure = list([
             list(parts.map(|(class, path)| shape(class, base, zoom, path))),
-            tag.map(|(copy, place)| self.tag(Some(copy), place)).into(),
+            tag.map(|place| self.tag(copy, place)).into(),
             about.into(),
         ]);
         (figure, is_active, (-16.0 + if zoom > 0.8 { 0.0 } else { 4.0 }, -17.0))
@@ -143,7 +150,7 @@ impl Picture<'_> {
     }
 
     /// Draws the store, with its sales and the stock of the order's item.
-    fn store(&self, spot: &Spot, how: &str) -> Item {
+    fn store(&self, node: NodeId, spot: &Spot, how: &str) -> Item {
         let (language, stock) = (self.language, &self.system.shop.stock);
         let sold: u32 = stock.iter().map(|item| item.sold).sum();
         let (sold, item) = (say!(language, "{sold} sold"), &stock[self.item]);
@@ -152,6 +159,9 @@ impl Picture<'_> {
         let stock = say!(language, "{name}: {left} left", context = "items in stock");
         let (tone, said) = match self.system.locks.vault.refused {
             _ if how != "up" => ("bad state", language.node_condition(how).to_owned()),
+            0 if left >= 0 && self.shown.has_restarted(node) => {
+                ("busy", say!(language, "restarted"))
+            }
             0 => (if left < 0 { "bad" } else { "minor" }, stock),
             refused => ("bad", say!(language, "{stock} · {refused} refused")),
         };

@@ -8,7 +8,6 @@ use crate::labs::system::geometry::LINE;
 use crate::labs::system::pictures;
 use crate::labs::system::view::picture::Picture;
 use crate::labs::system::view::shelves::{COUNT, MAX_SHOWN};
-use crate::labs::system::view::texts::wording;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, Role, disc, group, list, path};
 use crate::shared::words::number::{real, tenths};
@@ -29,8 +28,8 @@ impl Picture<'_> {
             Some("S") => ("st-s", "S"),
             _ => ("is-invalid", "I"),
         };
-        let price = copy.and_then(|copy| copy.words.first()).map(ToString::to_string);
-        let price = price.filter(|price| Font::BOLD.fits(price, area.width));
+        let mut price = copy.and_then(|copy| copy.words.first()).map(ToString::to_string);
+        let too_long = price.take_if(|price| !Font::BOLD.fits(price, area.width));
         let cut = 0.24 * area.height.min(area.width);
         let [x, y, side, top, cut] =
             [area.left, area.bottom(), area.height - cut, area.width - 2.0 * cut, cut].map(tenths);
@@ -43,6 +42,7 @@ impl Picture<'_> {
             has_hole.then(|| disc("tag-hole", Point::new(at.x, area.top + 5.5), 1.8)).into(),
             self.word("", at.shifted(0.0, -lift), Font::PLAIN, letter),
             price.map(|price| self.word("", at.shifted(0.0, lift), Font::BOLD, &price)).into(),
+            too_long.map(|price| self.left_out(&price)).into(),
         ];
         group("price-tag", parts).class(class)
     }
@@ -80,15 +80,15 @@ impl Picture<'_> {
         let pitch = (area.width - if has_count { COUNT } else { 0.0 }) / real(count.max(2) as u64);
         let copies = || (0..count).map(|nth| self.copy(index, item(nth)));
         let has_others = copies().flatten().any(|copy| usize::from(copy.line) != self.item);
-        let remark = self.remark(index, area).filter(|_| !has_others && area.width > 80.0);
+        let remark = self.remark(index, area).filter(|_| !has_others);
         let tag = |(nth, copy): (u8, Option<&CopyView>)| {
             let place = Area { left: area.left + pitch * f64::from(nth), width: pitch, ..area };
-            let named = copy.filter(|_| remark.is_none() && pitch >= 26.0);
+            let named = copy.filter(|_| remark.is_none());
             let name = named.map_or("", |it| self.language.item(&stock[usize::from(it.line)].name));
             // Names are wider than narrow tags, and spread to the right.
             let below = place.shifted((32.0 - pitch).max(0.0) * f64::from(nth), 0.0);
             let shape = Area::around(place.centre(), (pitch.min(36.0) - 2.0, place.height));
-            list([self.tag(copy, shape), self.label("", below, Font::PLAIN, name)])
+            list([self.tag(copy, shape), self.label("", below, Font::PLAIN, &[name])])
         };
         let more = self.more(area, area.left + pitch * real(count as u64), hidden.count());
         let tags = list((0..).zip(copies()).map(tag));
@@ -102,13 +102,15 @@ impl Picture<'_> {
         if let Some((_, price)) = write.and_then(|it| it.split_once(' '))
             && self.is_about_cache()
         {
-            return Some(self.label("busy", area, Font::BOLD, &say!(language, "wants {price}")));
+            let (said, short) = (say!(language, "wants {price}"), format!("{price}?"));
+            return Some(self.label("busy", area, Font::BOLD, &[&said, &short]));
         }
         let has_served = self.copy(index, self.item).is_none()
             && self.order.is_some_and(|it| it.route.node(Stage::Price) == Some(cache.node));
         let item = language.item(&self.system.shop.stock[self.item].name);
+        let (said, short) = (say!(language, "home of {item}"), tr!(language, "home"));
         (self.is_home(index, self.item) && (has_served || self.is_about_cache()))
-            .then(|| self.label("minor", area, Font::PLAIN, &say!(language, "home of {item}")))
+            .then(|| self.label("minor", area, Font::PLAIN, &[&said, short]))
     }
 
     fn is_home(&self, index: usize, item: usize) -> bool {
@@ -129,10 +131,11 @@ impl Picture<'_> {
             [lost, homed].map(|it| it.map(|(_, (item, _))| self.language.item(&item.name)));
         let short = tr!(self.language, "lost?");
         let lost = lost.map(|item| ("bad", say!(self.language, "{item}: lost?"), short));
-        let homed = homed.map(|item| ("minor", say!(self.language, "home of {item}"), ""));
+        let short = tr!(self.language, "home");
+        let homed = homed.map(|item| ("minor", say!(self.language, "home of {item}"), short));
         let line = |(nth, (tone, said, short)): (u8, (&'static str, String, &str))| {
             let line = area.inset(-3.0, 0.0).shifted(0.0, 9.0 + LINE * f64::from(nth));
-            self.text(tone, line, Font::PLAIN, &[wording(area, [&said, short])])
+            self.whole(tone, line, Font::PLAIN, &[&said, short])
         };
         list((0..).zip(lost.into_iter().chain(homed)).map(line))
     }

@@ -60,7 +60,7 @@ impl Picture<'_> {
         let corner = Point::new(area.left, area.top + 6.0);
         // In a low row, an empty line has room for the label.
         let label = if self.plan.has_labels || length > 0 {
-            self.label(tone, area, Font::PLAIN, &said)
+            self.label(tone, area, Font::PLAIN, &[&said])
         } else {
             self.text(tone, area.shifted(0.0, area.height - 9.0), Font::PLAIN, &[&said])
         };

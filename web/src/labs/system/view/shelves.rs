@@ -66,7 +66,7 @@ impl Picture<'_> {
             parts.push(list([
                 draw(if lock.is_shared { "shared" } else { "" }, left),
                 self.word("on-dark", case.centre(), Font::BOLD, &lock.holder.to_string()),
-                self.label("", case, Font::PLAIN, name),
+                self.label("", case, Font::PLAIN, &[name]),
             ]));
             left += pitch;
             if lock.waiter.is_some() && spare >= WAITER - 0.5 {
@@ -95,7 +95,7 @@ impl Picture<'_> {
             shape("waiter-arrow", at, 1.0, "M-11 0h-8m4-3.5l-4 3.5 4 3.5"),
             disc("waiter-disc", at, 11.0).role(Role::Sign),
             self.word("", at, Font::BOLD, &name),
-            self.label("", area, Font::PLAIN, &said),
+            self.label("", area, Font::PLAIN, &[&said]),
         ];
         let tone = if is_deadlocked { "bad" } else { "busy" };
         group(if leads { tone } else { "minor" }, parts)

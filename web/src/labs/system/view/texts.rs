@@ -4,7 +4,7 @@ use crate::labs::system::plan::Shape;
 use crate::labs::system::view::picture::Picture;
 use crate::shared::geometry::font::Anchor;
 use crate::shared::geometry::{Area, Point};
-use crate::shared::picture::{Font, Item, fitted, list, text};
+use crate::shared::picture::{Font, Item, fitted, left_out, list, text};
 
 /// The type of titles and names at a desk.
 pub(super) const LARGE: Font = Font::BOLD.sized(15.0);
@@ -30,18 +30,40 @@ impl Picture<'_> {
         fitted(class, Point::new(x, line.top), font, forms, line.width)
     }
 
-    /// Writes the label below a machine's part, if there is room for labels.
-    pub(super) fn label(&self, class: &'static str, part: Area, font: Font, said: &str) -> Item {
-        let line = part.inset(-3.0, 0.0).shifted(0.0, part.height + 8.0);
-        self.plan.has_labels.then(|| self.text(class, line, font, &[said])).into()
+    /// Writes the first of `forms` that fits, or records that the label is left out.
+    pub(super) fn whole(
+        &self,
+        class: &'static str,
+        line: Area,
+        font: Font,
+        forms: &[&str],
+    ) -> Item {
+        match forms.iter().find(|form| !form.is_empty() && Font::PLAIN.fits(form, line.width)) {
+            Some(form) => self.text(class, line, font, &[*form]),
+            None => self.left_out(forms[0]),
+        }
     }
-}
 
-/// Chooses the wording of a label for a machine's part. A narrow part gets the first of `forms`
-/// that fits, or an empty one.
-pub(super) fn wording(part: Area, forms: [&str; 2]) -> &str {
-    let fits = |form: &&str| part.width > 80.0 || Font::PLAIN.fits(form, part.width + 6.0);
-    forms.into_iter().find(fits).unwrap_or_default()
+    /// Records that a label has found no room. A miniature has no labels.
+    pub(super) fn left_out(&self, said: &str) -> Item {
+        (self.plan.shape != Shape::Miniature && !said.is_empty()).then(|| left_out(said)).into()
+    }
+
+    /// Writes the label below a machine's part.
+    pub(super) fn label(
+        &self,
+        class: &'static str,
+        part: Area,
+        font: Font,
+        forms: &[&str],
+    ) -> Item {
+        let line = part.inset(-3.0, 0.0).shifted(0.0, part.height + 8.0);
+        if self.plan.has_labels {
+            self.whole(class, line, font, forms)
+        } else {
+            self.left_out(forms[0])
+        }
+    }
 }
 
 /// Writes the first of `forms` that fits along the top of `line`. A form has two parts, each with

@@ -41,15 +41,22 @@ impl Language {
 
     /// Returns an order's state, and the reason for it if there is one.
     pub(crate) fn order_status(self, view: &LabView, order: &OrderView) -> (Toned, Option<String>) {
-        let mut clients = own(view).locks.clients.iter();
+        let locks = &own(view).locks;
+        // A client that releases its locks has let go of them before the table has.
+        let mut holders = locks.resources.iter().flat_map(|it| &it.holders);
         let has_locks = order.route.is_lock_only
             && order.timing.stage.is_some()
-            && clients
-                .any(|it| it.name == order.shop && it.waits.is_none() && !it.holds.is_empty());
+            && locks.clients.iter().any(|it| it.name == order.shop && it.waits.is_none())
+            && holders.any(|it| it.client == order.shop);
         if has_locks {
             return (("good", say!(self, "granted", context = "a lock")), None);
         }
-        (self.order_state(order), self.order_cause(view, order))
+        let state = match cause(view, order).filter(|_| order.sales <= 1) {
+            Some(Cause::NoMessage) => ("bad", say!(self, "is lost", context = "state of an order")),
+            Some(Cause::NoWorker) => ("busy", self.awaiting(Stage::Worker).to_owned()),
+            _ => self.order_state(order),
+        };
+        (state, self.order_cause(view, order))
     }
 
     /// Says why an order waits, or under which numbers it was sold more than once.
@@ -83,6 +90,7 @@ impl Language {
             }
             // Translators: {how} is "down", "paused" or "cut off".
             Cause::Broker(node, _) => say!(self, "{node} is {how}, but still on the ring"),
+            Cause::NotAsked => say!(self, "the checkout has not asked"),
             Cause::ShopWorks => say!(self, "the shop is working"),
             Cause::NoMessage => {
                 say!(self, "no broker has its message")
@@ -135,8 +143,7 @@ impl Language {
         let key = match layer {
             Lab::Cache => {
                 let items = system.shop.stock.iter().take(3);
-                let line =
-                    |it: &ItemView| format!("{} {} {}", it.line, self.item(&it.name), it.price);
+                let line = |it: &ItemView| format!("{} {}", self.item(&it.name), it.price);
                 let lines: Vec<_> = items.map(line).collect();
                 let lines = self.enumerated(&lines);
                 let Metrics { hits, accesses, .. } = system.cache.metrics;

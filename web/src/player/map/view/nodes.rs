@@ -73,7 +73,8 @@ fn status(drawn: &Drawn<'_>, node: NodeId, lane: &Lane<'_>) -> (LaneState, Strin
         ((_, true), ..) => LaneState::Paused,
         (_, _, Some(client)) => {
             let [operation, answer] = client::lines(language, client);
-            let text = format!("{operation} {answer}");
+            let short = client.last.as_ref().map(|last| server::short_operation(&last.operation));
+            let text = format!("{} {answer}", short.unwrap_or(operation));
             let fits = Font::PLAIN.fits(&text, scene.layout.card_width - 4.0);
             return (LaneState::Client, if fits { text } else { answer });
         }

@@ -1,5 +1,6 @@
 //! The land, the dots and names of places, and the links between places.
 
+use lockstep_core::lab::view::RoleView;
 use lockstep_core::sim::place::Place;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -62,7 +63,8 @@ pub(super) fn links(drawn: &Drawn<'_>, labels: &mut Labels) -> Item {
     list(links)
 }
 
-/// Returns the place whose links matter most: the one that the user looks at, or the leader's.
+/// Returns the place whose links matter most: the one that the user looks at, else the leader's,
+/// else the newest candidate's.
 fn hub(drawn: &Drawn<'_>) -> Option<Place> {
     let Drawn { run, map, chart, .. } = drawn;
     let selected = match run.selection {
@@ -70,10 +72,13 @@ fn hub(drawn: &Drawn<'_>) -> Option<Place> {
         _ => None,
     };
     let leader = run.scene.view.situation.leader.and_then(|it| chart.contents.names.id(it));
+    let servers = run.scene.view.servers.iter();
+    let candidates = servers.filter(|it| it.up && it.role == RoleView::Candidate);
     let place_of = |node: NodeId| chart.contents.places[node.index()];
     (selected.and_then(place_of))
         .or(map.touched.filter(|_| map.is_menu_open))
         .or_else(|| leader.and_then(place_of))
+        .or_else(|| place_of(candidates.max_by_key(|it| it.current_term)?.node))
         .or_else(|| Some(chart.places().next()?.0))
 }
 

@@ -81,6 +81,8 @@ pub(super) fn path(drawn: &Drawn<'_>, labels: &mut Labels) -> Item {
         let at = explained
             .map(|at| Point::new(at.x, at.y - 8.0))
             .or_else(|| labels.near(lane, 0.5, size, &beside(size.0 / 2.0 + 14.0, 22.0)));
+        // An arrow within a site has room only outside its frame.
+        let at = at.or_else(|| labels.near(lane, 0.5, size, &beside(100.0, 100.0)));
         let time = at.map_or_else(|| left_out(&time), |at| text("leg-time", at, font, &time));
         let meaning =
             explained.map(|at| text("leg-meaning", at.shifted(0.0, 9.0), Font::PLAIN, meaning));
@@ -96,11 +98,16 @@ fn pill(number: u32, arrow: &Arrow, labels: &mut Labels) -> Item {
     let is_long = arrow.lane.from.distance(arrow.lane.to) >= MIN_NAMED_LENGTH;
     let named = is_long.then(|| format!("{number}. {}", arrow.name));
     let offsets = [0.0, 9.0, -9.0, 16.0, -16.0].map(|by| [(0.0, by), (by, 0.0)]).concat();
-    let pill = named.into_iter().chain([number.to_string()]).find_map(|said| {
-        let size = (Font::BOLD.width(&said) + 12.0, PILL_HEIGHT);
-        let at = labels.near(arrow.lane, if is_long { 0.25 } else { 0.42 }, size, &offsets)?;
-        let face = rect("leg-pill", Area::around(at, size), PILL_HEIGHT / 2.0).role(Role::Sign);
-        Some(group(CLASSES[arrow.part], [face, text("leg-name", at, Font::BOLD, &said)]))
-    });
-    pill.unwrap_or_else(|| left_out(&number.to_string()))
+    let size = |said: &str| (Font::BOLD.width(said) + 12.0, PILL_HEIGHT);
+    let draw = |said: &str, at: Point| {
+        let face =
+            rect("leg-pill", Area::around(at, size(said)), PILL_HEIGHT / 2.0).role(Role::Sign);
+        group(CLASSES[arrow.part], [face, text("leg-name", at, Font::BOLD, said)])
+    };
+    let share = if is_long { 0.25 } else { 0.42 };
+    let pill = named
+        .into_iter()
+        .chain([number.to_string()])
+        .find_map(|said| Some(draw(&said, labels.near(arrow.lane, share, size(&said), &offsets)?)));
+    pill.unwrap_or_else(|| draw(&number.to_string(), arrow.lane.at(share)).role(Role::Loose))
 }

@@ -7,6 +7,7 @@
 
 mod asked;
 mod columns;
+mod contents;
 mod key;
 pub(crate) mod rows;
 mod summary;
@@ -21,6 +22,7 @@ use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::scenario::show::Picture;
 
 pub(crate) use self::summary::Summary;
+use crate::player::stage::seats;
 use crate::shared::geometry::log_table::Extras;
 use crate::shared::run::Run;
 
@@ -33,7 +35,7 @@ pub(crate) fn is_offered(run: &Run) -> bool {
 }
 
 /// Adds the table to the run's layout or removes it, as the reader has chosen. Until the reader
-/// chooses, only a story about elections goes without it.
+/// chooses, only a story about elections goes without it. Then seats the clients beside the ring.
 pub(crate) fn arrange(run: &mut Run) {
     if !is_offered(run) || run.scene.layout.log_rows().is_some() {
         return;
@@ -51,6 +53,7 @@ pub(crate) fn arrange(run: &mut Run) {
         (None, Some(_)) => run.lay_out(run.is_told()),
         _ => {}
     }
+    seats::arrange(run);
 }
 
 /// Returns the lines that the run's table needs besides the servers' rows.

@@ -64,6 +64,33 @@ fn the_laboratory_shows_commands_copies_states_and_a_stale_leader() {
 }
 
 #[test]
+fn the_contents_change_with_an_entry_and_not_with_heartbeats() {
+    let mut model = page();
+    let file =
+        "{ lockstep: 1, lab: 'raft', choices: [{ at: '1s', client: 'c1', put: ['x', '1'] }] }";
+    open_file(&mut model, file);
+    let [early, late, written] = [800_000, 930_000, 1_200_000].map(|time_us| {
+        seek(&mut model, time_us);
+        contents::Contents::of(&model.run, crate::shared::words::Language::ENGLISH)
+    });
+    assert!(early == late && late != written);
+}
+
+#[test]
+fn only_true_copies_of_an_open_or_current_entry_are_counted() {
+    assert!(!texts(&at("q6a-vote-lost", 4), ".log-copies").contains(&"3 of 3".to_owned()));
+    assert_eq!(texts(&at("hung-disk", 4), ".log-copies"), ["2 of 3"]);
+    assert_eq!(texts(&at("minority-leader", 3), ".log-copies"), ["2 of 5"]);
+}
+
+#[test]
+fn a_step_shows_the_indexes_and_votes_that_it_is_about() {
+    assert_eq!(texts(&at("q4-wrong-next-index", 1), ".says"), ["after entry 3"; 2]);
+    assert_eq!(texts(&at("q4-wrong-next-index", 4), ".says"), ["entries 2–3"]);
+    assert!(texts(&at("leader-crash", 2), ".role").iter().any(|it| it.ends_with("voted n5")));
+}
+
+#[test]
 fn each_copy_of_a_split_server_has_a_row() {
     assert_eq!(texts(&at("lying-leader", 4), ".log-row .owner"), ["n1a", "n1b", "n2", "n3"]);
 }

@@ -2,17 +2,17 @@
 
 use lockstep_core::lab::view::{EntryView, PeerView, RoleView, ServerView};
 use lockstep_core::lab::{LabView, NodeName};
-use lockstep_core::scenario::show::Detail;
-use yew::classes;
+use yew::{Html, classes, component, html};
 
 use crate::player::stage::copies::{holders, tally};
 use crate::player::stage::log_table::columns::{Columns, Wording};
-use crate::player::stage::log_table::{Summary, asked, key, summary};
+use crate::player::stage::log_table::contents::Contents;
+use crate::player::stage::log_table::{Summary, key};
 use crate::player::stage::server::{state, term_class};
 use crate::shared::geometry::log_table::{LINE_HEIGHT, LogTable};
 use crate::shared::geometry::{Area, Lane, Point};
 use crate::shared::picture::{
-    Font, Item, Role, fitted, group, line, list, paragraph, rect, signs, text,
+    Font, Item, Role, fitted, group, line, list, paragraph, raw, rect, signs, svg, text,
 };
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::icons::state_class;
@@ -40,17 +40,27 @@ struct Row<'a> {
     summary: Vec<String>,
 }
 
-/// Draws the table, if the run's layout has one.
+/// Draws the table, if the run's layout has one. While the laboratory plays, nothing needs the
+/// table's bounds, so it is built only when its contents change.
 pub(crate) fn table(run: &Run, language: Language) -> Option<Item> {
-    let (view, table) = (&*run.scene.view, run.scene.layout.log_table()?);
-    let (summary, top) = (summary(run), table.row(0));
+    let contents = Contents::of(run, language)?;
+    let is_playing = run.player.playing && !run.is_told();
+    Some(if is_playing { raw(html! { <Table ..contents /> }) } else { draw(&contents) })
+}
+
+#[component]
+fn Table(contents: &Contents) -> Html {
+    svg(draw(contents))
+}
+
+fn draw(contents: &Contents) -> Item {
+    let Contents { language, summary, selection, .. } = *contents;
+    let Contents { table, twins, peers, asked, .. } = contents;
+    let (view, top) = (&*contents.logs.0, table.row(0));
     let wording = summary.map_or(Wording::Term, |_| Wording::with_commands(top.height));
-    let twin = |node| run.session.twin_server(node, view.first_index);
-    let twins: Vec<_> = view.liars.iter().filter_map(|liar| twin(liar.node)).collect();
-    let mut rows = rows(view, &twins, table);
+    let mut rows = rows(view, twins, table);
     let (mut last_width, title) = (0.0, summary.map(|it| it.title(language)));
     if let Some(summary) = summary {
-        let peers = named_peers(run);
         for row in &mut rows {
             row.summary = last_column(language, summary, wording, row.server, peers);
         }
@@ -61,9 +71,8 @@ pub(crate) fn table(run: &Run, language: Language) -> Option<Item> {
     }
     let logs =
         Area { left: top.left + NAME_WIDTH, width: top.width - NAME_WIDTH - last_width, ..top };
-    let asked = asked::at_cursor(run);
     let columns = columns(language, view, wording, logs, asked.as_ref().map_or(0, Vec::len));
-    let is_selected = |row: &&Row<'_>| run.selection == Some(Selection::Node(row.server.node));
+    let is_selected = |row: &&Row<'_>| selection == Some(Selection::Node(row.server.node));
     let band = |row: &Row<'_>| rect("selected-row", row.area.inset(-4.0, 0.0), 4.0);
     let leaders = view.servers.iter().filter(|it| it.up && it.role == RoleView::Leader);
     let below = table.row(view.servers.len());
@@ -74,10 +83,10 @@ pub(crate) fn table(run: &Run, language: Language) -> Option<Item> {
         list(rows.iter().map(|row| row.draw(language, &columns, last_width))),
         list(rows.windows(2).filter_map(|two| border(view, &two[0], &two[1]))),
         list(leaders.filter_map(|it| majority(language, view, table, &columns, it))),
-        asked.map(|terms| asked_row(language, &columns, &terms, below)).into(),
+        asked.as_ref().map(|terms| asked_row(language, &columns, terms, below)).into(),
         key::draw(language, view, table, &columns),
     ];
-    Some(group("log-table", parts).with("role", "group").named(language.log_table()))
+    group("log-table", parts).with("role", "group").named(language.log_table())
 }
 
 fn rows<'a>(view: &'a LabView, twins: &'a [ServerView], table: &LogTable) -> Vec<Row<'a>> {
@@ -134,16 +143,6 @@ fn head(language: Language, columns: &Columns, row: Area, last_title: Option<&st
         last_title.map(|title| text("", at(row.right()), Font::BOLD.end(), title)).into(),
     ])
     .unspoken()
-}
-
-/// Returns the leader's records of its followers, if the step shows `nextIndex`.
-fn named_peers(run: &Run) -> &[PeerView] {
-    let view = &run.scene.view;
-    let is_named = run.caption().is_some_and(|step| step.shows(Detail::NextIndex));
-    match view.servers.iter().find(|server| Some(server.name) == view.situation.leader) {
-        Some(leader) if is_named => &leader.peers,
-        _ => &[],
-    }
 }
 
 /// Returns a server's summary and its `nextIndex` among `peers`, in the lines that its row has.
@@ -210,6 +209,10 @@ fn majority(
 ) -> Option<Item> {
     // A liar's entries can differ although their indexes and terms agree.
     let entry = columns.shown(leader).last().filter(|_| view.liars.is_empty())?;
+    // Beside a new leader, the copies of an old commit would read as its votes.
+    if entry.committed && entry.term < leader.current_term {
+        return None;
+    }
     let (row, holders) = (table.row(leader.node.index()), holders(view, leader, entry));
     let (count, x) =
         (tally(language, leader, &holders), columns.cell(row, entry.index).right() + 2.5);

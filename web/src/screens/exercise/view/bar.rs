@@ -4,10 +4,12 @@ use lockstep_core::scenario::exercise::MAX_MOVES;
 use yew::prelude::*;
 
 use super::{CHECK, attempts, button, hand_in};
-use crate::player::playback::controls::Player;
+use crate::player::playback::controls::{Player, Steps};
+use crate::player::playback::speed;
 use crate::player::timeline::Frame;
 use crate::player::timeline::frame::RULER;
 use crate::screens::exercise::{Action, Solving, Stage, words};
+use crate::shared::geometry::Form;
 use crate::shared::run::{self, Play, Run};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon_button, paths};
@@ -22,8 +24,8 @@ const NUDGE_MS: i64 = 10;
 /// The bar's connections to other features.
 #[derive(Debug)]
 pub(crate) struct Controls {
-    /// The menu of the speed, and the folded timeline, unless the exercise is played by hand.
-    pub(crate) player: Option<(Html, Html)>,
+    /// The folded timeline, unless the exercise is played by hand.
+    pub(crate) line: Option<Html>,
     pub(crate) hand: Page<by_hand::Action>,
     pub(crate) undoing: Page<moves::Action>,
     /// The button that leads a lecturer back to her table.
@@ -32,14 +34,13 @@ pub(crate) struct Controls {
 
 /// Draws the bar.
 pub(super) fn bar(solving: &Solving, run: &Run, page: &Page<Action>, controls: Controls) -> Html {
-    let Controls { player, hand, undoing, way_back } = controls;
+    let Controls { line, hand, undoing, way_back } = controls;
     let can = (!solving.moves.is_empty(), solving.history.can_redo());
     html! {
         <div class="timeline folded">
             <div class="transport">
-                if let Some((speed, line)) = player {
-                    { Player::of_events(run, speed).draw(run, page) }
-                    <div class="nudges">{ nudge(page, -NUDGE_MS) }{ nudge(page, NUDGE_MS) }</div>
+                if let Some(line) = line {
+                    { player(run, page) }
                     <div class="line-box">{ line }</div>
                 } else if !solving.is_reading() {
                     { deliver(solving, run, page, &hand) }
@@ -68,9 +69,28 @@ pub(crate) fn too_early(solving: &Solving, frame: &Frame) -> Html {
     html! { <rect class="too-early" y={RULER.to_string()} {width} {height} /> }
 }
 
-fn nudge(page: &Page<Action>, by_ms: i64) -> Html {
-    let onclick = page.act::<MouseEvent>(run::Action::Play(Play::SeekBy(by_ms * 1_000)));
-    html! { <button class="button" {onclick}>{ format!("{by_ms:+} ms") }</button> }
+/// Draws the player. The menu of the speed has single events, and on a phone also the nudges.
+fn player(run: &Run, page: &Page<Action>) -> Html {
+    let language = page.language;
+    let key = |label: &str, play| {
+        let onclick = page.act::<MouseEvent>(run::Action::Play(play));
+        html! { <button class="button" {onclick}>{ label }</button> }
+    };
+    let nudge = |by_ms: i64| key(&format!("{by_ms:+} ms"), Play::SeekBy(by_ms * 1_000));
+    let mut nudges =
+        Some(html! { <div class="nudges">{ nudge(-NUDGE_MS) }{ nudge(NUDGE_MS) }</div> });
+    let more = html! {
+        <div class="nudges">
+            { key(tr!(language, "One event back"), Play::Step(-1)) }
+            { key(tr!(language, "One event forward"), Play::Step(1)) }
+        </div>
+    };
+    let more = nudges.take_if(|_| run.window.form == Form::Narrow).into_iter().chain([more]);
+    let speed = speed::of_run(language, run.player.speed, &page.run, more.collect());
+    let steps =
+        Steps::Changes([false, true].map(|is_forward| page.on(Action::Step { is_forward })));
+    let player = Player { steps, ..Player::of_events(run, speed) }.draw(run, page);
+    html! { <>{ player }{ for nudges }</> }
 }
 
 /// Draws the buttons that step through the moves of a hand-in.

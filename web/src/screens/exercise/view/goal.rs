@@ -38,7 +38,7 @@ pub(super) fn brief(solving: &Solving, page: &Page<Action>) -> Html {
             } else {
                 <h2 id={TASK} class="exercise-task" tabindex="-1" {lang}>{ task }</h2>
             }
-            <div>
+            <div class="exercise-goal">
                 if solving.is_by_hand() && !solving.is_reading() {
                     { button(page, "button skip", to_messages, Action::FocusMessage) }
                 }

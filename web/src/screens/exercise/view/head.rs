@@ -18,6 +18,16 @@ pub(crate) fn title(solving: &Solving, language: Language) -> Html {
     html! { <p class="exercise-title"><b>{ title }</b>{ " " }<small>{ student }</small></p> }
 }
 
+/// Draws the button with which a low phone changes between the task and the goal.
+pub(crate) fn task_switch(solving: &Solving, page: &Page<Action>) -> Option<Html> {
+    let label = match solving.shows_task {
+        true => tr!(page.language, "Goal", context = "of an exercise"),
+        false => tr!(page.language, "Task", context = "of an exercise"),
+    };
+    let action = Action::ShowTask(!solving.shows_task);
+    (!solving.is_reading()).then(|| button(page, "primary quiet task-switch", label, action))
+}
+
 /// Draws the items of the page's menu.
 pub(crate) fn items(solving: &Solving, page: &Page<Action>) -> Html {
     let language = page.language;

@@ -7,6 +7,7 @@
 //! - `head`: the title, and the items of the page's menu;
 //! - `moves`: the buttons of the allowed moves, and their forms;
 //! - `number`: the form for the student number;
+//! - `script`: the buttons for a lock client's script;
 //! - `sentence`: the last step, or the verdict.
 
 mod arguments;
@@ -17,17 +18,15 @@ mod hand_in;
 pub(crate) mod head;
 mod moves;
 pub(crate) mod number;
+mod script;
 mod sentence;
 
 use yew::prelude::*;
 
 pub(crate) use crate::screens::exercise::view::bar::{Controls, too_early};
 use crate::screens::exercise::{Action, Solving, Stage};
-use crate::shared::geometry::Form;
-use crate::shared::geometry::room::LEAST_SCALE;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
-use crate::shared::words::number::tenths;
 
 /// The ids of the elements that take the focus.
 pub(super) const NUMBER: &str = "student-number";
@@ -38,9 +37,6 @@ pub(super) const CHECK: &str = "exercise-check";
 pub(super) const SHEET: &str = "exercise-sheet";
 pub(super) const LINK: &str = "hand-in-link";
 pub(super) const REASON: &str = "student-reason";
-
-/// The size of an em of the strut, in pixels at the default text size.
-const EM_PX: f64 = 16.0;
 
 /// The parts that other features draw.
 #[derive(Debug)]
@@ -61,13 +57,16 @@ pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Add
         Stage::Reason => Some(hand_in::form(solving, page)),
         Stage::Number | Stage::Moves | Stage::Reading => None,
     };
+    let role = if solving.is_reading() { "reading" } else { "attempting" };
+    let covered = (sheet.is_some() || solving.has_form()).then_some("covered");
+    let task = solving.shows_task.then_some("shows-task");
     html! {
-        <main class={classes!("exercise", pace, solving.is_reading().then_some("reading"))}>
+        <main class={classes!("exercise", pace, role, covered, task)}>
             { goal::brief(solving, page) }
             if solving.is_reading() {
                 <div class="exercise-record">{ attempts::record(solving, run, page) }</div>
             }
-            <div class="picture">{ strut(run) }{ picture }</div>
+            <div class="picture">{ picture }</div>
             <div id={MOVES} class="exercise-foot" tabindex="-1">
                 { moves::row(solving, run, page) }
                 { sentence::line(solving, run, page) }
@@ -79,14 +78,6 @@ pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Add
             { notice }
         </main>
     }
-}
-
-/// Draws an empty element that keeps a phone's picture high enough for its text to be read.
-fn strut(run: &Run) -> Html {
-    let layout = &run.scene.layout;
-    let units = if layout.form == Form::Narrow { layout.height } else { 0.0 };
-    let height = tenths(units * LEAST_SCALE / EM_PX + 0.05) + "em";
-    html! { <svg class="strut" width="0" {height} aria-hidden="true" /> }
 }
 
 /// Draws a button that sends `action`.

@@ -8,11 +8,13 @@ use lockstep_core::sim::place::Place;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use super::{FORM, arguments, button};
-use crate::screens::exercise::form::DISK_SPEEDS;
-use crate::screens::exercise::form::{BOTH_SIDES, example};
+use super::{FORM, arguments, button, script};
+use crate::labs;
+use crate::screens::exercise::form::{BOTH_SIDES, DISK_SPEEDS, example, is_script};
 use crate::screens::exercise::{Action, MoveForm, Solving, words};
+use crate::shared::geometry::Form;
 use crate::shared::run::{self, Play, Run};
+use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::{Page, inputs};
 use crate::shared::words::liars::{COPIES, copy_name};
 use crate::shared::words::{Language, say, sentences, tr};
@@ -20,6 +22,8 @@ use crate::shared::words::{Language, say, sentences, tr};
 /// The most messages in flight that a form lists, and the longest text of a form.
 const MAX_MESSAGES: usize = 24;
 const MAX_TEXT_CHARS: usize = 400;
+/// The most kinds of moves in a phone's row. More are in a menu.
+const MAX_KEYS: usize = 2;
 /// The id of the text that says how a form's field is filled in.
 const HELP: &str = "move-help";
 
@@ -51,7 +55,12 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     };
     let listed = || allow.moves.iter().filter(|it| !solving.is_by_hand() || !is_drawn(&it.kind));
     let buttons = || {
-        html! { <><b>{ tr!(language, "Your move:") }</b><ul>{ for listed().map(kind) }</ul></> }
+        let keys = html! { <ul>{ for listed().map(kind) }</ul> };
+        if run.window.form == Form::Narrow && listed().count() > MAX_KEYS {
+            let label = say!(language, "Make a move");
+            return html! { <Dropdown class="move-kinds upwards" {label}>{ keys }</Dropdown> };
+        }
+        html! { <><b class="wide-only">{ tr!(language, "Your move:") }</b>{ keys }</> }
     };
     let content = match solving.moves_left() {
         _ if solving.is_reading() || listed().next().is_none() => return Html::default(),
@@ -81,12 +90,13 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
     let all_links = tr!(language, "All links");
     let confirm = tr!(language, "Make the move");
     let cancel = tr!(language, "Cancel");
+    let is_incomplete = choice.is_none().to_string();
     let refused = form.is_refused(config).then_some("refused");
     let liar = form.liar().map(|liar| language.with_aside("", &config.names().name(liar)));
     html! {
         <form
             id={FORM}
-            class="exercise-moves move-form"
+            class={classes!("exercise-moves", "move-form", is_of_messages.then_some("of-messages"))}
             aria-label={name.clone()}
             tabindex="-1"
             onsubmit={page.submit(Action::Submit)}
@@ -99,18 +109,22 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
                 { button(page, "button strong", all_links, Action::Make(Choice::HealAll)) }
             }
             <ul>{ for nodes.iter().map(chip) }</ul>
+            { for script::keys(form, config, page) }
             { arguments.unwrap_or_else(|| details(form, &run.session, page)) }
             <small id={HELP} class={classes!(refused)} role="status">
                 { help(language, form, config) }
             </small>
             if is_of_messages {
                 { messages(form, run, page) }
-            } else if !form.takes_one_pick() {
-                <button class="primary" type="submit" aria-disabled={choice.is_none().to_string()}>
-                    { confirm }
-                </button>
             }
-            { button(page, "button", cancel, Action::Form(None)) }
+            <div class="exercise-buttons">
+                if !is_of_messages && !form.takes_one_pick() {
+                    <button class="primary" type="submit" aria-disabled={is_incomplete}>
+                        { confirm }
+                    </button>
+                }
+                { button(page, "button", cancel, Action::Form(None)) }
+            </div>
         </form>
     }
 }
@@ -136,12 +150,21 @@ fn hint(language: Language, form: &MoveForm, has_no_nodes: bool) -> &'static str
         _ if has_no_nodes => {
             tr!(language, "no node can do this now.")
         }
+        _ if is_script(&form.permission.kind) => {
+            tr!(language, "pick a client, then its locks in order.")
+        }
         _ => tr!(language, "pick a node."),
     }
 }
 
 /// Says that a form's text does not fit, and how it is written.
 fn help(language: Language, form: &MoveForm, config: &LabConfig) -> String {
+    if is_script(&form.permission.kind)
+        && form.is_refused(config)
+        && let Some(fault) = labs::page(config.lab()).script_fault(language, &form.text)
+    {
+        return fault;
+    }
     let syntax = match &form.permission.kind {
         MoveKind::Clock => {
             say!(language, "A number above 0, up to 100.")
@@ -161,10 +184,6 @@ fn help(language: Language, form: &MoveForm, config: &LabConfig) -> String {
         true => sentences([say!(language, "This input is not valid."), syntax]),
         false => syntax,
     }
-}
-
-fn is_script(kind: &MoveKind) -> bool {
-    matches!(kind, MoveKind::Request(verb) if verb == "run" || verb == "extend")
 }
 
 fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -> Html {

@@ -73,7 +73,7 @@ fn flaw(draft: &Draft, flaw: &Flaw, page: &Page<Action>) -> Html {
     }
 }
 
-/// Lists what the trial found. Each finding is good or a warning, and may have details.
+/// Gives the trial's verdict, with its first warning and the remedy. All other findings are folded.
 fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language: Language) -> Html {
     let (names, exercise) = (assignment.config().names(), assignment.exercise());
     let label = |label: Text| language.translate(label).to_owned();
@@ -119,7 +119,20 @@ fn findings(draft: &Draft, Passed { assignment, report, .. }: &Passed, language:
             </li>
         }
     };
-    html! { <ul class="editor-findings">{ for found.into_iter().enumerate().map(item) }</ul> }
+    let warning = found.iter().position(|(is_good, ..)| !is_good).map(|it| (it, found.remove(it)));
+    let verdict = label(if warning.is_some() { words::WEAK } else { words::READY });
+    html! {
+        <>
+            <p class="editor-verdict"><b>{ verdict }</b></p>
+            if let Some(warning) = warning {
+                <ul class="editor-findings">{ item(warning) }</ul>
+            }
+            <details class="editor-hint">
+                <summary>{ label(words::OTHER_RESULTS) }</summary>
+                <ul class="editor-findings">{ for found.into_iter().enumerate().map(item) }</ul>
+            </details>
+        </>
+    }
 }
 
 fn is_easy_to_copy(report: &Report) -> bool {

@@ -20,6 +20,8 @@ const STACKED_WIDTH: f64 = 366.0;
 const LEGIBLE_SCALE: f64 = 1.2;
 /// The height of a message or a button for a pointer, and for a finger.
 const TARGETS: [f64; 2] = [23.0, 37.0];
+/// The height to which a finger's targets shrink so that an exercise fits its room.
+const LOW_TARGET: f64 = 27.0;
 /// The least height of a message for a pointer, where that gains a line of slots.
 const LOW_SLOT: f64 = 19.0;
 /// The gap between two slots.
@@ -41,6 +43,8 @@ pub(crate) struct LogRows {
     pub(crate) width: f64,
     /// The height of the line of titles and indexes.
     pub(crate) head_height: f64,
+    /// The height of a message or a button.
+    target: f64,
     row_height: f64,
     foot_height: f64,
     /// The widths of the inbox, disc, role, term and timer. The log has the rest.
@@ -112,13 +116,19 @@ impl LogRows {
             is_stacked,
             width: STACKED_WIDTH,
             head_height: if is_bare { 18.0 } else { TARGETS[usize::from(is_stacked)] + 3.0 },
+            target: TARGETS[usize::from(is_stacked)],
             row_height: 0.0,
             foot_height: if is_bare { 0.0 } else { FOOT_HEIGHT },
             widths: [0.0, 40.0, 74.0, 28.0, 45.0],
             servers: names.servers,
             clients: names.clients,
         };
-        let (servers, pitch) = (f64::from(rows.servers), rows.target() + GAP);
+        if is_bare {
+            let lines = 2.0 * f64::from(rows.servers) + rows.clients_height() / (rows.target + 4.0);
+            let line = (height_px * STACKED_WIDTH / width_px - rows.head_height) / lines;
+            rows.target = (line - 4.0).clamp(LOW_TARGET, rows.target);
+        }
+        let (servers, pitch) = (f64::from(rows.servers), rows.target + GAP);
         let mut fixed = rows.head_height + rows.clients_height() + rows.foot_height;
         let least_row = if is_stacked { 2.0 * pitch + 4.0 } else { pitch + 2.0 };
         let mut scale = width_px / STACKED_WIDTH;
@@ -141,11 +151,6 @@ impl LogRows {
         (rows, fixed + rows.row_height * servers)
     }
 
-    /// Returns the height of a message or a button.
-    const fn target(&self) -> f64 {
-        if self.is_stacked { TARGETS[1] } else { TARGETS[0] }
-    }
-
     /// Returns the most clients in one line.
     const fn clients_per_line(&self) -> u8 {
         if self.is_stacked { 2 } else { 4 }
@@ -154,7 +159,7 @@ impl LogRows {
     fn clients_height(&self) -> f64 {
         // In a narrow room, the line also holds the button for the rest.
         let lines = self.clients.div_ceil(self.clients_per_line()).max(self.is_stacked.into());
-        f64::from(lines) * (self.target() + 4.0)
+        f64::from(lines) * (self.target + 4.0)
     }
 
     /// Returns the `y` at which the servers' rows end.
@@ -167,7 +172,7 @@ impl LogRows {
         let top = self.head_height + self.row_height * f64::from(server);
         let whole = Area::new(0.0, top, self.width, self.row_height);
         let line =
-            if self.is_stacked { Area { height: self.target() + 4.0, ..whole } } else { whole };
+            if self.is_stacked { Area { height: self.target + 4.0, ..whole } } else { whole };
         let mut left = 0.0;
         let [beside, disc, role, term, timer] = self.widths.map(|width| {
             left += width;
@@ -178,12 +183,12 @@ impl LogRows {
         } else {
             Area { left: GUTTER, width: beside.width - GUTTER, ..beside }
         };
-        let side = (line.height - 2.0).min(disc.width - 2.0).min(self.target().max(34.0));
+        let side = (line.height - 2.0).min(disc.width - 2.0).min(self.target.max(34.0));
         let cells = (line.height - 14.0).clamp(19.0, 34.0);
         let rise = if line.height < 48.0 { 2.0 } else { 0.0 };
-        let is_icon = timer.width < 2.0 * self.target();
-        let button = if is_icon { self.target().max(side - 4.0) } else { timer.width - 9.0 };
-        let button_height = if is_icon { button } else { self.target() };
+        let is_icon = timer.width < 2.0 * self.target;
+        let button = if is_icon { self.target.max(side - 4.0) } else { timer.width - 9.0 };
+        let button_height = if is_icon { button } else { self.target };
         ServerRow {
             whole,
             inbox,
@@ -204,10 +209,10 @@ impl LogRows {
     /// messages: a single one in a low row gets the room that its whole label needs.
     pub(crate) fn slots(&self, server: u8, waiting: usize) -> Vec<Area> {
         let inbox = self.server(server).inbox;
-        let least = if self.is_stacked { self.target() } else { LOW_SLOT };
+        let least = if self.is_stacked { self.target } else { LOW_SLOT };
         let lines = (2..=3).rfind(|lines| f64::from(*lines) * (least + GAP) <= inbox.height - GAP);
         let lines: u8 = lines.unwrap_or(1);
-        let height = ((inbox.height - GAP) / f64::from(lines) - GAP).clamp(least, self.target());
+        let height = ((inbox.height - GAP) / f64::from(lines) - GAP).clamp(least, self.target);
         let pitch = height + GAP;
         let columns = if self.is_stacked { 3 } else { 2 };
         let top = inbox.centre().y - (f64::from(lines) * pitch - GAP) / 2.0;
@@ -233,7 +238,7 @@ impl LogRows {
 
     /// Returns the parts of a client's share of the last line.
     pub(crate) fn client(&self, client: u8) -> ClientRow {
-        let (target, per_line) = (self.target(), self.clients_per_line().min(self.clients));
+        let (target, per_line) = (self.target, self.clients_per_line().min(self.clients));
         let top = self.bottom() + f64::from(client / per_line) * (target + 4.0) + 3.0;
         let at = |left: f64, width: f64| Area::new(left, top, width, target);
         if !self.is_stacked && self.clients == 1 {
@@ -267,9 +272,9 @@ impl LogRows {
     pub(crate) fn rest(&self) -> Area {
         match self.is_stacked {
             true => {
-                Area::new(self.width - REST_WIDTH, self.bottom() + 3.0, REST_WIDTH, self.target())
+                Area::new(self.width - REST_WIDTH, self.bottom() + 3.0, REST_WIDTH, self.target)
             }
-            false => Area::new(0.0, 0.0, REST_WIDTH, self.target()),
+            false => Area::new(0.0, 0.0, REST_WIDTH, self.target),
         }
     }
 
@@ -280,8 +285,8 @@ impl LogRows {
             true => (log.left - 6.0, log.left - 6.0),
             false => (role.left + role.width - 10.0, 140.0),
         };
-        let area = Area::new(right - width, 0.0, width, self.target());
-        (self.head_height >= self.target()).then_some(area)
+        let area = Area::new(right - width, 0.0, width, self.target);
+        (self.head_height >= self.target).then_some(area)
     }
 
     /// Returns the line of the key below the rows, if there is one.

@@ -10,7 +10,7 @@ use std::borrow::Cow;
 use std::cmp::Reverse;
 
 use lockstep_core::lab::cluster::Rule as RaftRule;
-use lockstep_core::lab::{Choice, Event, Lab, Note, What, declared};
+use lockstep_core::lab::{Choice, Event, Lab, Note, Session, What, declared};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
@@ -98,6 +98,11 @@ impl Weight {
             _ => Self::Cause,
         })
     }
+}
+
+/// Tells whether an event is a trace event that does not merely accompany others.
+pub(crate) fn is_notable(lab: Lab, event: &Event) -> bool {
+    Weight::of(lab, event) >= Some(Weight::Note)
 }
 
 impl Run {
@@ -193,7 +198,7 @@ impl Run {
             let step = events.iter().filter(|other| other.id.step() == event.id.step());
             step.filter_map(|other| Rule::of(lab, other)).find(|rule| !rule.is_disk_write())
         };
-        let rule = rule.filter(|rule| matches!(rule, Rule::Raft(_)) || !self.has_bug());
+        let rule = rule.filter(|rule| matches!(rule, Rule::Raft(_)) || !has_bug(&self.session));
         Some(Narrated {
             is_bare: !has_note,
             sentence: match chosen {
@@ -215,14 +220,13 @@ impl Run {
         }
         language.event(self.session.names(), event).filter(|sentence| !sentence.is_empty())
     }
+}
 
-    /// Tells whether the run plants a bug. Raft's trace events say whether they kept their rule,
-    /// but those of a declared lab do not, so none of its rules is given as a reason then.
-    fn has_bug(&self) -> bool {
-        let mut choices = self.session.choices().iter();
-        self.session.config().all_bugs().next().is_some()
-            || choices.any(|(_, choice)| matches!(choice, Choice::Plant { .. }))
-    }
+/// Tells whether a run plants a bug. Raft's trace events say whether they kept their rule, but
+/// those of other labs do not, so none of their rules is given as a reason then.
+pub(crate) fn has_bug(session: &Session) -> bool {
+    session.config().all_bugs().next().is_some()
+        || session.choices().iter().any(|(_, choice)| matches!(choice, Choice::Plant { .. }))
 }
 
 #[cfg(test)]

@@ -117,5 +117,5 @@ fn a_story_says_what_the_reader_did_and_what_followed() {
     assert!(said.starts_with("You crashed n3. The story crashes n1."), "{said}");
     let said = after_crash("pbft-wrong-reply", 1);
     assert!(said.starts_with("You crashed n3."), "{said}");
-    assert!(said.ends_with("c1 accepts the answer to “get x”: 1."), "{said}");
+    assert!(said.ends_with("c1 accepts the answer to “read x”: 1."), "{said}");
 }

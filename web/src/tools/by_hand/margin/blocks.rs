@@ -5,11 +5,10 @@ use lockstep_core::sim::process::NodeId;
 
 use super::{COLUMN, HEAD, SLOT, TEXT, count, fitting};
 use crate::shared::geometry::inbox::{Button, Direction, Inbox, Inboxes, Purpose};
-use crate::shared::geometry::{Area, Form, Point};
+use crate::shared::geometry::{Area, Font, Form, Point};
 use crate::shared::run::Run;
 use crate::shared::words::events::called;
 use crate::shared::words::number::microseconds;
-use crate::tools::by_hand::label::bold_width;
 
 const GAP: f64 = 3.0;
 /// The greatest width of a column.
@@ -37,7 +36,7 @@ pub(super) fn nodes(run: &Run, scale: f64) -> Vec<Node> {
     let is_placed = !is_phone && (0..names.servers).all(|it| layout.shows(it.into()));
     let node = |(id, name): (NodeId, _)| {
         let at = layout.place(id.index());
-        let width = TEXT * (bold_width(&called(name).to_string()) + 0.8);
+        let width = Font::BOLD.width(&called(name).to_string()) + 0.8 * TEXT;
         Node {
             id,
             at: (is_placed && layout.shows(id.index()))

@@ -64,6 +64,10 @@ impl BrokerMonitor {
         world: &World<P>,
         of: impl Fn(&P) -> Option<&Node>,
     ) -> Option<Overdue> {
+        // With manual consumers, messages wait for the user and not for the queue.
+        if check == BrokerCheck::DeliveredAgain && self.features.manual_consumers {
+            return None;
+        }
         let bound_us = MAX_WAIT_US.min(2 * (default_span_us(&self.features) + SECOND_US));
         let work = if check == BrokerCheck::ClientsAnswered {
             let running = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.runs());
@@ -153,7 +157,10 @@ impl BrokerMonitor {
             look.asking.extend(consumer.pending_acks().map(|(one, delivery)| (id, one, delivery)));
             consumer.prefetched().for_each(|one| held.insert(one.id));
             consumer.pending_acks().for_each(|(one, _)| held.insert(one));
-            if consumer.is_subscribed() && consumer.prefetched().len() == 0 {
+            // A manual consumer waits for any message only if it has asked the ring's only broker.
+            let asks_all = !consumer.is_manual()
+                || table.ring().members.iter().all(|broker| consumer.asked() == Some(broker));
+            if asks_all && consumer.is_subscribed() && consumer.prefetched().len() == 0 {
                 look.idle.push((id, consumer.runs().len()));
             }
         }

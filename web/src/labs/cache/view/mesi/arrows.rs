@@ -8,7 +8,7 @@ use crate::labs::cache::view::mesi::plan::{ARROWS, Plan};
 use crate::labs::cache::view::mesi::tokens::Token;
 use crate::player::stage::drawn::arrow;
 use crate::shared::geometry::{Lane, Point};
-use crate::shared::picture::{Font, Item, group, list, path, text};
+use crate::shared::picture::{Font, Item, Role, group, list, path, text};
 use crate::shared::words::number::{real, tenths};
 use crate::shared::words::{Language, say, sentences, tr};
 
@@ -58,14 +58,15 @@ impl Takers {
 pub(super) fn all(language: Language, plan: Plan, tokens: &[Token], has_exclusive: bool) -> Item {
     let (mut plain, mut lit) = (Vec::new(), Vec::new());
     // A small diagram has no room for the labels of the dashed diagonals, nor for any label that is
-    // near a lit diagonal.
+    // near a lit diagonal or a hit.
+    let has_hit = [M, E, S].iter().any(|it| Takers::of(tokens, (*it, *it)).is_some());
     let is_diagonal_lit = DIAGONALS.iter().any(|ends| Takers::of(tokens, *ends).is_some());
     let has_label = |ends| match ends {
         // It would cross a lit diagonal, or the token that waits on one.
         (E, S) if is_diagonal_lit => false,
         _ if plan.is_roomy() => true,
         (E, S) | (M, I) => false,
-        (I, _) | (S, M) => !is_diagonal_lit,
+        (I, _) | (S, M) => !is_diagonal_lit && !has_hit,
         _ => true,
     };
     for ends in ARROWS {
@@ -114,7 +115,13 @@ fn hit(language: Language, plan: Plan, state: CacheState, takers: &Takers) -> It
     let font = if state == E { Font::BOLD.end() } else { Font::BOLD.start() };
     let at = |down: f64| Point::new(x + ahead * 29.0, middle + down);
     let label = list([text("label", at(-6.0), font, &action), text("label", at(7.0), font, hit)]);
-    drawn(classes!("mesi-arrow", "lit"), (state, state), points, (10.0, 5.0), label)
+    drawn(
+        classes!("mesi-arrow", "lit"),
+        (state, state),
+        points,
+        (10.0, 5.0),
+        label.role(Role::Loose),
+    )
 }
 
 fn shaft(lane: Lane) -> [Point; 3] {

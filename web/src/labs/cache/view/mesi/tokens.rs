@@ -8,9 +8,9 @@ use lockstep_core::sim::process::NodeId;
 use yew::classes;
 
 use crate::labs::Action;
-use crate::labs::cache::activity_of;
 use crate::labs::cache::transitions::{Cause, Transition, stable};
 use crate::labs::cache::view::mesi::plan::Plan;
+use crate::labs::cache::{activity_of, state_of};
 use crate::shared::geometry::Point;
 use crate::shared::picture::signs::Outage;
 use crate::shared::picture::{Font, Handlers, Item, Role, disc, group, list, text};
@@ -34,10 +34,7 @@ pub(crate) struct Token {
 
 /// Returns each cache's token for the chosen line.
 pub(crate) fn of(run: &Run, cache: &CacheView) -> Vec<Token> {
-    let state = |one: &CacheNodeView| {
-        let copy = one.copies.iter().find(|copy| one.up && copy.line == run.focus.line);
-        copy.map_or(CacheState::I, |copy| copy.status)
-    };
+    let state = |one: &CacheNodeView| state_of(one, run.focus.line);
     let has_none = |one| matches!(state(one), CacheState::I | CacheState::IS_D);
     let is_alone = cache.variant.exclusive && cache.caches.iter().all(has_none);
     let taken = activity_of(run).map_or(&[][..], |activity| &activity.taken);

@@ -1,4 +1,4 @@
-//! Tests of the lock lab's keys, through the whole page.
+//! Tests of the lock lab's buttons, through the whole page.
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::{Lab, NodeName};
@@ -14,11 +14,13 @@ use lockstep_core::sim::random::Luck;
 use crate::app::action::{Action, Open, Page, Window};
 use crate::app::features::interventions::verbs;
 use crate::app::model::{Dialog, Model};
+use crate::app::update::playground::{play, press};
 use crate::app::update::tests::{act, fragment, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
 use crate::app::view::sentence::Sentence;
-use crate::labs::locks::keys::{self, Key, KeyState};
-use crate::labs::locks::own;
+use crate::labs::locks::buttons::{self, Button};
+use crate::labs::locks::steps::Claim;
+use crate::labs::locks::{own, playing};
 use crate::player::interventions::{self, Call, Command};
 use crate::shared::run::{Play, Selection};
 use crate::shared::words::Language;
@@ -49,24 +51,24 @@ fn configured(fields: &str, is_by_hand: bool) -> Model {
     model
 }
 
-fn key(model: &Model, name: &str) -> Key {
+fn button(model: &Model, name: &str) -> Button {
     let (client, resource) = name.split_once(' ').expect("a client and a resource");
     let client = view(model).clients.iter().find(|it| it.name.to_string() == client);
-    Key::of(&model.run, client.expect("there is such a client"), resource)
+    Button::of(&model.run, client.expect("there is such a client"), resource)
 }
 
 fn tap(model: &mut Model, names: &[&str]) {
     for name in names {
-        let action = key(model, name).action.unwrap_or_else(|| panic!("{name} is flat"));
-        act(model, [action.into()]);
-        settle(model);
+        let action = button(model, name).action.unwrap_or_else(|| panic!("{name} is flat"));
+        watch(model, action);
     }
 }
 
-fn abort(model: &mut Model) {
-    let action = keys::abort(&model.run).expect("Abort is offered");
-    act(model, [action.into()]);
-    settle(model);
+/// Plays a move to its result, and then lets the headline tell the step, as it does by hand.
+fn watch(model: &mut Model, action: impl Into<Action>) {
+    model.preferences.autoplay = true;
+    play(model, action);
+    model.preferences.autoplay = false;
 }
 
 fn headline(model: &Model) -> String {
@@ -89,24 +91,25 @@ fn four_taps_stop_at_the_deadlock_and_abort_lets_the_protocol_break_it() {
         let mut model = new_run(is_by_hand);
         tap(&mut model, &DEADLOCK[..3]);
         assert!(headline(&model).contains("c1 waits for"), "{}", headline(&model));
-        assert_eq!(key(&model, "c1 orders"), Key { state: KeyState::Held, action: None });
-        assert_eq!(key(&model, "c1 stock"), Key { state: KeyState::Awaited, action: None });
-        assert_eq!(key(&model, "c1 ledger"), Key { state: KeyState::Free, action: None });
-        assert_eq!(keys::abort(&model.run), None);
+        assert_eq!(button(&model, "c1 orders"), Button { state: Claim::Held, action: None });
+        assert_eq!(button(&model, "c1 stock"), Button { state: Claim::Awaited, action: None });
+        assert_eq!(button(&model, "c1 ledger"), Button { state: Claim::Free, action: None });
+        assert_eq!(playing::victim(view(&model)), None);
         tap(&mut model, &DEADLOCK[3..]);
         let sentence = Sentence::of(&model, Language::ENGLISH);
         assert_eq!(sentence.headline, HEADLINE);
         assert!(sentence.remark.starts_with("c2, the youngest, will be"), "{}", sentence.remark);
-        assert_eq!(keys::victim(view(&model)), Some((NodeName::Client(2), true)));
-        abort(&mut model);
+        assert_eq!(playing::victim(view(&model)), Some((NodeName::Client(2), true)));
+        assert_eq!(buttons::abort(&model.run).is_some(), is_by_hand);
+        press(&mut model, "abort");
         assert_eq!(headline(&model), "Deadlock found, c2 aborted");
         assert_eq!(holders(&model), ["c1", "c1"]);
-        assert_eq!(key(&model, "c1 stock").label(Language::ENGLISH, "stock"), "Unlock stock");
+        assert_eq!(button(&model, "c1 stock").label(Language::ENGLISH, "stock"), "Release stock");
         tap(&mut model, &["c3 ledger"]);
         assert_eq!(view(&model).situation.going, Going::Held, "the abort is old news");
         tap(&mut model, &["c2 stock", "c1 stock"]);
         assert_eq!(holders(&model), ["c1", "c2"]);
-        assert_eq!(key(&model, "c2 stock").state, KeyState::Held, "c2 has been told");
+        assert_eq!(button(&model, "c2 stock").state, Claim::Held, "c2 has been told");
         assert!(!headline(&model).contains("aborted"));
         assert_sound(&model);
     }
@@ -121,11 +124,11 @@ fn a_run_that_opens_with_a_leader_fits_in_a_link() {
 }
 
 #[test]
-fn the_keys_of_a_full_transaction_are_flat() {
+fn the_buttons_of_a_full_transaction_are_flat() {
     let mut model = new_run(false);
     tap(&mut model, &["c1 orders"]);
     tap(&mut model, &["c1 stock"; MAX_STEPS - 1]);
-    assert_eq!(key(&model, "c1 ledger").action, None);
+    assert_eq!(button(&model, "c1 ledger").action, None);
 }
 
 #[test]
@@ -141,7 +144,7 @@ fn by_hand_a_tap_is_one_move_which_undo_and_redo_take_whole() {
         assert_eq!(labels.skip(1).collect::<Vec<_>>(), DEADLOCK);
         let digest = model.run.session.digest();
         act(&mut model, [Action::Moves(moves::Action::Undo)]);
-        assert!(view(&model).cycle.is_empty() && key(&model, "c2 orders").action.is_some());
+        assert!(view(&model).cycle.is_empty() && button(&model, "c2 orders").action.is_some());
         act(&mut model, [Action::Moves(moves::Action::Redo)]);
         assert_eq!(model.run.session.digest(), digest, "{fields}");
         assert_sound(&model);
@@ -154,8 +157,8 @@ fn abort_also_breaks_a_cycle_that_a_periodic_search_has_yet_to_find() {
         let fields = r#""features": { "detect_every": 500, "victim": "oldest" }"#;
         let mut model = configured(fields, is_by_hand);
         tap(&mut model, &DEADLOCK);
-        assert_eq!(keys::victim(view(&model)), Some((NodeName::Client(1), true)));
-        abort(&mut model);
+        assert_eq!(playing::victim(view(&model)), Some((NodeName::Client(1), true)));
+        press(&mut model, "abort");
         assert_eq!(holders(&model), ["c2", "c2"]);
         assert_sound(&model);
     }
@@ -164,7 +167,7 @@ fn abort_also_breaks_a_cycle_that_a_periodic_search_has_yet_to_find() {
 #[test]
 fn readers_share_a_lock_and_the_run_travels_in_links_and_files() {
     let mut model = new_run(false);
-    act(&mut model, [keys::switch(Mode::Shared).into()]);
+    act(&mut model, [buttons::switch(Mode::Shared).into()]);
     tap(&mut model, &["c3 ledger", "c4 ledger"]);
     assert_eq!(view(&model).resources[2].holders.len(), 2);
     let file = model.scenario().to_json();
@@ -183,9 +186,11 @@ fn the_menu_extends_a_script_that_works_and_play_stops_at_a_cycle() {
     let mut model = configured(scripts, false);
     let mut offered = verbs(&model.run, Language::ENGLISH, NodeId(4)).into_iter();
     let call = offered.find(|verb| verb.label == "Lock orders").expect("it is offered").call;
+    model.preferences.autoplay = true;
     act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
-    assert_eq!(headline(&model), "c2 asks for orders", "while it plays");
+    assert_eq!(headline(&model), "c2 asks for orders.", "while it plays");
     settle(&mut model);
+    model.preferences.autoplay = false;
     assert_eq!(model.run.session.answer("queue orders"), "c2");
     act(&mut model, [Action::Play(Play::Start)]);
     settle(&mut model);
@@ -204,7 +209,7 @@ fn the_inbox_and_the_sentence_call_the_vault_the_store() {
     act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
     act(&mut model, [Action::Page(Page::Window(Window::Stage([1_240, 490])))]);
     let inboxes = Rendered::of(&model).texts(".inbox-name text");
-    assert!(inboxes.iter().any(|name| name == "store"), "{inboxes:?}");
+    assert!(inboxes.iter().any(|name| name.trim() == "store"), "{inboxes:?}");
 }
 
 #[test]
@@ -224,8 +229,8 @@ fn random_taps_pauses_and_idling_fail_no_check_under_any_policy() {
             let client = 1 + pick(0, 3);
             let resource = if pick(1, 2) == 0 { "orders" } else { "stock" };
             let mode = if pick(2, 3) == 0 { Mode::Shared } else { Mode::Exclusive };
-            act(&mut model, [keys::switch(mode).into()]);
-            let action = key(&model, &format!("c{client} {resource}")).action;
+            act(&mut model, [buttons::switch(mode).into()]);
+            let action = button(&model, &format!("c{client} {resource}")).action;
             act(&mut model, action.map(Action::from));
             if draw == 20 || draw == 30 {
                 let select = Action::Select(Some(Selection::Node(NodeId(3))));

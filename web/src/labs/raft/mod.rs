@@ -1,20 +1,33 @@
 //! The Raft lab's part of the page, which is in the first chunk.
+//!
+//! Its `keys` and its `answer` to a move load later: see [`playground`].
+
+mod answer;
+mod keys;
+pub(crate) mod playground;
+mod reach;
+mod start;
+#[cfg(test)]
+mod tests;
 
 use lockstep_core::check::{Check, LaneState};
 use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::cluster::situation::Remark;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::view::{MessageView, ServerView};
+use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::raft::planted::{Area, needs};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::Setting;
+use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::show::Picture;
+use lockstep_core::scenario::show::{Detail, Picture};
+use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
+use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::stage::log_table;
 use crate::player::stage::message::half_width;
@@ -66,6 +79,26 @@ impl LabPage for RaftPage {
         (language.headline(&view.situation), remark)
     }
 
+    fn first_config(&self) -> Option<LabConfig> {
+        Some(start::config())
+    }
+
+    fn start(&self, scenario: &Scenario) -> Option<Moment> {
+        start::first_leader(scenario)
+    }
+
+    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
+        playground::loaded().map(|it| it.keys(run, language)).unwrap_or_default()
+    }
+
+    fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
+        playground::loaded()?.answer(language, moved)
+    }
+
+    fn opening(&self, language: Language, view: &LabView) -> Option<String> {
+        playground::loaded()?.opening(language, view)
+    }
+
     /// Draws the icon of each role.
     fn legend(&self, _: &Run, page: &Page<Action>) -> Html {
         use LaneState::{Candidate, Down, Follower, Leader};
@@ -88,6 +121,13 @@ impl LabPage for RaftPage {
         message: &MessageView,
         _: Option<Transaction>,
     ) -> Option<AttrValue> {
+        if let Some(indexes) = indexes(shown, message) {
+            return Some(indexes.into());
+        }
+        // A map has the arrows of the write instead.
+        if message.kind == MessageKind::Entries && shown.run.scene.layout.is_map() {
+            return None;
+        }
         let name = paper_name(message.kind).filter(|name| has_room(shown.run, message, name));
         let word = || shown.language.message_word(message.kind).filter(|_| shown.run.is_told());
         name.or_else(word).map(AttrValue::from)
@@ -118,6 +158,30 @@ pub(crate) fn log_switch(run: &Run, page: &Page<Action>) -> Option<Html> {
                 { page.language.log_table() }
             </button>
         }
+    })
+}
+
+/// Says where a leader's message belongs in the log, in a story about logs that differ from the
+/// start, or at a step that shows `nextIndex`.
+fn indexes(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
+    let Shown { run, language, .. } = *shown;
+    let shows_next = shown.step?.shows(Detail::NextIndex);
+    let config = run.session.config();
+    let is_about_repair = !config.presets.is_empty() || config.bugs.contains(&Bug::TruncateAlways);
+    let is_told = |it: &&MessageView| match it.kind {
+        MessageKind::Entries => shows_next || is_about_repair,
+        kind => shows_next && kind == MessageKind::Heartbeat,
+    };
+    if !is_told(&message) || run.scene.view.messages.iter().filter(is_told).count() > 2 {
+        return None;
+    }
+    let fields = run.session.message_fields(message.id)?;
+    let index: u64 = fields.iter().find(|(name, _)| *name == "prevLogIndex")?.1.parse().ok()?;
+    let (first, last) = (index + 1, index + message.entries);
+    Some(match message.entries {
+        0 => say!(language, "after entry {index}"),
+        1 => say!(language, "entry {first}"),
+        _ => say!(language, "entries {first}–{last}"),
     })
 }
 

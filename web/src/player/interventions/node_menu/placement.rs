@@ -6,14 +6,12 @@ use crate::shared::words::number::real;
 /// The least distance between the menu and a node, in units of the drawing.
 const GAP: f64 = 8.0;
 /// The number of steps in which the menu is moved across and down the room.
-const STEPS: (u64, u64) = (40, 8);
+const STEPS: (u64, u64) = (40, 24);
 /// The weight of covering the menu's own node. A second tap there would press a button.
 const OWN_WEIGHT: f64 = 20.0;
 /// The gap to its node beyond which the menu would rather hide a part of the picture, and the cost
 /// of each further unit.
 const FAR: (f64, f64) = (60.0, 400.0);
-/// The extra cost of each size after the first.
-const LATER_SIZE_COST: f64 = 200.0;
 
 /// Returns the room in units of the drawing, which it surrounds, and the pixels per unit.
 pub(super) fn room(layout: &Layout, size_px: Option<[u32; 2]>) -> (Area, f64) {
@@ -30,8 +28,8 @@ pub(super) fn room(layout: &Layout, size_px: Option<[u32; 2]>) -> (Area, f64) {
     (Area::new((layout.width - width) / 2.0, (layout.height - height) / 2.0, width, height), scale)
 }
 
-/// Returns the area in `room`, of one of the `sizes`, that hides least and is nearest to `node`.
-pub(super) fn place(layout: &Layout, room: Area, node: usize, sizes: &[(f64, f64)]) -> Area {
+/// Returns the area in `room`, of this `size`, that hides least and is nearest to `node`.
+pub(super) fn place(layout: &Layout, room: Area, node: usize, size: (f64, f64)) -> Area {
     let padded = |Area { left, top, width, height }| {
         Area::new(left - GAP, top - GAP, width + 2.0 * GAP, height + 2.0 * GAP)
     };
@@ -45,18 +43,19 @@ pub(super) fn place(layout: &Layout, room: Area, node: usize, sizes: &[(f64, f64
         let across = (area.left + area.width / 2.0 - centre.x).abs();
         let down = (area.top + area.height / 2.0 - centre.y).abs();
         let far = (gap(area, layout.card(node)) - FAR.0).max(0.0);
-        hidden + OWN_WEIGHT * outside + across + down + FAR.1 * far
+        // A node that is not drawn is selected on the timeline, and has no place to be near.
+        let distance = if layout.shows(node) { across + down + FAR.1 * far } else { 0.0 };
+        hidden + OWN_WEIGHT * outside + distance
     };
     let mut best = (f64::INFINITY, room);
-    for (rank, (width, height)) in (0..).zip(sizes) {
-        for (column, row) in (0..=STEPS.0).flat_map(|x| (0..=STEPS.1).map(move |y| (x, y))) {
-            let left = room.left + (room.width - width) * real(column) / real(STEPS.0);
-            let top = room.top + (room.height - height) * real(row) / real(STEPS.1);
-            let area = Area::new(left, top, *width, *height);
-            let cost = cost(area) + LATER_SIZE_COST * real(rank);
-            if cost < best.0 {
-                best = (cost, area);
-            }
+    let (width, height) = size;
+    for (column, row) in (0..=STEPS.0).flat_map(|x| (0..=STEPS.1).map(move |y| (x, y))) {
+        let left = room.left + (room.width - width) * real(column) / real(STEPS.0);
+        let top = room.top + (room.height - height) * real(row) / real(STEPS.1);
+        let area = Area::new(left, top, width, height);
+        let cost = cost(area);
+        if cost < best.0 {
+            best = (cost, area);
         }
     }
     best.1

@@ -1,0 +1,51 @@
+//! The fields and log phrases of lab-specific trace events.
+
+use super::messages::Own;
+use crate::lab::Names;
+use crate::lab::about::Field;
+use crate::labs::{brokers, cache, detectors, locks, system};
+
+impl Own {
+    /// Returns the fields in results, apart from the name.
+    pub(crate) fn fields(&self, names: Names) -> Vec<Field> {
+        match self {
+            Self::Lock(note) => locks::fields::note_fields(note, names),
+            Self::Cache(note) => cache::fields::note_fields(note, names),
+            Self::Generals(_) => Vec::new(),
+            Self::Broker(note) => brokers::fields::note_fields(note, names),
+            Self::Detector(note) => detectors::fields::note_fields(note, names),
+            Self::Shop(note) => system::log::fields(*note),
+            Self::Declared(event) => event.fields.texts(names),
+        }
+    }
+
+    /// Returns the fields of a log line, which names things as the lab's picture does.
+    pub(crate) fn log_fields(&self, names: Names) -> Vec<Field> {
+        match self {
+            Self::Broker(note) => brokers::log::fields(note, names),
+            _ => self.fields(names),
+        }
+    }
+
+    /// Returns the words of a log line, with the names of fields in braces. Returns `None` if the
+    /// event's name says enough.
+    pub(crate) const fn log_phrase(&self) -> Option<&'static str> {
+        match self {
+            Self::Lock(note) => locks::log::phrase(note),
+            Self::Cache(note) => cache::log::phrase(note),
+            Self::Broker(note) => brokers::log::phrase(note),
+            Self::Detector(note) => detectors::log::phrase(note),
+            Self::Shop(note) => Some(system::log::phrase(*note)),
+            Self::Generals(_) | Self::Declared(_) => None,
+        }
+    }
+
+    /// Tells whether the event is too frequent for an operator's log.
+    pub(crate) fn is_routine(&self) -> bool {
+        match self {
+            Self::Cache(note) => cache::log::is_routine(note),
+            Self::Declared(event) => event.name == "timer_expired",
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! Records a planned fault as an ordinary move at its moment, and plays up to it and beyond.
+
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::run::Goal;
+
+use super::{bring_to_life, end_of_move, is_on, play_to, scout};
+use crate::app::effect::Effect;
+use crate::app::features::script;
+use crate::app::model::Model;
+use crate::app::update::open;
+use crate::labs::MIN_FIRST_RUN_US;
+use crate::labs::plan::{LeadUp, Plan};
+use crate::screens::screen::Screen;
+use crate::shared::run::Origin;
+
+/// Carries a plan out. If the fault's moment never comes, only the lead-up happens.
+pub(crate) fn carry_out(model: &mut Model, Plan { lead_up, fault }: Plan) -> Vec<Effect> {
+    if model.screen != Screen::Laboratory {
+        return Vec::new();
+    }
+    let mut effects = begin(model, lead_up);
+    let (start, mut ahead) = (model.run.session.moment(), model.run.session.clone());
+    if ahead.is_travelling() {
+        return effects;
+    }
+    let moment = scout::find_end(&ahead, &|_, view| fault(view).is_some()).at;
+    ahead.go(Goal::Moment(moment));
+    let Some(choice) = fault(&ahead.view(0)) else { return effects };
+    model.run.session.go(Goal::Moment(moment));
+    model.run.refresh();
+    effects.extend(script::make_move(model, vec![choice]));
+    if is_on(model) {
+        let end = end_of_move(model);
+        model.run.session.go(Goal::Moment(start));
+        model.run.refresh();
+        play_to(model, end);
+    }
+    effects
+}
+
+fn begin(model: &mut Model, lead_up: LeadUp) -> Vec<Effect> {
+    match lead_up {
+        LeadUp::Move(choice) => script::make_move(model, vec![choice]),
+        LeadUp::NewRun(config) => {
+            let is_alive = model.per_run.autoplay.is_alive(&model.run);
+            let (seed, until_us) = (model.run.session.seed(), MIN_FIRST_RUN_US);
+            let scenario = Scenario { config: *config, seed, until_us, ..Scenario::default() };
+            let effects = open::install(model, &scenario, Origin::Own);
+            if is_alive {
+                bring_to_life(model);
+            }
+            effects
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! Runs a copy of the session ahead, to find the moment at which a move has its result.
+
+use lockstep_core::lab::{LabView, Session};
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
+
+use crate::labs::{self, LabPage};
+use crate::shared::run::scene::LISTED_ENTRIES;
+
+/// The longest time for which a move plays. A request to a dead server never ends.
+const MAX_MOVE_US: u64 = 8_000_000;
+/// The most steps of a move, and the most that one frame examines for a stop.
+pub(super) const MAX_STEPS: u64 = 6_000;
+/// A view is costly, so it is examined at growing intervals. The end is late by at most one step
+/// in this many.
+const PRECISION: u64 = 24;
+/// The interval at which a run without steps is examined.
+const QUIET_US: u64 = 50_000;
+
+/// The end of a move's playback.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct End {
+    pub(super) at: Moment,
+    /// Whether the lab makes time wait there.
+    pub(super) waits: bool,
+}
+
+/// Finds the first moment at which `has_ended` holds, or the lab makes time wait.
+pub(super) fn find_end(session: &Session, has_ended: &dyn Fn(&Session, &LabView) -> bool) -> End {
+    let (mut scout, lab) = (session.clone(), labs::page(session.config().lab()));
+    let until_us = (session.moment().time_us + MAX_MOVE_US).min(LONGEST_RUN_US);
+    // A wait for a key that began before the move does not hold the move up.
+    let (mut waited, mut next_look) = (true, 0);
+    for taken in 0..MAX_STEPS {
+        if taken >= next_look {
+            let view = scout.view(LISTED_ENTRIES);
+            let waits = lab.awaits_key(&view);
+            if waits && !waited || has_ended(&scout, &view) {
+                return End { at: scout.moment(), waits };
+            }
+            (waited, next_look) = (waits, taken + taken / PRECISION);
+        }
+        let soon_us = scout.moment().time_us + QUIET_US;
+        if soon_us > until_us {
+            break;
+        }
+        if !step(&mut scout, soon_us) {
+            scout.go(Goal::Moment(Moment::after(soon_us)));
+        } else if stops_here(&scout, lab) {
+            return End { at: scout.moment(), waits: true };
+        }
+    }
+    End { at: scout.moment(), waits: waited }
+}
+
+/// Takes the next step if it is due by `until_us`. Returns whether it has.
+pub(super) fn step(session: &mut Session, until_us: u64) -> bool {
+    let steps = session.steps();
+    if session.next_time_us().is_some_and(|next_us| next_us <= until_us) {
+        session.go(Goal::Steps(steps + 1));
+    }
+    session.steps() > steps
+}
+
+/// Tells whether the last step has an event at which the lab stops.
+pub(super) fn stops_here(session: &Session, lab: &dyn LabPage) -> bool {
+    let steps = session.steps();
+    lab.stop().is_some_and(|stops_at| session.events(steps, steps).iter().any(stops_at))
+}

@@ -1,0 +1,77 @@
+//! The queue's answers to the user's moves.
+//!
+//! - `messages`: Send, Take and Ack, and the message of a consumer that has stopped;
+//! - `ring`: brokers that come and go;
+//! - `faults`: the node or link that a fault concerns.
+
+mod faults;
+mod messages;
+mod ring;
+#[cfg(test)]
+mod tests;
+
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::{Choice, NodeName};
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::view::ConsumerView;
+use lockstep_core::sim::process::NodeId;
+
+use crate::labs::brokers::own;
+use crate::labs::brokers::view::short;
+use crate::labs::play::{Answer, Moved};
+use crate::shared::words::{Language, say};
+
+/// A move, with the queue before it and now.
+struct Answering<'a> {
+    language: Language,
+    moved: &'a Moved<'a>,
+    before: &'a QueueView,
+    now: &'a QueueView,
+}
+
+/// Says what has come of a move.
+pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
+    let answering = Answering { language, moved, before: own(moved.before), now: own(moved.now) };
+    match moved.choices.last()? {
+        Choice::Operate { node, operation: Ask::Broker(order) } => answering.order(*node, order),
+        choice => answering.fault(choice),
+    }
+}
+
+fn consumer(view: &QueueView, node: NodeId) -> Option<&ConsumerView> {
+    view.consumers.iter().find(|it| it.node == node)
+}
+
+impl Answering<'_> {
+    fn order(&self, node: NodeId, order: &Order) -> Option<Answer> {
+        let (language, name) = (self.language, self.name(node));
+        if let Some(outage) = self.outage(node) {
+            return Some(Answer::Result(say!(language, "It cannot do that now.")).after(outage));
+        }
+        match *order {
+            Order::Put(_, count) => self.send(node, count),
+            Order::Take(broker) => self.take(node, broker),
+            Order::Ack => self.ack(node),
+            Order::Add(broker) => self.membership(broker, true),
+            Order::Remove(broker) => self.membership(broker, false),
+            Order::Leave => {
+                let idle = || Answer::Result(say!(language, "It gets no more messages."));
+                let effect = self.given_back(node).unwrap_or_else(idle);
+                Some(effect.after(say!(language, "{name} leaves, and tells the brokers.")))
+            }
+            Order::Join => {
+                Some(Answer::Result(say!(language, "{name} rejoins, and can take messages again.")))
+            }
+        }
+    }
+
+    fn name(&self, node: NodeId) -> NodeName {
+        self.moved.session.names().name(node)
+    }
+
+    /// Returns a message's name as the picture has it.
+    fn short(&self, name: &str) -> String {
+        short(self.moved.session.names(), name)
+    }
+}

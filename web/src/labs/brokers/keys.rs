@@ -1,0 +1,88 @@
+//! The queue lab's first run, and its keys.
+
+use lockstep_core::lab::{Lab, LabConfig, LabView};
+use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::view::BrokerView;
+use lockstep_core::sim::time::SECOND_US;
+
+use crate::labs::brokers::{own, progress, verbs};
+use crate::labs::fault_keys::crash_or_restart;
+use crate::labs::play::Key;
+use crate::player::interventions::Verb;
+use crate::shared::run::{Reason, Run};
+use crate::shared::words::{Language, say, tr};
+
+/// Returns the configuration that the lab opens with.
+pub(super) fn first_config() -> Option<LabConfig> {
+    let mut config = LabConfig::usual(Lab::Brokers);
+    let queue = config.brokers_mut()?;
+    // The third broker is left for the user to add.
+    queue.members = 2;
+    // With one point for each broker, the ring's rule can be read off the picture.
+    queue.features.points = 1;
+    queue.features.manual_consumers = true;
+    // Other moves take time too, and should not use up the timeout of a held message.
+    queue.features.visibility_us = 2 * SECOND_US;
+    Some(config)
+}
+
+/// Lists the keys. Consumers that work by themselves need no Take and no Ack.
+pub(super) fn all(run: &Run, language: Language) -> Vec<Key> {
+    let (view, queue) = (&*run.scene.view, own(&run.scene.view));
+    let send = |name, count| {
+        let verb = verbs::producer(queue).and_then(|it| verbs::send(language, it, count));
+        key(name, &verbs::send_label(language, count), verb, Reason::NoProducer)
+    };
+    let (ring, crash) = (ring(queue, language).minor(true), crash(run, language));
+    if !progress::is_manual(queue) {
+        return vec![send("send", 1), send("batch", verbs::BATCH), ring, crash];
+    }
+    let holder = progress::holder(queue);
+    let ack = holder.and_then(|it| verbs::ack(language, it));
+    vec![
+        send("send", 1).minor(holder.is_some()),
+        take(view, language),
+        key("ack", verbs::ack_label(language), ack, Reason::NothingTaken),
+        ring,
+        crash,
+    ]
+}
+
+fn key(name: &'static str, label: &str, verb: Option<Verb>, reason: Reason) -> Key {
+    Key::calling(name, label, verb.map(|verb| verb.call).ok_or(reason))
+}
+
+fn take(view: &LabView, language: Language) -> Key {
+    let free = || progress::consumers(own(view)).filter(|it| it.pocket.is_empty());
+    let takes = free().filter_map(|it| Some((it.asked, verbs::take(view, language, it)?)));
+    // A second tap goes to another consumer, if the first still waits for its message.
+    let verb = takes.min_by_key(|(asked, _)| asked.is_some()).map(|(_, verb)| verb);
+    let reason = if free().next().is_some() { Reason::NothingToTake } else { Reason::NoConsumer };
+    key("take", verbs::take_label(language), verb, reason)
+}
+
+/// Returns the key that adds a spare broker to the ring, or else removes the last one.
+fn ring(view: &QueueView, language: Language) -> Key {
+    let change = |it: &BrokerView| Some((it.name, verbs::membership(view, language, it)?));
+    let added = progress::brokers(view).filter(|it| !it.member).find_map(change);
+    let removed = view.brokers.iter().rfind(|it| it.member).and_then(change);
+    let (label, verb) = match (added, removed) {
+        (None, Some((broker, verb))) => (say!(language, "Remove {broker}"), Some(verb)),
+        (added, _) => (say!(language, "Add a broker"), added.map(|(_, verb)| verb)),
+    };
+    key("ring", &label, verb, Reason::NoSpareNode)
+}
+
+/// Returns the key that crashes the consumer that holds a message. An automatic consumer holds one
+/// too briefly to wait for that.
+fn crash(run: &Run, language: Language) -> Key {
+    let view = own(&run.scene.view);
+    let victim =
+        progress::holder(view).or_else(|| progress::consumers(view).find(|it| !it.is_manual));
+    let label = match victim.map(|it| it.name) {
+        Some(name) => say!(language, "Crash {name}"),
+        None => tr!(language, "Crash consumer").to_owned(),
+    };
+    let key = crash_or_restart(run, language, &label, victim.map(|it| it.node));
+    Key { action: key.action.or(Err(Reason::NothingTaken)), ..key }
+}

@@ -1,0 +1,50 @@
+//! The nodes of a declared lab that can work together.
+
+use lockstep_core::lab::declared::NodeView;
+use lockstep_core::lab::{LabView, NodeName};
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::NodeId;
+
+use crate::shared::words::{Language, say};
+
+/// Lists the nodes that are neither down nor paused.
+pub(crate) fn running(view: &LabView) -> impl DoubleEndedIterator<Item = &NodeView> {
+    view.declared_nodes().iter().filter(|node| node.up && !node.paused)
+}
+
+/// Returns the running nodes with which `node` can exchange messages, including itself. It is empty
+/// unless `node` runs.
+pub(crate) fn reached(view: &LabView, node: NodeId) -> NodeSet {
+    let Some(own) = running(view).find(|it| it.node == node) else { return NodeSet::EMPTY };
+    let is_cut =
+        |peer| view.cuts.iter().any(|it| [(own.name, peer), (peer, own.name)].contains(it));
+    running(view).filter(|peer| !is_cut(peer.name)).map(|peer| peer.node).collect()
+}
+
+/// Returns the most `members` that any node reaches.
+pub(crate) fn most_reached(view: &LabView, members: NodeSet) -> u32 {
+    running(view).map(|it| reached(view, it.node).intersection(members).len()).max().unwrap_or(0)
+}
+
+/// Says whether the `members` can still form a quorum of the size `needed`.
+pub(crate) fn quorum_left(
+    language: Language,
+    view: &LabView,
+    members: NodeSet,
+    needed: u32,
+) -> String {
+    let (count, all) = (most_reached(view, members), members.len());
+    if count < needed {
+        say!(language, "A quorum needs {needed} of {all}, but only {count} can take part.")
+    } else if count < all {
+        say!(language, "The others can go on, because a quorum needs only {needed} of {all}.")
+    } else {
+        say!(language, "Every server can take part, and a quorum needs {needed} of {all}.")
+    }
+}
+
+/// Names some nodes, as in "n1 and n2".
+pub(crate) fn listed(language: Language, view: &LabView, nodes: NodeSet) -> String {
+    let named = view.declared_nodes().iter().filter(|it| nodes.contains(it.node));
+    language.list(&named.map(|it| it.name).collect::<Vec<NodeName>>())
+}

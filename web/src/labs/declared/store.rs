@@ -1,0 +1,47 @@
+//! The answer to a write or a read, in a declared lab that has the key-value store.
+
+use lockstep_core::lab::Choice;
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::view::{OperationView, OutcomeView};
+use lockstep_core::raft::store::{self, Operation};
+use lockstep_core::sim::process::NodeId;
+
+use crate::labs::play::{Answer, Moved};
+use crate::shared::words::{Language, say, sentences};
+
+/// Returns the client and the operation that a move has begun, while it is that client's newest.
+pub(crate) fn begun<'a>(moved: &Moved<'a>) -> Option<(NodeId, &'a OperationView)> {
+    let now = moved.now;
+    moved.choices.iter().find_map(|choice| {
+        let Choice::Operate { node, operation: Ask::Store(asked) } = choice else { return None };
+        let last = now.clients.iter().find(|it| it.node == *node)?.last.as_ref()?;
+        (last.invoked_us >= moved.before.time_us && last.operation == *asked)
+            .then_some((*node, last))
+    })
+}
+
+/// Says how an operation stands, and adds the lab's `reason`.
+pub(crate) fn answer(language: Language, asked: &OperationView, reason: Option<String>) -> Answer {
+    let client = asked.client;
+    let standing = match (asked.outcome, &asked.operation, &asked.answer) {
+        (OutcomeView::Pending, Operation::Put(key, value), _) => {
+            say!(language, "{client} asks to write {key}={value}.")
+        }
+        (OutcomeView::Pending, Operation::Get(key), _) => {
+            say!(language, "{client} asks to read {key}.")
+        }
+        (OutcomeView::Pending, ..) => say!(language, "{client} waits for an answer."),
+        (OutcomeView::Unknown, ..) => say!(language, "{client} gets no answer, and gives up."),
+        (_, Operation::Put(key, value), _) => say!(language, "{key}={value} is written."),
+        (_, Operation::Get(key), Some(store::Answer::Value(Some(value)))) => {
+            say!(language, "{client} reads {key}={value}.")
+        }
+        (_, Operation::Get(key), _) => say!(language, "{client} reads that {key} is empty."),
+        _ => {
+            let result = language.outcome(asked);
+            say!(language, "{client} gets the answer “{result}”.")
+        }
+    };
+    let text = sentences([standing].into_iter().chain(reason));
+    if asked.outcome == OutcomeView::Pending { Answer::Pending(text) } else { Answer::Result(text) }
+}

@@ -1,0 +1,115 @@
+//! The answers to the moves of the failure detector lab: one observer's belief, and the truth.
+
+use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::{Choice, LabView};
+use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
+use lockstep_core::labs::detectors::protocol::setting::Sender;
+use lockstep_core::sim::process::NodeId;
+
+use crate::labs::detectors::own;
+use crate::labs::fault_words;
+use crate::labs::play::{Answer, Moved};
+use crate::shared::words::{Language, say, sentences};
+
+pub(super) fn opening(language: Language, view: &LabView) -> Option<String> {
+    own(view).features.heartbeats.then(|| {
+        say!(
+            language,
+            "A node knows another only by its heartbeats. Can it tell a crash from a pause?"
+        )
+    })
+}
+
+/// Returns the node that a move has silenced, or has let speak again.
+fn subject(moved: &Moved<'_>) -> Option<NodeId> {
+    let (names, cuts) = (moved.session.names(), &moved.before.cuts);
+    match moved.choices.last()? {
+        Choice::HealAll => {
+            let cut_links = |name| cuts.iter().filter(|(from, _)| *from == name).count();
+            names.nodes().max_by_key(|(_, name)| cut_links(*name)).map(|(node, _)| node)
+        }
+        choice => choice.nodes().first().copied(),
+    }
+}
+
+/// Follows the first detector in the list, as the chart's bar of silence does.
+pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
+    let (view, id) = (own(moved.now), subject(moved)?);
+    let watched = view.nodes.iter().find(|it| it.node == id)?;
+    let node = watched.name;
+    let fault = match moved.choices.last()? {
+        Choice::Operate { operation: Ask::Detector(Order::Work(works)), .. } => match works {
+            true => say!(language, "{node}'s worker has resumed."),
+            false => say!(language, "{node}'s worker is stuck."),
+        },
+        _ => fault_words::stated(language, moved)?,
+    };
+    let is_cut = |peer| moved.now.cuts.contains(&(node, peer));
+    let others = view.nodes.iter().filter(|it| it.node != id && it.up && !it.paused);
+    let Some(other) = others.min_by_key(|it| !is_cut(it.name)) else {
+        let unseen = say!(language, "No other node is running to notice it.");
+        return Some(Answer::Result(sentences([fault, unseen])));
+    };
+    let opinions = &view.thought(other.node, node)?.opinions;
+    let (observer, verdict) =
+        (other.name, opinions.iter().find(|it| it.by != Detector::Connection)?);
+    let beats_need_worker = view.features.heartbeats && view.features.sent_by == Sender::Worker;
+    let truth = if !watched.up {
+        Some(say!(language, "That is right: {node} is down."))
+    } else if watched.paused {
+        Some(say!(language, "That is wrong: {node} is only paused."))
+    } else if is_cut(observer) {
+        Some(say!(language, "That is wrong: {node} is only cut off."))
+    } else {
+        (!watched.works && beats_need_worker).then(|| say!(language, "Its worker is stuck."))
+    };
+    let after_fault = |belief: String| sentences([&fault, &belief]);
+    Some(match truth {
+        Some(truth) if verdict.opinion >= Opinion::Failed => {
+            let belief = say!(language, "{observer} hears nothing, and declares {node} failed.");
+            Answer::Result(sentences([belief, truth]))
+        }
+        Some(_) => Answer::Pending(after_fault(say!(
+            language,
+            "{observer} cannot see that, and has not declared {node} failed.",
+        ))),
+        None if verdict.opinion.is_bad() => {
+            Answer::Pending(after_fault(say!(language, "{observer} still distrusts {node}.")))
+        }
+        None if watched.works => Answer::Result(after_fault(say!(
+            language,
+            "{observer} hears from {node}, and so takes it for alive.",
+        ))),
+        None => Answer::Result(say!(
+            language,
+            "{node}'s worker is stuck, but {observer} still hears from {node} and takes it for \
+             alive.",
+        )),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::lab::Lab;
+
+    use crate::app::update::playground::assert_lesson;
+
+    #[test]
+    fn a_crash_a_pause_and_a_partition_look_alike_and_a_stalled_worker_goes_unnoticed() {
+        let failed = |truth| format!("n1 hears nothing, and declares n2 failed. That is {truth}.");
+        let back = "n2 is back. n1 hears from n2, and so takes it for alive.";
+        assert_lesson(
+            Lab::Detectors,
+            &[
+                ("crash", &failed("right: n2 is down")),
+                ("crash", back),
+                ("pause", &failed("wrong: n2 is only paused")),
+                ("pause", back),
+                ("partition", &failed("wrong: n2 is only cut off")),
+                ("partition", "The network is healed. n1 hears from n2"),
+                ("stall", "n2's worker is stuck, but n1 still hears from n2"),
+            ],
+        );
+    }
+}

@@ -1,0 +1,152 @@
+//! The result of a crash, a pause or a partition, and of its end.
+
+use lockstep_core::lab::cluster::situation::Remark;
+use lockstep_core::lab::view::ServerView;
+use lockstep_core::lab::{Choice, NodeName};
+use lockstep_core::labs::locks::protocol::client::transaction::Why;
+use lockstep_core::labs::locks::situation::is_undecided;
+use lockstep_core::labs::locks::view::LockerView;
+use lockstep_core::sim::process::NodeId;
+
+use crate::labs::locks::answer::{Change, client, held};
+use crate::labs::play::Answer;
+use crate::player::interventions::condition;
+use crate::shared::words::{say, sentences};
+
+impl Change<'_> {
+    pub(super) fn fault(self, choice: &Choice) -> Option<Answer> {
+        let language = self.language;
+        let fact = match *choice {
+            Choice::Crash(node)
+            | Choice::Restart(node)
+            | Choice::Pause(node)
+            | Choice::Resume(node) => {
+                return self.of_node(node);
+            }
+            Choice::Partition(_) => say!(language, "The network is partitioned."),
+            Choice::Cut { .. } => say!(language, "The link is cut."),
+            Choice::Heal { .. } => say!(language, "The link is healed."),
+            Choice::HealAll => say!(language, "The network is healed."),
+            _ => return None,
+        };
+        let lapse = || self.now.clients.iter().find_map(|it| self.lapse(it));
+        self.without_leader().or_else(lapse).or_else(|| self.service(fact, 0))
+    }
+
+    fn of_node(self, id: NodeId) -> Option<Answer> {
+        let (language, node) = (self.language, self.moved.session.names().name(id));
+        let (is_up, is_paused) = condition(self.moved.now, id);
+        if node == NodeName::Vault {
+            return Some(Answer::Result(match is_up && !is_paused {
+                true => say!(language, "The store runs again, with all its values and tokens."),
+                false => {
+                    say!(language, "Reads and writes now wait for the store. Locks do not need it.")
+                }
+            }));
+        }
+        let fact = match (is_up, is_paused) {
+            (false, _) => say!(language, "{node} is down."),
+            (true, true) => say!(language, "{node} is paused."),
+            (true, false) => say!(language, "{node} runs again."),
+        };
+        let Some(locker) = client(self.now, id) else {
+            let table = self.now.tables.iter().position(|it| it.servers.contains(&node))?;
+            return self.without_leader().or_else(|| self.service(fact, table));
+        };
+        let resources = language.listed(&held(self.now, node));
+        let locks = match resources.is_empty() {
+            true => say!(language, "It holds no lock."),
+            false => say!(language, "It holds {resources}, because its lease has not expired."),
+        };
+        Some(self.lapse(locker).unwrap_or_else(|| Answer::Result(sentences([fact, locks]))))
+    }
+
+    /// Tells of a client that cannot keep its lease, or that has lost it earlier.
+    fn lapse(self, locker: &LockerView) -> Option<Answer> {
+        let (language, client) = (self.language, locker.name);
+        if self.mishap(locker) == Some(Why::LostSession) {
+            let text = say!(
+                language,
+                "{client} learns that its lease has expired, so its locks are gone."
+            );
+            return Some(Answer::Result(text));
+        }
+        let resources = language.listed(&held(self.now, client));
+        let text = if resources.is_empty() {
+            let resource = &locker.holds.first().filter(|_| locker.up)?.resource;
+            say!(language, "{client} still believes that it holds {resource}.")
+        } else if !locker.up {
+            say!(language, "{client} is down, but holds {resources} until its lease expires.")
+        } else if locker.paused || self.is_cut_off(client) {
+            say!(
+                language,
+                "{client} cannot renew its lease, and holds {resources} until it expires."
+            )
+        } else if locker.script.is_empty() {
+            say!(
+                language,
+                "{client} has forgotten {resources}, but holds it until its lease expires."
+            )
+        } else {
+            return None;
+        };
+        Some(Answer::Pending(text))
+    }
+
+    /// Adds to `fact` who serves a table.
+    fn service(self, fact: String, table: usize) -> Option<Answer> {
+        let Self { language, before, now, .. } = self;
+        let leader = now.tables[table].raft.leader?;
+        let is_kept = |it: &LockerView| held(before, it.name) == held(now, it.name);
+        let service = if before.tables[table].raft.leader == Some(leader) {
+            say!(language, "{leader} still leads a majority, so it can grant locks.")
+        } else if now.situation.held > 0 && now.clients.iter().all(is_kept) {
+            say!(language, "{leader} takes over all locks, because it has a copy.")
+        } else {
+            say!(language, "{leader} is elected, and grants the locks from now on.")
+        };
+        // A new leader's table lacks the last changes until it has committed an entry of its own.
+        let is_behind = |it: &ServerView| it.name == leader && it.last_applied < it.last_index;
+        let text = sentences([fact, service]);
+        Some(if self.moved.now.servers.iter().any(is_behind) {
+            Answer::Pending(text)
+        } else {
+            Answer::Result(text)
+        })
+    }
+
+    /// Says that a table has no leader that can commit, if that is so.
+    pub(super) fn without_leader(self) -> Option<Answer> {
+        let (language, servers) = (self.language, &self.moved.now.servers);
+        let runs = |name| servers.iter().any(|it| it.name == name && it.up && !it.paused);
+        self.now.tables.iter().find_map(|table| {
+            let running = || table.servers.iter().copied().filter(|it| runs(*it));
+            let has_majority = |one| {
+                2 * running().filter(|other| !self.is_cut(one, *other)).count()
+                    > table.servers.len()
+            };
+            if matches!(table.raft.remark, Remark::NoMajority { .. })
+                || !running().any(has_majority)
+            {
+                let text = say!(
+                    language,
+                    "No server reaches a majority, so no lock can be granted or released."
+                );
+                return Some(Answer::Result(text));
+            }
+            let is_led = !is_undecided(&table.raft) && table.raft.leader.is_some_and(has_majority);
+            let text =
+                say!(language, "No lock is granted until the servers have elected a leader.");
+            (!is_led || !table.raft.leader.is_some_and(runs)).then_some(Answer::Pending(text))
+        })
+    }
+
+    /// Tells whether a client cannot reach a leader.
+    pub(super) fn is_cut_off(self, client: NodeName) -> bool {
+        self.now.tables.iter().filter_map(|it| it.raft.leader).any(|it| self.is_cut(client, it))
+    }
+
+    pub(super) fn is_cut(self, one: NodeName, other: NodeName) -> bool {
+        self.moved.now.cuts.iter().any(|cut| *cut == (one, other) || *cut == (other, one))
+    }
+}

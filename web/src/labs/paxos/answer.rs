@@ -1,0 +1,170 @@
+//! The answers to the moves of the Paxos lab.
+
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::OutcomeView;
+use lockstep_core::labs::paxos::picture::{Board, Decree, Log};
+use lockstep_core::labs::paxos::protocol::Letter;
+use lockstep_core::labs::paxos::{MessageKind, Parameter, State};
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::NodeId;
+
+use crate::labs::declared::reach::{most_reached, quorum_left, reached};
+use crate::labs::declared::store;
+use crate::labs::fault_words;
+use crate::labs::paxos::notes::{proposed, server};
+use crate::labs::paxos::verbs::proposal;
+use crate::labs::play::{Answer, Moved};
+use crate::shared::words::{Language, say, sentences};
+
+pub(super) fn opening(language: Language, view: &LabView) -> Option<String> {
+    matches!(view.picture(), Some(Board::Decree(_))).then(|| {
+        say!(language, "The servers must agree on one value. Propose one, and then another.")
+    })
+}
+
+pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
+    match moved.now.picture()? {
+        Board::Decree(decree) => match moved.choices.iter().find_map(proposal) {
+            Some(wish) => to_proposal(language, moved, decree, wish),
+            None => to_fault(language, moved, decree),
+        },
+        Board::Log(log) => of_log(language, moved, log),
+    }
+}
+
+/// Tells whether a server still tries to have a value chosen.
+fn is_proposing(view: &LabView, node: NodeId) -> bool {
+    let state = view.declared_nodes()[node.index()].state;
+    state != State::Idle.row() && state != State::LearningOnly.row()
+}
+
+/// Returns the number of servers that a ballot needs for both phases.
+fn needed(decree: &Decree) -> u32 {
+    decree.quorums.phase1.max(decree.quorums.phase2)
+}
+
+fn to_proposal(
+    language: Language,
+    moved: &Moved<'_>,
+    decree: &Decree,
+    (node, wanted): (NodeId, Letter),
+) -> Option<Answer> {
+    let (proposer, wanted) = (server(node), wanted.name());
+    let (count, needed, all) =
+        (reached(moved.now, node).len(), needed(decree), decree.learned.len());
+    if is_proposing(moved.now, node) {
+        let has_tried = moved.elapsed_us() > 2 * moved.session.network().delay_max_us;
+        return Some(if count < needed && has_tried {
+            Answer::Result(say!(
+                language,
+                "{proposer} cannot get {wanted} chosen: it reaches only {count} of {all}, and \
+                 needs {needed}.",
+            ))
+        } else {
+            Answer::Pending(say!(
+                language,
+                "{proposer} wants {wanted}. It asks for promises, and then for votes.",
+            ))
+        });
+    }
+    let (value, votes) = (proposed(decree.chosen.first()?), decree.quorums.phase2);
+    let own = decree.ballots.iter().rfind(|row| row.ballot.server == node);
+    let text = if value == wanted {
+        say!(
+            language,
+            "{value} is chosen, because a quorum has voted for it: {votes} of {all} are enough."
+        )
+    } else if own.is_some_and(|row| row.forced_by().is_some() && proposed(row) == value) {
+        say!(
+            language,
+            "{value} stays chosen. {proposer} wanted {wanted}, but found a vote for {value} and \
+             had to adopt it.",
+        )
+    } else {
+        say!(language, "{proposer} wanted {wanted}, but {value} was chosen first.")
+    };
+    let is_spreading =
+        moved.now.messages.iter().any(|it| it.kind_name == MessageKind::Chosen.name());
+    Some(if is_spreading { Answer::Pending(text) } else { Answer::Result(text) })
+}
+
+fn to_fault(language: Language, moved: &Moved<'_>, decree: &Decree) -> Option<Answer> {
+    let fault = fault_words::stated(language, moved)?;
+    let Some(Board::Decree(before)) = moved.before.picture() else { return None };
+    // A proposal that was under way or stuck, and that can end now, is the move's result.
+    let can_end =
+        |node| is_proposing(moved.before, node) && reached(moved.now, node).len() >= needed(decree);
+    let open = before.ballots.iter().rfind(|row| can_end(row.ballot.server));
+    if let Some(wish) = open.and_then(|row| Some((row.ballot.server, row.wanted?))) {
+        return to_proposal(language, moved, decree, wish);
+    }
+    let servers = NodeSet::first(moved.session.names().servers);
+    let effect = match decree.chosen.first().filter(|row| row.forgotten.is_empty()).map(proposed) {
+        Some(value) => say!(language, "{value} stays chosen, because its votes are on disk."),
+        None => quorum_left(language, moved.now, servers, needed(decree)),
+    };
+    Some(Answer::Result(sentences([fault, effect])))
+}
+
+fn of_log(language: Language, moved: &Moved<'_>, log: &Log) -> Option<Answer> {
+    let (now, config) = (moved.now, moved.session.config().declared()?);
+    let servers = NodeSet::first(moved.session.names().servers);
+    let [promises, votes] = [Parameter::Phase1Quorum, Parameter::Phase2Quorum].map(|quorum| {
+        let size = u32::try_from(config.parameter(quorum)).ok().filter(|size| *size > 0);
+        size.unwrap_or(servers.len() / 2 + 1)
+    });
+    let leads = |node: &NodeId| reached(now, *node).len() >= votes;
+    let leader = log.leader.map(|ballot| ballot.server).filter(leads).map(server);
+    let (needed, all) = (promises.max(votes), servers.len());
+    let is_stuck = leader.is_none() && most_reached(now, servers) < needed;
+    let lack = is_stuck.then(|| quorum_left(language, now, servers, needed));
+    if let Some((_, asked)) = store::begun(moved) {
+        let chosen = (asked.outcome == OutcomeView::Ok)
+            .then(|| say!(language, "Its slot in the log needed the votes of {votes} of {all}."));
+        return Some(store::answer(language, asked, chosen.or(lack)));
+    }
+    let fault = fault_words::stated(language, moved)?;
+    let led = leader.map(|leader| say!(language, "{leader} leads, and reaches a quorum."));
+    Some(match led.or(lack) {
+        Some(effect) => Answer::Result(sentences([fault, effect])),
+        None => {
+            Answer::Pending(sentences([fault, say!(language, "The servers need a new leader.")]))
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::lab::Lab;
+
+    use crate::app::update::playground::assert_lesson;
+
+    const CHOSEN: &str = "X is chosen, because a quorum has voted for it: 2 of 3 are enough.";
+
+    #[test]
+    fn a_second_proposal_adopts_the_chosen_value() {
+        assert_lesson(
+            Lab::Paxos,
+            &[
+                ("propose", CHOSEN),
+                ("crash", "n1 is down. X stays chosen, because its votes are on disk."),
+                (
+                    "propose",
+                    "X stays chosen. n2 wanted Y, but found a vote for X and had to adopt it.",
+                ),
+            ],
+        );
+    }
+
+    #[test]
+    fn a_proposer_that_is_cut_off_succeeds_after_the_healing() {
+        assert_lesson(
+            Lab::Paxos,
+            &[
+                ("partition", "n1 is cut off. The others can go on"),
+                ("propose", "n1 cannot get X chosen: it reaches only 1 of 3, and needs 2."),
+                ("partition", CHOSEN),
+            ],
+        );
+    }
+}

@@ -1,0 +1,124 @@
+//! The answers to the moves of the PBFT lab.
+
+use lockstep_core::lab::LabView;
+use lockstep_core::lab::view::OperationView;
+use lockstep_core::labs::pbft::picture::Board;
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::NodeId;
+
+use crate::labs::declared::reach::{most_reached, quorum_left, reached};
+use crate::labs::declared::store;
+use crate::labs::fault_words;
+use crate::labs::pbft::situation::Situation;
+use crate::labs::play::{Answer, Moved};
+use crate::shared::words::{Language, plural, say, sentences};
+
+pub(super) fn opening(language: Language, view: &LabView) -> Option<String> {
+    (view.picture::<Board>()?.tolerated > 0).then(|| {
+        say!(
+            language,
+            "The replicas must agree even if one lies. Write a value, then make one lie."
+        )
+    })
+}
+
+pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
+    let situation = Situation::new(language, moved.now)?;
+    let (now, board) = (moved.now, situation.board);
+    let replicas = NodeSet::first(moved.session.names().servers);
+    let has_quorum = most_reached(now, replicas) >= board.quorum;
+    let is_led = reached(now, board.primary).len() >= board.quorum;
+    let left = || quorum_left(language, now, replicas, board.quorum);
+    let Some((client, asked)) = store::begun(moved) else {
+        let effect = match has_quorum && !is_led {
+            true => say!(language, "The backups will miss their primary at the next write."),
+            false => left(),
+        };
+        return Some(Answer::Result(sentences([fault_words::stated(language, moved)?, effect])));
+    };
+    let reason = match asked.answer {
+        Some(_) => why_accepted(situation, moved, client, asked),
+        None if !has_quorum => Some(left()),
+        None if !is_led => Some(say!(language, "The primary is silent.")),
+        None => replacement(situation, moved),
+    };
+    // A reply that comes after the client's decision may be the lie.
+    Some(match store::answer(language, asked, reason) {
+        Answer::Result(text) if now.messages.iter().any(|it| it.id.to == client) => {
+            Answer::Pending(text)
+        }
+        answer => answer,
+    })
+}
+
+fn why_accepted(
+    situation: Situation<'_>,
+    moved: &Moved<'_>,
+    node: NodeId,
+    asked: &OperationView,
+) -> Option<String> {
+    let Situation { language, view, board, .. } = situation;
+    let card = board.clients.iter().find(|card| card.node == node)?;
+    let count = card.replies.iter().filter(|reply| **reply == asked.answer).count();
+    let differs = |node: NodeId| {
+        let reply = &card.replies[node.index()];
+        reply.is_some() && *reply != asked.answer
+    };
+    if let Some(replaced) = replacement(situation, moved) {
+        return Some(replaced);
+    }
+    if let Some(liar) = view.liars.iter().find(|it| differs(it.node)).map(|it| it.name) {
+        return Some(plural!(
+            language,
+            count,
+            "{liar} lies about the result, but {count} reply came first.",
+            "{liar} lies about the result, but {count} matching replies outvote it.",
+        ));
+    }
+    let split = view.liars.iter().find(|it| it.sides.is_some() && board.fork.is_none());
+    if let Some(liar) = split.map(|it| it.name) {
+        return Some(say!(language, "{liar} lies, but the honest replicas keep one order."));
+    }
+    let (client, needed) = (asked.client, card.needed);
+    Some(plural!(
+        language,
+        needed,
+        "{client} has believed {needed} reply.",
+        "{client} waited for {needed} matching replies, because any one could be a lie.",
+    ))
+}
+
+/// Says that the primary has changed since the move, if it has.
+fn replacement(situation: Situation<'_>, moved: &Moved<'_>) -> Option<String> {
+    let primaries = [moved.before.picture::<Board>()?.primary, situation.board.primary];
+    let [old, new] = primaries.map(|node| situation.replica(node));
+    (old != new).then(|| {
+        say!(
+            situation.language,
+            "The backups gave up waiting for {old}, and made {new} the primary."
+        )
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use lockstep_core::lab::Lab;
+
+    use crate::app::update::playground::assert_lesson;
+
+    #[test]
+    fn a_liar_is_outvoted_and_a_silent_primary_is_replaced() {
+        assert_lesson(
+            Lab::Pbft,
+            &[
+                ("write", "x=1 is written. c1 waited for 2 matching replies"),
+                ("lie", "c1 reads x=1. n4 lies about the result, but 3 matching replies outvote"),
+                ("lie", "n4 has stopped lying."),
+                ("crash", "n1 is down. The backups will miss their primary at the next write."),
+                ("write", "x=2 is written. The backups gave up waiting for n1, and made n2"),
+                ("partition", "n2 is cut off. A quorum needs 3 of 4, but only 2 can take part."),
+                ("write", "c1 gets no answer, and gives up. A quorum needs 3 of 4"),
+            ],
+        );
+    }
+}

@@ -1,0 +1,166 @@
+//! The answer to a fault, or to its end: one sentence on the move, and one on the leader.
+
+use lockstep_core::lab::view::{RoleView, ServerView};
+use lockstep_core::lab::{Choice, LabView};
+use lockstep_core::raft::instruction::Instruction;
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::process::{NodeId, TimerKind};
+
+use super::{have_timers_run, logs, result_if, standstill};
+use crate::labs::play::{Answer, Moved};
+use crate::labs::raft::reach::{
+    Reach, has_majority, majority_leader, minority_leader, reached, running,
+};
+use crate::shared::words::{Language, plural, say, sentences};
+
+/// Says what has come of a choice that may change the leader.
+pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> Option<Answer> {
+    let (view, cause) = (moved.now, cause(language, moved, choice)?);
+    if let Some(reason) = standstill(language, view) {
+        return Some(result_if(have_timers_run(moved), sentences([cause, reason])));
+    }
+    let Some(leader) = majority_leader(view).filter(|it| is_followed(moved, it)) else {
+        return Some(Answer::Pending(cause));
+    };
+    let was = moved.before.servers.get(leader.node.index())?;
+    if was.role != RoleView::Leader || was.current_term != leader.current_term {
+        let elected = elected(language, view, leader);
+        return Some(Answer::Result(match change_of_logs(language, moved, leader) {
+            Some(change) if is_repair(choice) => sentences([elected, change]),
+            _ => sentences([cause, elected]),
+        }));
+    }
+    if is_repair(choice)
+        && let Some(text) = rejoined(language, moved, leader)
+    {
+        return Some(Answer::Result(text));
+    }
+    let (Reach { some, all, .. }, leader) = (Reach::of(view, leader), leader.name);
+    let kept =
+        say!(language, "{leader} still leads, and reaches a majority: {some} of {all} servers.");
+    Some(result_if(have_timers_run(moved), sentences([cause, kept])))
+}
+
+const fn is_repair(choice: &Choice) -> bool {
+    matches!(choice, Choice::Restart(_) | Choice::Resume(_) | Choice::Heal { .. } | Choice::HealAll)
+}
+
+/// Describes the move. Returns `None` if it is of another kind, or a script has reversed it.
+fn cause(language: Language, moved: &Moved<'_>, choice: &Choice) -> Option<String> {
+    let view = moved.now;
+    let server = |node: &NodeId| view.servers.get(node.index());
+    let plain = || language.choice(moved.session.names(), choice);
+    match choice {
+        Choice::Crash(node) | Choice::Pause(node) => stopped(language, moved, server(node)?),
+        Choice::Restart(node) | Choice::Resume(node) => server(node)?.up.then(plain),
+        Choice::Partition(_) | Choice::Cut { .. } if !view.cuts.is_empty() => {
+            Some(cut_off(language, view).unwrap_or_else(plain))
+        }
+        Choice::Heal { .. } | Choice::HealAll => {
+            Some(disruption(language, moved).unwrap_or_else(plain))
+        }
+        Choice::Fire { node, timer } if *timer == Timer::Election.number() => {
+            let node = server(node)?.name;
+            Some(say!(language, "{node} times out, and asks for votes."))
+        }
+        Choice::Instruct { instruction, operand, .. } => {
+            let instruction = Instruction::from_numbers(*instruction, *operand)?;
+            matches!(instruction, Instruction::Transfer(_)).then(plain)
+        }
+        _ => None,
+    }
+}
+
+/// Says that a server is down or paused, and why that starts an election.
+fn stopped(language: Language, moved: &Moved<'_>, server: &ServerView) -> Option<String> {
+    let (view, node) = (moved.now, server.name);
+    let starts_election = majority_leader(moved.before).is_some_and(|it| it.name == node)
+        && running(view).any(|it| has_majority(view, it));
+    Some(match (server.up, starts_election) {
+        (false, true) => say!(language, "{node} is down, so its heartbeats stop."),
+        (false, false) => say!(language, "{node} is down."),
+        _ if !server.paused => return None,
+        (true, true) => say!(language, "{node} is paused, so its heartbeats stop."),
+        (true, false) => say!(language, "{node} is paused."),
+    })
+}
+
+/// Names the servers that cuts keep from the majority, or the leader among them.
+fn cut_off(language: Language, view: &LabView) -> Option<String> {
+    let names: Vec<_> =
+        running(view).filter(|it| !has_majority(view, it)).map(|it| it.name).collect();
+    if names.len() == running(view).count() {
+        return Some(say!(language, "The network is cut."));
+    }
+    if let Some(leader) = minority_leader(view).map(|it| it.name) {
+        return Some(say!(language, "{leader} is cut off, but still thinks it leads."));
+    }
+    let nodes = language.list(&names);
+    (!names.is_empty())
+        .then(|| plural!(language, names.len(), "{nodes} is cut off.", "{nodes} are cut off."))
+}
+
+/// Names a server whose term grew while it was cut off, once that term has deposed the leader.
+fn disruption(language: Language, moved: &Moved<'_>) -> Option<String> {
+    let was = majority_leader(moved.before)?;
+    let rival = running(moved.before).max_by_key(|server| server.current_term)?;
+    let is = moved.now.servers.get(was.node.index())?;
+    let (node, leader) = (rival.name, was.name);
+    (was.current_term < rival.current_term.min(is.current_term))
+        .then(|| say!(language, "{node} is back with a newer term, so {leader} steps down."))
+}
+
+/// Tells whether all voters that a leader reaches follow it, and have its entries from before the
+/// move. A server whose disk hangs acknowledges none.
+fn is_followed(moved: &Moved<'_>, leader: &ServerView) -> bool {
+    let (view, index) = (moved.now, leader.last_index.min(moved.before.last_index));
+    reached(view, leader).all(|server| {
+        let lags = leader.peers.iter().any(|it| it.name == server.name && it.match_index < index);
+        follows(server, leader) && (!lags || view.hung_disks.contains(server.node))
+    })
+}
+
+fn follows(server: &ServerView, leader: &ServerView) -> bool {
+    server.leader == Some(leader.name) && server.current_term == leader.current_term
+}
+
+fn elected(language: Language, view: &LabView, server: &ServerView) -> String {
+    let (leader, term, voters) = (server.name, server.current_term, &server.members.voters);
+    let has_voted = |it: &&ServerView| {
+        (it.current_term, it.voted_for) == (term, Some(leader)) && voters.contains(&it.name)
+    };
+    let (votes, all) = (view.servers.iter().filter(has_voted).count(), voters.len());
+    // A voter that has gone on to a later term has forgotten its vote.
+    if 2 * votes <= all {
+        return say!(language, "{leader} is elected for term {term}.");
+    }
+    say!(language, "{leader} is elected for term {term} with {votes} of {all} votes.")
+}
+
+fn change_of_logs(language: Language, moved: &Moved<'_>, leader: &ServerView) -> Option<String> {
+    logs::overwritten(language, moved)
+        .or_else(|| logs::resumed(language, moved, leader))
+        .or_else(|| logs::left_over(language, moved.now, leader))
+}
+
+/// Names a server that the leader has regained, and says what has become of the logs.
+fn rejoined(language: Language, moved: &Moved<'_>, server: &ServerView) -> Option<String> {
+    let Moved { before, now, .. } = *moved;
+    let was = |it: &ServerView| &before.servers[it.node.index()];
+    let has_led = |it: &ServerView| was(it).up && was(it).role == RoleView::Leader;
+    let is_back = |it: &&ServerView| {
+        it.node != server.node && reached(before, server).all(|other| other.node != it.node)
+    };
+    let follower = reached(now, server).filter(is_back).max_by_key(|it| has_led(it))?;
+    let (node, leader, term) = (follower.name, server.name, server.current_term);
+    let change = change_of_logs(language, moved, server)
+        .or_else(|| logs::caught_up(language, before, follower));
+    let back = if has_led(follower) {
+        say!(language, "{node} sees {leader}'s newer term and steps down.")
+    } else if change.is_some() {
+        say!(language, "{node} is back, and follows {leader}.")
+    } else {
+        say!(language, "{node} is back, and follows {leader}, the leader of term {term}.")
+    };
+    Some(sentences([back, change.unwrap_or_default()]))
+}
