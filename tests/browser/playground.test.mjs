@@ -56,6 +56,10 @@ test("each lab opens at its address, answers its first key, and fits a phone and
     await partition.press("Enter");
     assert.deepEqual(await page.locator(".heals:focus").boundingBox(), place, "the key keeps its place and the focus");
     await assertAccessible(page);
+    await page.locator("button.unfold").click();
+    const lanes = await page.locator(".scrubber:focus").boundingBox();
+    assert.ok(lanes.y + lanes.height / 2 < PHONE.height, "the unfolded lanes are in view");
+    await page.locator("button.unfold").click();
     await page.evaluate(() => (location.hash = "lab=none"));
     await page.locator(".notice").waitFor();
     for (const window of [PHONE, DESK]) await roomIn({ ...window, least: [360, 300] }, "notice");

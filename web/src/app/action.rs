@@ -250,6 +250,7 @@ impl Action {
             | Self::Fetch(_)
             | Self::Saved(saved::Action::OpenAlone) => true,
             Self::Interventions(_) | Self::ByHand(_) | Self::Moves(_) => embed.has(Control::Act),
+            Self::Labs(action) => action.is_move() && embed.has(Control::Act),
             _ => false,
         }
     }

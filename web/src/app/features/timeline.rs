@@ -26,6 +26,9 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     if let Action::Unfold(unfolds) = action {
         model.preferences.lanes = unfolds;
         effects.push(Effect::Prefer(model.preferences, model.theme()));
+        // A phone has the lanes below its screen, and the focus scrolls to them.
+        effects
+            .extend((unfolds && model.has_sheet()).then_some(Effect::Focus(timeline::SLIDER_ID)));
     }
     effects
 }

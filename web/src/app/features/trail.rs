@@ -5,6 +5,7 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;
 
 use crate::app::effect::Effect;
+use crate::app::features;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{linkable, say};
 use crate::labs::{first_run, play};
@@ -104,7 +105,10 @@ pub(crate) fn comes_back(model: &mut Model, state: Option<&str>, fragment: &str)
     let Some(Held { view, .. }) = beneath else { return false };
     match trail.view {
         _ if was_asked => {}
-        Some(View::Dialog) => model.dialog = None,
+        Some(View::Dialog) => {
+            features::settings::close(model);
+            model.dialog = None;
+        }
         Some(View::Sheet) if view == Some(View::Laboratory) => model.close_panel(),
         _ => return false,
     }

@@ -42,6 +42,10 @@ fn an_embedded_page_has_the_keys_of_labs_with_actions_of_their_own() {
         model.run.window.embed = Embed::of_query("?embed&controls=act");
         assert_eq!(count(&model, ".move-keys button"), keys(&model).len(), "{lab:?}");
     }
+    let mut model = opened(Lab::Locks);
+    (0..4).for_each(|_| press(&mut model, "lock"));
+    model.run.window.embed = Embed::of_query("?embed&controls=act,play");
+    assert_eq!(count(&model, "[data-key=abort]"), 1, "the headline asks for this key");
 }
 
 #[test]
@@ -58,7 +62,10 @@ fn a_key_that_does_not_apply_says_why() {
 fn a_first_tap_brings_no_warning_about_storage() {
     let mut model = opened(Lab::Raft);
     let tap = keys(&model).remove(0).action.expect("the first key applies");
-    assert!(!act(&mut model, [Action::from(tap)]).iter().any(Effect::stores_work));
+    let mut effects = act(&mut model, [Action::from(tap)]);
+    effects.extend(crate::app::features::trail::follow(&mut model, false));
+    assert!(effects.iter().any(|effect| matches!(effect, Effect::Tell(_))), "it is autosaved");
+    assert!(!effects.iter().any(Effect::stores_work));
 }
 
 #[test]

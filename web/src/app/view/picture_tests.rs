@@ -137,13 +137,14 @@ fn read(story: Story, screen: Screen, language: Language) -> Vec<String> {
     faults
 }
 
-/// Taps each of a lab's keys in two rounds, and lists the faults of the pictures.
+/// Taps each of a lab's keys in two rounds, and then each in a new run. Lists the faults of the
+/// pictures.
 fn play(lab: Lab, screen: Screen, language: Language) -> Vec<String> {
     let mut model = screen.page(language);
     model.preferences.autoplay = true;
     playground::play(&mut model, Action::Open(Open::Lab(lab)));
-    let mut faults = Vec::new();
-    for tap in 0..=2 * playground::keys(&model).len() {
+    let (mut faults, keys) = (Vec::new(), playground::keys(&model).len());
+    for tap in 0..=3 * keys {
         let page = rendered::context(&model, Callback::noop());
         let (mut picture, bounds) = stage_card::picture_of(&model, &page);
         let min_size = screen.min_text_px(lab) / scale(screen, bounds) - 0.01;
@@ -151,6 +152,9 @@ fn play(lab: Lab, screen: Screen, language: Language) -> Vec<String> {
         shoot(&model, &place, &playground::headline(&model));
         let found = findings(&mut picture, bounds, min_size);
         faults.extend(found.into_iter().map(|fault| format!("{place}: {fault}")));
+        if tap >= 2 * keys {
+            playground::play(&mut model, Action::Open(Open::Lab(lab)));
+        }
         let key = playground::keys(&model).into_iter().cycle().nth(tap);
         if let Some(Ok(action)) = key.map(|key| key.action) {
             playground::play(&mut model, action);

@@ -57,6 +57,8 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let beats_need_worker = view.features.heartbeats && view.features.sent_by == Sender::Worker;
     let truth = if !watched.up {
         Some(say!(language, "That is right: {node} is down."))
+    } else if watched.paused && is_cut(observer) {
+        Some(say!(language, "That is wrong: {node} is only paused and cut off."))
     } else if watched.paused {
         Some(say!(language, "That is wrong: {node} is only paused."))
     } else if is_cut(observer) {
@@ -93,12 +95,24 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
 mod tests {
     use lockstep_core::lab::Lab;
 
-    use crate::app::update::playground::assert_lesson;
+    use crate::app::update::playground::{assert_lesson, opened, press};
+
+    #[test]
+    fn only_heartbeats_tell_of_a_crash() {
+        let mut model = opened(Lab::Detectors);
+        press(&mut model, "crash");
+        let thought = super::own(&model.run.scene.view).nodes[0].node;
+        let about = model.run.session.names().name(super::NodeId(1));
+        let opinions = &super::own(&model.run.scene.view).thought(thought, about).unwrap().opinions;
+        assert!(opinions.iter().all(|it| it.by != super::Detector::Connection));
+    }
 
     #[test]
     fn a_crash_a_pause_and_a_partition_look_alike_and_a_stalled_worker_goes_unnoticed() {
         let failed = |truth| format!("n1 hears nothing, and declares n2 failed. That is {truth}.");
         let back = "n2 is back. n1 hears from n2, and so takes it for alive.";
+        let both = failed("wrong: n2 is only paused and cut off");
+        assert_lesson(Lab::Detectors, &[("pause", "n1 hears nothing"), ("partition", &both)]);
         assert_lesson(
             Lab::Detectors,
             &[

@@ -1,6 +1,7 @@
 //! The first run and the keys of the failure detector lab.
 
 use lockstep_core::lab::{Choice, LabConfig};
+use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::detectors::geometry::Places;
@@ -10,9 +11,10 @@ use crate::labs::play::Key;
 use crate::shared::run::{Reason, Run};
 use crate::shared::words::{Language, say};
 
-/// Returns two nodes that send heartbeats, whose chart has room for every verdict on a phone.
+/// Returns two nodes that send heartbeats, whose chart has room for every verdict on a phone. They
+/// use datagrams, since a closed connection would give a crash away.
 pub(super) fn first_config() -> LabConfig {
-    let mut config = LabConfig::of_detectors();
+    let mut config = LabConfig { transport: Transport::Datagrams, ..LabConfig::of_detectors() };
     if let Some(own) = config.detectors_mut() {
         (own.nodes, own.features.swim) = (2, false);
     }

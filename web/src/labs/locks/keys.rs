@@ -1,7 +1,6 @@
 //! The keys of the lock lab. Each chooses its client, so that four taps make a deadlock: four times
 //! Lock, or twice Lock shared and twice Upgrade.
 
-use lockstep_core::lab::Choice;
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Order;
@@ -22,11 +21,6 @@ pub(super) fn keys(run: &Run, language: Language) -> Vec<Key> {
     let key = |name, label: &str, tap: Option<(&LockerView, Order)>, reason| match tap {
         Some((client, order)) => {
             let (node, label) = (client.node, language.with_label(&client.name, &label));
-            // An embedded page takes moves, but none of a lab's own actions.
-            if run.window.embed.is_some() {
-                let choice = Choice::Operate { node, operation: order.into() };
-                return Key::making(name, &label, Ok(vec![choice]));
-            }
             Key::new(name, &label, Ok(Action::Script(Ordered::Key(node, order))))
         }
         None => Key::new(name, label, Err(reason)),

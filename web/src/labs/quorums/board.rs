@@ -34,6 +34,16 @@ pub(super) struct Scene<'a> {
     pub(super) board: &'a Board,
 }
 
+/// Returns the servers at which a read has met the last write. Those that got the write only after
+/// its quorum count only if there is no other.
+fn overlap(board: &Board, row: &Row) -> NodeSet {
+    let has_write = |cell: &Cell| matches!(cell, Cell::Replied { has_last_write: true, .. });
+    let met = (0..).zip(&row.cells).filter(|(_, cell)| row.value.is_none() && has_write(cell));
+    let met: NodeSet = met.map(|(server, _)| NodeId(server)).collect();
+    let write = board.rows.iter().find(|it| Some(it.request) == board.last_write && !it.is_query);
+    write.map(|write| write.quorum.intersection(met)).filter(|it| !it.is_empty()).unwrap_or(met)
+}
+
 impl Scene<'_> {
     /// Draws everything but the nodes.
     pub(super) fn draw(self) -> Item {
@@ -111,9 +121,7 @@ impl Scene<'_> {
     fn row(self, row: &Row, area: Area) -> Item {
         let request = notes::request(self.language, self.board, row);
         let result = notes::result(self.language, row);
-        let is_overlap = |cell: &Cell| matches!(cell, Cell::Replied { has_last_write: true, .. });
         let cells = || (0..).zip(&row.cells);
-        let overlap = cells().filter(|(_, cell)| row.value.is_none() && is_overlap(cell));
         let outline = |class, servers: NodeSet| {
             let parts = outlines(servers, |server| self.cell(area, server.0));
             list(parts.into_iter().map(|part| rect(class, part, 11.0)))
@@ -135,7 +143,7 @@ impl Scene<'_> {
         };
         list([
             outline("plate", row.quorum),
-            outline("overlap", overlap.map(|(server, _)| NodeId(server)).collect()),
+            outline("overlap", overlap(self.board, row)),
             outline(kind, row.quorum),
             list(cells().map(cell)),
             notes,
@@ -182,9 +190,9 @@ impl Scene<'_> {
             Cell::Replied { copy, .. } if copy.siblings().is_empty() => {
                 word(tr!(language, "empty"))
             }
-            Cell::Replied { copy, has_last_write, is_repaired } => both(
+            Cell::Replied { copy, is_repaired, .. } => both(
                 values::chips(language, board, copy, above),
-                match (is_repaired, *has_last_write && row.value.is_none()) {
+                match (is_repaired, overlap(board, row).contains(server)) {
                     (true, _) => [tr!(language, "then updated"), "↻"],
                     (_, true) => [tr!(language, "overlap"), "∩"],
                     _ => [tr!(language, "replied"), "✓"],

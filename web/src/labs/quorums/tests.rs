@@ -8,6 +8,7 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::app::action::{Action, Page};
 use crate::app::model::Dialog;
+use crate::app::update::playground;
 use crate::app::update::tests::{act, open_file, page, seek};
 use crate::app::view::rendered::Rendered;
 use crate::labs::declared::form::like;
@@ -149,4 +150,15 @@ fn by_hand_the_timer_of_anti_entropy_is_called_so() {
     act(&mut model, [Action::ByHand(by_hand::Action::Switch)]);
     let alarms = Rendered::of(&model).texts(".inboxes title").concat();
     assert!(alarms.contains("anti-entropy") && !alarms.contains("Heartbeat"), "{alarms}");
+}
+
+#[test]
+fn the_picture_marks_the_overlap_that_the_headline_names() {
+    let mut model =
+        playground::opened(Lab::ALL.into_iter().find(|it| it.name() == "quorums").unwrap());
+    playground::press(&mut model, "write");
+    playground::press(&mut model, "read");
+    assert!(playground::headline(&model).ends_with("overlaps the write's at n1."));
+    let texts = Rendered::of(&model).texts(".stage text");
+    assert_eq!(texts.iter().filter(|text| text.trim() == "overlap").count(), 1, "{texts:?}");
 }

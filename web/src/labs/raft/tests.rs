@@ -119,7 +119,7 @@ fn split_brain(write: fn(&mut Model, NodeId)) {
         assert_eq!(texts(&model, ".client .asks-for"), ["writes x=1", "writes x=2"]);
         assert_eq!(texts(&model, ".client .is-answered"), ["committed"]);
         assert_eq!(texts(&model, ".divide-line").len(), 1);
-        let both = format!("{new} commits x=2 with 3 of 5. {old} has only 2 for x=1.");
+        let both = format!("{new} commits x=2 with 3 of 5. {old}'s x=1 is on only 2 of 5.");
         assert_eq!(lasting(&mut model, gap_us), both);
         let lost = "x=2 overwrites x=1, which was never committed.";
         let healed = format!("{old} sees {new}'s newer term and steps down. {lost}");

@@ -262,6 +262,13 @@ pub enum Action {
     ShowTable,
 }
 
+impl Action {
+    /// Tells whether the action only makes a move or lets it end, as an embedded page may allow.
+    pub(crate) const fn is_move(&self) -> bool {
+        matches!(self, Self::Script(Ordered::Key(..) | Ordered::Abort))
+    }
+}
+
 impl From<Ordered> for Action {
     fn from(ordered: Ordered) -> Self {
         Self::Script(ordered)

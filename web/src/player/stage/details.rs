@@ -22,9 +22,10 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     let disks = disks::tags(run, page.language);
     let times = timing::times(run, page.language).unwrap_or_default();
     let lost = lost::note(run, page.language).filter(|_| !is_asking).unwrap_or_default();
+    let idle_clients = seats::idle_clients(run, page, &partition_label);
     Details {
         divide: partition.as_ref().and_then(Partition::line),
-        faults: list([liars::links(run), faults, times, seats::idle_clients(run, page).into()]),
+        faults: list([liars::links(run), faults, times, idle_clients.into()]),
         liars: list([liars::marks(run, page.language), disks, fault_labels, lost]),
         border,
         partition: partition_label,

@@ -103,13 +103,15 @@ fn server<'a>(view: &'a LabView, client: &ClientView) -> Option<&'a ServerView> 
     }
 }
 
-/// Draws the count of hidden clients in a free corner, as a button that shows them.
-pub(super) fn idle_clients(run: &Run, page: &Page<Action>) -> Option<Item> {
+/// Draws the count of hidden clients in a free corner, as a button that shows them. It yields to
+/// the label of a partition.
+pub(super) fn idle_clients(run: &Run, page: &Page<Action>, partition: &Item) -> Option<Item> {
     let layout = has_seats(run).then_some(&run.scene.layout)?;
     let hidden = || run.scene.view.clients.iter().filter(|it| !layout.shows(it.node.index()));
     let (first, count) = (hidden().next()?.node, hidden().count());
     let label = plural!(page.language, count, "{count} idle client", "{count} idle clients");
-    let area = layout.free_corner((Font::PLAIN.width(&label) + 16.0, BUTTON_HEIGHT))?;
+    let taken: Vec<_> = partition.placed().iter().map(|part| part.area).collect();
+    let area = layout.free_corner((Font::PLAIN.width(&label) + 16.0, BUTTON_HEIGHT), &taken)?;
     let select = Handlers::acting(page, run::Action::Select(Some(Selection::Node(first))));
     let parts = [hit(area), text("", area.centre(), Font::PLAIN, &label)];
     Some(group("idle-clients", parts).button_with(select))

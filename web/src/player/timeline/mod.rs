@@ -59,6 +59,9 @@ use crate::player::timeline::tiles::Tiles;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::kinds::Group;
 
+/// The id of the element that moves the cursor.
+pub(crate) const SLIDER_ID: &str = "moment";
+
 /// The assumed width of the lanes until they are measured, in pixels.
 const UNMEASURED: u32 = 1_000;
 /// The width of the lanes in print, in pixels, as in `web/style/paper.css`.

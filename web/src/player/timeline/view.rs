@@ -104,6 +104,7 @@ pub(crate) fn line(
                 { names(run, page, frame) }
             }
             <div
+                id={super::SLIDER_ID}
                 class={classes!("scrubber", timeline.pointed.map(|_| "pointing"))}
                 role="slider"
                 tabindex="0"

@@ -64,16 +64,17 @@ impl Layout {
 
     /// Returns the place of a note: an upper corner that is free, or else the middle of the ring.
     pub(crate) fn note_area(&self, size: (f64, f64)) -> Area {
-        self.free_corner(size).unwrap_or_else(|| Area::around(self.beside_table().centre(), size))
+        self.free_corner(size, &[])
+            .unwrap_or_else(|| Area::around(self.beside_table().centre(), size))
     }
 
-    /// Returns an area of this size in an upper corner, if one covers no node.
-    pub(crate) fn free_corner(&self, size: (f64, f64)) -> Option<Area> {
+    /// Returns an area of this size in an upper corner, if one covers no node and nothing `taken`.
+    pub(crate) fn free_corner(&self, size: (f64, f64), taken: &[Area]) -> Option<Area> {
         let bounds = self.beside_table();
         let corners =
             [2.0, bounds.right() - size.0 - 2.0].map(|x| Area::new(x, 2.0, size.0, size.1));
         let is_free = |area: &Area| (0..self.bodies()).all(|node| !self.covers(node, *area));
-        corners.into_iter().find(is_free)
+        corners.into_iter().filter(is_free).find(|area| !taken.iter().any(|it| it.overlaps(*area)))
     }
 
     /// Returns how far a label is moved to the right to hide the least of all nodes. It stays

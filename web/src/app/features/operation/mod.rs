@@ -21,6 +21,7 @@ use crate::labs::play::{Answer, answer_at};
 use crate::player::playback::update as playback;
 use crate::screens::screen::Screen;
 use crate::screens::story::pace::Pace;
+use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::speed::Speed;
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::Language;
@@ -80,9 +81,11 @@ fn cursor(run: &Run) -> Cursor {
     (run.session.current_branch(), run.session.moment())
 }
 
-/// Tells whether moves are played and answered. By hand, each step needs a tap.
+/// Tells whether moves are played and answered. By hand, each step needs a tap, and an embedded
+/// page plays only if its controls allow that.
 pub(crate) fn is_on(model: &Model) -> bool {
     model.preferences.autoplay
+        && shows(model.run.window.embed, Control::Play)
         && matches!(model.screen, Screen::Laboratory | Screen::Story)
         && !model.run.session.is_manual()
         && !model.run.scene.lab.has_program()
@@ -124,7 +127,9 @@ pub(crate) fn keep_up(model: &mut Model) {
 pub(crate) fn play(model: &mut Model, choices: &[Choice]) {
     // A move on one message is usually one of several at the same moment.
     let is_detail = |it: &Choice| it.message().is_some() || matches!(it, Choice::Manual(_));
-    if !is_on(model) || choices.iter().all(is_detail) {
+    // A move that is under way may now end differently.
+    let is_playing = model.per_run.autoplay.plays_move();
+    if !is_on(model) || choices.iter().all(is_detail) && !is_playing {
         return;
     }
     let end = end_of_move(model);

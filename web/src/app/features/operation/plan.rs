@@ -44,7 +44,9 @@ fn begin(model: &mut Model, lead_up: LeadUp) -> Vec<Effect> {
         LeadUp::NewRun(config) => {
             let is_alive = model.per_run.autoplay.is_alive(&model.run);
             let (seed, until_us) = (model.run.session.seed(), MIN_FIRST_RUN_US);
-            let scenario = Scenario { config: *config, seed, until_us, ..Scenario::default() };
+            // The configuration keeps the planted bug, which the user may still have to guess.
+            let (config, quiz) = (*config, model.per_run.quiz.is_some());
+            let scenario = Scenario { config, seed, until_us, quiz, ..Scenario::default() };
             let effects = open::install(model, &scenario, Origin::Own);
             if is_alive {
                 bring_to_life(model);

@@ -4,11 +4,15 @@ use lockstep_core::lab::Lab;
 
 use super::*;
 use crate::app::action::{Action, Open, Page, Window};
+use crate::app::features::{script, trail};
+use crate::app::model::Dialog;
 use crate::app::update::playground::{headline, idle, keys, opened, play, press, visited};
 use crate::app::update::tests::{Random, act, fragment, seeds, seek, settle};
 use crate::app::view::sentence::Sentence;
+use crate::shared::run::embed::Embed;
 use crate::shared::run::{Play, Replay};
-use crate::tools::by_hand;
+use crate::tools::settings::Pane;
+use crate::tools::{by_hand, quiz};
 
 /// Returns the action of the lab's first key.
 fn first_key(model: &Model) -> Action {
@@ -156,4 +160,54 @@ fn a_run_says_when_it_has_reached_its_greatest_length() {
     play(&mut model, Action::Play(Play::Seek(LONGEST_RUN_US - 1_000)));
     settle(&mut model);
     assert_eq!(model.notice, Some(Notice::AtEnd));
+}
+
+#[test]
+fn losing_a_message_during_a_move_keeps_the_run_alive() {
+    let mut model = opened(Lab::Raft);
+    let key = first_key(&model);
+    act(&mut model, [key]);
+    for frame in 0.. {
+        act(&mut model, [Action::Frame(f64::from(frame) * 16.0)]);
+        if !model.run.scene.view.messages.is_empty() {
+            break;
+        }
+    }
+    assert!(model.per_run.autoplay.plays_move());
+    let lose = Choice::Lose(model.run.scene.view.messages[0].id);
+    script::make_move(&mut model, vec![lose]);
+    play(&mut model, Action::Page(Page::Dismiss));
+    assert!(model.run.player.playing);
+}
+
+#[test]
+fn an_embedded_page_plays_a_move_only_if_it_may_play() {
+    for (controls, plays) in [("act", false), ("act,play", true)] {
+        let mut model = opened(Lab::Raft);
+        model.run.window.embed = Embed::of_query(&format!("?embed&controls={controls}"));
+        let key = first_key(&model);
+        act(&mut model, [Action::Play(Play::Stop), key]);
+        assert_eq!(model.run.player.playing, plays, "{controls}");
+    }
+}
+
+#[test]
+fn the_browsers_back_button_closes_the_settings_and_the_lab_goes_on() {
+    let mut model = opened(Lab::Raft);
+    trail::follow(&mut model, false);
+    act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::Search)))]);
+    trail::follow(&mut model, false);
+    assert!(model.dialog.is_some() && !model.run.player.playing);
+    let state = model.trail.beneath[0].text();
+    act(&mut model, [Action::Open(Open::Visit(state, "lab=raft".to_owned()))]);
+    assert!(model.dialog.is_none() && model.run.player.playing);
+}
+
+#[test]
+fn a_key_that_begins_a_new_run_keeps_the_bug_hunt() {
+    let mut model = opened(Lab::Generals);
+    act(&mut model, [Action::Quiz(quiz::Action::Drawn(1))]);
+    assert!(model.per_run.quiz.is_some());
+    press(&mut model, "last");
+    assert!(model.per_run.quiz.is_some());
 }

@@ -56,6 +56,10 @@ fn crash(language: Language, moved: &Moved<'_>, id: NodeId) -> String {
                 "{node} is down. Its copy of {line} was Modified, so that write is lost."
             )
         }
+        // A write-back may or may not have left the cache in time.
+        None if cache.copies.iter().any(|it| it.status == CacheState::MI_A) => {
+            say!(language, "{node} is down.")
+        }
         None => say!(language, "{node} is down. It had no Modified copy, so no write is lost."),
     }
 }

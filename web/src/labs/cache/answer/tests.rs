@@ -70,3 +70,14 @@ fn a_request_outlasts_a_partition_but_not_a_crash_of_the_home() {
     assert_eq!(headline(model), format!("n2 waits for x while h1 is down. {advice}"));
     assert!(make(model, Choice::Restart(NodeId(3))).ends_with(advice));
 }
+
+#[test]
+fn a_crash_during_a_write_back_is_not_called_harmless() {
+    let (model, owner) = (&mut opened(Lab::Cache), NodeId(0));
+    press(model, "write");
+    make(model, Choice::Partition(vec![vec![owner], (1..4).map(NodeId).collect()]));
+    press(model, "evict");
+    assert_eq!(model.run.session.answer("state n1 x"), "MI_A");
+    let headline = make(model, Choice::Crash(owner));
+    assert!(!headline.contains("no write is lost"), "{headline}");
+}

@@ -23,9 +23,10 @@ pub(super) fn stranded(language: Language, view: &LabView) -> Option<String> {
     let entry = open_write(server)?;
     let copies = view.servers.iter().filter_map(|it| copy(it, entry)).count();
     let (leader, write) = (server.name, command(language, entry)?);
-    // Translators: It follows "n3 commits x=3 with 3 of 5." {copies} is a number of servers.
+    let all = server.members.voters.len();
+    // Translators: It follows "n3 commits x=3 with 3 of 5." The numbers count servers.
     (copies < usize::from(server.majority))
-        .then(|| say!(language, "{leader} has only {copies} for {write}."))
+        .then(|| say!(language, "{leader}'s {write} is on only {copies} of {all}."))
 }
 
 /// Names the first write that a conflict has removed from a log since the move.

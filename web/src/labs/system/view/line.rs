@@ -51,10 +51,16 @@ impl Picture<'_> {
         };
         let status = || self.order.map_or_else(|| self.hint(), |order| self.status(order));
         let marks = |(order, journey): (&OrderView, &Journey)| {
-            let passed =
-                journey.passed.iter().map(|(stage, at)| self.number(*stage, *at, "is-done"));
+            let ticket = self.ticket(order, journey);
+            let pill = ticket.placed()[0].area;
+            // A wide ticket takes the place of the number beside it.
+            let passed = journey
+                .passed
+                .iter()
+                .filter(|(_, at)| !pill.contains(Area::around(*at, (0.0, 0.0))));
+            let passed = passed.map(|(stage, at)| self.number(*stage, *at, "is-done"));
             let failed = journey.stubs.iter().map(|(failed, [.., end])| self.failed(*failed, *end));
-            list([list(passed), list(failed), self.ticket(order, journey)])
+            list([list(passed), list(failed), ticket])
         };
         let parts = [
             followed.map(line).into(),
