@@ -14,9 +14,9 @@ const nodeGlobals = Object.fromEntries(NODE_API.split(/\s+/).map((name) => [name
 
 // Names that a supported browser lacks, each with the reason why that does no harm.
 const ALLOWED_IN_SCRIPTS = [
-  ".checkVisibility()", // Called only where it exists.
-  // These only share their name with a newer method. They are CodeMirror's, the film encoder's and a WebAssembly memory's.
-  ...[".range()", ".dispatch()", ".destroy()", ".drop()", ".grow()"],
+  ...[".checkVisibility()", "navigator.connection"], // Used only where they exist.
+  // These only share their name with a newer method. They are CodeMirror's, the film encoder's, a WebAssembly memory's and our own.
+  ...[".range()", ".dispatch()", ".destroy()", ".drop()", ".grow()", ".first()"],
 ];
 const ALLOWED_IN_STYLES = [
   ...["cursor", "resize"], // Only iOS lacks them, where there is no mouse.
@@ -43,7 +43,7 @@ export default defineConfig([
     rules: { "browsers/styles": ["error", ...ALLOWED_IN_STYLES] },
   },
   {
-    files: ["web/runtime/{start,language,stopped}.js"],
+    files: ["web/runtime/{start,address,language,handover,story-page,stopped}.js"],
     languageOptions: { sourceType: "script", globals: globals.browser },
   },
   {
@@ -56,8 +56,8 @@ export default defineConfig([
   },
   { files: ["web/runtime/worker.js"], languageOptions: { globals: globals.worker } },
   { files: ["**/*.mjs"], languageOptions: { globals: globals.node } },
-  // Functions that a test hands to the page run there.
-  { files: ["tests/browser/*.mjs"], languageOptions: { globals: globals.browser } },
+  // Functions that a test hands to the page run there, and the static pages are drawn in an imitated browser.
+  { files: ["tests/browser/*.mjs", "web/build/stories/*.mjs"], languageOptions: { globals: globals.browser } },
   // A node's program is parsed as a module, because it is strict and may await at its top level.
   {
     files: ["core/src/labs/code/starters/*.js", "tests/challenges/*/*.js"],

@@ -5,7 +5,7 @@ declare var lockstep:
   | {
       open(text: string): void;
       seek(seconds: number): void;
-      state(): { seed: string; time_us: number };
+      state(): { origin: string; seed: string; time_us: number };
     }
   | undefined;
 

@@ -43,7 +43,7 @@ export async function leaveStory(page) {
 // Waits until the program has taken the place of the shell, and can do everything.
 export async function started(page) {
   await page.waitForSelector("#app > *");
-  await page.waitForSelector("#shell", { state: "detached" });
+  await page.waitForSelector("#shell, #static", { state: "detached" });
   await page.waitForFunction(() => globalThis.lockstep);
 }
 

@@ -293,7 +293,7 @@ test("the program's names follow from its final bytes, and not from the hash tha
 test("a link to the page has a picture once the page has a home", async () => {
   const card = '<meta property="og:title" content="Lockstep"><meta property="og:image" content="preview.jpeg">';
   await withListed(card, ["preview.jpeg"], (listed, there, index) => {
-    assert.ok(!there.some((name) => name.includes("preview")) && !index.includes("og:"), index);
+    assert.ok(!there.some((name) => name.includes("preview")) && !index.includes("og:image") && index.includes("og:title"), index);
   });
   const home = '<meta name="lockstep-home" content="https://a.example/course/">';
   await withListed(home + card, ["preview.jpeg"], (listed, there, index) => {

@@ -28,6 +28,7 @@ import { countWorkerMessages, evaluateNow, settled, waitBeforeEachCall } from ".
  * @property {string[]} [permissions]
  * @property {boolean} [hasTouch]
  * @property {boolean} [isMobile]
+ * @property {boolean} [javaScriptEnabled] only for `withOwnPage`
  * @property {"block" | "allow"} [serviceWorkers] blocked by default: it would download the whole page, and answer past a test's routes
  *
  * @typedef {(page: Page, complaints: string[]) => Promise<any>} Test
@@ -47,6 +48,7 @@ const DEFAULTS = {
   permissions: [],
   hasTouch: false,
   isMobile: false,
+  javaScriptEnabled: true,
   serviceWorkers: "block",
 };
 
@@ -89,9 +91,9 @@ class Tab {
   }
 
   /** @param {Required<Options>} options */
-  static async create({ font, language, hasTouch, isMobile, serviceWorkers, ...options }) {
+  static async create({ font, language, hasTouch, isMobile, javaScriptEnabled, serviceWorkers, ...options }) {
     const { width, height, theme: colorScheme, reducedMotion } = options;
-    const settings = { viewport: { width, height }, colorScheme, reducedMotion, locale: language, hasTouch, isMobile, serviceWorkers };
+    const settings = { viewport: { width, height }, colorScheme, reducedMotion, locale: language, hasTouch, isMobile, javaScriptEnabled, serviceWorkers };
     const context = await (await browser(font)).newContext(settings);
     context.on("request", (request) => (pageLoads += Number(request.isNavigationRequest() && request.url().startsWith("http"))));
     await context.addInitScript(fixRandomness);
@@ -149,7 +151,8 @@ class Tab {
   /** Tells whether the next test can have this page. */
   async isReusable() {
     if (this.isSpoiled || this.context.pages().length !== 1 || this.page.isClosed()) return false;
-    if (this.page.url().split("#")[0] !== site.url) return false;
+    // Share moves the address to a story's page, and a restart moves it back.
+    if (this.page.url().replace(/(stories\/[\w-]+\/)?(#.*)?$/, "") !== site.url) return false;
     const [globals, language] = await this.page.evaluate(() => [Object.keys(globalThis), document.documentElement.lang]);
     // A test that leaves a global variable has probably left a listener or replaced a function, too.
     const isKnown = (/** @type {string} */ name) => this.globals?.includes(name) || /^(axe|lockstep)/.test(name);

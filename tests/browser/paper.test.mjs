@@ -7,6 +7,9 @@ import { assertAccessible, choose, open, publishAt, seek, settled, shoot, show, 
 
 const HOME = "https://a.example/course/";
 
+// Only the published page has pages of stories.
+const hasPages = (page) => page.evaluate(() => Boolean(document.documentElement.dataset.build));
+
 // What a reader of QR codes makes of one, by its path.
 async function scanned(page, path) {
   const SIDE = 600;
@@ -54,7 +57,7 @@ test("a story prints each step with its picture, the answers, and a code that le
     const { digest } = await state(page);
     const { code, ...rest } = await printed(page, handout);
     assert.deepEqual(rest, { pictures: 6, ticks: ["yes", "no"], answers: [[4, "no"]], theme: "light" });
-    assert.equal(await scanned(page, code), `${HOME}#story=minority-leader`);
+    assert.equal(await scanned(page, code), HOME + ((await hasPages(page)) ? "stories/minority-leader/" : "#story=minority-leader"));
     await page.waitForSelector(".strip");
     assert.equal((await state(page)).digest, digest);
   }));
@@ -113,7 +116,8 @@ test("the code for a wall holds the link of the step", () =>
     await page.getByRole("button", { name: "QR code" }).click();
     const code = page.locator(".wall .qr");
     assert.ok((await code.boundingBox()).height > 400);
-    assert.equal(await scanned(page, await code.locator("path").getAttribute("d")), `${HOME}#story=minority-leader&step=3`);
+    const step = (await hasPages(page)) ? "stories/minority-leader/#step=3" : "#story=minority-leader&step=3";
+    assert.equal(await scanned(page, await code.locator("path").getAttribute("d")), HOME + step);
     await assertAccessible(page);
   }));
 

@@ -1,9 +1,10 @@
-// Retakes the README's pictures and the link preview: `cargo xtask pictures` builds the page and runs this.
+// Retakes the README's pictures and the previews of links: `cargo xtask pictures` builds the page and runs this.
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { animate } from "./animation.mjs";
 import { open, settled, waitFor, withPage } from "./harness.mjs";
+import { STORIES } from "./legibility.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
 
@@ -113,3 +114,15 @@ test("preview", () =>
     const picture = await page.screenshot({ path, type: "jpeg", quality: 60 });
     console.log(`${path}: ${picture.length} bytes`);
   }));
+
+// The same for the pages of a lab's stories: the lab's picture after its first move, which gives no story's answer away.
+for (const lab of new Set(STORIES.map((story) => story.lab))) {
+  test(`preview of ${lab}`, () =>
+    withPage({ ...PICTURES.playground.window, width: 1200, height: 630 }, async (page) => {
+      await open(page, { fragment: `#lab=${lab}` });
+      await page.locator(".move-keys > button").first().click();
+      await waitFor(page, () => !globalThis.lockstep.state().playing);
+      await page.mouse.move(0, 0);
+      await page.screenshot({ path: `web/previews/${lab}.jpeg`, type: "jpeg", quality: 45 });
+    }));
+}

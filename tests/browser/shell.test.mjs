@@ -186,7 +186,7 @@ test("each file is fetched once, ahead by its preload", () =>
 test("a file's name changes with its content, so that no cache mixes two versions", async () => {
   const html = await (await fetch(site.url)).text();
   const files = [...html.matchAll(/(?:href|src)="?\.\/([^"\s>]+)/g)].map((match) => match[1]);
-  assert.equal(files.length, 8, `two style sheets, the scripts for start, language and a stop, loader, program, and what loads its parts: ${files}`);
+  assert.equal(files.length, 10, `two style sheets, the scripts for start, address, language, hand-over and a stop, loader, program, and what loads its parts: ${files}`);
   // A number of 16 digits, less the zeros that it begins with.
   for (const file of files) assert.match(file, /-[0-9a-f]{8,16}[._]/);
 });

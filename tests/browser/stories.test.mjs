@@ -80,9 +80,8 @@ test("a shared step opens as a story at this step, and the clipboard holds only 
     await waitFor(page, () => location.hash.length > 1);
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     assert.match(copied, /^http\S+$/);
-    const fragment = new URL(copied).hash;
     await page.goto("about:blank");
-    await open(page, { fragment, told: true });
+    await open(page, { url: copied, told: true });
     await waitFor(page, (text) => document.querySelector(".sentence")?.innerText === text, said);
     const { digest } = await state(page);
     await leaveStory(page);

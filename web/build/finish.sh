@@ -20,6 +20,9 @@ fi
 node web/build/bundle-film.mjs
 node web/build/write-licenses.mjs
 node web/build/list-files.mjs
+if [ "$TRUNK_PROFILE" = release ]; then
+  node web/build/stories/main.mjs
+fi
 cp web/404.html "$TRUNK_STAGING_DIR"
 
 # The page links to the protocols' source code. Any host serves a .txt file as text, and the byte order mark declares UTF-8.

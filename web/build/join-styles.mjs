@@ -20,10 +20,14 @@ if (from < 1 || to === links.length || between.some((link, index) => link !== li
   throw new Error("index.html has to name the sheets for later, and then those of screens, side by side between others");
 }
 
+// Until the program has started, only a remembered theme is in the document. So each dark palette is repeated for the system's wish.
+const withSystemTheme = (text) =>
+  text.replace(/^:root\[data-theme="dark"\] (\{[^}]*\})/gm, "$&\n@media (prefers-color-scheme: dark) { :root:not([data-theme]) $1 }");
+
 // Writes one sheet of several, and gives its hash.
 const joined = (name, some) => {
   const texts = some.map(([, file]) => readFileSync(join(folder, file)).toString());
-  const sheet = minified(texts.join("\n"), { loader: "css" });
+  const sheet = minified(withSystemTheme(texts.join("\n")), { loader: "css" });
   const hash = createHash("sha256").update(sheet).digest("hex").slice(0, 16);
   writeFileSync(join(folder, `${name}-${hash}.css`), sheet);
   return hash;

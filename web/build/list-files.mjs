@@ -28,10 +28,11 @@ const nameByContent = (group) => {
 };
 
 if (!isDevelopment) {
-  for (const name of staged().filter((name) => /^(start|language|stopped)-/.test(name))) {
+  const scripts = ["start", "address", "language", "handover", "stopped"];
+  for (const name of staged().filter((name) => scripts.some((script) => name.startsWith(`${script}-`)))) {
     writeFileSync(join(folder, name), minified(read(name).toString()));
   }
-  ["start", "language", "stopped", "lockstep-web"].forEach(nameByContent);
+  [...scripts, "lockstep-web"].forEach(nameByContent);
 }
 const names = staged();
 
@@ -68,7 +69,7 @@ const home = /<meta name="lockstep-home" content="([^"]+)">/.exec(source)?.[1];
 const withCard = (text) => {
   if (!home) {
     rmSync(join(folder, PICTURE), { force: true });
-    return text.replace(/\s*<meta (property="og:|name="twitter:)[^>]*>/g, "");
+    return text.replace(/\s*<meta (property="og:image"|name="twitter:)[^>]*>/g, "");
   }
   const name = `preview-${createHash("sha256").update(read(PICTURE)).digest("hex").slice(0, 16)}.jpeg`;
   renameSync(join(folder, PICTURE), join(folder, name));

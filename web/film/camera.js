@@ -51,7 +51,7 @@ function ground(element) {
 
 // Where the page is: at home, if that is known, else here. Nobody else finds a page on the viewer's own machine.
 function address() {
-  const home = document.querySelector("meta[name=lockstep-home]")?.content ?? location.href;
+  const home = document.querySelector("meta[name=lockstep-home]")?.content ?? globalThis.lockstepAddress.first();
   const { hostname, host, pathname } = new URL(home);
   if (/^((.*\.)?localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(hostname)) return "Lockstep";
   return (host + pathname).replace(/(index\.html)?$/, "").replace(/\/$/, "");

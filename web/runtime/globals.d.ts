@@ -4,6 +4,8 @@
 declare var lockstepTexts: {
   ready: Promise<unknown>;
   translated(english: string): string;
+  /** Returns the tag of the language that the visitor has chosen, or else of the browser's. */
+  preferred(): string;
 };
 
 /** The interface of stopped.js. */
@@ -12,4 +14,42 @@ declare var lockstepStopped: {
   setLosses(names: string, backup: object | undefined): void;
   /** Tells whether the page holds work or files that are not stored. */
   holdsWork(): boolean;
+};
+
+/** The interface of address.js. */
+declare var lockstepAddress: {
+  /** Whether the reader has stepped through a static page that is still shown. */
+  isTapped: boolean;
+  /** Returns the story and the language, if the address is that of a story's page. */
+  storyPage(): { name: string; language: string } | undefined;
+  /** Tells whether the fragment is anything but empty or a step. */
+  leadsAway(): boolean;
+  /** Returns the address of a file, from its path in the site. */
+  file(path: string): string;
+  /** Returns the first page's address with the query string, to which a fragment can be added. */
+  first(): string;
+  /** Returns the first page's fragment that the address stands for, without `#`. */
+  fragment(): string;
+  /** Returns the address of the same page in another language. */
+  inLanguage(tag: string): string;
+};
+
+/** The part of a canvas that measures text. */
+type Ruler = { font: string; measureText(text: string): { width: number } };
+
+/** The interface of handover.js. */
+declare var lockstepHandover: {
+  /** Holds on to the static picture that is on the screen, if there is one. */
+  hold(): void;
+  /** Lets go, unless the static picture is still on the screen. */
+  release(): void;
+  isHeld(): boolean;
+  /** Returns the width and the height for which the held picture was drawn. */
+  room(): number[] | undefined;
+  /** Returns the measure with which static pictures are drawn. */
+  fixedRuler(): Ruler;
+  /** Returns that measure while a picture is held. */
+  ruler(): Ruler | undefined;
+  /** Hears that the program has drawn the step that a fragment names. */
+  drawn(fragment: string): void;
 };

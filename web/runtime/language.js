@@ -1,5 +1,6 @@
 // Chooses the page's language and fetches its texts, for the shell and for the program (web/src/browser/texts.rs).
 // xtask/src/translations/publish.rs describes the files, and web/build/list-files.mjs lists them on the root element.
+/* global lockstepAddress */
 (() => {
   const ENGLISH = "en";
   const STORED = "lockstep/language";
@@ -28,8 +29,8 @@
     }
   };
 
-  const wishes = [new URLSearchParams(location.search).get("lang"), stored(), ...navigator.languages];
-  let current = wishes.map(matching).find(Boolean) ?? ENGLISH;
+  const preferred = () => [stored(), ...navigator.languages].map(matching).find(Boolean) ?? ENGLISH;
+  let current = matching(lockstepAddress.storyPage()?.language ?? new URLSearchParams(location.search).get("lang")) ?? preferred();
   root.lang = current;
 
   const files = new Map();
@@ -50,7 +51,7 @@
         throw error;
       }
     };
-    const addresses = tag === ENGLISH ? [] : names.map((name) => `${folder}/${tag}/${name}.txt`);
+    const addresses = tag === ENGLISH ? [] : names.map((name) => lockstepAddress.file(`${folder}/${tag}/${name}.txt`));
     for (const address of addresses) if (!files.has(address)) files.set(address, fetchFile(address));
     return (await Promise.all(addresses.map((address) => files.get(address)))).join("");
   };
@@ -61,7 +62,7 @@
     new Promise((resolve) => {
       shell = {};
       if (current === ENGLISH) return resolve();
-      const source = { src: `${folder}/${current}/shell.js`, async: false, onload: resolve, onerror: resolve };
+      const source = { src: lockstepAddress.file(`${folder}/${current}/shell.js`), async: false, onload: resolve, onerror: resolve };
       document.head.append(Object.assign(document.createElement("script"), source));
     });
   if (current !== ENGLISH) root.dataset.translating = "";
@@ -71,7 +72,8 @@
     for (const element of document.querySelectorAll("[data-text]")) element.textContent = translated(element.textContent);
     // As in web/src/screens/story/strip.rs, so that the sentence does not move when the program draws it.
     const sentence = document.querySelector("#shell .sentence");
-    sentence.classList.toggle("long", sentence.textContent.length > 125);
+    sentence?.classList.toggle("long", sentence.textContent.length > 125);
+    for (const picture of document.querySelectorAll("#shell [data-language]")) picture.hidden = picture.dataset.language !== current;
     delete root.dataset.translating;
   });
 
@@ -91,6 +93,7 @@
     /** Resolves when the shell is translated and the first part has come or failed. */
     ready: Promise.allSettled([isTranslated, fetchParts(current, ["first"]).then((tables) => (texts.first = tables))]),
     translated,
+    preferred,
     shell: (translations) => (shell = translations),
 
     /**
@@ -116,7 +119,7 @@
       try {
         // A reload must not return to the language of the address.
         const search = location.search.slice(1).split("&").filter((part) => !part.startsWith("lang="));
-        history.replaceState(history.state, "", Object.assign(new URL(location), { search: search.join("&") }));
+        history.replaceState(history.state, "", Object.assign(new URL(lockstepAddress.inLanguage(tag)), { search: search.join("&") }));
         localStorage[STORED] = tag;
       } catch {
         // The browser stores nothing for this page: the choice lasts until it is closed.

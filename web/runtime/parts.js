@@ -1,5 +1,5 @@
 // How the parts of the program come. web/build/split.mjs puts this behind the loader that wasm-split writes, and lets that call it.
-/* global OF_LINK, OF_TOUR, makeLoad */
+/* global OF_LINK, OF_TOUR, lockstepAddress, makeLoad */
 
 // Not every host says what a WebAssembly file is, which a browser asks for before it compiles one while it comes.
 export const instantiate = async (coming, imports) => {
@@ -11,9 +11,12 @@ export const instantiate = async (coming, imports) => {
 // Loads one of the later style sheets (web/build/join-styles.mjs), and puts it before the last one.
 const fetchStyles = (name) => {
   const next = document.querySelector("[data-labs]");
+  const file = `${name}-${next.dataset[name]}.css`;
+  // A story's page has the labs' sheet already.
+  if (document.querySelector(`link[href$="/${file}"]`)) return Promise.resolve();
   const link = document.createElement("link");
   link.rel = "stylesheet";
-  link.href = new URL(`./${name}-${next.dataset[name]}.css`, import.meta.url);
+  link.href = new URL(file, import.meta.url);
   // The labs' sheet precedes that of the screens, also at a second try.
   if (name === "labs") document.querySelector("[rel=stylesheet]").after(link);
   else next.before(link);
@@ -62,8 +65,9 @@ export const loadPacked = async (user) => {
 // Every link waits for the viewer, and the tour and the demo then for four labs and for the whole system. Requested one after the
 // other, they would leave the network idle in between.
 const early = new Map();
-if (location.hash.length > 1) {
-  for (const name of /^#(tour=|demo)/.test(location.hash) ? OF_TOUR : OF_LINK) {
+const fragment = lockstepAddress.fragment();
+if (fragment) {
+  for (const name of /^(tour=|demo|story=system-)/.test(fragment) ? OF_TOUR : OF_LINK) {
     const address = new URL(name, import.meta.url).href;
     early.set(address, fetch(address));
   }

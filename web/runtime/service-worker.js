@@ -8,7 +8,8 @@
 // whichever cache has them. A host forgets old files when a new version comes. But a new worker waits until the last page
 // of the old one is closed, and throws the old cache away only then: so an open page finds its files as long as it is open.
 //
-// If the host is unreachable, reports an error of its own or stalls, the page comes from the cache.
+// If the host is unreachable, reports an error of its own or stalls, the page comes from the cache. The pages of stories are never
+// kept: in their place, the cached page opens the story.
 const VERSION = "";
 const FILES = [];
 // The files of each language, by its tag. They are kept only once a page has shown it (language.js).
@@ -18,6 +19,8 @@ const HERE = new URL("./", location).href;
 const NAME = `lockstep ${HERE} `; // Others may live on this host.
 const CACHE = NAME + VERSION;
 const PAGES = [HERE, `${HERE}index.html`];
+// The page of a story, or their list, with its language.
+const STORY_PAGE = /^(?:([\w-]+)\/)?stories\/(?:([\w-]+)\/)?(?:index\.html)?$/;
 const NAMED_BY_CONTENT = /-[0-9a-f]+[._/]/;
 // How long the host may take to send the page before the cached one is shown.
 const PATIENCE_MS = 3000;
@@ -84,11 +87,26 @@ const complete = async (request) => {
   return response;
 };
 
-const page = async (request) => {
+/**
+ * Fetches a page. If the host fails, answers with the cached page, or with `detour` that leads there.
+ * @param {Request} request
+ * @param {Response} [detour]
+ */
+const page = async (request, detour) => {
   const cached = await (await caches.open(CACHE)).match(HERE);
   if (!cached) return fresh(request);
-  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, cached));
-  return Promise.race([complete(request).catch(() => cached), late]);
+  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, detour ?? cached));
+  return Promise.race([complete(request).catch(() => detour ?? cached), late]);
+};
+
+/**
+ * Redirects from a story's page to the same step on the first page.
+ * @param {URL} url
+ * @param {string[]} match the match of `STORY_PAGE`
+ */
+const toFirstPage = ({ search, hash }, [, language, story]) => {
+  const query = [search.slice(1), language && `lang=${language}`].filter(Boolean).join("&");
+  return Response.redirect(`${HERE}${query && `?${query}`}#${story ? `story=${story}${hash.replace("#", "&")}` : "find"}`);
 };
 
 const file = async (request) => (await caches.match(request.url, { ignoreSearch: true })) ?? fetch(request);
@@ -99,9 +117,11 @@ addEventListener("activate", (event) => event.waitUntil(Promise.all([forgetOther
 addEventListener("message", (event) => event.waitUntil(keepOnDemand(LANGUAGES[event.data.language] ?? [])));
 addEventListener("fetch", (event) => {
   const { request } = event;
-  const { origin, pathname } = new URL(request.url);
-  const address = origin + pathname;
+  const url = new URL(request.url);
+  const address = url.origin + url.pathname;
   if (request.method !== "GET" || !address.startsWith(HERE)) return;
+  const story = STORY_PAGE.exec(address.slice(HERE.length));
   if (request.mode === "navigate" && PAGES.includes(address)) event.respondWith(page(request));
+  else if (request.mode === "navigate" && story) event.respondWith(page(request, toFirstPage(url, story)));
   else if (NAMED_BY_CONTENT.test(address.slice(HERE.length))) event.respondWith(file(request));
 });

@@ -1,7 +1,7 @@
 // Starts the program. Trunk would write this script into the page, but the page's security policy allows no
 // inline script. The names of the files hold hashes of their content, so it reads them from the page's own
 // preload links (see Trunk.toml) and fetches exactly what is already on its way.
-/* global lockstepStopped, lockstepTexts */
+/* global lockstepAddress, lockstepHandover, lockstepStopped, lockstepTexts */
 (() => {
   const root = document.documentElement;
 
@@ -34,6 +34,8 @@
   }
   // As in web/src/shared/run/embed.rs: the shell and the style sheet show less, from the first paint on.
   const asked = new URLSearchParams(location.search);
+  const isStoryPage = "root" in root.dataset;
+  const isFirstPage = !isStoryPage && location.hash.length < 2 && !asked.has("embed");
   if (asked.has("embed")) {
     root.dataset.embed = "";
     // The page around this one may speak before the program is there to hear it (web/src/browser/embedder.rs).
@@ -47,16 +49,20 @@
     addEventListener("lockstep", pass, { once: true });
   }
   // As in web/src/browser/root.rs: whoever comes without a run's address is told the first story, whose sentence stands in the shell.
-  else if (location.hash.length < 2 && !asked.has("projector") && !history.state && !prefersLaboratory) root.dataset.home = "";
+  else if (isFirstPage && !asked.has("projector") && !history.state && !prefersLaboratory) root.dataset.home = "";
 
   // A host may have added links of its own.
   const preloaded = (rel) => document.querySelector(`link[rel=${rel}][href*=lockstep-web]`).href;
 
   // For use without a network. Where the browser has no service workers or lets this page have none (from a file,
   // over plain http, in a closed frame), the page works as it is.
+  // That downloads the whole page. So a visitor with a link must have touched it first, and the browser must not ask to save data.
+  const touched = new Promise((resolve) => ["pointerdown", "keydown"].forEach((name) => addEventListener(name, resolve, { capture: true, once: true })));
   const keepForLater = async () => {
+    if (navigator.connection?.saveData) return;
+    if (!isFirstPage) await touched;
     try {
-      lockstepTexts.keepIn(await navigator.serviceWorker?.register("service-worker.js"));
+      lockstepTexts.keepIn(await navigator.serviceWorker?.register(lockstepAddress.file("service-worker.js")));
     } catch {
       // See above.
     }
@@ -94,6 +100,8 @@
   };
 
   const explain = () => {
+    // A story's page speaks for itself too (story-page.js).
+    dispatchEvent(new Event("lockstep-failed"));
     const said = document.querySelector("#shell-failed p");
     // A program that failed later has replaced the shell and speaks for itself.
     if (!said) return;
@@ -111,6 +119,7 @@
     try {
       await lockstepTexts.ready;
       const program = await import(preloaded("modulepreload"));
+      lockstepHandover.hold();
       await program.default({ module_or_path: preloaded("preload") });
     } catch (error) {
       if (await isReplaced()) return location.reload();
@@ -119,5 +128,12 @@
     }
   };
 
-  addEventListener("DOMContentLoaded", start, { once: true });
+  // A story's page asks for the program only once its style sheets have come, which then have the network to themselves.
+  const startLate = () => {
+    document.head.append(document.querySelector("template#program").content);
+    start();
+  };
+
+  if (isStoryPage) addEventListener("load", startLate, { once: true });
+  else addEventListener("DOMContentLoaded", start, { once: true });
 })();

@@ -1,6 +1,6 @@
 // Takes over when the program has stopped. The first time in a tab, it reloads the page, which restores the run from the browser's
 // history. If that would lose something, or at a second stop, it covers the page and asks.
-/* global lockstepTexts */
+/* global lockstepAddress, lockstepTexts */
 (() => {
   /** The key, in the tab's own storage, that is set from the first stop on. */
   const STOPPED = "lockstep/stopped";
@@ -68,7 +68,7 @@
   /** Returns the link to what the page showed. The address lacks the moves, which web/src/tools/saved/trail.rs keeps in the state. */
   const link = () => {
     const run = /^\S+ (\S+) (story|laboratory|sheet|dialog)$/.exec(history.state);
-    return run ? new URL(`#${run[1]}`, location.href).href : location.href;
+    return run ? `${lockstepAddress.first()}#${run[1]}` : location.href;
   };
 
   const backUp = () => {
@@ -78,7 +78,7 @@
 
   /** Loads the first page. The run stays in the browser's history. */
   const startAfresh = () => {
-    history.pushState(null, "", location.pathname + location.search);
+    history.pushState(null, "", lockstepAddress.first());
     location.reload();
   };
 
@@ -127,8 +127,11 @@
   const stopOn = (error) => {
     const isOverflow = error instanceof Error && /^(Range|Internal)Error$/.test(error.name) && error.stack?.includes("wasm-function");
     const isTrap = error instanceof Error && error.name === "RuntimeError";
+    if (!(isTrap || isOverflow) || hasStopped) return;
+    // A static page stays usable without the program.
+    if (document.querySelector(":root:not([data-resumes]) #static")) return void dispatchEvent(new Event("lockstep-failed"));
     // start.js explains a program that could not start.
-    if (!(isTrap || isOverflow) || hasStopped || document.querySelector("#shell")) return;
+    if (document.querySelector("#shell")) return;
     hasStopped = true;
     document.querySelector("#reloaded")?.remove();
     cover();

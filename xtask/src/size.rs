@@ -11,6 +11,7 @@
 //! - Another language, before the first picture: the shell's texts and the first part.
 //! - A link to a story, until it is drawn: the first visit, the viewer, and a lab with its texts.
 //!   A shared run that tells no story adds the laboratory.
+//! - A story's static page, until it shows: the heaviest one, and the files that it names.
 //! - Opening a lab on the whole page: its chunk, and the code that it shares only with other labs.
 //!   The classroom, practice, the comparison of protocols and the view of logs count likewise.
 //! - Writing code: the JavaScript engine, the editor, and the chunks of both and of their lab.
@@ -33,6 +34,8 @@ const BUDGET_BYTES: usize = 334_000;
 const LANGUAGE_BUDGET_BYTES: usize = 30_000;
 /// The budget for a link to a story, with gzip.
 const STORY_BUDGET_BYTES: usize = 1_057_000;
+/// The budget for a story's static page, with gzip.
+const PAGE_BUDGET_BYTES: usize = 100_000;
 /// The budget for a link to a run in the laboratory, with gzip.
 const RUN_BUDGET_BYTES: usize = 1_180_000;
 /// The target for opening a lab, with Brotli. The lock, cache and queue labs do not reach it.
@@ -145,7 +148,7 @@ pub(crate) fn obstacle() -> Option<&'static str> {
 /// Prints the table of sizes. Fails if the page is over a budget.
 pub(crate) fn report(folder: &Path, brotli: Brotli) -> Result<()> {
     let index = fs::read_to_string(folder.join("index.html")).context("index.html")?;
-    let (mut weights, mut loader) = (Vec::new(), String::new());
+    let (mut weights, mut pages, mut loader) = (Vec::new(), Vec::new(), String::new());
     for file in files(folder)? {
         let bytes = fs::read(&file).with_context(|| format!("{}", file.display()))?;
         let name = file.strip_prefix(folder)?.display().to_string();
@@ -154,10 +157,15 @@ pub(crate) fn report(folder: &Path, brotli: Brotli) -> Result<()> {
         }
         let first = name == "index.html" || index.contains(&format!("\"./{name}\""));
         let (raw_bytes, gzip_bytes) = (bytes.len(), gzip_size(&bytes));
-        weights.push(Weight { name, raw_bytes, gzip_bytes, brotli_bytes: None, first });
+        let list = if name.ends_with("/index.html") { &mut pages } else { &mut weights };
+        list.push(Weight { name, raw_bytes, gzip_bytes, brotli_bytes: None, first });
     }
+    let page = pages.into_iter().max_by_key(|page| page.gzip_bytes).context("no story's page")?;
+    let of_page = story_page(&weights, &page.name, &fs::read_to_string(folder.join(&page.name))?);
+    weights.push(page);
     weights.sort_by_key(|weight| (!weight.first, std::cmp::Reverse(weight.gzip_bytes)));
-    let loads = loads(&weights, &loader);
+    let mut loads = loads(&weights, &loader);
+    loads.push(of_page);
     if labs(&loader).is_empty() {
         bail!("there are no labs in what loads the parts of the program");
     }
@@ -201,6 +209,18 @@ fn loads(weights: &[Weight], loader: &str) -> Vec<Load> {
     loads.push(writing_code(weights, loader));
     loads.extend(links(weights, loader));
     loads
+}
+
+/// Returns the load of a story's page. The files in its template are fetched only once it shows.
+fn story_page(weights: &[Weight], name: &str, html: &str) -> Load {
+    let head = html.split("<template").next().unwrap_or(html);
+    let named = weights.iter().filter(|weight| head.contains(&format!("../{}\"", weight.name)));
+    Load {
+        what: "the heaviest story's page, until it shows".to_string(),
+        files: named.map(|weight| weight.name.clone()).chain([name.to_string()]).collect(),
+        budget_bytes: PAGE_BUDGET_BYTES,
+        compression: Compression::Gzip,
+    }
 }
 
 /// Lists the load that each language adds to a first visit.
@@ -370,6 +390,13 @@ mod tests {
     fn load_of_a_and_b(budget_bytes: usize) -> Load {
         let files = vec!["a".to_string(), "b".to_string()];
         Load { what: "this".to_string(), files, budget_bytes, compression: Compression::Brotli }
+    }
+
+    #[test]
+    fn a_storys_page_counts_with_its_files_but_without_the_program() {
+        let weights = ["a.css", "b.wasm", "c.css"].map(|name| weight(name, 1));
+        let html = r#"<link href="../../a.css"><template><link href="../../b.wasm"></template>"#;
+        assert_eq!(story_page(&weights, "page", html).files, ["a.css", "page"]);
     }
 
     #[test]

@@ -1,6 +1,8 @@
 //! The reader of addresses that begin with a word, such as `#story=split-vote&step=3`.
 //!
-//! It undoes what mail, chat and Markdown do to a link, as `repair` does for codes. There a
+//! A story's own page, `stories/split-vote/#step=3`, is read as that address.
+//!
+//! The reader undoes what mail, chat and Markdown do to a link, as `repair` does for codes. There a
 //! checksum tells which reading is right, and here the list of names does.
 
 use std::fmt;
@@ -27,6 +29,8 @@ const KEYS: [&str; 15] = [
     "tour",
     "write",
 ];
+/// The folder of the published site that holds a page for each story.
+pub(super) const STORY_PAGES: &str = "stories/";
 /// The most characters in which a name is looked for.
 const MAX_NAME_CHARS: usize = 200;
 
@@ -52,6 +56,20 @@ impl Fragment {
             .chain((!text.contains("/#")).then_some(0))
             .find_map(|start| Self::at_start(&text[start..]))
             .or_else(|| Self::after_parameters(&text))
+            .or_else(|| Self::of_story_page(&text))
+    }
+
+    /// Reads the address of a story's own page. Any fragment but a step's names something else.
+    fn of_story_page(text: &str) -> Option<Self> {
+        let (path, fragment) = text.rsplit_once('#').unwrap_or((text, ""));
+        let begins_word = |text: &str| text.starts_with(|it: char| it.is_ascii_alphanumeric());
+        let has_step = fragment.get(..5).is_some_and(|it| it.eq_ignore_ascii_case("step="));
+        let (_, page) = path.rsplit_once(STORY_PAGES)?;
+        let (name, file) = page.split('?').next()?.split_once('/').unwrap_or((page, ""));
+        let is_page = !name.contains(".json") && (file.starts_with("index.") || !begins_word(file));
+        let is_story = begins_word(name) && is_page && (has_step || !begins_word(fragment));
+        let name = name.split('?').next()?;
+        is_story.then(|| Self { key: "story", rest: format!("={name}&{fragment}") })
     }
 
     /// Reads a story's link whose name comes after other parameters, as in `#step=2&story=NAME`.

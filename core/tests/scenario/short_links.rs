@@ -12,6 +12,8 @@ fn every_step_of_every_story_has_a_link_that_leads_back_to_it() {
         for (step, at) in steps(&story.scenario()).into_iter().enumerate() {
             let link = ShortLink { story, step };
             assert_eq!(ShortLink::read(&link.to_string()), Some(Ok(link)));
+            let page = link.page().map(|page| ShortLink::read(&page));
+            assert!(page.is_none_or(|read| read == Some(Ok(link))), "{link}");
             assert_eq!(link.scenario().cursor, Some(Cursor { branch: 0, at }));
         }
     }
@@ -29,6 +31,34 @@ fn a_link_is_read_as_people_and_chats_pass_it_on() {
         assert_eq!(ShortLink::read(link), Some(Ok(THIRD)), "{link}");
     }
     assert_eq!(ShortLink::read(&THIRD.scenario().encode()), None);
+}
+
+#[test]
+fn the_address_of_a_storys_page_is_a_short_link() {
+    assert_eq!(THIRD.page().as_deref(), Some("stories/minority-leader/#step=3"));
+    for link in [
+        "https://example.edu/lockstep/stories/minority-leader/#step=3",
+        "https://example.edu/stories/lockstep/zh/stories/minority-leader/index.html#step=3",
+        "See <https://example.edu/stories/Minority-Leader/?utm_source=chat#Step=3>.",
+        "https://example.edu/stories/minority-\nleader/%23step=3&answer=1",
+    ] {
+        assert_eq!(ShortLink::read(link), Some(Ok(THIRD)), "{link}");
+    }
+    for end in ["", "/", "/).", "/ is good", "/#", "?a=b"] {
+        let link = format!("https://example.edu/id/stories/minority-leader{end}");
+        assert_eq!(ShortLink::read(&link), Some(Ok(ShortLink::to(THIRD.story))), "{link}");
+    }
+    let unknown = ShortLink::read("https://example.edu/stories/paxos/");
+    assert_eq!(unknown, Some(Err(Unknown::Story("paxos".to_owned()))));
+}
+
+#[test]
+fn other_things_in_a_folder_of_stories_are_no_short_links() {
+    let code = THIRD.scenario().encode();
+    for end in ["", "split-vote.json", "split-vote/notes.txt", "split-vote/#find", "a/#{code}"] {
+        let link = format!("https://example.edu/stories/{}", end.replace("{code}", &code));
+        assert_eq!(ShortLink::read(&link), None, "{link}");
+    }
 }
 
 #[test]

@@ -117,7 +117,7 @@ impl Demo for WholeDemo {
             telling.way.take_if(|_| model.per_run.film.taking.is_some());
             // A reader who comes back with the browser's Back button has tapped before.
             let is_chosen = model.trail.opened.as_ref().is_some_and(|opened| !opened.by_browser);
-            let may_play = is_chosen || !model.trail.has_come_back;
+            let may_play = (is_chosen || !model.trail.has_come_back) && !telling.was_tapped;
             demo::update::keep_up(&mut model.per_run.demo, telling, &mut model.run, may_play);
         }
         let show = &model.per_run.demo;

@@ -27,6 +27,8 @@ pub enum Effect {
     LaterFrame(u32),
     /// Put a fragment into the address bar, and the whole link into the clipboard.
     ShareLink(String),
+    /// Do the same with the address of a story's page, which is relative to the site.
+    SharePage(String),
     /// A request to the web worker, with the language for its answer.
     Ask(Errand, Language),
     /// Apply these preferences to the document, and store them.

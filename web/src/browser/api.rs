@@ -30,7 +30,7 @@ use yew::Callback;
 use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::browser::calls::{Argument, COMMANDS};
-use crate::browser::{embedder, surroundings};
+use crate::browser::{address, embedder, surroundings};
 use crate::screens::screen::Screen;
 use crate::shared::run::Replay;
 use crate::shared::run::history::Judged;
@@ -167,7 +167,7 @@ pub(crate) fn answer(model: &Model, question: &str, argument: &Argument) -> JsVa
         _ if matches!(model.screen, Screen::Logs) => JsValue::NULL,
         _ => {
             let fragment = model.scenario().encode();
-            JsValue::from_str(&format!("{}#{fragment}", surroundings::address()))
+            JsValue::from_str(&format!("{}#{fragment}", address::with_query()))
         }
     }
 }

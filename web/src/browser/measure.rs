@@ -6,12 +6,15 @@ use web_sys::{Element, ResizeObserver};
 use yew::Callback;
 
 use crate::app::action::{Action, Page, Window};
+use crate::browser::handover;
 use crate::player::timeline;
 use crate::shared::ui::scale::text_scale;
 use crate::shared::words::number::whole;
 
-/// The selector of the full timeline or a story's thin one. Only one exists at a time.
-const TIMELINE: &str = ".scrubber, .thin";
+/// The selector of the full timeline or a story's thin one. Only one exists at a time, apart from
+/// those of a story's static page.
+const TIMELINE: &str = "#app :is(.scrubber, .thin)";
+const ROOM: &str = "#app .room";
 
 /// An observer that reports an element's size whenever it changes.
 #[derive(Debug)]
@@ -26,7 +29,7 @@ fn element(selector: &str) -> Option<Element> {
     web_sys::window()?.document()?.query_selector(selector).ok()?
 }
 
-fn pixels(length: f64) -> u32 {
+pub(super) fn pixels(length: f64) -> u32 {
     u32::try_from(whole(length)).unwrap_or(0)
 }
 
@@ -46,9 +49,10 @@ impl Measure {
             Action::Timeline(timeline::Action::Measured(pixels((width / text_scale()).floor())))
         };
         let stage = |size: [f64; 2]| {
-            Action::Page(Page::Window(Window::Stage(size.map(|px| pixels(px / text_scale())))))
+            let size = handover::room_px().unwrap_or_else(|| size.map(|px| px / text_scale()));
+            Action::Page(Page::Window(Window::Stage(size.map(pixels))))
         };
-        [Self::new(TIMELINE, dispatch, timeline), Self::new(".room", dispatch, stage)]
+        [Self::new(TIMELINE, dispatch, timeline), Self::new(ROOM, dispatch, stage)]
     }
 
     fn new(

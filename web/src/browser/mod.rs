@@ -2,6 +2,7 @@
 //!
 //! Effects that only the lazy UI chunk requests are loaded with it, as [`Chores`].
 
+mod address;
 pub mod api;
 mod backup;
 pub(crate) mod calls;
@@ -12,6 +13,7 @@ pub mod files;
 pub(crate) mod finder;
 mod focus;
 pub mod go;
+mod handover;
 pub(crate) mod hidden_run;
 pub mod measure;
 pub mod memory;
@@ -98,7 +100,7 @@ impl Chores for AllChores {
         dispatch: &Callback<Action>,
         restart: Callback<()>,
     ) {
-        let address = surroundings::for_others(surroundings::plain_address() + "#");
+        let address = address::for_others(address::plain() + "#");
         address.trim_end_matches('#').clone_into(&mut model.borrow_mut().saved.address);
         memory::recall_progress(&mut model.borrow_mut().find.progress);
         if model.borrow().run.window.embed.is_none() {

@@ -11,11 +11,13 @@ use crate::app::model::Model;
 use crate::app::parts::{Fetch, Part, lazy_ui};
 use crate::app::update::update;
 use crate::app::view::Context as PageContext;
+use crate::browser::handover::{self, Hold};
 use crate::browser::runner::Runner;
 use crate::browser::{chores, memory, surroundings, texts, timeline, visits};
 use crate::labs;
 use crate::screens::screen::Screen;
 use crate::screens::story;
+use crate::shared::geometry::font;
 use crate::shared::run::Play;
 use crate::tools::saved::trail;
 
@@ -45,6 +47,8 @@ pub struct App {
     is_published: bool,
     /// Whether this model has been drawn.
     is_drawn: bool,
+    /// The hand-over from a static picture, while it lasts.
+    hold: Option<Hold>,
     /// The number of restarts so far.
     restarts: u32,
     /// Held only to keep the listener alive.
@@ -60,6 +64,7 @@ impl Component for App {
         let mut model = Model::new(memory::recall(), surroundings::look());
         let embed = model.run.window.embed;
         model.languages = texts::published();
+        model.saved.has_story_pages = !cfg!(development);
         model.labs.seen = memory::recall_seen();
         model.tour.last = memory::recall_tour();
         Runner::dress(model.preferences, model.theme());
@@ -103,6 +108,7 @@ impl Component for App {
             dispatch,
             is_published: false,
             is_drawn: false,
+            hold: Hold::begin(),
             restarts: 0,
             _wheel: wheel,
         }
@@ -110,6 +116,8 @@ impl Component for App {
 
     fn update(&mut self, context: &Context<Self>, message: Message) -> bool {
         let Message::Act(action) = message else {
+            handover::release();
+            font::forget_widths();
             let mut old = std::mem::replace(self, <Self as Component>::create(context));
             self.runner.adopt_worker(&mut old.runner);
             // The language's texts came with the parts, which are not loaded again.
@@ -117,6 +125,7 @@ impl Component for App {
             self.restarts = old.restarts + 1;
             return true;
         };
+        self.hold.iter_mut().for_each(|hold| hold.follow(&action));
         let is_frame = matches!(action, Action::Frame(_));
         if is_frame {
             self.runner.frame_came();
@@ -150,6 +159,10 @@ impl Component for App {
     }
 
     fn rendered(&mut self, context: &Context<Self>, _first: bool) {
+        if self.hold.take_if(|hold| !hold.rendered(&self.model.borrow())).is_some() {
+            font::forget_widths();
+            self.runner.measure_again();
+        }
         self.runner.drawn();
         chores().inspect(|chores| chores.drawn(&self.model.borrow()));
         // A linked run loads first, and requests the lazy UI itself once it is open.

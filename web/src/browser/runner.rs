@@ -16,7 +16,8 @@ use crate::browser::measure::Measure;
 use crate::browser::surroundings::KEYS_OFF;
 use crate::browser::worker::WebWorker;
 use crate::browser::{
-    backup, camera, chores, files, memory, surroundings, texts, visits, work, worker, writing,
+    address, backup, camera, chores, files, memory, surroundings, texts, visits, work, worker,
+    writing,
 };
 use crate::screens::backup::Task;
 use crate::screens::marking;
@@ -25,6 +26,7 @@ use crate::shared::words::Language;
 use crate::shared::worker::Errand;
 use crate::tools::new_run;
 use crate::tools::quiz;
+use crate::tools::saved::link::of_page;
 use crate::tools::saved::trail;
 
 /// The time for which a notice is shown.
@@ -119,6 +121,11 @@ impl Runner {
         self.measures.iter_mut().for_each(Measure::watch);
     }
 
+    /// Measures everything again, as after a change of size.
+    pub fn measure_again(&mut self) {
+        self.measures = Measure::all(&self.dispatch);
+    }
+
     /// Performs an effect, or defers it if it needs the lazy UI chunk.
     pub fn run(&mut self, effect: Effect) {
         match effect {
@@ -176,7 +183,14 @@ impl Runner {
             Effect::FetchLanguage(tag) => texts::fetch_language(tag, self.dispatch.clone()),
             Effect::RememberLanguage(tag) => texts::remember(&tag),
             Effect::ReadCatalogues(files) => texts::read_catalogues(&files, &self.dispatch),
-            Effect::ShareLink(fragment) => self.share(&fragment),
+            Effect::ShareLink(fragment) => {
+                let link = format!("{}#{fragment}", address::with_query());
+                self.share(&link, address::for_others(link.clone()));
+            }
+            Effect::SharePage(path) => {
+                let (own, public) = (address::plain(), address::for_others(address::plain() + "#"));
+                self.share(&of_page(&own, &path), of_page(public.trim_end_matches('#'), &path));
+            }
             Effect::Ask(errand, language) => self.ask(errand, language),
             Effect::StopFutures => drop(self.counter.take_if(|counter| counter.is_busy())),
             Effect::StopTuning => self.tuner = None,
@@ -263,7 +277,7 @@ impl Runner {
             }
             Effect::Copy(text) => files::copy(text, None, self.dispatch.clone()),
             Effect::OpenWindow(fragment) => {
-                let address = format!("{}#{fragment}", surroundings::plain_address());
+                let address = format!("{}#{fragment}", address::plain());
                 if let Some(window) = web_sys::window() {
                     let _ = window.open_with_url_and_target(&address, "_blank");
                 }
@@ -318,9 +332,9 @@ impl Runner {
         }
     }
 
-    fn share(&self, fragment: &str) {
-        let Ok(link) = visits::show_link(fragment) else { return };
-        let link = surroundings::for_others(link);
+    /// Shows `own` in the address bar, and copies `link`.
+    fn share(&self, own: &str, link: String) {
+        let Ok(()) = visits::show_link(own) else { return };
         let dispatch = self.dispatch.clone();
         spawn_local(async move {
             let copied = files::to_clipboard(&link).await.is_ok();

@@ -19,7 +19,7 @@ pub(crate) async fn load(name: &str) -> Result<(), JsValue> {
     // A browser remembers that a module has failed, so each further attempt needs its own address.
     let failures = FAILURES.load(Ordering::Relaxed);
     let attempt = if failures == 0 { String::new() } else { format!("?{failures}") };
-    script.set_attribute("src", &format!("./worker-{}/{name}{attempt}", worker::build()))?;
+    script.set_attribute("src", &(worker::file(name) + &attempt))?;
     let loaded = Promise::new(&mut |resolve, reject| {
         for (event, call) in [("onload", resolve), ("onerror", reject)] {
             let _ = Reflect::set(&script, &event.into(), &call);

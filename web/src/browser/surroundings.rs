@@ -11,11 +11,10 @@ use yew::Callback;
 use crate::app::action::{Action, Page, Window};
 use crate::app::keys;
 use crate::app::keys::{Focus, Keyboard};
-use crate::browser::chores;
+use crate::browser::{chores, handover, measure};
 use crate::shared::geometry::Form;
 use crate::shared::run::Surroundings;
 use crate::shared::run::embed::Embed;
-use crate::tools::saved::link::is_local;
 
 /// The media query for the stage's narrow form: a phone in either orientation, as in
 /// `web/style/windows.css`. It uses ems, so that a window with large text counts as small.
@@ -29,8 +28,6 @@ const LOW: &str = "(max-height: 50em)";
 const BROAD: &str = "(min-width: 1000px)";
 const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 const DARK: &str = "(prefers-color-scheme: dark)";
-/// The element of index.html that holds the published address: see `xtask/src/address.rs`.
-const HOME: &str = "meta[name=lockstep-home]";
 /// The attribute of the document's root while single-key shortcuts are switched off.
 pub(super) const KEYS_OFF: &str = "data-keys-off";
 
@@ -55,7 +52,7 @@ const fn form(narrow: bool) -> Form {
 pub fn look() -> Surroundings {
     Surroundings {
         form: form(matches(narrow())),
-        stage_px: None,
+        stage_px: handover::room_px().map(|room| room.map(measure::pixels)),
         picture_px: None,
         wants_whole: false,
         has_columns: false,
@@ -67,36 +64,6 @@ pub fn look() -> Surroundings {
         prints: false,
         projector: asks_for_projector(),
         embed: embed(),
-    }
-}
-
-/// Returns the page's address without its fragment.
-#[must_use]
-pub fn address() -> String {
-    let address = web_sys::window().and_then(|window| window.location().href().ok());
-    let address = address.unwrap_or_default();
-    address.split_once('#').map_or(address.clone(), |(before, _)| before.to_owned())
-}
-
-/// Returns the page's address without its fragment and its query string.
-#[must_use]
-pub fn plain_address() -> String {
-    let address = address();
-    address.split_once('?').map_or(address.clone(), |(before, _)| before.to_owned())
-}
-
-/// Returns a link that others can open. A local one is redirected to the published site, if
-/// index.html names it.
-#[must_use]
-pub fn for_others(link: String) -> String {
-    if !is_local(&link) {
-        return link;
-    }
-    let document = web_sys::window().and_then(|window| window.document());
-    let named = document.and_then(|page| page.query_selector(HOME).ok().flatten());
-    match (named.and_then(|named| named.get_attribute("content")), link.split_once('#')) {
-        (Some(published), Some((_, fragment))) => format!("{published}#{fragment}"),
-        _ => link,
     }
 }
 

@@ -10,7 +10,7 @@ use web_sys::History;
 use yew::Callback;
 
 use crate::app::action::{Action, Open};
-use crate::browser::surroundings;
+use crate::browser::{address, surroundings};
 use crate::tools::saved::trail::{Entry, Step};
 
 fn history() -> Option<History> {
@@ -28,8 +28,7 @@ pub fn visited() -> Option<Open> {
 fn visit(state: &JsValue) -> Open {
     // An embedded page does not own any history entry.
     let state = state.as_string().filter(|_| surroundings::embed().is_none());
-    let hash = web_sys::window().and_then(|window| window.location().hash().ok());
-    Open::Visit(state, hash.unwrap_or_default().trim_start_matches('#').to_owned())
+    Open::Visit(state, address::fragment())
 }
 
 /// Reports navigation: Back, Forward, and changes of the fragment.
@@ -48,8 +47,8 @@ pub(crate) fn tell(step: &Step) {
     let Some(history) = history() else { return };
     let state = step.held().text().map_or(JsValue::NULL, JsValue::from);
     let address = step.address.as_deref().map(|fragment| match fragment {
-        "" => surroundings::address(),
-        _ => format!("#{fragment}"),
+        "" => address::with_query(),
+        _ => format!("{}#{fragment}", address::with_query()),
     });
     let _ = match step.entry {
         Entry::IsGone => Ok(()),
@@ -68,12 +67,8 @@ pub(crate) fn go_to(fragment: &str) {
     let _ = web_sys::window().map(|window| window.location().assign(&format!("#{fragment}")));
 }
 
-/// Shows a link in the address bar, without adding a history entry or opening it. Returns the whole
-/// address.
-pub(crate) fn show_link(fragment: &str) -> Result<String, JsValue> {
-    let window = web_sys::window().ok_or(JsValue::NULL)?;
-    let history = window.history()?;
-    let address = format!("#{fragment}");
-    history.replace_state_with_url(&history.state()?, "", Some(&address))?;
-    window.location().href()
+/// Shows a link in the address bar, without adding a history entry or opening it.
+pub(crate) fn show_link(link: &str) -> Result<(), JsValue> {
+    let history = history().ok_or(JsValue::NULL)?;
+    history.replace_state_with_url(&history.state()?, "", Some(link))
 }

@@ -22,6 +22,7 @@ use crate::screens::comparison;
 use crate::screens::exercise_editor;
 use crate::screens::marking;
 use crate::screens::recording;
+use crate::shared::ui::site;
 use crate::shared::words::Language;
 use crate::shared::worker::futures::unpack;
 use crate::shared::worker::{Answer, Errand, SAME_LANGUAGE, recording::FILE_NAME, sent};
@@ -58,8 +59,7 @@ impl WebWorker {
     pub fn call(dispatch: Callback<Action>) -> Result<Self, JsValue> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
-        let worker =
-            Worker::new_with_options(&format!("./worker-{}/worker.js", build()), &options)?;
+        let worker = Worker::new_with_options(&file("worker.js"), &options)?;
         let errands = Errands::default();
         let (answered, lost) = (Rc::clone(&errands), Rc::clone(&errands));
         let failing = dispatch.clone();
@@ -242,10 +242,11 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
     }
 }
 
-/// Returns the hash of the web worker's files, which the build (`web/build/list-files.mjs`) writes
-/// into the page so that the page never loads the worker of another build.
-pub(crate) fn build() -> String {
+/// Returns the address of a file in the web worker's folder. The build (`web/build/list-files.mjs`)
+/// writes that folder's hash into the page, so the page never loads the worker of another build.
+pub(crate) fn file(name: &str) -> String {
     let document = web_sys::window().and_then(|window| window.document());
     let root = document.and_then(|document| document.document_element());
-    root.and_then(|root| root.get_attribute("data-worker")).unwrap_or_default()
+    let hash = root.and_then(|root| root.get_attribute("data-worker")).unwrap_or_default();
+    site::address_of(&format!("worker-{hash}/{name}"))
 }

@@ -13,8 +13,8 @@ const MACROS: [&str; 4] = ["tr", "say", "plural", "text"];
 /// The start of a comment that is meant for translators.
 const HINT: &str = "Translators:";
 /// The files whose texts show before the program has loaded.
-pub(super) const SHELL: [&str; 3] =
-    ["index.html", "web/runtime/start.js", "web/runtime/stopped.js"];
+pub(super) const SHELL: [&str; 4] =
+    ["index.html", "web/runtime/start.js", "web/runtime/stopped.js", "web/build/stories/words.mjs"];
 
 /// The module that has the names of branches, and those titles of stories that the viewer loads.
 const STORY_WORDS: &str = "web/src/shared/words/stories.rs";
@@ -59,7 +59,7 @@ pub(super) fn messages() -> Result<Vec<Message>> {
         let found = match path.rsplit('.').next() {
             Some("rs") => in_rust(&source),
             Some("json") => quoted_after(&source, "\"en\":", Some(STORY)),
-            Some("js") => quoted_after(&source, "translated(", None),
+            Some("js" | "mjs") => quoted_after(&source, "translated(", None),
             _ => Ok(in_html(&source)),
         };
         let placed = |it| Message { paths: vec![path.clone()], homes: vec![path.clone()], ..it };

@@ -3,11 +3,14 @@
 //! `#story=minority-leader&step=3` can be read out, typed from a handout, and fits a small QR code.
 //! A part of the tour is `#tour=6a`, and the demo is `#demo`. Unlike a full link, a short one holds
 //! no digest: it opens the story as this version tells it.
+//!
+//! On the published site, most stories also have a page of their own, such as
+//! `stories/minority-leader/#step=3`.
 
 use std::fmt;
 
-use super::{Story, TourPart};
-use crate::scenario::fragment::Fragment;
+use super::{Section, Story, TourPart};
+use crate::scenario::fragment::{Fragment, STORY_PAGES};
 use crate::scenario::{Cursor, Scenario};
 use crate::sim::time::Moment;
 
@@ -89,6 +92,15 @@ impl ShortLink {
             ("demo", None | Some("")) => Ok(Story::DEMO),
             _ => return None,
         })
+    }
+
+    /// Returns the address of the step on the story's own page, relative to the published site.
+    /// The story of a planted bug has no such page.
+    #[must_use]
+    pub fn page(self) -> Option<String> {
+        let step = if self.step > 0 { format!("#step={}", self.step + 1) } else { String::new() };
+        let has_page = !matches!(self.story.section(), Section::BrokenRules | Section::BrokenOf(_));
+        has_page.then(|| format!("{STORY_PAGES}{}/{step}", self.story.name()))
     }
 
     /// The story, with its cursor at the step.

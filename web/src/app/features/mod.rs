@@ -40,6 +40,7 @@ pub(crate) mod side_by_side;
 pub(crate) mod still;
 pub(crate) mod story;
 pub(crate) mod story_editor;
+pub(crate) mod story_page;
 pub(crate) mod timeline;
 pub(crate) mod tour;
 pub(crate) mod trail;

@@ -21,7 +21,7 @@ pub(crate) fn show_code(model: &mut Model) -> Vec<Effect> {
         (None, Err(notice)) => return say(model, notice),
     };
     (model.run.player.playing, model.notice) = (false, None);
-    model.dialog = Some(Dialog::Code(format!("{}#{fragment}", model.saved.address)));
+    model.dialog = Some(Dialog::Code(features::story_page::link(model, &fragment)));
     Vec::new()
 }
 
@@ -72,5 +72,5 @@ pub(crate) fn link_of_story(model: &Model, telling: &Telling) -> Option<String> 
                 Scenario { cursor: Some(first), digest: None, screen: None, ..scenario }.encode()
             }
         };
-    Some(format!("{}#{fragment}", model.saved.address))
+    Some(features::story_page::link(model, &fragment))
 }

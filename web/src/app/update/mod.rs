@@ -367,8 +367,10 @@ pub(crate) fn share(model: &mut Model) -> Vec<Effect> {
         Ok(scenario) => {
             let scenario = features::story_editor::from_its_beginning(model, scenario);
             model.saved.inside = Inside::of(&scenario);
-            let short = short_link(model).map(|short| short.to_string());
-            vec![Effect::ShareLink(short.unwrap_or_else(|| scenario.encode()))]
+            let short = short_link(model);
+            let fragment = || short.map_or_else(|| scenario.encode(), |it| it.to_string());
+            let path = short.and_then(|short| features::story_page::path(model, short));
+            vec![path.map_or_else(|| Effect::ShareLink(fragment()), Effect::SharePage)]
         }
         Err(notice) => say(model, notice),
     }

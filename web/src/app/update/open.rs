@@ -185,7 +185,7 @@ pub(super) fn of_short(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
         });
     }
     Some(match ShortLink::read_with(link, stories::scenario)? {
-        Ok(short) => tell(model, short),
+        Ok(short) => tell_as_left(model, short, link),
         Err(unknown) => {
             let mut effects = match &unknown {
                 Unknown::Step { story, .. } => tell(model, ShortLink::to(*story)),
@@ -235,6 +235,13 @@ fn search(model: &mut Model, text: &str) -> Vec<Effect> {
 pub(crate) fn tell(model: &mut Model, short: ShortLink) -> Vec<Effect> {
     model.story = Some(Telling::default());
     install(model, &short.scenario_with(stories::scenario), Origin::Gallery(short.story))
+}
+
+/// Tells a story as `link` says that the reader has left its static page.
+pub(super) fn tell_as_left(model: &mut Model, short: ShortLink, link: &str) -> Vec<Effect> {
+    let effects = tell(model, short);
+    features::story_page::resume(model, link);
+    effects
 }
 
 /// Handles a file that the web worker has read. Opens it unless something else was opened since or

@@ -10,7 +10,7 @@ use crate::app::features::trail;
 use crate::app::model::Model;
 use crate::app::parts::Part;
 use crate::app::screen;
-use crate::app::update::open::{decoded, of_short, open, show, tell};
+use crate::app::update::open::{decoded, of_short, open, show, tell_as_left};
 use crate::labs::play;
 use crate::screens::screen::Screen;
 use crate::screens::story::{Telling, begins_at_a_step, is_story};
@@ -146,7 +146,7 @@ fn is_only_played(run: &Scenario) -> bool {
 /// open then, and the page has made no entry in the browser's history.
 pub(crate) fn open_early(model: &mut Model, link: &str) -> Vec<Effect> {
     let effects = match ShortLink::read_with(link, stories::scenario) {
-        Some(Ok(short)) => tell(model, short),
+        Some(Ok(short)) => tell_as_left(model, short, link),
         _ => shared(model, link),
     };
     trail::visited(model, false);

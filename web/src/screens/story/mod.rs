@@ -75,6 +75,8 @@ pub struct Telling {
     pub detour: Detour,
     /// The step at which the reader left the story's branch.
     pub left_at: Option<usize>,
+    /// Whether the reader has stepped through the story's static page before the program came.
+    pub was_tapped: bool,
     /// The x coordinate at which a swipe on the sentence began, in pixels.
     pub pressed: Option<i32>,
 }

@@ -10,6 +10,7 @@ pub(crate) mod licenses;
 #[cfg(test)]
 pub(crate) mod offered;
 pub(crate) mod scale;
+pub(crate) mod site;
 pub(crate) mod slots;
 pub(crate) mod text_area;
 

@@ -8,6 +8,7 @@ use yew::prelude::*;
 use crate::shared::run::Run;
 use crate::shared::run::narration::Rule;
 use crate::shared::ui::Page;
+use crate::shared::ui::site;
 use crate::shared::words::{Language, tr, words};
 use crate::tools::inspect::Action;
 use crate::tools::search;
@@ -101,7 +102,7 @@ fn item(page: &Page<Action>, rule: Rule, node: Option<String>) -> Html {
         <li key={rule.text(language)} class={classes!(is_lit.then_some("lit"))}>
             { text }
             <a
-                href={format!("source/{file}.txt#:~:text=fn%20{function}(")}
+                href={site::address_of(&format!("source/{file}.txt#:~:text=fn%20{function}("))}
                 target="_blank"
                 rel="noopener"
                 title={format!("{file}: {function}")}

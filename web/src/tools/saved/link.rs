@@ -23,6 +23,15 @@ pub(crate) fn is_local(address: &str) -> bool {
         || authority.starts_with("[::]")
 }
 
+/// Returns the address of a story's page, from the first page's address and a `path` in the site.
+/// A host whose first page needs its file's name needs that for all pages.
+pub(crate) fn of_page(first: &str, path: &str) -> String {
+    let (site, file) = first.rsplit_once('/').unwrap_or((first, ""));
+    let (folder, step) = path.rsplit_once('/').unwrap_or((path, ""));
+    let file = if file.is_empty() { "" } else { "index.html" };
+    format!("{site}/{folder}/{file}{step}")
+}
+
 /// The number of interventions, branches and notes in a link.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Inside {
@@ -68,6 +77,14 @@ mod tests {
         let code = embed_code("https://a.example/x/?theme=\"&play#abc");
         assert!(code.starts_with("<iframe src=\"https://a.example/x/?embed#abc\" "), "{code}");
         assert_eq!(code.matches('"').count() % 2, 0);
+    }
+
+    #[test]
+    fn a_page_is_named_as_the_first_page_is() {
+        let page = |first| of_page(first, "id/stories/a/#step=2");
+        assert_eq!(page("https://a.example/x/"), "https://a.example/x/id/stories/a/#step=2");
+        let named = page("https://a.example/index.html");
+        assert_eq!(named, "https://a.example/id/stories/a/index.html#step=2");
     }
 
     #[test]

@@ -61,6 +61,8 @@ pub struct Saved {
     pub writing: Option<u64>,
     /// The page's public address, without a fragment.
     pub address: String,
+    /// Whether stories have pages of their own there. The development build makes none.
+    pub has_story_pages: bool,
     /// The contents of the last link that was made.
     pub inside: Inside,
     /// Whether to open the share dialog even if the link is short and was copied.

@@ -12,6 +12,12 @@ mod tests;
 
 use crate::shared::words::is_wide;
 
+/// Forgets the measured widths, when a static picture no longer decides them.
+pub(crate) fn forget_widths() {
+    #[cfg(target_arch = "wasm32")]
+    advances::forget();
+}
+
 /// The part of a text that stands at its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Anchor {

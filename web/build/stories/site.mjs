@@ -1,0 +1,70 @@
+// Reads what the static pages need to know of the built site, and of the stories' files.
+import { readFileSync, readdirSync } from "node:fs";
+import { basename, join } from "node:path";
+import { parseHTML } from "linkedom";
+
+/**
+ * @typedef {object} Listed A story that gets a page.
+ * @property {string} name
+ * @property {string} lab
+ * @property {number} steps the number of captions on its first branch
+ *
+ * @typedef {object} Site
+ * @property {string} folder
+ * @property {string | undefined} home its published address
+ * @property {[tag: string, name: string][]} languages English first
+ * @property {string} attributes those of the first page's root element, which the scripts read
+ * @property {string} icon the element
+ * @property {string[]} sheets the style sheets that a story needs, as elements whose addresses begin with `./`
+ * @property {string} program the elements that fetch the program, likewise
+ * @property {Listed[]} stories
+ */
+
+export const ENGLISH = "en";
+const LABS = "core/src/labs";
+
+/**
+ * Lists the stories. Those of planted bugs get no page: `ShortLink::page` in the core agrees, as a test shows. The example lab is
+ * not published.
+ * @returns {Listed[]}
+ */
+const listStories = () =>
+  readdirSync(LABS, { recursive: true, encoding: "utf8" })
+    .filter((path) => /^(?!example\/)\w+\/stories\/[\w-]+\.json$/.test(path) && !/[/-]bug-/.test(path))
+    .sort()
+    .map((path) => {
+      /** @type {{ lab: string, choices: object[] }} */
+      const { lab, choices } = JSON.parse(readFileSync(join(LABS, path), "utf8"));
+      return { name: basename(path, ".json"), lab, steps: choices.filter((choice) => "say" in choice).length };
+    });
+
+/**
+ * Reads a published site.
+ * @param {string} folder
+ * @returns {Site}
+ */
+export const readSite = (folder) => {
+  const source = readFileSync(join(folder, "index.html"), "utf8");
+  const { document } = parseHTML(source);
+  /** @type {(selector: string) => string[]} */
+  const elements = (selector) => [...document.querySelectorAll(selector)].map((it) => it.outerHTML);
+  const [first, last] = elements("link[rel=stylesheet]");
+  const labs = document.querySelector("[data-labs]")?.getAttribute("data-labs");
+  return {
+    folder,
+    home: document.querySelector("meta[name=lockstep-home]")?.getAttribute("content") ?? undefined,
+    languages: [[ENGLISH, "English"], ...JSON.parse(document.documentElement.getAttribute("data-texts") ?? "").languages],
+    attributes: /<html lang="en" ([^>]*)>/.exec(source)?.[1] ?? "",
+    icon: elements("link[rel=icon]").join(""),
+    sheets: [first, `<link rel="stylesheet" href="./labs-${labs}.css">`, last],
+    program: elements("link[rel$=preload]").join(""),
+    stories: listStories(),
+  };
+};
+
+/**
+ * Returns the path of a story's page in the site, or without a name that of their list.
+ * @param {string} language
+ * @param {string} [name]
+ */
+export const pathOf = (language, name) => `${language === ENGLISH ? "" : `${language}/`}stories/${name ? `${name}/` : ""}`;
