@@ -115,7 +115,7 @@ test("preview", () =>
     console.log(`${path}: ${picture.length} bytes`);
   }));
 
-// The same for the pages of a lab's stories: the lab's picture after its first move, which gives no story's answer away.
+// The same for the pages of a lab's stories: the lab's picture after its first move.
 for (const lab of new Set(STORIES.map((story) => story.lab))) {
   test(`preview of ${lab}`, () =>
     withPage({ ...PICTURES.playground.window, width: 1200, height: 630 }, async (page) => {

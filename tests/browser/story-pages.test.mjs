@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 import { browsers, until } from "./drivers.mjs";
-import { assertAccessible, commandLine, hold, settled, shoot, site, state, waitFor, withOwnPage } from "./harness.mjs";
+import { assertAccessible, commandLine, hold, remembered, settled, shoot, site, state, waitFor, withOwnPage } from "./harness.mjs";
 import { withHost } from "./host.mjs";
 import { STORIES } from "./legibility.mjs";
 import { sampleOf, variants } from "./sample.mjs";
@@ -60,14 +60,16 @@ for (const window of variants([PHONE, { ...DESK, width: 1920, height: 1080, font
       await page.goto(pageOf("first-election"));
       await assertAccessible(page);
       await shown(page, "a[href='#step=1&answer=2']").first().click();
-      await shown(page, ".next").focus();
+      // A tap beside all nodes must not be repeated on one of them.
+    await shown(page, ".picture").click({ position: { x: 4, y: 4 } });
+    await shown(page, ".next").focus();
       const [verdict, before] = [await shown(page, ".sentence").innerText(), await page.evaluate(layout, "#static")];
       assert.match(verdict, /^[✓✕]/);
       await shoot(page, `static-${window.width}`);
       release();
       await live(page);
       assertUnmoved(before, await page.evaluate(layout, "#app"));
-      assert.equal(await page.locator(".next:focus").count(), 1);
+      assert.deepEqual([await page.locator(".next:focus").count(), await page.locator(".node.selected").count()], [1, 0]);
 
       // From the next step on, the picture is laid out for the room that there is.
       const units = () => page.locator("svg.stage").getAttribute("viewBox");
@@ -107,7 +109,9 @@ test("the first page shows its picture before the program, which then moves noth
 test("a control that needs the program says so, and acts once that has come", () =>
   withOwnPage(DESK, async (page) => {
     const release = await hold(page, isProgram);
-    await page.goto(`${pageOf("first-election")}#step=3`);
+    await page.goto(`${pageOf("first-election")}index.html#step=3).`);
+    assert.equal(await shown(page, ".dot.now").getAttribute("aria-label"), "3");
+    assert.equal(await shown(page, "a.lab").getAttribute("href"), "../index.html");
     await shown(page, "#static [data-node=n2]").click();
     assert.match(await page.locator("#static-waits").innerText(), /Loading/);
     release();
@@ -221,8 +225,14 @@ test("a passer-by's browser keeps nothing; after a tap, all stories open without
     assert.equal(await page.evaluate(isRegistered), false);
     await page.locator(".sentence").click();
     await until(() => page.evaluate(isKept));
+    await page.locator(".dot").nth(2).click();
+    await remembered(page);
     await page.context().setOffline(true);
-    await page.goto(`${pageOf("paxos-chosen")}#step=2`);
+    await page.evaluate(() => location.reload());
+    await page.waitForURL(`${site.subPathUrl}#story=split-vote`);
+    await page.locator(".dots li:nth-child(3) .now").waitFor();
+    await settled(page);
+    await page.goto(`${pageOf("paxos-chosen")}#step=2`, { waitUntil: "commit" });
     await page.getByText(captionsOf("paxos-chosen")[1]).waitFor();
     await settled(page);
     await page.context().setOffline(false);

@@ -4,7 +4,7 @@
 // between such pages and the first page without loading anything, so no file can be named relative to the document.
 /* global lockstepTexts */
 (() => {
-  const STORY_PAGE = /^(?:([\w-]+)\/)?stories\/([\w-]+)\/(?:index\.html)?$/;
+  const STORY_PAGE = /^(?:([\w-]+)\/)?stories\/([\w-]+)(?:\/|\/index\.html)?$/;
   const ENGLISH = "en";
   const { root } = document.documentElement.dataset;
   const site = new URL(root ?? "./", location.href);
@@ -17,8 +17,7 @@
     return name ? { language, name } : undefined;
   };
 
-  /** Tells whether the fragment names something other than a step of the story whose page this is. */
-  const leadsAway = () => location.hash.length > 1 && !location.hash.startsWith("#step=");
+  const leadsAway = () => /^#(?!step=)[a-z\d]/i.test(location.hash);
 
   /** @type {typeof lockstepAddress} */
   const address = {

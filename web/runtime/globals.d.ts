@@ -22,7 +22,7 @@ declare var lockstepAddress: {
   isTapped: boolean;
   /** Returns the story and the language, if the address is that of a story's page. */
   storyPage(): { name: string; language: string } | undefined;
-  /** Tells whether the fragment is anything but empty or a step. */
+  /** Tells whether the fragment names something other than a step. */
   leadsAway(): boolean;
   /** Returns the address of a file, from its path in the site. */
   file(path: string): string;

@@ -12,7 +12,7 @@
   ].map((row) => row.split(/\s+/).map(Number));
   /** The fewest pixels per unit at which a picture is legible: see web/src/shared/geometry/room.rs. */
   const LEAST_SCALE = 0.82;
-  const USUAL_FONT_PX = 16;
+  const DEFAULT_FONT_PX = 16;
 
   /**
    * Estimates the advance of a character outside ASCII: a small sign, a letter, an arrow, or a Han character.
@@ -47,14 +47,15 @@
     const stage = shown("[data-room] svg.stage");
     if (!(stage instanceof SVGSVGElement)) return true;
     const [box, units] = [stage.getBoundingClientRect(), stage.viewBox.baseVal];
-    const textScale = parseFloat(getComputedStyle(document.documentElement).fontSize) / USUAL_FONT_PX;
+    const textScale = parseFloat(getComputedStyle(document.documentElement).fontSize) / DEFAULT_FONT_PX;
     return Math.min(box.width / units.width, box.height / units.height) >= LEAST_SCALE * textScale;
   };
 
   /** Holds on to the static picture that is on the screen, or lets go if there is none. */
   const hold = () => {
     const drawn = shown("[data-room]");
-    isHeld = Boolean(drawn);
+    // In a hidden frame, a story's page is not on the screen yet.
+    isHeld = Boolean(drawn ?? document.querySelector(":root:not([data-resumes]) #static"));
     room = drawn && isLegible() ? drawn.dataset.room?.split(" ").map(Number) : undefined;
   };
 

@@ -100,13 +100,16 @@ const page = async (request, detour) => {
 };
 
 /**
- * Redirects from a story's page to the same step on the first page.
+ * Returns a page that leads from a story's page to the same step on the first page. A redirect would lose the history's state,
+ * which holds the reader's moves.
  * @param {URL} url
  * @param {string[]} match the match of `STORY_PAGE`
  */
-const toFirstPage = ({ search, hash }, [, language, story]) => {
+const toFirstPage = ({ search }, [, language, story]) => {
   const query = [search.slice(1), language && `lang=${language}`].filter(Boolean).join("&");
-  return Response.redirect(`${HERE}${query && `?${query}`}#${story ? `story=${story}${hash.replace("#", "&")}` : "find"}`);
+  const address = JSON.stringify(`${HERE}${query && `?${query}`}#${story ? `story=${story}` : "find"}`);
+  const script = `history.replaceState(history.state, "", ${address} + location.hash.replace("#", "&")); location.reload();`;
+  return new Response(`<!doctype html><script>${script}</script>`, { headers: { "Content-Type": "text/html" } });
 };
 
 const file = async (request) => (await caches.match(request.url, { ignoreSearch: true })) ?? fetch(request);

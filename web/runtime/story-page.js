@@ -19,6 +19,9 @@
     location.replace(`${lockstepAddress.first().split("?")[0]}${location.search}${language}#${lockstepAddress.fragment()}`);
     return;
   }
+  // A chat may have added punctuation to the step.
+  const [step = location.hash] = /^#step=\d+(&answer=\d+)?/.exec(location.hash.toLowerCase()) ?? [];
+  if (step !== location.hash) history.replaceState(history.state, "", step);
   // After a reload, the browser's history holds the run, which may have left the story.
   root.toggleAttribute("data-resumes", typeof history.state === "string");
 
@@ -33,7 +36,7 @@
    * @returns {(within: string) => HTMLElement | undefined}
    */
   const likeOf = (control) => {
-    const node = control.getAttribute("data-node") ?? control.querySelector("[data-node]")?.getAttribute("data-node");
+    const node = control.getAttribute("data-node") ?? control.querySelector(":scope > [data-node]")?.getAttribute("data-node");
     const role = ["next", "back", "dot"].find((name) => control.classList.contains(name));
     const name = (/** @type {Element} */ it) => it.getAttribute("aria-label") ?? it.textContent;
     if (node) return (within) => allShown(`${within} [data-node="${node}"]`)[0];
@@ -88,7 +91,7 @@
     const href = link?.getAttribute("href");
     if (!href?.startsWith("#")) return href && location.assign(href);
     const focused = document.activeElement?.closest("#static a");
-    [lockstepAddress.isTapped, wanted, byId("static-waits").hidden] = [true, undefined, true];
+    [lockstepAddress.isTapped, isBehind, wanted, byId("static-waits").hidden] = [true, true, undefined, true];
     rest();
     location.replace(href);
     showState();
@@ -100,14 +103,14 @@
   const clicked = (event) => {
     const target = /** @type {Element} */ (event.target);
     const link = target.closest("#static a");
-    const control = target.closest("#static :is(button, .as-card, [data-node])") ?? target.closest("#static .picture");
+    const control = target.closest("#static :is(button, .as-card, [data-node])");
     if (link?.getAttribute("href")?.startsWith("#") && !(event.ctrlKey || event.metaKey || event.shiftKey)) {
       event.preventDefault();
       follow(link);
     } else if (control?.id === "static-reload") {
       location.reload();
-    } else if (control && !link && "starts" in root.dataset) {
-      [wanted, byId("static-waits").hidden] = [likeOf(control), false];
+    } else if ((control ?? target.closest("#static .picture")) && !link && "starts" in root.dataset) {
+      [wanted, byId("static-waits").hidden] = [control ? likeOf(control) : undefined, false];
     }
   };
 
@@ -146,8 +149,8 @@
     addEventListener("keydown", pressed, options);
     addEventListener("popstate", withhold, options);
     addEventListener("pointerdown", (event) => (pressedAt = event.clientX), options);
-    addEventListener("pointerup", lifted, options);
-    addEventListener("pointercancel", lifted, options);
+    // A context menu swallows the pointer's release.
+    for (const name of /** @type {const} */ (["pointerup", "pointercancel", "contextmenu"])) addEventListener(name, lifted, options);
     // An address that was typed may lead to something that only the first page shows.
     addEventListener("hashchange", () => (lockstepAddress.leadsAway() ? location.reload() : showState()), options);
   };
@@ -161,6 +164,15 @@
     [byId("static-waits").hidden, byId("static-reload").hidden, byId("app").inert] = [true, false, true];
   };
 
+  /** Adds the file's name to the links to other pages, on a host that needs it for this one. */
+  const nameFiles = () => {
+    for (const link of document.querySelectorAll("#static a[href^='../']")) {
+      link.setAttribute("href", link.getAttribute("href")?.replace(/\/($|[?#])/, "/index.html$1") ?? "");
+    }
+  };
+
+  addEventListener("DOMContentLoaded", showState);
+  if (location.pathname.endsWith("/index.html")) addEventListener("DOMContentLoaded", nameFiles);
   addEventListener("lockstep-failed", giveUp);
   if ("resumes" in root.dataset) {
     addEventListener("DOMContentLoaded", () => (byId("app").inert = false));

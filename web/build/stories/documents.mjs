@@ -1,5 +1,5 @@
 // Writes the HTML around the static pages: a story's document, the list of stories, and the sitemap.
-import { ENGLISH, pathOf } from "./site.mjs";
+import { ENGLISH, pathOf, rootOf, toFirstPage } from "./site.mjs";
 import { escaped, words } from "./words.mjs";
 
 /**
@@ -16,12 +16,6 @@ import { escaped, words } from "./words.mjs";
  * @property {string | undefined} preview
  * @property {string} [name] the story's, unless the page is their list
  */
-
-/**
- * Returns the way from a page back to the site's folder.
- * @param {string} path
- */
-export const rootOf = (path) => path.replace(/[^/]+/g, "..");
 
 /**
  * Returns the elements that describe a page. Those that need a whole address are left out until the site has a home.
@@ -110,7 +104,7 @@ ${site.sheets[0].replace('href="./', `href="${root}`)}
 <link rel="stylesheet" href="${root}${shared.sheet}">
 </head>
 <body class="story-index">
-<nav aria-label="${languages}"><a href="${root}">Lockstep</a>${others.map(([tag, name]) => `<a lang="${tag}" href="${root}${pathOf(tag)}">${escaped(name)}</a>`).join("")}</nav>
+<nav aria-label="${languages}"><a href="${toFirstPage(language)}">Lockstep</a>${others.map(([tag, name]) => `<a lang="${tag}" href="${root}${pathOf(tag)}">${escaped(name)}</a>`).join("")}</nav>
 <main>
 <h1>${allStories}</h1>
 <p>${aboutStories}</p>

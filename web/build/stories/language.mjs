@@ -2,11 +2,11 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
-import { listDocument, rootOf, storyDocument } from "./documents.mjs";
+import { listDocument, storyDocument } from "./documents.mjs";
 import { FIRST_FORMS, drawFirstPicture } from "./first-page.mjs";
 import { storyMarkup } from "./markup.mjs";
 import { open, start, subject } from "./program.mjs";
-import { ENGLISH, pathOf } from "./site.mjs";
+import { pathOf, toFirstPage } from "./site.mjs";
 import { FORMS, MAX_STATES, readStory } from "./states.mjs";
 import { escaped } from "./words.mjs";
 
@@ -23,12 +23,8 @@ const write = (path, html) => {
 /**
  * Returns the link from one story's page to another story. One without a page opens on the first page.
  * @param {string} name
- * @param {string} root
  */
-const linkTo = (name, root) => {
-  if (site.stories.some((story) => story.name === name)) return `../${name}/`;
-  return `${root}${language === ENGLISH ? "" : `?lang=${language}`}#story=${name}`;
-};
+const linkTo = (name) => (site.stories.some((story) => story.name === name) ? `../${name}/` : `${toFirstPage(language, name)}#story=${name}`);
 
 /**
  * Writes a story's page, and returns its entry in the list.
@@ -37,11 +33,10 @@ const linkTo = (name, root) => {
 const writeStory = async ({ name, lab, steps }) => {
   const { title, states, follower } = await readStory(name, steps);
   if (states.length > MAX_STATES) throw new Error(`${name} has ${states.length} steps and verdicts, and a page can have ${MAX_STATES}`);
-  const [path, root] = [pathOf(language, name), rootOf(pathOf(language, name))];
   // Only the first step is described, because a later one would give an answer away.
   const about = { name, title: escaped(title), description: escaped(states[0].saying), preview: shared.previews[lab] };
-  const markup = storyMarkup(states, { first: root, list: "../", next: follower && linkTo(follower, root) });
-  write(path, storyDocument(site, shared, language, about, markup));
+  const markup = storyMarkup(states, { first: toFirstPage(language, name), list: "../", next: follower && linkTo(follower) });
+  write(pathOf(language, name), storyDocument(site, shared, language, about, markup));
   return { name, lab, follower, title: about.title };
 };
 

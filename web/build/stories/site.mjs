@@ -68,3 +68,16 @@ export const readSite = (folder) => {
  * @param {string} [name]
  */
 export const pathOf = (language, name) => `${language === ENGLISH ? "" : `${language}/`}stories/${name ? `${name}/` : ""}`;
+
+/**
+ * Returns the way from a page back to the site's folder.
+ * @param {string} path
+ */
+export const rootOf = (path) => path.replace(/[^/]+/g, "..");
+
+/**
+ * Returns the link from a page to the first page, which keeps the language of a translation.
+ * @param {string} language
+ * @param {string} [name] the story's, unless the page is their list
+ */
+export const toFirstPage = (language, name) => rootOf(pathOf(language, name)) + (language === ENGLISH ? "" : `?lang=${language}`);
