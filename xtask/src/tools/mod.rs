@@ -167,7 +167,7 @@ mod tests {
         assert!(lock.contains("integrity"), "digests pin the content");
         for line in lock.lines().map(str::trim) {
             // A funding URL is not an address from which the package is fetched.
-            let donations = line.starts_with("\"url\": ");
+            let donations = line.starts_with("\"url\": ") || line.ends_with("?sponsor=1\",");
             assert!(donations || !line.contains("://"), "an address got in: {line}");
             assert!(!line.starts_with("\"resolved\""), "an address got in: {line}");
         }
