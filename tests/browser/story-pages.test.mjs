@@ -39,11 +39,14 @@ test("without scripts, a story can be read to its end, and shows no dead button"
     assert.doesNotMatch(await page.content(), /You have seen/);
   }));
 
-// Runs in the page. Lists the texts, shapes and controls that are on the screen, each with its box.
+// Runs in the page. Lists the texts, shapes and controls that are on the screen, each with its colour and its box.
 function layout(within) {
   const parts = document.querySelectorAll(`${within} :is(.stage :is(text, rect, circle):not(pattern *), .saying h2, .on > *, .dot, .share, .thin)`);
   const boxes = [...parts].filter((part) => part.getClientRects().length > 0).map((part) => [part, part.getBoundingClientRect()]);
-  return boxes.map(([part, { left, top, right, bottom }]) => ({ name: part.matches(".thin") ? "timeline" : part.textContent, box: [left, top, right, bottom] }));
+  return boxes.map(([part, { left, top, right, bottom }]) => {
+    const name = part.matches(".thin") ? "timeline" : `${part.textContent} ${getComputedStyle(part).fill}`;
+    return { name, box: [left, top, right, bottom] };
+  });
 }
 
 function assertUnmoved(before, after) {
@@ -86,6 +89,7 @@ test("the build has drawn what the program draws in a browser", () =>
       const release = await hold(page, isProgram);
       await page.goto(`${pageOf(name, "zh/")}#step=2`);
       const before = await page.evaluate(layout, "#static");
+      assert.match(await page.locator("#static-lacks").textContent(), /^\p{Script=Han}/u);
       release();
       await live(page);
       assertUnmoved(before, await page.evaluate(layout, "#app"));

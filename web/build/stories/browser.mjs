@@ -80,10 +80,11 @@ export const runScript = (address) => runInThisContext(readFile(address).toStrin
  * Adds an element to the document's head, and reports that its file has loaded.
  * @param {Element & { src?: string, onload?: () => void }} element
  */
-const load = (element) => {
-  if (element.src) runScript(element.src);
-  queueMicrotask(() => element.onload?.());
-};
+const load = (element) =>
+  queueMicrotask(() => {
+    if (element.src) runScript(element.src);
+    element.onload?.();
+  });
 
 /**
  * Sets the global variables up, as if a browser had parsed the site's first page.

@@ -14,7 +14,7 @@ import { ANSWERS, FORMS, PICTURE } from "./states.mjs";
  */
 
 /** The attributes of SVG that say nothing. */
-const DEFAULTS = /^ (c?[xy]="0"|font-weight="400"|text-anchor="start")$/;
+const DEFAULTS = /^ (c?[xy]="0"|font-weight="400")$/;
 const REFERENCES = ["id", "aria-labelledby", "aria-controls", "aria-live"];
 
 /**
@@ -49,9 +49,13 @@ export const freeze = (picture) => {
   for (const unused of picture.querySelectorAll("svg :is(title, pattern)")) unused.remove();
   for (const card of picture.querySelectorAll("button")) replaced(card, "div").classList.add("as-card");
   for (const item of picture.querySelectorAll("svg :is([role], [tabindex], [aria-label])")) {
-    const names = item.getAttributeNames().filter((name) => /^(role|tabindex|aria-(?!hidden))/.test(name));
-    for (const name of names) item.removeAttribute(name);
+    // The styles draw a switch by its state.
+    const isSwitch = item.matches("[aria-pressed], [aria-disabled]") && !item.matches("[data-node], [data-message]");
+    const unused = isSwitch ? /^tabindex/ : /^(role|tabindex|aria-(?!hidden))/;
+    for (const name of item.getAttributeNames().filter((name) => unused.test(name))) item.removeAttribute(name);
   }
+  // stage.css makes this the default.
+  for (const text of picture.querySelectorAll(".stage text[text-anchor=middle]")) text.removeAttribute("text-anchor");
 };
 
 /**
