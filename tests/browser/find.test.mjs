@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import { assertAccessible, choose, hasPages, open, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true };
@@ -161,7 +161,7 @@ test("a short link opens its step, is shared as it is, and says what does not ex
     await page.locator(".dot.now[aria-label='3']").waitFor();
     await page.locator(".share").click();
     await page.locator(".notice").waitFor();
-    assert.equal(await copied(page), `${site.url}#story=minority-leader&step=3`);
+    assert.equal(await copied(page), site.url + ((await hasPages(page)) ? "stories/minority-leader/#step=3" : "#story=minority-leader&step=3"));
     await page.evaluate(() => (location.hash = "story=lock-ring&step=40"));
     await page.getByRole("alert").getByText("no step “40”").waitFor();
     await tells(page, "lock-ring");

@@ -101,6 +101,9 @@ export async function commandLine(...parameters) {
   return stdout.trim();
 }
 
+// Tells whether stories have pages of their own. Only the published page has them.
+export const hasPages = (page) => page.evaluate(() => Boolean(document.documentElement.dataset.build));
+
 // What the page says of itself: see web/src/browser/api.rs.
 export const state = (page) => page.evaluate(() => globalThis.lockstep.state());
 

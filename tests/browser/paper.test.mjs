@@ -3,12 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import jsQR from "jsqr";
-import { assertAccessible, choose, open, publishAt, seek, settled, shoot, show, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import { assertAccessible, choose, hasPages, open, publishAt, seek, settled, shoot, show, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 
 const HOME = "https://a.example/course/";
-
-// Only the published page has pages of stories.
-const hasPages = (page) => page.evaluate(() => Boolean(document.documentElement.dataset.build));
 
 // What a reader of QR codes makes of one, by its path.
 async function scanned(page, path) {
