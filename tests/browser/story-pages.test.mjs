@@ -64,8 +64,8 @@ for (const window of variants([PHONE, { ...DESK, width: 1920, height: 1080, font
       await assertAccessible(page);
       await shown(page, "a[href='#step=1&answer=2']").first().click();
       // A tap beside all nodes must not be repeated on one of them.
-    await shown(page, ".picture").click({ position: { x: 4, y: 4 } });
-    await shown(page, ".next").focus();
+      await shown(page, ".picture").click({ position: { x: 4, y: 4 } });
+      await shown(page, ".next").focus();
       const [verdict, before] = [await shown(page, ".sentence").innerText(), await page.evaluate(layout, "#static")];
       assert.match(verdict, /^[✓✕]/);
       await shoot(page, `static-${window.width}`);
