@@ -44,28 +44,24 @@ for (const [kind, fragment] of [
     }));
 }
 
-test("a tap before the lazy UI has loaded is carried out when it is there", () =>
+test("before the lazy UI has loaded, a tap answers a question; another is carried out when the UI is there", () =>
   withOwnPage(visitor, async (page) => {
     const release = await hold(page, LAZY_UI);
+    await page.goto(`${site.url}#story=first-election`);
+    await page.locator(".server").last().click();
+    await page.locator(".sentence", { hasText: "n5 timed out first" }).waitFor();
+    assert.equal(await page.getByText("Loading").count(), 0);
     await page.goto(`${site.url}#story=first-election&step=3`);
+    await page.locator(".dots li:nth-child(3) .now").waitFor();
     await page.locator(".server.leader").click();
     await page.getByText("Loading").waitFor();
     release();
     await page.locator(".node-menu").getByRole("button", { name: "Crash" }).waitFor();
   }));
 
-test("a question is answered by a tap before the lazy UI has loaded", () =>
-  withOwnPage(visitor, async (page) => {
-    await hold(page, LAZY_UI);
-    await page.goto(`${site.url}#story=first-election`);
-    await page.locator(".server").last().click();
-    await page.locator(".sentence", { hasText: "n5 timed out first" }).waitFor();
-    assert.equal(await page.getByText("Loading").count(), 0);
-  }));
-
 test("a shared run plays in the laboratory before the lazy UI has loaded, and goes on after", async () => {
   // A link would hold an open side panel, which needs the lazy UI.
-  const link = await withOwnPage({ folded: true }, async (page) => {
+  const link = await withPage({ folded: true }, async (page) => {
     await open(page);
     await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "locks", "seed": 3, "config": { "bugs": ["vote_twice"] } }'));
     await waitFor(page, () => globalThis.lockstep.state().origin === "file");

@@ -13,19 +13,18 @@ import { variants } from "./sample.mjs";
 
 const isProgram = (url) => url.pathname.endsWith(".wasm");
 
-const places = { "the root of a host": site.url, "a folder of a host": site.subPathUrl };
-for (const [where, url] of Object.entries(places)) {
-  test(`from ${where}, the program starts without a complaint`, () =>
-    withOwnPage({}, async (page) => {
+for (const [where, url, theme] of [["the root of a host", site.url, "light"], ["a folder of a host", site.subPathUrl, "dark"]]) {
+  test(`from ${where}, the program starts without a complaint, fetches each file once, and is accessible in the ${theme} theme`, () =>
+    withOwnPage({ theme }, async (page) => {
+      const fetched = [];
+      page.on("request", (request) => fetched.push(new URL(request.url()).pathname));
       await open(page, { url });
       await titled(page, "Raft · Laboratory · Lockstep");
-    }));
-}
-
-for (const theme of ["light", "dark"]) {
-  test(`the started page is accessible in the ${theme} theme`, () =>
-    withOwnPage({ theme }, async (page) => {
-      await open(page);
+      const links = page.locator("link[rel=modulepreload], link[rel=preload]");
+      const preloads = await links.evaluateAll((all) => all.map((link) => new URL(link.href).pathname));
+      assert.equal(preloads.length, 3, "the loader, the program, and what loads its parts");
+      assert.deepEqual(preloads.filter((path) => !fetched.includes(path)), []);
+      assert.deepEqual(fetched.filter((path, index) => fetched.indexOf(path) !== index), []);
       await shoot(page, `started-${theme}`);
       await assertAccessible(page);
     }));
@@ -169,19 +168,6 @@ for (const lab of variants(["Raft"], ["Locks", "Cache"])) {
       assert.equal(await page.getAttribute("html", "data-theme"), "dark");
     }));
 }
-
-test("each file is fetched once, ahead by its preload", () =>
-  withOwnPage({}, async (page) => {
-    const fetched = [];
-    page.on("request", (request) => fetched.push(new URL(request.url()).pathname));
-    await open(page);
-    const links = page.locator("link[rel=modulepreload], link[rel=preload]");
-    const urls = await links.evaluateAll((all) => all.map((link) => link.href));
-    const preloads = urls.map((url) => new URL(url).pathname);
-    assert.equal(preloads.length, 3, "the loader, the program, and what loads its parts");
-    assert.deepEqual(preloads.filter((path) => !fetched.includes(path)), []);
-    assert.deepEqual(fetched.filter((path, index) => fetched.indexOf(path) !== index), []);
-  }));
 
 test("a file's name changes with its content, so that no cache mixes two versions", async () => {
   const html = await (await fetch(site.url)).text();

@@ -17,11 +17,12 @@ const pageOf = (name, language = "") => `${site.subPathUrl}${language}stories/${
 const isProgram = (url) => url.pathname.endsWith(".wasm");
 const shown = (page, selector) => page.locator(selector).filter({ visible: true });
 const live = (page) => page.locator("#static").waitFor({ state: "detached" });
+const isRegistered = async () => Boolean(await navigator.serviceWorker.getRegistration());
 const captionsOf = (name) => JSON.parse(STORIES.find((story) => story.name === name).text).choices.flatMap(({ say }) => (say ? [say.en ?? say] : []));
 
 test("without scripts, a story can be read to its end, and shows no dead button", () =>
   withOwnPage({ ...PHONE, javaScriptEnabled: false, theme: "dark" }, async (page) => {
-    for (const { name } of sampleOf(PAGES, 80)) {
+    for (const { name } of sampleOf(PAGES, PAGES.length)) {
       await page.goto(pageOf(name));
       assert.match(await shown(page, "#static-lacks").innerText(), /not running.*JavaScript/);
       let read = "";
@@ -56,7 +57,7 @@ function assertUnmoved(before, after) {
 }
 
 // Noto Sans is narrower than the font whose widths the build takes.
-for (const window of variants([PHONE, { ...DESK, width: 1920, height: 1080, font: "noto" }], [DESK, { ...PHONE, width: 360, height: 740, font: "noto" }])) {
+for (const window of variants([{ ...DESK, width: 1920, height: 1080, font: "noto" }], [PHONE, DESK, { ...PHONE, width: 360, height: 740, font: "noto" }])) {
   test(`at ${window.width} × ${window.height}, the program takes over the guess and the focus, and moves nothing`, () =>
     withOwnPage(window, async (page) => {
       const release = await hold(page, isProgram);
@@ -85,7 +86,7 @@ for (const window of variants([PHONE, { ...DESK, width: 1920, height: 1080, font
 
 test("the build has drawn what the program draws in a browser", () =>
   withOwnPage(PHONE, async (page) => {
-    for (const { name } of sampleOf(PAGES.filter(({ name }) => name !== "system-demo"), 50)) {
+    for (const { name } of sampleOf(PAGES.filter(({ name }) => name !== "system-demo"), 80)) {
       const release = await hold(page, isProgram);
       await page.goto(`${pageOf(name, "zh/")}#step=2`);
       const before = await page.evaluate(layout, "#static");
@@ -99,8 +100,9 @@ test("the build has drawn what the program draws in a browser", () =>
     }
   }));
 
-test("the first page shows its picture before the program, which then moves nothing", () =>
-  withOwnPage({ ...PHONE, language: "id", reducedMotion: "reduce" }, async (page) => {
+test("the first page shows its picture before the program, which moves nothing, and keeps nothing if asked to save data", () =>
+  withOwnPage({ ...PHONE, language: "id", reducedMotion: "reduce", serviceWorkers: "allow" }, async (page) => {
+    await page.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));
     const release = await hold(page, isProgram);
     await page.goto(site.subPathUrl, { waitUntil: "commit" });
     await shown(page, "[data-language=id] .stage").waitFor();
@@ -108,6 +110,8 @@ test("the first page shows its picture before the program, which then moves noth
     release();
     await waitFor(page, () => globalThis.lockstep);
     assertUnmoved(before, await page.evaluate(layout, "#app .picture"));
+    await settled(page);
+    assert.equal(await page.evaluate(isRegistered), false);
   }));
 
 test("a control that needs the program says so, and acts once that has come", () =>
@@ -219,7 +223,6 @@ test("embedded, a story's page opens as its old address does", () =>
   }));
 
 const isKept = async () => (await navigator.serviceWorker.getRegistration())?.active?.state === "activated";
-const isRegistered = async () => Boolean(await navigator.serviceWorker.getRegistration());
 
 test("a passer-by's browser keeps nothing; after a tap, all stories open without a network", () =>
   withOwnPage({ ...PHONE, serviceWorkers: "allow" }, async (page) => {
@@ -240,15 +243,6 @@ test("a passer-by's browser keeps nothing; after a tap, all stories open without
     await page.getByText(captionsOf("paxos-chosen")[1]).waitFor();
     await settled(page);
     await page.context().setOffline(false);
-  }));
-
-test("a browser that asks to save data keeps nothing, even of the first page", () =>
-  withOwnPage({ ...PHONE, serviceWorkers: "allow" }, async (page) => {
-    await page.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));
-    await page.goto(site.url);
-    await waitFor(page, () => globalThis.lockstep);
-    await settled(page);
-    assert.equal(await page.evaluate(isRegistered), false);
   }));
 
 test("the list leads to every page, in each language", async () => {

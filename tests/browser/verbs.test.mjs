@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLab, open, pressEntry, showTab, site, withPage } from "./harness.mjs";
+import { assertAccessible, chooseLab, open, pressEntry, showTab, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 for (const window of variants([{ width: 390, height: 844, hasTouch: true }], [{ width: 1280, height: 720 }])) {
@@ -21,8 +21,8 @@ for (const window of variants([{ width: 390, height: 844, hasTouch: true }], [{ 
       await page.keyboard.press("i");
       await showTab(page, "Rules");
       assert.match(await page.locator(".rules .fired").innerText(), /^n1 A proposer begins a ballot/);
-      const link = await page.locator(".rules li.lit a").first().getAttribute("href");
-      const code = await page.request.get(site.url + link);
+      const link = await page.locator(".rules li.lit a").first().evaluate((anchor) => anchor.href);
+      const code = await page.request.get(link);
       assert.match(await code.text(), /fn begin_ballot\(/);
     }));
 }
