@@ -49,8 +49,8 @@ impl<'a> Situation<'a> {
         state.rounds.get(self.focus)
     }
 
-    /// Formats the time left on the view timer of a running replica that is changing its view, or
-    /// that waits for a request which the primary has not proposed.
+    /// Formats the time left on the view timer of a running replica, during a view change or while
+    /// the replica waits for the primary to propose a request.
     pub(super) fn view_timer(self, session: &Session, card: &ReplicaCard) -> Option<String> {
         let node = &self.view.declared_nodes()[card.node.index()];
         let is_proposed = |tag| card.own.rounds.iter().any(|it| it.told.as_ref() == Some(tag));

@@ -250,8 +250,8 @@ fn within_breakpoints(
     goal
 }
 
-/// Plays towards `goal` step by step, and tells whether the lab has stopped it on the way. Playback
-/// that is faster than real time does not stop.
+/// Plays towards `goal` step by step, and tells whether the lab has stopped it on the way. At
+/// speeds above real time, playback does not stop.
 fn stops_before(run: &mut Run, goal: Goal) -> bool {
     let lab = labs::page(run.scene.lab);
     let is_watched = lab.stop().is_some() && run.player.speed.can_be_heard();

@@ -192,8 +192,8 @@ impl Answering<'_> {
         Some(self.requeued(self.owed_by(node)?, false))
     }
 
-    /// Follows an unacknowledged message back into its line. A consumer that `is_silent` leaves
-    /// that to the timeout.
+    /// Follows an unacknowledged message back into its line. If the consumer `is_silent`, the
+    /// message returns only after the timeout.
     pub(super) fn requeued(&self, item: &MessageItem, is_silent: bool) -> Answer {
         let (language, message, broker) = (self.language, self.short(&item.name), item.owner);
         let earlier = self.before.message(&item.name).map_or(item.deliveries, |it| it.deliveries);
