@@ -49,7 +49,8 @@ test("the stand-in serves the store, fails only once its leader dies, and keeps 
   const folder = of2023();
   const files = () => readdirSync(folder.file("src"), { recursive: true }).map((it) => [it, it.includes(".") && folder.read(`src/${it}`)]);
   const before = files();
-  const said = folder.lockstep("go . --no-shrink --jobs 1", { status: 1 });
+  assert.match(folder.lockstep("go . --no-shrink --jobs 1", { status: 1 }), /heard from nobody[^]*Part A fails/);
+  const said = folder.lockstep("challenge raft-store raft.wasm --test-version 2 --no-shrink --jobs 1", { status: 1 });
   assert.match(said, /got no reply for 10 s, with no faults and only n1 down/);
   assert.deepEqual(files(), before);
   const events = restarted(folder, 0);
@@ -74,9 +75,12 @@ test("with the log's method the loss is found at the restart, in the later layou
   assert.match(restarted(folder, 1), /starting c\d[^]*n1 restarted without it at 950 ms/);
 });
 
-test("go vet accepts the kit and the stand-in", () => {
+test("go vet accepts the kit, the stand-in and the small Raft", () => {
   const folder = new Folder("tests/go/stand-in");
   cpSync(join(ROOT, "core/src/bin/lockstep/go/kit"), folder.path, { recursive: true });
+  cpSync(join(ROOT, "tests/go/raft/raft"), folder.file("small"), { recursive: true });
+  folder.edit("small/raft.go", "6.824", "6.5840");
+  folder.edit("go.mod", "1.15", "1.21");
   const env = { ...process.env, GOOS: "wasip1", GOARCH: "wasm", CGO_ENABLED: "0" };
   execFileSync("go", ["vet", "-trimpath", "./..."], { cwd: folder.path, env });
 });

@@ -58,6 +58,12 @@ test("a failure's file and its link replay alike, and the link asks for its prog
   assert.equal(folder.lockstep("link decoded.json").trim(), failure.link);
 });
 
+test("a program that ends at its first request is told that the workloads are not Maelstrom's", () => {
+  const folder = new Folder("tests/go/probe");
+  folder.edit("main.go", "go try(body.Value)", 'log.Fatal("No handler for request")');
+  assert.match(folder.lockstep("go . --challenge echo --no-shrink", { status: 1 }), /No handler for request\. Lockstep does not offer Maelstrom's workloads/);
+});
+
 test("a cut file, a missing Go and an old Go are refused with their cause", () => {
   probe.write("cut.wasm", readFileSync(probe.file("blank.wasm")).subarray(0, 100_000));
   assert.match(probe.lockstep("challenge blank cut.wasm", { status: 2 }), /cut.wasm: The file is not valid at byte \d+/);

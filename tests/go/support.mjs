@@ -13,6 +13,10 @@ export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const { LOCKSTEP_CLI = join(ROOT, "target/debug/lockstep"), LOCKSTEP_GO_FOLDER } = process.env;
 if (LOCKSTEP_GO_FOLDER) process.env.PATH = LOCKSTEP_GO_FOLDER + delimiter + process.env.PATH;
 
+/** @type {string[]} */
+const made = [];
+process.on("exit", () => made.forEach((path) => rmSync(path, { recursive: true })));
+
 /** A copy of a folder of the repository. */
 export class Folder {
   // Users' folders have spaces in their names.
@@ -24,7 +28,7 @@ export class Folder {
    */
   constructor(source, place = "") {
     cpSync(join(ROOT, source), this.file(place), { recursive: true });
-    process.on("exit", () => rmSync(this.path, { recursive: true }));
+    made.push(this.path);
   }
 
   /** @param {string} name */

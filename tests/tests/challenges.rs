@@ -9,10 +9,16 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use lockstep_core::lab::declared::Program;
-use lockstep_core::labs::code::search::{DEFAULT_RUNS, Failure, attempt};
-use lockstep_core::labs::code::{Challenge, Check, MANIFEST};
+use lockstep_core::labs::code::part::Selection;
+use lockstep_core::labs::code::search::{DEFAULT_RUNS, Failure, attempt, attempt_part};
+use lockstep_core::labs::code::{Challenge, Check, Finding, MANIFEST, Part};
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::process::NodeId;
 use lockstep_tests::sample::is_long_sample;
+use lockstep_words::English;
 use serde::Deserialize;
+
+const N1: NodeId = NodeId(0);
 
 /// A wrong program: a file, or a right solution with edits.
 #[derive(Deserialize)]
@@ -26,6 +32,8 @@ struct Wrong {
     check: String,
     /// A part of the text of the failure's moments.
     moment: Option<String>,
+    /// An older version of the test, which must still pass it with that seed.
+    passes_version: Option<u8>,
 }
 
 fn folder(challenge: Challenge) -> PathBuf {
@@ -56,7 +64,9 @@ fn passes_right_and_fails_wrong(challenge: Challenge) {
     }
 
     let mut tried_checks = BTreeSet::new();
-    for Wrong { name, file, edits, seed, check, moment } in wrong_programs(challenge) {
+    for Wrong { name, file, edits, seed, check, moment, passes_version } in
+        wrong_programs(challenge)
+    {
         let source = edits.iter().fold(read(challenge, &file), |source, (old, new)| {
             assert_eq!(source.matches(old).count(), 1, "{name}: {old}");
             source.replace(old, new)
@@ -68,6 +78,10 @@ fn passes_right_and_fails_wrong(challenge: Challenge) {
         let failure = attempt(challenge, &Program::new(&source), seed).failure;
         let failure = failure.expect(&name);
         assert_eq!(failure.violation.check.name(), check, "{name}");
+        if let Some(sandbox) = passes_version {
+            let old = attempt(challenge, &Program { sandbox, ..Program::new(&source) }, seed);
+            assert_eq!(old.failure.map(|it| it.sentence()), None, "{name}");
+        }
         if let Some(part) = moment {
             let (moments, names) = (failure.moments(), failure.trial.config.names());
             let lines = Vec::from_iter(moments.iter().flat_map(|moment| moment.lines(names)));
@@ -107,13 +121,51 @@ challenges! {
     raft_store: RaftStore,
 }
 
-/// Returns the failure in `raft-store` of a stand-in for a Go program, which prints one line.
-fn go_failure(line: &str) -> Failure {
+/// Returns a stand-in for a Go program, which prints one line at each event.
+fn printer(line: &str) -> Program {
     let text = include_str!("../../core/sandbox/tests/printer.wat");
     let file = wat::parse_str(text.replace("LINE", &line.escape_default().to_string())).unwrap();
     let contents = lockstep_sandbox::go::meter::read(&file).unwrap();
     lockstep_sandbox::native::go::load(&contents).unwrap();
-    attempt(Challenge::RaftStore, &Program::go(&contents.hash), 0).failure.unwrap()
+    Program::go(&contents.hash)
+}
+
+fn go_failure(line: &str) -> Failure {
+    attempt(Challenge::RaftStore, &printer(line), 0).failure.unwrap()
+}
+
+#[test]
+fn a_part_passes_only_with_a_whole_round_of_its_runs() {
+    let (all, only_c) = (Selection::All, Selection::Only(Part::C));
+    let said = |parts: Selection, first, passed, failure| {
+        parts.verdicts(first, passed, failure).wording(English)
+    };
+    let (two, refuses) = (Part::A.runs() + Part::B.runs(), Finding::Refuses { node: N1, term: 1 });
+    assert_eq!(said(all, 0, two - 1, None), "Part A passes.");
+    assert_eq!(said(all, 0, two + 1, Some((Part::C, &refuses))), "Parts A and B pass; C fails.");
+    let not_begun = Finding::NotBegun { part: Part::C, node: N1 };
+    assert_eq!(said(only_c, 0, 0, Some((Part::C, &not_begun))), "Part C is not begun.");
+    assert_eq!(said(all, 1, Part::A.runs() - 1, None), "No part was tested to its end.");
+    assert_eq!(said(all, 5, all.round_runs(), None), "Parts A, B, C and D pass.");
+    let untested = only_c.verdicts(0, 99, None).untested(English);
+    assert!(untested.contains("part B (the log) and part D (snapshots)"), "{untested}");
+
+    let seeds = Vec::from_iter((0..3 * Part::C.runs()).map(|run| only_c.seed(two + 1, run)));
+    assert!(seeds.is_sorted_by(|a, b| a < b) && seeds[0] == two + 1, "{seeds:?}");
+    assert!(seeds.iter().all(|seed| Part::of_seed(*seed).0 == Part::C), "{seeds:?}");
+}
+
+#[test]
+fn a_run_of_a_part_is_a_link_and_a_file_and_needs_a_program_of_its_version() {
+    let program = printer(r#"{"show":{"role":"follower","term":0}}"#);
+    let failure = attempt_part(&program, 0).failure.unwrap();
+    assert!(failure.sentence().starts_with("For 13 s, no leader lasted 3 s"), "{failure:?}");
+    let (config, choices) = (Part::D.config(program), Part::D.sample_choices());
+    let mut scenario = Scenario { config, choices, ..Scenario::default() };
+    assert_eq!(Scenario::decode(&scenario.encode()).as_ref(), Ok(&scenario));
+    assert_eq!(Scenario::from_json(&scenario.to_json()).as_ref(), Ok(&scenario));
+    scenario.config.declared_mut().unwrap().program.as_mut().unwrap().sandbox = 2;
+    assert!(Scenario::from_json(&scenario.to_json()).is_err());
 }
 
 #[test]

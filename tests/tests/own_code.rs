@@ -106,7 +106,7 @@ fn hidden_state_survives_seeks_and_branches() {
 #[test]
 fn the_sandbox_takes_the_steps_and_the_fuel_of_its_version() {
     let busy = "let n = 0; setInterval(() => { for (let i = 0; i < 1e4; i++) n++; }, 1);";
-    let pinned = [1, 2].map(|version| {
+    let pinned = [1, 2, 3].map(|version| {
         let [hidden, busy] = [(3, HIDDEN, 100), (1, busy, 10_000)].map(|(servers, source, ms)| {
             let config = in_version(version, config(Challenge::Blank, servers, source));
             let mut session = Session::open(&config, 1, Vec::new());
@@ -115,7 +115,7 @@ fn the_sandbox_takes_the_steps_and_the_fuel_of_its_version() {
         });
         (hidden.digest(), busy.steps())
     });
-    assert_eq!(pinned, [(6_084_596_075_181_132_841, 130); 2]);
+    assert_eq!(pinned, [(6_084_596_075_181_132_841, 130); 3]);
 }
 
 #[test]

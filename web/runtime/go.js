@@ -7,7 +7,7 @@ if (!("LockstepMetered" in globalThis)) await import("./engine.js");
 const Metered = Reflect.get(globalThis, "LockstepMetered");
 
 /** @typedef {{ hash: string, module: WebAssembly.Module }} Program */
-/** @typedef {(call: number, a: number, b: number, c: number, d: number) => number} Answer A negative result ends the program. */
+/** @typedef {(call: number, ...values: number[]) => number} Answer Takes `Call::ARGUMENTS`. A negative result ends the program. */
 
 /** @type {Program | undefined} */
 let loaded;
@@ -63,8 +63,8 @@ class LockstepGo extends Metered {
   constructor(module, calls) {
     const names = calls.split(" ");
     /** @type {(call: number) => (...values: unknown[]) => number} */
-    const answering = (call) => (a, b, c, d) => {
-      const result = this.#answer(call, narrow(a), narrow(b), narrow(c), narrow(d));
+    const answering = (call) => (a, b, c, d, e, _f, _g, _h, i) => {
+      const result = this.#answer(call, narrow(a), narrow(b), narrow(c), narrow(d), narrow(e), narrow(i));
       if (result < 0) throw new WebAssembly.RuntimeError("The program ends.");
       return result;
     };

@@ -21,9 +21,15 @@ const SCRIPTS: [Scripts; VERSION as usize] = [
         prelude: include_str!("prelude-1.js"),
         describe: r"(e) => `${/node\.js:(\d+)/.exec(e?.stack)?.[1] ?? 0} ${e}`.slice(0, 500)",
     },
-    Scripts {
-        prelude: include_str!("prelude.js"),
-        describe: r"(e) => {
+    SECOND,
+    SECOND,
+];
+
+/// The scripts of version 2. Version 3 differs only in its test, and for Go. Each byte of a script
+/// costs fuel, so even its indentation must stay.
+const SECOND: Scripts = Scripts {
+    prelude: include_str!("prelude.js"),
+    describe: r"(e) => {
             const lines = [...`${e?.stack}`.matchAll(/node\.js:(\d+)/g)].map((it) => it[1]);
             let text = 'an object';
             try {
@@ -32,8 +38,7 @@ const SCRIPTS: [Scripts; VERSION as usize] = [
             } catch {}
             return `${lines.join() || 0} ${text}`.slice(0, 500);
         }",
-    },
-];
+};
 
 /// The built-in objects beyond the basic ones: `eval`, `RegExp`, `JSON`, `Map` and `Set`, `Promise`
 /// and `BigInt`. There is no `Date`, `Proxy`, `WeakRef` or typed array.

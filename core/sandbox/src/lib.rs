@@ -31,7 +31,7 @@ pub use instance::{Counters, Export, Instance, REJECTION_IMPORT, install};
 pub use stop::{Cause, Stop};
 
 /// The newest version of the sandbox, which links and scenario files record.
-pub const VERSION: u8 = 2;
+pub const VERSION: u8 = 3;
 
 /// The npm package that holds the engine, with its version.
 pub const PACKAGE: &str = "quickjs-wasi@3.7.1";

@@ -41,7 +41,7 @@ pub struct CodeJudgement {
     pub other_challenge: Option<String>,
     /// The work under faults in all runs, if they have passed.
     pub answers: Option<Answers>,
-    /// Whether the code passes version 1 of the test and fails the newest, with the same seeds.
+    /// Whether the code passes an old version of the test and fails a newer one, with the same seeds.
     pub passes_only_old_test: bool,
     /// A hash of the code without its white space; `None` for the unchanged starter.
     pub(super) fingerprint: Option<u64>,
@@ -93,12 +93,12 @@ impl CodeTest {
         Self { challenge, first_seed, runs, version: Program::NEWEST_SANDBOX }
     }
 
-    /// Returns the other version of the test, if its result can show that code which has `passed`
-    /// or failed this one passes only the old one.
+    /// Returns another version of the test, if its result can show that code which has `passed`
+    /// or failed this one passes only an old one.
     #[must_use]
     pub fn counterpart(&self, passed: bool) -> Option<Self> {
-        let version = if self.version == 1 { Program::NEWEST_SANDBOX } else { 1 };
-        (passed == (self.version == 1)).then_some(Self { version, ..*self })
+        let version = if passed { Program::NEWEST_SANDBOX } else { 1 };
+        (version != self.version).then_some(Self { version, ..*self })
     }
 
     /// Makes the runs with these numbers, until one fails. Returns their work under faults.

@@ -198,7 +198,9 @@ pub fn doubt(language: impl Translator, doubt: Doubt) -> String {
         Doubt::Order => {
             say!(language, "No time shows which hand-in is the last, and their results differ.")
         }
-        Doubt::OnlyOldTest => say!(language, "The code passes only the old test, version 1."),
+        Doubt::OnlyOldTest => {
+            say!(language, "The code passes only the old test, in version 1 or 2.")
+        }
         Doubt::GuessedDate => say!(
             language,
             "The hand-ins' results differ, and their order rests on a date that is not fully \

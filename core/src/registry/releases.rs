@@ -335,8 +335,10 @@ pub(crate) static RELEASES: [Release; 6] = [
             "groups",
             "load.until",
             "manual_consumers",
+            "part",
             "put_window",
             "show",
+            "start_commands",
         ],
     },
 ];

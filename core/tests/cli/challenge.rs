@@ -153,7 +153,7 @@ fn marking_names_the_version_of_the_test_and_flags_code_that_passes_only_the_old
     assert!(old.contains(",passed,yes,") && old.contains("only the old test"), "{old}");
     assert!(new.contains(",failed,yes,") && new.contains("only the old test"), "{new}");
     assert!(old.ends_with(",0") && new.ends_with(",2,,"), "{old}\n{new}");
-    assert!(marked("3").1.contains("--test-version: must be a number from 1 to 2"));
+    assert!(marked("4").1.contains("--test-version: must be a number from 1 to 3"));
 }
 
 #[test]

@@ -34,7 +34,10 @@ extern "C" {
     fn new(module: &JsValue, calls: &str) -> LockstepGo;
 
     #[wasm_bindgen(method, js_name = step)]
-    fn run(this: &LockstepGo, answer: &mut dyn FnMut(usize, i32, i32, i32, i32) -> i32) -> bool;
+    fn run(
+        this: &LockstepGo,
+        answer: &mut dyn FnMut(usize, i32, i32, i32, i32, i32, i32) -> i32,
+    ) -> bool;
 }
 
 /// Fetches the script for the page, and installs the host.
@@ -100,9 +103,9 @@ impl Memory for LockstepGo {
 impl Machine for LockstepGo {
     fn step(&mut self, wasi: &mut Wasi) -> bool {
         let mut memory = self.clone();
-        self.run(&mut |index, a, b, c, d| {
+        self.run(&mut |index, a, b, c, d, e, f| {
             let call = Call::KNOWN.get(index).map_or(Call::Unknown, |(_, call)| *call);
-            wasi.answer(call, [a, b, c, d], &mut memory).unwrap_or(-1)
+            wasi.answer_fully(call, [a, b, c, d, e, f], &mut memory).unwrap_or(-1)
         })
     }
 

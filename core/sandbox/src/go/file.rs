@@ -28,6 +28,8 @@ pub struct About {
     pub challenge: String,
     /// The name and the text of each file of its source code.
     pub sources: Vec<(String, String)>,
+    /// Whether it is a course's Raft whose adapter can be tested part by part.
+    pub has_parts: bool,
 }
 
 impl About {

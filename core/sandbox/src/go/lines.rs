@@ -1,8 +1,11 @@
 //! Translates between a program's lines of JSON, which `docs/go.md` describes, and the events and
 //! effects of `prelude.js`.
 //!
-//! There is one more effect, `A index command`, for an applied entry. The line in `H` and `S`
-//! follows a file's name and a colon.
+//! There are two more effects: `A index command` for an applied entry, and `N list` for a statement
+//! of the course's adapter. The line in `H` and `S` follows a file's name and a colon.
+//!
+//! From version 3 on, the event `start` ends with one more item: the part of the course's lab that
+//! is tested, or null.
 
 use std::fmt::{self, Write};
 use std::rc::Rc;
@@ -87,6 +90,8 @@ pub(super) struct Lines {
     own: usize,
     /// The start of a line that the program has not ended yet.
     unfinished: Vec<u8>,
+    /// Whether the program has started in version 3 or later.
+    pub(super) is_recent: bool,
     /// Each field with its JSON.
     fields: Rc<Vec<(String, String)>>,
 }
@@ -98,14 +103,17 @@ impl Lines {
         let [time_us, seed, ref rest @ ..] = parts[..] else { return None };
         let (time_us, seed) = (time_us.parse().ok()?, seed.parse().ok()?);
         let (from, body, starting) = match *rest {
-            [r#""start""#, own, servers, others, disk] => {
+            [r#""start""#, own, servers, others, disk, ref part @ ..] => {
+                self.is_recent = !part.is_empty();
                 let names: [Vec<String>; 2] = [from_str(servers).ok()?, from_str(others).ok()?];
                 self.names = names.concat().into();
                 self.own = self.names.iter().position(|name| name == own.trim_matches('"'))?;
                 let disk: Vec<Vec<String>> = from_str(disk).ok()?;
                 let disk = Vec::from_iter(disk.iter().map(|pair| pair.join(":"))).join(",");
                 let fields = format!(r#""node_id":{own},"node_ids":{servers},"disk":{{{disk}}}"#);
-                let body = format!(r#"{{"type":"init","msg_id":1,{fields}}}"#);
+                let part = part.first().filter(|part| **part != "null");
+                let part = part.map(|part| format!(r#","part":{part}"#)).unwrap_or_default();
+                let body = format!(r#"{{"type":"init","msg_id":1,{fields}{part}}}"#);
                 (INITIALIZER, body, Some(self.own as u64))
             }
             [r#""message""#, from, body] => (from.trim_matches('"'), body.to_owned(), None),
@@ -165,6 +173,9 @@ impl Lines {
             let index = entry.get("index").and_then(|index| index.parse::<i64>().ok());
             let index = index.ok_or("`apply` has no whole number `index`")?;
             let _ = writeln!(effects, "A\t{index}\t{}", entry.get("command").unwrap_or("null"));
+        }
+        if let Some(statement) = self.is_recent.then(|| take("adapter")).flatten() {
+            let _ = writeln!(effects, "N\t{statement}");
         }
         if let Some(shown) = take("show") {
             let kept = members.get("keep").map_or(Ok(0), str::parse::<u32>);

@@ -104,8 +104,9 @@ impl Code for Process {
         if input.len() < MAX_UNREAD_BYTES {
             input.extend(event.input.bytes());
         }
+        let (now_ns, has_folder) = (clock.now_ns, lines.is_recent);
         let mut wasi =
-            Wasi { now_ns: clock.now_ns, random_state: event.seed, input, ..Wasi::default() };
+            Wasi { now_ns, random_state: event.seed, input, has_folder, ..Wasi::default() };
         let memory = memory.run(|machine| {
             let has_returned = machine.step(&mut wasi);
             let counters = machine.counters();

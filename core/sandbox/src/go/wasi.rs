@@ -1,5 +1,6 @@
 //! The calls of WASI (preview 1) that a program gets: its standard streams, a clock and random
-//! bytes. Every other call fails, so the program reaches no file and no network.
+//! bytes. Every other call fails, so the program reaches no file and no network. From version 3 on
+//! it has a folder that stays empty: a file that it creates there is the console.
 //!
 //! All hosts share this code, and every address and length in it is untrusted.
 
@@ -7,16 +8,23 @@ use super::{Bytes, FUEL};
 use crate::Cause;
 use crate::limits::OUTPUT_BYTES;
 
-/// The descriptors. [`IDLE`] becomes readable when all goroutines wait.
+/// The descriptors. [`IDLE`] becomes readable when all goroutines wait. Go looks for a folder under
+/// the same number, and only opens files through it.
 const INPUT: u32 = 0;
 const OUTPUT: u32 = 1;
 const CONSOLE: u32 = 2;
 const IDLE: u32 = 3;
+const FILE: u32 = 4;
+
+/// WASI's flag that creates a file, and its type of a regular file.
+const CREATE: u32 = 1;
+const REGULAR_FILE: u8 = 4;
 
 /// WASI's error numbers.
 const SUCCESS: i32 = 0;
 const AGAIN: i32 = 6;
 const BAD_DESCRIPTOR: i32 = 8;
+const NO_SUCH_FILE: i32 = 44;
 const NOT_IMPLEMENTED: i32 = 52;
 
 /// WASI's kinds of subscriptions, and the sizes of a subscription and of an event.
@@ -52,11 +60,19 @@ pub enum Call {
     Ignored,
     /// Any other call. It fails.
     Unknown,
+    FolderName,
+    Open,
+    FileStatus,
+    /// A call that changes the folder or closes a file. With a folder it succeeds, and does nothing.
+    Tidy,
 }
 
 impl Call {
+    /// The indexes of the arguments that any call needs. Only [`Self::Open`] needs the last two.
+    pub const ARGUMENTS: [usize; 6] = [0, 1, 2, 3, 4, 8];
+
     /// The calls that are answered, by their names.
-    pub const KNOWN: [(&str, Self); 14] = [
+    pub const KNOWN: [(&str, Self); 20] = [
         ("args_sizes_get", Self::ArgumentSizes),
         ("args_get", Self::Arguments),
         ("environ_sizes_get", Self::EnvironmentSizes),
@@ -71,6 +87,12 @@ impl Call {
         ("sched_yield", Self::Ignored),
         ("fd_fdstat_set_flags", Self::Ignored),
         ("fd_sync", Self::Ignored),
+        ("fd_prestat_dir_name", Self::FolderName),
+        ("path_open", Self::Open),
+        ("path_filestat_get", Self::FileStatus),
+        ("path_create_directory", Self::Tidy),
+        ("path_unlink_file", Self::Tidy),
+        ("fd_close", Self::Tidy),
     ];
 
     /// Returns the call that an import names.
@@ -94,6 +116,7 @@ pub struct Wasi {
     /// The time of the program's next timer, as of the last moment at which all goroutines waited.
     pub(super) wake_ns: Option<u64>,
     pub(super) is_idle: bool,
+    pub(super) has_folder: bool,
     pub(super) fuel: u64,
     pub(super) exit_code: Option<u32>,
     /// The limit that a call has reached.
@@ -118,14 +141,42 @@ fn buffer(memory: &(impl Bytes + ?Sized), list: u32) -> Option<(u32, usize)> {
 impl Wasi {
     /// Answers a call, given its first four arguments; a missing one, or one of 64 bits, is 0.
     /// Returns its result, or `None` if the host must trap.
+    ///
+    /// A host that lets programs create files calls [`Self::answer_fully`] instead.
     pub fn answer(
         &mut self,
         call: Call,
-        arguments: [i32; 4],
+        [a, b, c, d]: [i32; 4],
+        memory: &mut (impl Bytes + ?Sized),
+    ) -> Option<i32> {
+        self.answer_fully(call, [a, b, c, d, 0, 0], memory)
+    }
+
+    /// Answers a call like [`Self::answer`], given its [`Call::ARGUMENTS`].
+    pub fn answer_fully(
+        &mut self,
+        call: Call,
+        arguments: [i32; 6],
         memory: &mut (impl Bytes + ?Sized),
     ) -> Option<i32> {
         self.charge(0)?;
-        match (call, arguments.map(i32::cast_unsigned)) {
+        let [a, b, c, d, flags, opened] = arguments.map(i32::cast_unsigned);
+        match (call, [a, b, c, d]) {
+            (Call::Folder, [IDLE, address, ..]) if self.has_folder => {
+                // A directory, whose name has one byte.
+                put(memory, address, &[0, 0, 0, 0, 1, 0, 0, 0])
+            }
+            (Call::FolderName, [IDLE, name, ..]) if self.has_folder => put(memory, name, b"/"),
+            (Call::Open, _) if self.has_folder && flags & CREATE != 0 => {
+                put(memory, opened, &FILE.to_le_bytes())
+            }
+            (Call::Open | Call::FileStatus, _) if self.has_folder => Some(NO_SUCH_FILE),
+            (Call::Tidy, _) if self.has_folder => Some(SUCCESS),
+            (Call::Status, [FILE, address, ..]) if self.has_folder => {
+                let mut status = [0; 24];
+                status[0] = REGULAR_FILE;
+                put(memory, address, &status)
+            }
             (Call::ArgumentSizes, [count, size, ..]) => {
                 put_count(memory, count, 1).and(put_count(memory, size, b"node\0".len()))
             }
@@ -158,7 +209,9 @@ impl Wasi {
                 let is_idle = std::mem::take(&mut self.is_idle);
                 if is_idle { put_count(memory, count, 1) } else { Some(AGAIN) }
             }
-            (Call::Write, [descriptor @ (OUTPUT | CONSOLE), list, _, count]) => {
+            (Call::Write, [descriptor @ (OUTPUT | CONSOLE | FILE), list, _, count])
+                if descriptor != FILE || self.has_folder =>
+            {
                 let length = self.write(descriptor, list, memory)?;
                 put_count(memory, count, length)
             }
@@ -171,7 +224,7 @@ impl Wasi {
             }
             (Call::Status | Call::Folder | Call::Read | Call::Write, _) => Some(BAD_DESCRIPTOR),
             (Call::Ignored, _) => Some(SUCCESS),
-            (Call::Poll | Call::Unknown, _) => Some(NOT_IMPLEMENTED),
+            _ => Some(NOT_IMPLEMENTED),
         }
     }
 

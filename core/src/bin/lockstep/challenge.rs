@@ -10,11 +10,13 @@ use std::thread;
 use clap::Args;
 use lockstep_core::encoding;
 use lockstep_core::lab::declared::Program;
+use lockstep_core::labs::code::part::{FIRST_VERSION, Selection, Verdicts};
 use lockstep_core::labs::code::search::{self, Answers, DEFAULT_RUNS};
-use lockstep_core::labs::code::{Challenge, go};
+use lockstep_core::labs::code::{Challenge, Part, go};
 use lockstep_core::marking::{CodeTest, challenge_named};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::json::LONGEST_FILE;
+use lockstep_words::English;
 use serde_json::{Value, json};
 
 use crate::failure::Failure;
@@ -48,7 +50,10 @@ pub(crate) struct Arguments {
 // The options of a test, which `lockstep go` has too.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// The number of runs (default: 300, and 30 for Go).
+    /// Test only this part of a course's Raft: A, B, C or D.
+    #[arg(long, value_name = "LETTER", value_parser = part)]
+    part: Option<Part>,
+    /// The number of runs (default: 300; 30 for Go; one round of a Raft's parts).
     #[arg(long, value_name = "N", value_parser = run_count)]
     seeds: Option<u64>,
     /// The first seed.
@@ -105,35 +110,40 @@ pub(crate) fn test(
     binary: Option<&Binary>,
     options: &Options,
 ) -> Result<ExitCode, Failure> {
-    let runs = options.seeds.unwrap_or(binary.map_or(DEFAULT_RUNS, |_| go::DEFAULT_RUNS));
+    let has_parts = binary.is_some_and(|it| it.has_parts)
+        && program.sandbox >= FIRST_VERSION
+        && challenge == Challenge::RaftStore;
+    if options.part.is_some() && !has_parts {
+        let message = "--part: only a course's Raft has parts, if this `lockstep go` has built it";
+        return Err(Failure::Input(message.to_owned()));
+    }
+    let parts = has_parts.then(|| options.part.map_or(Selection::All, Selection::Only));
+    let usual_runs = binary.map_or(DEFAULT_RUNS, |_| go::DEFAULT_RUNS);
+    let runs = options.seeds.unwrap_or(parts.map_or(usual_runs, Selection::round_runs));
     let test = CodeTest { challenge, first_seed: options.from, runs, version: program.sandbox };
     let jobs = options.jobs.map_or_else(cores, |jobs| jobs.get().into());
-    let (answers, failure) = run_all(&test, program, jobs, "testing");
-    let report = |failure: search::Failure| {
-        let link = Scenario::of_trial(&failure.trial).encode();
-        Report { file: binary.and_then(|it| it.save_with(&link)), link, failure }
-    };
-    let report = failure.map(|failure| {
-        if options.no_shrink {
-            return report(failure);
+    let (answers, passed, failure) = run_each(runs, jobs, |run| match parts {
+        Some(parts) => {
+            let seed = parts.seed(test.first_seed, run);
+            let part = Part::of_seed(seed).0.name();
+            terminal::progress(format_args!("testing part {part}: run {} of {runs}", run + 1));
+            let failure = search::attempt_part(program, seed).failure;
+            failure.map_or(Ok(Answers::default()), |failure| Err(Box::new(failure)))
         }
-        // Shrinking a Go program's run can take minutes, so the user need not wait for it.
-        if let Some(file) = binary.and_then(|_| report(failure.clone()).file) {
-            terminal::note(format_args!(
-                "seed {} fails; {file} has its whole run, until that is shrunk",
-                failure.seed
-            ));
-        }
-        terminal::progress(format_args!("seed {} fails; shrinking its run", failure.seed));
-        report(failure.shrunk())
+        None => run_one(&test, program, run, "testing"),
     });
+    let failed = failure.as_ref().and_then(|it| Some((Part::of(&it.trial.config)?, &it.finding)));
+    let verdicts = parts.map(|parts| parts.verdicts(test.first_seed, passed, failed));
+    let report = failure.map(|failure| Report::of(failure, binary, options.no_shrink));
     let result = report.as_ref().map_or(Ok(answers), Err);
+    let untested = verdicts
+        .map_or_else(|| challenge.untested(English, binary.is_some()), |it| it.untested(English));
     if options.json {
-        say(&result_json(&test, result))?;
+        say(&result_json(&test, result, verdicts, &untested))?;
     } else {
         let explained = result.err().filter(|_| options.moments);
         let moments = explained.map(|it| moments_text(&it.failure)).unwrap_or_default();
-        print(&(result_text(&test, result.err()) + &moments))?;
+        print(&(result_text(&test, result.err(), verdicts, &untested) + &moments))?;
     }
     Ok(if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
@@ -144,6 +154,30 @@ struct Report {
     link: String,
     /// The file that holds the run and its Go program.
     file: Option<String>,
+}
+
+impl Report {
+    /// Shrinks a failure, unless it is to stay `whole`, and saves it beside a `binary`.
+    fn of(failure: search::Failure, binary: Option<&Binary>, whole: bool) -> Self {
+        let link = Scenario::of_trial(&failure.trial).encode();
+        let (file, seed) = (binary.and_then(|it| it.save_with(&link)), failure.seed);
+        if whole {
+            return Self { failure, link, file };
+        }
+        // Shrinking a Go program's run can take minutes, so the user need not wait for it.
+        if let Some(file) = file {
+            terminal::note(format_args!(
+                "seed {seed} fails; {file} has its whole run, until that is shrunk"
+            ));
+        }
+        terminal::progress(format_args!("seed {seed} fails; shrinking its run"));
+        Self::of(failure.shrunk(), binary, true)
+    }
+}
+
+/// Parses the value of `--part`.
+fn part(text: &str) -> Result<Part, Failure> {
+    Part::named(text).ok_or_else(|| Failure::Input("--part: must be A, B, C or D".to_owned()))
 }
 
 /// Parses the value of `--test-version`.
@@ -185,6 +219,9 @@ fn read_program(file: &str) -> Result<Program, Failure> {
     Ok(program)
 }
 
+/// The work under faults of a run that passes, or its failure.
+type Ran = Result<Answers, Box<search::Failure>>;
+
 /// Makes the test's runs on up to `jobs` threads, and returns their work under faults and the
 /// first in seed order that fails. A terminal shows the progress after `label`.
 pub(super) fn run_all(
@@ -193,23 +230,39 @@ pub(super) fn run_all(
     jobs: usize,
     label: &str,
 ) -> (Answers, Option<search::Failure>) {
+    let (answers, _, failure) = run_each(test.runs, jobs, |run| run_one(test, program, run, label));
+    (answers, failure)
+}
+
+fn run_one(test: &CodeTest, program: &Program, run: u64, label: &str) -> Ran {
+    terminal::progress(format_args!("{label}: run {} of {}", run + 1, test.runs));
+    test.run(program, run..run + 1)
+}
+
+/// Calls `make` with the numbers up to `runs`, on up to `jobs` threads. Returns the runs' work
+/// under faults, the number of those before the first that fails, and its failure.
+fn run_each(
+    runs: u64,
+    jobs: usize,
+    make: impl Fn(u64) -> Ran + Sync,
+) -> (Answers, u64, Option<search::Failure>) {
     // Runs start in order and are never abandoned, so all before the lowest failing one are made.
-    let (next, end) = (AtomicU64::new(0), AtomicU64::new(test.runs));
+    let (next, end) = (AtomicU64::new(0), AtomicU64::new(runs));
     let answers = Mutex::new(Answers::default());
     let work = || {
-        let runs = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-        for run in runs.take_while(|run| *run < end.load(Ordering::Relaxed)) {
-            terminal::progress(format_args!("{label}: run {} of {}", run + 1, test.runs));
-            match test.run(program, run..run + 1) {
+        let numbers = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+        for run in numbers.take_while(|run| *run < end.load(Ordering::Relaxed)) {
+            match make(run) {
                 Ok(own) => *answers.lock().expect("no thread panics") += own,
                 Err(_) => _ = end.fetch_min(run, Ordering::Relaxed),
             }
         }
     };
-    thread::scope(|scope| (0..test.runs).take(jobs).for_each(|_| _ = scope.spawn(work)));
+    thread::scope(|scope| (0..runs).take(jobs).for_each(|_| _ = scope.spawn(work)));
     // A failure cannot leave its thread, so its run is made again.
-    let failure = test.first_failure(program, end.into_inner()..test.runs);
-    (answers.into_inner().expect("no thread panics"), failure)
+    let passed = end.into_inner();
+    let failure = (passed < runs).then(|| make(passed)).and_then(Result::err);
+    (answers.into_inner().expect("no thread panics"), passed, failure.map(|it| *it))
 }
 
 /// Describes the runs of a test, such as `300 runs of echo from seed 0`.
@@ -219,17 +272,23 @@ pub(super) fn description(test: &CodeTest) -> String {
     format!("{runs} run{plural} of {} from seed {first_seed}", challenge.name())
 }
 
-fn result_text(test: &CodeTest, report: Option<&Report>) -> String {
+fn result_text(
+    test: &CodeTest,
+    report: Option<&Report>,
+    verdicts: Option<Verdicts>,
+    untested: &str,
+) -> String {
+    let parts = verdicts.map(|it| it.wording(English) + "\n").unwrap_or_default();
     let Some(Report { failure, link, file }) = report else {
         return format!(
             "passed: no check failed in {}, with random faults.\n\
-             This is no proof: another seed may find a bug.\n",
+             {parts}This is no proof: another seed may find a bug.\n{untested}\n",
             description(test)
         );
     };
     let saved = file.as_ref().map(|file| format!("To see the run, drop {file} on the page.\n"));
     format!(
-        "failed: {} in {} with seed {}.\n{}\n#{link}\n{}",
+        "failed: {} in {} with seed {}.\n{}\n#{link}\n{}{parts}",
         failure.violation.check.name(),
         test.challenge.name(),
         failure.seed,
@@ -252,8 +311,16 @@ fn moments_text(failure: &search::Failure) -> String {
     (1..).zip(moments(failure)).map(text).collect()
 }
 
-fn result_json(test: &CodeTest, result: Result<Answers, &Report>) -> Value {
+fn result_json(
+    test: &CodeTest,
+    result: Result<Answers, &Report>,
+    verdicts: Option<Verdicts>,
+    untested: &str,
+) -> Value {
     let failure = result.err();
+    let parts = verdicts.map(|Verdicts(all)| {
+        Value::from_iter(Part::ALL.into_iter().zip(all).map(|(part, it)| (part.name(), it.name())))
+    });
     json!({
         "type": "result",
         "challenge": test.challenge.name(),
@@ -262,6 +329,8 @@ fn result_json(test: &CodeTest, result: Result<Answers, &Report>) -> Value {
         "test_version": test.version,
         "under_faults": result.ok(),
         "passed": failure.is_none(),
+        "parts": parts,
+        "untested": failure.is_none().then_some(untested),
         "failure": failure.map(|Report { failure, link, file }| json!({
             "seed": failure.seed,
             "check": failure.violation.check.name(),

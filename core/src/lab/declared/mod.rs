@@ -153,6 +153,11 @@ pub trait Checker<P: Protocol>: Clone + 'static {
     /// Creates the checker for a new run.
     fn new(names: Names, config: &Config) -> Self;
 
+    /// Tells whether this run counts as [replicated](Manifest::is_replicated), in a lab that is not.
+    fn is_replicated(&self) -> bool {
+        false
+    }
+
     /// Called just before node `to` handles a message.
     fn before_delivery(&mut self, _from: NodeId, _to: NodeId, _message: &P::Message) {}
 

@@ -42,9 +42,11 @@ pub(crate) fn checker<P: Protocol>(monitor: &LabMonitor) -> Option<&P::Checker> 
 
 impl<P: Protocol> Monitor<P> {
     pub(super) fn new(config: &LabConfig) -> Self {
-        let replicas = if P::MANIFEST.is_replicated { config.servers } else { 0 };
+        let checker = P::Checker::new(config.names(), own(config));
+        let is_replicated = P::MANIFEST.is_replicated || checker.is_replicated();
+        let replicas = if is_replicated { config.servers } else { 0 };
         Self {
-            checker: P::Checker::new(config.names(), own(config)),
+            checker,
             timing: Timing::new(NodeSet::first(replicas)),
             findings: Findings::default(),
             progress: Progress::default(),

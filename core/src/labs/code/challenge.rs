@@ -1,5 +1,6 @@
 //! The challenges: what each asks of a program, and the code that it starts from.
 
+use lockstep_words::{Translator, say};
 use strum::VariantArray;
 
 use super::Parameter;
@@ -98,6 +99,29 @@ impl Challenge {
     #[must_use]
     pub const fn has_retries(self) -> bool {
         matches!(self, Self::ExactlyOnce | Self::Decision | Self::RaftStore)
+    }
+
+    /// Names what its test leaves out. A Raft in Go that is tested [part by part](super::part) has
+    /// its own sentence.
+    #[must_use]
+    pub fn untested(self, language: impl Translator, is_go: bool) -> String {
+        let own = match self {
+            Self::RaftStore if is_go => say!(
+                language,
+                "Nor are snapshots, or the index that Start gives: for those, build a course's \
+                 Raft again with this version's “lockstep go”."
+            ),
+            Self::RaftStore => {
+                say!(language, "Nor are snapshots, or whether followers apply what they commit.")
+            }
+            Self::Echo | Self::Broadcast | Self::CausalOrder | Self::Register => {
+                say!(language, "Nor are restarts.")
+            }
+            Self::Blank => say!(language, "Nor is any result that the code does not assert."),
+            Self::ExactlyOnce | Self::Election | Self::Decision => String::new(),
+        };
+        let all = say!(language, "Pauses, drifting clocks and lost disks are not tested.");
+        language.sentences(&[all, own])
     }
 
     /// Returns the code to start from. It runs, and fails in a way that shows the problem.

@@ -8,7 +8,9 @@ use lockstep_sandbox::go::{FILE_BYTES, OLDEST_MINOR};
 use lockstep_words::{Translator, say};
 
 use super::Challenge;
+use super::part::FIRST_VERSION;
 use crate::lab::declared::Config;
+use crate::raft::store::Text;
 use crate::sim::time::SECOND_US;
 
 /// The number of runs in a test on the command line, unless the user asks for another.
@@ -25,6 +27,36 @@ pub(super) const COURSE_SLOWNESS: u64 = 3;
 pub(super) fn is_course(config: &Config) -> bool {
     Challenge::in_config(config) == Some(Challenge::RaftStore)
         && config.program.as_ref().is_some_and(|program| program.wasm.is_some())
+}
+
+/// Tells whether a run's program can be tested in a [part](super::part) of the course's lab.
+pub(super) fn can_have_parts(config: &Config) -> bool {
+    is_course(config)
+        && config.program.as_ref().is_some_and(|program| program.sandbox >= FIRST_VERSION)
+}
+
+/// Names the fields that a Raft's RPCs have dropped. The text is empty if there are none.
+#[must_use]
+pub fn dropped(language: impl Translator, fields: &[Text]) -> String {
+    let fields = language.listed(&Vec::from_iter(fields.iter().map(|field| field.to_string())));
+    if fields.is_empty() {
+        return String::new();
+    }
+    say!(
+        language,
+        "An RPC does not carry a field whose name begins with a small letter: it dropped {fields}.",
+        fields
+    )
+}
+
+/// Says that a Go program's test has other requests than Maelstrom's.
+#[must_use]
+pub fn not_maelstrom(language: impl Translator) -> String {
+    say!(
+        language,
+        "Lockstep does not offer Maelstrom's workloads: its clients send the type \"request\" with \
+         an id, and expect the type \"reply\" with that id."
+    )
 }
 
 /// Says why a file is not run.

@@ -1,7 +1,8 @@
 //! The lab for users' own code: the servers run a program in JavaScript or [Go](go) in a sandbox.
 //!
 //! A [`Challenge`] sets the clients' workload, the faults and the checks. [`search`] looks for a
-//! run in which the program fails, and [`moments`] explains one. Messages, timers and fields carry
+//! run in which the program fails, and [`moments`] explains one. A course's Raft is tested [`part`]
+//! by part. Messages, timers and fields carry
 //! the names that the program gives them, so the table lists only those of the built-in nodes.
 
 mod challenge;
@@ -11,6 +12,7 @@ pub mod go;
 pub mod moments;
 pub(crate) mod names;
 pub(crate) mod node;
+pub mod part;
 mod picture;
 pub mod search;
 
@@ -18,8 +20,10 @@ pub use challenge::Challenge;
 pub use checks::{Checks, Exchange, Finding, Flaw, Loss, PROGRESS_US};
 pub use names::{message_kinds, stored as stored_name};
 pub use node::{
-    Activity, Change, Entry, Halt, Hint, LINE_FIELD, Limit, Line, Message, Node, Reason, Trigger,
+    Activity, Change, Entry, Halt, Hint, LINE_FIELD, Limit, Line, Message, Node, Reason, Statement,
+    Trigger, Wait,
 };
+pub use part::Part;
 pub use picture::{ClientPicture, Picture, ServerPicture};
 
 pub use lockstep_sandbox::Cause;
@@ -40,6 +44,8 @@ declare! {
         Challenge = Number::one_of("challenge", &Challenge::NAMES).random(0, 0),
         /// The longest time that a client waits before its next request.
         Pause = Number::time_ms("client_pause", 300, 10, 1_000),
+        /// The [`Part`] of a course's lab that a Raft in Go is tested in, if any.
+        Part = Number::one_of("part", &part::OPTIONS).random(0, 0),
     }
     /// A check.
     Check: Property {
@@ -102,7 +108,7 @@ declare! {
         Candidate = Label::new("candidate", Tone::Amber),
         /// A server that shows the role `leader`.
         Leader = Label::new("leader", Tone::Green),
-        /// A client that waits for a reply.
+        /// A client that waits for a reply, or a Raft in Go whose calls do not return.
         Waiting = Label::new("waiting", Tone::AmberHollow),
         /// A server whose code has stopped at an error or a limit.
         Stopped = Label::new("stopped", Tone::Red),
@@ -127,6 +133,10 @@ pub static MANIFEST: Manifest = Manifest {
     requests: &[
         RequestKind { name: "request", arguments: &[Number::new("value", 7, 0, 999)] },
         RequestKind { name: "next_request", arguments: &[] },
+        RequestKind {
+            name: "start_commands",
+            arguments: &[Number::new("commands", 1, 1, part::MAX_COMMANDS)],
+        },
     ],
     timers: Timer::ROWS,
     messages: MessageKind::ROWS,
@@ -150,6 +160,8 @@ fn narrow(name: &str, _: Names, config: &Config) -> Option<Bounds> {
     let challenge = Challenge::in_config(config)?;
     match name {
         "servers" => Some(challenge.servers()),
+        "part" if !go::can_have_parts(config) => Some(Bounds::new(0, 0)),
+        "clients" if Part::in_config(config).is_some() => Some(Bounds::new(0, 0)),
         "clients" => Some(Bounds::new(challenge.clients().into(), challenge.clients().into())),
         _ => None,
     }
@@ -188,8 +200,12 @@ impl Protocol for Node {
         (name, fields)
     }
 
-    fn operation(_kind: usize, arguments: &[u64]) -> Option<Ask> {
-        Some(arguments.first().map_or(Ask::NextRequest, |value| Ask::Request(*value)))
+    fn operation(kind: usize, arguments: &[u64]) -> Option<Ask> {
+        Some(match *arguments {
+            [count] if kind == usize::from(part::START_COMMANDS) => Ask::Start(count),
+            [value] => Ask::Request(value),
+            _ => Ask::NextRequest,
+        })
     }
 
     fn facts(checks: &Checks, _: &Observed<'_, Self>) -> Fields {

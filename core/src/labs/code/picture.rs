@@ -23,6 +23,8 @@ pub struct Picture {
     pub clients: Vec<ClientPicture>,
     /// The first finding of each check that has failed, in the order in which they came.
     pub findings: Vec<Finding>,
+    /// The fields whose values the RPCs of a Raft in Go have dropped.
+    pub dropped: Vec<Text>,
 }
 
 /// A server that runs the user's code.
@@ -91,6 +93,7 @@ impl Picture {
             servers: servers.collect(),
             clients: clients.collect(),
             findings: checks.findings().to_vec(),
+            dropped: checks.dropped().to_vec(),
         }
     }
 

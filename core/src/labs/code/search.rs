@@ -5,18 +5,24 @@
 
 use std::ops::AddAssign;
 
+use lockstep_words::{English, Translator};
 use serde::{Deserialize, Serialize};
 
+use super::faults::scripts::Script;
 use super::faults::{Faults, checks, draw_config};
 use super::moments::{KeyMoment, key_moments};
-use super::{Challenge, Finding};
+use super::{Challenge, Finding, Part, go};
 use crate::lab::declared::Program;
 use crate::lab::faults::{Drawn, LabRun, Rng, Trial, Violation, directed, shrink};
-use crate::lab::{Session, Timed};
+use crate::lab::{LabConfig, Session, Timed};
+use crate::raft::store::Text;
 use crate::sim::run::Goal;
 
 /// The number of runs in a test, unless the user asks for another.
 pub const DEFAULT_RUNS: u64 = 300;
+
+/// One random run in so many goes on until a Raft's leader has lasted.
+const RESTING_RUNS: u64 = 4;
 
 /// The number of choices from which a failure is worth replacing with a shorter one.
 const MANY_CHOICES: usize = 10;
@@ -38,6 +44,8 @@ pub struct Failure {
     pub violation: Violation,
     /// The facts of the failure.
     pub finding: Finding,
+    /// The fields whose values the RPCs of a Raft in Go have dropped in this run.
+    pub dropped: Vec<Text>,
 }
 
 /// The result of one run.
@@ -77,23 +85,42 @@ impl AddAssign for Answers {
 /// If the program has not passed [`Program::check`].
 #[must_use]
 pub fn attempt(challenge: Challenge, program: &Program, seed: u64) -> Attempt {
-    let (drawn, answers) = draw(challenge, program, seed, |_| false);
+    let (drawn, answers) = draw(challenge.config(program.clone()), seed, |_| false);
     Attempt { answers, ..concluded(drawn) }
 }
 
-/// Generates the run of a seed. It is cut off if `is_enough` holds while faults are injected.
-fn draw(
-    challenge: Challenge,
-    program: &Program,
-    seed: u64,
-    is_enough: impl Fn(&LabRun) -> bool,
-) -> (Drawn, Answers) {
+/// Makes the run of `seed` in its [part](Part::of_seed), for a Raft in Go whose file has parts.
+///
+/// # Panics
+/// If the program has not passed [`Program::check`], or is not of version 3 or later.
+#[must_use]
+pub fn attempt_part(program: &Program, seed: u64) -> Attempt {
+    let config = Part::of_seed(seed).0.config(program.clone());
+    assert!(Part::of(&config).is_some(), "the program can have parts");
+    concluded(match Script::of_seed(seed) {
+        Some(script) => {
+            let config = LabConfig { servers: script.servers, ..config };
+            directed(&config, seed, Rng::new(seed), |nemesis, run| {
+                script.play(&mut Faults::new(nemesis, Challenge::RaftStore), run);
+            })
+        }
+        None => draw(config, seed, |_| false).0,
+    })
+}
+
+/// Generates the random run of a seed, for the challenge, part and program of `config`. It is cut
+/// off if `is_enough` holds while faults are injected.
+fn draw(config: LabConfig, seed: u64, is_enough: impl Fn(&LabRun) -> bool) -> (Drawn, Answers) {
     let (mut rng, mut answers) = (Rng::new(seed), Answers::default());
-    let config = draw_config(challenge, program.clone(), &mut rng);
+    let challenge = Challenge::of(&config).expect("the run is one of this lab");
+    let config = draw_config(config, &mut rng);
     let drawn = directed(&config, seed, rng, |nemesis, run| {
         let mut faults = Faults::new(nemesis, challenge);
         if faults.inject(run, &is_enough) {
             faults.finish(run);
+            if seed.is_multiple_of(RESTING_RUNS) {
+                faults.rest(run);
+            }
         }
         answers = faults.answers;
     });
@@ -101,7 +128,7 @@ fn draw(
 }
 
 /// Runs `program` under the faults of a run that an earlier version of it has failed, and then
-/// without faults. Returns `None` if `earlier` is not a run of this lab.
+/// without faults. Returns `None` if `earlier` is not a run of this lab, or one for `program`.
 ///
 /// # Panics
 /// If the program or the configuration of `earlier` has not been checked.
@@ -109,20 +136,20 @@ fn draw(
 pub fn attempt_again(earlier: &Trial, program: &Program) -> Option<Attempt> {
     let (challenge, mut config) = (Challenge::of(&earlier.config)?, earlier.config.clone());
     config.declared_mut()?.program = Some(program.clone());
+    config.check().ok()?;
     Some(concluded(directed(&config, earlier.seed, Rng::new(earlier.seed), |nemesis, run| {
         nemesis.repeat(run, &earlier.choices);
         while nemesis.step_before(run, earlier.end.time_us + 1).is_some() {}
-        Faults::new(nemesis, challenge).finish(run);
+        let mut faults = Faults::new(nemesis, challenge);
+        faults.finish(run);
+        faults.rest(run);
     })))
 }
 
 fn concluded(drawn: Drawn) -> Attempt {
     let (faults, world) = (drawn.trial.choices.len(), &drawn.run.world);
     let (steps, digest) = (world.steps(), world.digest().value());
-    let failure = drawn.violation().map(|violation| {
-        let finding = finding_of(checks(&drawn.run).findings(), violation);
-        Failure { seed: drawn.trial.seed, trial: drawn.trial, violation, finding }
-    });
+    let failure = drawn.violation().map(|it| Failure::new(drawn.trial, it, &drawn.run));
     Attempt { failure, faults, steps, digest, answers: Answers::default() }
 }
 
@@ -132,12 +159,20 @@ fn played(trial: &Trial) -> LabRun {
     run
 }
 
-fn finding_of(findings: &[Finding], violation: Violation) -> Finding {
-    let is_violated = |finding: &&Finding| finding.check().name() == violation.check.name();
-    findings.iter().find(is_violated).expect("a failed check has a finding").clone()
-}
-
 impl Failure {
+    fn new(trial: Trial, violation: Violation, run: &LabRun) -> Self {
+        let is_violated = |finding: &&Finding| finding.check().name() == violation.check.name();
+        let finding = checks(run).findings().iter().find(is_violated);
+        let finding = finding.expect("a failed check has a finding").clone();
+        Self {
+            seed: trial.seed,
+            trial,
+            violation,
+            finding,
+            dropped: checks(run).dropped().to_vec(),
+        }
+    }
+
     /// Replays a run, which must be valid. Returns its first failure, if it is one of this lab and
     /// has one.
     #[must_use]
@@ -145,8 +180,8 @@ impl Failure {
         let violation = Challenge::of(&trial.config).and_then(|_| trial.violation())?;
         trial.end = violation.moment;
         trial.choices.retain(|(at, _)| *at < violation.moment);
-        let finding = finding_of(checks(&played(&trial)).findings(), violation);
-        Some(Self { seed: trial.seed, trial, violation, finding })
+        let run = played(&trial);
+        Some(Self::new(trial, violation, &run))
     }
 
     /// Finds a short run that fails [in the same way](Finding::is_like), and removes its
@@ -164,12 +199,18 @@ impl Failure {
         let Some((challenge, program)) = Challenge::of(&config).zip(config.program()) else {
             return self;
         };
+        let plain = match Part::of(&config) {
+            // A script's run is short, and has few faults.
+            Some(_) if Part::is_scripted(self.seed) => return self,
+            Some(part) => part.config(program.clone()),
+            None => challenge.config(program.clone()),
+        };
         let (mut seed, mut spent) = (self.seed, 0);
         while self.trial.choices.len() >= MANY_CHOICES && spent < SHORTER_STEPS {
             seed = seed.wrapping_add(1);
             let (choices, end) = (self.trial.choices.len(), self.trial.end);
             let is_enough = |run: &LabRun| run.applied() >= choices || run.world.moment() > end;
-            let (drawn, _) = draw(challenge, program, seed, is_enough);
+            let (drawn, _) = draw(plain.clone(), seed, is_enough);
             spent += MIN_RUN_STEPS.max(drawn.run.load().work);
             let is_shorter = |other: &Self| {
                 other.finding.is_like(&self.finding) && other.trial.choices.len() < choices
@@ -212,6 +253,7 @@ impl Failure {
     /// Says in English what happened.
     #[must_use]
     pub fn sentence(&self) -> String {
-        self.finding.sentence(self.trial.config.names())
+        let finding = self.finding.sentence(self.trial.config.names());
+        English.sentences(&[finding, go::dropped(English, &self.dropped)])
     }
 }

@@ -24,6 +24,13 @@ const ENTRIES: &[Entry] = &[
     entry("raft-store", text!("Raft store")),
     entry("client_pause", text!("Clients' pause"))
         .about(text!("The longest time that a client waits before its next request.")),
+    entry("part", text!("Part of the lab"))
+        .about(text!("Sets the checks of a course's Raft in Go, which then has no clients.")),
+    entry("no_part", text!("None: serve clients")),
+    entry("A", text!("A: elections")),
+    entry("B", text!("B: the log")),
+    entry("C", text!("C: persistence")),
+    entry("D", text!("D: snapshots")),
     // Checks.
     entry("code_no_error", text!("No error"))
         .about(text!("The code throws no error, and its assertions hold.")),
@@ -70,4 +77,8 @@ const ENTRIES: &[Entry] = &[
     brief("request", text!("{node}: request {value}")),
     event("next_request", text!("{node} makes its next request now.")),
     brief("next_request", text!("{node} asks")),
+    entry("commands", text!("commands")),
+    entry("start_commands", text!("call Start")),
+    event("start_commands", text!("{node}'s Start is offered new commands: {commands}.")),
+    brief("start_commands", text!("{node}: Start ×{commands}")),
 ];

@@ -15,7 +15,7 @@ mod tests;
 use lockstep_core::lab::declared::{Label, NodeView, Shape};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, NodeName, Session};
-use lockstep_core::labs::code::{Challenge, LINE_FIELD, Picture, message_kinds};
+use lockstep_core::labs::code::{Challenge, LINE_FIELD, Part, Picture, message_kinds};
 use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -139,10 +139,12 @@ impl Drawing for CodeDrawing {
         servers.find(|server| server.node == node).map(details).unwrap_or_default()
     }
 
-    /// Only the blank challenge takes the user's `request`. In the others, clients ask.
+    /// Only the blank challenge takes the user's `request`, and only a part of a course's lab takes
+    /// commands. In the others, clients ask.
     fn offers(&self, run: &Run, request: &str) -> bool {
         match request {
             "request" => Challenge::of(run.session.config()) == Some(Challenge::Blank),
+            "start_commands" => Part::of(run.session.config()).is_some(),
             _ => run.session.names().clients > 0,
         }
     }

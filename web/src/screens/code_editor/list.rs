@@ -60,7 +60,7 @@ pub(crate) fn go_title(language: Language) -> &'static str {
 }
 
 pub(crate) fn go_goal(language: Language) -> &'static str {
-    tr!(language, "Bring your Raft from MIT 6.5840, or any node in Go.")
+    tr!(language, "Bring your Raft from MIT 6.5840, finished or not.")
 }
 
 /// Draws the link to the screen for Go, and a sentence about it.

@@ -26,7 +26,9 @@ mod words;
 
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::moments::KeyMoment;
-use lockstep_core::labs::code::{Challenge, Finding};
+use lockstep_core::labs::code::part::{Selection, Verdicts};
+use lockstep_core::labs::code::{Challenge, Finding, Part};
+use lockstep_core::raft::store::Text;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::sim::process::NodeId;
@@ -95,6 +97,8 @@ struct Opened {
 struct Failure {
     finding: Finding,
     step: u64,
+    /// The fields whose values the RPCs of a Raft in Go have dropped until then.
+    dropped: Vec<Text>,
     /// The moments that lead to it, once they have been asked for.
     moments: Vec<KeyMoment>,
     /// The index of the selected one, while they are shown in place of the run.
@@ -105,6 +109,8 @@ struct Failure {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     Passed(Tally),
+    /// The test of a Raft in Go was stopped, after so many of its first runs had all passed.
+    PassedInParts(Tally, u64),
     Failed {
         subject: Subject,
         /// The number of the run's moves before shrinking.
@@ -255,7 +261,9 @@ impl Writing {
     /// Returns the open run's Go program, or else the editor's text, unless that is too long.
     #[must_use]
     pub fn program(&self) -> Option<Program> {
-        let program = self.go.running.clone().unwrap_or_else(|| Program::new(self.text()));
+        // A link's run may be of an older version, but a test is always of the newest.
+        let hash = self.go.running.as_ref().and_then(|program| program.wasm.as_deref());
+        let program = hash.map_or_else(|| Program::new(self.text()), Program::go);
         Some(program).filter(|program| program.check().is_ok())
     }
 
@@ -268,6 +276,38 @@ impl Writing {
     /// Tells whether the user has explained a hand-in. That text is never stored.
     pub(crate) const fn has_explanation(&self) -> bool {
         !self.hand_in.reason.is_empty()
+    }
+
+    /// Tells whether the open run's choices are those of a test, and none is the user's.
+    pub(crate) fn shows_tested_run(&self) -> bool {
+        self.opened.as_ref().is_some_and(|it| it.outcome.is_some()) || self.explained().is_some()
+    }
+
+    /// Returns the parts in which the open program is tested, if it has parts.
+    fn parts(&self) -> Option<Selection> {
+        self.go.parts().filter(|_| self.challenge == Challenge::RaftStore)
+    }
+
+    /// Returns the verdicts of the parts: so far in the running test, or in the one whose result is
+    /// open.
+    fn verdicts(&self) -> Option<Verdicts> {
+        let parts = self.parts()?;
+        let (passed, subject, finding) = match (&self.test, self.opened.as_ref()) {
+            (Some(test), _) => {
+                let (found, finding) = (test.found.as_ref(), test.finding.as_ref());
+                (test.passed_in_order(), found.map(|it| &it.subject), finding.map(|it| &it.0))
+            }
+            (_, Some(Opened { outcome: Some(Outcome::PassedInParts(_, passed)), .. })) => {
+                (*passed, None, None)
+            }
+            (_, Some(Opened { outcome: Some(Outcome::Failed { subject, .. }), failure, .. })) => {
+                let finding = failure.as_ref().map(|failure| &failure.finding);
+                (parts.runs_before(subject.seed()?), Some(subject), finding)
+            }
+            _ => return None,
+        };
+        let part = subject.and_then(Subject::seed).map(|seed| Part::of_seed(seed).0);
+        Some(parts.verdicts(0, passed, part.zip(finding)))
     }
 
     /// Discards the data derived from the open run. Called when another run opens.

@@ -8,6 +8,7 @@ use std::ops::Range;
 
 use lockstep_core::lab::Names;
 use lockstep_core::lab::declared::Program;
+use lockstep_core::labs::code::part::Selection;
 use lockstep_core::labs::code::{Challenge, Finding};
 
 use crate::shared::worker::test::{Found, Job, Reply, Subject, Tally, Work};
@@ -23,7 +24,9 @@ pub(super) struct Test {
     number: u64,
     pub(super) challenge: Challenge,
     pub(super) program: Program,
-    /// The seeds that are not yet assigned to a job.
+    /// The parts of a course's lab that are tested, if the program has parts.
+    pub(super) parts: Option<Selection>,
+    /// The seeds that are not yet assigned to a job. With parts, these are the numbers of the runs.
     seeds: Range<u64>,
     /// The work of the outstanding jobs.
     open: Vec<Work>,
@@ -51,6 +54,7 @@ impl Test {
         number: u64,
         challenge: Challenge,
         program: Program,
+        parts: Option<Selection>,
         tally: Tally,
         runs: u64,
     ) -> Self {
@@ -59,6 +63,7 @@ impl Test {
             number,
             challenge,
             program,
+            parts,
             seeds,
             open: Vec::new(),
             tally,
@@ -78,6 +83,19 @@ impl Test {
     /// Returns the total number of seeds that the test will have tried, unless it has no end.
     pub(super) fn all_seeds(&self) -> Option<u64> {
         Some(self.seeds.end).filter(|end| *end < u64::MAX)
+    }
+
+    /// Counts the first runs that have all passed. With parts, it counts at most a round.
+    pub(super) fn passed_in_order(&self) -> u64 {
+        let tried = self.open.iter().flat_map(|work| match work {
+            Work::Try(subjects) => &subjects[..],
+            Work::Shorten(_) | Work::Reduce(_) => &[],
+        });
+        let pending = tried.chain(self.found.as_ref().map(|found| &found.subject));
+        match self.parts.zip(pending.map(Subject::seed).min()) {
+            Some((parts, seed)) => parts.runs_before(seed.unwrap_or(0)),
+            None => self.tally.seeds,
+        }
     }
 
     /// Tells whether `job` is one of this test's outstanding jobs.
@@ -121,7 +139,11 @@ impl Test {
         while self.open.len() < max_jobs && !self.seeds.is_empty() {
             let batch = self.seeds.start..self.seeds.end.min(self.seeds.start + size);
             self.seeds.start = batch.end;
-            jobs.push(self.job(Work::Try(batch.map(Subject::Seed).collect())));
+            let subject = |run| match self.parts {
+                Some(parts) => Subject::InPart(parts.seed(0, run)),
+                None => Subject::Seed(run),
+            };
+            jobs.push(self.job(Work::Try(batch.map(subject).collect())));
         }
         jobs
     }

@@ -195,7 +195,7 @@ fn reply(seeds: u64, failing: Option<u64>) -> Reply {
 
 #[test]
 fn the_lowest_failing_seed_is_shrunk_whichever_reply_comes_first() {
-    let mut test = Test::new(1, Challenge::Echo, Program::new(""), Tally::default(), 300);
+    let mut test = Test::new(1, Challenge::Echo, Program::new(""), None, Tally::default(), 300);
     let first = test.begin(&[]).remove(0);
     let mut record = |job: &Job, reply| {
         assert!(test.awaits(job));

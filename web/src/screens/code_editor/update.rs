@@ -4,8 +4,9 @@ use lockstep_core::check::Verdict;
 use lockstep_core::lab::declared::Program;
 use lockstep_core::lab::{Names, Session};
 use lockstep_core::labs::code::moments::key_moments;
+use lockstep_core::labs::code::part::Selection;
 use lockstep_core::labs::code::search::DEFAULT_RUNS;
-use lockstep_core::labs::code::{Challenge, Finding, Picture};
+use lockstep_core::labs::code::{Challenge, Finding, Part, Picture};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
@@ -194,11 +195,12 @@ fn conclude(writing: &mut Writing) -> Vec<Request> {
 }
 
 fn first_failure(run: &Run) -> Option<Failure> {
-    let finding = run.scene.view.picture::<Picture>()?.findings.first()?;
+    let picture = run.scene.view.picture::<Picture>()?;
+    let finding = picture.findings.first()?;
     run.scene.checks.iter().find_map(|report| match &report.verdict {
         Verdict::Fails(failure) if report.check.name() == finding.check().name() => {
-            let (finding, step) = (finding.clone(), failure.step);
-            Some(Failure { finding, step, moments: Vec::new(), selected: None })
+            let (finding, step, dropped) = (finding.clone(), failure.step, picture.dropped.clone());
+            Some(Failure { finding, step, dropped, moments: Vec::new(), selected: None })
         }
         _ => None,
     })
@@ -319,13 +321,29 @@ fn recall(writing: &mut Writing, run: &mut Run, records: Vec<Record>) -> Vec<Req
     waiting.into_iter().flat_map(|action| update(writing, run, action)).collect()
 }
 
-pub(super) fn scenario(challenge: Challenge, program: Program) -> Box<Scenario> {
+fn scenario(challenge: Challenge, program: Program) -> Box<Scenario> {
     Box::new(Scenario { config: challenge.config(program), ..Scenario::default() })
+}
+
+/// Returns a run of a program without faults. If it has `parts`, the run is one of the chosen part,
+/// or else of the log.
+pub(super) fn plain_run(
+    challenge: Challenge,
+    program: Program,
+    parts: Option<Selection>,
+) -> Box<Scenario> {
+    let part = match parts.filter(|_| challenge == Challenge::RaftStore) {
+        Some(Selection::Only(part)) => part,
+        Some(Selection::All) => Part::B,
+        None => return scenario(challenge, program),
+    };
+    let (config, choices) = (part.config(program), part.sample_choices());
+    Box::new(Scenario { config, choices, ..Scenario::default() })
 }
 
 /// Returns a run of the editor's text without faults, unless the text is too long.
 fn fault_free(writing: &Writing) -> Option<Box<Scenario>> {
-    Some(scenario(writing.challenge, writing.program()?))
+    Some(plain_run(writing.challenge, writing.program()?, writing.parts()))
 }
 
 fn open_and(writing: &Writing, then: Request) -> Vec<Request> {
@@ -342,9 +360,17 @@ fn begin_test(writing: &mut Writing, tally: Tally, runs: u64) -> Vec<Request> {
     let Some(program) = writing.program() else { return requests };
     writing.tests += 1;
     writing.problem.take_if(|problem| *problem != Problem::NoEditor);
-    let mut test = Test::new(writing.tests, writing.challenge, program, tally, runs);
-    let failures = if tally.seeds == 0 { &writing.tested_record().failures[..] } else { &[] };
-    requests.extend(work(test.begin(failures)));
+    let parts = writing.parts();
+    let mut test = Test::new(writing.tests, writing.challenge, program, parts, tally, runs);
+    let mut failures = writing.tested_record().failures.clone();
+    // A run of a part needs a program with parts, and is repeated only while that part is tested.
+    failures.retain(|link| {
+        match (Scenario::decode(link).ok().and_then(|it| Part::of(&it.config)), parts) {
+            (Some(part), Some(Selection::Only(chosen))) => part == chosen,
+            (part, parts) => part.is_some() == parts.is_some(),
+        }
+    });
+    requests.extend(work(test.begin(if tally.seeds == 0 { &failures } else { &[] })));
     writing.test = Some(test);
     requests
 }
@@ -384,9 +410,12 @@ fn finding_in(link: &str) -> Option<(Finding, Names)> {
     Some((session.view(0).picture::<Picture>()?.findings.first()?.clone(), session.names()))
 }
 
-fn pass(writing: &mut Writing, Test { challenge, program, tally, .. }: Test) -> Vec<Request> {
-    let link = scenario(challenge, program.clone()).encode();
-    let mut requests = vec![Request::Report(link, Outcome::Passed(tally))];
+fn pass(writing: &mut Writing, test: Test) -> Vec<Request> {
+    let passed = test.passed_in_order();
+    let Test { challenge, program, tally, parts, .. } = test;
+    let link = plain_run(challenge, program.clone(), parts).encode();
+    let outcome = parts.map_or(Outcome::Passed(tally), |_| Outcome::PassedInParts(tally, passed));
+    let mut requests = vec![Request::Report(link, outcome)];
     // Passing with the code of somebody else's link does not count as the user's solution.
     if writing.foreign.is_none() && program.wasm.is_none() {
         writing.record_mut().keep(program.source.to_string());
@@ -395,12 +424,20 @@ fn pass(writing: &mut Writing, Test { challenge, program, tally, .. }: Test) -> 
     requests
 }
 
+/// Tells whether a run is one of a part's scripts. The next test makes those again anyway, and fits
+/// them to the leaders of the next build.
+pub(super) fn is_scripted(subject: &Subject) -> bool {
+    matches!(subject, Subject::InPart(seed) if Part::is_scripted(*seed))
+}
+
 /// Opens a failed run, and stores it so that the next test tries it first.
 fn report(writing: &mut Writing, found: Found) -> Vec<Request> {
     let Found { subject, moves, link, bare_link, .. } = found;
     let record = writing.tested_record();
     record.failures.retain(|old| !matches!(&subject, Subject::Earlier(link) if link == old));
-    record.add_failure(bare_link);
+    if !is_scripted(&subject) {
+        record.add_failure(bare_link);
+    }
     let stored = writing.go.running.is_none().then(|| store(writing));
     stored.into_iter().chain([Request::Report(link, Outcome::Failed { subject, moves })]).collect()
 }

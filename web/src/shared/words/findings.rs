@@ -17,7 +17,7 @@ impl Language {
                 }
                 _ => tr!(self, "the code reached a limit"),
             },
-            Finding::TooManyEchoes { .. } => {
+            Finding::TooManyEchoes { .. } | Finding::TooManyCalls { .. } => {
                 tr!(self, "too many messages")
             }
             Finding::WrongToken { .. }
@@ -53,7 +53,7 @@ impl Language {
             Finding::MinorityLeader { .. } => {
                 tr!(self, "a leader without a majority")
             }
-            Finding::NoStableLeader(_) => {
+            Finding::NoStableLeader(_) | Finding::NoLastingLeader { .. } => {
                 tr!(self, "no stable leader")
             }
             Finding::LeaderLacksCommit { .. } => tr!(self, "a leader without a committed entry"),
@@ -76,6 +76,19 @@ impl Language {
             Finding::WriteNotCommitted { .. } => {
                 tr!(self, "an answered write is not committed")
             }
+            Finding::Behind { .. } => tr!(self, "a server stays behind"),
+            Finding::Hangs { .. } => tr!(self, "a server hangs"),
+            Finding::NotBegun { .. } => tr!(self, "the part is not begun"),
+            Finding::Refuses { .. }
+            | Finding::StartDisagrees { .. }
+            | Finding::WrongIndex { .. } => {
+                tr!(self, "a wrong result of Start")
+            }
+            Finding::WrongSnapshot { .. } | Finding::StaleSnapshot { .. } => {
+                tr!(self, "a wrong snapshot")
+            }
+            Finding::LogNotCut { .. } => tr!(self, "a log that is never cut"),
+            Finding::SentAgain { .. } => tr!(self, "an entry sent again"),
         }
     }
 }
@@ -83,7 +96,7 @@ impl Language {
 #[cfg(test)]
 mod tests {
     use lockstep_core::lab::Names;
-    use lockstep_core::labs::code::{Exchange, Flaw, Halt, Limit, Loss, State};
+    use lockstep_core::labs::code::{Exchange, Flaw, Halt, Limit, Loss, Part, State, Wait};
     use lockstep_core::sim::node_set::NodeSet;
     use lockstep_core::sim::process::NodeId;
 
@@ -157,6 +170,21 @@ mod tests {
         let flaws = [Flaw::Type(a()), Flaw::NoId, Flaw::WrongId(a())];
         all.extend(flaws.map(|flaw| Finding::ReplyIgnored { client, server, step: 1, flaw }));
         all.extend(["role", "log", "term"].map(|field| Finding::FieldMissing { node, field }));
+        let wait = Wait { function: a(), file: Some("a"), line: 3, operation: b() };
+        let (calls, shown) = (vec![(a(), 5_000)], (State::Follower, 2));
+        all.extend([
+            Finding::Hangs { node, calls, step: 1, now_us: 9_000, waits: vec![wait] },
+            Finding::Refuses { node, term: 2 },
+            Finding::StartDisagrees { node, term: 1, shown },
+            Finding::WrongIndex { leader: node, command: a(), given: 2, node, applied: 1 },
+            Finding::StaleSnapshot { node, index: 7, applied: 9 },
+            Finding::LogNotCut { node, index: 105, bytes: 900 },
+            Finding::SentAgain { node, to: server, command: a(), age_us: 5_000 },
+            Finding::TooManyCalls { node, allowed: 70 },
+        ]);
+        all.extend(Part::ALL.map(|part| Finding::NotBegun { part, node }));
+        let indexes = [(Some(7), Some(14)), (Some(7), None), (None, None)];
+        all.extend(indexes.map(|(claimed, holds)| Finding::WrongSnapshot { node, claimed, holds }));
         for count in 0..4 {
             let nodes: NodeSet = (0..count).map(NodeId).collect();
             let roles: Vec<_> = nodes.iter().map(|node| (node, State::Follower, 2)).collect();
@@ -164,6 +192,20 @@ mod tests {
             let loss = (count > 0).then_some(Loss { node, time_us: 5_000, is_restart: is_odd });
             all.extend([
                 Finding::NoStableLeader(roles.clone()),
+                Finding::NoLastingLeader {
+                    span_us: 2_000_000,
+                    limit_us: 7_000_000,
+                    roles: roles.clone(),
+                    absent: nodes,
+                },
+                Finding::Behind {
+                    leader: node,
+                    index: 3,
+                    command: is_odd.then(a),
+                    behind: vec![(server, count.into())],
+                    absent: nodes,
+                    limit_us: 5_000_000,
+                },
                 Finding::Unserved { client, down: nodes, roles, limit_us: 5_000_000 },
                 Finding::AppliedDiffer { index: 1, entries: [(node, a()), (origin, a())] },
                 Finding::AppliedOutOfOrder { node, index: 3, expected: 1 },

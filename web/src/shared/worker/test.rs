@@ -6,7 +6,7 @@ use lockstep_core::lab::declared::Program;
 use lockstep_core::lab::faults::Trial;
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::labs::code::go::refusal;
-use lockstep_core::labs::code::search::{Attempt, Failure, attempt, attempt_again};
+use lockstep_core::labs::code::search::{Attempt, Failure, attempt, attempt_again, attempt_part};
 use lockstep_core::scenario::Scenario;
 use lockstep_sandbox::go;
 use serde::{Deserialize, Serialize};
@@ -46,13 +46,15 @@ pub enum Subject {
     Earlier(String),
     /// The faults that a seed draws.
     Seed(u64),
+    /// The run of a seed in its part of a course's lab.
+    InPart(u64),
 }
 
 impl Subject {
     /// Returns the seed, unless it is an earlier failure.
     #[must_use]
     pub const fn seed(&self) -> Option<u64> {
-        if let Self::Seed(seed) = self { Some(*seed) } else { None }
+        if let Self::Seed(seed) | Self::InPart(seed) = self { Some(*seed) } else { None }
     }
 }
 
@@ -143,6 +145,7 @@ pub(super) fn answer(job: &str) -> Option<String> {
 fn run(challenge: Challenge, program: &Program, subject: &Subject) -> Option<Attempt> {
     match subject {
         Subject::Seed(seed) => Some(attempt(challenge, program, *seed)),
+        Subject::InPart(seed) => program.wasm.is_some().then(|| attempt_part(program, *seed)),
         Subject::Earlier(link) => {
             let trial = trial(link)?;
             (Challenge::of(&trial.config)? == challenge).then(|| attempt_again(&trial, program))?
@@ -159,7 +162,9 @@ fn found(subject: Subject, moves: usize, failure: &Failure) -> Found {
     let mut scenario = Scenario::of_trial(&failure.trial);
     let link = scenario.encode();
     scenario.digest = None;
-    if let Some(config) = scenario.config.declared_mut() {
+    // A Go program stands in a link only by its hash, and a part needs one.
+    let config = scenario.config.declared_mut();
+    if let Some(config) = config.filter(|_| failure.trial.config.go_hash().is_none()) {
         config.program = Some(Program::new(""));
     }
     let moves_left = failure.trial.choices.len();

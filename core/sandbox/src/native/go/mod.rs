@@ -66,7 +66,7 @@ macro_rules! hosted {
                 let argument = |index| given.get(index).and_then(Val::i32).unwrap_or(0);
                 let memory = caller.data().1.expect("the meter allows no start function");
                 let (bytes, (wasi, _)) = memory.data_and_store_mut(&mut caller);
-                let result = wasi.answer(call, std::array::from_fn(argument), bytes);
+                let result = wasi.answer_fully(call, Call::ARGUMENTS.map(argument), bytes);
                 results.fill(Val::I32(result.ok_or_else(|| $error("the program ends"))?));
                 Ok(())
             };

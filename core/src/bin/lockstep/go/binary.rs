@@ -22,6 +22,8 @@ pub(crate) struct Binary {
     hash: String,
     /// The file without its run.
     bytes: Vec<u8>,
+    /// Whether it is a course's Raft that can be tested part by part.
+    pub(crate) has_parts: bool,
     /// The link of the run, if the file holds one.
     pub(crate) run: Option<String>,
 }
@@ -41,7 +43,8 @@ impl Binary {
         let contents = meter::read(&bytes).map_err(refused)?;
         native::go::load(&contents).map_err(refused)?;
         bytes.truncate(contents.program_bytes);
-        Ok(Self { name: name.to_owned(), hash: contents.hash, bytes, run: contents.run })
+        let (has_parts, run) = (contents.about.has_parts, contents.run);
+        Ok(Self { name: name.to_owned(), hash: contents.hash, bytes, has_parts, run })
     }
 
     pub(crate) fn program(&self) -> Program {

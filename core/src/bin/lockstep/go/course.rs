@@ -4,7 +4,7 @@
 //!
 //! | Years | Raft | `Persister` | The tester's files in Raft's package |
 //! | --- | --- | --- | --- |
-//! | 2023, 2024 | `raft` | `raft` | `config.go` |
+//! | 2021 to 2024 | `raft` | `raft` | `config.go` |
 //! | 2025 | `raft1` | `tester1` | `test.go`, `server.go` |
 //! | 2026 | `raft1` | `tester1` | These, and `proxy.go` |
 
@@ -28,11 +28,14 @@ const PERSISTER: &str = "persister.go";
 const MAIN: &str = "lockstep_node";
 
 /// The kit's files, each after its folder and name.
-const KIT: [(&str, &str, &str); 7] = [
+const KIT: [(&str, &str, &str); 10] = [
     ("labrpc", "lockstep_calls.go", include_str!("kit/labrpc/lockstep_calls.go")),
     ("labrpc", "lockstep_codec.go", include_str!("kit/labrpc/lockstep_codec.go")),
+    ("labrpc", "lockstep_watch.go", include_str!("kit/labrpc/lockstep_watch.go")),
     ("tester1", "lockstep_notes.go", include_str!("kit/tester1/lockstep_notes.go")),
     (MAIN, "lockstep.go", EXPORT),
+    (MAIN, "lockstep_disk.go", include_str!("kit/node/lockstep_disk.go")),
+    (MAIN, "lockstep_snapshot.go", include_str!("kit/node/lockstep_snapshot.go")),
     (MAIN, "lockstep_main.go", include_str!("kit/node/lockstep_main.go")),
     (MAIN, "lockstep_store.go", include_str!("kit/node/lockstep_store.go")),
     (MAIN, "lockstep_view.go", include_str!("kit/node/lockstep_view.go")),

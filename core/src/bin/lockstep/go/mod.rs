@@ -53,10 +53,11 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     }
     let folder = dunce::canonicalize(&folder).map_err(|error| at(&folder, error))?;
     let plan = if challenge.is_some() { Plan::of_main(&folder) } else { course::plan(&folder) }?;
+    let has_parts = challenge.is_none();
     let (module, challenge) = (plan.build()?, challenge.unwrap_or(Challenge::RaftStore));
 
     let sources = if no_source { Vec::new() } else { plan.sources };
-    let mut about = About { challenge: challenge.name().to_owned(), sources };
+    let mut about = About { challenge: challenge.name().to_owned(), sources, has_parts };
     about.truncate();
     let about = serde_json::to_string(&about).expect("texts can be written");
     std::fs::write(&out, with_section(&module, ABOUT, &about)).map_err(|error| at(&out, error))?;

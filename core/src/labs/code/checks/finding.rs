@@ -3,7 +3,7 @@
 use lockstep_sandbox::Cause;
 
 use super::Flaw;
-use crate::labs::code::{Check, Halt, Reason, State};
+use crate::labs::code::{Check, Halt, Part, Reason, State, Wait};
 use crate::raft::store::Text;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -119,6 +119,48 @@ pub enum Finding {
     AppliedDiffer { index: usize, entries: [(NodeId, Text); 2] },
     /// The `node` has applied `index`, when the `expected` one was next.
     AppliedOutOfOrder { node: NodeId, index: i64, expected: usize },
+    /// For `limit_us`, no leader lasts for `span_us`, while the `absent` servers are down or cut
+    /// off. The others show these `roles` and terms at the end.
+    NoLastingLeader {
+        span_us: u64,
+        limit_us: u64,
+        roles: Vec<(NodeId, State, u64)>,
+        absent: NodeSet,
+    },
+    /// The `leader` has reached `index`, or has given it to a `command`. After `limit_us` without
+    /// other faults than the `absent` servers, those `behind` have only reached their own indexes.
+    Behind {
+        leader: NodeId,
+        index: usize,
+        command: Option<Text>,
+        behind: Vec<(NodeId, usize)>,
+        absent: NodeSet,
+        limit_us: u64,
+    },
+    /// These `calls` into the Raft of `node` have not returned, each since its time, and the first
+    /// since `step`. The check fails at `now_us`. Goroutines wait at the places in `waits`.
+    Hangs { node: NodeId, calls: Vec<(Text, u64)>, step: u64, now_us: u64, waits: Vec<Wait> },
+    /// The Raft of `node` shows that it does nothing of a `part`.
+    NotBegun { part: Part, node: NodeId },
+    /// The `node` leads `term`, but its `Start` has refused all commands for 5 s.
+    Refuses { node: NodeId, term: u64 },
+    /// The `Start` of `node` has accepted a command in `term`, while it has `shown` another role or
+    /// term.
+    StartDisagrees { node: NodeId, term: i64, shown: (State, u64) },
+    /// The `leader` has `given` an index to a `command`, which `node` has `applied` at another.
+    WrongIndex { leader: NodeId, command: Text, given: i64, node: NodeId, applied: i64 },
+    /// The `node` has given its service a snapshot for a `claimed` index, or has started from one.
+    /// It `holds` the entries up to another index, or is no snapshot of the service.
+    WrongSnapshot { node: NodeId, claimed: Option<i64>, holds: Option<i64> },
+    /// The `node` has given its service the snapshot for `index`, after the entries up to `applied`.
+    StaleSnapshot { node: NodeId, index: usize, applied: usize },
+    /// The `node` has been given snapshots up to `index`, and has saved `bytes` of state. No
+    /// server's state has ever shrunk.
+    LogNotCut { node: NodeId, index: i64, bytes: u64 },
+    /// The `node` sends a `command` `to` a server that has applied it `age_us` before.
+    SentAgain { node: NodeId, to: NodeId, command: Text, age_us: u64 },
+    /// The `node` has made more than the `allowed` calls in an idle second.
+    TooManyCalls { node: NodeId, allowed: usize },
 }
 
 impl Finding {
@@ -132,7 +174,10 @@ impl Finding {
                 ) => Check::NoError,
                 _ => Check::BoundedWork,
             },
-            Self::TooManyEchoes { .. } => Check::BoundedWork,
+            Self::TooManyEchoes { .. }
+            | Self::LogNotCut { .. }
+            | Self::SentAgain { .. }
+            | Self::TooManyCalls { .. } => Check::BoundedWork,
             Self::WrongToken { .. }
             | Self::NotLinearizable { .. }
             | Self::AppliedTwice { .. }
@@ -144,7 +189,9 @@ impl Finding {
             | Self::OutOfOrder { .. }
             | Self::OwnPostLate { .. } => Check::RightDeliveries,
             Self::FieldMissing { .. } => Check::FieldsShown,
-            Self::TwoLeaders { .. } | Self::MinorityLeader { .. } => Check::OneLeader,
+            Self::TwoLeaders { .. } | Self::MinorityLeader { .. } | Self::StartDisagrees { .. } => {
+                Check::OneLeader
+            }
             Self::TermBehindLog { .. }
             | Self::CommitBeyondLog { .. }
             | Self::CommitsDiffer { .. }
@@ -157,8 +204,17 @@ impl Finding {
             | Self::ReplyIgnored { .. }
             | Self::Unserved { .. }
             | Self::NotDelivered { .. }
-            | Self::NoStableLeader(_) => Check::Progress,
-            Self::AppliedDiffer { .. } | Self::AppliedOutOfOrder { .. } => Check::SameApplied,
+            | Self::NoStableLeader(_)
+            | Self::NoLastingLeader { .. }
+            | Self::Behind { .. }
+            | Self::Hangs { .. }
+            | Self::NotBegun { .. }
+            | Self::Refuses { .. } => Check::Progress,
+            Self::AppliedDiffer { .. }
+            | Self::AppliedOutOfOrder { .. }
+            | Self::WrongIndex { .. }
+            | Self::StaleSnapshot { .. }
+            | Self::WrongSnapshot { .. } => Check::SameApplied,
         }
     }
 
@@ -192,12 +248,23 @@ impl Finding {
             Self::CommitCanBeLost { by, node, .. }
             | Self::CommitTooEarly { by, node, .. }
             | Self::LeaderLacksCommit { by, node, .. } => vec![*by, *node],
-            Self::NoStableLeader(_) => Vec::new(),
+            Self::NoStableLeader(_) | Self::NoLastingLeader { .. } => Vec::new(),
+            Self::Behind { behind, .. } => behind.iter().map(|(node, _)| *node).collect(),
+            Self::WrongIndex { leader: one, node: other, .. }
+            | Self::SentAgain { node: one, to: other, .. } => vec![*one, *other],
             Self::NotProposed { client: node, .. }
             | Self::Unserved { client: node, .. }
             | Self::WriteNotCommitted { server: node, .. }
             | Self::ReplyIgnored { server: node, .. }
             | Self::AppliedOutOfOrder { node, .. }
+            | Self::Hangs { node, .. }
+            | Self::NotBegun { node, .. }
+            | Self::Refuses { node, .. }
+            | Self::StartDisagrees { node, .. }
+            | Self::WrongSnapshot { node, .. }
+            | Self::StaleSnapshot { node, .. }
+            | Self::LogNotCut { node, .. }
+            | Self::TooManyCalls { node, .. }
             | Self::Halted { node, .. }
             | Self::NeverPosted { node, .. }
             | Self::DeliveredTwice { node, .. }

@@ -6,22 +6,31 @@
 //! A [Raft in Go](super::go) is no hand-in, so its fields are taken as they are.
 
 mod applied;
+mod course;
 mod decision;
 mod echo;
 mod finding;
 mod history;
 mod leaders;
+mod liveness;
 mod log;
 mod posts;
+mod raft_wording;
 mod replies;
+mod stability;
+mod starts;
+mod storage;
+mod traffic;
 mod wording;
 
 pub use finding::{Exchange, Finding, Loss};
 pub use replies::Flaw;
+pub(super) use stability::Reign;
 
-use super::node::{Client, ECHO_SERVER, Outcome, Server};
-use super::{Activity, Challenge, Check, Node, Trigger, go};
+use super::node::{Client, ECHO_SERVER, Outcome, Server, Shown};
+use super::{Activity, Challenge, Check, Node, Part, Trigger, go};
 use crate::lab::declared::{Assumption, Checker, Config, Load, Names, Observed, Report};
+use crate::raft::store::Text;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
@@ -31,6 +40,13 @@ pub const PROGRESS_US: u64 = 5 * SECOND_US;
 
 /// The time after the last fault in which new work still counts, before a test's run may end.
 const SETTLE_US: u64 = 300 * MILLISECOND_US;
+
+/// The time for which a leader must last in the challenge `election` before a run may go on.
+const STABLE_US: u64 = SECOND_US;
+
+/// The time for which any Raft's leader must last, from version 3 on. One in Go has longer timeouts.
+const LASTING_US: u64 = 2 * SECOND_US;
+const COURSE_LASTING_US: u64 = 3 * SECOND_US;
 
 /// The longest delay of a message, and of a write, under which progress is due.
 const MAX_DELAY_US: u64 = 250 * MILLISECOND_US;
@@ -89,7 +105,11 @@ pub struct Checks {
     posts: posts::Posts,
     leaders: leaders::Leaders,
     log: log::Committed,
-    applied: applied::Applied,
+    stability: stability::Stability,
+    course: course::Course,
+    /// The progress that a Raft owes from version 3 on.
+    liveness: Option<liveness::Liveness>,
+    is_at_ease: bool,
 }
 
 impl Checks {
@@ -115,6 +135,31 @@ impl Checks {
         self.is_settled
     }
 
+    /// Tells whether a leader has lasted since the last fault, and no server lags behind it. That
+    /// always holds in a run without such checks.
+    pub(super) const fn is_at_ease(&self) -> bool {
+        self.is_at_ease || self.liveness.is_none()
+    }
+
+    /// Returns the leader whose term all running servers have, from version 3 on.
+    pub(super) fn reign(&self) -> Option<Reign> {
+        self.liveness.as_ref()?.reign()
+    }
+
+    /// Returns the latest command that this leader has accepted, in a part of a course's lab.
+    pub(super) fn latest_command(&self) -> Option<Text> {
+        self.course.goal(self.reign()?)?.1
+    }
+
+    /// Tells whether all running servers have applied that command.
+    pub(super) fn has_agreed(&self) -> bool {
+        self.liveness.as_ref().is_some_and(liveness::Liveness::has_agreed)
+    }
+
+    pub(super) fn dropped(&self) -> &[Text] {
+        &self.course.dropped
+    }
+
     pub(super) const fn last_answerer(&self) -> Option<NodeId> {
         self.last_answerer
     }
@@ -134,7 +179,9 @@ impl Checks {
             Challenge::Broadcast | Challenge::CausalOrder => {
                 self.posts.oldest(self.servers().minus(self.crashed)).map(|(since_us, _)| since_us)
             }
-            Challenge::Election => self.leaders.unstable_us(),
+            Challenge::Election => self.stability.unstable_us,
+            _ if self.course.part == Some(Part::A) => self.reign().is_none().then_some(0),
+            _ if self.course.part.is_some() => self.liveness.as_ref().map(|it| it.agreed_us()),
             _ => self.clients.iter().map(|served| served.answered_us).min(),
         };
         since_us.is_some_and(|since_us| since_us < time_us)
@@ -198,10 +245,16 @@ impl Checks {
             Challenge::RaftStore if self.is_course => {
                 let of_leaders = self.leaders.observe(id, server, self.servers(), self.version);
                 // The term can be shown late, after the votes in it have come.
-                let of_leaders =
-                    of_leaders.filter(|it| !matches!(it, Finding::MinorityLeader { .. }));
-                let of_log = self.log.observe_if_shown(id, world);
-                of_leaders.or(of_log).or(self.applied.observe(id, activity))
+                let is_timely = self.course.part.is_some() && !server.stated.was_late;
+                let of_leaders = of_leaders
+                    .filter(|it| is_timely || !matches!(it, Finding::MinorityLeader { .. }));
+                let (of_log, reign) = (self.log.observe_if_shown(id, world), self.reign());
+                of_leaders.or(of_log).or(self.course.observe(
+                    (id, server),
+                    world,
+                    &self.leaders,
+                    reign,
+                ))
             }
             Challenge::RaftStore => {
                 let of_leaders = self.leaders.observe(id, server, self.servers(), self.version);
@@ -273,21 +326,37 @@ impl Checks {
             Challenge::Broadcast | Challenge::CausalOrder => {
                 self.posts.oldest(self.servers().minus(self.crashed))
             }
-            Challenge::Election => self.leaders.instability(world),
+            Challenge::Election => {
+                let roles = stability::roles(world);
+                Some((self.stability.unstable_us?, Finding::NoStableLeader(roles)))
+            }
             _ => {
                 let clients = (self.names.servers..).map(NodeId).zip(&self.clients);
                 let up = clients.filter(|(id, _)| world.node(*id).up);
                 let (client, served) = up.min_by_key(|(_, served)| served.answered_us)?;
                 let down = self.servers().iter().filter(|id| !world.node(*id).up).collect();
-                let (roles, limit_us) = (leaders::roles(world), self.progress_us());
+                let (roles, limit_us) = (stability::roles(world), self.progress_us());
                 Some((served.answered_us, Finding::Unserved { client, down, roles, limit_us }))
             }
         }
     }
 
     fn observe_progress(&mut self, world: &World<'_>, report: &mut Report<'_>) {
-        self.is_settled = false;
+        (self.is_settled, self.is_at_ease) = (false, false);
         if world.fault_free_since_us().is_none() || self.obstacle(world).is_some() {
+            return;
+        }
+        if let Some(liveness) = &self.liveness {
+            self.is_at_ease = liveness.is_at_ease(world);
+            let overdue = liveness.overdue(world, |node, shown| self.reached(node, shown));
+            if let Some(finding) = overdue {
+                return self.report(liveness::hang(world).unwrap_or(finding), report);
+            }
+        }
+        if self.course.part.is_some() {
+            if self.is_at_ease || self.has_agreed() {
+                report.reach(Check::Progress);
+            }
             return;
         }
         let (calm_us, work) = (world.last_fault_us(), self.oldest_work(world));
@@ -301,18 +370,51 @@ impl Checks {
         if let Some((since_us, finding)) = work
             && (is_at_rest || world.now_us() >= since_us.max(calm_us) + self.progress_us())
         {
-            self.report(self.explained(finding, since_us), report);
+            let hang = liveness::hang(world);
+            self.report(hang.unwrap_or_else(|| self.explained(finding, since_us)), report);
         }
+    }
+
+    /// Returns the index that a server has applied, or in JavaScript has committed.
+    fn reached(&self, node: NodeId, shown: &Shown) -> usize {
+        if self.is_course {
+            self.course.applied.highest(node)
+        } else {
+            shown.commit.unwrap_or(0) as usize
+        }
+    }
+
+    fn observe_liveness(&mut self, world: &World<'_>) {
+        let Some(mut liveness) = self.liveness.take() else { return };
+        let goal = |reign: Reign| match self.challenge {
+            Challenge::RaftStore if self.is_course => self.course.goal(reign),
+            Challenge::RaftStore => {
+                let leader = world.node(reign.leader).process().server()?;
+                Some((self.reached(reign.leader, &leader.shown), None))
+            }
+            _ => None,
+        };
+        liveness.observe(world, goal, |node, shown| self.reached(node, shown));
+        self.liveness = Some(liveness);
     }
 }
 
 impl Checker<Node> for Checks {
     fn new(names: Names, config: &Config) -> Self {
+        let challenge = Challenge::in_config(config).expect("the configuration has been checked");
+        let version = config.program.as_ref().map_or(1, |program| program.sandbox);
+        let is_course = go::is_course(config);
+        let liveness = if is_course {
+            liveness::Liveness::new(go::COURSE_PROGRESS_US, COURSE_LASTING_US)
+        } else {
+            liveness::Liveness::new(PROGRESS_US, LASTING_US)
+        };
+        let is_raft = matches!(challenge, Challenge::Election | Challenge::RaftStore);
         Self {
             names,
-            challenge: Challenge::in_config(config).expect("the configuration has been checked"),
-            version: config.program.as_ref().map_or(1, |program| program.sandbox),
-            is_course: go::is_course(config),
+            challenge,
+            version,
+            is_course,
             requests: Requests::default(),
             events: vec![0; names.servers.into()],
             clients: vec![Served::default(); names.clients.into()],
@@ -328,8 +430,15 @@ impl Checker<Node> for Checks {
             posts: posts::Posts::new(names.servers),
             leaders: leaders::Leaders::new(names.servers),
             log: log::Committed::default(),
-            applied: applied::Applied::default(),
+            stability: stability::Stability::new(STABLE_US),
+            course: course::Course::new(Part::in_config(config)),
+            liveness: Some(liveness).filter(|_| is_raft && version >= 3),
+            is_at_ease: false,
         }
+    }
+
+    fn is_replicated(&self) -> bool {
+        self.course.part.is_some()
     }
 
     fn observe(&mut self, world: &World<'_>, report: &mut Report<'_>) {
@@ -351,7 +460,7 @@ impl Checker<Node> for Checks {
             found.into_iter().flatten().for_each(|finding| self.report(finding, report));
         }
         match self.challenge {
-            Challenge::Election => self.leaders.observe_stability(world),
+            Challenge::Election => self.stability.observe(world),
             Challenge::CausalOrder if !self.has_stalled => {
                 self.posts
                     .late_own_post(world.now_us())
@@ -360,6 +469,7 @@ impl Checker<Node> for Checks {
             }
             _ => {}
         }
+        self.observe_liveness(world);
         self.observe_progress(world, report);
     }
 
@@ -368,7 +478,7 @@ impl Checker<Node> for Checks {
     }
 
     fn obstacle(&self, world: &World<'_>) -> Option<Assumption> {
-        let up = self.servers().iter().filter(|id| world.node(*id).up).count();
+        let up = self.servers().iter().filter(|id| world.takes_part(*id)).count();
         let needs_majority = !matches!(self.challenge, Challenge::Blank | Challenge::Broadcast);
         if needs_majority && 2 * up <= self.names.servers.into() {
             Some(Assumption::TooManyFaults)
@@ -383,6 +493,7 @@ impl Checker<Node> for Checks {
         use Challenge::{Blank, Broadcast, CausalOrder, Election, RaftStore};
         match Check::ALL[check] {
             Check::NoError | Check::BoundedWork => true,
+            Check::RightAnswers if self.course.part.is_some() => false,
             Check::RightAnswers => {
                 !matches!(self.challenge, Blank | Broadcast | CausalOrder | Election)
             }

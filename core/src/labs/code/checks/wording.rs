@@ -4,7 +4,7 @@ use lockstep_words::{English, Translator, say};
 
 use super::{Exchange, Finding, Flaw, Loss};
 use crate::lab::Names;
-use crate::labs::code::State;
+use crate::labs::code::{State, go};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::time::SECOND_US;
@@ -379,7 +379,24 @@ impl Finding {
                     language,
                     "The client ignored it, and had no answer 5 s after the last fault."
                 ),
+                match flaw {
+                    // A node for Maelstrom answers so to a type that it does not know.
+                    Flaw::Type(kind) if **kind == *"error" => go::not_maelstrom(language),
+                    _ => String::new(),
+                },
             ]),
+            Self::NoLastingLeader { .. } | Self::Behind { .. } | Self::Hangs { .. } => {
+                self.liveness_wording(language, names)
+            }
+            Self::NotBegun { .. }
+            | Self::Refuses { .. }
+            | Self::StartDisagrees { .. }
+            | Self::WrongIndex { .. }
+            | Self::WrongSnapshot { .. }
+            | Self::StaleSnapshot { .. }
+            | Self::LogNotCut { .. }
+            | Self::SentAgain { .. }
+            | Self::TooManyCalls { .. } => self.part_wording(language, names),
             Self::WriteNotCommitted { client, server, request } => {
                 let (client, server) = (name(client), name(server));
                 say!(
@@ -468,7 +485,7 @@ impl Exchange {
 }
 
 /// Says which roles and terms the servers show. The text is empty if they show none.
-fn roles_sentence(
+pub(super) fn roles_sentence(
     language: impl Translator,
     roles: &[(NodeId, State, u64)],
     names: Names,

@@ -81,6 +81,11 @@ impl Aims {
         Self { holds: rng.pick(holds), trickles: rng.pick(trickles), ..Self::draw(challenge, rng) }
     }
 
+    /// Returns these aims without those that delay or hold a message.
+    pub(super) const fn punctual(self) -> Self {
+        Self { delays: 0, holds: 0, ..self }
+    }
+
     /// Returns these aims without those that crash or isolate, since they would undo a plot.
     const fn gentle(self) -> Self {
         Self { reboots: 0, topples: 0, strands: 0, ..self }
@@ -122,15 +127,18 @@ impl Faults<'_> {
         let Aims { rivals, reboots, topples, strands, .. } =
             if self.plot == Plot::None { self.aims } else { self.aims.gentle() };
         let has_saved = run.world.node(node).disk.is_behind();
-        let is_request =
-            matches!(activity.trigger, Trigger::Message(Some(from), _) if from.0 >= self.servers);
+        let is_request = match activity.trigger {
+            Trigger::Message(Some(from), _) => from.0 >= self.servers,
+            Trigger::Message(None, _) => self.part.is_some(),
+            _ => false,
+        };
         // A Raft in Go need not show its log, but saves when it takes a request.
-        let has_new_entry =
-            old.log_length < now.log_length || server.is_go() && is_request && has_saved;
+        let has_new_entry = old.log_length < now.log_length
+            || server.is_go() && is_request && (has_saved || self.part.is_some());
         let is_deciding = self.is_deciding(run);
         // A reply is a promise whether or not the server has saved it.
         let has_promised = has_saved || is_deciding && !activity.sent.is_empty() && !is_request;
-        let (has_risen, can_reboot) = (old.term < now.term, self.challenge.has_restarts());
+        let (has_risen, can_reboot) = (old.term < now.term, self.has_restarts());
         let is_rebootable = has_promised && can_reboot;
         // A Raft in Go gets no duplicates, so only delays give it a leader's outdated messages.
         if now.role.is_none() || has_risen || server.is_go() && now.role == Some(State::Leader) {
@@ -157,7 +165,7 @@ impl Faults<'_> {
             (Some(State::Leader), _) if old.role != now.role => {
                 let within_us = self.nemesis.rng.pick(&[MS, 100 * MS]);
                 let after_us = self.nemesis.rng.between(1, within_us);
-                match (self.happens(topples), self.challenge.has_restarts() && self.happens(50)) {
+                match (self.happens(topples), self.has_restarts() && self.happens(50)) {
                     (true, true) => self.crash(run, node, after_us, self.longest_us()),
                     (true, false) => self.isolate(run, node, after_us),
                     (false, _) => {}

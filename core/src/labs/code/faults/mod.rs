@@ -7,17 +7,22 @@
 //! - `openings`: rare faults before the first period;
 //! - `aimed`: faults that follow an event of the code;
 //! - `plots`: sequences of faults that chance would seldom produce;
-//! - `stale`: replies that are held until their receiver asks again.
+//! - `stale`: replies that are held until their receiver asks again;
+//! - `scripts`: the short runs with which a part of a course's lab begins;
+//! - `stage`: the steps from which those are written.
 
 mod aimed;
 mod openings;
 mod periods;
 mod plots;
+pub(super) mod scripts;
+mod stage;
 mod stale;
 
+use super::part::{MAX_COMMANDS, start_commands};
 use super::search::Answers;
-use super::{Challenge, Checks, Node, Parameter, State, Timer, go};
-use crate::lab::declared::{Program, Request, checker};
+use super::{Challenge, Checks, Node, Parameter, Part, State, Timer, go};
+use crate::lab::declared::{Request, checker};
 use crate::lab::faults::{Fault, LabRun, Nemesis, Rng};
 use crate::lab::machine::Ask;
 use crate::lab::{Choice, Lab, LabConfig};
@@ -29,6 +34,7 @@ use crate::sim::random::Probability;
 use crate::sim::time::{MILLISECOND_US as MS, SECOND_US};
 use aimed::{Aims, Before};
 use plots::Plot;
+use stage::Stage;
 use stale::Held;
 
 /// The longest that an aimed crash or isolation lasts.
@@ -78,9 +84,14 @@ fn percent(percent: u64) -> Probability {
     Probability::from_parts((percent << 32) / 100).expect("the share is below one")
 }
 
-/// Draws the configuration of a run.
-pub(super) fn draw_config(challenge: Challenge, program: Program, rng: &mut Rng) -> LabConfig {
-    let mut config = challenge.config(program);
+/// Returns the good network of a Raft in Go. The course's reliable network has no delay.
+pub(super) fn course_network() -> LinkSettings {
+    LinkSettings { delay_min_us: MS, delay_max_us: 3 * MS, ..LabConfig::usual(Lab::Code).network }
+}
+
+/// Draws the network and the numbers of a random run of `config`.
+pub(super) fn draw_config(mut config: LabConfig, rng: &mut Rng) -> LabConfig {
+    let challenge = Challenge::of(&config).expect("the run is one of this lab");
     let [loss, duplicate, reorder] = [10, 20, 40].map(|max| percent(rng.pick(&[0, max / 4, max])));
     config.network = LinkSettings {
         delay_min_us: MS,
@@ -97,7 +108,12 @@ pub(super) fn draw_config(challenge: Challenge, program: Program, rng: &mut Rng)
         config.network.duplicate = Probability::NEVER;
         config.network.delay_max_us = config.network.delay_max_us.min(13 * MS);
     }
+    if Part::of(&config).is_some_and(|part| part < Part::C) {
+        (config.network.loss, config.network.reorder) = (Probability::NEVER, Probability::NEVER);
+    }
     let pause_ms = match challenge {
+        // The test offers the commands itself.
+        _ if Part::of(&config).is_some() => return config,
         Challenge::RaftStore if is_course => rng.pick(&[200, 600, 1_000]),
         Challenge::RaftStore => rng.pick(&[100, 300, 800]),
         Challenge::Register => rng.pick(&[20, 60, 200]),
@@ -114,6 +130,10 @@ pub(super) fn draw_config(challenge: Challenge, program: Program, rng: &mut Rng)
 pub(super) struct Faults<'a> {
     nemesis: &'a mut Nemesis,
     challenge: Challenge,
+    part: Option<Part>,
+    /// The time at which a part's leaders are next offered commands, and the longest pause.
+    offer_us: u64,
+    offer_pause_us: u64,
     /// The version of the test, which is that of the program's sandbox.
     version: u8,
     /// The factor by which faults last longer, for a program with long timeouts.
@@ -147,13 +167,16 @@ impl<'a> Faults<'a> {
     pub(super) fn new(nemesis: &'a mut Nemesis, challenge: Challenge) -> Self {
         let config = &nemesis.profile.config;
         let (servers, version) = (config.servers, config.program().map_or(1, |it| it.sandbox));
-        let (mut slowness, mut good_network) = (1, LabConfig::usual(Lab::Code).network);
-        if config.declared().is_some_and(go::is_course) {
-            // The course's reliable network has no delay.
-            (good_network.delay_min_us, good_network.delay_max_us) = (MS, 3 * MS);
-            slowness = go::COURSE_SLOWNESS;
-        }
+        let (slowness, good_network) = if config.declared().is_some_and(go::is_course) {
+            (go::COURSE_SLOWNESS, course_network())
+        } else {
+            (1, LabConfig::usual(Lab::Code).network)
+        };
+        let part = Part::of(config);
         Self {
+            part,
+            offer_us: if part >= Some(Part::B) { 0 } else { u64::MAX },
+            offer_pause_us: part.map_or(0, |_| nemesis.rng.pick(&[150, 400, 800]) * MS),
             slowness,
             good_network,
             aims: Aims::draw(challenge, &mut nemesis.rng),
@@ -175,6 +198,36 @@ impl<'a> Faults<'a> {
         LONGEST_US * self.slowness
     }
 
+    /// Tells whether the only faults are cut links and early timers, as before part C.
+    fn only_cuts(&self) -> bool {
+        self.part.is_some_and(|part| part < Part::C)
+    }
+
+    fn has_restarts(&self) -> bool {
+        self.challenge.has_restarts() && !self.only_cuts()
+    }
+
+    fn has_death(&self) -> bool {
+        self.challenge.has_death() && !self.only_cuts()
+    }
+
+    /// Offers commands to every server that takes itself for a leader, if a part's pause is over.
+    fn offer_when_due(&mut self, run: &mut LabRun) {
+        if run.world.now_us() < self.offer_us {
+            return;
+        }
+        let leads = |node: &NodeId| {
+            let shown = server(run, *node).map(|server| server.shown.role);
+            run.world.node(*node).up && shown == Some(Some(State::Leader))
+        };
+        for leader in Vec::from_iter(self.all_servers().filter(leads)) {
+            let most = if self.part == Some(Part::D) { MAX_COMMANDS } else { 2 };
+            let count = self.nemesis.rng.between(1, most);
+            self.act(run, start_commands(leader, count));
+            self.offer_us = run.world.now_us() + self.nemesis.rng.between(1, self.offer_pause_us);
+        }
+    }
+
     fn all_servers(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.servers).map(NodeId)
     }
@@ -186,8 +239,11 @@ impl<'a> Faults<'a> {
         }
     }
 
-    /// Ends the pauses of all clients after `after_us`.
+    /// Ends the pauses of all clients after `after_us`, or that between a part's offers.
     fn hurry_clients(&mut self, run: &LabRun, after_us: u64) {
+        if self.part >= Some(Part::B) {
+            self.offer_us = run.world.now_us() + after_us;
+        }
         for node in (self.servers..self.nemesis.nodes()).map(NodeId) {
             let request = Request { lab: Lab::Code as u8, kind: 1, arguments: Vec::new() };
             let operation = Ask::Declared(request);
@@ -206,9 +262,9 @@ impl<'a> Faults<'a> {
     fn inject_at_random(&mut self, run: &mut LabRun) {
         let node = self.any_server();
         match self.nemesis.rng.between(0, 11) {
-            0..2 if self.challenge.has_restarts() => self.crash(run, node, 0, 2 * MS),
-            2..4 if self.challenge.has_restarts() => self.crash(run, node, 0, self.longest_us()),
-            4 if self.challenge.has_restarts() => self.nemesis.inject(run, Fault::PowerFailure),
+            0..2 if self.has_restarts() => self.crash(run, node, 0, 2 * MS),
+            2..4 if self.has_restarts() => self.crash(run, node, 0, self.longest_us()),
+            4 if self.has_restarts() => self.nemesis.inject(run, Fault::PowerFailure),
             5 | 6 if self.challenge == Challenge::Blank => {
                 let arguments = vec![self.nemesis.rng.between(0, 99)];
                 let operation = Ask::Declared(Request { lab: Lab::Code as u8, kind: 0, arguments });
@@ -218,7 +274,7 @@ impl<'a> Faults<'a> {
             5 | 6 if self.challenge != Challenge::Echo => self.fire(run, node, None, 0),
             0 | 7 => self.nemesis.inject(run, Fault::Partition),
             1 | 8 => self.nemesis.inject(run, Fault::Cut),
-            2 | 9 => self.nemesis.inject(run, Fault::Delay),
+            2 | 9 if !self.only_cuts() => self.nemesis.inject(run, Fault::Delay),
             _ => self.isolate(run, node, 0),
         }
     }
@@ -260,8 +316,14 @@ impl<'a> Faults<'a> {
     /// Ends all faults, takes one server down for good if the challenge says so, and advances the
     /// run until its work is done or overdue.
     pub(super) fn finish(&mut self, run: &mut LabRun) {
-        self.heal(run, self.challenge.has_death());
+        self.heal(run, self.has_death());
         self.settle_within(run, u64::MAX);
+    }
+
+    /// Advances a run that has [finished](Self::finish), until a Raft's leader has lasted and no
+    /// server lags behind it, or until that is overdue.
+    pub(super) fn rest(&mut self, run: &mut LabRun) {
+        Stage { faults: self, run }.last();
     }
 
     /// Ends all faults. With `kills`, one server is down afterwards.
@@ -272,10 +334,10 @@ impl<'a> Faults<'a> {
         let mut choices: Vec<_> = held.map(|flight| Choice::Deliver(flight.id)).collect();
         choices.extend([Choice::HealAll, Choice::Network(self.good_network)]);
         let down: Vec<_> = self.all_servers().filter(|node| !run.world.node(*node).up).collect();
-        if self.challenge.has_restarts() {
+        if self.has_restarts() {
             choices.extend(down.iter().copied().map(Choice::Restart));
         }
-        if kills && (down.is_empty() || self.challenge.has_restarts()) {
+        if kills && (down.is_empty() || self.has_restarts()) {
             self.has_killed = true;
             choices.push(Choice::Crash(self.victim(run)));
         }
@@ -291,6 +353,11 @@ impl<'a> Faults<'a> {
     /// Advances a fault-free run until its work is done or overdue. Then waits for up to
     /// `silence_us` for the step that judges it.
     fn settle_within(&mut self, run: &mut LabRun, silence_us: u64) {
+        if let Some(part) = self.part {
+            let mut stage = Stage { faults: self, run };
+            _ = if part == Part::A { stage.elect() } else { stage.agree(1) };
+            return;
+        }
         let end_us = run.world.now_us() + checks(run).progress_us() + OVERDUE_US;
         while !checks(run).is_settled() && self.nemesis.step_before(run, end_us).is_some() {}
         // If the nodes have been silent since the work fell due, the next step judges it.

@@ -70,7 +70,7 @@ impl Faults<'_> {
 
     /// Makes a fault-free period between two others.
     fn interrupt(&mut self, run: &mut LabRun) -> Result<(), Stop> {
-        let kills = self.challenge.has_death() && self.nemesis.rng.once_in(3);
+        let kills = self.has_death() && self.nemesis.rng.once_in(3);
         self.heal(run, kills);
         if self.nemesis.rng.once_in(3) {
             let end_us = run.world.now_us() + self.nemesis.rng.scale(SHORTEST_US, SECOND_US);
@@ -83,7 +83,7 @@ impl Faults<'_> {
 
     /// Ends a fault-free period: restarts the servers that can, and makes the network bad again.
     pub(super) fn resume(&mut self, run: &mut LabRun) -> Result<(), Stop> {
-        if self.challenge.has_restarts() {
+        if self.has_restarts() {
             let down = Vec::from_iter(self.all_servers().filter(|it| !run.world.node(*it).up));
             down.into_iter().for_each(|node| self.act(run, Choice::Restart(node)));
         }
@@ -102,6 +102,9 @@ impl Faults<'_> {
         is_enough: IsEnough<'_>,
     ) -> Result<(), Stop> {
         self.aims = Aims::draw_all(self.challenge, &mut self.nemesis.rng);
+        if self.only_cuts() {
+            self.aims = self.aims.punctual();
+        }
         self.begin_plot(run);
         // The clients' own posts end early in the run.
         if matches!(self.challenge, Challenge::Broadcast | Challenge::CausalOrder) {
@@ -193,6 +196,7 @@ impl Faults<'_> {
             self.aim(run, node);
             self.drop_sent(run);
             self.delay_sent(run, node);
+            self.offer_when_due(run);
         }
         self.check_going(run)
     }

@@ -98,7 +98,7 @@ impl Faults<'_> {
                     self.split(run, NodeSet::EMPTY.with(pivot), clients);
                 }
                 let chance = self.nemesis.rng.pick(&[30, 90]);
-                let reboots_left = if self.challenge.has_restarts() { MAX_REBOOTS } else { 0 };
+                let reboots_left = if self.has_restarts() { MAX_REBOOTS } else { 0 };
                 Plot::Bridge { pivot, chance, reboots_left }
             }
             Some(2) => {
@@ -198,7 +198,7 @@ impl Faults<'_> {
     }
 
     /// Draws `count` of these servers.
-    fn some_of(&mut self, servers: NodeSet, count: u32) -> NodeSet {
+    pub(super) fn some_of(&mut self, servers: NodeSet, count: u32) -> NodeSet {
         (0..count).fold(NodeSet::EMPTY, |drawn, _| {
             drawn.with(self.nemesis.rng.pick(&Vec::from_iter(servers.minus(drawn).iter())))
         })

@@ -36,6 +36,7 @@ impl Faults<'_> {
             return;
         };
         let chance = match (role, self.plot) {
+            _ if self.only_cuts() => return,
             (Some(State::Leader), Plot::Deposing { leader, .. }) if leader == *asker => 50,
             (Some(State::Candidate) | None, Plot::None) => self.aims.holds,
             (None, Plot::Bridge { pivot, .. }) if pivot == node => self.aims.holds,

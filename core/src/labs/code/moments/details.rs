@@ -4,18 +4,29 @@ use super::selection::Pick;
 use super::trace::{Event, Kind, Trace};
 use super::{Deed, KeyMoment, Passage, Remark};
 use crate::labs::code::node::{is_in_name, shortened};
-use crate::labs::code::{Check, Finding, Message, PROGRESS_US, State, Trigger};
+use crate::labs::code::{
+    Activity, Check, Finding, Message, PROGRESS_US, State, Statement, Trigger, Wait,
+};
 use crate::raft::store::Text;
 use crate::sim::process::NodeId;
 
 /// The most characters of a value.
 const MAX_CHARS: usize = 60;
 
+/// The most unchanged fields that stand among a moment's details.
+const MAX_UNCHANGED: usize = 5;
+
 /// Writes a message as its type and its fields. A long array stands as its length.
 pub(super) fn text_of(message: &Message) -> String {
+    text_without(message, |_| false)
+}
+
+/// Writes a message without the fields that `is_left_out` selects, and without the ids of a call.
+fn text_without(message: &Message, is_left_out: impl Fn(&str) -> bool) -> String {
     let (json, fields) = (message.parsed(), message.fields());
-    let field = |(name, _)| {
-        let value = json.get(name)?;
+    let is_id = |name: &str| message.file.is_some() && matches!(name, "msg_id" | "in_reply_to");
+    let field = |(name, _): (&str, _)| {
+        let value = json.get(name).filter(|_| !is_left_out(name) && !is_id(name))?;
         let text = value.to_string();
         Some(match value.as_array().filter(|_| text.len() > MAX_CHARS) {
             Some(items) => format!("{name}: Array({})", items.len()),
@@ -53,6 +64,14 @@ fn fields(event: &Event, before: Option<&Event>) -> Vec<(&'static str, Vec<Strin
     all
 }
 
+/// Returns the index of the last snapshot that an event has applied.
+fn installed(activity: &Activity) -> Option<i64> {
+    activity.statements.iter().rev().find_map(|(_, statement)| match statement {
+        Statement::Restored { claimed, .. } => *claimed,
+        _ => None,
+    })
+}
+
 /// Returns the first line of the code that has `name` as a word, outside a comment.
 fn first_line_with(name: &str, source: &str) -> Option<u32> {
     let has_name = |line: &str| {
@@ -60,6 +79,16 @@ fn first_line_with(name: &str, source: &str) -> Option<u32> {
         code.split(|it| !is_in_name(it)).any(|word| word == name)
     };
     (1..).zip(source.lines()).find(|(_, line)| has_name(line)).map(|(number, _)| number)
+}
+
+/// Lists the places at which a hanging node's goroutines wait. The moment leads to the first.
+fn describe_waits(waits: &[Wait], moment: &mut KeyMoment) {
+    moment.deed = Deed::Hangs;
+    let wait = |wait: &Wait| ("wait", format!("{} {}", wait.function, wait.place()));
+    moment.details.extend(waits.iter().map(wait));
+    if let Some(first) = waits.first() {
+        (moment.file, moment.line) = (first.file, Some(first.line));
+    }
 }
 
 struct Builder<'a> {
@@ -90,6 +119,7 @@ impl Builder<'_> {
             received: None,
             sent: None,
             details: Vec::new(),
+            unchanged: String::new(),
             remarks: Vec::new(),
             handler: None,
             line: None,
@@ -108,7 +138,15 @@ impl Builder<'_> {
             }
             Kind::Received(from, _) => moment.deed = Deed::Handles(Some(*from)),
             Kind::Crashed => moment.deed = Deed::Crashes,
-            Kind::End => moment.node = self.finding.nodes().first().copied().unwrap_or(event.node),
+            Kind::End => {
+                moment.node = self.finding.nodes().first().copied().unwrap_or(event.node);
+                if let Finding::Hangs { waits, .. } = self.finding {
+                    describe_waits(waits, &mut moment);
+                }
+            }
+        }
+        if let Some(candidate) = pick.vote_for {
+            moment.deed = Deed::Votes(candidate);
         }
         moment.remarks.extend(pick.remarks.iter().cloned());
         moment
@@ -180,10 +218,11 @@ impl Builder<'_> {
             moment.remarks.extend(self.trace.original(index).map(|_| Remark::Duplicate));
         }
         moment.remarks.extend(event.is_fired.then_some(Remark::FiredEarly));
-        let (chosen, fields) = (self.chosen(index), fields(event, before));
+        let (chosen, mut fields) = (self.chosen(index), fields(event, before));
         if let Some((passage, message)) = chosen {
             moment.sent = Some(passage);
-            moment.details.push(("send", text_of(message)));
+            // The adapter repeats the request in its reply, and the line above has that.
+            moment.details.push(("send", text_without(message, |name| name.starts_with("args."))));
             let is_same = |pick: &Pick| {
                 let other = self.chosen(pick.index).filter(|_| pick.index < index);
                 self.trace.events[pick.index].node == event.node
@@ -191,10 +230,16 @@ impl Builder<'_> {
             };
             moment.remarks.extend(self.picks.iter().position(is_same).map(Remark::SameAs));
         }
+        let listed = |fields: &[(&str, Vec<String>)]| {
+            let field = |(name, values): &(_, Vec<_>)| format!("{name}: {}", values.join(" → "));
+            Vec::from_iter(fields.iter().map(field)).join(", ")
+        };
+        let changed = fields.partition_point(|(_, values)| values.len() > 1);
+        if fields.len() > changed + MAX_UNCHANGED {
+            moment.unchanged = listed(&fields.split_off(changed));
+        }
         if !fields.is_empty() {
-            let field =
-                |(name, values): &(&str, Vec<String>)| format!("{name}: {}", values.join(" → "));
-            moment.details.push(("show", Vec::from_iter(fields.iter().map(field)).join(", ")));
+            moment.details.push(("show", listed(&fields)));
         }
         if !activity.printed.is_empty() {
             moment.details.push(("print", activity.printed.join(" ⏎ ")));
@@ -215,9 +260,13 @@ impl Builder<'_> {
                 let declaring = lost.and_then(|name| first_line_with(name, self.source));
                 declaring.or(loading).or_else(|| first_line_with("load", self.source))
             }
-            (Deed::Answers(_) | Deed::Expires(_) | Deed::Becomes(State::Candidate, _), _) => {
-                sending.or(moment.handler)
-            }
+            (
+                Deed::Answers(_)
+                | Deed::Expires(_)
+                | Deed::Calls(..)
+                | Deed::Becomes(State::Candidate, _),
+                _,
+            ) => sending.or(moment.handler),
             _ => moment.handler.or(sending),
         };
         moment.file = match (&moment.deed, self.finding) {
@@ -225,7 +274,8 @@ impl Builder<'_> {
             _ if moment.line == moment.handler => activity.file,
             _ => chosen.and_then(|(_, message)| message.file),
         };
-        if self.finding.check() == Check::Progress {
+        if self.finding.check() == Check::Progress && !matches!(self.finding, Finding::Hangs { .. })
+        {
             moment.repeats = self.repeats(event).max(1);
         }
     }
@@ -252,6 +302,14 @@ impl Builder<'_> {
             {
                 Deed::Becomes(role, term)
             }
+            _ if let Some(index) = installed(activity).filter(|_| activity.applied.is_empty()) => {
+                Deed::Installs(index)
+            }
+            (Trigger::Message(None, message), _)
+                if let Some(commands) = message.parsed()["commands"].as_array() =>
+            {
+                Deed::IsOffered(commands.len())
+            }
             _ if old.commit < now.commit && (is_about_log || peer.is_none()) => {
                 Deed::Commits(now.commit.unwrap_or(0))
             }
@@ -269,6 +327,13 @@ impl Builder<'_> {
             }
             _ if let Some(peer) = peer => Deed::Answers(peer),
             (Trigger::Message(from, _), _) => Deed::Handles(*from),
+            // The one timer of a Go program has no name of its own.
+            (Trigger::Timer(_), _)
+                if let Some((Passage { peer, .. }, message)) = self.chosen(index)
+                    && message.file.is_some() =>
+            {
+                Deed::Calls(shortened(&message.kind, MAX_CHARS), peer)
+            }
             (Trigger::Timer(name), _) => Deed::Expires(name),
         }
     }

@@ -38,6 +38,8 @@ pub struct KeyMoment {
     pub sent: Option<Passage>,
     /// The messages and fields, each after the function of the API that it belongs to.
     pub details: Vec<(&'static str, String)>,
+    /// The fields that have not changed, if they are too many to stand among the details.
+    pub unchanged: String,
     /// The facts that tie it to the failure.
     pub remarks: Vec<Remark>,
     /// The line on which its handler begins.
@@ -94,6 +96,16 @@ pub enum Deed {
     Overdue,
     /// The node applies up to this index.
     Applies(i64),
+    /// The node gives this candidate its vote.
+    Votes(NodeId),
+    /// The node's `Start` is offered this many commands.
+    IsOffered(usize),
+    /// The node's service continues from the snapshot with this index.
+    Installs(i64),
+    /// A Raft in Go makes a call of this type to this server, after a sleep.
+    Calls(Text, NodeId),
+    /// The node's calls have not returned.
+    Hangs,
 }
 
 /// A fact about a moment.
@@ -121,6 +133,23 @@ pub enum Remark {
     Superseded(NodeId, u64),
     /// This is the last event that changes a field on any server.
     LastChange,
+    /// The node has got a message from this leader of its term, this many microseconds before.
+    HeardLeader(NodeId, u64),
+    /// The node has got no message from this leader of its term since its win, this many
+    /// microseconds before.
+    SilentLeader(NodeId, u64),
+    /// The event's own code has returned, but from here on this call does not.
+    LastToReturn(Text),
+    /// This call begins here, and does not return.
+    NeverReturns(Text),
+    /// The voter has had this command, and this candidate has never been sent it.
+    Lacks(NodeId, Text),
+    /// This command has reached only these servers, which are no majority.
+    SentOnlyTo(Text, NodeSet),
+    /// This command is from this earlier term, and the leader has been offered none in its own.
+    OfTerm(Text, u64),
+    /// The node starts without a snapshot, although it has had one.
+    NoSnapshot,
 }
 
 /// Finds the moments that lead to `finding`, with which the session's branch fails in `step`. They

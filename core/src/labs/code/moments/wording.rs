@@ -27,6 +27,22 @@ impl KeyMoment {
             Deed::Applies(index) => {
                 say!(language, "{node} applies up to entry {index}.", node, index)
             }
+            Deed::Votes(peer) => {
+                let peer = names.name(*peer);
+                say!(language, "{node} votes for {peer}.", node, peer)
+            }
+            Deed::IsOffered(1) => say!(language, "{node}'s Start is called.", node),
+            Deed::IsOffered(count) => {
+                say!(language, "{node}'s Start is called {count} times.", node, count)
+            }
+            Deed::Installs(index) => {
+                say!(language, "{node} applies the snapshot up to entry {index}.", node, index)
+            }
+            Deed::Calls(kind, peer) => {
+                let peer = names.name(*peer);
+                say!(language, "{node} sends {kind} to {peer}.", node, kind, peer)
+            }
+            Deed::Hangs => say!(language, "{node}'s goroutines still wait.", node),
             Deed::Delivers(value) => say!(language, "{node} delivers {value}.", node, value),
             Deed::Answers(peer) => {
                 let peer = names.name(*peer);
@@ -73,7 +89,9 @@ impl KeyMoment {
             format!("{} ms: {}{repeats}{line}", self.time_us / 1_000, self.title(English, names));
         let details = self.details.iter().map(|(function, text)| format!("{function} {text}"));
         let remark = Some(self.remark(English, names)).filter(|it| !it.is_empty());
-        [first].into_iter().chain(details).chain(remark).collect()
+        let unchanged = Some(&self.unchanged).filter(|it| !it.is_empty());
+        let unchanged = unchanged.map(|fields| format!("unchanged {fields}"));
+        [first].into_iter().chain(remark).chain(details).chain(unchanged).collect()
     }
 }
 
@@ -132,6 +150,55 @@ impl Remark {
             Self::Superseded(node, term) => {
                 let node = names.name(*node);
                 say!(language, "{node} has already led term {term}.", node, term)
+            }
+            Self::HeardLeader(leader, age_us) => {
+                let (leader, ms) = (names.name(*leader), age_us / 1_000);
+                say!(language, "It had heard from the leader {leader} {ms} ms before.", leader, ms)
+            }
+            Self::SilentLeader(leader, age_us) => {
+                let (leader, ms) = (names.name(*leader), age_us / 1_000);
+                say!(
+                    language,
+                    "It has heard nothing from {leader}, which became leader {ms} ms before.",
+                    leader,
+                    ms
+                )
+            }
+            Self::LastToReturn(call) => say!(
+                language,
+                "This is the last handler that returns before the hang: the call of {call} right \
+                 after it does not.",
+                call
+            ),
+            Self::NeverReturns(call) => {
+                say!(language, "This call of {call} does not return.", call)
+            }
+            Self::Lacks(candidate, command) => {
+                let candidate = names.name(*candidate);
+                say!(
+                    language,
+                    "It has had {command}, which {candidate} was never sent.",
+                    command,
+                    candidate
+                )
+            }
+            Self::SentOnlyTo(command, servers) => {
+                let servers = list(servers);
+                say!(
+                    language,
+                    "{command} has reached only {servers}: no majority.",
+                    command,
+                    servers
+                )
+            }
+            Self::OfTerm(command, term) => say!(
+                language,
+                "{command} is from term {term}, and this leader has had no command in its own term.",
+                command,
+                term
+            ),
+            Self::NoSnapshot => {
+                say!(language, "It had a snapshot before, but none is on its disk.")
             }
             Self::LastChange => say!(language, "No server's fields change after this."),
         }

@@ -1,6 +1,6 @@
 //! The record of what a server's code did. Checks and pictures read it; no step depends on it.
 
-use super::Message;
+use super::{Message, Statement};
 use crate::raft::store::Text;
 use crate::sim::process::NodeId;
 
@@ -23,6 +23,8 @@ pub struct Activity {
     pub delivered: Vec<Text>,
     /// The entries that a Go program applied: each index, and the command as JSON.
     pub applied: Vec<(i64, Text)>,
+    /// The statements of a course's adapter, each after the number of entries applied before it.
+    pub statements: Vec<(usize, Statement)>,
     /// The first lines that a Go program printed.
     pub printed: Vec<Text>,
     /// The keys that the starting code did not find on the disk, each with the line of its `load`.

@@ -4,6 +4,7 @@ use lockstep_sandbox::Cause;
 use lockstep_words::{Translator, say};
 
 use super::{Halt, Reason, shortened};
+use crate::labs::code::go;
 use crate::raft::store::Text;
 
 /// The beginnings of lines, and the parts of lines, that only TypeScript has.
@@ -30,6 +31,8 @@ pub enum Hint {
     Outside(Text),
     /// One of these calls, which are all of the line, has no function.
     Calls(Vec<Text>),
+    /// A Go program has ended at its first request, as a node for Maelstrom does.
+    Maelstrom,
 }
 
 impl Hint {
@@ -73,6 +76,7 @@ impl Hint {
             Self::Outside(name) => {
                 say!(language, "Browsers or Node have {name}, but this sandbox does not.", name)
             }
+            Self::Maelstrom => go::not_maelstrom(language),
             Self::Calls(calls) => {
                 let calls =
                     language.listed(&Vec::from_iter(calls.iter().map(|it| format!("{it}()"))));

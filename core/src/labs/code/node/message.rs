@@ -17,6 +17,9 @@ use crate::sim::digest::{Digest, Encode};
 /// program can give a field this name.
 pub const LINE_FIELD: &str = "node.js:line";
 
+/// The start of the last field in a reply of a Raft in Go.
+const REPLY_ID: &str = "\"in_reply_to\":";
+
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
@@ -48,6 +51,12 @@ impl Message {
         Self { kind: name.into(), json, line: 0, file: None, step, shape: look }
     }
 
+    /// Creates the message that passes commands to a Raft's `Start`.
+    pub(super) fn start(commands: &[String], step: u64) -> Self {
+        let json = format!(r#"{{"type":"Start","commands":{}}}"#, Json::from(commands)).into();
+        Self { kind: "Start".into(), json, ..Self::request(0, "", step) }
+    }
+
     /// Returns the message inside one of the kernel.
     pub(in crate::labs::code) fn within(packet: &Packet<Machine>) -> Option<&Self> {
         let Packet::Parcel(Payload::Declared(packet)) = packet else { return None };
@@ -56,6 +65,16 @@ impl Message {
 
     pub(in crate::labs::code) fn is(&self, kind: MessageKind) -> bool {
         *self.kind == *kind.name()
+    }
+
+    /// Tells whether it is a call of a Raft in Go, and not the reply to one.
+    pub(in crate::labs::code) fn is_call(&self) -> bool {
+        !self.json.contains(REPLY_ID)
+    }
+
+    /// Tells whether two messages differ at most in the id of the call that they answer.
+    pub(in crate::labs::code) fn is_like(&self, other: &Self) -> bool {
+        self.json.split(REPLY_ID).next() == other.json.split(REPLY_ID).next()
     }
 
     /// Parses the object. The result is `null` if it is nested too deeply.

@@ -11,6 +11,7 @@ mod hint;
 mod message;
 mod server;
 pub(crate) mod shown;
+mod statement;
 mod timers;
 
 pub use activity::{Activity, Change, Line, Trigger};
@@ -23,6 +24,7 @@ pub use message::{LINE_FIELD, Message};
 pub(super) use server::Server;
 pub use shown::Entry;
 pub(super) use shown::{Shown, writes_in};
+pub use statement::{Statement, Wait};
 
 use super::{Challenge, Parameter, State, Timer};
 use crate::lab::declared::{Config, Fields, Names};
@@ -51,11 +53,17 @@ pub enum Ask {
     Request(u64),
     /// A client ends its pause.
     NextRequest,
+    /// A server in a part of a course's lab passes so many new commands to `Start`.
+    Start(u64),
 }
 
 impl Encode for Ask {
     fn encode(&self, digest: &mut Digest) {
-        digest.word(if let Self::Request(value) = self { *value } else { u64::MAX });
+        digest.word(match *self {
+            Self::Request(value) => value,
+            Self::NextRequest => u64::MAX,
+            Self::Start(count) => u64::MAX - count,
+        });
     }
 }
 
@@ -85,7 +93,7 @@ impl Node {
         } else if challenge == Challenge::Echo && id == ECHO_SERVER {
             Role::Echo(EchoServer::default())
         } else {
-            Role::Server(Box::new(Server::new(names, challenge, config.program.as_ref())))
+            Role::Server(Box::new(Server::new(names, challenge, config)))
         })
     }
 
@@ -105,6 +113,8 @@ impl Node {
     pub(super) fn visible_state(&self) -> State {
         match &self.0 {
             Role::Server(server) if server.halt.is_some() => State::Stopped,
+            // The role that it has shown last may be out of date.
+            Role::Server(server) if !server.stated.waits.is_empty() => State::Waiting,
             Role::Server(server) => server.shown.role.unwrap_or(State::Running),
             Role::Client(client) if client.is_waiting() => State::Waiting,
             Role::Client(_) | Role::Echo(_) => State::Running,
@@ -154,6 +164,7 @@ impl Process for Node {
     fn operate(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
         match (&mut self.0, ask) {
             (Role::Server(server), Ask::Request(value)) => server.take_request(value, context),
+            (Role::Server(server), Ask::Start(count)) => server.take_commands(count, context),
             (Role::Client(client), Ask::NextRequest) => client.hurry(context),
             _ => false,
         }

@@ -11,13 +11,14 @@ use serde_json::json;
 use super::budget::Budget;
 use super::compiled::Compiled;
 use super::effect::{Effect, file_and_line};
+use super::statement::Stated;
 use super::timers::Timers;
 use super::{
     Activity, Change, Context, Disk, Halt, Hint, Limit, Line, Message, Note, Reason, Shown,
-    Trigger, shortened, unquoted,
+    Statement, Trigger, shortened, unquoted,
 };
-use crate::lab::declared::{Fields, Names, Program};
-use crate::labs::code::{Challenge, MessageKind, Timer};
+use crate::lab::declared::{Config, Fields, Names};
+use crate::labs::code::{Challenge, MessageKind, Part, Timer, part};
 use crate::raft::store::Text;
 use crate::sim::digest::Digest;
 use crate::sim::process::NodeId;
@@ -41,6 +42,9 @@ const MAX_CHARS: usize = 400;
 pub(in crate::labs::code) struct Server {
     names: Names,
     challenge: Challenge,
+    part: Option<Part>,
+    /// The number of commands that it has been offered, over all its restarts.
+    commands: u64,
     compiled: Option<Rc<Compiled>>,
     /// The code's state. `None` while the node is down, and after a halt.
     heap: Option<Heap>,
@@ -53,6 +57,7 @@ pub(in crate::labs::code) struct Server {
     pub(in crate::labs::code) budget: Budget,
     /// The fields. A node that is down keeps its last ones: only its code can read its disk.
     pub(in crate::labs::code) shown: Shown,
+    pub(in crate::labs::code) stated: Rc<Stated>,
     pub(in crate::labs::code) halt: Option<Halt>,
     pub(in crate::labs::code) activity: Rc<Activity>,
     pub(in crate::labs::code) console: Rc<VecDeque<Line>>,
@@ -60,10 +65,14 @@ pub(in crate::labs::code) struct Server {
 }
 
 impl Server {
-    pub(super) fn new(names: Names, challenge: Challenge, program: Option<&Program>) -> Self {
+    pub(super) fn new(names: Names, challenge: Challenge, config: &Config) -> Self {
+        let program = config.program.as_ref();
         Self {
             names,
             challenge,
+            part: Part::in_config(config),
+            commands: 0,
+            stated: Rc::default(),
             compiled: program.map(Compiled::of),
             heap: None,
             inputs: Digest::new(),
@@ -95,6 +104,8 @@ impl Server {
     pub(super) fn start(&mut self, context: &mut Context<'_>) {
         let Some(compiled) = &self.compiled else { return };
         (self.shown, self.halt) = (Shown::default(), None);
+        Rc::make_mut(&mut self.stated).restart();
+        let is_told_part = self.is_go() && compiled.program.sandbox >= part::FIRST_VERSION;
         match compiled.heap.clone() {
             Ok(heap) => self.heap = Some(heap),
             Err(stop) => return self.stop(stop.into(), context),
@@ -105,8 +116,11 @@ impl Server {
         others.extend((self.challenge == Challenge::Blank).then(|| USER.to_owned()));
         let disk: Vec<_> = self.disk.entries.iter().collect();
         let own = self.names.name(context.node());
-        let event =
+        let mut event =
             format!(r#""start","{own}",{},{},{}"#, json!(servers), json!(others), json!(disk));
+        if is_told_part {
+            event += &format!(",{}", json!(self.part.map(Part::name)));
+        }
         self.run(Trigger::Start, &event, context);
     }
 
@@ -129,6 +143,20 @@ impl Server {
         if is_taken {
             let step = context.event().step();
             let message = Message::request(step, &format!(r#""value":{value}"#), step);
+            let event = format!(r#""message","{USER}",{}"#, message.json);
+            self.run(Trigger::Message(None, message), &event, context);
+        }
+        is_taken
+    }
+
+    /// Offers new commands to a Raft's `Start`. Returns `false` if the run tests no part.
+    pub(super) fn take_commands(&mut self, count: u64, context: &mut Context<'_>) -> bool {
+        let is_taken = self.part.is_some() && self.heap.is_some();
+        if is_taken {
+            let (own, first) = (self.names.name(context.node()), self.commands + 1);
+            self.commands += count;
+            let commands = Vec::from_iter((first..=self.commands).map(|it| format!("{own}-{it}")));
+            let message = Message::start(&commands, context.event().step());
             let event = format!(r#""message","{USER}",{}"#, message.json);
             self.run(Trigger::Message(None, message), &event, context);
         }
@@ -263,6 +291,13 @@ impl Server {
                 activity.delivered.push(value);
             }
             Effect::Apply { index, command } => activity.applied.push((index, command.into())),
+            Effect::State { statement } => {
+                if let Some(statement) = Statement::parse(statement) {
+                    let now_us = context.true_now_us();
+                    Rc::make_mut(&mut self.stated).record(&statement, now_us, activity.step);
+                    activity.statements.push((activity.applied.len(), statement));
+                }
+            }
             Effect::ForgetFields => self.shown.forget_fields(),
             Effect::Field { name, value } => {
                 if let Some(change) = self.shown.set(name, value)? {
@@ -297,7 +332,16 @@ impl Server {
         });
         let script = self.compiled.as_ref().filter(|_| !self.is_go());
         let hint = script.and_then(|it| Hint::of(&halt, &it.program.source));
+        let hint = hint.or(self.refuses_requests(&halt).then_some(Hint::Maelstrom));
         self.halt = Some(Halt { hint, ..halt });
+    }
+
+    /// Tells whether a Go program has ended at a client's first request, without a panic.
+    fn refuses_requests(&self, halt: &Halt) -> bool {
+        let Trigger::Message(Some(from), message) = &self.activity.trigger else { return false };
+        let has_exited = matches!(halt.reason, Reason::Sandbox(Cause::Thrown(_)));
+        let is_first = from.0 >= self.names.servers && message.parsed()["id"] == 1;
+        self.is_go() && has_exited && halt.line.is_none() && is_first
     }
 }
 

@@ -12,6 +12,7 @@ use std::rc::Rc;
 
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::Challenge;
+use lockstep_core::labs::code::part::Selection;
 use lockstep_core::scenario::Scenario;
 use web_sys::File;
 
@@ -26,6 +27,8 @@ pub struct State {
     pub(super) record: Record,
     /// The file of source code that the user has chosen, and the step at which they did.
     pub(super) chosen_file: Option<(&'static str, u64)>,
+    /// The parts of a course's lab that are tested. The choice outlasts a program too.
+    selection: Selection,
     loaded: Option<Binary>,
     /// The file that is being metered or compiled.
     arriving: Option<Binary>,
@@ -46,6 +49,8 @@ struct Binary {
     link: Option<String>,
     /// The challenge that it is tested in otherwise.
     challenge: Option<Challenge>,
+    /// Whether it is a course's Raft that can be tested part by part.
+    has_parts: bool,
 }
 
 #[derive(Debug)]
@@ -69,6 +74,8 @@ pub enum Action {
     Compiled(bool),
     /// Opens a run of the same program in another challenge.
     Choose(Challenge),
+    /// Tests these parts of a course's lab.
+    Select(Selection),
     /// Shows a file of the source code, while the run is at this step.
     ShowFile(&'static str, u64),
     /// Saves the program with the open run.
@@ -107,6 +114,15 @@ impl State {
 
     pub(crate) const fn has_files(&self) -> bool {
         self.loaded.is_some()
+    }
+
+    /// Returns the chosen parts, if the program of the open run has parts.
+    pub(super) fn parts(&self) -> Option<Selection> {
+        self.running.as_ref().and(self.loaded_parts())
+    }
+
+    fn loaded_parts(&self) -> Option<Selection> {
+        self.loaded.as_ref()?.has_parts.then_some(self.selection)
     }
 
     /// Returns a file of the source code, or an empty text.

@@ -7,7 +7,7 @@ use lockstep_sandbox::go::file::{Contents, RUN, with_section};
 
 use crate::screens::code_editor::go::{Action, Binary, Problem, Request, State, Task};
 use crate::screens::code_editor::list::named_in;
-use crate::screens::code_editor::update::scenario;
+use crate::screens::code_editor::update::plain_run;
 use crate::shared::worker::Answer;
 use crate::shared::worker::futures::unpack;
 
@@ -37,17 +37,20 @@ pub(crate) fn update(
         Action::Compiled(false) => refuse(state, Problem::NotCompiled),
         Action::Compiled(true) => {
             let binary = state.loaded.insert(state.arriving.take()?);
+            let (link, challenge, program) =
+                (binary.link.take(), binary.challenge, Program::go(&binary.hash));
             let run =
-                scenario(binary.challenge.unwrap_or(Challenge::Blank), Program::go(&binary.hash));
-            Some(
-                binary
-                    .link
-                    .take()
-                    .map_or(Request::Begin(run, binary.challenge.is_some()), Request::Replay),
-            )
+                plain_run(challenge.unwrap_or(Challenge::Blank), program, state.loaded_parts());
+            Some(link.map_or(Request::Begin(run, challenge.is_some()), Request::Replay))
         }
         Action::Choose(challenge) => {
-            Some(Request::Begin(scenario(challenge, state.running.clone()?), false))
+            let program = Program::go(&state.loaded.as_ref()?.hash);
+            Some(Request::Begin(plain_run(challenge, program, state.parts()), false))
+        }
+        Action::Select(selection) => {
+            state.selection = selection;
+            let program = Program::go(&state.loaded.as_ref()?.hash);
+            Some(Request::Begin(plain_run(Challenge::RaftStore, program, state.parts()), true))
         }
         Action::ShowFile(name, step) => {
             state.chosen_file = Some((name, step));
@@ -88,6 +91,7 @@ fn fill(binary: &mut Binary, mut bytes: Vec<u8>, answer: Answer) -> Result<Task,
     }
     bytes.truncate(program_bytes);
     (binary.hash, binary.bytes) = (hash.clone(), bytes);
+    binary.has_parts = about.has_parts;
     binary.challenge = Challenge::named(&about.challenge).or(binary.challenge);
     for (name, text) in about.sources {
         let name = stored_name(&name);

@@ -2,6 +2,11 @@
 
 use lockstep_sandbox::go::file::{ABOUT, with_section};
 
+use lockstep_core::lab::Choice;
+use lockstep_core::lab::faults::Trial;
+use lockstep_core::labs::code::part;
+use lockstep_core::sim::time::Moment;
+
 use super::*;
 use crate::screens::screen::Screen;
 
@@ -11,7 +16,9 @@ const WRONG: &str = r#"{"handler":"node.go:2","deliver":"<b>"}"#;
 fn file(challenge: &str, line: &str) -> Vec<u8> {
     let text = include_str!("../../../../../core/sandbox/tests/printer.wat");
     let module = wat::parse_str(text.replace("LINE", &line.escape_default().to_string())).unwrap();
-    let about = format!(r#"{{"challenge":"{challenge}","sources":[["node.go","a\n<i>b\nc"]]}}"#);
+    let (sources, has_parts) = (r#"[["node.go","a\n<i>b\nc"]]"#, challenge == "raft-store");
+    let about =
+        format!(r#"{{"challenge":"{challenge}","sources":{sources},"has_parts":{has_parts}}}"#);
     let file = with_section(&module, ABOUT, &about);
     lockstep_sandbox::native::go::load(&lockstep_sandbox::go::meter::read(&file).unwrap()).unwrap();
     file
@@ -70,6 +77,7 @@ fn the_test_goes_on_until_stop() {
     assert_eq!(tab.text(".code-head > label"), "Runs passed: 3 …");
     tab.act(Action::Stop);
     assert_eq!(tab.text("#headline"), "No check failed in 3 runs. That is no proof.");
+    assert!(tab.text(".test-remark").contains("lost disks are not tested"));
 }
 
 #[test]
@@ -83,7 +91,7 @@ fn a_pass_says_that_an_earlier_failure_was_repeated() {
     (0..2).for_each(|_| tab.work());
     tab.act(Action::Stop);
     let remark = tab.text(".test-remark");
-    assert!(remark.ends_with("The run that failed before now passes."), "{remark}");
+    assert!(remark.contains("The run that failed before now passes."), "{remark}");
 }
 
 #[test]
@@ -105,4 +113,62 @@ fn a_link_asks_for_its_file_and_a_saved_file_needs_no_link() {
     let mut tab = Tab::echo();
     tab.drop_file(sender.download);
     assert_eq!(tab.model.scenario().encode(), link);
+}
+
+/// A Raft that never stands, and whose RPCs drop a field.
+const IDLE_RAFT: &str =
+    r#"{"show":{"role":"follower","term":0},"adapter":["dropped","Args.term"]}"#;
+
+#[test]
+fn a_raft_is_tested_part_by_part_and_one_part_can_be_chosen() {
+    let mut tab = Tab::at("go", &InMemory::default());
+    tab.drop_file(file("raft-store", IDLE_RAFT));
+    // The stand-in cannot elect, so the runs of the first two parts are taken as passed.
+    let (first_of_c, tally) =
+        (Part::A.runs() + Part::B.runs(), Tally { seeds: 1, ..Tally::default() });
+    for seed in 0..first_of_c {
+        let job = tab.jobs.remove(0);
+        assert_eq!(job.work, Work::Try(vec![Subject::InPart(seed)]));
+        tab.act(Action::Done(Box::new(job), Ok(pack(&Reply { tally, found: None }))));
+    }
+    assert!(
+        tab.text(".go-parts [role=status]").starts_with("Parts A and B pass. The test goes on")
+    );
+    while !tab.jobs.is_empty() {
+        tab.work();
+    }
+    assert!(tab.text(".test-verdict").starts_with("Parts A and B pass; C fails. Seed 14 failed"));
+    assert!(tab.text("#headline").ends_with("it dropped Args.term."));
+
+    tab.act(Action::Go(go::Action::Select(part::Selection::Only(Part::D))));
+    let first_of_d = Subject::InPart(first_of_c + Part::C.runs());
+    assert_eq!(tab.jobs[0].work, Work::Try(vec![first_of_d]));
+    assert_eq!(tab.text(".go-parts [aria-pressed=true]"), "D snapshots");
+}
+
+#[test]
+fn a_choice_that_the_test_made_in_vain_gets_no_notice() {
+    let mut tab = Tab::at("go", &InMemory::default());
+    tab.drop_file(file("raft-store", IDLE_RAFT));
+    let config = Part::A.config(tab.writing().program().unwrap());
+    let choices = vec![(Moment::before(0), Choice::Restart(NodeId(0)))];
+    let trial = Trial { config, seed: 0, choices, end: Moment::after(1_000) };
+    let (link, subject) = (Scenario::of_trial(&trial).encode(), Subject::InPart(0));
+    let found = Found { subject, moves: 1, moves_left: 1, bare_link: link.clone(), link };
+    let reply = Reply { tally: Tally::default(), found: Some(found) };
+    let job = tab.jobs.remove(0);
+    tab.act(Action::Done(Box::new(job), Ok(pack(&reply))));
+    tab.act(Action::Stop);
+    assert_eq!(tab.model.run.session.ignored().len(), 1);
+    assert!(tab.model.notice.is_none());
+}
+
+#[test]
+fn the_way_in_has_the_manual_and_a_sample_that_a_real_run_gives() {
+    let tab = Tab::at("go", &InMemory::default());
+    assert_eq!(tab.text("a[href='go-manual.html']"), "Read the manual for Go");
+    let sample = tab.text(".go-sample");
+    for line in include_str!("../../../../../tests/go/sample.txt").lines() {
+        assert!(sample.contains(line), "{line}\n{sample}");
+    }
 }

@@ -1,5 +1,7 @@
 //! The banner above the picture or the moments, which reports a failed run or a passed test.
 
+use lockstep_core::labs::code::go;
+use lockstep_core::labs::code::part::{Verdict, Verdicts};
 use yew::prelude::*;
 
 use crate::screens::code_editor::test::Test;
@@ -10,7 +12,7 @@ use crate::screens::code_editor::{Action, Failure, Outcome, Writing, list};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::number::grouped;
-use crate::shared::words::{Language, say, tr};
+use crate::shared::words::{Language, say, sentences, tr};
 use crate::shared::worker::test::Tally;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,17 +38,40 @@ impl Banner {
     /// Returns the banner of the open run, if any. A failure stays shown when the cursor moves
     /// back.
     pub(crate) fn of(writing: &Writing, run: &Run, language: Language) -> Option<Self> {
-        if let Some(banner) = writing.test.as_ref().and_then(|it| Self::shrinking(it, language)) {
-            return Some(banner);
-        }
-        let opened = writing.opened.as_ref()?;
-        match (&opened.failure, &opened.outcome) {
-            (Some(failure), outcome) => {
-                Some(Self::failed(failure, outcome.as_ref(), run, language))
+        let opened = writing.opened.as_ref();
+        let shrinking = writing.test.as_ref().and_then(|test| Self::shrinking(test, language));
+        let banner = match opened.map(|it| (&it.failure, &it.outcome)) {
+            _ if shrinking.is_some() => shrinking?,
+            Some((Some(failure), outcome)) => {
+                Self::failed(failure, outcome.as_ref(), run, language)
             }
-            (None, Some(Outcome::Passed(tally))) => Some(Self::passed(writing, *tally, language)),
-            (None, _) => None,
+            Some((_, Some(Outcome::Passed(tally)))) => {
+                Self::passed(writing, *tally, None, language)
+            }
+            Some((_, Some(Outcome::PassedInParts(tally, passed)))) => {
+                let verdicts = writing.parts().map(|parts| parts.verdicts(0, *passed, None));
+                Self::passed(writing, *tally, verdicts, language)
+            }
+            _ => return None,
+        };
+        // The verdicts of a test that is still passing say nothing of the run that is open.
+        let is_own = banner.kind == Kind::Shrinking || writing.test.is_none();
+        let verdicts = writing.verdicts().filter(|it| is_own && it.has_failure());
+        Some(verdicts.iter().fold(banner, |banner, it| banner.with_parts(it, language)))
+    }
+
+    /// Leads with the verdicts of the parts. A part that is not begun is no fault of those before.
+    fn with_parts(self, verdicts: &Verdicts, language: Language) -> Self {
+        let parts = verdicts.wording(language);
+        if !verdicts.0.contains(&Verdict::NotBegun) {
+            return Self { verdict: sentences([parts, self.verdict]), ..self };
         }
+        let has_pass = verdicts.0.contains(&Verdict::Passes);
+        let more =
+            has_pass.then(|| say!(language, "Choose a part to test it alone, and for longer."));
+        let remark = sentences([more.unwrap_or_default(), verdicts.untested(language)]);
+        let kind = if has_pass { Kind::Passed } else { self.kind };
+        Self { verdict: parts, remark, kind, ..self }
     }
 
     fn shrinking(test: &Test, language: Language) -> Option<Self> {
@@ -60,27 +85,41 @@ impl Banner {
     }
 
     fn failed(failure: &Failure, outcome: Option<&Outcome>, run: &Run, language: Language) -> Self {
-        let Failure { finding, step, .. } = failure;
+        let Failure { finding, step, dropped, .. } = failure;
         let (subject, remark) = match outcome {
             Some(Outcome::Failed { subject, moves }) => {
-                (Some(subject), words::shortened(language, *moves, run.session.choices().len()))
+                let left = run.session.choices().len();
+                (Some(subject), words::shortened(language, subject, *moves, left))
             }
             _ => (None, String::new()),
         };
+        let finding_sentence = finding.wording(language, run.session.names());
         Self {
             verdict: words::failed(language, subject, language.finding_title(finding)),
-            headline: finding.wording(language, run.session.names()),
+            headline: sentences([finding_sentence, go::dropped(language, dropped)]),
             remark,
             kind: Kind::Failed(*step),
         }
     }
 
-    fn passed(writing: &Writing, tally: Tally, language: Language) -> Self {
-        let title = list::title(writing.challenge, language);
-        let faults = tasks::task(writing.challenge, language).faults;
-        let faults = if writing.go.running.is_some() { "" } else { faults };
-        let [headline, remark] = words::passed(language, tally, faults);
-        Self { verdict: say!(language, "Passed: {title}"), headline, remark, kind: Kind::Passed }
+    fn passed(
+        writing: &Writing,
+        tally: Tally,
+        verdicts: Option<Verdicts>,
+        language: Language,
+    ) -> Self {
+        let (challenge, is_go) = (writing.challenge, writing.go.running.is_some());
+        let (verdict, kinds) = match verdicts {
+            Some(verdicts) => (verdicts.wording(language), verdicts.untested(language)),
+            None => {
+                let title = list::title(challenge, language);
+                let faults = if is_go { "" } else { tasks::task(challenge, language).faults };
+                let untested = challenge.untested(language, is_go);
+                (say!(language, "Passed: {title}"), sentences([faults, &untested]))
+            }
+        };
+        let [headline, remark] = words::passed(language, tally, &kinds);
+        Self { verdict, headline, remark, kind: Kind::Passed }
     }
 
     pub(crate) fn draw(&self, writing: &Writing, page: &Page<Action>) -> Html {

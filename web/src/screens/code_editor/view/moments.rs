@@ -93,15 +93,19 @@ fn row(
     page: &Page<Action>,
 ) -> Html {
     let (language, names) = (page.language, run.session.names());
-    let detail = |(function, text): &(&'static str, String)| {
-        html! { <code key={*function}><b>{ *function }</b>{ " " }{ text }</code> }
+    let remark = moment.remark(language, names);
+    // The messages of a Raft in Go are long, so they give way to a sentence that decides.
+    let is_folded = |(function, _): &&(&str, String)| {
+        moment.file.is_some() && !remark.is_empty() && matches!(*function, "on" | "send")
     };
+    let unchanged = ("show", moment.unchanged.clone());
+    let (mut folded, shown): (Vec<_>, Vec<_>) = moment.details.iter().partition(is_folded);
+    folded.extend(Some(&unchanged).filter(|(_, fields)| !fields.is_empty()));
     let line = moment.line.map(|line| match moment.file {
         Some(file) => format!("{file}:{line}"),
         None => say!(language, "line {line}", context = "line of code"),
     });
     let source = moment.file.map_or(source_of(run), |file| writing.go.source(file));
-    let remark = moment.remark(language, names);
     let class = classes!(lanes::rows(index, index + 1), is_selected.then_some("selected"));
     html! {
         <li key={index} {class}>
@@ -117,16 +121,29 @@ fn row(
                     }
                 </strong>
                 <small>{ time(moment.time_us) }{ " " }<u>{ line.unwrap_or_default() }</u></small>
-                <span>{ for moment.details.iter().map(detail) }</span>
                 if !remark.is_empty() {
-                    <em>{ remark }</em>
+                    <em>{ &remark }</em>
                 }
+                { details(&shown) }
             </button>
+            if is_selected && !folded.is_empty() {
+                <details>
+                    <summary>{ tr!(language, "More details") }</summary>
+                    { details(&folded) }
+                </details>
+            }
             if let Some(line) = moment.line.filter(|_| is_selected && !source.is_empty()) {
                 { excerpt(source, line, moment.handler == Some(line)) }
             }
         </li>
     }
+}
+
+fn details(all: &[&(&'static str, String)]) -> Html {
+    let line = |(function, text): &&(&'static str, String)| {
+        html! { <code key={format!("{function} {text}")}><b>{ *function }</b>{ " " }{ text }</code> }
+    };
+    html! { <span>{ for all.iter().map(line) }</span> }
 }
 
 /// Draws the code around a line. A handler's first line gets more of what follows it.

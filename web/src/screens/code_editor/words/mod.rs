@@ -6,6 +6,7 @@ pub(super) mod tasks;
 use lockstep_core::lab::declared::Program;
 
 use crate::screens::code_editor::test::Test;
+use crate::screens::code_editor::update::is_scripted;
 use crate::screens::code_editor::{Drawer, Problem};
 use crate::shared::words::number::grouped;
 use crate::shared::words::{Language, plural, say, sentences, tr};
@@ -63,6 +64,7 @@ fn run(language: Language, subject: &Subject) -> String {
         Subject::Earlier(_) => {
             say!(language, "An earlier test's run")
         }
+        Subject::InPart(seed) => say!(language, "Seed {seed}"),
         Subject::Seed(seed) => {
             let number = seed + 1;
             say!(language, "Run {number} (seed {seed})")
@@ -78,7 +80,12 @@ pub(super) fn failed(language: Language, subject: Option<&Subject>, title: &str)
 }
 
 /// Describes the shrinking of a failed run from `before` moves to `left`.
-pub(super) fn shortened(language: Language, before: usize, left: usize) -> String {
+pub(super) fn shortened(
+    language: Language,
+    subject: &Subject,
+    before: usize,
+    left: usize,
+) -> String {
     let moves = match left {
         0 => say!(language, "It needs no fault to fail."),
         _ if before > left => {
@@ -86,11 +93,12 @@ pub(super) fn shortened(language: Language, before: usize, left: usize) -> Strin
         }
         _ => String::new(),
     };
-    let next = say!(language, "Your next test tries it first.");
-    sentences([moves, next])
+    let next = (!is_scripted(subject)).then(|| say!(language, "Your next test tries it first."));
+    sentences([moves, next.unwrap_or_default()])
 }
 
-/// Returns the headline and the remark for a passed test. `kinds` describes the injected faults.
+/// Returns the headline and the remark for a passed test. `kinds` describes the injected faults,
+/// and what was not tested.
 pub(super) fn passed(language: Language, tally: Tally, kinds: &str) -> [String; 2] {
     let count = tally.seeds + tally.earlier;
     let [runs, faults, steps] = [count, tally.faults, tally.steps].map(grouped);

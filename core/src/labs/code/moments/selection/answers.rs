@@ -4,7 +4,7 @@ use super::Selector;
 use crate::labs::code::moments::Remark;
 use crate::labs::code::moments::details::text_of;
 use crate::labs::code::moments::trace::{Event, Kind};
-use crate::labs::code::{Change, Exchange, Message, MessageKind};
+use crate::labs::code::{Change, Exchange, Message, MessageKind, Trigger};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
@@ -16,7 +16,8 @@ fn value_of(exchange: &Exchange) -> Option<&str> {
 
 /// Tells whether the code has handled a message that holds this text.
 pub(super) fn handles(event: &Event, text: &str) -> bool {
-    event.input().is_some_and(|(_, message)| message.json.contains(text))
+    let trigger = event.activity().map(|activity| &activity.trigger);
+    matches!(trigger, Some(Trigger::Message(_, message)) if message.json.contains(text))
 }
 
 impl Selector<'_> {

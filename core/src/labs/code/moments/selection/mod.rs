@@ -5,12 +5,13 @@
 
 mod answers;
 mod applied;
+mod liveness;
 mod progress;
 mod raft;
 
 use super::trace::{Event, Trace};
 use super::{MAX_MOMENTS, Remark};
-use crate::labs::code::{Check, Finding};
+use crate::labs::code::{Check, Finding, Message};
 use crate::sim::process::NodeId;
 
 /// The number of moments up to which causes are added.
@@ -27,6 +28,8 @@ pub(super) struct Pick {
     pub(super) is_key: bool,
     /// The arrival of the reply for which it is selected.
     pub(super) reply: Option<usize>,
+    /// The candidate whose win has counted the event's reply as a vote.
+    pub(super) vote_for: Option<NodeId>,
 }
 
 struct Selector<'a> {
@@ -84,12 +87,29 @@ impl<'a> Selector<'a> {
             Finding::NotDelivered { node, ref value, .. }
             | Finding::OwnPostLate { node, ref value } => self.not_delivered(node, value),
             Finding::NoStableLeader(_) => self.no_stable_leader(),
+            Finding::NoLastingLeader { .. } => self.deposed().or_else(|| self.no_stable_leader()),
+            Finding::Behind { leader, ref command, ref behind, .. } => {
+                self.behind(leader, command.as_deref(), behind.first()?.0)
+            }
+            Finding::Hangs { node, step, ref calls, .. } => self.hang(node, step, calls),
+            Finding::WrongIndex { leader, ref command, node, .. } => {
+                self.add_key(self.offer(leader, command));
+                self.add(self.latest(node)).map(drop)
+            }
+            Finding::AppliedOutOfOrder { node, .. }
+            | Finding::WrongSnapshot { node, .. }
+            | Finding::StaleSnapshot { node, .. } => self.out_of_order(node),
             // The causes of its last event show the loop that has reached a limit.
             Finding::Halted { node, .. } if finding.check() == Check::BoundedWork => {
                 self.add(self.latest(node)).map(drop)
             }
             Finding::Halted { node, .. }
-            | Finding::AppliedOutOfOrder { node, .. }
+            | Finding::NotBegun { node, .. }
+            | Finding::Refuses { node, .. }
+            | Finding::StartDisagrees { node, .. }
+            | Finding::LogNotCut { node, .. }
+            | Finding::SentAgain { node, .. }
+            | Finding::TooManyCalls { node, .. }
             | Finding::FieldMissing { node, .. }
             | Finding::NeverPosted { node, .. }
             | Finding::TermBehindLog { node, .. } => self.own_event(node),
@@ -125,7 +145,8 @@ impl<'a> Selector<'a> {
     fn add(&mut self, index: impl Into<Option<usize>>) -> Option<usize> {
         let index = index.into()?;
         if self.picks.len() < MAX_MOMENTS && self.picks.iter().all(|pick| pick.index != index) {
-            self.picks.push(Pick { index, remarks: Vec::new(), is_key: false, reply: None });
+            let (reply, vote_for) = (None, None);
+            self.picks.push(Pick { index, remarks: Vec::new(), is_key: false, reply, vote_for });
         }
         Some(index)
     }
@@ -136,6 +157,18 @@ impl<'a> Selector<'a> {
         let is_kept = self.picks.iter().any(|pick| pick.index == index);
         self.key = self.key.or(is_kept.then_some(index));
         Some(index)
+    }
+
+    /// Marks a selected event as a vote, if it answers the winner with the message that has led to
+    /// the `win`, or with one like it.
+    fn mark_vote(&mut self, vote: usize, win: usize) -> Option<()> {
+        let (winner, (_, deciding)) = (self.event(win).node, self.event(win).input()?);
+        let is_alike = |(to, it): &(NodeId, Message)| *to == winner && it.is_like(deciding);
+        let is_asked = self.event(vote).input().is_some_and(|(from, _)| from == winner);
+        let is_vote = is_asked && self.event(vote).sent().iter().any(is_alike);
+        let pick = self.picks.iter_mut().find(|pick| pick.index == vote && is_vote)?;
+        pick.vote_for = Some(winner);
+        Some(())
     }
 
     /// Adds a remark to an event, if that is selected.

@@ -45,9 +45,10 @@ impl<'a> Selector<'a> {
     /// Lists the events behind a win: the winner's own, and the senders' of its messages.
     fn votes(&self, win: usize) -> Vec<Vote> {
         let start = self.trace.term_start(win).unwrap_or(win);
-        let json = |index| self.event(index).input().map(|(_, message)| &message.json);
+        let message = |index| self.event(index).input().map(|(_, message)| message);
         let vote = |input| {
-            Some(Vote { event: self.trace.cause(input)?, is_sure: json(input) == json(win) })
+            let is_sure = message(input).zip(message(win)).is_some_and(|(a, b)| a.is_like(b));
+            Some(Vote { event: self.trace.cause(input)?, is_sure })
         };
         let others = self.trace.inputs(start, win).into_iter().filter_map(vote);
         others.chain([Vote { event: start, is_sure: true }]).collect()
@@ -94,6 +95,8 @@ impl<'a> Selector<'a> {
         self.add_key(self.trace.restart(voter, one, other));
         self.add_key(one.max(other));
         self.add(one.min(other));
+        self.mark_vote(one, first);
+        self.mark_vote(other, second);
         // Between its two votes, the voter may have forgotten the first.
         let between = one.min(other) + 1..one.max(other);
         let changed = self.trace.last(between.clone(), |it| it.node == voter && it.has_changes());
@@ -129,6 +132,7 @@ impl<'a> Selector<'a> {
         let is_newer = |vote: &Vote| log_end(self.event(vote.event)) > log_end(self.event(start));
         let vote = self.votes(win).into_iter().filter(is_newer).max_by_key(|vote| vote.is_sure);
         let vote = self.add_key(vote.filter(|_| win == last)?.event)?;
+        self.mark_vote(vote, win);
         self.remark(vote, log_remark(self.event(vote)));
         self.remark(vote, log_remark(self.event(start)));
         Some(())

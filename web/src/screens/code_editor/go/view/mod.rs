@@ -1,7 +1,9 @@
 //! The views of a Go program, and the parts that they share.
 
 mod pane;
+mod parts;
 mod request;
+mod sample;
 mod source;
 
 use web_sys::HtmlInputElement;

@@ -1,10 +1,10 @@
 //! Draws the column beside a Go program's run.
 
-use lockstep_core::labs::code::{Challenge, Check};
+use lockstep_core::labs::code::{Challenge, Check, Part};
 use yew::prelude::*;
 
 use crate::screens::code_editor::go::view::source::{Source, place};
-use crate::screens::code_editor::go::view::{Page, chooser, short};
+use crate::screens::code_editor::go::view::{Page, chooser, parts, short};
 use crate::screens::code_editor::go::{Action, Binary};
 use crate::screens::code_editor::view::{Additions, button, drawers, head, toggle};
 use crate::screens::code_editor::{self, Drawer, Writing, list, words};
@@ -14,11 +14,11 @@ use crate::shared::words::{Language, tr};
 
 /// The method that switches the checks of the log on.
 const LOG_METHOD: &str = "\
-func (rf *Raft) LockstepLog(entry func(int, interface{})) int {
+func (rf *Raft) LockstepLog(entry func(int, interface{})) (int, int) {
 \tfor _, e := range rf.log[1:] {
 \t\tentry(e.Term, e.Command)
 \t}
-\treturn rf.commitIndex
+\treturn rf.commitIndex, rf.lastIncludedIndex
 }";
 
 /// Draws the column beside the run.
@@ -32,6 +32,7 @@ pub(crate) fn pane(writing: &Writing, run: &Run, page: &Page, _: Additions<'_>) 
     html! {
         <section class="code-pane" aria-label={list::go_title(language)}>
             { head(writing, page, &|_| false) }
+            { parts::row(writing, page) }
             <div role="alert">
                 if let Some(trouble) = trouble {
                     <p class="code-note trouble">{ words::problem(language, trouble) }</p>
@@ -89,14 +90,16 @@ fn code(writing: &Writing, binary: &Binary, run: &Run, page: &Page) -> Html {
 /// Offers the checks of the log to a Raft that does not show its log.
 fn log_advice(writing: &Writing, run: &Run, language: Language) -> Html {
     let is_checked = run.scene.checks.iter().any(|it| it.check.name() == Check::LogSafe.name());
+    let is_elections = Part::of(run.session.config()) == Some(Part::A);
     let summary = tr!(language, "The log is not checked. One method adds that.");
     let gain = tr!(
         language,
         "With it, the picture shows each log, and a run fails as soon as a committed entry could \
-         be lost. List the entries from index 1 on, and take no lock."
+         be lost. List the entries after your snapshot, and take no lock. Return the commit index \
+         and the snapshot's last index, or 0."
     );
     html! {
-        if writing.challenge == Challenge::RaftStore && !is_checked {
+        if writing.challenge == Challenge::RaftStore && !is_checked && !is_elections {
             <details class="go-advice">
                 <summary>{ summary }</summary>
                 <p>{ gain }</p>

@@ -3,10 +3,16 @@
 use yew::prelude::*;
 
 use crate::screens::code_editor::go::update::hash_in;
-use crate::screens::code_editor::go::view::{Page, chooser, short};
+use crate::screens::code_editor::go::view::{Page, chooser, sample, short};
 use crate::screens::code_editor::go::{Binary, Problem, State};
 use crate::screens::code_editor::{self, list, words};
 use crate::shared::words::{Language, say, tr};
+
+/// The address of Lockstep's repository, or empty.
+const REPOSITORY: &str = env!("CARGO_PKG_REPOSITORY");
+
+/// The page that the build makes of `docs/go.md`.
+const MANUAL: &str = "go-manual.html";
 
 /// Draws the screen that asks for the program of `link`, or for any.
 pub(crate) fn request(state: Option<&State>, link: &str, page: &Page, notice: Html) -> Html {
@@ -15,7 +21,8 @@ pub(crate) fn request(state: Option<&State>, link: &str, page: &Page, notice: Ht
     let status = arriving.map(|Binary { name, .. }| say!(language, "Opening {name} …"));
     let refused = state.and_then(|state| state.refused.as_ref());
     let refused = refused.map(|(name, it)| language.with_label(name, &problem(language, it)));
-    let reason = hash_in(link).map_or_else(|| steps(language), |it| awaited(language, short(&it)));
+    let hash = hash_in(link);
+    let reason = hash.as_ref().map_or_else(|| steps(language), |it| awaited(language, short(it)));
     let private = tr!(language, "The file stays on this computer.");
     html! {
         <main class="go-request">
@@ -27,6 +34,9 @@ pub(crate) fn request(state: Option<&State>, link: &str, page: &Page, notice: Ht
                     <p role="status">{ status.unwrap_or_default() }</p>
                     <p role="alert">{ refused.unwrap_or_default() }</p>
                 </div>
+                if hash.is_none() {
+                    { further(language) }
+                }
             </div>
             { notice }
         </main>
@@ -34,19 +44,63 @@ pub(crate) fn request(state: Option<&State>, link: &str, page: &Page, notice: Ht
 }
 
 fn steps(language: Language) -> Html {
-    let build =
-        tr!(language, "Build it with Lockstep's command line. Your files stay as they are.");
-    let test = tr!(language, "Open the .wasm file here. It runs under faults until a check fails.");
-    let study = tr!(language, "Step through the failure beside your code and your prints.");
+    let build = tr!(
+        language,
+        "Build your solution, with Go 1.24 or later. This writes raft.wasm, and changes none of \
+         your files."
+    );
+    let test = tr!(
+        language,
+        "Open raft.wasm here. The lab is tested part by part, so elections are enough to begin."
+    );
     html! {
         <>
             <h2>{ list::go_title(language) }</h2>
             <p>{ list::go_goal(language) }</p>
             <ol>
+                <li>{ installation(language, REPOSITORY) }</li>
                 <li>{ build }<pre>{ "lockstep go 6.5840/ --build-only" }</pre></li>
                 <li>{ test }</li>
-                <li>{ study }</li>
             </ol>
+        </>
+    }
+}
+
+/// Says how to get the command line. Only a `repository` has releases.
+fn installation(language: Language, repository: &str) -> Html {
+    let repository = repository.trim_end_matches('/').trim_end_matches(".git");
+    if repository.is_empty() {
+        let compile = tr!(
+            language,
+            "Get Lockstep's command line. If you have a release's archive, unpack it: it needs no \
+             Rust. Otherwise run this in Lockstep's source:"
+        );
+        let command = "cargo install --locked --path core --features compiled-engine";
+        return html! { <>{ compile }<pre>{ command }</pre></> };
+    }
+    html! {
+        <>
+            <a href={format!("{repository}/releases/latest")}>
+                { tr!(language, "Download Lockstep's command line") }
+            </a>
+            <br />
+            { tr!(language, "Unpack the archive for your system. It needs no Rust.") }
+        </>
+    }
+}
+
+/// Draws what follows the steps: the manual, the limits of the offer, and a sample.
+fn further(language: Language) -> Html {
+    let others = tr!(
+        language,
+        "Another node in Go must speak the messages of one of Lockstep's challenges. Maelstrom's \
+         workloads, such as those of Gossip Glomers, are not offered."
+    );
+    html! {
+        <>
+            { sample::sample(language) }
+            <p><a href={MANUAL} target="_blank">{ tr!(language, "Read the manual for Go") }</a></p>
+            <p>{ others }</p>
         </>
     }
 }
@@ -77,5 +131,18 @@ fn problem(language: Language, problem: &Problem) -> String {
             let hash = short(hash);
             say!(language, "The run is not one of this program, whose hash begins with {hash}.")
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_released_binary_comes_first_once_there_is_a_repository() {
+        let drawn = |repository| format!("{:?}", installation(Language::ENGLISH, repository));
+        let released = drawn("https://example.org/lockstep.git/");
+        assert!(released.contains("https://example.org/lockstep/releases/latest"), "{released}");
+        assert!(!released.contains("cargo") && drawn("").contains("cargo install"));
     }
 }

@@ -18,9 +18,16 @@ import (
 	"time"
 )
 
-// timeoutsMs are the times after which a call without a reply returns false, in turn. The course's
-// network takes up to 7 s. The length is prime, so that each peer gets all of them.
-var timeoutsMs = [...]time.Duration{150, 2500, 300, 150, 1200, 200, 2500}
+// The times after which a call without a reply returns false, in turn. The course's network reports
+// a lost message soon, and a cut link after up to 7 s. The length is prime, so that each peer gets
+// all of them.
+var (
+	timeoutsMs     = [...]time.Duration{150, 2500, 300, 150, 1200, 200, 2500}
+	longTimeoutsMs = [...]time.Duration{3500, 7000, 1300, 5200, 2400, 6100, 700}
+)
+
+// WaitLong selects the timeouts of a network whose only fault is a cut link.
+func WaitLong() { timeoutsMs = longTimeoutsMs }
 
 // Body is a decoded message. Its numbers are of type json.Number.
 type Body = map[string]any
@@ -44,6 +51,15 @@ func init() { os.Stdout = os.Stderr }
 
 // Emit writes the parts as one line for Lockstep.
 func Emit(parts ...string) { output.WriteString(strings.Join(parts, "") + "\n") }
+
+// State tells Lockstep a fact about the solution: its kind, and its values as JSON.
+func State(kind string, values ...any) {
+	line := `{"adapter":["` + kind + `"`
+	for _, value := range values {
+		line += "," + fmt.Sprint(value)
+	}
+	Emit(line, "]}")
+}
 
 // ClientEnd is the connection to one server.
 type ClientEnd struct{ Name string }
@@ -80,15 +96,21 @@ func Receive(server any, from string, body Body) {
 	}
 	name, _ := body["type"].(string)
 	method := methodNamed(server, name)
-	place := placeOf(method.Pointer() + 1)
-	Emit(`{"handler":`, place, "}")
+	place := Enter(method)
 	go func() {
 		args, reply := reflect.New(method.Type().In(1)), reflect.New(method.Type().In(2).Elem())
 		decodeBody(body, args)
 		request := describeRequest(args.Elem())
-		method.Call([]reflect.Value{reflect.ValueOf(server), args.Elem(), reply})
+		Watch(name, func() { method.Call([]reflect.Value{reflect.ValueOf(server), args.Elem(), reply}) })
 		send(from, place, name+"Reply", encodeBody(reply)+request, "in_reply_to", Integer(body["msg_id"]))
 	}()
+}
+
+// Enter names a method as the handler of this event, and returns its place.
+func Enter(method reflect.Value) string {
+	place := placeOf(method.Pointer() + 1)
+	Emit(`{"handler":`, place, "}")
+	return place
 }
 
 // methodNamed returns the handler of an RPC, as a function whose first argument is the server.

@@ -13,6 +13,7 @@ import (
 	"encoding/gob"
 	"encoding/json"
 	"reflect"
+	"slices"
 	"strconv"
 )
 
@@ -42,7 +43,11 @@ func Integer(decoded any) int64 {
 	return integer
 }
 
-var exportedFields = map[reflect.Type][]reflect.StructField{}
+var (
+	exportedFields = map[reflect.Type][]reflect.StructField{}
+	// hiddenFields holds the indexes of a struct's other fields, until one of them has been reported.
+	hiddenFields = map[reflect.Type][]int{}
+)
 
 // fieldsOf lists the exported fields of a struct. Any other type has none.
 func fieldsOf(kind reflect.Type) []reflect.StructField {
@@ -51,6 +56,8 @@ func fieldsOf(kind reflect.Type) []reflect.StructField {
 		for index := range kind.NumField() {
 			if field := kind.Field(index); field.IsExported() {
 				fields = append(fields, field)
+			} else {
+				hiddenFields[kind] = append(hiddenFields[kind], index)
 			}
 		}
 		exportedFields[kind] = fields
@@ -86,8 +93,24 @@ func describeRequest(args reflect.Value) string {
 	return members
 }
 
+// reportDropped names the fields whose values are lost, because their names begin with a small letter.
+func reportDropped(value reflect.Value) {
+	kind := value.Type()
+	if hidden := hiddenFields[kind]; len(hidden) > 0 {
+		hiddenFields[kind] = slices.DeleteFunc(hidden, func(index int) bool {
+			isLost := !value.Field(index).IsZero()
+			if isLost {
+				State("dropped", Quote(kind.Name()+"."+kind.Field(index).Name))
+			}
+			return isLost
+		})
+	}
+}
+
 func appendFields(text []byte, value reflect.Value) []byte {
-	for _, field := range fieldsOf(value.Type()) {
+	fields := fieldsOf(value.Type())
+	reportDropped(value)
+	for _, field := range fields {
 		text = append(append(append(text, '"'), field.Name...), '"', ':')
 		text = append(appendValue(text, value.Field(field.Index[0])), ',')
 	}
@@ -122,6 +145,9 @@ func appendValue(text []byte, value reflect.Value) []byte {
 	case len(fieldsOf(value.Type())) > 0:
 		text = appendFields(append(text, '{'), value)
 		return append(text[:len(text)-1], '}')
+	}
+	if value.Kind() == reflect.Struct && !value.Type().Implements(reflect.TypeFor[gob.GobEncoder]()) {
+		reportDropped(value)
 	}
 	// Only through a pointer does gob see that a value is an interface.
 	pointer := reflect.New(value.Type())

@@ -63,10 +63,8 @@ func (store store) request(raft raft, client string, body labrpc.Body) {
 	}
 }
 
-// apply reports an entry to the checks, and executes its command.
-func (store store) apply(index int, command any) {
-	labrpc.Emit(fmt.Sprintf(`{"apply":{"index":%d,"command":%s},"show":{"applied":%[1]d}}`, index, commandJSON(command)))
-
+// apply executes a command.
+func (store store) apply(command any) {
 	text, _ := command.(string)
 	words := append(strings.Fields(text), "")
 	if len(words) < 5 {
@@ -94,13 +92,4 @@ func (store store) apply(index int, command any) {
 func (session *session) reply(client string) {
 	labrpc.Emit(`{"dest":"`, client, `","body":{"type":"reply","id":`, strconv.FormatInt(session.appliedID, 10),
 		`,"value":`, labrpc.Quote(session.answer), "}}")
-}
-
-// commandJSON returns a command of the store as JSON, and null for the solution's own. Those can differ
-// between servers without harm, for example in a field that gob does not send.
-func commandJSON(command any) string {
-	if text, isText := command.(string); isText {
-		return labrpc.Quote(text)
-	}
-	return "null"
 }

@@ -23,10 +23,23 @@ type logShower interface {
 	LockstepLog(entry func(term int, command any)) int
 }
 
+// tailShower is a Raft that lists the entries after an offset, which it returns too.
+type tailShower interface {
+	LockstepLog(entry func(term int, command any)) (commit, offset int)
+}
+
 type entry struct {
 	term int
 	// The command, if it is a text.
 	command string
+}
+
+func (entry entry) json() string {
+	command := "null"
+	if entry.command != "" {
+		command = labrpc.Quote(entry.command)
+	}
+	return fmt.Sprintf(`{"term":%d,"command":%s}`, entry.term, command)
 }
 
 // field is a field of the solution's struct.
@@ -43,6 +56,8 @@ type view struct {
 	commit int
 	hasLog bool
 	fields []field
+	// The entries that LockstepLog has listed last, and those that are known from snapshots.
+	listed, compacted []entry
 	// Whether a call of GetState has not returned yet.
 	isAsking bool
 	// Whether a server's message has come in this event.
@@ -60,15 +75,11 @@ func (view *view) noteMessage(body labrpc.Body) {
 	}
 }
 
-func (view *view) show(raft raft) {
-	if shower, hasMethod := raft.(logShower); hasMethod {
-		view.showLog(shower)
-	}
-	view.showFields(raft)
-	// GetState takes the solution's lock, which a sleeping goroutine may hold.
+// askRole calls GetState. That takes the solution's lock, which a waiting goroutine may hold.
+func (view *view) askRole(raft raft) {
 	if !view.isAsking {
 		view.isAsking = true
-		view.showRole(raft.GetState())
+		labrpc.Watch("GetState", func() { view.showRole(raft.GetState()) })
 		view.isAsking = false
 	}
 }
@@ -95,28 +106,34 @@ func (view *view) showRole(term int, isLeader bool) {
 	view.role, view.term, view.hasMessage = role, term, false
 }
 
-// showLog shows the entries that have changed.
-func (view *view) showLog(shower logShower) {
-	var added []string
-	length, kept := 0, 0
-	commit := shower.LockstepLog(func(term int, command any) {
-		if length == 0 && term < 1 {
-			// A placeholder at index 0.
-			return
+// showLog shows the entries that have changed. While a compacted entry is unknown, it shows no log.
+func (view *view) showLog(list func(entry func(int, any)) (commit, offset int)) {
+	view.listed = view.listed[:0]
+	commit, offset := list(func(term int, command any) {
+		// Skip a placeholder at index 0.
+		if text, _ := command.(string); len(view.listed) > 0 || term > 0 {
+			view.listed = append(view.listed, entry{term, text})
 		}
-		text, _ := command.(string)
-		if kept == length && length < len(view.log) && view.log[length] == (entry{term, text}) {
-			kept++
-		} else {
-			view.log = append(view.log[:length], entry{term, text})
-			added = append(added, fmt.Sprintf(`{"term":%d,"command":%s}`, term, commandJSON(command)))
-		}
-		length++
 	})
-	if !view.hasLog || kept != len(view.log) || commit != view.commit {
+	if offset = max(offset, 0); offset > len(view.compacted) {
+		if view.hasLog {
+			labrpc.Emit(`{"show":{"log":false}}`)
+		}
+		view.hasLog = false
+		return
+	}
+	log, kept := slices.Concat(view.compacted[:offset], view.listed), 0
+	for kept < min(len(log), len(view.log)) && log[kept] == view.log[kept] {
+		kept++
+	}
+	if !view.hasLog || kept != len(view.log) || kept != len(log) || commit != view.commit {
+		var added []string
+		for _, entry := range log[kept:] {
+			added = append(added, entry.json())
+		}
 		labrpc.Emit(fmt.Sprintf(`{"show":{"commit":%d,"log":[%s]},"keep":%d}`, max(commit, 0), strings.Join(added, ","), kept))
 	}
-	view.log, view.commit, view.hasLog = view.log[:length], commit, true
+	view.log, view.commit, view.hasLog = log, commit, true
 }
 
 // showFields shows the fields of the solution's struct that have changed.

@@ -1,0 +1,276 @@
+//! The parts of the Raft lab of MIT 6.5840, in which a solution in Go is tested.
+//!
+//! A run of a part has no clients: the test passes commands to `Start` itself. The seed alone
+//! selects the run. A *round* of seeds goes through the parts in order, and each part begins with
+//! its scripted runs. The seeds of the next round repeat those scripts with other timings.
+
+use lockstep_words::{Translator, say};
+
+use super::faults::{course_network, scripts};
+use super::{Challenge, Finding, MANIFEST, Parameter};
+use crate::lab::declared::{Config, Program, Request};
+use crate::lab::machine::Ask;
+use crate::lab::{Choice, Lab, LabConfig, Timed};
+use crate::sim::process::NodeId;
+use crate::sim::time::{MILLISECOND_US, Moment};
+
+/// The first version of the test that has parts.
+pub const FIRST_VERSION: u8 = 3;
+
+/// The values of the parameter `part`.
+pub(super) const OPTIONS: [&str; 5] = ["no_part", "A", "B", "C", "D"];
+
+/// The index of the request that passes commands to `Start`.
+pub(super) const START_COMMANDS: u8 = 2;
+
+/// The most commands of one such request. A leader may send its whole log after each.
+pub(super) const MAX_COMMANDS: u64 = 5;
+
+/// A part of the lab. Each has the faults of those before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Part {
+    /// Elections, with cut links and early timers.
+    A,
+    /// The log, with commands.
+    B,
+    /// Persistence, with crashes, and with lost and late messages.
+    C,
+    /// Snapshots.
+    D,
+}
+
+impl Part {
+    /// All parts, in the order of the lab.
+    pub const ALL: [Self; 4] = [Self::A, Self::B, Self::C, Self::D];
+
+    /// Returns its letter.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        OPTIONS[self as usize + 1]
+    }
+
+    /// Returns the part with this letter, in either case.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|part| part.name().eq_ignore_ascii_case(name))
+    }
+
+    /// Returns the part that a run tests, if any.
+    #[must_use]
+    pub fn of(config: &LabConfig) -> Option<Self> {
+        Self::in_config(config.declared()?)
+    }
+
+    pub(super) fn in_config(config: &Config) -> Option<Self> {
+        let value = config.parameters.get(usize::from(Parameter::Part))?.checked_sub(1)?;
+        Self::ALL.get(usize::try_from(value).ok()?).copied().filter(|_| config.lab == Lab::Code)
+    }
+
+    /// Returns the number of its runs in a round.
+    #[must_use]
+    pub const fn runs(self) -> u64 {
+        let random = match self {
+            Self::A | Self::B => 3,
+            Self::C | Self::D => 6,
+        };
+        scripts::COUNTS[self as usize] as u64 + random
+    }
+
+    /// Returns the part that a seed tests, and the number of its run within that part.
+    #[must_use]
+    pub fn of_seed(seed: u64) -> (Self, usize) {
+        let runs = |part: Self| (0..).take_while(move |it| (*it as u64) < part.runs());
+        let round = Self::ALL.into_iter().flat_map(|part| runs(part).map(move |it| (part, it)));
+        let place = seed % Selection::All.round_runs();
+        (0..).zip(round).find(|(own, _)| *own == place).expect("the round has so many runs").1
+    }
+
+    /// Tells whether the run of a seed is one of its part's scripts.
+    #[must_use]
+    pub fn is_scripted(seed: u64) -> bool {
+        let (part, number) = Self::of_seed(seed);
+        number < scripts::COUNTS[part as usize]
+    }
+
+    /// Returns the configuration of a run of a Go `program` in this part, on a good network.
+    #[must_use]
+    pub fn config(self, program: Program) -> LabConfig {
+        let mut config = Challenge::RaftStore.config(program);
+        if let Some(own) = config.declared_mut() {
+            own.parameters[usize::from(Parameter::Part)] = self as u64 + 1;
+        }
+        config.network = course_network();
+        MANIFEST.clamp(&mut config);
+        config
+    }
+
+    /// Lists the choices of a run without faults: from part B on, three servers are offered some
+    /// commands.
+    #[must_use]
+    pub fn sample_choices(self) -> Vec<Timed> {
+        let offers = (0..24).filter(|_| self > Self::A).map(|number: u8| {
+            let time_us = (1_500 + 200 * u64::from(number)) * MILLISECOND_US;
+            (Moment::before(time_us), start_commands(NodeId(number % 3), 1))
+        });
+        offers.collect()
+    }
+
+    /// Names its subject.
+    #[must_use]
+    pub fn subject(self, language: impl Translator) -> String {
+        match self {
+            Self::A => say!(language, "elections"),
+            Self::B => say!(language, "the log"),
+            Self::C => say!(language, "persistence"),
+            Self::D => say!(language, "snapshots"),
+        }
+    }
+}
+
+/// Returns the choice that passes `count` new commands to a server's `Start`.
+pub(super) fn start_commands(node: NodeId, count: u64) -> Choice {
+    let request = Request { lab: Lab::Code as u8, kind: START_COMMANDS, arguments: vec![count] };
+    Choice::Operate { node, operation: Ask::Declared(request) }
+}
+
+/// The parts that a test is asked for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Selection {
+    /// All parts, in turn.
+    #[default]
+    All,
+    /// This part alone.
+    Only(Part),
+}
+
+impl Selection {
+    fn parts(self) -> impl Iterator<Item = Part> {
+        Part::ALL.into_iter().filter(move |part| self == Self::All || self == Self::Only(*part))
+    }
+
+    /// Returns the number of runs in a round.
+    #[must_use]
+    pub fn round_runs(self) -> u64 {
+        self.parts().map(Part::runs).sum()
+    }
+
+    /// Returns the seed of the run with this number, in a test that begins at the seed `first`.
+    #[must_use]
+    pub fn seed(self, first: u64, run: u64) -> u64 {
+        let (rounds, rest) = (run / self.round_runs(), run % self.round_runs());
+        let start = first.wrapping_add(rounds.wrapping_mul(Self::All.round_runs()));
+        let seeds = (0..).map(|offset| start.wrapping_add(offset));
+        let own = seeds.filter(|seed| self.parts().any(|part| part == Part::of_seed(*seed).0));
+        (0..).zip(own).find(|(number, _)| *number == rest).expect("the seeds have no end").1
+    }
+
+    /// Counts the runs before the one of `seed`, up to a round, in a test from the seed 0.
+    #[must_use]
+    pub fn runs_before(self, seed: u64) -> u64 {
+        (0..self.round_runs()).take_while(|run| self.seed(0, *run) < seed).count() as u64
+    }
+
+    /// Returns the verdict of each part, after a test from the seed `first` has `passed` so many
+    /// runs, and perhaps has had a `failure` in a part. A part passes with a whole round.
+    #[must_use]
+    pub fn verdicts(self, first: u64, passed: u64, failure: Option<(Part, &Finding)>) -> Verdicts {
+        let runs = 0..passed.min(self.round_runs());
+        let parts = Vec::from_iter(runs.map(|run| Part::of_seed(self.seed(first, run)).0));
+        Verdicts(Part::ALL.map(|part| match failure {
+            Some((failed, Finding::NotBegun { .. })) if failed == part => Verdict::NotBegun,
+            Some((failed, _)) if failed == part => Verdict::Fails,
+            _ => match parts.iter().filter(|it| **it == part).count() as u64 {
+                0 => Verdict::Untested,
+                count if count < part.runs() => Verdict::Unfinished,
+                _ => Verdict::Passes,
+            },
+        }))
+    }
+}
+
+/// The result of a part.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// A whole round of its runs has passed.
+    Passes,
+    /// A run has failed.
+    Fails,
+    /// A run shows that the solution does nothing of it.
+    NotBegun,
+    /// Some of its runs have passed, and the test has ended before the others.
+    Unfinished,
+    /// None of its runs was made.
+    Untested,
+}
+
+impl Verdict {
+    /// Returns its name in JSON.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        ["passes", "fails", "not_begun", "unfinished", "untested"][self as usize]
+    }
+}
+
+/// The verdict of each of [`Part::ALL`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Verdicts(pub [Verdict; Part::ALL.len()]);
+
+impl Verdicts {
+    /// Lists the letters of the parts with a verdict.
+    fn letters(&self, verdict: Verdict) -> Vec<String> {
+        let pairs = Part::ALL.into_iter().zip(self.0);
+        pairs.filter(|(_, own)| *own == verdict).map(|(part, _)| part.name().to_owned()).collect()
+    }
+
+    /// Tells whether a part fails, or is not begun.
+    #[must_use]
+    pub fn has_failure(&self) -> bool {
+        self.0.iter().any(|verdict| matches!(verdict, Verdict::Fails | Verdict::NotBegun))
+    }
+
+    /// Says which parts pass and which fails, as in "Parts A and B pass; C fails."
+    #[must_use]
+    pub fn wording(&self, language: impl Translator) -> String {
+        let passing = self.letters(Verdict::Passes);
+        let parts = language.listed(&passing);
+        let passed = match passing.len() {
+            0 => None,
+            1 => Some(say!(language, "Part {parts} passes", parts)),
+            _ => Some(say!(language, "Parts {parts} pass", parts)),
+        };
+        let first = |verdict| self.letters(verdict).into_iter().next();
+        match (passed, first(Verdict::Fails), first(Verdict::NotBegun)) {
+            // Translators: {passed} is a clause, such as "Part A passes".
+            (Some(passed), Some(part), _) => {
+                say!(language, "{passed}; {part} fails.", passed, part)
+            }
+            (Some(passed), _, Some(part)) => {
+                // Translators: {passed} is a clause, such as "Part A passes".
+                say!(language, "{passed}; {part} is not begun.", passed, part)
+            }
+            // Translators: {passed} is a clause, such as "Part A passes".
+            (Some(passed), ..) => say!(language, "{passed}.", passed),
+            (_, Some(part), _) => say!(language, "Part {part} fails.", part),
+            (_, _, Some(part)) => say!(language, "Part {part} is not begun.", part),
+            _ => say!(language, "No part was tested to its end."),
+        }
+    }
+
+    /// Names what a test without a failure has left out.
+    #[must_use]
+    pub fn untested(&self, language: impl Translator) -> String {
+        let left = Part::ALL.into_iter().zip(self.0).filter(|(_, it)| *it != Verdict::Passes);
+        let label = |(part, _): (Part, Verdict)| {
+            let (letter, subject) = (part.name(), part.subject(language));
+            say!(language, "part {letter} ({subject})", letter, subject)
+        };
+        let parts = language.listed(&Vec::from_iter(left.map(label)));
+        let parts = Some(parts).filter(|parts| !parts.is_empty());
+        let parts = parts.map(|parts| say!(language, "Not tested, or not fully: {parts}.", parts));
+        let never = say!(
+            language,
+            "Never tested: races inside a node, and Kill. Keep using “go test -race”."
+        );
+        language.sentences(&[parts.unwrap_or_default(), never])
+    }
+}
