@@ -33,6 +33,7 @@ export function manualPage(markdown, repository) {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
+<link rel="icon" href="data:,">
 <title>Test a Go program · Lockstep</title>
 <style>${STYLE}</style>
 <main><p><a href="./#go">Lockstep</a></p>

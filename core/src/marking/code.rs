@@ -41,7 +41,7 @@ pub struct CodeJudgement {
     pub other_challenge: Option<String>,
     /// The work under faults in all runs, if they have passed.
     pub answers: Option<Answers>,
-    /// Whether the code passes an old version of the test and fails a newer one, with the same seeds.
+    /// Whether the code passes an old version of the test and fails a newer, with equal seeds.
     pub passes_only_old_test: bool,
     /// A hash of the code without its white space; `None` for the unchanged starter.
     pub(super) fingerprint: Option<u64>,

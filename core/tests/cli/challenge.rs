@@ -41,7 +41,9 @@ fn link(source: &str) -> String {
 fn a_pass_says_what_was_tried() {
     let node = file("silent.js", SILENT);
     let said = "passed: no check failed in 2 runs of blank from seed 5, with random faults.\n\
-                This is no proof: another seed may find a bug.\n";
+                This is no proof: another seed may find a bug.\n\
+                Pauses, drifting clocks and lost disks are not tested. Nor is any result that the \
+                code does not assert.\n";
     let output = lockstep(&["challenge", "blank", &node, "--seeds", "2", "--from", "5"]);
     assert_eq!(output, (said.to_owned(), String::new(), Some(0)));
 }

@@ -90,8 +90,8 @@ pub(super) struct Lines {
     own: usize,
     /// The start of a line that the program has not ended yet.
     unfinished: Vec<u8>,
-    /// Whether the program has started in version 3 or later.
-    pub(super) is_recent: bool,
+    /// Whether the program has a folder, as it has from version 3 on.
+    pub(super) has_folder: bool,
     /// Each field with its JSON.
     fields: Rc<Vec<(String, String)>>,
 }
@@ -104,7 +104,7 @@ impl Lines {
         let (time_us, seed) = (time_us.parse().ok()?, seed.parse().ok()?);
         let (from, body, starting) = match *rest {
             [r#""start""#, own, servers, others, disk, ref part @ ..] => {
-                self.is_recent = !part.is_empty();
+                self.has_folder = !part.is_empty();
                 let names: [Vec<String>; 2] = [from_str(servers).ok()?, from_str(others).ok()?];
                 self.names = names.concat().into();
                 self.own = self.names.iter().position(|name| name == own.trim_matches('"'))?;
@@ -174,7 +174,7 @@ impl Lines {
             let index = index.ok_or("`apply` has no whole number `index`")?;
             let _ = writeln!(effects, "A\t{index}\t{}", entry.get("command").unwrap_or("null"));
         }
-        if let Some(statement) = self.is_recent.then(|| take("adapter")).flatten() {
+        if let Some(statement) = take("adapter") {
             let _ = writeln!(effects, "N\t{statement}");
         }
         if let Some(shown) = take("show") {

@@ -104,7 +104,7 @@ impl Code for Process {
         if input.len() < MAX_UNREAD_BYTES {
             input.extend(event.input.bytes());
         }
-        let (now_ns, has_folder) = (clock.now_ns, lines.is_recent);
+        let (now_ns, has_folder) = (clock.now_ns, lines.has_folder);
         let mut wasi =
             Wasi { now_ns, random_state: event.seed, input, has_folder, ..Wasi::default() };
         let memory = memory.run(|machine| {

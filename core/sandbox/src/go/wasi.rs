@@ -63,7 +63,7 @@ pub enum Call {
     FolderName,
     Open,
     FileStatus,
-    /// A call that changes the folder or closes a file. With a folder it succeeds, and does nothing.
+    /// A call that changes the folder or closes a file. With a folder it succeeds without effect.
     Tidy,
 }
 

@@ -153,7 +153,7 @@ pub trait Checker<P: Protocol>: Clone + 'static {
     /// Creates the checker for a new run.
     fn new(names: Names, config: &Config) -> Self;
 
-    /// Tells whether this run counts as [replicated](Manifest::is_replicated), in a lab that is not.
+    /// Tells whether this run is [replicated](Manifest::is_replicated), in a lab that is not.
     fn is_replicated(&self) -> bool {
         false
     }

@@ -152,7 +152,7 @@ pub enum Finding {
     /// The `node` has given its service a snapshot for a `claimed` index, or has started from one.
     /// It `holds` the entries up to another index, or is no snapshot of the service.
     WrongSnapshot { node: NodeId, claimed: Option<i64>, holds: Option<i64> },
-    /// The `node` has given its service the snapshot for `index`, after the entries up to `applied`.
+    /// The `node` has applied the snapshot for `index`, after the entries up to `applied`.
     StaleSnapshot { node: NodeId, index: usize, applied: usize },
     /// The `node` has been given snapshots up to `index`, and has saved `bytes` of state. No
     /// server's state has ever shrunk.

@@ -44,7 +44,7 @@ const SETTLE_US: u64 = 300 * MILLISECOND_US;
 /// The time for which a leader must last in the challenge `election` before a run may go on.
 const STABLE_US: u64 = SECOND_US;
 
-/// The time for which any Raft's leader must last, from version 3 on. One in Go has longer timeouts.
+/// The time for which any Raft's leader must last, from version 3 on. Go's has longer timeouts.
 const LASTING_US: u64 = 2 * SECOND_US;
 const COURSE_LASTING_US: u64 = 3 * SECOND_US;
 

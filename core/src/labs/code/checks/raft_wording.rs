@@ -28,9 +28,9 @@ fn faults_sentence(language: impl Translator, absent: NodeSet, names: Names) -> 
 }
 
 impl Wait {
-    /// Writes the place, such as `raft.go:95 (sync.Mutex.Lock)`.
+    /// Writes the place, such as `raft.go:95`.
     pub(in crate::labs::code) fn place(&self) -> String {
-        format!("{}:{} ({})", self.file.unwrap_or_default(), self.line, self.operation)
+        format!("{}:{}", self.file.unwrap_or_default(), self.line)
     }
 }
 
@@ -101,11 +101,20 @@ impl Finding {
                     now,
                     calls
                 );
-                let places = Vec::from_iter(waits.iter().take(MAX_WAITS).map(Wait::place));
-                let places = Some(language.listed(&places)).filter(|it| !it.is_empty());
+                let first = &waits[..waits.len().min(MAX_WAITS)];
                 let waits =
-                    places.map(|places| say!(language, "Goroutines wait at {places}.", places));
-                language.sentences(&[open, waits.unwrap_or_default()])
+                    first.chunk_by(|one, other| one.operation == other.operation).map(|all| {
+                        let places = language.listed(&Vec::from_iter(all.iter().map(Wait::place)));
+                        let operation = &all[0].operation;
+                        // Translators: {operation} is Go's own name, such as "sync.Mutex.Lock".
+                        say!(
+                            language,
+                            "Goroutines wait in {operation} at {places}.",
+                            operation,
+                            places
+                        )
+                    });
+                language.sentences(&Vec::from_iter([open].into_iter().chain(waits)))
             }
             _ => unreachable!("the finding is about liveness"),
         }

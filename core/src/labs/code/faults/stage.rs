@@ -48,7 +48,7 @@ impl Stage<'_, '_> {
         self.faults.act(self.run, choice);
     }
 
-    /// Advances the run for `limit_us`, or until `is_done` holds after a step. Tells whether it did.
+    /// Advances the run for `limit_us`, or until `is_done` holds. Tells whether that has come.
     pub(super) fn until(
         &mut self,
         limit_us: u64,

@@ -84,7 +84,8 @@ fn first_line_with(name: &str, source: &str) -> Option<u32> {
 /// Lists the places at which a hanging node's goroutines wait. The moment leads to the first.
 fn describe_waits(waits: &[Wait], moment: &mut KeyMoment) {
     moment.deed = Deed::Hangs;
-    let wait = |wait: &Wait| ("wait", format!("{} {}", wait.function, wait.place()));
+    let wait =
+        |wait: &Wait| ("wait", format!("{} {} ({})", wait.function, wait.place(), wait.operation));
     moment.details.extend(waits.iter().map(wait));
     if let Some(first) = waits.first() {
         (moment.file, moment.line) = (first.file, Some(first.line));

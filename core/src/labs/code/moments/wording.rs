@@ -193,7 +193,8 @@ impl Remark {
             }
             Self::OfTerm(command, term) => say!(
                 language,
-                "{command} is from term {term}, and this leader has had no command in its own term.",
+                "{command} is from term {term}, and this leader has had no command in its own \
+                 term.",
                 command,
                 term
             ),

@@ -148,17 +148,18 @@ fn a_raft_is_tested_part_by_part_and_one_part_can_be_chosen() {
 
 #[test]
 fn a_choice_that_the_test_made_in_vain_gets_no_notice() {
-    let mut tab = Tab::at("go", &InMemory::default());
-    tab.drop_file(file("raft-store", IDLE_RAFT));
-    let config = Part::A.config(tab.writing().program().unwrap());
-    let choices = vec![(Moment::before(0), Choice::Restart(NodeId(0)))];
-    let trial = Trial { config, seed: 0, choices, end: Moment::after(1_000) };
-    let (link, subject) = (Scenario::of_trial(&trial).encode(), Subject::InPart(0));
+    let mut tab = Tab::echo();
+    tab.act(Action::Test);
+    let config = Challenge::Echo.config(tab.writing().program().unwrap());
+    let choices = vec![(Moment::before(1_000), Choice::Restart(NodeId(0)))];
+    let trial = Trial { config, seed: 0, choices, end: Moment::after(2_000) };
+    let (link, subject) = (Scenario::of_trial(&trial).encode(), Subject::Seed(0));
     let found = Found { subject, moves: 1, moves_left: 1, bare_link: link.clone(), link };
     let reply = Reply { tally: Tally::default(), found: Some(found) };
     let job = tab.jobs.remove(0);
     tab.act(Action::Done(Box::new(job), Ok(pack(&reply))));
     tab.act(Action::Stop);
+    assert_eq!(tab.model.run.session.choices().len(), 1);
     assert_eq!(tab.model.run.session.ignored().len(), 1);
     assert!(tab.model.notice.is_none());
 }

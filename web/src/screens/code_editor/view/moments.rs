@@ -141,7 +141,8 @@ fn row(
 
 fn details(all: &[&(&'static str, String)]) -> Html {
     let line = |(function, text): &&(&'static str, String)| {
-        html! { <code key={format!("{function} {text}")}><b>{ *function }</b>{ " " }{ text }</code> }
+        let key = format!("{function} {text}");
+        html! { <code {key}><b>{ *function }</b>{ " " }{ text }</code> }
     };
     html! { <span>{ for all.iter().map(line) }</span> }
 }

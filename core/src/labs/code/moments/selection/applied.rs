@@ -30,7 +30,7 @@ impl Selector<'_> {
         self.add(told.unwrap_or(apply))
     }
 
-    /// Selects a node's last event, the one in which it has applied something before, and a restart.
+    /// Selects a node's last event, the one in which it has applied before, and a restart.
     pub(super) fn out_of_order(&mut self, node: NodeId) -> Option<()> {
         let applies = |it: &Event| it.activity().is_some_and(|it| !it.applied.is_empty());
         let last = self.add(self.latest(node))?;
@@ -47,8 +47,8 @@ impl Selector<'_> {
         self.own_event(node)
     }
 
-    /// Describes why the event `apply` was too early for a command, if the run shows it: no majority
-    /// had been sent the command, or a leader has applied only entries of earlier terms (§5.4.2).
+    /// Describes why the event `apply` was too early for a command, if the run shows it: no
+    /// majority had got the command, or a leader has only entries of earlier terms (§5.4.2).
     fn too_early(&self, apply: usize, command: &Text) -> Option<Remark> {
         let got = |node: &NodeId| {
             self.trace.first(0..apply + 1, |it| it.node == *node && handles(it, command)).is_some()

@@ -75,7 +75,7 @@ fn installation(language: Language, repository: &str) -> Html {
             "Get Lockstep's command line. If you have a release's archive, unpack it: it needs no \
              Rust. Otherwise run this in Lockstep's source:"
         );
-        let command = "cargo install --locked --path core --features compiled-engine";
+        let command = "cargo install --locked --path core --features cli";
         return html! { <>{ compile }<pre>{ command }</pre></> };
     }
     html! {

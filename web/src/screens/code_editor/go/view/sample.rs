@@ -55,9 +55,10 @@ fn moment() -> KeyMoment {
 
 pub(super) fn sample(language: Language) -> Html {
     let (names, moment) = (Names { servers: 3, ..Names::default() }, moment());
+    let caption = tr!(language, "A sample: how a missing Unlock is explained");
     html! {
         <figure class="go-sample">
-            <figcaption>{ tr!(language, "A sample: how a missing Unlock is explained") }</figcaption>
+            <figcaption>{ caption }</figcaption>
             <p>{ finding().wording(language, names) }</p>
             <p>
                 <strong>{ moment.title(language, names) }</strong>
