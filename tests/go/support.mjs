@@ -98,6 +98,8 @@ export class Folder {
 export function failingBroadcast() {
   const folder = new Folder("docs/examples/go/broadcast");
   folder.edit("main.go", "if node.seen[value] {", 'if node.seen[value] {\n\t\tpanic("seen " + value[:1])');
+  // Each host must pass the arguments of the call that creates a file.
+  folder.write("logging.go", 'package main\nimport "os"\nfunc init() { if _, err := os.Create("node.log"); err != nil { panic(err) } }\n');
   const { failure } = JSON.parse(folder.lockstep("go . --challenge broadcast --json --jobs 1", { status: 1 }).split("\n")[0]);
   return { folder, failure, digest: JSON.parse(folder.lockstep(`run ${failure.file}`, { status: 1 })).digest };
 }

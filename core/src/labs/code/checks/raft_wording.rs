@@ -101,7 +101,9 @@ impl Finding {
                     now,
                     calls
                 );
-                let first = &waits[..waits.len().min(MAX_WAITS)];
+                let mut first = waits[..waits.len().min(MAX_WAITS)].to_vec();
+                first
+                    .sort_by_key(|wait| waits.iter().position(|it| it.operation == wait.operation));
                 let waits =
                     first.chunk_by(|one, other| one.operation == other.operation).map(|all| {
                         let places = language.listed(&Vec::from_iter(all.iter().map(Wait::place)));
