@@ -4,7 +4,7 @@ use lockstep_sandbox::go::file::{ABOUT, with_section};
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::faults::Trial;
-use lockstep_core::labs::code::part;
+use lockstep_core::labs::code::{part, search};
 use lockstep_core::sim::time::Moment;
 
 use super::*;
@@ -150,16 +150,17 @@ fn a_raft_is_tested_part_by_part_and_one_part_can_be_chosen() {
 fn a_choice_that_the_test_made_in_vain_gets_no_notice() {
     let mut tab = Tab::echo();
     tab.act(Action::Test);
-    let config = Challenge::Echo.config(tab.writing().program().unwrap());
+    let config = Challenge::Echo.config(Program::new("setTimeout(() => null.x, 5);"));
     let choices = vec![(Moment::before(1_000), Choice::Restart(NodeId(0)))];
-    let trial = Trial { config, seed: 0, choices, end: Moment::after(2_000) };
+    let trial = Trial { config, seed: 0, choices, end: Moment::before(9_000) };
+    let trial = search::Failure::of(trial).expect("the code throws").trial;
     let (link, subject) = (Scenario::of_trial(&trial).encode(), Subject::Seed(0));
+    assert_eq!(Scenario::decode(&link).err(), None);
     let found = Found { subject, moves: 1, moves_left: 1, bare_link: link.clone(), link };
     let reply = Reply { tally: Tally::default(), found: Some(found) };
     let job = tab.jobs.remove(0);
     tab.act(Action::Done(Box::new(job), Ok(pack(&reply))));
     tab.act(Action::Stop);
-    assert_eq!(tab.model.run.session.choices().len(), 1);
     assert_eq!(tab.model.run.session.ignored().len(), 1);
     assert!(tab.model.notice.is_none());
 }
