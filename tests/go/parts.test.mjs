@@ -93,7 +93,7 @@ const BUGS = [
   ["the log is cut one entry early", [["rf.log[index-rf.offset:], index, snapshot", "rf.log[index-1-rf.offset:], index - 1, snapshot"]], "behindSnapshot", /a snapshot for index 13, but its bytes are those for index 14/, true],
   ["an old call reaches into the snapshot", [["index > rf.commit && (", "("]], "lateSnapshot", /index out of range/],
   ["the lock is held while applying", [["rf.mu.Unlock()\n\t\tapplies <- message\n\t\trf.mu.Lock()", "applies <- message"]], "growingLog", /hangs.*Snapshot since[^]*\(chan send\)/, true],
-  ["Snapshot takes an old index", [["if index > rf.offset {\n\t\trf.log,", "if true {\n\t\trf.log,"]], "busyService", /slice bounds out of range/, true],
+  ["Snapshot takes an old index", [["if index > rf.offset {\n\t\trf.log,", "if true {\n\t\trf.log,"], ["args.Snapshot = rf.snapshot", "args.Snapshot, args.Entries = rf.snapshot, nil"]], "busyService", /slice bounds out of range/, true],
   ["an old snapshot is applied", [["	index := args.PrevIndex\n", "	index := args.PrevIndex\n	if args.Snapshot != nil { rf.given = 0 }\n"]], "lateSnapshot", /which sets its service back/],
 ];
 

@@ -27,6 +27,9 @@ const RESTING_RUNS: u64 = 4;
 /// The number of choices from which a failure is worth replacing with a shorter one.
 const MANY_CHOICES: usize = 10;
 
+/// The number of choices up to which the run of a script is left as it is.
+const FEW_CHOICES: usize = 5;
+
 /// The work that the search for a shorter failure may take, in ordinary steps.
 const SHORTER_STEPS: u64 = 2_000_000;
 
@@ -225,6 +228,11 @@ impl Failure {
     /// Removes the faults without which the run still fails in the same way.
     #[must_use]
     pub fn reduced(self) -> Self {
+        // A replay of a Raft in Go takes seconds, and a few choices are quickly read.
+        let is_scripted = Part::of(&self.trial.config).is_some() && Part::is_scripted(self.seed);
+        if is_scripted && self.trial.choices.len() <= FEW_CHOICES {
+            return self;
+        }
         let sought = self.finding.clone();
         let is_alike =
             move |run: &LabRun| checks(run).findings().iter().any(|it| it.is_like(&sought));

@@ -194,7 +194,7 @@ func (rf *Raft) RequestVote(args *VoteArgs, reply *Reply) {
 
 func (rf *Raft) replicate() {
 	rf.timer.Reset(heartbeat)
-	rf.ask("Raft.Copy", func(peer int) (any, func(Reply)) {
+	rf.ask("Raft.AppendEntries", func(peer int) (any, func(Reply)) {
 		prev := max(rf.next[peer]-1, rf.offset)
 		args := &CopyArgs{rf.term, prev, rf.termAt(prev), rf.commit, slices.Clone(rf.log[prev-rf.offset+1:]), nil}
 		if rf.next[peer] <= rf.offset {
@@ -217,8 +217,8 @@ func (rf *Raft) replicate() {
 	})
 }
 
-// Copy takes a leader's snapshot and entries (§5.3, §7).
-func (rf *Raft) Copy(args *CopyArgs, reply *Reply) {
+// AppendEntries takes a leader's snapshot and entries (§5.3, §7).
+func (rf *Raft) AppendEntries(args *CopyArgs, reply *Reply) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	rf.observe(args.Term)

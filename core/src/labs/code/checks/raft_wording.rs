@@ -27,7 +27,26 @@ fn faults_sentence(language: impl Translator, absent: NodeSet, names: Names) -> 
     )
 }
 
+/// Says where goroutines wait for the same kind of thing.
+fn waits_sentence(language: impl Translator, waits: &[Wait]) -> String {
+    let places = language.listed(&Vec::from_iter(waits.iter().map(Wait::place)));
+    if waits[0].is_for_lock() {
+        return say!(
+            language,
+            "Goroutines wait for a lock that is still held, at {places}.",
+            places
+        );
+    }
+    let operation = &waits[0].operation;
+    // Translators: {operation} is Go's own name, such as "chan send".
+    say!(language, "Goroutines wait in {operation} at {places}.", operation, places)
+}
+
 impl Wait {
+    fn is_for_lock(&self) -> bool {
+        self.operation.contains("Mutex")
+    }
+
     /// Writes the place, such as `raft.go:95`.
     pub(in crate::labs::code) fn place(&self) -> String {
         format!("{}:{}", self.file.unwrap_or_default(), self.line)
@@ -101,21 +120,11 @@ impl Finding {
                     now,
                     calls
                 );
-                let mut first = waits[..waits.len().min(MAX_WAITS)].to_vec();
-                first
-                    .sort_by_key(|wait| waits.iter().position(|it| it.operation == wait.operation));
-                let waits =
-                    first.chunk_by(|one, other| one.operation == other.operation).map(|all| {
-                        let places = language.listed(&Vec::from_iter(all.iter().map(Wait::place)));
-                        let operation = &all[0].operation;
-                        // Translators: {operation} is Go's own name, such as "sync.Mutex.Lock".
-                        say!(
-                            language,
-                            "Goroutines wait in {operation} at {places}.",
-                            operation,
-                            places
-                        )
-                    });
+                let first = &waits[..waits.len().min(MAX_WAITS)];
+                let is_alike = |one: &Wait, other: &Wait| {
+                    one.operation == other.operation || one.is_for_lock() && other.is_for_lock()
+                };
+                let waits = first.chunk_by(is_alike).map(|all| waits_sentence(language, all));
                 language.sentences(&Vec::from_iter([open].into_iter().chain(waits)))
             }
             _ => unreachable!("the finding is about liveness"),

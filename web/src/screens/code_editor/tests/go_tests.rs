@@ -134,6 +134,7 @@ fn a_raft_is_tested_part_by_part_and_one_part_can_be_chosen() {
     assert!(
         tab.text(".go-parts [role=status]").starts_with("Parts A and B pass. The test goes on")
     );
+    assert_eq!(tab.text(".code-head > label"), "Testing part C. Runs passed: 14 …");
     while !tab.jobs.is_empty() {
         tab.work();
     }

@@ -69,9 +69,13 @@ impl Banner {
         let has_pass = verdicts.0.contains(&Verdict::Passes);
         let more =
             has_pass.then(|| say!(language, "Choose a part to test it alone, and for longer."));
-        let remark = sentences([more.unwrap_or_default(), verdicts.untested(language)]);
-        let kind = if has_pass { Kind::Passed } else { self.kind };
-        Self { verdict: parts, remark, kind, ..self }
+        let (more, untested) = (more.unwrap_or_default(), verdicts.untested(language));
+        Self {
+            verdict: say!(language, "Tested part by part"),
+            headline: parts,
+            remark: sentences([self.headline, more, untested]),
+            kind: if has_pass && self.kind != Kind::Shrinking { Kind::Passed } else { self.kind },
+        }
     }
 
     fn shrinking(test: &Test, language: Language) -> Option<Self> {

@@ -1,6 +1,6 @@
 //! Draws the moments that lead to a failure, each in a row beside the [`lanes`].
 
-use lockstep_core::labs::code::moments::KeyMoment;
+use lockstep_core::labs::code::moments::{Deed, KeyMoment};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -94,10 +94,9 @@ fn row(
 ) -> Html {
     let (language, names) = (page.language, run.session.names());
     let remark = moment.remark(language, names);
-    // The messages of a Raft in Go are long, so they give way to a sentence that decides.
-    let is_folded = |(function, _): &&(&str, String)| {
-        moment.file.is_some() && !remark.is_empty() && matches!(*function, "on" | "send")
-    };
+    // The title and the remark of a vote say all that its messages do.
+    let is_told = matches!(moment.deed, Deed::Votes(_)) && !remark.is_empty();
+    let is_folded = |(function, _): &&(&str, String)| is_told && matches!(*function, "on" | "send");
     let unchanged = ("show", moment.unchanged.clone());
     let (mut folded, shown): (Vec<_>, Vec<_>) = moment.details.iter().partition(is_folded);
     folded.extend(Some(&unchanged).filter(|(_, fields)| !fields.is_empty()));

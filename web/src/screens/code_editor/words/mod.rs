@@ -4,6 +4,7 @@ pub(super) mod api;
 pub(super) mod tasks;
 
 use lockstep_core::lab::declared::Program;
+use lockstep_core::labs::code::Part;
 
 use crate::screens::code_editor::test::Test;
 use crate::screens::code_editor::update::is_scripted;
@@ -50,6 +51,10 @@ pub(super) fn progress(language: Language, test: &Test) -> String {
     match test.all_seeds().map(grouped) {
         _ if test.is_shrinking() => say!(language, "Shortening …"),
         Some(all) => say!(language, "{done} of {all} runs passed …"),
+        None if let Some(parts) = test.parts => {
+            let part = Part::of_seed(parts.seed(0, test.tally.seeds)).0.name();
+            say!(language, "Testing part {part}. Runs passed: {done} …")
+        }
         None => say!(language, "Runs passed: {done} …"),
     }
 }

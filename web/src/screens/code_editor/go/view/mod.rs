@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use crate::screens::code_editor;
 use crate::screens::code_editor::go::Action;
-use crate::shared::words::tr;
+use crate::shared::words::{Language, tr};
 
 pub(crate) use pane::pane;
 pub(crate) use request::request;
@@ -21,6 +21,12 @@ type Page = crate::shared::ui::Page<code_editor::Action>;
 /// Returns the digits by which a person tells two hashes apart.
 fn short(hash: &str) -> &str {
     hash.get(..12).unwrap_or(hash)
+}
+
+/// Draws the link to the page that the build makes of `docs/go.md`.
+fn manual(language: Language, class: &'static str) -> Html {
+    let label = tr!(language, "Read the manual for Go");
+    html! { <a {class} href="go-manual.html" target="_blank">{ label }</a> }
 }
 
 /// Draws the button that opens a file.

@@ -4,7 +4,7 @@ use lockstep_core::labs::code::{Challenge, Check, Part};
 use yew::prelude::*;
 
 use crate::screens::code_editor::go::view::source::{Source, place};
-use crate::screens::code_editor::go::view::{Page, chooser, parts, short};
+use crate::screens::code_editor::go::view::{Page, chooser, manual, parts, short};
 use crate::screens::code_editor::go::{Action, Binary};
 use crate::screens::code_editor::view::{Additions, button, drawers, head, toggle};
 use crate::screens::code_editor::{self, Drawer, Writing, list, words};
@@ -47,6 +47,7 @@ pub(crate) fn pane(writing: &Writing, run: &Run, page: &Page, _: Additions<'_>) 
                 <Dropdown class="code-files upwards" label={Html::from(file)}>
                     { chooser(page, "button") }
                     { button(page, "button", save, code_editor::Action::Go(Action::Save)) }
+                    { manual(language, "button") }
                     if !binary.sources.is_empty() {
                         <p>{ tr!(language, "The saved file holds this source code.") }</p>
                     }
@@ -91,7 +92,8 @@ fn code(writing: &Writing, binary: &Binary, run: &Run, page: &Page) -> Html {
 fn log_advice(writing: &Writing, run: &Run, language: Language) -> Html {
     let is_checked = run.scene.checks.iter().any(|it| it.check.name() == Check::LogSafe.name());
     let is_elections = Part::of(run.session.config()) == Some(Part::A);
-    let summary = tr!(language, "The log is not checked. One method adds that.");
+    let summary =
+        tr!(language, "Optional: one more method shows each log, and finds its bugs sooner.");
     let gain = tr!(
         language,
         "With it, the picture shows each log, and a run fails as soon as a committed entry could \

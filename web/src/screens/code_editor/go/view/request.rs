@@ -3,16 +3,13 @@
 use yew::prelude::*;
 
 use crate::screens::code_editor::go::update::hash_in;
-use crate::screens::code_editor::go::view::{Page, chooser, sample, short};
+use crate::screens::code_editor::go::view::{Page, chooser, manual, sample, short};
 use crate::screens::code_editor::go::{Binary, Problem, State};
 use crate::screens::code_editor::{self, list, words};
 use crate::shared::words::{Language, say, tr};
 
 /// The address of Lockstep's repository, or empty.
 const REPOSITORY: &str = env!("CARGO_PKG_REPOSITORY");
-
-/// The page that the build makes of `docs/go.md`.
-const MANUAL: &str = "go-manual.html";
 
 /// Draws the screen that asks for the program of `link`, or for any.
 pub(crate) fn request(state: Option<&State>, link: &str, page: &Page, notice: Html) -> Html {
@@ -72,19 +69,20 @@ fn installation(language: Language, repository: &str) -> Html {
     if repository.is_empty() {
         let compile = tr!(
             language,
-            "Get Lockstep's command line. If you have a release's archive, unpack it: it needs no \
-             Rust. Otherwise run this in Lockstep's source:"
+            "Get Lockstep's command line. If you have a release's archive, unpack it and put \
+             lockstep on your PATH: it needs no Rust. Otherwise run this in Lockstep's source:"
         );
         let command = "cargo install --locked --path core --features cli";
         return html! { <>{ compile }<pre>{ command }</pre></> };
     }
+    let unpack = tr!(language, "Unpack it, and put lockstep on your PATH. It needs no Rust.");
     html! {
         <>
             <a href={format!("{repository}/releases/latest")}>
                 { tr!(language, "Download Lockstep's command line") }
             </a>
             <br />
-            { tr!(language, "Unpack the archive for your system. It needs no Rust.") }
+            { unpack }
         </>
     }
 }
@@ -99,7 +97,7 @@ fn further(language: Language) -> Html {
     html! {
         <>
             { sample::sample(language) }
-            <p><a href={MANUAL} target="_blank">{ tr!(language, "Read the manual for Go") }</a></p>
+            <p>{ manual(language, "") }</p>
             <p>{ others }</p>
         </>
     }

@@ -28,8 +28,8 @@ fn finding() -> Finding {
         line,
         operation: "sync.Mutex.Lock".into(),
     };
-    let calls = vec![("GetState".into(), 593_000), ("Copy".into(), 598_000)];
-    let waits = vec![wait("Copy", 222), wait("GetState", 105), wait("expire", 153)];
+    let calls = vec![("GetState".into(), 593_000), ("AppendEntries".into(), 598_000)];
+    let waits = vec![wait("AppendEntries", 222), wait("GetState", 105), wait("expire", 153)];
     Finding::Hangs { node: NODE, calls, step: 0, now_us: 10_601_000, waits }
 }
 
