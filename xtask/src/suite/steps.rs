@@ -192,7 +192,7 @@ pub(super) const REST: &[Step] = &[
     Step {
         name: "go",
         does: "builds Go programs, right and wrong, and tests them on the command line",
-        slow_s: 60,
+        slow_s: 150,
         needs: &["test-cli"],
         ignores: NOT_IN_COMMAND_LINE,
         install: tools::go::provide,
