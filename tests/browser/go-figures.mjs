@@ -5,7 +5,8 @@ import { readFileSync } from "node:fs";
 import { chromium } from "playwright-core";
 
 const [, , url, ...files] = process.argv;
-const RUNS = 30;
+/** One round of a Raft's parts. */
+const RUNS = 37;
 const flags = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking"];
 
 /**
