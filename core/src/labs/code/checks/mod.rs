@@ -3,7 +3,8 @@
 //! Most of them see only what the clients see, or what the code delivers. Those of the election
 //! and of the log read the fields that the code shows. Fields can lie, so they are tied to the
 //! rest: a leader must have heard from a majority, and the log must hold every answered write.
-//! A [Raft in Go](super::go) is no hand-in, so its fields are taken as they are.
+//! A [Raft in Go](super::go) is no hand-in, so its fields are taken as they are; `course` has its
+//! own checks. From version 3 on, `liveness` asks more progress of a Raft in either language.
 
 mod applied;
 mod course;

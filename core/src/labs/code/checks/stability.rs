@@ -49,8 +49,8 @@ impl Stability {
     }
 }
 
-/// Lists the fields of the servers that are up. In a part of a course's lab, it leaves out those
-/// that are cut off.
+/// Lists the fields of the servers that are up. In a part of a course's lab, a server
+/// is left out while it is cut off.
 pub(super) fn running<'a>(world: &World<'a>) -> impl Iterator<Item = (NodeId, &'a Shown)> {
     let up = world.nodes().filter(|node| world.takes_part(node.id));
     up.filter_map(|node| Some((node.id, &node.process().server()?.shown)))

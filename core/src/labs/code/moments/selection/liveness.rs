@@ -85,8 +85,8 @@ impl Selector<'_> {
         self.add(self.trace.end()).map(drop)
     }
 
-    /// Selects the event in which the first of a node's `calls` has stayed open, the first calls
-    /// that have stayed open after it, and the end.
+    /// Selects the event in which a node's hang begins, the start of each other one of its open
+    /// `calls`, and the end.
     pub(super) fn hang(&mut self, node: NodeId, step: u64, calls: &[(Text, u64)]) -> Option<()> {
         self.add(self.trace.end());
         let first = self.first(|it| (it.node, it.step) == (node, step) && it.shown().is_some())?;
