@@ -49,7 +49,8 @@ const changed = (bytes, change) => {
 binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
 for (let n; (n = Atomics.add(taken, 0, 1)) < parts.length; ) {
-  const { from, to } = parts[n];
-  const small = changed(withoutNames(readFileSync(from)), (part) => part.optimize());
+  const { from, to, isOptimised } = parts[n];
+  // Writing a part again already shortens the numbers that the linker has padded.
+  const small = changed(withoutNames(readFileSync(from)), (part) => isOptimised && part.optimize());
   writeFileSync(to, changed(namedInOrder(small), (part) => part.runPasses(["reorder-functions-by-name"])));
 }

@@ -85,7 +85,8 @@ try {
 
   const apart = readdirSync(parts).filter((name) => /^(split|chunk)_/.test(name));
   const files = [
-    { from: program, to: join(staged, `${stem}_bg.wasm`) },
+    // Binaryen's optimiser would take minutes for the lazy chunks, and save 0.2 % of their download.
+    { from: program, to: join(staged, `${stem}_bg.wasm`), isOptimised: true },
     ...apart.map((name) => ({ from: join(parts, name), to: join(staged, `${stem}_${name}`) })),
   ];
   await shrink(files);
