@@ -38,7 +38,7 @@ pub fn words(labs: &[Lab]) -> String {
 pub fn listings(labs: &[Lab]) -> String {
     let mut listed: Vec<_> =
         stories(labs).filter_map(|story| Some((story, story.listing.as_ref()?))).collect();
-    listed.sort_by_key(|(_, it)| (it.topic.as_str(), it.place.unwrap_or(u32::MAX)));
+    listed.sort_by_key(|(_, it)| (it.topic.to_ascii_lowercase(), it.place.unwrap_or(u32::MAX)));
     let mut rows = String::new();
     for (About { name, path, .. }, listing) in listed {
         let (topic, terms) = (&listing.topic, &listing.terms);

@@ -5,8 +5,7 @@
 //! and mere mentions are folded away below them, unless there is nothing else. If no story's
 //! question or terms have all of several words, the stories are [ranked](super::ranking) instead.
 
-use std::cell::RefCell;
-use std::rc::Rc;
+use std::sync::{Arc, Mutex};
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
@@ -115,24 +114,22 @@ struct Index {
     chapters: ChapterIndex,
 }
 
-thread_local! {
-    /// The index of each language, built at its first search: that reads every story.
-    static INDEXES: RefCell<Vec<Rc<Index>>> = const { RefCell::new(Vec::new()) };
-}
+/// The index of each language, built at its first search: that reads every story. It is not
+/// thread-local, so that the tests share it.
+static INDEXES: Mutex<Vec<Arc<Index>>> = Mutex::new(Vec::new());
 
 impl Index {
-    fn of(language: Language) -> Rc<Self> {
-        INDEXES.with_borrow_mut(|indexes| {
-            if let Some(index) = indexes.iter().find(|index| index.language == language) {
-                return Rc::clone(index);
-            }
-            let groups = Group::all().map(|group| Indexed::of(language, group)).collect();
-            let others = Entry::others().map(|entry| (entry, entry.words(language))).collect();
-            let chapters = ChapterIndex::of(language);
-            let index = Rc::new(Self { language, groups, others, chapters });
-            indexes.push(Rc::clone(&index));
-            index
-        })
+    fn of(language: Language) -> Arc<Self> {
+        let mut indexes = INDEXES.lock().expect("no index has panicked");
+        if let Some(index) = indexes.iter().find(|index| index.language == language) {
+            return Arc::clone(index);
+        }
+        let groups = Group::all().map(|group| Indexed::of(language, group)).collect();
+        let others = Entry::others().map(|entry| (entry, entry.words(language))).collect();
+        let chapters = ChapterIndex::of(language);
+        let index = Arc::new(Self { language, groups, others, chapters });
+        indexes.push(Arc::clone(&index));
+        index
     }
 
     fn stories(&self) -> impl Iterator<Item = &IndexedStory> {
@@ -186,15 +183,14 @@ impl Indexed {
     fn search(&self, query: &Query) -> Vec<(Fit, Story)> {
         let is_one = |terms: &[Words]| terms.iter().any(|term| query.is(term));
         let is_in_one = |terms: &[Words]| terms.iter().any(|term| query.is_in(term));
-        let is_named = is_one(&self.names);
-        let is_topic = self.group.topic().is_some();
+        let (is_named, is_term) = (is_one(&self.names), is_one(&self.terms));
+        let is_in_topic =
+            self.group.topic().is_some() && (is_in_one(&self.names) || is_in_one(&self.terms));
         let fit = |entry: &IndexedStory| match () {
             () if is_named => Some(Fit::Name),
-            () if is_one(&self.terms) => Some(Fit::TopicTerm),
+            () if is_term => Some(Fit::TopicTerm),
             () if is_one(&entry.terms) => Some(Fit::OwnTerm),
-            () if is_topic && (is_in_one(&self.names) || is_in_one(&self.terms)) => {
-                Some(Fit::InTopicTerm)
-            }
+            () if is_in_topic => Some(Fit::InTopicTerm),
             () if is_in_one(&entry.terms) => Some(Fit::InOwnTerm),
             () if query.is_in(&entry.question) => Some(Fit::InQuestion),
             () if query.is_in(&entry.sentences) => Some(Fit::InSentences),

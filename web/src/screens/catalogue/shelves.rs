@@ -88,7 +88,9 @@ pub(super) fn starters(lab: Lab) -> Vec<Story> {
 
 impl Topic {
     fn stories(&self) -> impl Iterator<Item = Story> {
-        LISTINGS.iter().filter(|listing| listing.topic == self.key).map(|listing| listing.story)
+        let first = LISTINGS.partition_point(|listing| listing.topic < self.key);
+        let own = LISTINGS[first..].iter().take_while(|listing| listing.topic == self.key);
+        own.map(|listing| listing.story)
     }
 
     pub(super) fn has(&self, story: Story) -> bool {

@@ -5,7 +5,7 @@ use crate::screens::catalogue::shelves::Listing;
 use crate::shared::run::stories::named;
 use crate::shared::words::text;
 
-/// The stories that have a topic, each topic's in teaching order.
+/// The stories that have a topic, sorted by its key, and each topic's in teaching order.
 pub(in crate::screens::catalogue) static LISTINGS: &[Listing] =
     &include!(concat!(env!("OUT_DIR"), "/story_listings.rs"));
 
