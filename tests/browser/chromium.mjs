@@ -1,8 +1,10 @@
 // Starts Chromium for a file of tests, with pinned fonts in place of the machine's.
 
+import { basename } from "node:path";
 import { after } from "node:test";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
+import { IS_ALL } from "./sample.mjs";
 import { site } from "./site.mjs";
 
 /** @typedef {import("playwright-core").Browser} Browser */
@@ -45,6 +47,11 @@ const flags = [
   "--disable-sync",
   `--disable-features=${disabledFeatures.join(",")}`,
 ];
+
+// The files that compare digests, run users' code or compute for long. V8's optimising compilers cost any other file more than they save.
+const OPTIMISED = ["acceptance", "browsers", "code-lab", "film", "futures", "gallery", "go", "marking", "metrics", "timeline", "tuning", "write"];
+const [, file] = basename(process.argv[1]).match(/(.+)\.test\.mjs$/) ?? [];
+if (file && !OPTIMISED.includes(file) && !IS_ALL) flags.push("--js-flags=--liftoff-only --no-opt --no-maglev");
 
 /** @type {Map<Font, Promise<Browser>>} */
 const launched = new Map();
