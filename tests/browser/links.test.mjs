@@ -115,9 +115,9 @@ async function linksIn(folder) {
     const captions = choices.flatMap((choice) => choice.say ?? []);
     const isTried = (caption, step) => (IS_ALL || step === 1) && !caption.decided && !caption.possible;
     const name = file.replace(".json", "");
-    for (const [step, caption] of captions.entries()) if (isTried(caption, step)) links.push(`#story=${name}&step=${step + 1}`);
+    for (const [step, caption] of captions.entries()) if (isTried(caption, step)) links.push({ name, step });
   }
-  return sampleOf(links);
+  return sampleOf(links, 3).map(({ name, step }) => `#story=${name}&step=${step + 1}`);
 }
 
 // Returns the text of a story's sentence, question and picture. With `expected`, returns it only once it is that text.

@@ -1,5 +1,8 @@
 // Samples of what `cargo xtask test --all` tries in full.
 
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+
 /** Whether the long samples are asked for. */
 export const IS_ALL = Boolean(process.env.LOCKSTEP_ALL);
 
@@ -15,11 +18,22 @@ export const ONLY_ALL = { skip: !IS_ALL && "runs under --all" };
  */
 export const variants = (usual, others) => (IS_ALL ? [...usual, ...others] : usual);
 
+/** The most steps in a run of a sampled story, as in tests/src/sample.rs. */
+const MAX_STEPS = 5_000;
+
+const pinned = readFileSync(new URL("../links/stories.txt", import.meta.url), "utf8").split("\n").map((line) => line.split(" "));
+const tooLong = new Set(pinned.filter(([, , steps]) => Number(steps) > MAX_STEPS).map(([name]) => name));
+
 /**
- * Selects the first of these stories and every `stride`th after it, or all of them under `--all`.
- * @template T
+ * Selects up to `count` short stories by a hash of their names, or all stories under `--all`. A new story can thus only take
+ * the place of one other.
+ * @template {{ name: string }} T
  * @param {T[]} stories
- * @param {number} [stride]
+ * @param {number} count
  * @returns {T[]}
  */
-export const sampleOf = (stories, stride = 12) => stories.filter((_, index) => IS_ALL || index % stride === 0);
+export function sampleOf(stories, count) {
+  if (IS_ALL) return stories;
+  const rank = (/** @type {T} */ { name }) => createHash("sha256").update(name).digest().readUInt32BE();
+  return stories.filter(({ name }) => !tooLong.has(name)).sort((one, other) => rank(one) - rank(other)).slice(0, count);
+}

@@ -22,7 +22,7 @@ const captionsOf = (name) => JSON.parse(STORIES.find((story) => story.name === n
 
 test("without scripts, a story can be read to its end, and shows no dead button", () =>
   withOwnPage({ ...PHONE, javaScriptEnabled: false, theme: "dark" }, async (page) => {
-    for (const { name } of sampleOf(PAGES, PAGES.length)) {
+    for (const { name } of sampleOf(PAGES, 1)) {
       await page.goto(pageOf(name));
       assert.match(await shown(page, "#static-lacks").innerText(), /not running.*JavaScript/);
       let read = "";
@@ -86,7 +86,7 @@ for (const window of variants([{ ...DESK, width: 1920, height: 1080, font: "noto
 
 test("the build has drawn what the program draws in a browser", () =>
   withOwnPage(PHONE, async (page) => {
-    for (const { name } of sampleOf(PAGES.filter(({ name }) => name !== "system-demo"), 80)) {
+    for (const { name } of sampleOf(PAGES.filter(({ name }) => name !== "system-demo"), 5)) {
       const release = await hold(page, isProgram);
       await page.goto(`${pageOf(name, "zh/")}#step=2`);
       const before = await page.evaluate(layout, "#static");

@@ -1,6 +1,12 @@
 //! Samples of what `cargo xtask test --all` tries in full.
 
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::digest::Digest;
+use lockstep_core::sim::random::mix;
+use lockstep_core::sim::run::Goal;
+
+/// The most steps in the run of a sampled story, so that no story can add minutes to the tests.
+const MAX_STEPS: u64 = 5_000;
 
 /// Tells whether the long samples are asked for.
 #[must_use]
@@ -14,7 +20,47 @@ pub fn runs(count: u64) -> u64 {
     if is_long_sample() { count } else { count / 4 }
 }
 
-/// Returns every fourth story, or all stories in a long sample.
+/// Hashes a story's name. Unlike its place in the gallery, that stays when stories are added.
+#[must_use]
+pub fn hash_of(story: Story) -> u64 {
+    let mut digest = Digest::new();
+    digest.text(story.name());
+    mix(digest.value())
+}
+
+/// Tells whether a story is in the sample of about one in `one_in`. That depends only on its own
+/// name and run. A long sample has every story.
+#[must_use]
+pub fn has(story: Story, one_in: u64) -> bool {
+    is_long_sample() || hash_of(story).is_multiple_of(one_in) && is_short(story)
+}
+
+/// Returns about a quarter of the stories, or all in a long sample.
 pub fn stories() -> impl Iterator<Item = Story> {
-    Story::ALL.into_iter().step_by(if is_long_sample() { 1 } else { 4 })
+    Story::ALL.into_iter().filter(|story| has(*story, 4))
+}
+
+/// Tells whether a story's run ends within [`MAX_STEPS`].
+fn is_short(story: Story) -> bool {
+    let scenario = story.in_english();
+    let mut session = scenario.open();
+    session.seek(Goal::Moment(scenario.end()));
+    session.work(MAX_STEPS)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_long_story_is_only_in_a_long_sample() {
+        let named = |name| Story::ALL.into_iter().find(|story| story.name() == name).unwrap();
+        assert!(has(named("leader-crash"), 1));
+        assert_eq!(has(named("system-demo"), 1), is_long_sample());
+    }
+
+    #[test]
+    fn the_sample_has_a_fifth_of_the_stories_at_least() {
+        assert!(stories().count() > Story::ALL.len() / 5);
+    }
 }

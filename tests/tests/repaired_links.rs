@@ -69,7 +69,7 @@ fn damaged(link: &str) -> Vec<String> {
 
 #[test]
 fn a_link_opens_whatever_programs_did_to_it() {
-    for story in Story::ALL.into_iter().step_by(7) {
+    for story in Story::ALL.into_iter().filter(|story| lockstep_tests::sample::has(*story, 7)) {
         let scenario = story.scenario();
         for text in damaged(&scenario.encode()) {
             assert_eq!(Scenario::decode(&text).as_ref(), Ok(&scenario), "{text}");

@@ -89,7 +89,7 @@ impl Random {
 
 /// Returns the seeds of a short sample, or of a long one under `LOCKSTEP_ALL`.
 pub(crate) fn seeds(short: u64, long: u64) -> Range<u64> {
-    0..if std::env::var_os("LOCKSTEP_ALL").is_some() { long } else { short }
+    0..if lockstep_tests::sample::is_long_sample() { long } else { short }
 }
 
 fn leader(model: &Model) -> NodeId {
@@ -310,17 +310,6 @@ fn what_cannot_be_opened_leaves_the_run_as_it_is() {
 }
 
 #[test]
-fn every_story_plays_to_its_end_within_a_frame_budget_at_a_time() {
-    for story in Story::ALL {
-        let mut model = page();
-        act(&mut model, [Action::Open(Open::Story(story))]);
-        let until_us = model.run.until_us;
-        seek(&mut model, until_us);
-        assert_eq!(model.run.scene.moment.time_us, until_us, "{story:?}");
-    }
-}
-
-#[test]
 fn a_new_run_is_what_was_set_up() {
     let mut model = page();
     let effects = act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::NewRun)))]);
@@ -536,4 +525,19 @@ pub(crate) fn open_requests(model: &mut Model, lab: Lab) {
     choices.retain(|(_, choice)| matches!(choice, Choice::Operate { .. }));
     let scenario = Scenario { config, seed, until_us, choices, ..Scenario::default() };
     act(model, [Action::Open(Open::Link(scenario.encode()))]);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_story_plays_to_its_end_within_a_frame_budget_at_a_time() {
+        for story in Story::ALL {
+            let mut model = page();
+            act(&mut model, [Action::Open(Open::Story(story))]);
+            let until_us = model.run.until_us;
+            seek(&mut model, until_us);
+            assert_eq!(model.run.scene.moment.time_us, until_us, "{story:?}");
+        }
+    }
 }
