@@ -4,7 +4,7 @@
 //! all that only makes the download smaller: LTO, chunks, wasm-opt and a standard library of its
 //! own. This is Trunk's default build, so plain `trunk serve` makes it too.
 
-use crate::estimate::{self, Records};
+use crate::estimate::{Estimate, Records};
 use crate::page::{self, Variant};
 use crate::shell::{run, target_folder, timed};
 use crate::{serve, tools};
@@ -27,18 +27,21 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// Installs the tools, serves the page, and rebuilds it whenever one of its files is saved.
 pub(crate) fn serve(variant: Variant, first_port: u16) -> Result<()> {
     let records = Records::open()?;
-    let time = estimate::about(records.expect(RECORD, SLOW_S));
-    println!("Building the development page takes {time} on this machine.");
-    timed("tools for the page", tools::for_development)?;
+    let tools_s = timed("tools for the page", tools::for_development)?;
+    let time = records.expect(RECORD, SLOW_S) + Estimate::here(tools_s);
+    println!("\nBuilding the development page takes {time}.");
     let begun = Instant::now();
     timed("compiling", || page::compile_programs(PROFILE, variant, &[]))?;
-    records.note(RECORD, begun.elapsed())?;
 
     let port = serve::free_port(first_port)?;
     let mut trunk = page::trunk("serve", variant)?;
     // Not the tests' folder, so that they can run meanwhile.
     trunk.arg("--dist").arg(target_folder()?.join("served-page"));
-    thread::spawn(move || announce(port));
+    thread::spawn(move || {
+        announce(port);
+        // Without the record, only the next estimate is worse.
+        let _ = records.note(RECORD, begun.elapsed());
+    });
     run(trunk.args(["--port", &port.to_string()]))
 }
 

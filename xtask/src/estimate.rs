@@ -2,42 +2,70 @@
 //!
 //! A step that has succeeded before is expected to take as long again. Its time is recorded in the
 //! target folder, so that the record is deleted with the compiled files. A step without a record
-//! has everything to compile. Its estimate is its time on the slow two-core machine of
-//! docs/figures.md, scaled by the number of cores.
+//! has everything to compile. Its estimate is a range, because machines differ by a factor of two:
+//! from fast cores to those of the slow machine of docs/figures.md.
 
 use crate::shell::target_folder;
 use anyhow::{Context, Result};
+use std::fmt;
 use std::fs;
+use std::ops::Add;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// The number of cores beyond which a build gets no faster, because parts of it use only one.
-const MAX_CORES: usize = 8;
-
-/// The share of the slow machine's time that is announced. Fast cores take half its time, so this
-/// is within a factor of 1.5 of both.
-const SHARE_OF_SLOW: f64 = 0.72;
+/// The number of cores beyond which a build gets no faster, at best and at worst. Parts of it use
+/// only one.
+const MAX_USED_CORES: [usize; 2] = [8, 3];
 
 pub(crate) fn cores() -> usize {
     std::thread::available_parallelism().map_or(1, std::num::NonZeroUsize::get)
 }
 
-/// Formats this machine's estimate for work that takes the slow machine `slow_s` seconds.
-pub(crate) fn about_here(slow_s: u32) -> String {
-    about(scaled(slow_s, cores()))
+/// The range of times that some work is expected to take.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Estimate {
+    least_s: u64,
+    most_s: u64,
+    /// Whether it rests on the time of an earlier run, which may have had more or less to compile.
+    is_recorded: bool,
 }
 
-/// Formats a duration roughly, such as `about 4 min`.
-pub(crate) fn about(duration: Duration) -> String {
-    match duration.as_secs() {
-        seconds @ ..=100 => format!("about {} s", seconds.max(1)),
-        seconds => format!("about {} min", (seconds + 30) / 60),
+impl Estimate {
+    /// Estimates work that takes `slow_s` seconds on the slow machine's two cores.
+    pub(crate) fn here(slow_s: u32) -> Self {
+        Self::with_cores(slow_s, cores())
+    }
+
+    fn with_cores(slow_s: u32, cores: usize) -> Self {
+        let [best, worst] = MAX_USED_CORES.map(|max| cores.min(max) as u64);
+        let one_slow_core_s = 2 * u64::from(slow_s);
+        let (least_s, most_s) = (one_slow_core_s / 2 / best, one_slow_core_s / worst);
+        Self { least_s, most_s, is_recorded: false }
     }
 }
 
-fn scaled(slow_s: u32, cores: usize) -> Duration {
-    let cores = u32::try_from(cores.clamp(1, MAX_CORES)).expect("eight at most");
-    Duration::from_secs(slow_s.into()).mul_f64(SHARE_OF_SLOW) * 2 / cores
+impl Add for Estimate {
+    type Output = Self;
+
+    fn add(self, other: Self) -> Self {
+        Self {
+            least_s: self.least_s + other.least_s,
+            most_s: self.most_s + other.most_s,
+            is_recorded: self.is_recorded || other.is_recorded,
+        }
+    }
+}
+
+impl fmt::Display for Estimate {
+    /// Writes it roughly, such as `4 to 8 min`.
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (unit, unit_s) = if self.most_s > 100 { ("min", 60) } else { ("s", 1) };
+        match [self.least_s, self.most_s].map(|time_s| ((time_s + unit_s / 2) / unit_s).max(1)) {
+            [least, most] if least == most => write!(out, "about {most} {unit}")?,
+            [least, most] => write!(out, "{least} to {most} {unit}")?,
+        }
+        out.write_str(if self.is_recorded { ", judging by the last run" } else { "" })
+    }
 }
 
 /// The folder with the last time of each step that has succeeded, one file for each.
@@ -50,13 +78,13 @@ impl Records {
     }
 
     /// Returns a step's last time, or else the estimate for a first build.
-    pub(crate) fn expect(&self, step: &str, slow_s: u32) -> Duration {
-        self.read(step).unwrap_or_else(|| scaled(slow_s, cores()))
+    pub(crate) fn expect(&self, step: &str, slow_s: u32) -> Estimate {
+        self.read(step).unwrap_or_else(|| Estimate::here(slow_s))
     }
 
-    fn read(&self, step: &str) -> Option<Duration> {
-        let seconds = fs::read_to_string(self.0.join(step)).ok()?;
-        Some(Duration::from_secs(seconds.trim().parse().ok()?))
+    fn read(&self, step: &str) -> Option<Estimate> {
+        let last_s = fs::read_to_string(self.0.join(step)).ok()?.trim().parse().ok()?;
+        Some(Estimate { least_s: last_s, most_s: last_s, is_recorded: true })
     }
 
     /// Records a step's time.
@@ -74,27 +102,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn more_cores_need_less_time_up_to_a_point() {
-        let seconds = |cores| scaled(1_000, cores).as_secs_f64().round();
-        assert_eq!([1, 2, 4, 8, 64].map(seconds), [1_440.0, 720.0, 360.0, 180.0, 180.0]);
+    fn an_estimate_spans_slow_cores_and_those_twice_as_fast() {
+        let words = |cores| Estimate::with_cores(960, cores).to_string();
+        assert_eq!([1, 2, 4].map(words), ["16 to 32 min", "8 to 16 min", "4 to 11 min"]);
+        assert_eq!(words(64), words(8));
     }
 
     #[test]
-    fn an_estimate_fits_slow_cores_and_those_twice_as_fast() {
-        let announced_s = scaled(600, 2).as_secs_f64();
-        assert!(600.0 / announced_s < 1.5 && announced_s / 300.0 < 1.5);
-        let words = [0, 20, 110, 431].map(|seconds| about(Duration::from_secs(seconds)));
-        assert_eq!(words, ["about 1 s", "about 20 s", "about 2 min", "about 7 min"]);
+    fn estimates_add_up_and_short_ones_are_in_seconds() {
+        let [none, short] = [0, 70].map(|slow_s| Estimate::with_cores(slow_s, 2));
+        let words = [none, short, short + short].map(|estimate| estimate.to_string());
+        assert_eq!(words, ["about 1 s", "35 to 70 s", "1 to 2 min"]);
     }
 
     #[test]
     fn the_last_time_counts_until_the_target_folder_is_cleaned() {
         let folder = std::env::temp_dir().join(format!("xtask-records-{}", std::process::id()));
         let records = Records(folder.clone());
-        let from_nothing = scaled(18, cores());
+        let from_nothing = Estimate::here(18);
         assert_eq!(records.expect("test", 18), from_nothing);
         records.note("test", Duration::from_secs(99)).unwrap();
-        assert_eq!(records.expect("test", 18), Duration::from_secs(99));
+        assert_eq!(records.expect("test", 18).to_string(), "about 99 s, judging by the last run");
         fs::remove_dir_all(folder).unwrap();
         assert_eq!(records.expect("test", 18), from_nothing);
     }

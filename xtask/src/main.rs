@@ -59,9 +59,11 @@ cargo xtask build                           leave the published page in dist/, f
     (--messages, with either: a published page that panics says why on the browser's console)
     (--example-lab, with either: the page also has the lab of docs/adding-a-lab.md)
 cargo xtask tools                           install what plain `trunk` needs
-cargo xtask test --rust                     run the Rust tests
+cargo xtask test --short                    run the Rust tests, but for the long sweeps
+cargo xtask test --long                     run the long sweeps
+cargo xtask test --rust                     run both
 cargo xtask test --lint                     check formatting, lints and types
-cargo xtask test                            run both, and rustdoc; none needs a browser
+cargo xtask test                            run all of these, and rustdoc; none needs a browser
 cargo xtask test --rest                     run the other steps of continuous integration
 cargo xtask test --full                     run all steps of continuous integration
 cargo xtask test --dev                      run the quick browser tests on the development page
@@ -190,6 +192,8 @@ fn plan(options: &mut Options) -> Result<Plan> {
     let seed = seed.context("--seed takes a whole number")?;
     let all = options.flag("--all");
     let scopes = [
+        ("--short", Scope::Short),
+        ("--long", Scope::Long),
         ("--rust", Scope::Rust),
         ("--lint", Scope::Lint),
         ("--full", Scope::Full),
@@ -201,7 +205,7 @@ fn plan(options: &mut Options) -> Result<Plan> {
         [] | [(_, Scope::Full)] if all => Scope::All,
         [] => Scope::Quick,
         [(_, scope)] => scope,
-        _ => bail!("--rust, --lint, --full, --rest and --dev: only one of them at a time"),
+        [(one, _), (other, _), ..] => bail!("{one} and {other}: only one of them at a time"),
     };
     let again = options.flag("--again");
     Ok(Plan { scope, only, browser_files, extent: Extent::of(all, seed)?, again })
@@ -278,6 +282,8 @@ mod tests {
     fn the_suite_is_quick_unless_more_is_asked_for() {
         let scope = |arguments| plan(&mut options(arguments)).map(|plan| plan.scope).ok();
         assert_eq!(scope(&[]), Some(Scope::Quick));
+        assert_eq!(scope(&["--short"]), Some(Scope::Short));
+        assert_eq!(scope(&["--long"]), Some(Scope::Long));
         assert_eq!(scope(&["--full"]), Some(Scope::Full));
         assert_eq!(scope(&["--all"]), Some(Scope::All));
         assert_eq!(scope(&["--dev"]), Some(Scope::Development));

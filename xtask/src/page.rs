@@ -6,7 +6,7 @@
 //! cached forever.
 
 use crate::engine;
-use crate::estimate::{self, Records};
+use crate::estimate::{Estimate, Records};
 use crate::shell::{cargo, command, find, own_program, root, run, target_folder, timed};
 use crate::tools::{self, WASM_TARGET};
 use crate::translations;
@@ -58,9 +58,9 @@ impl Variant {
 /// Installs what building needs, then builds.
 pub(crate) fn build(variant: Variant) -> Result<()> {
     let records = Records::open()?;
-    let time = estimate::about(records.expect(RECORD, SLOW_S));
-    println!("Building the page takes {time} on this machine.");
-    timed("tools for the page", tools::for_page)?;
+    let tools_s = timed("tools for the page", tools::for_page)?;
+    let time = records.expect(RECORD, SLOW_S) + Estimate::here(tools_s);
+    println!("\nBuilding the page takes {time}.");
     let begun = Instant::now();
     timed("building the page", || compile(variant))?;
     records.note(RECORD, begun.elapsed())
@@ -79,7 +79,7 @@ pub(crate) fn compile(variant: Variant) -> Result<()> {
     Ok(())
 }
 
-/// Compiles the page's program and the web worker's, and installs Trunk's tools meanwhile.
+/// Compiles the page's program and the web worker's, and meanwhile the tools that are missing.
 pub(crate) fn compile_programs(
     profile: &str,
     variant: Variant,

@@ -49,10 +49,10 @@ fn the_page_and_the_library_are_built_without_the_command_line() {
 
 #[test]
 fn continuous_integration_runs_the_readmes_command_and_ignores_earlier_passes() {
-    assert!(read("README.md").contains("\ncargo xtask test --rust  "));
+    assert!(read("README.md").contains("\ncargo xtask test --short  "));
     let script = read(".ci/run");
     let (before, after) =
-        script.split_once("\ncargo xtask test --rust\n").expect("the README's command");
+        script.split_once("\ncargo xtask test --short\n").expect("the README's command");
     assert!(before.contains("LOCKSTEP_RECORDS=$(mktemp -d)"));
     assert!(after.ends_with("\ncargo xtask test --full\n"));
 }
@@ -97,23 +97,20 @@ fn pull_requests_are_tested_with_a_cache_and_webkit_and_publish_nothing() {
 }
 
 #[test]
-fn the_crates_below_the_core_have_its_level_of_optimisation_in_every_profile() {
+fn the_crates_below_the_core_have_its_level_of_optimisation_wherever_it_is_optimised() {
     let manifest = read("Cargo.toml");
-    let tables = manifest.split("\n[").filter(|it| it.contains("lockstep-core = { opt-level"));
-    assert_eq!(tables.clone().count(), 4);
-    for table in tables {
+    for profile in ["release", "cli", "page", "dev"] {
+        let header = format!("profile.{profile}.package]");
+        let table = manifest.split("\n[").find(|it| it.starts_with(&header)).expect(profile);
         let level = |name| {
-            table
-                .split_once(&format!("lockstep-{name} = {{ opt-level = "))?
-                .1
-                .split([' ', ','])
-                .next()
+            let (_, rest) = table.split_once(&format!("lockstep-{name} = {{ opt-level = "))?;
+            rest.split([' ', ',']).next()
         };
-        // The development page optimises only what a step of the simulation runs.
-        let others =
-            ["histories", "logs"].into_iter().filter(|_| !table.contains("page-dev.package]"));
-        for name in ["kernel", "raft", "protocols"].into_iter().chain(others) {
-            assert_eq!(level(name), level("core"), "{name} in [{table}");
+        assert!(level("core").is_some(), "{profile}");
+        // The tests read few logs.
+        let logs = ["logs"].into_iter().filter(|_| profile != "dev");
+        for name in ["kernel", "raft", "protocols", "histories"].into_iter().chain(logs) {
+            assert_eq!(level(name), level("core"), "{name} in {profile}");
         }
     }
 }

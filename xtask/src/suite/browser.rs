@@ -4,7 +4,7 @@
 //! name, which cover each lab and each feature.
 
 use super::Extent;
-use super::report::{self, Notes};
+use super::report::Notes;
 use crate::address::{self, Address};
 use crate::command_line::Build;
 use crate::shell::{self, command, find, target_folder};
@@ -100,9 +100,8 @@ fn check_loads(costs: &[Cost]) -> Result<()> {
 }
 
 fn notes(costs: &[Cost]) -> Notes {
-    let mut notes = report::slowest(costs.iter().map(|cost| (cost.seconds, cost.file.clone())));
-    notes.push(format!("page loads: {}", page_loads(costs)));
-    notes
+    let remark = Some(format!("The browser tests loaded the page {} times.", page_loads(costs)));
+    Notes { remark, ..Notes::slowest(costs.iter().map(|cost| (cost.seconds, cost.file.clone()))) }
 }
 
 /// Serves `page`, and returns Node's test runner with the variables that `harness.mjs` reads.

@@ -14,17 +14,18 @@ mod go;
 mod passes;
 mod random;
 mod report;
+mod rust;
 mod steps;
 
 pub(crate) use browser::pictures;
 pub(crate) use extent::Extent;
 
-use crate::estimate::{self, Records};
+use crate::estimate::{self, Estimate, Records};
 use crate::shell::timed;
 use anyhow::{Result, bail};
 use passes::Passes;
 use report::{Cost, Outcome};
-use steps::{DEVELOPMENT, DOC, LINT, RELEASE, REST, RUST, Step};
+use steps::{DEVELOPMENT, DOC, LINT, LONG, RELEASE, REST, SHORT, Step};
 
 /// A request to run the suite.
 pub(crate) struct Plan {
@@ -41,9 +42,13 @@ pub(crate) struct Plan {
 /// A set of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Scope {
+    /// The Rust tests but for the long sweeps: the README's command.
+    Short,
+    Long,
+    /// Both tiers.
     Rust,
     Lint,
-    /// Both of those, and rustdoc.
+    /// Both tiers, the lints and rustdoc.
     Quick,
     /// The steps of continuous integration, but for the quick ones.
     Rest,
@@ -56,13 +61,15 @@ pub(crate) enum Scope {
 impl Scope {
     fn steps(self) -> impl Iterator<Item = &'static Step> {
         let groups: &[&[Step]] = match self {
-            Self::Rust => &[RUST],
+            Self::Short => &[SHORT],
+            Self::Long => &[LONG],
+            Self::Rust => &[SHORT, LONG],
             Self::Lint => &[LINT],
-            Self::Quick => &[LINT, DOC, RUST],
+            Self::Quick => &[LINT, DOC, SHORT, LONG],
             Self::Rest => &[REST],
-            Self::Full => &[LINT, RUST, REST],
+            Self::Full => &[LINT, SHORT, LONG, REST],
             Self::Development => &[DEVELOPMENT],
-            Self::All => &[LINT, DOC, RUST, REST, DEVELOPMENT, RELEASE],
+            Self::All => &[LINT, DOC, SHORT, LONG, REST, DEVELOPMENT, RELEASE],
         };
         groups.iter().copied().flatten()
     }
@@ -79,7 +86,8 @@ pub(crate) fn list_steps() -> String {
         format!("{group}: {}", names.join(", "))
     };
     let groups = [
-        ("--rust", RUST),
+        ("--short", SHORT),
+        ("--long", LONG),
         ("--lint", LINT),
         ("without a flag, also", DOC),
         ("--rest", REST),
@@ -95,9 +103,9 @@ pub(crate) fn run(plan: &Plan) -> Result<()> {
     let suite = Suite { plan, records: Records::open()?, passes: Passes::open()? };
     let due: Vec<_> = chosen.iter().filter(|step| suite.earlier_pass(step).is_none()).collect();
     if !due.is_empty() {
-        let expected = due.iter().map(|step| suite.records.expect(step.name, step.slow_s)).sum();
-        let (time, cores) = (estimate::about(expected), estimate::cores());
-        println!("This takes {time} with {cores} cores; less where little has changed.");
+        let times = due.iter().map(|step| suite.records.expect(step.name, step.slow_s));
+        let time = times.fold(Estimate::default(), |sum, time| sum + time);
+        println!("With {} cores, this takes {time}.", estimate::cores());
         tell_seed(plan.extent);
         // Tools come first, so that the user learns at once what to install by hand.
         timed("tools", || due.iter().try_for_each(|step| (step.install)()))?;
@@ -140,8 +148,7 @@ impl Suite<'_> {
         self.passes.forget(step);
         let (cost, result) = Cost::measure(step.cpu_time, || {
             timed(step.name, || {
-                let time = estimate::about(self.records.expect(step.name, step.slow_s));
-                println!("{}: {time}", step.does);
+                println!("{}: {}", step.does, self.records.expect(step.name, step.slow_s));
                 (step.work)(self.plan)
             })
         });
@@ -173,6 +180,11 @@ fn tell_seed(extent: Extent) {
 fn choose(plan: &Plan) -> Result<Vec<&'static Step>> {
     let known = Scope::All.names();
     let mut asked: Vec<&str> = plan.only.iter().map(String::as_str).collect();
+    // The step `test` of released versions had both tiers.
+    if asked.contains(&"test") {
+        asked.retain(|name| *name != "test");
+        asked.extend(Scope::Rust.names());
+    }
     if let Some(unknown) = asked.iter().find(|name| !known.contains(name)) {
         bail!("there is no step `{unknown}`; the steps are {}", known.join(", "));
     }
@@ -208,10 +220,17 @@ mod tests {
     fn the_quick_steps_build_no_page_and_with_the_rest_are_the_full_suite() {
         let [quick, rest, full] =
             [Scope::Quick, Scope::Rest, Scope::Full].map(|scope| chosen(scope, &[], &[]));
-        assert_eq!(quick, ["format", "lint", "clippy", "clippy-wasm", "doc", "test"]);
+        assert_eq!(quick, ["format", "lint", "clippy", "clippy-wasm", "doc", "short", "long"]);
         let [lint, rust] = [Scope::Lint, Scope::Rust].map(|scope| chosen(scope, &[], &[]));
-        assert_eq!(rust, ["test"]);
+        assert_eq!(rust, ["short", "long"]);
         assert_eq!([lint, rust, rest].concat(), full);
+    }
+
+    #[test]
+    fn the_tiers_run_apart_and_the_released_name_has_both() {
+        assert_eq!(chosen(Scope::Short, &[], &[]), ["short"]);
+        assert_eq!(chosen(Scope::Long, &[], &[]), ["long"]);
+        assert_eq!(chosen(Scope::Quick, &["test"], &[]), ["short", "long"]);
     }
 
     /// Each of these would compile the core once more.

@@ -92,6 +92,7 @@ fn list_files(clone: &Path, ignored: &[&str]) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::suite::report::Notes;
     use crate::suite::steps::LINT;
     use std::time::Duration;
 
@@ -127,7 +128,7 @@ mod tests {
         let passes = Passes(empty_folder("passes"));
         let step = Step { product: || Some(empty_folder("passes").join("product")), ..LINT[0] };
         let product = (step.product)().unwrap();
-        let (wall, notes) = (Duration::from_secs(7), vec!["page loads: 3".to_owned()]);
+        let (wall, notes) = (Duration::from_secs(7), Notes::slowest([(1.0, "a".to_owned())]));
         let cost = Cost { wall, cpu: Some(wall * 2), notes };
         fs::write(&product, "built").unwrap();
         passes.note(&step, "inputs", &cost).unwrap();

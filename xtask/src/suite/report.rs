@@ -6,15 +6,31 @@ use std::fmt::Write as _;
 use std::fs;
 use std::time::{Duration, Instant};
 
-/// The CPU time above which the steps of continuous integration get a warning: 65 minutes on two
+/// The CPU time above which the steps of continuous integration get a warning: 60 minutes on two
 /// cores. It is no failure, because machines differ.
-const MAX_CPU: Duration = Duration::from_secs(2 * 65 * 60);
+const MAX_CPU: Duration = Duration::from_secs(2 * 60 * 60);
 
 /// The number of tests in a list of the slowest.
 const SLOWEST: usize = 10;
 
-/// The lines that a step adds below the table.
-pub(super) type Notes = Vec<String>;
+/// The lines that a step adds to the table.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Notes {
+    /// Its slowest tests, which stand above the table.
+    pub(super) slowest: Vec<String>,
+    /// A sentence that stands below it.
+    pub(super) remark: Option<String>,
+}
+
+impl Notes {
+    /// Lists the slowest of some tests, each given by its seconds and its name.
+    pub(super) fn slowest(times: impl IntoIterator<Item = (f64, String)>) -> Self {
+        let mut times: Vec<_> = times.into_iter().collect();
+        times.sort_by(|(one, _), (other, _)| other.total_cmp(one));
+        let line = |(seconds, name): &(f64, String)| format!("{seconds:>6.1} s  {name}");
+        Self { slowest: times.iter().take(SLOWEST).map(line).collect(), remark: None }
+    }
+}
 
 /// The time that a step took, with its notes.
 #[derive(Debug, PartialEq, Eq)]
@@ -34,7 +50,7 @@ impl Cost {
         let (begun, cpu_before) = (Instant::now(), cpu_time());
         let (notes, result) = match work() {
             Ok(notes) => (notes, Ok(())),
-            Err(error) => (Notes::new(), Err(error)),
+            Err(error) => (Notes::default(), Err(error)),
         };
         let cpu = cpu_time().zip(cpu_before).map(|(after, before)| after.saturating_sub(before));
         (Self { wall: begun.elapsed(), cpu, notes }, result)
@@ -42,11 +58,14 @@ impl Cost {
 
     /// Returns the text that [`Cost::read`] reads.
     pub(super) fn written(&self) -> String {
-        json!([self.wall.as_secs(), self.cpu.map(|cpu| cpu.as_secs()), self.notes]).to_string()
+        let Notes { slowest, remark } = &self.notes;
+        json!([self.wall.as_secs(), self.cpu.map(|cpu| cpu.as_secs()), slowest, remark]).to_string()
     }
 
     pub(super) fn read(text: &str) -> Option<Self> {
-        let (wall_s, cpu_s, notes): (u64, Option<u64>, Notes) = serde_json::from_str(text).ok()?;
+        let (wall_s, cpu_s, slowest, remark): (_, Option<_>, _, _) =
+            serde_json::from_str(text).ok()?;
+        let notes = Notes { slowest, remark };
         Some(Self { wall: Duration::from_secs(wall_s), cpu: cpu_s.map(Duration::from_secs), notes })
     }
 }
@@ -73,13 +92,6 @@ fn cpu_time_in(stat: &str) -> Option<Duration> {
 fn sum_of_ticks<'a>(fields: impl Iterator<Item = &'a str>) -> Option<Duration> {
     let ticks: Option<u64> = fields.map(|field| field.parse::<u64>().ok()).sum();
     Some(Duration::from_millis(ticks? * 10))
-}
-
-/// Lists the slowest of some tests, each given by its seconds and its name.
-pub(super) fn slowest(times: impl IntoIterator<Item = (f64, String)>) -> Notes {
-    let mut times: Vec<_> = times.into_iter().collect();
-    times.sort_by(|(one, _), (other, _)| other.total_cmp(one));
-    times.iter().take(SLOWEST).map(|(seconds, name)| format!("{seconds:>6.1} s  {name}")).collect()
 }
 
 /// The way in which a step ended.
@@ -136,8 +148,8 @@ pub(super) fn conclude(outcomes: &[(&str, Outcome)], is_ci: bool) -> Result<()> 
 fn table(outcomes: &[(&str, Outcome)], is_ci: bool) -> String {
     let mut text = String::new();
     let costs = || outcomes.iter().filter_map(|(name, outcome)| Some((name, outcome.cost()?)));
-    for (name, cost) in costs().filter(|(_, cost)| !cost.notes.is_empty()) {
-        let _ = writeln!(text, "\nthe slowest in `{name}`:\n{}", cost.notes.join("\n"));
+    for (name, cost) in costs().filter(|(_, cost)| !cost.notes.slowest.is_empty()) {
+        let _ = writeln!(text, "\nthe slowest in `{name}`:\n{}", cost.notes.slowest.join("\n"));
     }
     let row = |name: &str, wall: Option<Duration>, cpu: Option<Duration>| {
         let [wall, cpu] =
@@ -151,6 +163,9 @@ fn table(outcomes: &[(&str, Outcome)], is_ci: bool) -> String {
     }
     let cpu: Option<Duration> = costs().map(|(_, cost)| cost.cpu).sum();
     let _ = writeln!(text, "{}", row("sum", Some(costs().map(|(_, it)| it.wall).sum()), cpu));
+    for remark in costs().filter_map(|(_, cost)| cost.notes.remark.as_ref()) {
+        let _ = writeln!(text, "\n{remark}");
+    }
     if is_ci && cpu.is_some_and(|cpu| cpu > MAX_CPU) {
         let max_s = MAX_CPU.as_secs();
         let _ = writeln!(
@@ -166,7 +181,15 @@ mod tests {
     use super::*;
 
     fn cost(cpu_s: u64) -> Cost {
-        Cost { wall: Duration::from_secs(5), cpu: Some(Duration::from_secs(cpu_s)), notes: vec![] }
+        let cpu = Some(Duration::from_secs(cpu_s));
+        Cost { wall: Duration::from_secs(5), cpu, notes: Notes::default() }
+    }
+
+    #[test]
+    fn a_remark_ends_the_table_also_after_an_earlier_pass() {
+        let notes = Notes { remark: Some("3 are left out.".to_owned()), ..Notes::default() };
+        let earlier = Cost::read(&Cost { notes, ..cost(1) }.written()).unwrap();
+        assert!(table(&[("a", Outcome::Unchanged(earlier))], false).ends_with("3 are left out.\n"));
     }
 
     #[test]
@@ -199,7 +222,8 @@ mod tests {
 
     #[test]
     fn the_slowest_tests_come_first() {
-        let listed = slowest((0..20).map(|seconds| (f64::from(seconds), format!("t{seconds}"))));
+        let times = (0..20).map(|seconds| (f64::from(seconds), format!("t{seconds}")));
+        let listed = Notes::slowest(times).slowest;
         assert_eq!((listed.len(), listed[0].trim()), (SLOWEST, "19.0 s  t19"));
     }
 }

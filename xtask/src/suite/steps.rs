@@ -1,7 +1,7 @@
 //! The table of the suite's steps.
 
 use super::report::{self, Notes};
-use super::{Plan, browser, code, compiled, examples, go, random};
+use super::{Plan, browser, code, compiled, examples, go, random, rust};
 use crate::command_line::{self, Build};
 use crate::page::{self, Variant};
 use crate::{development, size, speed, tools};
@@ -66,7 +66,7 @@ const NOT_IN_BROWSER: &[&str] = &[".ci/", ".github/", "tests/tests/"];
 
 /// Gives a step's result no notes.
 fn plain(result: Result<()>) -> Result<Notes> {
-    result.map(|()| Notes::new())
+    result.map(|()| Notes::default())
 }
 
 /// The steps that check the code without running it.
@@ -121,12 +121,22 @@ pub(super) const DOC: &[Step] = &[Step {
 }];
 
 /// The step of the README's test command. It needs no browser and no root.
-pub(super) const RUST: &[Step] = &[Step {
-    name: "test",
-    does: "compiles the core and its test programs, then runs them",
-    slow_s: 1_150,
-    install: || tools::python().and_then(|()| tools::engine()),
-    work: |plan| code::test(plan.extent),
+pub(super) const SHORT: &[Step] = &[Step {
+    name: "short",
+    does: "compiles the core and its test programs, then runs all tests but the long ones",
+    slow_s: 900,
+    install: tools::for_rust_tests,
+    work: |plan| rust::test_short(plan.extent),
+    ..STEP
+}];
+
+/// The step of the tests that [`SHORT`] leaves out.
+pub(super) const LONG: &[Step] = &[Step {
+    name: "long",
+    does: "runs the long tests of the same test programs",
+    slow_s: 400,
+    install: tools::for_rust_tests,
+    work: |plan| rust::test_long(plan.extent),
     ..STEP
 }];
 
@@ -145,7 +155,7 @@ pub(super) const REST: &[Step] = &[
         does: "builds the page as it is published",
         slow_s: page::SLOW_S,
         ignores: NOT_IN_PAGE,
-        install: tools::for_page,
+        install: || tools::for_page().map(drop),
         product: || Some(page::folder().ok()?.join("index.html")),
         work: |_| plain(page::compile(Variant::default())),
         ..STEP
@@ -162,7 +172,7 @@ pub(super) const REST: &[Step] = &[
     },
     Step {
         name: "test-cli",
-        does: "compiles the command line of the step `test`, unless that step has run",
+        does: "compiles the command line of the Rust tests, unless they have run",
         slow_s: 2,
         ignores: NOT_IN_COMMAND_LINE,
         install: tools::engine,
@@ -219,7 +229,7 @@ pub(super) const DEVELOPMENT: &[Step] = &[
         does: "builds the development page",
         slow_s: development::SLOW_S,
         ignores: NOT_IN_PAGE,
-        install: tools::for_development,
+        install: || tools::for_development().map(drop),
         product: || Some(development::folder().ok()?.join("index.html")),
         work: |_| plain(development::build()),
         ..STEP

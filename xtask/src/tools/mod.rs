@@ -2,13 +2,15 @@
 //!
 //! Each function looks for a tool, prints what it found, and installs only if nothing fits.
 //! Versions are pinned: Trunk refuses a wasm-bindgen of another version than the crate's, and
-//! another Binaryen writes other bytes. [`programs`] are compiled here, and so is [`mod@trunk`] if
-//! it cannot be downloaded. [`node`]'s packages come from npm, and [`system`] packages from apt.
+//! another Binaryen writes other bytes. [`mod@trunk`] and wasm-[`bindgen`] are compiled only if
+//! their [`download`] fails. [`node`]'s packages come from npm, and [`system`] packages from apt.
 //!
 //! The C compiler is not looked for: without one, cargo could not have linked this program.
 
+mod bindgen;
 mod browsers;
 mod conda;
+mod download;
 pub(crate) mod go;
 pub(crate) mod library;
 mod node;
@@ -20,7 +22,7 @@ pub(crate) mod trunk;
 pub(crate) use browsers::{drivers, other_browsers};
 pub(crate) use conda::present_actionlint;
 pub(crate) use python::python_linters;
-pub(crate) use system::{present_chromium, protoc, python, valgrind};
+pub(crate) use system::{present_chromium, protoc, valgrind};
 
 use crate::shell::{cargo, cargo_home, command, find, lock, output, run};
 use crate::version::Version;
@@ -49,26 +51,38 @@ pub(crate) fn engine() -> Result<()> {
     node::packages()
 }
 
+/// Installs the engine, and Python for the example that prints a trace.
+pub(crate) fn for_rust_tests() -> Result<()> {
+    system::python()?;
+    engine()
+}
+
 /// Installs the tools that run the core in WebAssembly.
 pub(crate) fn for_wasm() -> Result<()> {
     wasm_target()?;
     node::packages()?;
+    bindgen::fetch()?;
     programs::BINDGEN.provide()
 }
 
-/// Installs what the development page needs, but for what comes [meanwhile](for_trunk).
-pub(crate) fn for_development() -> Result<()> {
+/// Installs what the development page needs, but for what is compiled [meanwhile](for_trunk).
+/// Returns the seconds that this will add on the slow machine.
+pub(crate) fn for_development() -> Result<u32> {
     wasm_target()?;
-    node::packages()
+    node::packages()?;
+    let trunk_s = if trunk::fetch()? { 0 } else { trunk::SLOW_S };
+    let bindgen_s = if bindgen::fetch()? { 0 } else { programs::BINDGEN.slow_s };
+    Ok(trunk_s + bindgen_s)
 }
 
-/// Installs what the published page needs, but for what comes [meanwhile](for_trunk).
-pub(crate) fn for_page() -> Result<()> {
-    for_development()?;
-    library::provide()
+/// Does the same for the published page.
+pub(crate) fn for_page() -> Result<u32> {
+    let tools_s = for_development()?;
+    library::provide()?;
+    Ok(tools_s)
 }
 
-/// Installs Trunk and wasm-bindgen, which process the compiled page.
+/// Compiles Trunk and wasm-bindgen, which process the compiled page, unless they are present.
 pub(crate) fn for_trunk() -> Result<()> {
     trunk::provide()?;
     programs::BINDGEN.provide()
@@ -154,6 +168,7 @@ mod tests {
         let programs = "xtask/page-tools/Cargo.lock";
         let bindgen = version("Cargo.lock", "wasm-bindgen");
         assert_eq!(version(programs, "wasm-bindgen-cli-support"), bindgen);
+        assert_eq!(bindgen::VERSION, bindgen);
         assert!(file("Trunk.toml").contains(&format!("wasm_bindgen = \"{bindgen}\"")));
         // Both come from one repository, but their patch versions may differ.
         let Version(major, minor, _) = version("Cargo.lock", "wasm_split_helpers");

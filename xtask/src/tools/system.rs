@@ -58,7 +58,7 @@ pub(crate) fn protoc() -> Result<()> {
 }
 
 /// Installs Python, which runs the example that prints a trace, unless it is present.
-pub(crate) fn python() -> Result<()> {
+pub(super) fn python() -> Result<()> {
     if is_there("python3") {
         return Ok(());
     }

@@ -1,20 +1,22 @@
 //! Installs Trunk, which assembles the page: see Trunk.toml.
 //!
 //! A Trunk of the right version on the search path is used as it is. Otherwise it is downloaded
-//! with `micromamba` or `cargo binstall`, or compiled while the page compiles. It is kept beside
-//! the [other programs](super::programs).
+//! from its makers or from conda-forge, or compiled while the page compiles. It is kept beside the
+//! [other programs](super::programs).
 
+use super::download::{self, Release};
 use super::{conda, installed};
-use crate::estimate::about_here;
-use crate::shell::{cargo, cargo_home, find, run};
+use crate::estimate::Estimate;
+use crate::shell::{cargo, cargo_home, run};
 use crate::version::Version;
 use anyhow::{Result, ensure};
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const VERSION: Version = Version(0, 21, 14);
 /// The time of its compilation on the slow machine.
-const SLOW_S: u32 = 480;
+pub(super) const SLOW_S: u32 = 240;
 
 /// C flags that leave out the AVX-512 code of libdeflate 1.23, which Trunk's lock file pins. That
 /// code asks for the target `evex512`, which GCC 16 rejects:
@@ -35,41 +37,50 @@ fn is_there() -> Result<bool> {
     Ok(installed("trunk")? == Some(VERSION))
 }
 
-/// Installs Trunk, unless the right version is present.
-pub(crate) fn provide() -> Result<()> {
+/// Downloads Trunk unless the right version is present. Tells whether it is there afterwards.
+pub(super) fn fetch() -> Result<bool> {
+    let sources = [("its makers", from_makers as fn(&Path) -> _), ("conda-forge", from_conda)];
+    for (source, download) in sources {
+        if is_there()? {
+            break;
+        }
+        println!("trunk {VERSION}: missing, downloading it from {source}");
+        // There may be no network, or nothing built for this machine.
+        if let Err(error) = download(&cargo_home()?) {
+            println!("trunk: {error:#}");
+        }
+    }
+    is_there()
+}
+
+fn from_makers(cargo_home: &Path) -> Result<()> {
+    let target = download::target()?;
+    let release = Release {
+        archive: format!("trunk-rs/trunk/releases/download/v{VERSION}/trunk-{target}.tar.gz"),
+        hash_suffix: ".sha256",
+        program: "trunk".to_owned(),
+    };
+    release.install(&folder(cargo_home).join("trunk"))
+}
+
+fn from_conda(cargo_home: &Path) -> Result<()> {
+    let root = install_root(cargo_home);
+    // micromamba refuses a folder that it has not made, such as that of a failed download.
+    let _ = fs::remove_dir_all(&root);
+    conda::fetch(&root, &format!("trunk={VERSION}"))
+}
+
+/// Compiles Trunk, unless the right version is present.
+pub(super) fn provide() -> Result<()> {
     if is_there()? {
         println!("trunk {VERSION}: present");
         return Ok(());
     }
-    let root = install_root(&cargo_home()?);
-    for (fetcher, fetch) in [("micromamba", from_conda as fn(&Path) -> Result<()>), BINSTALL] {
-        if find(fetcher).is_none() {
-            continue;
-        }
-        println!("trunk {VERSION}: missing, {fetcher} fetches it");
-        // There may be no network, or nothing built for this machine.
-        if let Err(error) = fetch(&root) {
-            println!("trunk: {error:#}");
-        }
-        if is_there()? {
-            return Ok(());
-        }
-    }
-    println!("trunk {VERSION}: missing, compiling it, only once ({})", about_here(SLOW_S));
-    run(&mut compile_command(&root, &std::env::var("CFLAGS").unwrap_or_default())?)?;
+    println!("trunk {VERSION}: missing, compiling it, only once ({})", Estimate::here(SLOW_S));
+    let user_cflags = std::env::var("CFLAGS").unwrap_or_default();
+    run(&mut compile_command(&install_root(&cargo_home()?), &user_cflags)?)?;
     ensure!(is_there()?, "trunk {VERSION} was installed, but it is not there");
     Ok(())
-}
-
-fn from_conda(root: &Path) -> Result<()> {
-    conda::fetch(root, &format!("trunk={VERSION}"))
-}
-
-const BINSTALL: (&str, fn(&Path) -> Result<()>) = ("cargo-binstall", from_authors);
-
-fn from_authors(root: &Path) -> Result<()> {
-    let mut install = cargo(&["binstall", "--no-confirm", "--strategies", "crate-meta-data"])?;
-    run(install.arg("--root").arg(root).arg(format!("trunk@{VERSION}")))
 }
 
 /// Returns the command that compiles Trunk, without HTTPS for its web server. It is a debug build:
