@@ -100,27 +100,6 @@ fn a_snapshot_does_not_hide_whether_an_unanswered_request_was_committed() {
     says(&session, &[("outcome c2 4", "ok"), ("outcome c2 5", "nothing")]);
 }
 
-/// A client's acknowledged write is an oracle that knows neither logs nor the record of commits.
-#[test]
-fn in_random_runs_every_acknowledged_write_is_kept_by_some_server() {
-    let mut acknowledged = 0;
-    for seed in 0..60 {
-        let drawn = draw(seed, Demand::default());
-        let mut session = Scenario::of_trial(&drawn.trial).open();
-        for step in (100..drawn.run.world.steps()).step_by(100) {
-            session.go(Goal::Steps(step));
-            for client in session.view(0).clients.iter().map(|client| client.name) {
-                if session.answer(&format!("told {client}")) == "ok" {
-                    acknowledged += 1;
-                    assert!(holds(&session, &format!("kept {client} is yes")), "{seed}, {step}");
-                    assert!(holds(&session, &format!("copies {client} at least 1")), "{seed}");
-                }
-            }
-        }
-    }
-    assert!(acknowledged > 50, "only {acknowledged} writes were acknowledged");
-}
-
 #[test]
 fn a_lock_stays_held_while_all_servers_restart() {
     for (lab, config, resource) in
@@ -289,4 +268,33 @@ fn the_hit_rate_is_rounded_down_and_outlasts_a_crash() {
     says(&at(&scenario, 5), &[("accesses", "0"), ("hit_rate", "nothing")]);
     says(&at(&scenario, 50), &[("accesses", "1"), ("hit_rate", "0")]);
     says(&at(&scenario, 300), &[("accesses", "3"), ("hit_rate", "66")]);
+}
+
+mod long {
+    use super::*;
+
+    /// A client's acknowledged write is an oracle that knows neither logs nor the record of
+    /// commits.
+    #[test]
+    fn in_random_runs_every_acknowledged_write_is_kept_by_some_server() {
+        let mut acknowledged = 0;
+        for seed in 0..60 {
+            let drawn = draw(seed, Demand::default());
+            let mut session = Scenario::of_trial(&drawn.trial).open();
+            for step in (100..drawn.run.world.steps()).step_by(100) {
+                session.go(Goal::Steps(step));
+                for client in session.view(0).clients.iter().map(|client| client.name) {
+                    if session.answer(&format!("told {client}")) == "ok" {
+                        acknowledged += 1;
+                        assert!(
+                            holds(&session, &format!("kept {client} is yes")),
+                            "{seed}, {step}"
+                        );
+                        assert!(holds(&session, &format!("copies {client} at least 1")), "{seed}");
+                    }
+                }
+            }
+        }
+        assert!(acknowledged > 50, "only {acknowledged} writes were acknowledged");
+    }
 }

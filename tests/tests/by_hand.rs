@@ -190,21 +190,6 @@ fn an_overdue_timer_of_a_detector_takes_one_tap() {
 }
 
 #[test]
-fn random_runs_are_led_by_hand_without_a_false_alarm() {
-    let wanted = if is_long_sample() { 200 } else { 4 };
-    for lab in Lab::ALL {
-        let runs = (0..40 * wanted).map(|seed| draw(seed, Demand { lab, ..Demand::default() }));
-        let is_led = |choice: &Choice| *choice == Choice::Manual(true);
-        let led = runs.filter(|it| it.trial.choices.iter().any(|(_, choice)| is_led(choice)));
-        let led: Vec<_> = led.take(usize::try_from(wanted).unwrap()).collect();
-        assert!(!led.is_empty(), "{lab:?}");
-        for drawn in led {
-            assert_eq!(drawn.violation(), None, "{lab:?} {}", drawn.trial.seed);
-        }
-    }
-}
-
-#[test]
 fn a_late_timer_raises_no_alarm_about_a_sync_a_write_back_or_a_heartbeat() {
     for (lab, seed) in [(Lab::Brokers, 7), (Lab::Cache, 487), (Lab::Detectors, 607)] {
         assert_eq!(draw(seed, Demand { lab, ..Demand::default() }).violation(), None, "{lab:?}");
@@ -243,4 +228,23 @@ fn a_released_exercise_does_not_gain_the_manual_mode() {
     let exercise = BuiltIn::named("split-vote").unwrap().assignment();
     let moves = vec![(Moment::before(300_000), Choice::Manual(true))];
     assert_eq!(exercise.check(&Attempt { moves, setting: None }), Err(Breach::Kind(0)));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn random_runs_are_led_by_hand_without_a_false_alarm() {
+        let wanted = if is_long_sample() { 200 } else { 4 };
+        for lab in Lab::ALL {
+            let runs = (0..40 * wanted).map(|seed| draw(seed, Demand { lab, ..Demand::default() }));
+            let is_led = |choice: &Choice| *choice == Choice::Manual(true);
+            let led = runs.filter(|it| it.trial.choices.iter().any(|(_, choice)| is_led(choice)));
+            let led: Vec<_> = led.take(usize::try_from(wanted).unwrap()).collect();
+            assert!(!led.is_empty(), "{lab:?}");
+            for drawn in led {
+                assert_eq!(drawn.violation(), None, "{lab:?} {}", drawn.trial.seed);
+            }
+        }
+    }
 }

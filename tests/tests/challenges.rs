@@ -109,18 +109,6 @@ macro_rules! challenges {
     };
 }
 
-challenges! {
-    blank: Blank,
-    echo: Echo,
-    exactly_once: ExactlyOnce,
-    broadcast: Broadcast,
-    causal_order: CausalOrder,
-    register: Register,
-    election: Election,
-    one_decision: Decision,
-    raft_store: RaftStore,
-}
-
 /// Returns a stand-in for a Go program, which prints one line at each event.
 fn printer(line: &str) -> Program {
     let text = include_str!("../../core/sandbox/tests/printer.wat");
@@ -186,4 +174,20 @@ fn each_check_has_a_wrong_program_that_it_catches() {
     assert_eq!(skips.sentence(), "n1 applied index 2, but index 1 was next.");
     failed.insert(skips.violation.check.name().to_owned());
     assert_eq!(failed, MANIFEST.checks.iter().map(|check| check.name.to_owned()).collect());
+}
+
+mod long {
+    use super::*;
+
+    challenges! {
+        blank: Blank,
+        echo: Echo,
+        exactly_once: ExactlyOnce,
+        broadcast: Broadcast,
+        causal_order: CausalOrder,
+        register: Register,
+        election: Election,
+        one_decision: Decision,
+        raft_store: RaftStore,
+    }
 }

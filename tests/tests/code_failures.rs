@@ -96,15 +96,6 @@ fn shrinking_keeps_the_error_and_its_line() {
 }
 
 #[test]
-fn a_program_that_provokes_endless_faults_still_fits_into_a_link() {
-    let source = "on('request', () => {}); setInterval(() => save('n', now()), 1);";
-    assert_eq!(lockstep_sandbox::native::load(), Ok(()));
-    let faults = |seed| attempt(Challenge::Blank, &Program::new(source), seed).faults;
-    let many = (0..20).map(faults).find(|faults| *faults > 1_500).expect("reboots follow saves");
-    assert!(many <= lockstep_core::scenario::MAX_CHOICES, "{many}");
-}
-
-#[test]
 fn faults_return_to_a_program_that_is_silent_between_them() {
     // It fails only if its request comes after a long silence, and its message then arrives.
     let source = "on('request', () => now() > 7000 && send(peers[0], { type: 'late' }));";
@@ -161,4 +152,18 @@ fn version_1_of_the_test_makes_the_runs_that_it_always_made() {
         digests,
         [0xff88_4e19_32fa_3a8d, 0x98fd_2ef7_c84b_7316, 0xb7ac_8334_7f02_389c].map(Some)
     );
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_program_that_provokes_endless_faults_still_fits_into_a_link() {
+        let source = "on('request', () => {}); setInterval(() => save('n', now()), 1);";
+        assert_eq!(lockstep_sandbox::native::load(), Ok(()));
+        let faults = |seed| attempt(Challenge::Blank, &Program::new(source), seed).faults;
+        let many =
+            (0..20).map(faults).find(|faults| *faults > 1_500).expect("reboots follow saves");
+        assert!(many <= lockstep_core::scenario::MAX_CHOICES, "{many}");
+    }
 }

@@ -151,8 +151,13 @@ fn count_states(participants: u8) -> usize {
     seen.len()
 }
 
-/// The counts are those of the TLA+ examples, of Stateright, and of the specification's comment.
-#[test]
-fn two_phase_commit_reaches_as_many_states_as_its_specification() {
-    assert_eq!([3, 5, 6].map(count_states), [288, 8_832, 50_816]);
+mod long {
+    use super::*;
+
+    /// The counts are those of the TLA+ examples, of Stateright, and of the specification's
+    /// comment.
+    #[test]
+    fn two_phase_commit_reaches_as_many_states_as_its_specification() {
+        assert_eq!([3, 5, 6].map(count_states), [288, 8_832, 50_816]);
+    }
 }

@@ -394,24 +394,6 @@ fn check_run(run: &Run, context: &str) {
 }
 
 #[test]
-fn random_scripts_replay_in_their_labs_and_get_true_verdicts() {
-    let mut seen = Vec::new();
-    for seed in 0..60 {
-        let script = random_script(seed);
-        let comparison = script.run().unwrap();
-        for run in &comparison.runs {
-            check_run(run, &format!("{} in {}", run.contender.title, script.to_json()));
-            seen.extend(run.phases.iter().map(|phase| phase.verdict.kind()));
-        }
-        assert_eq!(Script::from_json(&script.to_json()).as_ref(), Ok(&script));
-        let digests = comparison.runs.iter().map(|run| run.digest).collect();
-        assert_eq!(Address::read(&comparison.link()), Some(Ok(Address::Script(script, digests))));
-    }
-    let missing: Vec<_> = VerdictKind::ALL.into_iter().filter(|it| !seen.contains(it)).collect();
-    assert_eq!(missing, []);
-}
-
-#[test]
 fn figures_summarise_the_seeds_in_any_order() {
     let script = Script::from_json(&file(5, "3s", r#"{ "at": "1s", "crash": "leader" }"#)).unwrap();
     let (mut forwards, mut backwards) = (Figures::default(), Figures::default());
@@ -504,4 +486,30 @@ fn the_example_in_the_manual_runs() {
     let comparison = Script::from_json(example).unwrap().run().unwrap();
     assert!(comparison.script.captions.iter().all(|it| comparison.unmet(it).count() == 0));
     assert!(VerdictKind::ALL.iter().all(|kind| manual.contains(&format!("`{}`", kind.name()))));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn random_scripts_replay_in_their_labs_and_get_true_verdicts() {
+        let mut seen = Vec::new();
+        for seed in 0..60 {
+            let script = random_script(seed);
+            let comparison = script.run().unwrap();
+            for run in &comparison.runs {
+                check_run(run, &format!("{} in {}", run.contender.title, script.to_json()));
+                seen.extend(run.phases.iter().map(|phase| phase.verdict.kind()));
+            }
+            assert_eq!(Script::from_json(&script.to_json()).as_ref(), Ok(&script));
+            let digests = comparison.runs.iter().map(|run| run.digest).collect();
+            assert_eq!(
+                Address::read(&comparison.link()),
+                Some(Ok(Address::Script(script, digests)))
+            );
+        }
+        let missing: Vec<_> =
+            VerdictKind::ALL.into_iter().filter(|it| !seen.contains(it)).collect();
+        assert_eq!(missing, []);
+    }
 }

@@ -114,33 +114,6 @@ fn compare(session: &mut Session, text: &str) -> usize {
 }
 
 #[test]
-fn a_search_finds_what_a_scan_finds() {
-    let mut found = 0;
-    for (story, texts) in [
-        (
-            Story::LeaderCrash,
-            vec![
-                "leader is nobody",
-                "leader is nobody for 100ms",
-                "leader is not nobody for 300ms 2 times",
-                "committed at least 2",
-                "role n2 is follower for 50ms",
-                "role n1 is leader 1 times",
-                "term n1 at most 1",
-            ],
-        ),
-        (
-            Story::Locks(LockStory::OppositeOrder),
-            vec!["holder stock is c1", "queue stock at least 1 for 20ms", "victim is not nobody"],
-        ),
-    ] {
-        let mut session = played(story);
-        found += texts.iter().filter(|text| compare(&mut session, text) > 0).count();
-    }
-    assert!(found >= 7, "only {found} conditions came true");
-}
-
-#[test]
 fn what_is_so_can_be_asked_at_the_cursor() {
     let mut session = Story::LeaderCrash.scenario().open();
     let mut is_so = |time_us: u64, text: &str| {
@@ -289,5 +262,40 @@ fn a_history_that_is_sound_or_excused_does_not_fail() {
         let session = story.scenario().open();
         let wanted = vec![read(&session, "failure")];
         assert_eq!(search(&session, Search::forwards(&session, wanted), 1_000, last), None);
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_search_finds_what_a_scan_finds() {
+        let mut found = 0;
+        for (story, texts) in [
+            (
+                Story::LeaderCrash,
+                vec![
+                    "leader is nobody",
+                    "leader is nobody for 100ms",
+                    "leader is not nobody for 300ms 2 times",
+                    "committed at least 2",
+                    "role n2 is follower for 50ms",
+                    "role n1 is leader 1 times",
+                    "term n1 at most 1",
+                ],
+            ),
+            (
+                Story::Locks(LockStory::OppositeOrder),
+                vec![
+                    "holder stock is c1",
+                    "queue stock at least 1 for 20ms",
+                    "victim is not nobody",
+                ],
+            ),
+        ] {
+            let mut session = played(story);
+            found += texts.iter().filter(|text| compare(&mut session, text) > 0).count();
+        }
+        assert!(found >= 7, "only {found} conditions came true");
     }
 }

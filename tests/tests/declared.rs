@@ -100,47 +100,6 @@ fn answered_words(manifest: &Manifest, session: &Session) -> Vec<&'static str> {
     manifest.queries.iter().filter(has_answer).map(|topic| topic.word).chain(fields).collect()
 }
 
-#[test]
-fn random_runs_show_every_message_state_and_query_and_come_back_from_their_files() {
-    for manifest in Lab::with_protocol().filter_map(Lab::manifest) {
-        let lab = manifest.lab;
-        let (mut seen, mut answered) = (BTreeSet::new(), BTreeSet::new());
-        let names = manifest.messages.iter().map(|it| it.name);
-        let names: BTreeSet<_> = names.chain(manifest.states.iter().map(|it| it.name)).collect();
-        let words = manifest.queries.iter().map(|topic| topic.word);
-        let words: BTreeSet<_> = words.chain(manifest.gauges.iter().map(|it| it.1)).collect();
-        for seed in 0..200 {
-            if seed >= sample::runs(200) && names.is_subset(&seen) && words.is_subset(&answered) {
-                break;
-            }
-            let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
-            let scenario = Scenario::of_trial(&trial);
-            answered.extend(answered_words(manifest, &played(&scenario)));
-            assert_eq!(Scenario::from_json(&scenario.to_json()), Ok(scenario), "seed {seed}");
-            let mut run = trial.config.begin(seed, true);
-            while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {
-                let lanes = run.world.nodes().iter().filter_map(|node| node.process.lane(0));
-                let lanes: Vec<_> = lanes.collect();
-                let states =
-                    manifest.states.iter().filter(|it| lanes.contains(&it.look.lane_state()));
-                seen.extend(states.map(|state| state.name));
-            }
-            for event in run.world.take_events() {
-                match event.what {
-                    What::Sent { message, .. } => seen.extend([message_kind_name(&message)]),
-                    What::Noted(Note::Own(Own::Declared(event))) => {
-                        let clash = event.fields.iter().find(|(key, _)| EVENT_KEYS.contains(key));
-                        assert_eq!(clash, None, "{lab:?}: `{}` has a reserved field", event.name);
-                    }
-                    _ => {}
-                }
-            }
-        }
-        assert_eq!(&names - &seen, BTreeSet::new());
-        assert_eq!(&words - &answered, BTreeSet::new());
-    }
-}
-
 fn example(config: &str, choices: &str) -> Result<Scenario, String> {
     let file = format!(
         r#"{{"lockstep": 1, "lab": "example", "until": "2s", "config": {{{config}}},
@@ -202,4 +161,56 @@ fn a_liveness_check_waits_for_the_end_of_faults() {
     assert_eq!(verdict(bug, &healed), "fails");
     let crashes = r#", {"at": "11ms", "crash": "n1"}, {"at": "11ms", "crash": "n2"}"#;
     assert_eq!(verdict("", crashes), "too_many_faults");
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn random_runs_show_every_message_state_and_query_and_come_back_from_their_files() {
+        for manifest in Lab::with_protocol().filter_map(Lab::manifest) {
+            let lab = manifest.lab;
+            let (mut seen, mut answered) = (BTreeSet::new(), BTreeSet::new());
+            let names = manifest.messages.iter().map(|it| it.name);
+            let names: BTreeSet<_> =
+                names.chain(manifest.states.iter().map(|it| it.name)).collect();
+            let words = manifest.queries.iter().map(|topic| topic.word);
+            let words: BTreeSet<_> = words.chain(manifest.gauges.iter().map(|it| it.1)).collect();
+            for seed in 0..200 {
+                if seed >= sample::runs(200) && names.is_subset(&seen) && words.is_subset(&answered)
+                {
+                    break;
+                }
+                let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
+                let scenario = Scenario::of_trial(&trial);
+                answered.extend(answered_words(manifest, &played(&scenario)));
+                assert_eq!(Scenario::from_json(&scenario.to_json()), Ok(scenario), "seed {seed}");
+                let mut run = trial.config.begin(seed, true);
+                while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {
+                    let lanes = run.world.nodes().iter().filter_map(|node| node.process.lane(0));
+                    let lanes: Vec<_> = lanes.collect();
+                    let states =
+                        manifest.states.iter().filter(|it| lanes.contains(&it.look.lane_state()));
+                    seen.extend(states.map(|state| state.name));
+                }
+                for event in run.world.take_events() {
+                    match event.what {
+                        What::Sent { message, .. } => seen.extend([message_kind_name(&message)]),
+                        What::Noted(Note::Own(Own::Declared(event))) => {
+                            let clash =
+                                event.fields.iter().find(|(key, _)| EVENT_KEYS.contains(key));
+                            assert_eq!(
+                                clash, None,
+                                "{lab:?}: `{}` has a reserved field",
+                                event.name
+                            );
+                        }
+                        _ => {}
+                    }
+                }
+            }
+            assert_eq!(&names - &seen, BTreeSet::new());
+            assert_eq!(&words - &answered, BTreeSet::new());
+        }
+    }
 }

@@ -80,12 +80,16 @@ fn only_a_lab_with_disks_allows_the_choice_and_the_move() {
     }
 }
 
-#[test]
-fn random_runs_hang_a_disk_now_and_then() {
-    let hangs = |choice: &Choice| matches!(choice, Choice::Disk { speed: DiskSpeed::Hung, .. });
-    for lab in labs() {
-        let demand = Demand { lab, ..Demand::default() };
-        let has_one = |seed| draw(seed, demand).trial.choices.iter().any(|(_, it)| hangs(it));
-        assert!((0..200).any(has_one), "{lab:?}");
+mod long {
+    use super::*;
+
+    #[test]
+    fn random_runs_hang_a_disk_now_and_then() {
+        let hangs = |choice: &Choice| matches!(choice, Choice::Disk { speed: DiskSpeed::Hung, .. });
+        for lab in labs() {
+            let demand = Demand { lab, ..Demand::default() };
+            let has_one = |seed| draw(seed, demand).trial.choices.iter().any(|(_, it)| hangs(it));
+            assert!((0..200).any(has_one), "{lab:?}");
+        }
     }
 }

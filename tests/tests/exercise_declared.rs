@@ -61,35 +61,41 @@ fn mode(config: &LabConfig) -> Vec<u64> {
     pairs.map(|(_, value)| *value).collect()
 }
 
-#[test]
-fn each_bug_of_a_quiz_can_be_found_and_its_configuration_does_not_name_it() {
-    for manifest in Lab::manifests() {
-        let modes = |bug| [0, 1].map(|seed| mode(&manifest.quiz_config(bug, seed)));
-        for (bug, story) in manifest.all_bugs().zip(manifest.stories.bugs) {
-            let config = manifest.quiz_config(bug, 0);
-            assert_eq!(Scenario { config, ..Scenario::default() }.check(), Ok(()), "{bug:?}");
-            let mut missing = modes(bug).to_vec();
-            for own in &missing {
-                let alike = manifest.all_bugs().filter(|other| modes(*other).contains(own));
-                assert!(alike.count() >= manifest.bugs.len().min(4), "{}", bug.name());
-            }
-            // The bug's story shows it with its own parameters. Random runs must with any others.
-            let story = Story::ALL.into_iter().find(|it| it.name() == *story).unwrap().scenario();
-            missing.retain(|own| *own != mode(&story.config));
-            for seed in 0..MAX_SEEDS {
-                if missing.is_empty() {
-                    break;
+mod long {
+    use super::*;
+
+    #[test]
+    fn each_bug_of_a_quiz_can_be_found_and_its_configuration_does_not_name_it() {
+        for manifest in Lab::manifests() {
+            let modes = |bug| [0, 1].map(|seed| mode(&manifest.quiz_config(bug, seed)));
+            for (bug, story) in manifest.all_bugs().zip(manifest.stories.bugs) {
+                let config = manifest.quiz_config(bug, 0);
+                assert_eq!(Scenario { config, ..Scenario::default() }.check(), Ok(()), "{bug:?}");
+                let mut missing = modes(bug).to_vec();
+                for own in &missing {
+                    let alike = manifest.all_bugs().filter(|other| modes(*other).contains(own));
+                    assert!(alike.count() >= manifest.bugs.len().min(4), "{}", bug.name());
                 }
-                let drawn = draw(seed, Demand::of(bug));
-                if drawn.violation().is_some() {
-                    missing.retain(|own| *own != mode(&drawn.trial.config));
+                // The bug's story shows it with its own parameters. Random runs must with any
+                // others.
+                let story =
+                    Story::ALL.into_iter().find(|it| it.name() == *story).unwrap().scenario();
+                missing.retain(|own| *own != mode(&story.config));
+                for seed in 0..MAX_SEEDS {
+                    if missing.is_empty() {
+                        break;
+                    }
+                    let drawn = draw(seed, Demand::of(bug));
+                    if drawn.violation().is_some() {
+                        missing.retain(|own| *own != mode(&drawn.trial.config));
+                    }
                 }
+                assert!(
+                    missing.is_empty(),
+                    "{} does not show with the parameters {missing:?}",
+                    bug.name()
+                );
             }
-            assert!(
-                missing.is_empty(),
-                "{} does not show with the parameters {missing:?}",
-                bug.name()
-            );
         }
     }
 }

@@ -64,10 +64,15 @@ fn check(name: &str, rule: fn(&Student<'_>) -> Attempts, max_copied_percent: usi
 macro_rules! exercises {
     ($($rule:ident: $max_copied_percent:literal,)*) => {
         const RULES: &[&str] = &[$(stringify!($rule)),*];
-        $(#[test]
-        fn $rule() {
-            check(&stringify!($rule).replace('_', "-"), rules::$rule, $max_copied_percent);
-        })*
+
+        mod long {
+            use super::*;
+
+            $(#[test]
+            fn $rule() {
+                check(&stringify!($rule).replace('_', "-"), rules::$rule, $max_copied_percent);
+            })*
+        }
     };
 }
 

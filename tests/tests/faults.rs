@@ -25,23 +25,8 @@ macro_rules! suites {
             }
 
             #[test]
-            fn no_check_fails_without_a_bug() {
-                each(Suite::assert_sound);
-            }
-
-            #[test]
-            fn no_check_fails_under_wild_faults() {
-                each(Suite::assert_sound_when_wild);
-            }
-
-            #[test]
             fn every_planted_bug_is_detected() {
                 each(Suite::assert_bugs_detected);
-            }
-
-            #[test]
-            fn every_rare_branch_is_taken() {
-                each(Suite::assert_branches_taken);
             }
 
             #[test]
@@ -49,14 +34,33 @@ macro_rules! suites {
                 each(Suite::assert_repeatable);
             }
 
-            #[test]
-            fn a_shrunk_run_is_smaller_and_fails_the_same_check() {
-                each(Suite::assert_shrinks);
-            }
+            mod long {
+                use super::*;
 
-            #[test]
-            fn no_planted_bugs_together_make_an_assertion_fail() {
-                each(Suite::assert_bugs_combine);
+                #[test]
+                fn no_check_fails_without_a_bug() {
+                    each(Suite::assert_sound);
+                }
+
+                #[test]
+                fn no_check_fails_under_wild_faults() {
+                    each(Suite::assert_sound_when_wild);
+                }
+
+                #[test]
+                fn every_rare_branch_is_taken() {
+                    each(Suite::assert_branches_taken);
+                }
+
+                #[test]
+                fn a_shrunk_run_is_smaller_and_fails_the_same_check() {
+                    each(Suite::assert_shrinks);
+                }
+
+                #[test]
+                fn no_planted_bugs_together_make_an_assertion_fail() {
+                    each(Suite::assert_bugs_combine);
+                }
             }
         }
     )+ };
@@ -149,13 +153,6 @@ fn runs_that_once_failed_a_check_stay_fixed() {
 }
 
 #[test]
-fn a_run_of_raft_takes_about_the_default_number_of_steps() {
-    let steps: u64 = (0..400).map(|seed| draw(seed, Demand::default()).run.world.steps()).sum();
-    let expected = USUAL_STEPS * 9 / 10..=USUAL_STEPS * 11 / 10;
-    assert!(expected.contains(&(steps / 400)), "{} steps a run", steps / 400);
-}
-
-#[test]
 fn a_shrunk_run_of_raft_has_no_choice_to_spare() {
     for bug in [Bug::VoteTwice, Bug::LeaderDropsEntries, Bug::NoConsistencyCheck] {
         let demand = Demand::of(bug.into());
@@ -190,4 +187,15 @@ fn a_run_in_which_nothing_can_happen_any_more_comes_to_its_end() {
 fn nothing_is_put_down_for_after_the_longest_run() {
     let drawn = draw(707_614_455_956, Demand { wild: true, lab: Lab::Cache, bug: None });
     assert!(drawn.trial.end.time_us > LONGEST_RUN_US * 9 / 10, "{:?}", drawn.trial.end);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_run_of_raft_takes_about_the_default_number_of_steps() {
+        let steps: u64 = (0..400).map(|seed| draw(seed, Demand::default()).run.world.steps()).sum();
+        let expected = USUAL_STEPS * 9 / 10..=USUAL_STEPS * 11 / 10;
+        assert!(expected.contains(&(steps / 400)), "{} steps a run", steps / 400);
+    }
 }

@@ -174,28 +174,6 @@ fn students_documents_are_read_inside_an_archive() {
 }
 
 #[test]
-fn a_sheet_s_dimensions_cost_nothing_and_its_repeats_are_limited() {
-    let far =
-        format!("<row r='99999999999999999999'><c r='XFD1' t='str'><v>{}</v></c></row>", link(1));
-    assert_eq!(found(&xlsx(&format!("<dimension ref='A1:XFD1048576'/>{far}"), &[])), ["||1"]);
-    let repeated = |rows: u64, columns: u64, text: &str| {
-        let cell = ods_cell(&format!("table:number-columns-repeated='{columns}'"), text);
-        let row = format!("<table:table-row table:number-rows-repeated='{rows}'>{cell}");
-        read("a", &ods(&format!("{row}</table:table-row>"))).unwrap_err()
-    };
-    assert_eq!(repeated(u64::MAX, u64::MAX, ""), ReadError::Empty);
-    assert_eq!(repeated(u64::MAX, 1, "x"), ReadError::TooManySubmissions);
-    assert_eq!(repeated(1, u64::MAX, "x"), ReadError::TooManyCells);
-    assert_eq!(repeated(1_000, 2_000, "x"), ReadError::TooManyCells);
-    let long = "x".repeat(1 << 20);
-    assert_eq!(repeated(200, 1, &long), ReadError::UnpacksTooLarge);
-    let shared = xlsx(&"<c t='s'><v>0</v></c>".repeat(200), &[&long]);
-    assert_eq!(read("a", &shared), Err(ReadError::UnpacksTooLarge));
-    let class = zip(&[("Ayu.xlsx", &shared), ("Budi.txt", link(2).as_bytes())]);
-    assert_eq!(found(&class), ["Ayu||Unreadable(TooLarge)", "Budi||2"]);
-}
-
-#[test]
 fn deep_or_broken_xml_is_refused() {
     let deep = "<w:r>".repeat(100_000) + &"</w:r>".repeat(100_000);
     let missing_string = xlsx("<c t='s'><v>7</v></c>", &[]);
@@ -203,4 +181,32 @@ fn deep_or_broken_xml_is_refused() {
         assert_eq!(read("a", &bytes), Err(DAMAGED));
     }
     assert_eq!(found(&docx("<w:t>See &undefined; there</w:t>")), ["Ayu||NoLink"]);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_sheet_s_dimensions_cost_nothing_and_its_repeats_are_limited() {
+        let far = format!(
+            "<row r='99999999999999999999'><c r='XFD1' t='str'><v>{}</v></c></row>",
+            link(1)
+        );
+        assert_eq!(found(&xlsx(&format!("<dimension ref='A1:XFD1048576'/>{far}"), &[])), ["||1"]);
+        let repeated = |rows: u64, columns: u64, text: &str| {
+            let cell = ods_cell(&format!("table:number-columns-repeated='{columns}'"), text);
+            let row = format!("<table:table-row table:number-rows-repeated='{rows}'>{cell}");
+            read("a", &ods(&format!("{row}</table:table-row>"))).unwrap_err()
+        };
+        assert_eq!(repeated(u64::MAX, u64::MAX, ""), ReadError::Empty);
+        assert_eq!(repeated(u64::MAX, 1, "x"), ReadError::TooManySubmissions);
+        assert_eq!(repeated(1, u64::MAX, "x"), ReadError::TooManyCells);
+        assert_eq!(repeated(1_000, 2_000, "x"), ReadError::TooManyCells);
+        let long = "x".repeat(1 << 20);
+        assert_eq!(repeated(200, 1, &long), ReadError::UnpacksTooLarge);
+        let shared = xlsx(&"<c t='s'><v>0</v></c>".repeat(200), &[&long]);
+        assert_eq!(read("a", &shared), Err(ReadError::UnpacksTooLarge));
+        let class = zip(&[("Ayu.xlsx", &shared), ("Budi.txt", link(2).as_bytes())]);
+        assert_eq!(found(&class), ["Ayu||Unreadable(TooLarge)", "Budi||2"]);
+    }
 }

@@ -175,18 +175,6 @@ fn compare(mut session: Session) -> usize {
 }
 
 #[test]
-fn a_search_finds_what_a_scan_finds() {
-    let mut met = 0;
-    for name in [Story::SplitVote, Story::MinorityLeader, Story::OldTermCounted] {
-        met += compare(story(name));
-    }
-    for seed in [1, 4, 9] {
-        met += compare(beginning(seed));
-    }
-    assert!(met > 40, "{met} kinds of landmarks were met");
-}
-
-#[test]
 fn of_several_landmarks_the_nearest_is_found() {
     let mut session = story(Story::MinorityLeader);
     session.go(Goal::Moment(Moment::START));
@@ -206,22 +194,6 @@ fn a_search_goes_where_nobody_has_been_and_leaves_the_cursor() {
     let found = go_on(&session, &mut Search::forwards(&session, vec![Landmark::Leader]), 100);
     assert!(found.is_some());
     assert_eq!((session.digest(), session.steps()), (digest, steps));
-}
-
-#[test]
-fn a_search_for_what_never_comes_ends() {
-    let session = Story::FirstElection.scenario().open();
-    let failure = Landmark::Failure(Some(Check::Raft(RaftCheck::ElectionSafety)));
-    let mut search = Search::forwards(&session, vec![failure]);
-    assert_eq!(go_on(&session, &mut search, 10_000), None);
-    assert!(search.steps() <= MAX_AHEAD);
-    // A cluster that does nothing: no server, no message, no timer is left after the crash.
-    let alone = r#"{ "lockstep": 1, "lab": "raft", "config": { "servers": 1, "clients": 0 },
-        "choices": [ { "at": "1ms", "crash": "n1" } ] }"#;
-    let session = Scenario::from_json(alone).expect("a scenario").open();
-    let mut search = Search::forwards(&session, vec![Landmark::Leader]);
-    assert_eq!(go_on(&session, &mut search, 10_000), None);
-    assert_eq!(search.steps(), 1);
 }
 
 #[test]
@@ -276,4 +248,36 @@ fn a_walk_back_shows_every_step_once() {
         }
     }
     assert_eq!(seen, (0..=last).collect::<Vec<u64>>());
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_search_finds_what_a_scan_finds() {
+        let mut met = 0;
+        for name in [Story::SplitVote, Story::MinorityLeader, Story::OldTermCounted] {
+            met += compare(story(name));
+        }
+        for seed in [1, 4, 9] {
+            met += compare(beginning(seed));
+        }
+        assert!(met > 40, "{met} kinds of landmarks were met");
+    }
+
+    #[test]
+    fn a_search_for_what_never_comes_ends() {
+        let session = Story::FirstElection.scenario().open();
+        let failure = Landmark::Failure(Some(Check::Raft(RaftCheck::ElectionSafety)));
+        let mut search = Search::forwards(&session, vec![failure]);
+        assert_eq!(go_on(&session, &mut search, 10_000), None);
+        assert!(search.steps() <= MAX_AHEAD);
+        // A cluster that does nothing: no server, no message, no timer is left after the crash.
+        let alone = r#"{ "lockstep": 1, "lab": "raft", "config": { "servers": 1, "clients": 0 },
+        "choices": [ { "at": "1ms", "crash": "n1" } ] }"#;
+        let session = Scenario::from_json(alone).expect("a scenario").open();
+        let mut search = Search::forwards(&session, vec![Landmark::Leader]);
+        assert_eq!(go_on(&session, &mut search, 10_000), None);
+        assert_eq!(search.steps(), 1);
+    }
 }

@@ -31,22 +31,6 @@ fn no_server_lies_unless_liars_are_asked_for_and_the_lab_has_them() {
 }
 
 #[test]
-fn liars_stay_within_their_limit_and_fail_no_check() {
-    for (lab, max_liars) in LABS.into_iter().flat_map(|lab| [(lab, 1), (lab, 2)]) {
-        let mut most = 0;
-        for seed in 0..60 {
-            let drawn = drawn(lab, seed, max_liars);
-            assert_eq!(drawn.violation(), None, "{lab:?}, seed {seed}");
-            let world = &drawn.run.world;
-            let nodes = drawn.trial.config.names().nodes().map(|(node, _)| node);
-            let emptied = nodes.filter(|node| world.node(*node).disk.destroyed() > 0);
-            most = most.max(world.liars().union(emptied.collect()).len());
-        }
-        assert_eq!(most, u32::from(max_liars), "{lab:?}");
-    }
-}
-
-#[test]
 fn a_disagreement_is_found_and_shrunk_to_a_link_that_shows_it() {
     for lab in LABS {
         let runs = (0..200).map(|seed| drawn(lab, seed, 1));
@@ -93,12 +77,32 @@ fn read_everything(session: &mut Session) {
     }
 }
 
-#[test]
-fn views_metrics_explanations_and_exports_can_read_runs_with_liars() {
-    for lab in Lab::ALL.into_iter().filter(|lab| lab.can_lie()) {
-        let runs = (0..).map(|seed| drawn(lab, seed, 3));
-        let split = runs.take(1_000).filter(|drawn| drawn.disagreement().is_some()).take(RUNS);
-        let read = split.map(|drawn| read_everything(&mut played(drawn.trial))).count();
-        assert_eq!(read, RUNS, "{lab:?}");
+mod long {
+    use super::*;
+
+    #[test]
+    fn liars_stay_within_their_limit_and_fail_no_check() {
+        for (lab, max_liars) in LABS.into_iter().flat_map(|lab| [(lab, 1), (lab, 2)]) {
+            let mut most = 0;
+            for seed in 0..60 {
+                let drawn = drawn(lab, seed, max_liars);
+                assert_eq!(drawn.violation(), None, "{lab:?}, seed {seed}");
+                let world = &drawn.run.world;
+                let nodes = drawn.trial.config.names().nodes().map(|(node, _)| node);
+                let emptied = nodes.filter(|node| world.node(*node).disk.destroyed() > 0);
+                most = most.max(world.liars().union(emptied.collect()).len());
+            }
+            assert_eq!(most, u32::from(max_liars), "{lab:?}");
+        }
+    }
+
+    #[test]
+    fn views_metrics_explanations_and_exports_can_read_runs_with_liars() {
+        for lab in Lab::ALL.into_iter().filter(|lab| lab.can_lie()) {
+            let runs = (0..).map(|seed| drawn(lab, seed, 3));
+            let split = runs.take(1_000).filter(|drawn| drawn.disagreement().is_some()).take(RUNS);
+            let read = split.map(|drawn| read_everything(&mut played(drawn.trial))).count();
+            assert_eq!(read, RUNS, "{lab:?}");
+        }
     }
 }

@@ -19,86 +19,6 @@ const ALPHABET: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123
 const MAX_STEPS: u64 = 20_000;
 
 proptest! {
-    #![proptest_config(cases(500))]
-
-    #[test]
-    fn what_is_drawn_is_valid(scenario in scenario()) {
-        prop_assert_eq!(scenario.check(), Ok(()));
-    }
-
-    #[test]
-    fn a_link_reads_back_as_its_scenario(scenario in played()) {
-        prop_assert_eq!(scenario.check(), Ok(()));
-        let link = scenario.encode();
-        let read = Scenario::decode(&link);
-        prop_assert_eq!(read.as_ref(), Ok(&scenario));
-        prop_assert_eq!(Scenario::decode(&format!(" #{link}\n")), read);
-    }
-
-    #[test]
-    fn a_file_reads_back_as_its_scenario(scenario in played()) {
-        let text = scenario.to_json();
-        let read = Scenario::from_json(&text);
-        prop_assert_eq!(read.as_ref(), Ok(&scenario), "{}", text);
-        prop_assert_eq!(read.map(|read| read.to_json()), Ok(text));
-    }
-
-    #[test]
-    fn a_link_that_was_cut_is_refused(scenario in scenario(), at in any::<Index>()) {
-        let link = scenario.encode();
-        let cut = &link[..at.index(link.len())];
-        prop_assert!(Scenario::decode(cut).is_err());
-    }
-
-    #[test]
-    fn a_link_with_another_character_is_refused(
-        scenario in scenario(),
-        at in any::<Index>(),
-        character in any::<char>(),
-    ) {
-        let mut characters: Vec<char> = scenario.encode().chars().collect();
-        let at = at.index(characters.len());
-        prop_assume!(characters[at] != character);
-        characters[at] = character;
-        let altered: String = characters.into_iter().collect();
-        // White space at an end, and one # at the beginning, are none of the link's.
-        let altered_inside = altered.trim().trim_start_matches('#').len() >= altered.len();
-        prop_assert!(Scenario::decode(&altered).is_err() || !altered_inside);
-    }
-
-    #[test]
-    fn any_text_is_a_scenario_or_a_problem(text in any::<String>(), bytes in any::<Vec<u8>>()) {
-        let link = URL_SAFE_NO_PAD.encode(&bytes);
-        for problem in [
-            Scenario::decode(&text).err(),
-            Scenario::decode(&link).err(),
-            Scenario::from_json(&text).err(),
-            Scenario::from_json(&String::from_utf8_lossy(&bytes)).err(),
-        ] {
-            prop_assert!(problem.is_none_or(|problem| !problem.to_string().contains('\n')));
-        }
-    }
-
-    #[test]
-    fn a_mutated_file_is_a_scenario_or_a_problem(
-        scenario in played(),
-        mutations in proptest::collection::vec((any::<Index>(), mutation()), 1..4),
-    ) {
-        let mut value: Value = serde_json::from_str(&scenario.to_json()).expect("JSON");
-        for (place, mutation) in mutations {
-            let nodes = count(&value);
-            mutate(&mut value, &mut place.index(nodes), &mutation);
-        }
-        if let Ok(read) = Scenario::from_json(&value.to_string()) {
-            prop_assert_eq!(read.check(), Ok(()));
-            let by_link = Scenario::decode(&read.encode());
-            let by_file = Scenario::from_json(&read.to_json());
-            prop_assert_eq!((by_link.as_ref(), by_file.as_ref()), (Ok(&read), Ok(&read)));
-        }
-    }
-}
-
-proptest! {
     #![proptest_config(cases(300))]
 
     #[test]
@@ -246,26 +166,110 @@ fn alter(value: &mut Value, mutation: &Mutation) {
 }
 
 #[test]
-fn no_single_character_of_a_published_link_can_be_changed_or_cut() {
-    for story in [Story::FirstElection, Story::SplitVote] {
-        let link = story.scenario().encode();
-        for place in 0..link.len() {
-            assert!(Scenario::decode(&link[..place]).is_err(), "{story:?} cut at {place}");
-            for character in ALPHABET.chars() {
-                let altered = format!("{}{character}{}", &link[..place], &link[place + 1..]);
-                assert!(
-                    altered == link || Scenario::decode(&altered).is_err(),
-                    "{story:?} with {character} at {place}"
-                );
-            }
-        }
-    }
-}
-
-#[test]
 fn a_session_at_its_beginning_can_be_captured() {
     let session = Scenario::default().open();
     let captured = Scenario::capture(&session, 5_000_000);
     assert_eq!(captured.cursor.map(|cursor| cursor.at), Some(Moment::START));
     assert_eq!(Scenario::decode(&captured.encode()), Ok(captured));
+}
+
+mod long {
+    use super::*;
+
+    proptest! {
+        #![proptest_config(cases(500))]
+
+        #[test]
+        fn what_is_drawn_is_valid(scenario in scenario()) {
+            prop_assert_eq!(scenario.check(), Ok(()));
+        }
+
+        #[test]
+        fn a_link_reads_back_as_its_scenario(scenario in played()) {
+            prop_assert_eq!(scenario.check(), Ok(()));
+            let link = scenario.encode();
+            let read = Scenario::decode(&link);
+            prop_assert_eq!(read.as_ref(), Ok(&scenario));
+            prop_assert_eq!(Scenario::decode(&format!(" #{link}\n")), read);
+        }
+
+        #[test]
+        fn a_file_reads_back_as_its_scenario(scenario in played()) {
+            let text = scenario.to_json();
+            let read = Scenario::from_json(&text);
+            prop_assert_eq!(read.as_ref(), Ok(&scenario), "{}", text);
+            prop_assert_eq!(read.map(|read| read.to_json()), Ok(text));
+        }
+
+        #[test]
+        fn a_link_that_was_cut_is_refused(scenario in scenario(), at in any::<Index>()) {
+            let link = scenario.encode();
+            let cut = &link[..at.index(link.len())];
+            prop_assert!(Scenario::decode(cut).is_err());
+        }
+
+        #[test]
+        fn a_link_with_another_character_is_refused(
+            scenario in scenario(),
+            at in any::<Index>(),
+            character in any::<char>(),
+        ) {
+            let mut characters: Vec<char> = scenario.encode().chars().collect();
+            let at = at.index(characters.len());
+            prop_assume!(characters[at] != character);
+            characters[at] = character;
+            let altered: String = characters.into_iter().collect();
+            // White space at an end, and one # at the beginning, are none of the link's.
+            let altered_inside = altered.trim().trim_start_matches('#').len() >= altered.len();
+            prop_assert!(Scenario::decode(&altered).is_err() || !altered_inside);
+        }
+
+        #[test]
+        fn any_text_is_a_scenario_or_a_problem(text in any::<String>(), bytes in any::<Vec<u8>>()) {
+            let link = URL_SAFE_NO_PAD.encode(&bytes);
+            for problem in [
+                Scenario::decode(&text).err(),
+                Scenario::decode(&link).err(),
+                Scenario::from_json(&text).err(),
+                Scenario::from_json(&String::from_utf8_lossy(&bytes)).err(),
+            ] {
+                prop_assert!(problem.is_none_or(|problem| !problem.to_string().contains('\n')));
+            }
+        }
+
+        #[test]
+        fn a_mutated_file_is_a_scenario_or_a_problem(
+            scenario in played(),
+            mutations in proptest::collection::vec((any::<Index>(), mutation()), 1..4),
+        ) {
+            let mut value: Value = serde_json::from_str(&scenario.to_json()).expect("JSON");
+            for (place, mutation) in mutations {
+                let nodes = count(&value);
+                mutate(&mut value, &mut place.index(nodes), &mutation);
+            }
+            if let Ok(read) = Scenario::from_json(&value.to_string()) {
+                prop_assert_eq!(read.check(), Ok(()));
+                let by_link = Scenario::decode(&read.encode());
+                let by_file = Scenario::from_json(&read.to_json());
+                prop_assert_eq!((by_link.as_ref(), by_file.as_ref()), (Ok(&read), Ok(&read)));
+            }
+        }
+    }
+
+    #[test]
+    fn no_single_character_of_a_published_link_can_be_changed_or_cut() {
+        for story in [Story::FirstElection, Story::SplitVote] {
+            let link = story.scenario().encode();
+            for place in 0..link.len() {
+                assert!(Scenario::decode(&link[..place]).is_err(), "{story:?} cut at {place}");
+                for character in ALPHABET.chars() {
+                    let altered = format!("{}{character}{}", &link[..place], &link[place + 1..]);
+                    assert!(
+                        altered == link || Scenario::decode(&altered).is_err(),
+                        "{story:?} with {character} at {place}"
+                    );
+                }
+            }
+        }
+    }
 }

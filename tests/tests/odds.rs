@@ -59,37 +59,6 @@ fn count(curve: &mut Curve, odds: &Odds<'_>, futures: u64) {
 }
 
 #[test]
-fn thirty_futures_find_the_step_that_a_hundred_find_and_the_other_end_is_another() {
-    for (name, time_ms, hung_on) in [
-        ("lock-deadlock-decided", 190, Some("c2>n1#1")),
-        ("lock-near-miss", 432, Some("c1>n3#2")),
-        ("queue-twice-by-chance", 109, Some("n3>c1#1")),
-        ("detector-unlucky-heartbeats", 1_356, Some("n3>n1#14")),
-        ("write-just-too-late", 500, Some("c1>n1#1")),
-        ("write-in-the-minority", 0, Some("n1")),
-        ("fatal-restart", 836, None),
-    ] {
-        let scenario = story(name);
-        let (session, outcome) = asked(&scenario);
-        let odds = Odds::new(&session, &outcome, Kind::first(&outcome));
-        let [rough, fine] = [30, 100].map(|futures| {
-            let mut curve = Curve::new(&odds, 4, 20);
-            count(&mut curve, &odds, futures);
-            assert!(curve.is_sharp(), "{name}");
-            odds.decision(&curve).expect(name)
-        });
-        assert_eq!((rough.step, fine.time_us / 1_000), (fine.step, time_ms), "{name}");
-        let named = fine.decider.map(|decider| match decider.chance {
-            Chance::Message(id) => session.names().message(id).to_string(),
-            Chance::Timer(node, _) => session.names().name(node).to_string(),
-        });
-        assert_eq!(named.as_deref(), hung_on, "{name}");
-        let other = opened(&scenario, &fine.other.expect(name));
-        assert_ne!(Odds { session: &other, ..odds }.in_the_run(), odds.in_the_run(), "{name}");
-    }
-}
-
-#[test]
 fn more_seeds_are_added_to_the_points_that_are_there() {
     let (session, outcome) = asked(&story("lock-near-miss"));
     let odds = Odds::new(&session, &outcome, Kind::Luck);
@@ -196,32 +165,6 @@ fn what_somebody_fears_is_found_with_few_faults() {
     }
 }
 
-#[test]
-fn only_the_faults_happen_that_are_allowed_and_each_has_its_end() {
-    let (found, end) = feared("outcome c1 1 is uncommitted", &[Family::Crashes]).expect("lost");
-    for (_, choice) in &found.needed {
-        assert!(matches!(choice, Choice::Crash(_) | Choice::Restart(_) | Choice::Luck(_)));
-    }
-    assert!(end.view(0).servers.iter().all(|server| server.up));
-    assert!(feared("role n1 is down at any time", &[Family::Cuts, Family::Pauses]).is_none());
-    assert!(feared("answered c1 is no for 2s", &[Family::SlowDisks]).is_some());
-    assert!(feared("role n1 is down", &[Family::Crashes]).is_none(), "it is restarted");
-}
-
-#[test]
-fn random_faults_of_every_family_can_befall_stories_and_be_shared() {
-    let all: Families = Family::ALL.into_iter().collect();
-    for (seed, story) in (1..).zip(sample::stories()) {
-        let scenario = story.scenario();
-        let session = played(&scenario, Moment::before(scenario.until_us.min(1_000_000)));
-        let outcome = outcome(&session, "fault 3 times");
-        let fear = Fear::new(&session, Moment::START, &outcome, all, Some(100));
-        let found = fear.first(seed..seed + 200).and_then(|seed| fear.shrunk(seed));
-        let future = opened(&scenario, &found.unwrap_or_else(|| panic!("{story:?}")).future);
-        assert!(future.holds(&outcome.condition()), "{story:?}");
-    }
-}
-
 /// Counts the curve with random faults for an order whose shop crashes between sale and message,
 /// and returns the time of its jump.
 fn jump_of_lost_order(scenario: &Scenario, (even, most): (usize, usize)) -> Option<u64> {
@@ -236,36 +179,97 @@ fn jump_of_lost_order(scenario: &Scenario, (even, most): (usize, usize)) -> Opti
 
 const SHOP_DIES: &str = include_str!("../cases/answers/shop-dies-before-it-sends.json");
 
-#[test]
-fn the_curve_jumps_at_a_crash_that_lies_between_its_even_moments() {
-    let scenario = Scenario::from_json(SHOP_DIES).expect("a scenario");
-    assert_eq!(jump_of_lost_order(&scenario, (4, 40)), Some(2_500_000));
-}
+mod long {
+    use super::*;
 
-#[test]
-fn the_curve_finds_the_crash_among_more_choices_than_it_has_moments() {
-    let mut scenario = Scenario::from_json(SHOP_DIES).expect("a scenario");
-    let harmless = (1..=8).map(|nth| (Moment::before(nth * 10_000), Choice::HealAll));
-    scenario.choices.splice(..0, harmless);
-    assert_eq!(jump_of_lost_order(&scenario, (2, 8)), Some(2_500_000));
-}
+    #[test]
+    fn thirty_futures_find_the_step_that_a_hundred_find_and_the_other_end_is_another() {
+        for (name, time_ms, hung_on) in [
+            ("lock-deadlock-decided", 190, Some("c2>n1#1")),
+            ("lock-near-miss", 432, Some("c1>n3#2")),
+            ("queue-twice-by-chance", 109, Some("n3>c1#1")),
+            ("detector-unlucky-heartbeats", 1_356, Some("n3>n1#14")),
+            ("write-just-too-late", 500, Some("c1>n1#1")),
+            ("write-in-the-minority", 0, Some("n1")),
+            ("fatal-restart", 836, None),
+        ] {
+            let scenario = story(name);
+            let (session, outcome) = asked(&scenario);
+            let odds = Odds::new(&session, &outcome, Kind::first(&outcome));
+            let [rough, fine] = [30, 100].map(|futures| {
+                let mut curve = Curve::new(&odds, 4, 20);
+                count(&mut curve, &odds, futures);
+                assert!(curve.is_sharp(), "{name}");
+                odds.decision(&curve).expect(name)
+            });
+            assert_eq!((rough.step, fine.time_us / 1_000), (fine.step, time_ms), "{name}");
+            let named = fine.decider.map(|decider| match decider.chance {
+                Chance::Message(id) => session.names().message(id).to_string(),
+                Chance::Timer(node, _) => session.names().name(node).to_string(),
+            });
+            assert_eq!(named.as_deref(), hung_on, "{name}");
+            let other = opened(&scenario, &fine.other.expect(name));
+            assert_ne!(Odds { session: &other, ..odds }.in_the_run(), odds.in_the_run(), "{name}");
+        }
+    }
 
-#[test]
-fn under_random_faults_a_value_is_certain_from_the_vote_that_chooses_it() {
-    let session = played(&story("paxos-chosen"), Moment::after(700_000));
-    let chosen = outcome(&session, "chosen is X");
-    let certainty = |kind| {
-        let odds = Odds::new(&session, &chosen, kind);
-        let mut curve = Curve::new(&odds, 4, 40);
-        count(&mut curve, &odds, 100);
-        odds.certainty(&curve)
-    };
-    assert_eq!(certainty(Kind::Luck), None);
-    let certain = certainty(Kind::Faults).expect("a chosen value stays chosen");
-    let mut session = session;
-    let answers = [certain.step - 1, certain.step].map(|step| {
-        session.go(Goal::Steps(step));
-        session.answer("chosen")
-    });
-    assert_eq!(answers, ["none", "X"]);
+    #[test]
+    fn only_the_faults_happen_that_are_allowed_and_each_has_its_end() {
+        let (found, end) = feared("outcome c1 1 is uncommitted", &[Family::Crashes]).expect("lost");
+        for (_, choice) in &found.needed {
+            assert!(matches!(choice, Choice::Crash(_) | Choice::Restart(_) | Choice::Luck(_)));
+        }
+        assert!(end.view(0).servers.iter().all(|server| server.up));
+        assert!(feared("role n1 is down at any time", &[Family::Cuts, Family::Pauses]).is_none());
+        assert!(feared("answered c1 is no for 2s", &[Family::SlowDisks]).is_some());
+        assert!(feared("role n1 is down", &[Family::Crashes]).is_none(), "it is restarted");
+    }
+
+    #[test]
+    fn random_faults_of_every_family_can_befall_stories_and_be_shared() {
+        let all: Families = Family::ALL.into_iter().collect();
+        for story in sample::stories() {
+            let (scenario, seed) = (story.scenario(), sample::hash_of(story) % 1_000);
+            let session = played(&scenario, Moment::before(scenario.until_us.min(1_000_000)));
+            let outcome = outcome(&session, "fault 3 times");
+            let fear = Fear::new(&session, Moment::START, &outcome, all, Some(100));
+            let found = fear.first(seed..seed + 200).and_then(|seed| fear.shrunk(seed));
+            let future = opened(&scenario, &found.unwrap_or_else(|| panic!("{story:?}")).future);
+            assert!(future.holds(&outcome.condition()), "{story:?}");
+        }
+    }
+
+    #[test]
+    fn the_curve_jumps_at_a_crash_that_lies_between_its_even_moments() {
+        let scenario = Scenario::from_json(SHOP_DIES).expect("a scenario");
+        assert_eq!(jump_of_lost_order(&scenario, (4, 40)), Some(2_500_000));
+    }
+
+    #[test]
+    fn the_curve_finds_the_crash_among_more_choices_than_it_has_moments() {
+        let mut scenario = Scenario::from_json(SHOP_DIES).expect("a scenario");
+        let harmless = (1..=8).map(|nth| (Moment::before(nth * 10_000), Choice::HealAll));
+        scenario.choices.splice(..0, harmless);
+        assert_eq!(jump_of_lost_order(&scenario, (2, 8)), Some(2_500_000));
+    }
+
+    #[test]
+    fn under_random_faults_a_value_is_certain_from_the_vote_that_chooses_it() {
+        let session = played(&story("paxos-chosen"), Moment::after(700_000));
+        let chosen = outcome(&session, "chosen is X");
+        let certainty = |kind| {
+            let odds = Odds::new(&session, &chosen, kind);
+            let mut curve = Curve::new(&odds, 4, 40);
+            count(&mut curve, &odds, 100);
+            odds.certainty(&curve)
+        };
+        assert_eq!(certainty(Kind::Luck), None);
+        let certain = certainty(Kind::Faults).expect("a chosen value stays chosen");
+        let mut session = session;
+        let answers = [certain.step - 1, certain.step].map(|step| {
+            session.go(Goal::Steps(step));
+            session.answer("chosen")
+        });
+        assert_eq!(answers, ["none", "X"]);
+    }
 }

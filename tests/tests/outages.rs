@@ -193,39 +193,6 @@ fn is_missing(subject: &Subject, session: &mut Session) -> bool {
 }
 
 #[test]
-fn no_progress_check_holds_after_a_long_time_without_the_service() {
-    let mut wrong = Vec::new();
-    for subject in &SUBJECTS {
-        let (lab, mut outages) = (subject.lab, 0);
-        for seed in 0..if is_long_sample() { 140 } else { 14 } {
-            let is_restless = seed / 7 % 2 == 1;
-            let mut idle = open(subject, seed, None, is_restless);
-            go(&mut idle, (CALM_S - 1) * SECOND_US);
-            assert!(!holding(&idle).is_empty(), "{lab:?}, seed {seed}: nothing holds at first");
-            let mut runs = Vec::new();
-            let mut is_out = is_missing(subject, &mut idle);
-            if let Some((request, query, served)) = subject.probe {
-                let mut asked = open(subject, seed, Some(request), is_restless);
-                go(&mut asked, END_S * SECOND_US);
-                if asked.answer(query) != served {
-                    is_out = true;
-                    runs.push(("with a request", asked));
-                }
-            }
-            runs.extend(is_out.then_some(("idle", idle)));
-            outages += usize::from(is_out);
-            for (kind, held) in runs.iter().map(|(kind, run)| (kind, holding(run))) {
-                let faults = faults(subject, seed);
-                let line = format!("{lab:?}, seed {seed}, {kind}: {held:?} under {faults:?}");
-                wrong.extend((!held.is_empty()).then_some(line));
-            }
-        }
-        assert!(outages > 1, "{lab:?} had {outages} outages");
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
 fn each_lab_with_progress_checks_is_a_subject() {
     // Users' code has no random faults of this kind, and the example is not released.
     for lab in Lab::with_protocol().filter(|lab| *lab != Lab::Example) {
@@ -233,5 +200,42 @@ fn each_lab_with_progress_checks_is_a_subject() {
         let reports = Scenario::from_json(&file).unwrap().open().checks();
         let has_progress = reports.iter().any(|it| it.check.kind() == Kind::Within);
         assert_eq!(has_progress, SUBJECTS.iter().any(|it| it.lab == lab), "{lab:?}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn no_progress_check_holds_after_a_long_time_without_the_service() {
+        let mut wrong = Vec::new();
+        for subject in &SUBJECTS {
+            let (lab, mut outages) = (subject.lab, 0);
+            for seed in 0..if is_long_sample() { 140 } else { 14 } {
+                let is_restless = seed / 7 % 2 == 1;
+                let mut idle = open(subject, seed, None, is_restless);
+                go(&mut idle, (CALM_S - 1) * SECOND_US);
+                assert!(!holding(&idle).is_empty(), "{lab:?}, seed {seed}: nothing holds at first");
+                let mut runs = Vec::new();
+                let mut is_out = is_missing(subject, &mut idle);
+                if let Some((request, query, served)) = subject.probe {
+                    let mut asked = open(subject, seed, Some(request), is_restless);
+                    go(&mut asked, END_S * SECOND_US);
+                    if asked.answer(query) != served {
+                        is_out = true;
+                        runs.push(("with a request", asked));
+                    }
+                }
+                runs.extend(is_out.then_some(("idle", idle)));
+                outages += usize::from(is_out);
+                for (kind, held) in runs.iter().map(|(kind, run)| (kind, holding(run))) {
+                    let faults = faults(subject, seed);
+                    let line = format!("{lab:?}, seed {seed}, {kind}: {held:?} under {faults:?}");
+                    wrong.extend((!held.is_empty()).then_some(line));
+                }
+            }
+            assert!(outages > 1, "{lab:?} had {outages} outages");
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }

@@ -224,21 +224,6 @@ fn logical_clocks_count_all_messages_of_code_that_takes_much_fuel() {
 }
 
 #[test]
-fn keyframes_of_a_large_heap_stay_within_their_memory() {
-    // Every 256 steps, which is each keyframe, 8 MB of the heap change.
-    let source = "let n = 0, big;
-        setInterval(() => {
-          if (n++ % 256) return;
-          big = null;
-          big = `${n}.`.padEnd(999, 'abcdefg').repeat(8000);
-        }, 10);";
-    let mut session = open(1, source);
-    assert_eq!(go(&mut session, 70_000).findings, []);
-    let kept_mb = lockstep_sandbox::kept_bytes() >> 20;
-    assert!((40..150).contains(&kept_mb), "{kept_mb} MB");
-}
-
-#[test]
 fn only_the_checks_of_the_challenge_are_listed() {
     let names = |challenge: Challenge| {
         let session = Session::open(&challenge.config(Program::new("")), 1, Vec::new());
@@ -324,4 +309,23 @@ fn a_shrunk_failure_is_tried_again_on_the_next_version_of_the_code() {
           setTimer(m.id, 50, ask); }; ask(); });
         on('echoed', (m) => { clearTimer(m.id); send('c1', { ...m, type: 'reply' }); });";
     assert_eq!(again(retrying).failure, None);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn keyframes_of_a_large_heap_stay_within_their_memory() {
+        // Every 256 steps, which is each keyframe, 8 MB of the heap change.
+        let source = "let n = 0, big;
+            setInterval(() => {
+              if (n++ % 256) return;
+              big = null;
+              big = `${n}.`.padEnd(999, 'abcdefg').repeat(8000);
+            }, 10);";
+        let mut session = open(1, source);
+        assert_eq!(go(&mut session, 70_000).findings, []);
+        let kept_mb = lockstep_sandbox::kept_bytes() >> 20;
+        assert!((40..150).contains(&kept_mb), "{kept_mb} MB");
+    }
 }

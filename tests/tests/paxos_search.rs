@@ -229,23 +229,28 @@ fn the_protocol_has_the_3921_states_of_the_specification() {
     assert_eq!(TINY.safe_states(), Some(3_921));
 }
 
-#[test]
-fn a_vote_that_keeps_the_promise_takes_three_ballots_to_choose_two_values() {
-    let is_safe =
-        |ballots, bug| Model { ballots, bug, is_symmetric: true, ..TINY }.safe_states().is_some();
-    assert!(is_safe(2, Some(Bug::VoteKeepsPromise)));
-    assert!(!is_safe(3, Some(Bug::VoteKeepsPromise)));
-    assert!(is_safe(3, None));
-}
+mod long {
+    use super::*;
 
-#[test]
-fn ten_of_the_sixteen_pairs_of_quorums_of_four_acceptors_are_safe() {
-    let pairs = (1..=4).flat_map(|phase1| (1..=4).map(move |phase2| (phase1, phase2)));
-    let is_safe = |&(phase1, phase2): &(u32, u32)| {
-        let quorums = Quorums { phase1, phase2 };
-        Model { acceptors: 4, quorums, is_symmetric: true, ..TINY }.safe_states().is_some()
-    };
-    let safe: Vec<_> = pairs.filter(is_safe).collect();
-    assert_eq!(safe.len(), 10);
-    assert!(safe.iter().all(|(phase1, phase2)| phase1 + phase2 > 4), "{safe:?}");
+    #[test]
+    fn a_vote_that_keeps_the_promise_takes_three_ballots_to_choose_two_values() {
+        let is_safe = |ballots, bug| {
+            Model { ballots, bug, is_symmetric: true, ..TINY }.safe_states().is_some()
+        };
+        assert!(is_safe(2, Some(Bug::VoteKeepsPromise)));
+        assert!(!is_safe(3, Some(Bug::VoteKeepsPromise)));
+        assert!(is_safe(3, None));
+    }
+
+    #[test]
+    fn ten_of_the_sixteen_pairs_of_quorums_of_four_acceptors_are_safe() {
+        let pairs = (1..=4).flat_map(|phase1| (1..=4).map(move |phase2| (phase1, phase2)));
+        let is_safe = |&(phase1, phase2): &(u32, u32)| {
+            let quorums = Quorums { phase1, phase2 };
+            Model { acceptors: 4, quorums, is_symmetric: true, ..TINY }.safe_states().is_some()
+        };
+        let safe: Vec<_> = pairs.filter(is_safe).collect();
+        assert_eq!(safe.len(), 10);
+        assert!(safe.iter().all(|(phase1, phase2)| phase1 + phase2 > 4), "{safe:?}");
+    }
 }

@@ -253,31 +253,6 @@ fn a_replica_that_crashes_while_it_enters_a_view_goes_on_in_it() {
 }
 
 #[test]
-fn a_shortened_journal_restores_the_same_state_as_the_whole_one() {
-    let mut shortened = 0;
-    for seed in 0..sample::runs(150) {
-        let trial = draw(seed, Demand { lab: Lab::Pbft, ..Demand::default() }).trial;
-        let mut run = trial.config.begin(seed, false);
-        let mut wholes = vec![Journal::default(); trial.config.servers.into()];
-        while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {
-            for (node, whole) in run.world.nodes().iter().zip(&mut wholes) {
-                let disk = node.disk.synced().party().and_then(|kept| kept.get::<Journal>());
-                let Some(disk) = disk.filter(|_| node.disk.destroyed() == 0) else { continue };
-                let before = whole.len();
-                records_from(disk, before).for_each(|record| whole.push(record.clone()));
-                if whole.len() > before && disk.len() < whole.len() {
-                    let replica: &Replica = node.process.own().expect("it is a replica");
-                    let [short, long] = [disk, whole].map(|it| replica.recover(it).snapshot());
-                    assert_eq!(short, long, "seed {seed}");
-                    shortened += 1;
-                }
-            }
-        }
-    }
-    assert!(shortened > sample::runs(100), "only {shortened} journals were shortened");
-}
-
-#[test]
 fn journals_stay_short_in_a_long_run() {
     let file = r#"{lockstep: 1, lab: "pbft", config: {clients: 3, load: {every: "20ms"}}}"#;
     let mut run = Scenario::from_json(file).expect("the file is valid").config.begin(1, false);
@@ -319,4 +294,33 @@ fn a_new_view_with_replayed_view_changes_is_refused() {
     let mut session = scenario.open();
     session.go(Goal::Moment(scenario.end()));
     assert_eq!(answers(&session, ["state n4", "check new_view_right"]), ["changing_view", "holds"]);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_shortened_journal_restores_the_same_state_as_the_whole_one() {
+        let mut shortened = 0;
+        for seed in 0..sample::runs(150) {
+            let trial = draw(seed, Demand { lab: Lab::Pbft, ..Demand::default() }).trial;
+            let mut run = trial.config.begin(seed, false);
+            let mut wholes = vec![Journal::default(); trial.config.servers.into()];
+            while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {
+                for (node, whole) in run.world.nodes().iter().zip(&mut wholes) {
+                    let disk = node.disk.synced().party().and_then(|kept| kept.get::<Journal>());
+                    let Some(disk) = disk.filter(|_| node.disk.destroyed() == 0) else { continue };
+                    let before = whole.len();
+                    records_from(disk, before).for_each(|record| whole.push(record.clone()));
+                    if whole.len() > before && disk.len() < whole.len() {
+                        let replica: &Replica = node.process.own().expect("it is a replica");
+                        let [short, long] = [disk, whole].map(|it| replica.recover(it).snapshot());
+                        assert_eq!(short, long, "seed {seed}");
+                        shortened += 1;
+                    }
+                }
+            }
+        }
+        assert!(shortened > sample::runs(100), "only {shortened} journals were shortened");
+    }
 }

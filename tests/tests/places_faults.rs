@@ -110,17 +110,21 @@ fn power(lab: Lab) {
     }
 }
 
-#[test]
-fn no_check_fails_in_random_runs_with_places() {
-    Lab::ALL.into_iter().for_each(random_runs);
-}
+mod long {
+    use super::*;
 
-#[test]
-fn no_check_fails_when_faults_befall_a_default_run_with_places() {
-    Lab::ALL.into_iter().for_each(default_runs);
-}
+    #[test]
+    fn no_check_fails_in_random_runs_with_places() {
+        Lab::ALL.into_iter().for_each(random_runs);
+    }
 
-#[test]
-fn a_change_of_power_is_the_crash_or_restart_of_each_node() {
-    Lab::ALL.into_iter().for_each(power);
+    #[test]
+    fn no_check_fails_when_faults_befall_a_default_run_with_places() {
+        Lab::ALL.into_iter().for_each(default_runs);
+    }
+
+    #[test]
+    fn a_change_of_power_is_the_crash_or_restart_of_each_node() {
+        Lab::ALL.into_iter().for_each(power);
+    }
 }

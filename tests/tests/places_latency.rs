@@ -60,39 +60,6 @@ fn assert_whole(write: &WritePath) {
 }
 
 #[test]
-fn a_write_takes_within_a_fifth_of_its_round_trips_and_syncs() {
-    let mut worst_permille = 0;
-    for seed in 0..100 {
-        let (rng, servers) = (Luck::new(seed), 3 + 2 * (seed % 3));
-        let city = |node| CITIES[usize::try_from(rng.between(node, 0, 0, 6)).unwrap()];
-        let places: String = (1..=servers).map(|it| format!("n{it}: '{}', ", city(it))).collect();
-        let session = played(&format!(
-            "{{ lockstep: 1, lab: 'raft', seed: {seed}, until: '2s', config: {{
-                servers: {servers}, election_timeout: ['1s', '2s'], heartbeat: '100ms', {LOCAL},
-                disk: {{ sync: ['1.1ms', '1.4ms'] }}, places: {{ {places} c1: '{}' }} }},
-               choices: [{{ at: 0, timeout: 'n1' }},
-                {{ at: '1s', client: 'c1', put: ['x', '1'] }}] }}",
-            city(0),
-        ));
-        let asked = &session.operations()[0];
-        let latency_us = asked.completed_us.unwrap() - asked.invoked_us;
-        let write = WritePath::latest(&session, None).unwrap();
-        assert_whole(&write);
-        assert_eq!((write.leader, write.breakdown().total_us()), (NodeName::Server(1), latency_us));
-        let costs = leader_costs(session.config(), seed, CLIENT);
-        assert_eq!(costs.len() as u64, servers);
-        for write in costs.into_iter().map(|cost| cost.write.unwrap()).chain([write]) {
-            assert_whole(&write);
-            let expected_us = expected_us(session.config(), write.leader);
-            let permille = write.breakdown().total_us().abs_diff(expected_us) * 1_000 / expected_us;
-            assert!(permille <= 200, "seed {seed}: {expected_us} us expected of {write:#?}");
-            worst_permille = worst_permille.max(permille);
-        }
-    }
-    println!("greatest deviation: {worst_permille} per mille");
-}
-
-#[test]
 fn the_path_under_a_far_leader_has_a_detour_two_round_trips_and_two_syncs() {
     let session = played(Story::Places(PlaceStory::FarLeader).json());
     let write = WritePath::latest(&session, Some(CLIENT)).unwrap();
@@ -161,4 +128,46 @@ fn a_lab_without_the_store_has_no_writes_to_measure() {
         assert_eq!(WritePath::latest(&Session::open(&config, 1, Vec::new()), None), None);
     }
     assert_eq!(leader_costs(&LabConfig::default(), 1, NodeName::Client(2)), []);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_write_takes_within_a_fifth_of_its_round_trips_and_syncs() {
+        let mut worst_permille = 0;
+        for seed in 0..100 {
+            let (rng, servers) = (Luck::new(seed), 3 + 2 * (seed % 3));
+            let city = |node| CITIES[usize::try_from(rng.between(node, 0, 0, 6)).unwrap()];
+            let places: String =
+                (1..=servers).map(|it| format!("n{it}: '{}', ", city(it))).collect();
+            let session = played(&format!(
+                "{{ lockstep: 1, lab: 'raft', seed: {seed}, until: '2s', config: {{
+                    servers: {servers}, election_timeout: ['1s', '2s'], heartbeat: '100ms', {LOCAL},
+                    disk: {{ sync: ['1.1ms', '1.4ms'] }}, places: {{ {places} c1: '{}' }} }},
+                   choices: [{{ at: 0, timeout: 'n1' }},
+                    {{ at: '1s', client: 'c1', put: ['x', '1'] }}] }}",
+                city(0),
+            ));
+            let asked = &session.operations()[0];
+            let latency_us = asked.completed_us.unwrap() - asked.invoked_us;
+            let write = WritePath::latest(&session, None).unwrap();
+            assert_whole(&write);
+            assert_eq!(
+                (write.leader, write.breakdown().total_us()),
+                (NodeName::Server(1), latency_us)
+            );
+            let costs = leader_costs(session.config(), seed, CLIENT);
+            assert_eq!(costs.len() as u64, servers);
+            for write in costs.into_iter().map(|cost| cost.write.unwrap()).chain([write]) {
+                assert_whole(&write);
+                let expected_us = expected_us(session.config(), write.leader);
+                let permille =
+                    write.breakdown().total_us().abs_diff(expected_us) * 1_000 / expected_us;
+                assert!(permille <= 200, "seed {seed}: {expected_us} us expected of {write:#?}");
+                worst_permille = worst_permille.max(permille);
+            }
+        }
+        println!("greatest deviation: {worst_permille} per mille");
+    }
 }

@@ -75,38 +75,6 @@ fn no_lab_holds_once_its_clients_are_cut_off_for_good() {
     }
 }
 
-#[test]
-fn verdicts_agree_with_the_records_of_the_stores_clients() {
-    for lab in [Lab::Raft, Lab::Paxos, Lab::Pbft, Lab::Quorums] {
-        let mut stuck_runs = 0;
-        let trials = (0..).map(|seed| draw(seed, Demand { lab, wild: false, bug: None }).trial);
-        for mut trial in trials.filter(|trial| trial.config.asks_store()).take(30) {
-            // The first half of a random run's faults, which then stay.
-            trial.choices.truncate(trial.choices.len() / 2);
-            trial.config.load_us = Some(SECOND_US / 10);
-            let seed = trial.seed;
-            let mut session = Session::open(&trial.config, trial.seed, trial.choices);
-            pass(&mut session, 40 * SECOND_US);
-            let since_us = 10 * SECOND_US;
-            let mut recent = session.operations();
-            recent.retain(|operation| operation.invoked_us > since_us);
-            let is_unserved = |client| {
-                let own = recent.iter().filter(|operation| operation.client == client);
-                let waits = own.map(|it| {
-                    let ended_us = it.completed_us.unwrap_or(session.moment().time_us);
-                    (it.outcome != OutcomeView::Ok).then_some(ended_us - it.invoked_us)
-                });
-                waits.sum::<Option<u64>>().is_some_and(|waited_us| waited_us > 15 * SECOND_US)
-            };
-            if recent.iter().any(|operation| is_unserved(operation.client)) {
-                stuck_runs += 1;
-                assert_eq!(holding(&session), [""; 0], "{lab:?}, seed {seed}");
-            }
-        }
-        assert!(stuck_runs > 0, "{lab:?} was never stuck");
-    }
-}
-
 /// Describes the requests for which running nodes wait, as the lab's result records them. A place
 /// in a lock's queue is an answer.
 fn waiting(session: &Session) -> Vec<String> {
@@ -133,42 +101,6 @@ fn waiting(session: &Session) -> Vec<String> {
     let doubters = servers.map(|number| format!("state n{number}"));
     let doubters = doubters.filter(|query| session.answer(query) == "prepared");
     clients.chain(caches).chain(producers).chain(doubters).collect()
-}
-
-#[test]
-fn verdicts_agree_with_the_records_of_the_other_labs_clients() {
-    for lab in [Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Commit] {
-        let mut stuck_runs = 0;
-        for seed in 0..20 {
-            let mut trial = draw(seed, Demand { lab, wild: false, bug: None }).trial;
-            // All requests of a random run, and the first half of its faults. Then one node is
-            // cut off for good.
-            let later = trial.choices.split_off(trial.choices.len() / 2).into_iter();
-            let middle = trial.choices.last().map_or(Moment::START, |(at, _)| *at);
-            let count = trial.config.names().count();
-            let is_alone = |node: &NodeId| u64::from(node.0) == seed % u64::from(count);
-            let (alone, others) = (0..count).map(NodeId).partition(is_alone);
-            trial.choices.push((middle, Choice::Partition(vec![alone, others])));
-            trial.choices.extend(later.filter(|(_, it)| matches!(it, Choice::Operate { .. })));
-            let last_us = trial.choices.last().map_or(0, |(at, _)| at.time_us);
-            let mut session = Session::open(&trial.config, trial.seed, trial.choices);
-            pass(&mut session, last_us + SECOND_US);
-            let before = waiting(&session);
-            if before.is_empty() {
-                continue;
-            }
-            pass(&mut session, 60 * SECOND_US);
-            if let Some(stuck) = waiting(&session).iter().find(|it| before.contains(it)) {
-                stuck_runs += 1;
-                // The lock table and its cluster may serve others while one client is cut off.
-                let mut held = holding(&session);
-                held.retain(|name| !matches!(Check::named(name), Some(Check::Raft(_))));
-                held.retain(|name| *name != "deadlock_broken");
-                assert_eq!(held, [""; 0], "{lab:?}, seed {seed}, {stuck}");
-            }
-        }
-        assert!(stuck_runs > 0, "{lab:?} was never stuck");
-    }
 }
 
 /// The trace events with which the labs' clients end a request.
@@ -203,50 +135,6 @@ fn is_served_lately(session: &Session, client: &str) -> bool {
     let own = events.filter(|event| names.name(event.node).to_string() == client);
     let mut kinds = own.map(|event| event_json(&event, names)["note"].clone());
     kinds.any(|kind| ENDINGS.iter().any(|ending| kind == *ending))
-}
-
-#[test]
-fn no_check_holds_while_one_client_waits_and_the_other_is_served() {
-    for (lab, letter, request, checks) in TWO_CLIENTS {
-        let requests = (0..24).map(|index| {
-            let (number, request) =
-                (1 + index % 2, request.replace("ITEM", ["book", "pen"][index % 2]));
-            format!(
-                "{{ at: '{}ms', client: '{letter}{number}', {request} }},",
-                1_000 + 1_500 * index
-            )
-        });
-        let (requests, client) = (Vec::from_iter(requests), format!("{letter}2"));
-        let (early, late) = (requests[..7].concat(), requests[7..].concat());
-        let run = |faults: &str| {
-            played(&format!(
-                "{{ lockstep: 1, {lab}, until: '37s', choices: [{early}{faults}{late}] }}"
-            ))
-        };
-        let healthy = run("");
-        assert!(is_served_lately(&healthy, &client), "{lab}");
-        assert!(checks.iter().all(|check| holding(&healthy).contains(check)), "{lab}");
-
-        // The client loses its link to each kind of node in turn.
-        let others = healthy.names().nodes().map(|(_, name)| name.to_string());
-        let others = Vec::from_iter(others.filter(|name| *name != client));
-        let mut stuck_runs = 0;
-        for peers in others.chunk_by(|one, next| one[..1] == next[..1]) {
-            for fault in ["cut:", "network: { loss: 1 }, on:"] {
-                let choice = |peer| format!("{{ at: '11s', {fault} ['{client}', '{peer}'] }},");
-                let session = run(&peers.iter().map(choice).collect::<String>());
-                if !is_served_lately(&session, &client) {
-                    stuck_runs += 1;
-                    let held = holding(&session);
-                    assert!(
-                        checks.iter().all(|it| !held.contains(it)),
-                        "{lab}, {fault} {peers:?}: {held:?}"
-                    );
-                }
-            }
-        }
-        assert!(stuck_runs > 0, "{lab} was never stuck");
-    }
 }
 
 #[test]
@@ -420,4 +308,120 @@ fn an_answer_under_a_fault_that_is_not_judged_shows_that_the_service_is_there() 
     };
     assert_eq!(verdict(&run(""), "requests_served"), "nodes_failed");
     assert_eq!(verdict(&run("{ at: '6s', client: 'c1', get: 'x' }"), "requests_served"), "holds");
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn verdicts_agree_with_the_records_of_the_stores_clients() {
+        for lab in [Lab::Raft, Lab::Paxos, Lab::Pbft, Lab::Quorums] {
+            let mut stuck_runs = 0;
+            let trials = (0..).map(|seed| draw(seed, Demand { lab, wild: false, bug: None }).trial);
+            for mut trial in trials.filter(|trial| trial.config.asks_store()).take(30) {
+                // The first half of a random run's faults, which then stay.
+                trial.choices.truncate(trial.choices.len() / 2);
+                trial.config.load_us = Some(SECOND_US / 10);
+                let seed = trial.seed;
+                let mut session = Session::open(&trial.config, trial.seed, trial.choices);
+                pass(&mut session, 40 * SECOND_US);
+                let since_us = 10 * SECOND_US;
+                let mut recent = session.operations();
+                recent.retain(|operation| operation.invoked_us > since_us);
+                let is_unserved = |client| {
+                    let own = recent.iter().filter(|operation| operation.client == client);
+                    let waits = own.map(|it| {
+                        let ended_us = it.completed_us.unwrap_or(session.moment().time_us);
+                        (it.outcome != OutcomeView::Ok).then_some(ended_us - it.invoked_us)
+                    });
+                    waits.sum::<Option<u64>>().is_some_and(|waited_us| waited_us > 15 * SECOND_US)
+                };
+                if recent.iter().any(|operation| is_unserved(operation.client)) {
+                    stuck_runs += 1;
+                    assert_eq!(holding(&session), [""; 0], "{lab:?}, seed {seed}");
+                }
+            }
+            assert!(stuck_runs > 0, "{lab:?} was never stuck");
+        }
+    }
+
+    #[test]
+    fn verdicts_agree_with_the_records_of_the_other_labs_clients() {
+        for lab in [Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Commit] {
+            let mut stuck_runs = 0;
+            for seed in 0..20 {
+                let mut trial = draw(seed, Demand { lab, wild: false, bug: None }).trial;
+                // All requests of a random run, and the first half of its faults. Then one node is
+                // cut off for good.
+                let later = trial.choices.split_off(trial.choices.len() / 2).into_iter();
+                let middle = trial.choices.last().map_or(Moment::START, |(at, _)| *at);
+                let count = trial.config.names().count();
+                let is_alone = |node: &NodeId| u64::from(node.0) == seed % u64::from(count);
+                let (alone, others) = (0..count).map(NodeId).partition(is_alone);
+                trial.choices.push((middle, Choice::Partition(vec![alone, others])));
+                trial.choices.extend(later.filter(|(_, it)| matches!(it, Choice::Operate { .. })));
+                let last_us = trial.choices.last().map_or(0, |(at, _)| at.time_us);
+                let mut session = Session::open(&trial.config, trial.seed, trial.choices);
+                pass(&mut session, last_us + SECOND_US);
+                let before = waiting(&session);
+                if before.is_empty() {
+                    continue;
+                }
+                pass(&mut session, 60 * SECOND_US);
+                if let Some(stuck) = waiting(&session).iter().find(|it| before.contains(it)) {
+                    stuck_runs += 1;
+                    // The lock table and its cluster may serve others while one client is cut off.
+                    let mut held = holding(&session);
+                    held.retain(|name| !matches!(Check::named(name), Some(Check::Raft(_))));
+                    held.retain(|name| *name != "deadlock_broken");
+                    assert_eq!(held, [""; 0], "{lab:?}, seed {seed}, {stuck}");
+                }
+            }
+            assert!(stuck_runs > 0, "{lab:?} was never stuck");
+        }
+    }
+
+    #[test]
+    fn no_check_holds_while_one_client_waits_and_the_other_is_served() {
+        for (lab, letter, request, checks) in TWO_CLIENTS {
+            let requests = (0..24).map(|index| {
+                let (number, request) =
+                    (1 + index % 2, request.replace("ITEM", ["book", "pen"][index % 2]));
+                format!(
+                    "{{ at: '{}ms', client: '{letter}{number}', {request} }},",
+                    1_000 + 1_500 * index
+                )
+            });
+            let (requests, client) = (Vec::from_iter(requests), format!("{letter}2"));
+            let (early, late) = (requests[..7].concat(), requests[7..].concat());
+            let run = |faults: &str| {
+                played(&format!(
+                    "{{ lockstep: 1, {lab}, until: '37s', choices: [{early}{faults}{late}] }}"
+                ))
+            };
+            let healthy = run("");
+            assert!(is_served_lately(&healthy, &client), "{lab}");
+            assert!(checks.iter().all(|check| holding(&healthy).contains(check)), "{lab}");
+
+            // The client loses its link to each kind of node in turn.
+            let others = healthy.names().nodes().map(|(_, name)| name.to_string());
+            let others = Vec::from_iter(others.filter(|name| *name != client));
+            let mut stuck_runs = 0;
+            for peers in others.chunk_by(|one, next| one[..1] == next[..1]) {
+                for fault in ["cut:", "network: { loss: 1 }, on:"] {
+                    let choice = |peer| format!("{{ at: '11s', {fault} ['{client}', '{peer}'] }},");
+                    let session = run(&peers.iter().map(choice).collect::<String>());
+                    if !is_served_lately(&session, &client) {
+                        stuck_runs += 1;
+                        let held = holding(&session);
+                        assert!(
+                            checks.iter().all(|it| !held.contains(it)),
+                            "{lab}, {fault} {peers:?}: {held:?}"
+                        );
+                    }
+                }
+            }
+            assert!(stuck_runs > 0, "{lab} was never stuck");
+        }
+    }
 }

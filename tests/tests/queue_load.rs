@@ -111,46 +111,54 @@ fn a_load_with_too_many_groups_or_in_another_lab_is_refused_by_name() {
     }
 }
 
-#[test]
-#[expect(clippy::print_stdout, reason = "the figures are for people to read")]
-fn each_broker_finishes_a_thousand_messages_a_second() {
-    for seed in 0..if is_long_sample() { 40 } else { 1 } {
-        let session = played(seed, "", 1);
-        assert_no_check_fails(&session);
-        let mut survey = Survey::new(&session);
-        while !survey.work(&session, u64::MAX) {}
-        let (record, end_us) = (survey.record(), seconds(seed) * SECOND_US);
-        let finished = series(record, "queue_finished");
+mod long {
+    use super::*;
 
-        let intervals = (0..end_us / INTERVAL_US).map(|nth| nth * INTERVAL_US);
-        let rates = intervals.flat_map(|from_us| {
-            let count =
-                move |broker| record.growth(finished, broker, from_us, from_us + INTERVAL_US);
-            (0..BROKERS).map(move |broker| count(broker) * SECOND_US / INTERVAL_US)
-        });
-        let slowest = rates.min().expect("there are intervals");
-        let queued = series(record, "queue_messages");
-        let backlog = |time_us| (0..queued.lines()).map(|it| record.at(queued, it, time_us)).sum();
-        let backlog: u64 = (0..end_us).step_by(10_000).map(backlog).max().expect("it has begun");
-        let median_us = record.spread(series(record, "queue_done_latency"), 0, end_us).p50_us;
-        let totals: [u64; BROKERS] = std::array::from_fn(|broker| finished.now(broker));
-        println!("seed {seed}: {totals:?}, slowest {slowest}/s, backlog {backlog}, {median_us} µs");
-        assert!(slowest >= 1_000 && median_us < 60_000, "seed {seed}");
-        assert!(backlog < 200, "seed {seed}: the load brings this many in 50 ms");
-        assert_eq!(processed_by_owner(&session), totals, "seed {seed}");
+    #[test]
+    #[expect(clippy::print_stdout, reason = "the figures are for people to read")]
+    fn each_broker_finishes_a_thousand_messages_a_second() {
+        for seed in 0..if is_long_sample() { 40 } else { 1 } {
+            let session = played(seed, "", 1);
+            assert_no_check_fails(&session);
+            let mut survey = Survey::new(&session);
+            while !survey.work(&session, u64::MAX) {}
+            let (record, end_us) = (survey.record(), seconds(seed) * SECOND_US);
+            let finished = series(record, "queue_finished");
+
+            let intervals = (0..end_us / INTERVAL_US).map(|nth| nth * INTERVAL_US);
+            let rates = intervals.flat_map(|from_us| {
+                let count =
+                    move |broker| record.growth(finished, broker, from_us, from_us + INTERVAL_US);
+                (0..BROKERS).map(move |broker| count(broker) * SECOND_US / INTERVAL_US)
+            });
+            let slowest = rates.min().expect("there are intervals");
+            let queued = series(record, "queue_messages");
+            let backlog =
+                |time_us| (0..queued.lines()).map(|it| record.at(queued, it, time_us)).sum();
+            let backlog: u64 =
+                (0..end_us).step_by(10_000).map(backlog).max().expect("it has begun");
+            let median_us = record.spread(series(record, "queue_done_latency"), 0, end_us).p50_us;
+            let totals: [u64; BROKERS] = std::array::from_fn(|broker| finished.now(broker));
+            println!(
+                "seed {seed}: {totals:?}, slowest {slowest}/s, backlog {backlog}, {median_us} µs"
+            );
+            assert!(slowest >= 1_000 && median_us < 60_000, "seed {seed}");
+            assert!(backlog < 200, "seed {seed}: the load brings this many in 50 ms");
+            assert_eq!(processed_by_owner(&session), totals, "seed {seed}");
+        }
     }
-}
 
-#[test]
-fn a_crash_in_the_middle_loses_no_confirmed_message() {
-    for (seed, broker) in (0..if is_long_sample() { 3 } else { 1 }).zip(["n1", "n2", "n3"]) {
-        let crash = format!(r#"{{ "at": "{}ms", "crash": "{broker}" }}"#, seconds(seed) * 500);
-        let session = played(seed, &crash, 3);
-        assert_no_check_fails(&session);
-        let phrases = [("learned that message ", " is stored"), ("processed message ", "")];
-        let [confirmed, mut processed] = logged(&session, phrases);
-        processed.sort_unstable();
-        assert!(confirmed.len() as u64 > seconds(seed) * 1_500, "{}", confirmed.len());
-        assert_eq!(confirmed.iter().find(|it| processed.binary_search(it).is_err()), None);
+    #[test]
+    fn a_crash_in_the_middle_loses_no_confirmed_message() {
+        for (seed, broker) in (0..if is_long_sample() { 3 } else { 1 }).zip(["n1", "n2", "n3"]) {
+            let crash = format!(r#"{{ "at": "{}ms", "crash": "{broker}" }}"#, seconds(seed) * 500);
+            let session = played(seed, &crash, 3);
+            assert_no_check_fails(&session);
+            let phrases = [("learned that message ", " is stored"), ("processed message ", "")];
+            let [confirmed, mut processed] = logged(&session, phrases);
+            processed.sort_unstable();
+            assert!(confirmed.len() as u64 > seconds(seed) * 1_500, "{}", confirmed.len());
+            assert_eq!(confirmed.iter().find(|it| processed.binary_search(it).is_err()), None);
+        }
     }
 }

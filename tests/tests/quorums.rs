@@ -100,16 +100,6 @@ fn two_clients_that_take_turns_leave_two_siblings_or_with_the_bug_one_for_each_w
 }
 
 #[test]
-fn at_least_half_of_the_random_runs_promise_linearizability() {
-    let is_promised = |seed: &u64| {
-        let trial = draw(*seed, Demand { lab: Lab::Quorums, ..Demand::default() }).trial;
-        faults::played(trial).history_excuse().is_none()
-    };
-    let promised = (0..200).filter(is_promised).count();
-    assert!((100..180).contains(&promised), "{promised} of 200");
-}
-
-#[test]
 fn a_stale_read_is_shown_with_the_setting_that_allows_it() {
     let choices = format!(
         "{{at: 0, client: 'c2', connect: 'n3'}}, {{at: 0, partition: [['n1', 'n2'], ['n3', 'n4']]}},
@@ -428,5 +418,19 @@ fn a_long_time_without_a_quorum_is_overdue_although_no_client_asks() {
     ] {
         let session = run("", "", &format!("{PUT} {fault}"));
         assert_eq!(verdict(&session, "quorum_answers"), expected, "{fault}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn at_least_half_of_the_random_runs_promise_linearizability() {
+        let is_promised = |seed: &u64| {
+            let trial = draw(*seed, Demand { lab: Lab::Quorums, ..Demand::default() }).trial;
+            faults::played(trial).history_excuse().is_none()
+        };
+        let promised = (0..200).filter(is_promised).count();
+        assert!((100..180).contains(&promised), "{promised} of 200");
     }
 }

@@ -147,64 +147,6 @@ fn stops(recording: &Recording) -> Vec<(&str, u64)> {
     stops.map(|it| (&*recording.trace.sources[it.place.file].name, it.time_us)).collect()
 }
 
-proptest! {
-    #![proptest_config(cases(400))]
-
-    #[test]
-    fn no_damage_to_healthy_logs_fails_a_check_or_invents_a_leader_or_a_stop(
-        cluster in 0..5_usize,
-        filter in prop_oneof![Just(0), 0..FILTERS.len()],
-        is_journal: bool,
-        damages in prop::array::uniform3(damage()),
-    ) {
-        let whole = healthy(cluster);
-        let kept = whole.iter().zip(&damages).filter(|(_, damage)| !damage.is_missing);
-        let text = |log, damage| damaged(log, damage, FILTERS[filter], is_journal);
-        let files = kept.map(|(log, it)| (log.0.clone(), text(log, it).into()));
-        let mut files: Files = files.collect();
-        // A file that has none of Raft's lines left is another program's.
-        files.retain(|(_, bytes)| lines(bytes).any(|line| line.contains(" at term ")));
-        let recording = match open_with(&files, &Options::default()) {
-            Ok(recording) => recording,
-            Err(problem) => {
-                prop_assert_eq!(problem.cause, Cause::NoEvents);
-                return Ok(());
-            }
-        };
-        let summary = &recording.summary;
-        prop_assert!(verdicts(&recording).iter().all(|it| ["holds", "no_evidence"].contains(it)));
-        for leader in &summary.leaders {
-            let name = summary.name(leader.node);
-            prop_assert!(has_led(&whole, name, leader.term), "{name}: {:?}", leader.term);
-        }
-        let whole = open(&whole);
-        for (file, time_us) in stops(&recording) {
-            let is_real = |it: &(&str, u64)| it.0 == file && it.1.abs_diff(time_us) < 2_000_000;
-            prop_assert!(stops(&whole).iter().any(is_real), "{file} stops at {time_us}");
-        }
-    }
-
-    #[test]
-    fn a_second_leader_is_found_whenever_both_lines_are_left(
-        filter in 0..5_usize,
-        is_journal: bool,
-        foreign in prop::collection::vec((0..100_usize, 0..FOREIGN.len()), 0..4),
-    ) {
-        let damage = Damage { is_missing: false, part: (0, 100), dropped: 0, foreign };
-        let broken = |log: &(String, Vec<u8>)| {
-            let text = damaged(log, &damage, FILTERS[filter], is_journal);
-            let text = text.replace("became leader at term 3", "became leader at term 2");
-            (log.0.clone(), text.into_bytes())
-        };
-        let mut files: Files = healthy(1).iter().map(broken).collect();
-        files.retain(|(_, bytes)| lines(bytes).any(|line| line.contains(" at term ")));
-        let recording = open(&files);
-        prop_assert_eq!(verdicts(&recording)[0], "fails");
-        let lines = recording.summary.evidence_of(Check::ElectionSafety);
-        prop_assert_eq!(lines.filter(|it| it.text.ends_with("became leader at term 2")).count(), 2);
-    }
-}
-
 #[test]
 fn a_lost_leader_has_a_term_only_if_a_line_states_the_one_before_the_change() {
     let mut lines = vec![
@@ -427,5 +369,69 @@ fn lines_that_a_paste_has_joined_and_those_of_an_embedded_raft_are_read() {
                     2026/03/04 09:00:02.000 raft.go:656: [info] a1 became follower at term 6\n";
     for text in [&*format!("ticks: 4)\"}}{first}{second}\n"), embedded] {
         assert_eq!(leaders(&open(&file(text))), ["file 5 09:00:01.000–09:00:02.000"], "{text}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    proptest! {
+        #![proptest_config(cases(400))]
+
+        #[test]
+        fn no_damage_to_healthy_logs_fails_a_check_or_invents_a_leader_or_a_stop(
+            cluster in 0..5_usize,
+            filter in prop_oneof![Just(0), 0..FILTERS.len()],
+            is_journal: bool,
+            damages in prop::array::uniform3(damage()),
+        ) {
+            let whole = healthy(cluster);
+            let kept = whole.iter().zip(&damages).filter(|(_, damage)| !damage.is_missing);
+            let text = |log, damage| damaged(log, damage, FILTERS[filter], is_journal);
+            let files = kept.map(|(log, it)| (log.0.clone(), text(log, it).into()));
+            let mut files: Files = files.collect();
+            // A file that has none of Raft's lines left is another program's.
+            files.retain(|(_, bytes)| lines(bytes).any(|line| line.contains(" at term ")));
+            let recording = match open_with(&files, &Options::default()) {
+                Ok(recording) => recording,
+                Err(problem) => {
+                    prop_assert_eq!(problem.cause, Cause::NoEvents);
+                    return Ok(());
+                }
+            };
+            let summary = &recording.summary;
+            let passing = ["holds", "no_evidence"];
+            prop_assert!(verdicts(&recording).iter().all(|it| passing.contains(it)));
+            for leader in &summary.leaders {
+                let name = summary.name(leader.node);
+                prop_assert!(has_led(&whole, name, leader.term), "{name}: {:?}", leader.term);
+            }
+            let whole = open(&whole);
+            for (file, time_us) in stops(&recording) {
+                let is_real = |it: &(&str, u64)| it.0 == file && it.1.abs_diff(time_us) < 2_000_000;
+                prop_assert!(stops(&whole).iter().any(is_real), "{file} stops at {time_us}");
+            }
+        }
+
+        #[test]
+        fn a_second_leader_is_found_whenever_both_lines_are_left(
+            filter in 0..5_usize,
+            is_journal: bool,
+            foreign in prop::collection::vec((0..100_usize, 0..FOREIGN.len()), 0..4),
+        ) {
+            let damage = Damage { is_missing: false, part: (0, 100), dropped: 0, foreign };
+            let broken = |log: &(String, Vec<u8>)| {
+                let text = damaged(log, &damage, FILTERS[filter], is_journal);
+                let text = text.replace("became leader at term 3", "became leader at term 2");
+                (log.0.clone(), text.into_bytes())
+            };
+            let mut files: Files = healthy(1).iter().map(broken).collect();
+            files.retain(|(_, bytes)| lines(bytes).any(|line| line.contains(" at term ")));
+            let recording = open(&files);
+            prop_assert_eq!(verdicts(&recording)[0], "fails");
+            let lines = recording.summary.evidence_of(Check::ElectionSafety);
+            let claims = lines.filter(|it| it.text.ends_with("became leader at term 2"));
+            prop_assert_eq!(claims.count(), 2);
+        }
     }
 }

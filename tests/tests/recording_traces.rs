@@ -137,33 +137,6 @@ fn assert_round_trip(name: &str, session: &mut Session) -> usize {
 }
 
 #[test]
-fn an_exported_story_reads_back_with_its_lanes_arrows_and_verdicts() {
-    let mut failing = 0;
-    for (index, story) in Story::ALL.into_iter().enumerate() {
-        // Only Raft has all checks of a trace. The other labs are sampled.
-        let is_sampled = index % 4 == 0 || lockstep_tests::sample::is_long_sample();
-        // The leaders of two Raft groups must not read as rivals.
-        let has_groups = story.scenario().config.groups() > 1;
-        if story.section().lab() == lockstep_core::lab::Lab::Raft || is_sampled || has_groups {
-            let scenario = story.scenario();
-            let mut session = scenario.open();
-            session.seek(Goal::Moment(Moment::after(scenario.until_us)));
-            session.work(3_000);
-            session.go(Goal::Moment(session.moment()));
-            failing += assert_round_trip(story.name(), &mut session);
-        }
-    }
-    assert!(failing > 5, "only {failing} failures were compared");
-}
-
-#[test]
-fn an_exported_run_with_random_faults_reads_back() {
-    for seed in 1..=4 {
-        assert_round_trip(&format!("seed {seed}"), &mut lockstep_tests::faults::stormy(seed));
-    }
-}
-
-#[test]
 fn other_output_is_left_out_and_unknown_words_are_kept() {
     let recording = open(&file(
         r#"starting up
@@ -308,4 +281,35 @@ fn an_hour_with_too_many_events_is_shown_in_parts_that_miss_none() {
     let part = recording.first_excerpt();
     let rest = recording.excerpt_from(part.later_us.unwrap());
     assert_eq!((part.events.len(), rest.events.len(), rest.earlier_us), (MAX_SHOWN, 10, Some(0)));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn an_exported_story_reads_back_with_its_lanes_arrows_and_verdicts() {
+        let mut failing = 0;
+        for story in Story::ALL {
+            // Only Raft has all checks of a trace. The other labs are sampled.
+            let is_sampled = lockstep_tests::sample::has(story, 4);
+            // The leaders of two Raft groups must not read as rivals.
+            let has_groups = story.scenario().config.groups() > 1;
+            if story.section().lab() == lockstep_core::lab::Lab::Raft || is_sampled || has_groups {
+                let scenario = story.scenario();
+                let mut session = scenario.open();
+                session.seek(Goal::Moment(Moment::after(scenario.until_us)));
+                session.work(3_000);
+                session.go(Goal::Moment(session.moment()));
+                failing += assert_round_trip(story.name(), &mut session);
+            }
+        }
+        assert!(failing > 5, "only {failing} failures were compared");
+    }
+
+    #[test]
+    fn an_exported_run_with_random_faults_reads_back() {
+        for seed in 1..=4 {
+            assert_round_trip(&format!("seed {seed}"), &mut lockstep_tests::faults::stormy(seed));
+        }
+    }
 }

@@ -49,32 +49,37 @@ fn a_shop_that_stays_stuck_after_its_faults_fails_under_any_settings() {
     assert_eq!(verdicts(shop(&with_bug, &choices, "40s")), ["settings_changed", "fails"]);
 }
 
-#[test]
-fn most_random_runs_end_with_an_order_that_ships() {
-    let demand = Demand { lab: Lab::System, ..Demand::default() };
-    let shipped = (Check::Shop(ShopCheck::ShopRecovers), Outcome::Holds);
-    let judged = (0..40).filter(|seed| draw(*seed, demand).outcomes().contains(&shipped)).count();
-    assert!(judged >= 28, "{judged} of 40");
-}
+mod long {
+    use super::*;
 
-#[test]
-fn random_runs_extend_transactions_lose_any_disk_and_outlast_a_deadline_with_loss() {
-    let trials =
-        |lab| (0..1_000).map(move |seed| draw(seed, Demand { lab, ..Demand::default() }).trial);
-    for (lab, choice) in [
-        (Lab::Locks, r#""extend": "read""#),
-        (Lab::System, r#""extend": "ask price"#),
-        (Lab::Brokers, r#""destroy_disk": "keeper""#),
-    ] {
-        assert!(
-            trials(lab).any(|it| Scenario::of_trial(&it).to_json().contains(choice)),
-            "{choice}"
-        );
+    #[test]
+    fn most_random_runs_end_with_an_order_that_ships() {
+        let demand = Demand { lab: Lab::System, ..Demand::default() };
+        let shipped = (Check::Shop(ShopCheck::ShopRecovers), Outcome::Holds);
+        let judged =
+            (0..40).filter(|seed| draw(*seed, demand).outcomes().contains(&shipped)).count();
+        assert!(judged >= 28, "{judged} of 40");
     }
-    let is_late_by_loss = |seed| {
-        let run = draw(seed, Demand { lab: Lab::Cache, ..Demand::default() }).run;
-        let verdict = run.monitor.verdict(Check::named("answered").unwrap());
-        verdict.assumption() == Some(Assumption::NetworkLossy) && verdict.failure().is_some()
-    };
-    assert!((0..1_000).any(is_late_by_loss));
+
+    #[test]
+    fn random_runs_extend_transactions_lose_any_disk_and_outlast_a_deadline_with_loss() {
+        let trials =
+            |lab| (0..1_000).map(move |seed| draw(seed, Demand { lab, ..Demand::default() }).trial);
+        for (lab, choice) in [
+            (Lab::Locks, r#""extend": "read""#),
+            (Lab::System, r#""extend": "ask price"#),
+            (Lab::Brokers, r#""destroy_disk": "keeper""#),
+        ] {
+            assert!(
+                trials(lab).any(|it| Scenario::of_trial(&it).to_json().contains(choice)),
+                "{choice}"
+            );
+        }
+        let is_late_by_loss = |seed| {
+            let run = draw(seed, Demand { lab: Lab::Cache, ..Demand::default() }).run;
+            let verdict = run.monitor.verdict(Check::named("answered").unwrap());
+            verdict.assumption() == Some(Assumption::NetworkLossy) && verdict.failure().is_some()
+        };
+        assert!((0..1_000).any(is_late_by_loss));
+    }
 }

@@ -123,29 +123,6 @@ fn keys_and_values_are_those_of_the_script_unless_a_person_may_add_more() {
 }
 
 #[test]
-fn no_story_is_warned_of_and_no_answer_of_its_run_is_refused() {
-    for story in Story::ALL {
-        let scenario = story.scenario();
-        assert_eq!(scenario.warnings(), [], "{story:?}");
-        let (scope, mut session) = (scenario.scope().closed(), scenario.open());
-        let mut queries = Vec::new();
-        // Backwards, so that the queries of the end are also asked where they have no answer yet.
-        for part in (0..=3).rev() {
-            session.go(Goal::Moment(Moment::after(scenario.until_us * part / 3)));
-            if queries.is_empty() {
-                queries = session.queries();
-            }
-            for query in &queries {
-                let answer = session.answer(query);
-                let fact = Fact { query: query.clone(), relation: Relation::Is, answer };
-                let condition = Condition { occasion: Occasion::Fact(fact), for_us: 0, times: 0 };
-                assert_eq!(scope.check(&condition), Ok(()), "{story:?}: {condition:?}");
-            }
-        }
-    }
-}
-
-#[test]
 fn every_topic_refuses_a_misspelt_subject() {
     for lab in Lab::ALL {
         let scenario = default_run(lab);
@@ -173,4 +150,33 @@ fn a_file_and_a_link_with_such_conditions_open_whole_and_are_warned_of() {
     let breakpoints = ["breakpoints[1]", "breakpoints[2]", "breakpoints[3]"];
     let captions = ["captions[0].ask", "captions[1].expect", "captions[2].decided"];
     assert_eq!(places, [breakpoints, captions].concat());
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn no_story_is_warned_of_and_no_answer_of_its_run_is_refused() {
+        for story in Story::ALL {
+            let scenario = story.scenario();
+            assert_eq!(scenario.warnings(), [], "{story:?}");
+            let (scope, mut session) = (scenario.scope().closed(), scenario.open());
+            let mut queries = Vec::new();
+            // Backwards, so that the queries of the end are also asked where they have no answer
+            // yet.
+            for part in (0..=3).rev() {
+                session.go(Goal::Moment(Moment::after(scenario.until_us * part / 3)));
+                if queries.is_empty() {
+                    queries = session.queries();
+                }
+                for query in &queries {
+                    let answer = session.answer(query);
+                    let fact = Fact { query: query.clone(), relation: Relation::Is, answer };
+                    let condition =
+                        Condition { occasion: Occasion::Fact(fact), for_us: 0, times: 0 };
+                    assert_eq!(scope.check(&condition), Ok(()), "{story:?}: {condition:?}");
+                }
+            }
+        }
+    }
 }

@@ -147,16 +147,20 @@ fn a_hand_written_file_that_shows_a_bug_may_also_fail_a_stricter_check() {
     assert_eq!(mismatches(&file, Origin::HandWritten), [vec![], vec!["greatest_counts"]]);
 }
 
-#[test]
-fn published_links_meet_their_expectations_if_they_did_in_their_release() {
-    let lines = include_str!("../links/published.txt").lines();
-    let links = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let unmet = links.filter_map(|line| {
-        let (name, link) = line.split(' ').next().zip(line.rsplit(' ').next())?;
-        let scenario = Scenario::decode(link).expect(name);
-        let [real, _] = mismatches(&scenario, Origin::Versioned);
-        (!real.is_empty() || !scenario.untrue(scenario.end()).is_empty()).then_some(name)
-    });
-    // These two are drafts from between releases: every release exits with 1 for them.
-    assert_eq!(unmet.collect::<Vec<_>>(), ["lost-write", "detector-bug-blames-others"]);
+mod long {
+    use super::*;
+
+    #[test]
+    fn published_links_meet_their_expectations_if_they_did_in_their_release() {
+        let lines = include_str!("../links/published.txt").lines();
+        let links = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));
+        let unmet = links.filter_map(|line| {
+            let (name, link) = line.split(' ').next().zip(line.rsplit(' ').next())?;
+            let scenario = Scenario::decode(link).expect(name);
+            let [real, _] = mismatches(&scenario, Origin::Versioned);
+            (!real.is_empty() || !scenario.untrue(scenario.end()).is_empty()).then_some(name)
+        });
+        // These two are drafts from between releases: every release exits with 1 for them.
+        assert_eq!(unmet.collect::<Vec<_>>(), ["lost-write", "detector-bug-blames-others"]);
+    }
 }

@@ -94,39 +94,6 @@ fn beyond_the_basics(reads: Reads) -> Session {
     session
 }
 
-/// Across runs with random faults and the gallery, every rule fires, and no event matches two
-/// rules.
-#[test]
-fn every_rule_fires_somewhere_and_one_at_a_time() {
-    let mut sessions: Vec<Session> = Story::ALL
-        .into_iter()
-        .map(|story| {
-            let scenario = story.scenario();
-            let mut session = scenario.open();
-            session.go(Goal::Moment(Moment::after(scenario.until_us)));
-            session
-        })
-        .collect();
-    sessions.extend((0..12).map(stormy));
-    sessions.extend([Reads::ReadIndex, Reads::Lease].map(beyond_the_basics));
-    let mut counts: BTreeMap<Rule, u64> = BTreeMap::new();
-    for session in sessions {
-        for event in session.events(0, session.steps()) {
-            let fires = Rule::ALL.into_iter().filter(|rule| rule.fires(&event)).collect::<Vec<_>>();
-            assert!(fires.len() <= 1, "{fires:?} fire in {event:?}");
-            assert_eq!(Rule::of(&event), fires.first().copied());
-            if let Some(rule) = fires.first() {
-                *counts.entry(*rule).or_default() += 1;
-            }
-            let is_root_of_nothing = matches!(event.what, What::Synced | What::TimedOut(_));
-            assert!(!is_root_of_nothing || fires.is_empty());
-        }
-    }
-    for rule in Rule::ALL {
-        assert!(counts.contains_key(&rule), "{rule:?} never fires: {counts:?}");
-    }
-}
-
 #[test]
 fn what_a_protocol_does_belongs_to_a_section_and_a_choice_to_none() {
     let scenario = Story::SplitVote.scenario();
@@ -138,6 +105,44 @@ fn what_a_protocol_does_belongs_to_a_section_and_a_choice_to_none() {
         assert_eq!(section.is_none(), is_choice, "{event:?}");
         if let Some(rule) = Rule::of(&event) {
             assert_eq!(section, Some(rule.section()));
+        }
+    }
+}
+
+mod long {
+    use super::*;
+
+    /// Across runs with random faults and the gallery, every rule fires, and no event matches two
+    /// rules.
+    #[test]
+    fn every_rule_fires_somewhere_and_one_at_a_time() {
+        let mut sessions: Vec<Session> = Story::ALL
+            .into_iter()
+            .map(|story| {
+                let scenario = story.scenario();
+                let mut session = scenario.open();
+                session.go(Goal::Moment(Moment::after(scenario.until_us)));
+                session
+            })
+            .collect();
+        sessions.extend((0..12).map(stormy));
+        sessions.extend([Reads::ReadIndex, Reads::Lease].map(beyond_the_basics));
+        let mut counts: BTreeMap<Rule, u64> = BTreeMap::new();
+        for session in sessions {
+            for event in session.events(0, session.steps()) {
+                let fires =
+                    Rule::ALL.into_iter().filter(|rule| rule.fires(&event)).collect::<Vec<_>>();
+                assert!(fires.len() <= 1, "{fires:?} fire in {event:?}");
+                assert_eq!(Rule::of(&event), fires.first().copied());
+                if let Some(rule) = fires.first() {
+                    *counts.entry(*rule).or_default() += 1;
+                }
+                let is_root_of_nothing = matches!(event.what, What::Synced | What::TimedOut(_));
+                assert!(!is_root_of_nothing || fires.is_empty());
+            }
+        }
+        for rule in Rule::ALL {
+            assert!(counts.contains_key(&rule), "{rule:?} never fires: {counts:?}");
         }
     }
 }

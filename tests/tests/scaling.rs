@@ -44,27 +44,6 @@ fn a_result_is_written_as_its_value_is_printed_in_every_lab() {
 }
 
 #[test]
-fn a_result_has_the_situation_of_the_whole_logs() {
-    let mut remarks = BTreeSet::new();
-    let stories = Story::ALL.map(Story::scenario);
-    for scenario in stories.iter().filter(|scenario| scenario.config.lab() == Lab::Raft) {
-        let mut session = scenario.open();
-        let mut last = None;
-        for time_us in (0..scenario.until_us.min(5 * SECOND_US)).step_by(5_000) {
-            session.go(Goal::Moment(Moment::after(time_us)));
-            let view = session.view(u64::MAX);
-            if last.replace(view.situation.clone()).as_ref() != Some(&view.situation) {
-                assert_eq!(result_json(&session)["state"], json!(view));
-                remarks.extend(json!(view.situation.remark)["kind"].as_str().map(str::to_owned));
-            }
-        }
-    }
-    for reads_logs in ["conflict", "old_term_entry", "replicating"] {
-        assert!(remarks.contains(reads_logs), "{reads_logs} is not among {remarks:?}");
-    }
-}
-
-#[test]
 fn operations_are_listed_in_order_and_found_by_when_they_began() {
     let session = played(&benchmark(Lab::Raft), 5 * SECOND_US);
     let all = session.operations();
@@ -88,4 +67,30 @@ fn the_checks_of_a_queue_do_not_read_its_backlog_again_at_each_look() {
     assert!(waiting > 1_500, "{waiting} messages wait");
     // Reading the whole backlog at each of about 40 looks would review each message 20 times.
     assert!((waiting / 2..2 * waiting).contains(&reviews), "{reviews} reviews of {waiting}");
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_result_has_the_situation_of_the_whole_logs() {
+        let mut remarks = BTreeSet::new();
+        let stories = Story::ALL.map(Story::scenario);
+        for scenario in stories.iter().filter(|scenario| scenario.config.lab() == Lab::Raft) {
+            let mut session = scenario.open();
+            let mut last = None;
+            for time_us in (0..scenario.until_us.min(5 * SECOND_US)).step_by(5_000) {
+                session.go(Goal::Moment(Moment::after(time_us)));
+                let view = session.view(u64::MAX);
+                if last.replace(view.situation.clone()).as_ref() != Some(&view.situation) {
+                    assert_eq!(result_json(&session)["state"], json!(view));
+                    remarks
+                        .extend(json!(view.situation.remark)["kind"].as_str().map(str::to_owned));
+                }
+            }
+        }
+        for reads_logs in ["conflict", "old_term_entry", "replicating"] {
+            assert!(remarks.contains(reads_logs), "{reads_logs} is not among {remarks:?}");
+        }
+    }
 }

@@ -174,18 +174,23 @@ fn every_campaign_has_a_reason(session: &Session) {
 }
 
 #[test]
-fn every_campaign_of_the_gallery_has_a_reason() {
-    for story in Story::ALL.into_iter().filter(|story| story.scenario().config.lab().has_raft()) {
-        let scenario = story.scenario();
-        let mut session = scenario.open();
-        session.go(Goal::Moment(Moment::after(scenario.until_us.min(4_000_000))));
-        every_campaign_has_a_reason(&session);
-    }
-}
-
-#[test]
 fn every_campaign_under_any_faults_has_a_reason() {
     for seed in 1..12 {
         every_campaign_has_a_reason(&stormy(seed));
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_campaign_of_the_gallery_has_a_reason() {
+        for story in Story::ALL.into_iter().filter(|story| story.scenario().config.lab().has_raft())
+        {
+            let scenario = story.scenario();
+            let mut session = scenario.open();
+            session.go(Goal::Moment(Moment::after(scenario.until_us.min(4_000_000))));
+            every_campaign_has_a_reason(&session);
+        }
     }
 }

@@ -108,15 +108,6 @@ fn brokers_whose_heartbeats_wait_out_the_grace_period_are_void_for_their_disks()
 }
 
 #[test]
-fn random_runs_have_slow_disks_now_and_then() {
-    for lab in LABS_WITH_DISKS {
-        let demand = Demand { lab, ..Demand::default() };
-        let is_slow = |seed| draw(seed, demand).trial.config.sync_max_us > 200_000;
-        assert!((0..200).any(is_slow), "{lab:?}");
-    }
-}
-
-#[test]
 fn an_incarnation_is_on_disk_before_it_is_sent() {
     // n2 refutes a suspicion, and crashes while it writes the new number.
     let run = scenario(
@@ -179,5 +170,18 @@ fn a_lone_general_is_excused_for_what_happened_to_the_last_message() {
         let network = format!(r#""network": {{"delay": ["{delay}", "{delay}"]}}"#);
         let rest = format!(r#""config": {{{network}}}, "choices": [{choices}]"#);
         assert_eq!(cause(&scenario("generals", "2s", &rest), "attack_together"), expected);
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn random_runs_have_slow_disks_now_and_then() {
+        for lab in LABS_WITH_DISKS {
+            let demand = Demand { lab, ..Demand::default() };
+            let is_slow = |seed| draw(seed, demand).trial.config.sync_max_us > 200_000;
+            assert!((0..200).any(is_slow), "{lab:?}");
+        }
     }
 }

@@ -75,23 +75,6 @@ fn home_of_book(session: &Session) -> String {
 }
 
 #[test]
-fn any_item_is_shipped_in_time_whichever_machine_stops_and_however() {
-    for seed in 1..=3 {
-        for machine in MACHINES {
-            for verb in ["crash", "pause", "isolate"] {
-                for (item, cost) in ITEMS {
-                    let choices = [act(720, verb, machine), order(800, item)];
-                    let session = sound(&format!("seed: {seed},"), &choices, 800 + DEADLINE_MS);
-                    let outcome = (session.answer("shipped c1"), session.answer("paid c1"));
-                    assert_eq!(outcome, ("1".into(), cost.into()), "seed {seed}: {choices:?}");
-                    assert_eq!(verdict(&session, "shipped_in_time"), Verdict::Holds);
-                }
-            }
-        }
-    }
-}
-
-#[test]
 fn the_shop_goes_on_while_each_machine_is_stopped_in_turn() {
     let mut choices = Vec::new();
     for (start_ms, machine) in (1_000..).step_by(7_000).zip(MACHINES) {
@@ -269,26 +252,6 @@ fn cut(at_ms: u64, (from, to): (&str, &str), one_way: bool) -> String {
 }
 
 #[test]
-fn every_order_is_shipped_in_time_whichever_link_is_cut() {
-    let nodes = ["n1", "n2", "n3", "w1", "w2", "c1", "store", "post"];
-    let pairs = nodes.into_iter().flat_map(|from| nodes.map(|to| (from, to)));
-    for (from, to) in pairs.filter(|(from, to)| from != to) {
-        // Each pair is cut both ways, and one way.
-        for seed in 1..=3 {
-            let mut choices = vec![price(500, "n1", 99), order(1_000, "book")];
-            choices.push(cut(2_000, (from, to), from > to));
-            choices.extend(ITEMS.map(|(item, _)| order(2_010, item)));
-            choices.push(price(4_000, "n3", 7));
-            choices.extend(ITEMS.map(|(item, _)| order(4_500, item)));
-            let session = sound(&format!("seed: {seed},"), &choices, 2_010 + DEADLINE_MS);
-            let shipped = session.view(0).system().expect("the system").shop.shipped;
-            let outcome = (shipped, verdict(&session, "shipped_in_time"));
-            assert_eq!(outcome, (7, Verdict::Holds), "seed {seed}: {from} and {to}");
-        }
-    }
-}
-
-#[test]
 fn a_detour_moves_to_another_machine_when_its_relay_stops_or_loses_a_leg() {
     for fault in
         [act(2_000, "crash", "n1"), act(2_000, "pause", "n1"), cut(2_000, ("n1", "c1"), true)]
@@ -340,5 +303,46 @@ fn a_stranded_order_makes_the_deadline_void_although_an_earlier_one_was_shipped(
         let shipped = session.view(0).system().expect("the system").shop.shipped;
         let outcome = (shipped, verdict(&session, "shipped_in_time").assumption());
         assert_eq!(outcome, (1, Some(reason)), "{head} {choices:?}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn any_item_is_shipped_in_time_whichever_machine_stops_and_however() {
+        for seed in 1..=3 {
+            for machine in MACHINES {
+                for verb in ["crash", "pause", "isolate"] {
+                    for (item, cost) in ITEMS {
+                        let choices = [act(720, verb, machine), order(800, item)];
+                        let session = sound(&format!("seed: {seed},"), &choices, 800 + DEADLINE_MS);
+                        let outcome = (session.answer("shipped c1"), session.answer("paid c1"));
+                        assert_eq!(outcome, ("1".into(), cost.into()), "seed {seed}: {choices:?}");
+                        assert_eq!(verdict(&session, "shipped_in_time"), Verdict::Holds);
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_order_is_shipped_in_time_whichever_link_is_cut() {
+        let nodes = ["n1", "n2", "n3", "w1", "w2", "c1", "store", "post"];
+        let pairs = nodes.into_iter().flat_map(|from| nodes.map(|to| (from, to)));
+        for (from, to) in pairs.filter(|(from, to)| from != to) {
+            // Each pair is cut both ways, and one way.
+            for seed in 1..=3 {
+                let mut choices = vec![price(500, "n1", 99), order(1_000, "book")];
+                choices.push(cut(2_000, (from, to), from > to));
+                choices.extend(ITEMS.map(|(item, _)| order(2_010, item)));
+                choices.push(price(4_000, "n3", 7));
+                choices.extend(ITEMS.map(|(item, _)| order(4_500, item)));
+                let session = sound(&format!("seed: {seed},"), &choices, 2_010 + DEADLINE_MS);
+                let shipped = session.view(0).system().expect("the system").shop.shipped;
+                let outcome = (shipped, verdict(&session, "shipped_in_time"));
+                assert_eq!(outcome, (7, Verdict::Holds), "seed {seed}: {from} and {to}");
+            }
+        }
     }
 }

@@ -21,14 +21,6 @@ fn detecting(bug: AnyBug) -> Option<Check> {
 }
 
 #[test]
-fn no_check_fails_without_a_bug() {
-    for seed in 0..120 {
-        let demand = Demand { wild: seed % 3 == 0, ..SOUND };
-        assert_eq!(detected(seed, demand, &draw(seed, demand)), None);
-    }
-}
-
-#[test]
 fn each_bug_of_the_shop_is_detected_by_its_check() {
     // The last check has its bug in `recovery`.
     let [checks @ .., _] = ShopCheck::ALL;
@@ -50,35 +42,6 @@ fn a_bug_of_each_layer_is_detected_by_that_layer() {
 }
 
 #[test]
-fn a_run_comes_again_from_its_link_and_its_file_and_can_be_looked_at() {
-    for seed in 0..8 {
-        comes_again(seed, SOUND);
-        let trial = draw(seed, SOUND).trial;
-        let scenario = Scenario::of_trial(&trial);
-        assert_eq!(Scenario::from_json(&scenario.to_json()), Ok(scenario), "seed {seed}");
-        assert!(!played(trial).queries().is_empty());
-    }
-}
-
-#[test]
-fn a_shrunk_run_is_smaller_and_fails_the_same_check() {
-    shrinks(Demand::of(Bug::OldPrice.into()), MAX_SEEDS);
-}
-
-#[test]
-fn no_planted_bugs_together_make_an_assertion_fail() {
-    for seed in 0..24 {
-        let mut trial = draw(seed, Demand { wild: true, ..SOUND }).trial;
-        let bugs = (seed..).zip(AnyBug::all().filter(|bug| bug.is_of(Lab::System)));
-        for (_, bug) in bugs.filter(|(place, _)| place % (5 + seed) == 0) {
-            trial.config.plant(bug).expect("it is of this lab");
-        }
-        // That it returns is what is tested.
-        let _ = played(trial).view(8);
-    }
-}
-
-#[test]
 fn fixed_runs_stay_fixed() {
     assert!(stays_fixed(include_str!("../links/system-convicted.txt")) > 1);
 }
@@ -94,5 +57,46 @@ fn a_random_extension_does_not_sell_one_item_up_to_the_stock_of_another() {
     let demand = Demand { lab: Lab::System, ..Demand::default() };
     for seed in [53_001_211, 53_009_423, 53_011_704] {
         assert_eq!(draw(seed, demand).violation(), None, "seed {seed}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn no_check_fails_without_a_bug() {
+        for seed in 0..120 {
+            let demand = Demand { wild: seed % 3 == 0, ..SOUND };
+            assert_eq!(detected(seed, demand, &draw(seed, demand)), None);
+        }
+    }
+
+    #[test]
+    fn a_run_comes_again_from_its_link_and_its_file_and_can_be_looked_at() {
+        for seed in 0..8 {
+            comes_again(seed, SOUND);
+            let trial = draw(seed, SOUND).trial;
+            let scenario = Scenario::of_trial(&trial);
+            assert_eq!(Scenario::from_json(&scenario.to_json()), Ok(scenario), "seed {seed}");
+            assert!(!played(trial).queries().is_empty());
+        }
+    }
+
+    #[test]
+    fn a_shrunk_run_is_smaller_and_fails_the_same_check() {
+        shrinks(Demand::of(Bug::OldPrice.into()), MAX_SEEDS);
+    }
+
+    #[test]
+    fn no_planted_bugs_together_make_an_assertion_fail() {
+        for seed in 0..24 {
+            let mut trial = draw(seed, Demand { wild: true, ..SOUND }).trial;
+            let bugs = (seed..).zip(AnyBug::all().filter(|bug| bug.is_of(Lab::System)));
+            for (_, bug) in bugs.filter(|(place, _)| place % (5 + seed) == 0) {
+                trial.config.plant(bug).expect("it is of this lab");
+            }
+            // That it returns is what is tested.
+            let _ = played(trial).view(8);
+        }
     }
 }

@@ -70,39 +70,6 @@ fn the_file_has_the_equipment_of_the_preset() {
 }
 
 #[test]
-#[expect(clippy::print_stdout, reason = "the figures are for people to read")]
-fn a_rush_meets_three_targets_without_a_backlog() {
-    let (from_us, to_us) = MEASURED_US;
-    for seed in 0..if is_long_sample() { 40 } else { 6 } {
-        let session = played(&Scenario { seed, ..scenario(RUSH) }, 6 * SECOND_US);
-        assert_all_shipped(&session, 150);
-        let mut survey = Survey::new(&session);
-        while !survey.work(&session, u64::MAX) {}
-        let record = survey.record();
-        let growth = |name, line| record.growth(series(record, name), line, from_us, to_us);
-
-        let shipped = growth("shop_parcels", 0) * SECOND_US / (to_us - from_us);
-        let [hits, misses] = [0, 1].map(|line| growth("cache_accesses", line));
-        let hit_percent = 100 * hits / (hits + misses);
-        let lock_us = record.spread(series(record, "lock_wait"), from_us, to_us).p50_us;
-        println!("seed {seed}: {shipped} orders/s, lock {lock_us} µs, {hit_percent} % hits");
-        assert!(shipped >= 40, "seed {seed}: {shipped}");
-        assert!((10_000..=50_000).contains(&lock_us), "seed {seed}: {lock_us}");
-        assert!((85..95).contains(&hit_percent), "seed {seed}: {hit_percent}");
-        let (elections, took_us) = series(record, "election_duration").total();
-        assert!(elections == 1 && took_us < SECOND_US, "seed {seed}");
-
-        for time_us in (from_us..to_us).step_by(10_000) {
-            let at = |name, line| record.at(series(record, name), line, time_us);
-            let queued = at("queue_messages", 0) + at("queue_messages", 1);
-            let unshipped = at("shop_sales", 0) - at("shop_parcels", 0);
-            let backlogs = [queued, at("lock_waiters", 0), unshipped];
-            assert!(backlogs.iter().all(|it| *it <= 4), "seed {seed}, {time_us}: {backlogs:?}");
-        }
-    }
-}
-
-#[test]
 fn a_rush_loses_no_order_when_any_machine_stops() {
     for machine in ["n1", "n2", "n3"] {
         let stop = format!(r#"{{ "at": "1.5s", "crash": "{machine}" }}, {{ "at": "5s""#);
@@ -143,13 +110,50 @@ fn random_faults_in_a_rush_expose_the_bugs_that_need_one() {
     }
 }
 
-/// The suite's step `random` tries 2,000 runs under `--all`.
-#[test]
-fn no_check_fails_in_a_rush_under_random_faults() {
-    for seed in 0..12 {
-        let demand = Demand { wild: seed % 3 == 0, ..SOUND };
-        let drawn = draw_with_rush(seed, demand);
-        assert!(drawn.trial.config.system().is_some_and(|system| system.features.rush));
-        assert_eq!(detected(seed, demand, &drawn), None);
+mod long {
+    use super::*;
+
+    #[test]
+    #[expect(clippy::print_stdout, reason = "the figures are for people to read")]
+    fn a_rush_meets_three_targets_without_a_backlog() {
+        let (from_us, to_us) = MEASURED_US;
+        for seed in 0..if is_long_sample() { 40 } else { 6 } {
+            let session = played(&Scenario { seed, ..scenario(RUSH) }, 6 * SECOND_US);
+            assert_all_shipped(&session, 150);
+            let mut survey = Survey::new(&session);
+            while !survey.work(&session, u64::MAX) {}
+            let record = survey.record();
+            let growth = |name, line| record.growth(series(record, name), line, from_us, to_us);
+
+            let shipped = growth("shop_parcels", 0) * SECOND_US / (to_us - from_us);
+            let [hits, misses] = [0, 1].map(|line| growth("cache_accesses", line));
+            let hit_percent = 100 * hits / (hits + misses);
+            let lock_us = record.spread(series(record, "lock_wait"), from_us, to_us).p50_us;
+            println!("seed {seed}: {shipped} orders/s, lock {lock_us} µs, {hit_percent} % hits");
+            assert!(shipped >= 40, "seed {seed}: {shipped}");
+            assert!((10_000..=50_000).contains(&lock_us), "seed {seed}: {lock_us}");
+            assert!((85..95).contains(&hit_percent), "seed {seed}: {hit_percent}");
+            let (elections, took_us) = series(record, "election_duration").total();
+            assert!(elections == 1 && took_us < SECOND_US, "seed {seed}");
+
+            for time_us in (from_us..to_us).step_by(10_000) {
+                let at = |name, line| record.at(series(record, name), line, time_us);
+                let queued = at("queue_messages", 0) + at("queue_messages", 1);
+                let unshipped = at("shop_sales", 0) - at("shop_parcels", 0);
+                let backlogs = [queued, at("lock_waiters", 0), unshipped];
+                assert!(backlogs.iter().all(|it| *it <= 4), "seed {seed}, {time_us}: {backlogs:?}");
+            }
+        }
+    }
+
+    /// The suite's step `random` tries 2,000 runs under `--all`.
+    #[test]
+    fn no_check_fails_in_a_rush_under_random_faults() {
+        for seed in 0..12 {
+            let demand = Demand { wild: seed % 3 == 0, ..SOUND };
+            let drawn = draw_with_rush(seed, demand);
+            assert!(drawn.trial.config.system().is_some_and(|system| system.features.rush));
+            assert_eq!(detected(seed, demand, &drawn), None);
+        }
     }
 }

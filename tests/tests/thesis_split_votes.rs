@@ -53,17 +53,21 @@ fn assert_split_percent(latency_ms: u64, published_percent: f64) {
     assert!((rate - published).abs() <= tolerance, "{split} of {ELECTIONS}");
 }
 
-#[test]
-fn votes_hardly_ever_split_at_1_ms() {
-    assert_split_percent(1, 0.06);
-}
+mod long {
+    use super::*;
 
-#[test]
-fn one_vote_in_twenty_splits_at_10_ms() {
-    assert_split_percent(10, 5.2);
-}
+    #[test]
+    fn votes_hardly_ever_split_at_1_ms() {
+        assert_split_percent(1, 0.06);
+    }
 
-#[test]
-fn nearly_one_vote_in_five_splits_at_20_ms() {
-    assert_split_percent(20, 18.1);
+    #[test]
+    fn one_vote_in_twenty_splits_at_10_ms() {
+        assert_split_percent(10, 5.2);
+    }
+
+    #[test]
+    fn nearly_one_vote_in_five_splits_at_20_ms() {
+        assert_split_percent(20, 18.1);
+    }
 }

@@ -145,20 +145,6 @@ fn a_class_is_marked_with_the_lecturer_s_seeds() {
 }
 
 #[test]
-fn marking_names_the_version_of_the_test_and_flags_code_that_passes_only_the_old_one() {
-    let waits = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/challenges/echo/wrong-waits.js");
-    let marked = |version| {
-        let test = ["mark", "--challenge", "echo", "--from", "0", "--seeds", "5", "--test-version"];
-        lockstep(&[&test[..], &[version, waits]].concat())
-    };
-    let [old, new] = ["1", "2"].map(|version| marked(version).0.lines().nth(1).unwrap().to_owned());
-    assert!(old.contains(",passed,yes,") && old.contains("only the old test"), "{old}");
-    assert!(new.contains(",failed,yes,") && new.contains("only the old test"), "{new}");
-    assert!(old.ends_with(",0") && new.ends_with(",2,,"), "{old}\n{new}");
-    assert!(marked("4").1.contains("--test-version: must be a number from 1 to 3"));
-}
-
-#[test]
 fn the_moments_of_a_failure_follow_its_link() {
     let node = file("ping.js", "on('ping', () => null.x);\nsend(me, { type: 'ping' });");
     let (text, ..) = lockstep(&["challenge", "blank", &node, "--moments"]);
@@ -193,5 +179,25 @@ fn the_code_s_texts_stay_text_in_results_logs_and_exports() {
     printed(&["metrics"]);
     for format in ["golden", "trace"] {
         printed(&["export", "--format", format]);
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn marking_names_the_version_of_the_test_and_flags_code_that_passes_only_the_old_one() {
+        let waits = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/challenges/echo/wrong-waits.js");
+        let marked = |version| {
+            let test =
+                ["mark", "--challenge", "echo", "--from", "0", "--seeds", "5", "--test-version"];
+            lockstep(&[&test[..], &[version, waits]].concat())
+        };
+        let [old, new] =
+            ["1", "2"].map(|version| marked(version).0.lines().nth(1).unwrap().to_owned());
+        assert!(old.contains(",passed,yes,") && old.contains("only the old test"), "{old}");
+        assert!(new.contains(",failed,yes,") && new.contains("only the old test"), "{new}");
+        assert!(old.ends_with(",0") && new.ends_with(",2,,"), "{old}\n{new}");
+        assert!(marked("4").1.contains("--test-version: must be a number from 1 to 3"));
     }
 }

@@ -78,40 +78,6 @@ fn each_command_has_its_own_help() {
 }
 
 #[test]
-fn every_example_in_the_help_runs() {
-    let exercise = BuiltIn::named("two-leaders").unwrap().assignment().for_student("1");
-    let hand_in = exercise.hand_in(&[], HandIn { student: "1".into(), ..HandIn::default() });
-    let history = "{:process 0, :type :invoke, :f :write, :value 1}\n\
-                   {:process 0, :type :ok, :f :write, :value 1}\n";
-    let files = [
-        ("scenario.json", Story::FirstElection.json()),
-        ("history.edn", history),
-        ("etcd.log", &fs::read_to_string(ETCD_LOG).unwrap()),
-        ("echo.js", &printed(&["challenge", "echo", "--starter"])),
-        ("hand-ins.csv", &format!("Student,Link\nAyu,https://example.edu/#{}\n", hand_in.encode())),
-    ];
-    let folder = folder("help-examples", &files);
-    // The JavaScript engine is found from the repository, so the files are named by their paths.
-    let is_file = |word: &str| folder.join(word).is_file() || word.ends_with(".trace");
-    let path = |word| if is_file(word) { folder.join(word) } else { PathBuf::from(word) };
-    let helps = Vec::from_iter(commands().into_iter().map(|it| (printed(&["help", &it]), it)));
-    // The example of `go` needs Go, so tests/go runs it.
-    for (help, command) in helps.iter().filter(|(_, command)| command != "go") {
-        let examples = help.lines().skip_while(|line| !line.starts_with("Example")).skip(1);
-        let examples = Vec::from_iter(examples.map(words));
-        assert!(!examples.is_empty(), "{command}");
-        for example in examples {
-            assert_eq!(example[..2], ["lockstep", command]);
-            let arguments = Vec::from_iter(example[1..].iter().copied().map(path));
-            let arguments = Vec::from_iter(arguments.iter().map(|it| it.to_str().unwrap()));
-            let (output, error, code) = lockstep(&arguments);
-            assert!(matches!(code, Some(0 | 1)) && !output.is_empty(), "{example:?}: {error}");
-            assert!(!error.contains('\r'), "progress needs a terminal: {example:?}");
-        }
-    }
-}
-
-#[test]
 fn a_usage_error_is_one_line_with_a_suggestion_or_a_hint() {
     for (line, expected) in [
         ("rnu", "unknown command \"rnu\"; did you mean `run`?"),
@@ -156,14 +122,6 @@ fn flags_can_be_repeated_joined_to_values_and_given_values_with_hyphens() {
 }
 
 #[test]
-fn the_name_of_a_story_stands_for_its_file() {
-    for story in Story::ALL {
-        let link = Scenario::from_json(story.json()).unwrap().encode();
-        assert_eq!(printed(&["link", story.name()]), format!("#{link}\n"), "{}", story.name());
-    }
-}
-
-#[test]
 fn a_file_hides_a_story_but_a_folder_does_not() {
     let folder = folder("help-shadow", &[("leader-crash", Story::FirstElection.json())]);
     fs::create_dir(folder.join("first-election")).unwrap();
@@ -193,5 +151,55 @@ fn the_summary_agrees_with_the_json_and_its_exit_code() {
         "result    not as expected\n",
     ] {
         assert!(summary.contains(line), "{line}{summary}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_example_in_the_help_runs() {
+        let exercise = BuiltIn::named("two-leaders").unwrap().assignment().for_student("1");
+        let hand_in = exercise.hand_in(&[], HandIn { student: "1".into(), ..HandIn::default() });
+        let history = "{:process 0, :type :invoke, :f :write, :value 1}\n\
+                       {:process 0, :type :ok, :f :write, :value 1}\n";
+        let files = [
+            ("scenario.json", Story::FirstElection.json()),
+            ("history.edn", history),
+            ("etcd.log", &fs::read_to_string(ETCD_LOG).unwrap()),
+            ("echo.js", &printed(&["challenge", "echo", "--starter"])),
+            (
+                "hand-ins.csv",
+                &format!("Student,Link\nAyu,https://example.edu/#{}\n", hand_in.encode()),
+            ),
+        ];
+        let folder = folder("help-examples", &files);
+        // The JavaScript engine is found from the repository, so the files are named by their
+        // paths.
+        let is_file = |word: &str| folder.join(word).is_file() || word.ends_with(".trace");
+        let path = |word| if is_file(word) { folder.join(word) } else { PathBuf::from(word) };
+        let helps = Vec::from_iter(commands().into_iter().map(|it| (printed(&["help", &it]), it)));
+        // The example of `go` needs Go, so tests/go runs it.
+        for (help, command) in helps.iter().filter(|(_, command)| command != "go") {
+            let examples = help.lines().skip_while(|line| !line.starts_with("Example")).skip(1);
+            let examples = Vec::from_iter(examples.map(words));
+            assert!(!examples.is_empty(), "{command}");
+            for example in examples {
+                assert_eq!(example[..2], ["lockstep", command]);
+                let arguments = Vec::from_iter(example[1..].iter().copied().map(path));
+                let arguments = Vec::from_iter(arguments.iter().map(|it| it.to_str().unwrap()));
+                let (output, error, code) = lockstep(&arguments);
+                assert!(matches!(code, Some(0 | 1)) && !output.is_empty(), "{example:?}: {error}");
+                assert!(!error.contains('\r'), "progress needs a terminal: {example:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn the_name_of_a_story_stands_for_its_file() {
+        for story in Story::ALL {
+            let link = Scenario::from_json(story.json()).unwrap().encode();
+            assert_eq!(printed(&["link", story.name()]), format!("#{link}\n"), "{}", story.name());
+        }
     }
 }

@@ -34,40 +34,47 @@ fn blocks() -> Vec<String> {
     fenced.map(|block| block.split_once('\n').unwrap().1.to_owned()).collect()
 }
 
-#[test]
-fn every_scenario_runs_as_expected_and_without_a_warning() {
-    let examples =
-        files("docs/examples", "json").into_iter().map(|it| fs::read_to_string(it).unwrap());
-    let is_scenario = Regex::new(r#"^\s*(//.*\s*)*\{(?s:.*)\blockstep"?: 1"#).unwrap();
-    let scenarios = Vec::from_iter(examples.chain(blocks()).filter(|it| is_scenario.is_match(it)));
-    assert!(scenarios.len() > 12, "{}", scenarios.len());
-    let folder = scratch();
-    let wrong = scenarios.iter().filter_map(|scenario| {
-        fs::write(folder.path().join("run.json"), scenario).unwrap();
-        let output = shell("lockstep run run.json --text", folder.path());
-        let is_right = output.ends_with("result    as expected\n") && !output.contains("lockstep:");
-        (!is_right).then(|| format!("{scenario}{output}"))
-    });
-    let wrong: String = wrong.collect();
-    assert!(wrong.is_empty(), "{wrong}");
-}
+mod long {
+    use super::*;
 
-/// In a sample, `…` stands for any text, and `$ cat FILE` shows a file that later commands read.
-#[test]
-fn every_sample_shows_what_its_command_prints() {
-    let samples = Vec::from_iter(blocks().into_iter().filter(|it| it.contains("$ lockstep")));
-    assert!(samples.len() > 4, "{}", samples.len());
-    for sample in samples {
+    #[test]
+    fn every_scenario_runs_as_expected_and_without_a_warning() {
+        let examples =
+            files("docs/examples", "json").into_iter().map(|it| fs::read_to_string(it).unwrap());
+        let is_scenario = Regex::new(r#"^\s*(//.*\s*)*\{(?s:.*)\blockstep"?: 1"#).unwrap();
+        let scenarios =
+            Vec::from_iter(examples.chain(blocks()).filter(|it| is_scenario.is_match(it)));
+        assert!(scenarios.len() > 12, "{}", scenarios.len());
         let folder = scratch();
-        for step in format!("\n{sample}").split("\n$ ").skip(1) {
-            let (command, shown) = step.split_once('\n').unwrap_or((step, ""));
-            if let Some(file) = command.strip_prefix("cat ") {
-                fs::write(folder.path().join(file), shown).unwrap();
+        let wrong = scenarios.iter().filter_map(|scenario| {
+            fs::write(folder.path().join("run.json"), scenario).unwrap();
+            let output = shell("lockstep run run.json --text", folder.path());
+            let is_right =
+                output.ends_with("result    as expected\n") && !output.contains("lockstep:");
+            (!is_right).then(|| format!("{scenario}{output}"))
+        });
+        let wrong: String = wrong.collect();
+        assert!(wrong.is_empty(), "{wrong}");
+    }
+
+    /// In a sample, `…` stands for any text, and `$ cat FILE` shows a file that later commands
+    /// read.
+    #[test]
+    fn every_sample_shows_what_its_command_prints() {
+        let samples = Vec::from_iter(blocks().into_iter().filter(|it| it.contains("$ lockstep")));
+        assert!(samples.len() > 4, "{}", samples.len());
+        for sample in samples {
+            let folder = scratch();
+            for step in format!("\n{sample}").split("\n$ ").skip(1) {
+                let (command, shown) = step.split_once('\n').unwrap_or((step, ""));
+                if let Some(file) = command.strip_prefix("cat ") {
+                    fs::write(folder.path().join(file), shown).unwrap();
+                }
+                let parts = Vec::from_iter(shown.split('…').map(|part| regex::escape(part.trim())));
+                let pattern = Regex::new(&format!("(?s)^{}$", parts.join(".*"))).unwrap();
+                let output = shell(command, folder.path());
+                assert!(pattern.is_match(output.trim()), "$ {command}\n{output}");
             }
-            let parts = Vec::from_iter(shown.split('…').map(|part| regex::escape(part.trim())));
-            let pattern = Regex::new(&format!("(?s)^{}$", parts.join(".*"))).unwrap();
-            let output = shell(command, folder.path());
-            assert!(pattern.is_match(output.trim()), "$ {command}\n{output}");
         }
     }
 }

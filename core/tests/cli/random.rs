@@ -46,31 +46,6 @@ fn a_seed_is_fresh_where_none_is_given() {
 }
 
 #[test]
-fn a_violation_is_reported_as_a_link_that_shows_it() {
-    let options = ["--from", "1", "--bug", "vote_twice"];
-    let (lines, code) = run("random", &options);
-    assert_eq!(code, Some(1));
-    assert_eq!(lines[0]["bug"], "vote_twice");
-    let violation = lines.iter().find(|line| line["type"] == "conviction").expect("a violation");
-    let check = violation["check"].as_str().expect("a name");
-    let (before, after) = (&violation["choices"], &violation["shrunk"]["choices"]);
-    assert!(after.as_u64() < before.as_u64(), "{before} {after}");
-    let link = violation["link"].as_str().expect("a link");
-    assert!(Scenario::decode(link).is_ok());
-
-    let (lines, code) = run("run", &[link]);
-    let result = lines.last().expect("a last line");
-    assert_eq!((code, &result["replay"]), (Some(1), &"verified".into()));
-    let checks = result["checks"].as_array().expect("a list");
-    let failed = checks.iter().find(|one| one["name"] == check).expect("the check");
-    assert_eq!(failed["verdict"], "fails");
-    // With any number of jobs, the first failing seed is the one reported.
-    let with = |jobs| run("random", &[&options[..], &["--jobs", jobs]].concat()).0;
-    let told = |lines: Vec<Value>| lines.into_iter().find(|line| line["type"] == "conviction");
-    assert_eq!(told(with("1")), told(with("3")));
-}
-
-#[test]
 fn a_bug_of_the_cache_is_found_as_any_other() {
     let (lines, code) = run("random", &["--from", "1", "--bug", "shared_written"]);
     assert_eq!((code, &lines[0]["lab"]), (Some(1), &"cache".into()));
@@ -188,4 +163,34 @@ fn liars_make_honest_servers_disagree_without_a_violation() {
     assert!(Scenario::decode(line["link"].as_str().expect("a link")).is_ok());
     assert!(complaint(&["--lab", "locks", "--liars", "1"]).contains("cannot lie in locks"));
     assert!(complaint(&["--liars", "many"]).contains("--liars: expected a number from 0 to 9"));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_violation_is_reported_as_a_link_that_shows_it() {
+        let options = ["--from", "1", "--bug", "vote_twice"];
+        let (lines, code) = run("random", &options);
+        assert_eq!(code, Some(1));
+        assert_eq!(lines[0]["bug"], "vote_twice");
+        let violation =
+            lines.iter().find(|line| line["type"] == "conviction").expect("a violation");
+        let check = violation["check"].as_str().expect("a name");
+        let (before, after) = (&violation["choices"], &violation["shrunk"]["choices"]);
+        assert!(after.as_u64() < before.as_u64(), "{before} {after}");
+        let link = violation["link"].as_str().expect("a link");
+        assert!(Scenario::decode(link).is_ok());
+
+        let (lines, code) = run("run", &[link]);
+        let result = lines.last().expect("a last line");
+        assert_eq!((code, &result["replay"]), (Some(1), &"verified".into()));
+        let checks = result["checks"].as_array().expect("a list");
+        let failed = checks.iter().find(|one| one["name"] == check).expect("the check");
+        assert_eq!(failed["verdict"], "fails");
+        // With any number of jobs, the first failing seed is the one reported.
+        let with = |jobs| run("random", &[&options[..], &["--jobs", jobs]].concat()).0;
+        let told = |lines: Vec<Value>| lines.into_iter().find(|line| line["type"] == "conviction");
+        assert_eq!(told(with("1")), told(with("3")));
+    }
 }

@@ -723,20 +723,6 @@ fn a_choice_that_changes_nothing_gets_a_warning() {
 }
 
 #[test]
-fn crashes_alone_destroy_no_disk() {
-    let choices =
-        json!([{ "at": "10ms", "client": "c1", "spread": { "from": "n1", "amount": 30 } }]);
-    let path =
-        file("transfer.json", &json!({ "lockstep": 1, "lab": "commit", "choices": choices }));
-    let search = |faults| {
-        let goal = ["--of", "outcome 1 is split", "--from", "1", "--seeds", "1000", "--text"];
-        run(&[&["random", &path, "--faults", faults], &goal[..]].concat())
-    };
-    assert!(!text(&search("crashes").stdout).contains("destroy_disk"));
-    assert!(text(&search("crashes,disks").stdout).contains("destroy_disk"));
-}
-
-#[test]
 fn a_choice_after_the_end_gets_a_warning() {
     let choices = json!([{ "at": "2s", "crash": "n1" }]);
     let scenario = json!({ "lockstep": 1, "lab": "raft", "until": "1s", "choices": choices });
@@ -744,15 +730,6 @@ fn a_choice_after_the_end_gets_a_warning() {
     let warning = "lockstep: warning: choices after `until` (1s) are not made: 1\n";
     assert_eq!(text(&run(&["run", &path]).stderr), warning);
     assert_eq!(text(&run(&["run", &path, "--until", "3s"]).stderr), "");
-}
-
-#[test]
-fn every_storys_short_link_is_as_expected() {
-    for story in Story::ALL {
-        let output = run(&["run", &format!("#story={}", story.name()), "--text"]);
-        assert_eq!(code(&output), Some(0), "{}: {}", story.name(), text(&output.stdout));
-    }
-    assert!(printed(&["run", "demo", "--text"]).ends_with("result    as expected\n"));
 }
 
 #[test]
@@ -773,4 +750,31 @@ fn the_summary_names_stuck_work_its_start_and_its_cause() {
         summary.contains("an order of c2 has not shipped since 2s (network_lossy)\n"),
         "{summary}"
     );
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn crashes_alone_destroy_no_disk() {
+        let choices =
+            json!([{ "at": "10ms", "client": "c1", "spread": { "from": "n1", "amount": 30 } }]);
+        let path =
+            file("transfer.json", &json!({ "lockstep": 1, "lab": "commit", "choices": choices }));
+        let search = |faults| {
+            let goal = ["--of", "outcome 1 is split", "--from", "1", "--seeds", "1000", "--text"];
+            run(&[&["random", &path, "--faults", faults], &goal[..]].concat())
+        };
+        assert!(!text(&search("crashes").stdout).contains("destroy_disk"));
+        assert!(text(&search("crashes,disks").stdout).contains("destroy_disk"));
+    }
+
+    #[test]
+    fn every_storys_short_link_is_as_expected() {
+        for story in Story::ALL {
+            let output = run(&["run", &format!("#story={}", story.name()), "--text"]);
+            assert_eq!(code(&output), Some(0), "{}: {}", story.name(), text(&output.stdout));
+        }
+        assert!(printed(&["run", "demo", "--text"]).ends_with("result    as expected\n"));
+    }
 }

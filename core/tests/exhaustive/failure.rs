@@ -14,11 +14,6 @@ fn model(exclusive: bool) -> Model {
     Model { caches: 2, ..Model::with_failures(features, 1) }
 }
 
-#[test]
-fn a_failure_at_any_moment_leaves_nothing_wrong() {
-    assert_right("a failure, MESI", &model(true), 434_696);
-}
-
 /// A write-back that is put off is a matter of clocks, and of random runs. A cache that ignores the
 /// end of its lease waits for ever before it reads something stale.
 #[test]
@@ -30,5 +25,14 @@ fn every_bug_of_leases_but_that_of_a_deadline_is_found() {
         (Bug::LossNotReported, (StaleCopy, 5)),
     ] {
         assert_eq!(found(model(true), bug), Some(expected), "{bug:?}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_failure_at_any_moment_leaves_nothing_wrong() {
+        assert_right("a failure, MESI", &model(true), 434_696);
     }
 }

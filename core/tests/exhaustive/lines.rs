@@ -11,12 +11,6 @@ fn model(exclusive: bool) -> Model {
 }
 
 #[test]
-fn two_lines_are_right_in_every_interleaving() {
-    assert_right("two lines, MSI", &model(false), 128_419);
-    assert_right("two lines, MESI", &model(true), 188_195);
-}
-
-#[test]
 fn every_bug_of_the_plain_protocol_is_found_with_two_lines_too() {
     use Violation::{Deadlock, StaleCopy, StaleRead, TwoWriters, Unexpected};
     for (bug, expected) in [
@@ -37,5 +31,15 @@ fn every_bug_of_the_plain_protocol_is_found_with_two_lines_too() {
         (Bug::SwapOnShared, (StaleRead, 16)),
     ] {
         assert_eq!(found(model(true), bug), Some(expected), "{bug:?}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn two_lines_are_right_in_every_interleaving() {
+        assert_right("two lines, MSI", &model(false), 128_419);
+        assert_right("two lines, MESI", &model(true), 188_195);
     }
 }

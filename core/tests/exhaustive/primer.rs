@@ -220,22 +220,6 @@ fn assert_complete(exclusive: bool, printed: &[Printed], states: u32) -> Cells {
     report.cells
 }
 
-#[test]
-fn msi_is_right_in_every_interleaving_and_reaches_tables_8_1_and_8_2() {
-    let printed = compare(Variant::MSI, &[TABLE_8_1], &[TABLE_8_2]);
-    let cells = assert_complete(false, &printed, 264_114);
-    // With the primer's three networks, the forwards that overtake data come up as well.
-    let report = explore(&model(false, Channels::Networks), PLENTY);
-    assert_eq!((report.violation, report.is_cut), (None, false));
-    assert_reached(&printed, &report.cells.union(&cells), true);
-}
-
-#[test]
-fn mesi_is_right_in_every_interleaving_and_reaches_tables_8_3_and_8_4() {
-    let printed = compare(Variant::MESI, &[TABLE_8_1, TABLE_8_3], &[TABLE_8_4]);
-    assert_complete(true, &printed, 416_948);
-}
-
 /// With three networks MESI is not right: who has asked to read may become the owner without
 /// knowing, and a forward that overtakes the exclusive data finds it in `IS_D`. It rests on the
 /// order of what a home says.
@@ -246,17 +230,37 @@ fn mesi_rests_on_the_order_between_data_and_forwards() {
     assert_eq!((violation, way.len()), (Violation::Unexpected, 5));
 }
 
-#[test]
-fn invalidations_that_are_answered_at_once_do_no_harm() {
-    for exclusive in [false, true] {
-        let mut model = model(exclusive, Channels::Pairs);
-        model.features.answer_invalidations = true;
-        let report = explore(&model, PLENTY);
-        assert_eq!((report.violation, report.is_cut), (None, false), "exclusive {exclusive}");
-        let state = CacheState::IS_D_I;
-        assert!(report.cells.has_cache(state, CacheEvent::DataFromOwner));
-        // A home's own data cannot be overtaken by its invalidation.
-        assert!(!report.cells.has_cache(state, CacheEvent::Data));
-        assert!(!cache_cell_is_reached(state, CacheEvent::Data));
+mod long {
+    use super::*;
+
+    #[test]
+    fn msi_is_right_in_every_interleaving_and_reaches_tables_8_1_and_8_2() {
+        let printed = compare(Variant::MSI, &[TABLE_8_1], &[TABLE_8_2]);
+        let cells = assert_complete(false, &printed, 264_114);
+        // With the primer's three networks, the forwards that overtake data come up as well.
+        let report = explore(&model(false, Channels::Networks), PLENTY);
+        assert_eq!((report.violation, report.is_cut), (None, false));
+        assert_reached(&printed, &report.cells.union(&cells), true);
+    }
+
+    #[test]
+    fn mesi_is_right_in_every_interleaving_and_reaches_tables_8_3_and_8_4() {
+        let printed = compare(Variant::MESI, &[TABLE_8_1, TABLE_8_3], &[TABLE_8_4]);
+        assert_complete(true, &printed, 416_948);
+    }
+
+    #[test]
+    fn invalidations_that_are_answered_at_once_do_no_harm() {
+        for exclusive in [false, true] {
+            let mut model = model(exclusive, Channels::Pairs);
+            model.features.answer_invalidations = true;
+            let report = explore(&model, PLENTY);
+            assert_eq!((report.violation, report.is_cut), (None, false), "exclusive {exclusive}");
+            let state = CacheState::IS_D_I;
+            assert!(report.cells.has_cache(state, CacheEvent::DataFromOwner));
+            // A home's own data cannot be overtaken by its invalidation.
+            assert!(!report.cells.has_cache(state, CacheEvent::Data));
+            assert!(!cache_cell_is_reached(state, CacheEvent::Data));
+        }
     }
 }

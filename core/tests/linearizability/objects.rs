@@ -50,11 +50,6 @@ fn mutexes_are_judged_as_the_naive_twin_does() {
 }
 
 #[test]
-fn queues_are_judged_as_the_naive_twin_does() {
-    agree::<Queue>();
-}
-
-#[test]
 fn elements_of_bags_are_judged_as_the_naive_twin_does() {
     agree::<Bag>();
 }
@@ -78,11 +73,6 @@ fn what_clients_of_a_real_mutex_saw_is_linearizable() {
 }
 
 #[test]
-fn what_clients_of_a_real_queue_saw_is_linearizable() {
-    accept::<Queue>(40);
-}
-
-#[test]
 fn what_clients_of_a_real_bag_saw_is_linearizable() {
     accept::<Bag>(60);
 }
@@ -101,4 +91,18 @@ fn the_naive_twin_knows_right_from_wrong() {
     assert!(has_order(&[written.clone(), read(None, (2, 4))]), "no order within an instant");
     assert!(has_order(&[written, read(Some("1"), (3, 4))]));
     assert!(has_order(&[open("a", write(), 1), read(None, (3, 4)), read(Some("1"), (5, 6))]));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn queues_are_judged_as_the_naive_twin_does() {
+        agree::<Queue>();
+    }
+
+    #[test]
+    fn what_clients_of_a_real_queue_saw_is_linearizable() {
+        accept::<Queue>(40);
+    }
 }

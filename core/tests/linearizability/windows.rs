@@ -105,11 +105,6 @@ fn windows_of_mutexes_are_the_shortest() {
     all_are_least::<Mutex>();
 }
 
-#[test]
-fn windows_of_queues_are_the_shortest() {
-    all_are_least::<Queue>();
-}
-
 fn write(value: &str) -> RegisterAction {
     RegisterAction::Write(Some(value.into()))
 }
@@ -156,4 +151,13 @@ fn what_one_client_does_is_in_order_even_within_an_instant() {
     };
     assert_eq!(judge(&one("b"), PLENTY), Verdict::Linearizable);
     assert_eq!(violation(&one("a")).unorderable, [0, 1]);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn windows_of_queues_are_the_shortest() {
+        all_are_least::<Queue>();
+    }
 }

@@ -93,28 +93,6 @@ fn on_self(graph: &Graph, owner: Owner) -> bool {
 }
 
 #[test]
-fn the_detector_agrees_with_petgraph_on_random_tables() {
-    let mut cycles = 0;
-    for seed in 0..60 {
-        let mut rng = Rng::new(seed);
-        // Half of them with a bug under which holders do not tolerate each other.
-        let mut bugs = Bugs::default();
-        bugs.set(Bug::GrantBesideHolders, seed % 2 == 1);
-        bugs.set(Bug::LostWakeUp, seed % 5 == 4);
-        let rules = Rules { bugs, ..Rules::default() };
-        let count = u32::try_from(3 + rng.below(12)).expect("few");
-        let resources = usize::try_from(1 + rng.below(6)).expect("few");
-        // Nobody detects, so that cycles pile up.
-        let mut clients = Clients::new(count, resources, Policy::Detect, rules);
-        for step in 0..150 {
-            clients.step(&mut rng);
-            cycles += compare(&clients.table, &format!("seed {seed} step {step}"));
-        }
-    }
-    assert!(cycles > 10_000, "there was something to be found: {cycles}");
-}
-
-#[test]
 fn whatever_is_decided_leaves_no_cycle_and_every_victim_was_on_one() {
     let mut resolved = 0;
     for seed in 0..200 {
@@ -344,4 +322,30 @@ fn the_wrong_victim_only_waits_for_the_cycle() {
     scene.x(3, "a");
     let rules = Rules { bugs, ..Rules::default() };
     assert_eq!(victims(&scene, &rules), [3, 2]);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn the_detector_agrees_with_petgraph_on_random_tables() {
+        let mut cycles = 0;
+        for seed in 0..60 {
+            let mut rng = Rng::new(seed);
+            // Half of them with a bug under which holders do not tolerate each other.
+            let mut bugs = Bugs::default();
+            bugs.set(Bug::GrantBesideHolders, seed % 2 == 1);
+            bugs.set(Bug::LostWakeUp, seed % 5 == 4);
+            let rules = Rules { bugs, ..Rules::default() };
+            let count = u32::try_from(3 + rng.below(12)).expect("few");
+            let resources = usize::try_from(1 + rng.below(6)).expect("few");
+            // Nobody detects, so that cycles pile up.
+            let mut clients = Clients::new(count, resources, Policy::Detect, rules);
+            for step in 0..150 {
+                clients.step(&mut rng);
+                cycles += compare(&clients.table, &format!("seed {seed} step {step}"));
+            }
+        }
+        assert!(cycles > 10_000, "there was something to be found: {cycles}");
+    }
 }

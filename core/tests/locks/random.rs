@@ -41,16 +41,6 @@ fn run(seed: u64, policy: Policy, bugs: Bugs) -> Result<(), String> {
 }
 
 #[test]
-fn all_rules_hold_under_every_policy() {
-    for policy in Policy::ALL {
-        for seed in 0..150 {
-            let told = run(seed, policy, Bugs::default());
-            assert_eq!(told, Ok(()), "{} seed {seed}", policy.name());
-        }
-    }
-}
-
-#[test]
 fn each_bug_of_the_table_breaks_a_rule() {
     // These are not the table's.
     let elsewhere = [
@@ -100,6 +90,20 @@ fn no_mixture_of_bugs_breaks_what_is_asserted() {
                 }
             }
             assert!(!clients.table.journal().is_empty());
+        }
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn all_rules_hold_under_every_policy() {
+        for policy in Policy::ALL {
+            for seed in 0..150 {
+                let told = run(seed, policy, Bugs::default());
+                assert_eq!(told, Ok(()), "{} seed {seed}", policy.name());
+            }
         }
     }
 }

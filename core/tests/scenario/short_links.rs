@@ -7,19 +7,6 @@ use lockstep_core::test_support::scenario::steps;
 const THIRD: ShortLink = ShortLink { story: Story::MinorityLeader, step: 2 };
 
 #[test]
-fn every_step_of_every_story_has_a_link_that_leads_back_to_it() {
-    for story in Story::ALL {
-        for (step, at) in steps(&story.scenario()).into_iter().enumerate() {
-            let link = ShortLink { story, step };
-            assert_eq!(ShortLink::read(&link.to_string()), Some(Ok(link)));
-            let page = link.page().map(|page| ShortLink::read(&page));
-            assert!(page.is_none_or(|read| read == Some(Ok(link))), "{link}");
-            assert_eq!(link.scenario().cursor, Some(Cursor { branch: 0, at }));
-        }
-    }
-}
-
-#[test]
 fn a_link_is_read_as_people_and_chats_pass_it_on() {
     assert_eq!(THIRD.to_string(), "story=minority-leader&step=3");
     for link in [
@@ -79,5 +66,22 @@ fn what_does_not_exist_is_named() {
     for step in ["0", "99", "-1", "three", ""] {
         let found = unknown(&format!("story=split-vote&step={step}"));
         assert!(matches!(found, Some(Unknown::Step { step: said, .. }) if said == step));
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_step_of_every_story_has_a_link_that_leads_back_to_it() {
+        for story in Story::ALL {
+            for (step, at) in steps(&story.scenario()).into_iter().enumerate() {
+                let link = ShortLink { story, step };
+                assert_eq!(ShortLink::read(&link.to_string()), Some(Ok(link)));
+                let page = link.page().map(|page| ShortLink::read(&page));
+                assert!(page.is_none_or(|read| read == Some(Ok(link))), "{link}");
+                assert_eq!(link.scenario().cursor, Some(Cursor { branch: 0, at }));
+            }
+        }
     }
 }

@@ -77,22 +77,26 @@ fn judge(seed: u64, steps: u64) -> Advice {
     Advice { is_recommended, has_trade_off: report.trade_off.is_some(), harm }
 }
 
-#[test]
-fn no_recommendation_does_worse_than_the_users_own_setting() {
-    let is_all = std::env::var_os("LOCKSTEP_ALL").is_some();
-    let (count, steps) = if is_all { (100, DEFAULT_STEPS) } else { (8, 1) };
-    // Two threads take turns, because the long sample takes minutes.
-    let judge_from =
-        |first: u64| (first..count).step_by(2).map(|seed| judge(seed, steps)).collect();
-    let results = thread::scope(|scope| {
-        let odd = scope.spawn(|| judge_from(1));
-        let even: Vec<Advice> = judge_from(0);
-        [even, odd.join().unwrap()].concat()
-    });
-    let recommended = results.iter().filter(|it| it.is_recommended).count();
-    let trade_offs = results.iter().filter(|it| it.has_trade_off && !it.is_recommended).count();
-    let harmed: Vec<_> = results.iter().filter_map(|it| it.harm.as_ref()).collect();
-    println!("of {count}: {recommended} recommendations, {trade_offs} trade-offs only");
-    assert!(harmed.is_empty(), "{harmed:#?}");
-    assert!(recommended > 0, "withholding all advice is no cure");
+mod long {
+    use super::*;
+
+    #[test]
+    fn no_recommendation_does_worse_than_the_users_own_setting() {
+        let is_all = std::env::var_os("LOCKSTEP_ALL").is_some();
+        let (count, steps) = if is_all { (100, DEFAULT_STEPS) } else { (8, 1) };
+        // Two threads take turns, because the long sample takes minutes.
+        let judge_from =
+            |first: u64| (first..count).step_by(2).map(|seed| judge(seed, steps)).collect();
+        let results = thread::scope(|scope| {
+            let odd = scope.spawn(|| judge_from(1));
+            let even: Vec<Advice> = judge_from(0);
+            [even, odd.join().unwrap()].concat()
+        });
+        let recommended = results.iter().filter(|it| it.is_recommended).count();
+        let trade_offs = results.iter().filter(|it| it.has_trade_off && !it.is_recommended).count();
+        let harmed: Vec<_> = results.iter().filter_map(|it| it.harm.as_ref()).collect();
+        println!("of {count}: {recommended} recommendations, {trade_offs} trade-offs only");
+        assert!(harmed.is_empty(), "{harmed:#?}");
+        assert!(recommended > 0, "withholding all advice is no cure");
+    }
 }

@@ -78,14 +78,6 @@ fn a_hung_disk_that_nobody_writes_to_needs_no_advice() {
 }
 
 #[test]
-fn no_setting_is_named_for_a_stall_that_is_longer_than_etcd_allows() {
-    let pause = "{ at: '2s', pause: 'n1' }, { at: '57s', resume: 'n1' }";
-    let report = search(&raft(&format!("config: {{ like: 'etcd' }}, choices: [{pause}]")), 1);
-    assert_eq!(report.deposing_stall().map(|stall| stall.kind), Some(Pause));
-    assert_eq!(report.keeps_leader, None);
-}
-
-#[test]
 fn a_stall_is_a_silence_of_a_server_that_ends_without_a_crash() {
     let pause = |ms: u64| format!("{{ at: '{ms}ms', pause: 'n1' }}");
     let resume = |ms: u64| format!("{{ at: '{ms}ms', resume: 'n1' }}");
@@ -111,5 +103,17 @@ fn a_stall_is_a_silence_of_a_server_that_ends_without_a_crash() {
         let scenario = raft(&format!("config: {{ servers: 3 }}, choices: [{choices}]"));
         let stall = Plan::new(&scenario, Options::default()).unwrap().longest_stall;
         assert_eq!(stall.map(|it| (it.kind, it.length_us / MILLISECOND_US)), expected, "{choices}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn no_setting_is_named_for_a_stall_that_is_longer_than_etcd_allows() {
+        let pause = "{ at: '2s', pause: 'n1' }, { at: '57s', resume: 'n1' }";
+        let report = search(&raft(&format!("config: {{ like: 'etcd' }}, choices: [{pause}]")), 1);
+        assert_eq!(report.deposing_stall().map(|stall| stall.kind), Some(Pause));
+        assert_eq!(report.keeps_leader, None);
     }
 }

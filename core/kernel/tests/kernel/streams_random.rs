@@ -158,44 +158,48 @@ proptest! {
     }
 }
 
-proptest! {
-    #![proptest_config(config(60))]
+mod long {
+    use super::*;
 
-    #[test]
-    fn once_the_network_is_whole_everybody_is_connected_and_everything_arrives(
-        seed in 0_u64..1_000,
-        mut script in choices(16),
-    ) {
-        let longest = script.iter().map(|(moment, _)| moment.time_us).max().unwrap_or(0);
-        let at = Moment::before(LONGEST_US.max(longest + 1));
-        script.extend(made_whole(at));
-        // At last nobody speaks any more, but who has been asked something.
-        let silence = Moment::before(at.time_us + 6_000_000);
-        script.push((silence, Choice::Set { setting: ECHOES, value: 0 }));
-        keep_ascending(&mut script);
-        let mut run = straight(lively(seed, true), &script, Goal::Moment(silence));
-        let mut events = run.world.take_events();
-        for (one, other) in [(0, 1), (0, 2), (1, 2)] {
-            let (one, other) = (NodeId(one), NodeId(other));
-            let connection = run.world.connection(one, other).expect("these are streams");
-            prop_assert_eq!(connection.phase(), Phase::Open);
+    proptest! {
+        #![proptest_config(config(60))]
+
+        #[test]
+        fn once_the_network_is_whole_everybody_is_connected_and_everything_arrives(
+            seed in 0_u64..1_000,
+            mut script in choices(16),
+        ) {
+            let longest = script.iter().map(|(moment, _)| moment.time_us).max().unwrap_or(0);
+            let at = Moment::before(LONGEST_US.max(longest + 1));
+            script.extend(made_whole(at));
+            // At last nobody speaks any more, but who has been asked something.
+            let silence = Moment::before(at.time_us + 6_000_000);
+            script.push((silence, Choice::Set { setting: ECHOES, value: 0 }));
+            keep_ascending(&mut script);
+            let mut run = straight(lively(seed, true), &script, Goal::Moment(silence));
+            let mut events = run.world.take_events();
+            for (one, other) in [(0, 1), (0, 2), (1, 2)] {
+                let (one, other) = (NodeId(one), NodeId(other));
+                let connection = run.world.connection(one, other).expect("these are streams");
+                prop_assert_eq!(connection.phase(), Phase::Open);
+                let record = recorded(&events);
+                prop_assert_eq!(record.belief(one, other), Some(connection.epoch()));
+                prop_assert_eq!(record.belief(other, one), Some(connection.epoch()));
+            }
+            prop_assert!(run.world.nodes().iter().all(|node| node.runs()));
+            let held = run.world.flights().any(|flight| flight.held_us.is_some());
+            let end = Goal::Moment(Moment::before(at.time_us + 10_000_000));
+            let mut run = straight(run, &script, end);
+            events.extend(run.world.take_events());
             let record = recorded(&events);
-            prop_assert_eq!(record.belief(one, other), Some(connection.epoch()));
-            prop_assert_eq!(record.belief(other, one), Some(connection.epoch()));
-        }
-        prop_assert!(run.world.nodes().iter().all(|node| node.runs()));
-        let held = run.world.flights().any(|flight| flight.held_us.is_some());
-        let end = Goal::Moment(Moment::before(at.time_us + 10_000_000));
-        let mut run = straight(run, &script, end);
-        events.extend(run.world.take_events());
-        let record = recorded(&events);
-        record.check();
-        for (one, other) in [(0, 1), (1, 0), (0, 2), (2, 0), (1, 2), (2, 1)] {
-            let stream = (NodeId(one), NodeId(other));
-            let last = (stream, record.belief(stream.0, stream.1).expect("it is connected"));
-            let delivered = record.delivered.get(&last).map_or(0, Vec::len);
-            let sent = record.sent.get(&last).map_or(0, Vec::len);
-            prop_assert!(held || delivered == sent, "{:?}: {} of {}", last, delivered, sent);
+            record.check();
+            for (one, other) in [(0, 1), (1, 0), (0, 2), (2, 0), (1, 2), (2, 1)] {
+                let stream = (NodeId(one), NodeId(other));
+                let last = (stream, record.belief(stream.0, stream.1).expect("it is connected"));
+                let delivered = record.delivered.get(&last).map_or(0, Vec::len);
+                let sent = record.sent.get(&last).map_or(0, Vec::len);
+                prop_assert!(held || delivered == sent, "{:?}: {} of {}", last, delivered, sent);
+            }
         }
     }
 }

@@ -370,29 +370,6 @@ impl Journey {
 }
 
 proptest! {
-    #![proptest_config(config(120))]
-
-    #[test]
-    fn any_journey_leads_where_a_straight_run_leads(script in choices(5), moves in moves()) {
-        let mut journey = Journey::new(script);
-        for step in moves {
-            journey.take(step);
-            journey.assert_straight();
-            journey.assert_lines();
-        }
-        for branch in 0..journey.lines.len() {
-            for goal in [u64::from(u16::MAX), LONGEST_US / 3, LONGEST_US] {
-                journey.take(Move::Switch(branch));
-                journey.take(Move::Travel(Goal::Moment(Moment::before(goal)), 333));
-                journey.assert_straight();
-            }
-            journey.assert_bands();
-        }
-        journey.assert_lines();
-    }
-}
-
-proptest! {
     #![proptest_config(config(60))]
 
     #[test]
@@ -463,5 +440,32 @@ proptest! {
         let other = if half_way { straight(half, &script, goal) } else { lively(SEED) };
         prop_assume!(half_way);
         prop_assert_eq!(portrait(&one), portrait(&other));
+    }
+}
+
+mod long {
+    use super::*;
+
+    proptest! {
+        #![proptest_config(config(120))]
+
+        #[test]
+        fn any_journey_leads_where_a_straight_run_leads(script in choices(5), moves in moves()) {
+            let mut journey = Journey::new(script);
+            for step in moves {
+                journey.take(step);
+                journey.assert_straight();
+                journey.assert_lines();
+            }
+            for branch in 0..journey.lines.len() {
+                for goal in [u64::from(u16::MAX), LONGEST_US / 3, LONGEST_US] {
+                    journey.take(Move::Switch(branch));
+                    journey.take(Move::Travel(Goal::Moment(Moment::before(goal)), 333));
+                    journey.assert_straight();
+                }
+                journey.assert_bands();
+            }
+            journey.assert_lines();
+        }
     }
 }

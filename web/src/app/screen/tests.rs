@@ -107,52 +107,6 @@ fn destination(screen: &Screen, shortcut: Shortcut) -> Option<Screen> {
 }
 
 #[test]
-fn every_shortcut_on_every_screen() {
-    let of_run = [
-        Screen::Story,
-        Screen::StoryEditor,
-        Screen::Laboratory,
-        Screen::Exercise,
-        Screen::ExerciseEditor,
-        Screen::CodeEditor,
-    ];
-    let mut list = List::default();
-    list.add(Target::Story(Story::SplitVote)).unwrap();
-    let covers = [
-        "find",
-        "find=vote",
-        "course",
-        "exercises",
-        "practice",
-        "marking",
-        "compare",
-        "logs",
-        "go",
-        &list.link(),
-    ];
-    let covers = covers.map(|fragment| Screen::of_fragment(fragment).unwrap());
-    let mut wrong = Vec::new();
-    for screen in of_run.iter().chain(&covers) {
-        let mut model = on(screen);
-        for shortcut in Shortcut::ALL {
-            let is_taken = is_expected(screen, shortcut);
-            assert_eq!(screen.allows(&action_of(shortcut)), is_taken, "{screen:?} {shortcut:?}");
-            let (before, expected) = (state(&model), model.screen.clone());
-            press(&mut model, shortcut);
-            if model.screen != destination(screen, shortcut).unwrap_or(expected) {
-                wrong.push(format!("{shortcut:?} leads from {screen:?} to {:?}", model.screen));
-            }
-            if is_taken {
-                model = on(screen);
-            } else if state(&model) != before {
-                wrong.push(format!("{shortcut:?} changes {screen:?}"));
-            }
-        }
-    }
-    assert_eq!(wrong, [""; 0]);
-}
-
-#[test]
 fn a_covering_screen_takes_the_commands_of_other_programs() {
     for command in &COMMANDS {
         let arguments = [Argument::Number(2.0), Argument::Text("#abc".to_owned())];
@@ -266,4 +220,58 @@ fn a_lab_opens_on_its_picture_but_a_story_of_the_same_lab_keeps_the_charts() {
     assert!(model.per_run.metrics.is_open);
     act(&mut model, [Action::Open(Open::Lab(Lab::Paxos))]);
     assert!(!model.per_run.metrics.is_open);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_shortcut_on_every_screen() {
+        let of_run = [
+            Screen::Story,
+            Screen::StoryEditor,
+            Screen::Laboratory,
+            Screen::Exercise,
+            Screen::ExerciseEditor,
+            Screen::CodeEditor,
+        ];
+        let mut list = List::default();
+        list.add(Target::Story(Story::SplitVote)).unwrap();
+        let covers = [
+            "find",
+            "find=vote",
+            "course",
+            "exercises",
+            "practice",
+            "marking",
+            "compare",
+            "logs",
+            "go",
+            &list.link(),
+        ];
+        let covers = covers.map(|fragment| Screen::of_fragment(fragment).unwrap());
+        let mut wrong = Vec::new();
+        for screen in of_run.iter().chain(&covers) {
+            let mut model = on(screen);
+            for shortcut in Shortcut::ALL {
+                let is_taken = is_expected(screen, shortcut);
+                assert_eq!(
+                    screen.allows(&action_of(shortcut)),
+                    is_taken,
+                    "{screen:?} {shortcut:?}"
+                );
+                let (before, expected) = (state(&model), model.screen.clone());
+                press(&mut model, shortcut);
+                if model.screen != destination(screen, shortcut).unwrap_or(expected) {
+                    wrong.push(format!("{shortcut:?} leads from {screen:?} to {:?}", model.screen));
+                }
+                if is_taken {
+                    model = on(screen);
+                } else if state(&model) != before {
+                    wrong.push(format!("{shortcut:?} changes {screen:?}"));
+                }
+            }
+        }
+        assert_eq!(wrong, [""; 0]);
+    }
 }

@@ -221,41 +221,6 @@ impl Walk {
 }
 
 #[test]
-fn no_sequence_of_offered_actions_stops_the_page() {
-    lockstep_sandbox::native::load().expect("`npm ci` has fetched the engine");
-    let (mut failures, mut kinds) = (Vec::new(), Vec::new());
-    for seed in seeds(1, 20) {
-        for (number, beginning) in (seed * 100..).zip(beginnings(&mut Random::new(seed))) {
-            let mut walk = Walk::new(number);
-            let result = catch_unwind(AssertUnwindSafe(|| {
-                for action in beginning {
-                    // The controls that this action brings outweigh all that were there before.
-                    walk.choose();
-                    walk.weights.values_mut().for_each(|weight| *weight = 10);
-                    walk.take(action);
-                }
-                for _ in 0..25 {
-                    if walk.model.run.session.steps() > MAX_STEPS {
-                        break;
-                    }
-                    let action = walk.choose();
-                    walk.take(action);
-                }
-            }));
-            kinds.extend(walk.taken.iter().map(kind_of));
-            let steps = walk.taken.iter().map(|it| format!("\n  {:.200}", format!("{it:?}")));
-            failures.extend(
-                result.err().map(|_| format!("walk {number}:{}", String::from_iter(steps))),
-            );
-        }
-    }
-    assert!(failures.is_empty(), "{}", failures.join("\n"));
-    kinds.sort();
-    kinds.dedup();
-    assert!(kinds.len() > 100, "only these kinds of action were offered: {kinds:?}");
-}
-
-#[test]
 fn every_option_of_every_request_is_taken() {
     let options = |model: &Model| {
         let mut all = offered_actions(model, || "1");
@@ -344,4 +309,43 @@ fn a_choice_that_no_exercise_can_allow_becomes_a_part_of_the_set_up() {
     let draft = model.scenario();
     assert_eq!((draft.by_hand.len(), draft.check()), (0, Ok(())));
     assert!(draft.choices.iter().any(|(_, choice)| choice.nodes().contains(&node)));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn no_sequence_of_offered_actions_stops_the_page() {
+        lockstep_sandbox::native::load().expect("`npm ci` has fetched the engine");
+        let (mut failures, mut kinds) = (Vec::new(), Vec::new());
+        for seed in seeds(1, 20) {
+            for (number, beginning) in (seed * 100..).zip(beginnings(&mut Random::new(seed))) {
+                let mut walk = Walk::new(number);
+                let result = catch_unwind(AssertUnwindSafe(|| {
+                    for action in beginning {
+                        // The controls that this action brings outweigh all that were there before.
+                        walk.choose();
+                        walk.weights.values_mut().for_each(|weight| *weight = 10);
+                        walk.take(action);
+                    }
+                    for _ in 0..25 {
+                        if walk.model.run.session.steps() > MAX_STEPS {
+                            break;
+                        }
+                        let action = walk.choose();
+                        walk.take(action);
+                    }
+                }));
+                kinds.extend(walk.taken.iter().map(kind_of));
+                let steps = walk.taken.iter().map(|it| format!("\n  {:.200}", format!("{it:?}")));
+                failures.extend(
+                    result.err().map(|_| format!("walk {number}:{}", String::from_iter(steps))),
+                );
+            }
+        }
+        assert!(failures.is_empty(), "{}", failures.join("\n"));
+        kinds.sort();
+        kinds.dedup();
+        assert!(kinds.len() > 100, "only these kinds of action were offered: {kinds:?}");
+    }
 }

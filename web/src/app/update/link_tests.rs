@@ -25,21 +25,6 @@ fn shared(model: &mut Model) -> String {
 }
 
 #[test]
-fn every_story_is_shared_by_its_name_and_step() {
-    for story in Story::ALL {
-        let first = ShortLink::to(story).to_string();
-        let mut model = visited(&first);
-        assert_eq!(shared(&mut model), first);
-        let step = model.run.told_on(0).len() - 1;
-        act(&mut model, [Action::Story(story::Action::To(step))]);
-        settle(&mut model);
-        let last = shared(&mut model);
-        assert_eq!(last, ShortLink { story, step }.to_string());
-        assert_eq!(visited(&last).run.scene.digest, model.run.scene.digest, "{last}");
-    }
-}
-
-#[test]
 fn a_full_link_of_an_unchanged_story_is_passed_on_as_a_short_one() {
     let full = visited("story=minority-leader&step=3").scenario().encode();
     assert_eq!(shared(&mut visited(&full)), "story=minority-leader&step=3");
@@ -83,6 +68,25 @@ fn a_damaged_link_opens_from_the_address_a_call_or_a_file() {
         open_file(&mut models[2], &format!("https://example.edu/lockstep/#{fragment}\n"));
         for model in models {
             assert_eq!((&model.screen, model.notice.is_some()), (&screen, false), "{fragment}");
+        }
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_story_is_shared_by_its_name_and_step() {
+        for story in Story::ALL {
+            let first = ShortLink::to(story).to_string();
+            let mut model = visited(&first);
+            assert_eq!(shared(&mut model), first);
+            let step = model.run.told_on(0).len() - 1;
+            act(&mut model, [Action::Story(story::Action::To(step))]);
+            settle(&mut model);
+            let last = shared(&mut model);
+            assert_eq!(last, ShortLink { story, step }.to_string());
+            assert_eq!(visited(&last).run.scene.digest, model.run.scene.digest, "{last}");
         }
     }
 }

@@ -59,30 +59,6 @@ fn choices(model: &mut Model) -> Vec<Show> {
 }
 
 #[test]
-fn shifting_rewording_or_deleting_a_note_changes_no_picture() {
-    for story in Story::ALL {
-        let scenario = story.in_english();
-        let steps = scenario.captions.iter().filter(|step| step.branch == 0);
-        let named: Vec<Show> = steps.map(|it| *it.show.clone().unwrap_or_default()).collect();
-        let mut author = visited(&scenario.encode());
-        let text = "Exclusive nextIndex IS_D of n1 and n2 in 5 ms".to_owned();
-        for edit in
-            [Edit::Write(true), Edit::Drop(0), Edit::Shift(0, 1), Edit::Type(Field::Sentence, text)]
-        {
-            does(&mut author, Action::Author(edit));
-        }
-        let mut class = visited(&shared(&mut author));
-        // Raft's default follows from the run, so the notes must not change it either.
-        if scenario.config.lab() == Lab::Raft {
-            let original = visited(&format!("story={}&step=2", story.name()));
-            let has_table = |model: &Model| model.run.scene.layout.log_table().is_some();
-            assert_eq!(has_table(&class), has_table(&original), "{}", story.name());
-        }
-        assert_eq!(choices(&mut class), named[1..], "{}", story.name());
-    }
-}
-
-#[test]
 fn a_note_stores_the_authors_picture_and_the_preview_is_the_link() {
     for lab in Lab::ALL {
         for picture in lab.pictures() {
@@ -162,26 +138,6 @@ fn an_embedded_story_between_two_steps_stays_a_story() {
     let mut sender = visited("story=first-election");
     seek(&mut sender, 150_000);
     assert!(visited_with("?embed", &shared(&mut sender)).story.is_some());
-}
-
-#[test]
-fn every_lab_opens_with_any_panel_and_an_event_that_never_happened() {
-    for lab in Lab::with_protocol() {
-        for tab in Tab::ALL {
-            let selection = Some(Selection::Event(EventId::new(999_999, 7)));
-            let screen = SavedScreen {
-                is_story: Some(false),
-                panel: Some(tab),
-                selection,
-                ..SavedScreen::default()
-            };
-            let run =
-                Scenario { screen: Some(screen.into()), ..labs::first_story(lab).in_english() };
-            let model = visited(&run.encode());
-            assert_eq!(model.run.selection, None);
-            assert!(!Rendered::of(&model).texts("main").is_empty());
-        }
-    }
 }
 
 /// Opens a run whose only step has this `show`.
@@ -274,4 +230,55 @@ fn a_narrow_clients_name_has_the_whole_operation() {
     seek(&mut model, 90_000);
     std::rc::Rc::make_mut(&mut model.run.scene.layout).card_width = 70.0;
     assert!(drawing(&model).contains("(writes x=1 "));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn shifting_rewording_or_deleting_a_note_changes_no_picture() {
+        for story in Story::ALL {
+            let scenario = story.in_english();
+            let steps = scenario.captions.iter().filter(|step| step.branch == 0);
+            let named: Vec<Show> = steps.map(|it| *it.show.clone().unwrap_or_default()).collect();
+            let mut author = visited(&scenario.encode());
+            let text = "Exclusive nextIndex IS_D of n1 and n2 in 5 ms".to_owned();
+            for edit in [
+                Edit::Write(true),
+                Edit::Drop(0),
+                Edit::Shift(0, 1),
+                Edit::Type(Field::Sentence, text),
+            ] {
+                does(&mut author, Action::Author(edit));
+            }
+            let mut class = visited(&shared(&mut author));
+            // Raft's default follows from the run, so the notes must not change it either.
+            if scenario.config.lab() == Lab::Raft {
+                let original = visited(&format!("story={}&step=2", story.name()));
+                let has_table = |model: &Model| model.run.scene.layout.log_table().is_some();
+                assert_eq!(has_table(&class), has_table(&original), "{}", story.name());
+            }
+            assert_eq!(choices(&mut class), named[1..], "{}", story.name());
+        }
+    }
+
+    #[test]
+    fn every_lab_opens_with_any_panel_and_an_event_that_never_happened() {
+        for lab in Lab::with_protocol() {
+            for tab in Tab::ALL {
+                let selection = Some(Selection::Event(EventId::new(999_999, 7)));
+                let screen = SavedScreen {
+                    is_story: Some(false),
+                    panel: Some(tab),
+                    selection,
+                    ..SavedScreen::default()
+                };
+                let run =
+                    Scenario { screen: Some(screen.into()), ..labs::first_story(lab).in_english() };
+                let model = visited(&run.encode());
+                assert_eq!(model.run.selection, None);
+                assert!(!Rendered::of(&model).texts("main").is_empty());
+            }
+        }
+    }
 }

@@ -85,30 +85,6 @@ fn a_crash_in_a_figure_can_be_undone_or_opened_in_the_laboratory() {
 }
 
 #[test]
-fn every_step_of_every_figure_has_a_picture_and_only_controls_that_work() {
-    // The room makes this handler even where it draws no button for it.
-    let fit = Action::Page(Page::Window(Window::Whole(true)));
-    let mut refused = Vec::new();
-    for chapter in chapters() {
-        for Figure { story, steps, line, .. } in chapter.figures() {
-            let place = format!("{}:{line}", chapter.path);
-            let mut model = figure(story, *steps.start(), *steps.end());
-            assert!(model.notice.is_none(), "{place}: {:?}", model.notice);
-            let embed = model.run.window.embed.unwrap();
-            for step in steps.clone() {
-                assert_eq!(press(&mut model, story::Action::To(step - 1)), step, "{place}");
-                assert!(!model.story.as_ref().unwrap().asks_futures(&model.run), "{place}");
-                assert_eq!(Rendered::of(&model).texts(".picture .stage").len(), 1, "{place}");
-                let mut actions = offered_actions(&model, || "");
-                actions.retain(|action| !action.is_allowed(embed) && *action != fit);
-                refused.extend(actions.first().map(|action| format!("{place}: {action:?}")));
-            }
-        }
-    }
-    assert!(refused.is_empty(), "{refused:#?}");
-}
-
-#[test]
 fn every_link_of_a_chapter_leads_somewhere() {
     let chapters = chapters();
     for chapter in &chapters {
@@ -123,5 +99,33 @@ fn every_link_of_a_chapter_leads_somewhere() {
                 assert!(is_chapter || link.starts_with("https://"), "{place}");
             }
         }
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_step_of_every_figure_has_a_picture_and_only_controls_that_work() {
+        // The room makes this handler even where it draws no button for it.
+        let fit = Action::Page(Page::Window(Window::Whole(true)));
+        let mut refused = Vec::new();
+        for chapter in chapters() {
+            for Figure { story, steps, line, .. } in chapter.figures() {
+                let place = format!("{}:{line}", chapter.path);
+                let mut model = figure(story, *steps.start(), *steps.end());
+                assert!(model.notice.is_none(), "{place}: {:?}", model.notice);
+                let embed = model.run.window.embed.unwrap();
+                for step in steps.clone() {
+                    assert_eq!(press(&mut model, story::Action::To(step - 1)), step, "{place}");
+                    assert!(!model.story.as_ref().unwrap().asks_futures(&model.run), "{place}");
+                    assert_eq!(Rendered::of(&model).texts(".picture .stage").len(), 1, "{place}");
+                    let mut actions = offered_actions(&model, || "");
+                    actions.retain(|action| !action.is_allowed(embed) && *action != fit);
+                    refused.extend(actions.first().map(|action| format!("{place}: {action:?}")));
+                }
+            }
+        }
+        assert!(refused.is_empty(), "{refused:#?}");
     }
 }

@@ -64,21 +64,6 @@ const DESK: Screen =
 /// The least size of text in the whole system's pictures on a phone.
 const MIN_SYSTEM_TEXT_PX: f64 = 10.0;
 
-#[test]
-fn every_step_can_be_read_on_a_small_phone() {
-    check(SMALL_PHONE);
-}
-
-#[test]
-fn every_step_can_be_read_on_a_phone() {
-    check(PHONE);
-}
-
-#[test]
-fn every_step_can_be_read_at_a_desk() {
-    check(DESK);
-}
-
 fn check(screen: Screen) {
     let pattern = Regex::new(&env::var("LOCKSTEP_STORIES").unwrap_or_default()).unwrap();
     let stories: Vec<_> = Story::ALL.into_iter().filter(|it| pattern.is_match(it.name())).collect();
@@ -87,7 +72,7 @@ fn check(screen: Screen) {
     let exercises: Vec<_> =
         BuiltIn::all().filter(|it| pattern.is_match(&format!("exercise-{}", it.name))).collect();
     assert!(stories.len() + labs.len() + exercises.len() > 0, "nothing has such a name");
-    let languages = if env::var_os("LOCKSTEP_ALL").is_some() {
+    let languages = if lockstep_tests::sample::is_long_sample() {
         Language::all()
     } else {
         vec![Language::ENGLISH]
@@ -234,4 +219,23 @@ fn missing_nodes(model: &Model, caption: &str, picture: &mut Item) -> Vec<String
         }
     });
     missing.into_iter().map(|name| format!("{name} is not drawn")).collect()
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_step_can_be_read_on_a_small_phone() {
+        check(SMALL_PHONE);
+    }
+
+    #[test]
+    fn every_step_can_be_read_on_a_phone() {
+        check(PHONE);
+    }
+
+    #[test]
+    fn every_step_can_be_read_at_a_desk() {
+        check(DESK);
+    }
 }

@@ -220,27 +220,33 @@ fn the_form_s_new_run_begins_with_a_leader_too() {
     assert_eq!(model.run.session.answer("leader"), "n1");
 }
 
-#[test]
-fn random_taps_pauses_and_idling_fail_no_check_under_any_policy() {
-    for (seed, policy) in (0..).zip(["detect", "wait_die", "wound_wait", "no_wait", "time_out"]) {
-        let mut model = configured(&format!(r#""features": {{ "policy": "{policy}" }}"#), false);
-        for draw in 0..40 {
-            let pick = |nth, count| Luck::new(seed).draw(draw, nth) % count;
-            let client = 1 + pick(0, 3);
-            let resource = if pick(1, 2) == 0 { "orders" } else { "stock" };
-            let mode = if pick(2, 3) == 0 { Mode::Shared } else { Mode::Exclusive };
-            act(&mut model, [buttons::switch(mode).into()]);
-            let action = button(&model, &format!("c{client} {resource}")).action;
-            act(&mut model, action.map(Action::from));
-            if draw == 20 || draw == 30 {
-                let select = Action::Select(Some(Selection::Node(NodeId(3))));
-                act(&mut model, [select, Action::from(Command::Pause)]);
+mod long {
+    use super::*;
+
+    #[test]
+    fn random_taps_pauses_and_idling_fail_no_check_under_any_policy() {
+        for (seed, policy) in (0..).zip(["detect", "wait_die", "wound_wait", "no_wait", "time_out"])
+        {
+            let mut model =
+                configured(&format!(r#""features": {{ "policy": "{policy}" }}"#), false);
+            for draw in 0..40 {
+                let pick = |nth, count| Luck::new(seed).draw(draw, nth) % count;
+                let client = 1 + pick(0, 3);
+                let resource = if pick(1, 2) == 0 { "orders" } else { "stock" };
+                let mode = if pick(2, 3) == 0 { Mode::Shared } else { Mode::Exclusive };
+                act(&mut model, [buttons::switch(mode).into()]);
+                let action = button(&model, &format!("c{client} {resource}")).action;
+                act(&mut model, action.map(Action::from));
+                if draw == 20 || draw == 30 {
+                    let select = Action::Select(Some(Selection::Node(NodeId(3))));
+                    act(&mut model, [select, Action::from(Command::Pause)]);
+                }
+                let rest_us = if pick(3, 8) == 0 { 5_000_000 } else { 60_000 };
+                let until_us = model.run.session.moment().time_us + rest_us;
+                seek(&mut model, until_us);
             }
-            let rest_us = if pick(3, 8) == 0 { 5_000_000 } else { 60_000 };
-            let until_us = model.run.session.moment().time_us + rest_us;
-            seek(&mut model, until_us);
+            assert!(view(&model).tables[0].last_token > 5, "{policy}");
+            assert_sound(&model);
         }
-        assert!(view(&model).tables[0].last_token > 5, "{policy}");
-        assert_sound(&model);
     }
 }

@@ -354,26 +354,6 @@ mod tests {
     }
 
     #[test]
-    fn nothing_overlaps_and_no_node_is_dropped() {
-        let cities = CITIES.map(Some);
-        let named = ["eu-west-1", "a-name-of-twenty-four-ch", "home"].map(Place::named);
-        let mixed = [cities[0], named[0], None, cities[6], named[1]];
-        let queue = Names { producers: 4, keeper: true, ledger: true, ..Names::default() };
-        let casts = [(3, 1, Names::default()), (9, 4, Names::default()), (9, 8, queue)];
-        for room in Room::samples() {
-            let zones = ["us-east-1a", "us-east-1b", "frankfurt", "paris"].map(Place::named);
-            let few = [&cities[..1], &cities[..2], &cities[3..]];
-            for places in few.into_iter().chain([&cities[..], &named, &mixed, &zones]) {
-                for (servers, clients, others) in casts {
-                    let lines = if others.keeper { 0 } else { places.len() + 2 };
-                    let names = Names { servers, clients, ..others };
-                    assert_laid_out(&dealt(names, !others.keeper, places, lines), room);
-                }
-            }
-        }
-    }
-
-    #[test]
     fn regions_stand_where_they_are_and_an_unknown_place_has_no_land_under_it() {
         let chart = |places: [&str; 3]| {
             let names = Names { servers: 3, ..Names::default() };
@@ -416,6 +396,30 @@ mod tests {
             let room = Room { form: Form::Wide, size_px: Some(size_px) };
             let layout = assert_laid_out(&dealt(names, true, &CITIES.map(Some), 9), room);
             assert_eq!(room.lacks(&layout), [false; 2], "{size_px:?}");
+        }
+    }
+
+    mod long {
+        use super::*;
+
+        #[test]
+        fn nothing_overlaps_and_no_node_is_dropped() {
+            let cities = CITIES.map(Some);
+            let named = ["eu-west-1", "a-name-of-twenty-four-ch", "home"].map(Place::named);
+            let mixed = [cities[0], named[0], None, cities[6], named[1]];
+            let queue = Names { producers: 4, keeper: true, ledger: true, ..Names::default() };
+            let casts = [(3, 1, Names::default()), (9, 4, Names::default()), (9, 8, queue)];
+            for room in Room::samples() {
+                let zones = ["us-east-1a", "us-east-1b", "frankfurt", "paris"].map(Place::named);
+                let few = [&cities[..1], &cities[..2], &cities[3..]];
+                for places in few.into_iter().chain([&cities[..], &named, &mixed, &zones]) {
+                    for (servers, clients, others) in casts {
+                        let lines = if others.keeper { 0 } else { places.len() + 2 };
+                        let names = Names { servers, clients, ..others };
+                        assert_laid_out(&dealt(names, !others.keeper, places, lines), room);
+                    }
+                }
+            }
         }
     }
 }

@@ -257,26 +257,6 @@ fn take_step(
 }
 
 #[test]
-fn every_written_word_stays_until_its_draft_is_deleted() {
-    let mut checked = 0;
-    for seed in seeds(4, 100) {
-        let mut random = Random::new(seed);
-        let mut browsers: [(Browser, Vec<String>); 2] = Default::default();
-        for step in 0..80 {
-            let index = usize::from(random.below(4) == 0);
-            let elsewhere = browsers[1 - index].0.backup();
-            let (browser, words) = &mut browsers[index];
-            take_step(browser, words, &elsewhere, &mut random);
-            let contents = browser.contents();
-            let lost = words.iter().find(|word| !contents.contains(*word));
-            assert_eq!(lost, None, "seed {seed}, step {step}");
-            checked += words.len();
-        }
-    }
-    assert!(checked > 1_000, "only {checked} words were looked for");
-}
-
-#[test]
 fn each_draft_is_listed_once_by_its_title_however_much_is_looked_at() {
     let mut browser = Browser::default();
     browser.begin_story();
@@ -464,4 +444,28 @@ fn other_settings_keep_an_exercises_task_and_say_where_a_story_is() {
     let exercise = with_other_seed(Browser::begin_exercise).scenario().exercise;
     assert_eq!(exercise.unwrap().task.english, "Mine");
     assert_eq!(with_other_seed(Browser::begin_story).notice, Some(Notice::StoryStays));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_written_word_stays_until_its_draft_is_deleted() {
+        let mut checked = 0;
+        for seed in seeds(4, 100) {
+            let mut random = Random::new(seed);
+            let mut browsers: [(Browser, Vec<String>); 2] = Default::default();
+            for step in 0..80 {
+                let index = usize::from(random.below(4) == 0);
+                let elsewhere = browsers[1 - index].0.backup();
+                let (browser, words) = &mut browsers[index];
+                take_step(browser, words, &elsewhere, &mut random);
+                let contents = browser.contents();
+                let lost = words.iter().find(|word| !contents.contains(*word));
+                assert_eq!(lost, None, "seed {seed}, step {step}");
+                checked += words.len();
+            }
+        }
+        assert!(checked > 1_000, "only {checked} words were looked for");
+    }
 }

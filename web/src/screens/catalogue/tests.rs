@@ -54,27 +54,6 @@ fn a_list_address_without_a_list_shows_the_catalogue() {
 }
 
 #[test]
-fn every_story_is_listed_once_behind_an_entry_of_the_overview() {
-    for language in Language::all() {
-        let pressed = |group| Hits::of(language, &language.group(group)).best.swap_remove(0).1;
-        let listed = Group::all().flat_map(pressed);
-        assert_eq!(sorted(listed), sorted(Story::ALL), "see docs/adding-a-story.md");
-    }
-}
-
-#[test]
-fn every_story_is_found_by_its_question_and_by_its_name() {
-    for story in Story::ALL {
-        let questions = Language::complete().map(|language| language.story_question(story));
-        for text in questions.iter().map(String::as_str).chain([story.name()]) {
-            let Hits { best, mentions, bugs, .. } = hits_of(text);
-            let mut found = [best, mentions, bugs].into_iter().flatten().flat_map(|(_, all)| all);
-            assert!(found.any(|found| found == story), "{text}");
-        }
-    }
-}
-
-#[test]
 fn the_course_has_every_question_once() {
     let questions =
         SHELVES.iter().flat_map(|shelf| Group::of_lab(shelf.lab)).flat_map(Group::stories);
@@ -325,34 +304,6 @@ fn a_search_covers_english_and_the_language_of_the_page() {
 }
 
 #[test]
-fn a_link_s_search_that_finds_nothing_is_repeated_in_indonesian() {
-    let fetch = Effect::FetchLanguage("id".to_owned());
-    let visit = |fragment: &str| [Action::Open(Open::Visit(None, fragment.to_owned()))];
-    for language in [Language::ENGLISH, Language::of_tag("zh")] {
-        let mut model = page();
-        model.languages = Languages::of([("id", "Bahasa Indonesia")].into_iter());
-        model.preferences.language = language;
-        assert!(!act(&mut model, visit("find=deadlock")).contains(&fetch));
-        let deadlock = model.find.chosen.expect("a story is about deadlocks");
-        let typing = || [Action::Find(catalogue::Action::Type("kebuntuan".to_owned()))];
-        assert!(!act(&mut model, typing()).contains(&fetch));
-
-        assert!(act(&mut model, visit("find=kebuntuan")).contains(&fetch));
-        let tables = Some(Language::indonesian().tables());
-        let fetched = languages::Action::Fetched("id".to_owned(), tables);
-        act(&mut model, [Action::Page(Page::Language(fetched)), Action::Page(Page::OtherTheme)]);
-        assert_eq!((model.find.chosen, model.preferences.language), (Some(deadlock), language));
-
-        // One of these words is English too.
-        act(&mut model, visit("find=pemilihan+leader"));
-        assert_eq!(model.find.chosen, Some(Story::FirstElection));
-
-        act(&mut model, typing());
-        assert_eq!(model.find.chosen, None, "typing searches only the page's languages");
-    }
-}
-
-#[test]
 fn each_view_has_an_address() {
     let searches = ["deadlock", "φ & 100% #1+2"].map(Screen::search);
     for shown in searches.into_iter().chain([Screen::Catalogue, Screen::Course]) {
@@ -504,32 +455,6 @@ fn a_subject_that_no_story_covers_is_named_instead_of_another_meaning_of_its_wor
 }
 
 #[test]
-fn an_absent_subject_has_its_texts_and_shares_no_term_with_a_story() {
-    for subject in ABSENT {
-        assert!(!subject.nearest.is_empty(), "{:?}", subject.name);
-        for sentence in versions(bilingual(), subject.difference) {
-            assert!(sentence.ends_with('.') && !sentence.contains(". "), "{sentence}");
-        }
-        for term in items(bilingual(), subject.terms) {
-            assert_eq!(
-                Absent::named(bilingual(), term).map(|it| it.name),
-                Some(subject.name),
-                "{term}"
-            );
-        }
-    }
-    for group in Group::all() {
-        let own = group.stories().into_iter().map(shelves::terms_of);
-        for term in own.chain([group.terms()]).flat_map(|terms| items(bilingual(), terms)) {
-            assert!(
-                Absent::named(bilingual(), term).is_none(),
-                "remove “{term}” from register/absent.rs"
-            );
-        }
-    }
-}
-
-#[test]
 fn the_story_of_a_planted_bug_is_titled_as_one_and_never_as_advice() {
     let forms = [
         (Language::ENGLISH, "Planted bug: ", &["Do not ", "Never ", "What "][..]),
@@ -598,33 +523,6 @@ fn chapter_for(language: Language, text: &str) -> Option<&'static str> {
 }
 
 #[test]
-fn a_chapter_is_found_by_its_title_a_heading_a_term_and_a_definition() {
-    for (text, slug) in [
-        ("what is consensus", Some("one-server")),
-        ("What is a term?", Some("election")),
-        ("what does quorum mean", Some("one-server")),
-        ("deadlock", Some("locks")),
-        ("AppendEntries", Some("log")),
-        ("MESI", Some("caches")),
-        ("candidates collide", Some("election")),
-        ("more than half", Some("one-server")),
-        ("paxos", None),
-        ("ring election", None),
-        ("what is it", None),
-    ] {
-        assert_eq!(chapter_for(Language::ENGLISH, text), slug, "{text}");
-    }
-    assert_eq!(chapter_for(bilingual(), "apa itu konsensus"), Some("one-server"));
-    assert_eq!(chapter_for(Language::of_tag("zh"), "什么是任期"), Some("election"));
-    for chapter in chapters::Chapter::all() {
-        for language in Language::all() {
-            let found = Hits::of(language, language.chapter_title(chapter)).chapters.best;
-            assert!(found.iter().any(|hit| hit.chapter == chapter), "{language:?} {chapter:?}");
-        }
-    }
-}
-
-#[test]
 fn enter_opens_the_definition_of_a_term_that_is_asked_about_and_else_the_story() {
     let enter = || [Action::Find(catalogue::Action::PlayChosen)];
     let definition = Effect::OpenPage("learn/election/#term-term".to_owned());
@@ -632,4 +530,114 @@ fn enter_opens_the_definition_of_a_term_that_is_asked_about_and_else_the_story()
     let mut model = visited("find=deadlock");
     act(&mut model, enter());
     assert!(matches!(model.run.origin, Origin::Gallery(it) if it.name() == "lock-opposite-order"));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_story_is_listed_once_behind_an_entry_of_the_overview() {
+        for language in Language::all() {
+            let pressed = |group| Hits::of(language, &language.group(group)).best.swap_remove(0).1;
+            let listed = Group::all().flat_map(pressed);
+            assert_eq!(sorted(listed), sorted(Story::ALL), "see docs/adding-a-story.md");
+        }
+    }
+
+    #[test]
+    fn every_story_is_found_by_its_question_and_by_its_name() {
+        for story in Story::ALL {
+            let questions = Language::complete().map(|language| language.story_question(story));
+            for text in questions.iter().map(String::as_str).chain([story.name()]) {
+                let Hits { best, mentions, bugs, .. } = hits_of(text);
+                let mut found =
+                    [best, mentions, bugs].into_iter().flatten().flat_map(|(_, all)| all);
+                assert!(found.any(|found| found == story), "{text}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_link_s_search_that_finds_nothing_is_repeated_in_indonesian() {
+        let fetch = Effect::FetchLanguage("id".to_owned());
+        let visit = |fragment: &str| [Action::Open(Open::Visit(None, fragment.to_owned()))];
+        for language in [Language::ENGLISH, Language::of_tag("zh")] {
+            let mut model = page();
+            model.languages = Languages::of([("id", "Bahasa Indonesia")].into_iter());
+            model.preferences.language = language;
+            assert!(!act(&mut model, visit("find=deadlock")).contains(&fetch));
+            let deadlock = model.find.chosen.expect("a story is about deadlocks");
+            let typing = || [Action::Find(catalogue::Action::Type("kebuntuan".to_owned()))];
+            assert!(!act(&mut model, typing()).contains(&fetch));
+
+            assert!(act(&mut model, visit("find=kebuntuan")).contains(&fetch));
+            let tables = Some(Language::indonesian().tables());
+            let fetched = languages::Action::Fetched("id".to_owned(), tables);
+            act(
+                &mut model,
+                [Action::Page(Page::Language(fetched)), Action::Page(Page::OtherTheme)],
+            );
+            assert_eq!((model.find.chosen, model.preferences.language), (Some(deadlock), language));
+
+            // One of these words is English too.
+            act(&mut model, visit("find=pemilihan+leader"));
+            assert_eq!(model.find.chosen, Some(Story::FirstElection));
+
+            act(&mut model, typing());
+            assert_eq!(model.find.chosen, None, "typing searches only the page's languages");
+        }
+    }
+
+    #[test]
+    fn an_absent_subject_has_its_texts_and_shares_no_term_with_a_story() {
+        for subject in ABSENT {
+            assert!(!subject.nearest.is_empty(), "{:?}", subject.name);
+            for sentence in versions(bilingual(), subject.difference) {
+                assert!(sentence.ends_with('.') && !sentence.contains(". "), "{sentence}");
+            }
+            for term in items(bilingual(), subject.terms) {
+                assert_eq!(
+                    Absent::named(bilingual(), term).map(|it| it.name),
+                    Some(subject.name),
+                    "{term}"
+                );
+            }
+        }
+        for group in Group::all() {
+            let own = group.stories().into_iter().map(shelves::terms_of);
+            for term in own.chain([group.terms()]).flat_map(|terms| items(bilingual(), terms)) {
+                assert!(
+                    Absent::named(bilingual(), term).is_none(),
+                    "remove “{term}” from register/absent.rs"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn a_chapter_is_found_by_its_title_a_heading_a_term_and_a_definition() {
+        for (text, slug) in [
+            ("what is consensus", Some("one-server")),
+            ("What is a term?", Some("election")),
+            ("what does quorum mean", Some("one-server")),
+            ("deadlock", Some("locks")),
+            ("AppendEntries", Some("log")),
+            ("MESI", Some("caches")),
+            ("candidates collide", Some("election")),
+            ("more than half", Some("one-server")),
+            ("paxos", None),
+            ("ring election", None),
+            ("what is it", None),
+        ] {
+            assert_eq!(chapter_for(Language::ENGLISH, text), slug, "{text}");
+        }
+        assert_eq!(chapter_for(bilingual(), "apa itu konsensus"), Some("one-server"));
+        assert_eq!(chapter_for(Language::of_tag("zh"), "什么是任期"), Some("election"));
+        for chapter in chapters::Chapter::all() {
+            for language in Language::all() {
+                let found = Hits::of(language, language.chapter_title(chapter)).chapters.best;
+                assert!(found.iter().any(|hit| hit.chapter == chapter), "{language:?} {chapter:?}");
+            }
+        }
+    }
 }

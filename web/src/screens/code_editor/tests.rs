@@ -112,67 +112,6 @@ fn link_with(source: &str) -> String {
 }
 
 #[test]
-fn a_test_opens_its_shrunk_failure_and_the_next_one_tries_it_first() {
-    let mut tab = Tab::echo();
-    tab.act(Action::Test);
-    while !tab.jobs.is_empty() {
-        tab.work();
-    }
-    let banner = tab.banner().expect("the starter fails");
-    assert!(banner.verdict.starts_with("Run 1 (seed 0) failed: "), "{banner:?}");
-    assert!(banner.headline.contains("no reply"), "{banner:?}");
-    assert!(banner.remark.starts_with("Shortened from"), "{banner:?}");
-    assert!(tab.model.run.session.choices().len() <= 2, "a lost message is enough");
-
-    let mut reader = Tab::at(&tab.model.scenario().encode(), &InMemory::default());
-    assert_eq!(reader.banner().map(|it| it.headline).as_ref(), Some(&banner.headline));
-    reader.act(Action::ShowDraft);
-    assert_eq!(reader.banner(), None);
-
-    seek(&mut tab.model, 0);
-    tab.edit("// another try");
-    tab.act(Action::ShowRunCode);
-    assert_eq!(tab.writing().text(), Challenge::Echo.starter());
-    tab.act(Action::ShowDraft);
-    assert_eq!(tab.banner(), Some(banner), "it stays with its run");
-    tab.act(Action::Reset);
-    let mut later = Tab::at("write=echo", &tab.memory);
-    later.act(Action::Test);
-    later.work();
-    later.act(Action::Stop);
-    let verdict = later.banner().expect("Stop opens the run that is being shrunk").verdict;
-    assert!(verdict.starts_with("An earlier test's run failed"), "{verdict}");
-    assert_eq!(later.writing().record().failures.len(), 1);
-}
-
-#[test]
-fn a_failure_has_its_sentence_at_once_and_then_its_moments_with_their_lines() {
-    let mut tab = Tab::echo();
-    tab.act(Action::Test);
-    tab.work();
-    let shrinking = Rendered::of(&tab.model).text(".failure-pane");
-    assert!(shrinking.contains("no reply") && shrinking.contains("repairs left"), "{shrinking}");
-    while !tab.jobs.is_empty() {
-        tab.work();
-    }
-    let titles = Rendered::of(&tab.model).texts(".moments strong");
-    assert_eq!(titles[0], "n1 handles a message from c1.");
-    assert_eq!(Rendered::of(&tab.model).text(".selected strong"), titles[0]);
-    assert_eq!((tab.marks().moment, tab.marks().sent), (Some(0), vec![5]));
-
-    let (link, last) = (tab.model.scenario().encode(), titles.len() - 1);
-    tab.act(Action::Moment(Some(last)));
-    assert_eq!(Rendered::of(&tab.model).text(".selected strong"), "The work is overdue.");
-    let reader = Tab::at(&link, &InMemory::default());
-    assert_eq!(Rendered::of(&reader.model).texts(".moments strong"), titles);
-
-    tab.act(Action::GoTo(1));
-    assert_eq!((tab.marks().moment, tab.model.run.scene.steps()), (None, 1));
-    tab.act(Action::Moment(None));
-    assert_eq!(Rendered::of(&tab.model).texts(".moments strong"), titles);
-}
-
-#[test]
 fn a_file_in_utf_16_opens_with_or_without_its_mark() {
     for text in ["\u{feff}// é", "// é"] {
         let mut tab = Tab::echo();
@@ -375,4 +314,72 @@ fn a_hand_in_needs_a_number_and_holds_the_text_as_it_is_now() {
     let scenario = copied(&mut tab).expect("a link is copied");
     assert_eq!(scenario.config, Challenge::Echo.config(Program::new("// Mine")));
     assert_eq!(scenario.hand_in.map(|own| own.student).as_deref(), Some("2301"));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn a_test_opens_its_shrunk_failure_and_the_next_one_tries_it_first() {
+        let mut tab = Tab::echo();
+        tab.act(Action::Test);
+        while !tab.jobs.is_empty() {
+            tab.work();
+        }
+        let banner = tab.banner().expect("the starter fails");
+        assert!(banner.verdict.starts_with("Run 1 (seed 0) failed: "), "{banner:?}");
+        assert!(banner.headline.contains("no reply"), "{banner:?}");
+        assert!(banner.remark.starts_with("Shortened from"), "{banner:?}");
+        assert!(tab.model.run.session.choices().len() <= 2, "a lost message is enough");
+
+        let mut reader = Tab::at(&tab.model.scenario().encode(), &InMemory::default());
+        assert_eq!(reader.banner().map(|it| it.headline).as_ref(), Some(&banner.headline));
+        reader.act(Action::ShowDraft);
+        assert_eq!(reader.banner(), None);
+
+        seek(&mut tab.model, 0);
+        tab.edit("// another try");
+        tab.act(Action::ShowRunCode);
+        assert_eq!(tab.writing().text(), Challenge::Echo.starter());
+        tab.act(Action::ShowDraft);
+        assert_eq!(tab.banner(), Some(banner), "it stays with its run");
+        tab.act(Action::Reset);
+        let mut later = Tab::at("write=echo", &tab.memory);
+        later.act(Action::Test);
+        later.work();
+        later.act(Action::Stop);
+        let verdict = later.banner().expect("Stop opens the run that is being shrunk").verdict;
+        assert!(verdict.starts_with("An earlier test's run failed"), "{verdict}");
+        assert_eq!(later.writing().record().failures.len(), 1);
+    }
+
+    #[test]
+    fn a_failure_has_its_sentence_at_once_and_then_its_moments_with_their_lines() {
+        let mut tab = Tab::echo();
+        tab.act(Action::Test);
+        tab.work();
+        let shrinking = Rendered::of(&tab.model).text(".failure-pane");
+        assert!(
+            shrinking.contains("no reply") && shrinking.contains("repairs left"),
+            "{shrinking}"
+        );
+        while !tab.jobs.is_empty() {
+            tab.work();
+        }
+        let titles = Rendered::of(&tab.model).texts(".moments strong");
+        assert_eq!(titles[0], "n1 handles a message from c1.");
+        assert_eq!(Rendered::of(&tab.model).text(".selected strong"), titles[0]);
+        assert_eq!((tab.marks().moment, tab.marks().sent), (Some(0), vec![5]));
+
+        let (link, last) = (tab.model.scenario().encode(), titles.len() - 1);
+        tab.act(Action::Moment(Some(last)));
+        assert_eq!(Rendered::of(&tab.model).text(".selected strong"), "The work is overdue.");
+        let reader = Tab::at(&link, &InMemory::default());
+        assert_eq!(Rendered::of(&reader.model).texts(".moments strong"), titles);
+
+        tab.act(Action::GoTo(1));
+        assert_eq!((tab.marks().moment, tab.model.run.scene.steps()), (None, 1));
+        tab.act(Action::Moment(None));
+        assert_eq!(Rendered::of(&tab.model).texts(".moments strong"), titles);
+    }
 }

@@ -50,28 +50,6 @@ fn sentence(model: &Model) -> String {
     Rendered::of(model).text("#sentence")
 }
 
-#[test]
-fn left_alone_it_moves_at_once_and_tells_every_step_within_four_minutes() {
-    let mut model = opened("demo");
-    assert_eq!(now_us(&model), 0);
-    assert!(sentence(&model).starts_with("Two online shops"));
-    let (mut told, mut seconds) = (vec![0], 0);
-    while model.is_moving() {
-        watch(&mut model, 1);
-        assert!(now_us(&model) > 0);
-        let is_last = told.len() == model.run.captions.len();
-        seconds += u32::from(!is_last || model.story.as_ref().is_some_and(is_announcing));
-        if told.last() != Some(&step(&model)) {
-            told.push(step(&model));
-        }
-    }
-    assert_eq!(told, Vec::from_iter(0..model.run.captions.len()));
-    assert!((150..=240).contains(&seconds), "{seconds} s");
-    assert!(sentence(&model).starts_with("The system survived"));
-    assert_eq!(now_us(&model), model.run.until_us, "the picture has kept running");
-    assert!(!model.run.scene.checks.iter().any(|it| matches!(it.verdict, Verdict::Fails(_))));
-}
-
 fn is_announcing(telling: &crate::screens::story::Telling) -> bool {
     telling.way.as_ref().is_some_and(|way| way.is_announced)
 }
@@ -335,5 +313,31 @@ fn an_embedded_story_takes_the_steps_that_its_controls_allow() {
         act(&mut model, [Action::Touch(N3)]);
         assert_eq!(model.run.scene.view.servers[2].up, !can_break, "{query}");
         assert_eq!(Rendered::of(&model).texts(".demo-strip .hint").len(), usize::from(can_break));
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn left_alone_it_moves_at_once_and_tells_every_step_within_four_minutes() {
+        let mut model = opened("demo");
+        assert_eq!(now_us(&model), 0);
+        assert!(sentence(&model).starts_with("Two online shops"));
+        let (mut told, mut seconds) = (vec![0], 0);
+        while model.is_moving() {
+            watch(&mut model, 1);
+            assert!(now_us(&model) > 0);
+            let is_last = told.len() == model.run.captions.len();
+            seconds += u32::from(!is_last || model.story.as_ref().is_some_and(is_announcing));
+            if told.last() != Some(&step(&model)) {
+                told.push(step(&model));
+            }
+        }
+        assert_eq!(told, Vec::from_iter(0..model.run.captions.len()));
+        assert!((150..=240).contains(&seconds), "{seconds} s");
+        assert!(sentence(&model).starts_with("The system survived"));
+        assert_eq!(now_us(&model), model.run.until_us, "the picture has kept running");
+        assert!(!model.run.scene.checks.iter().any(|it| matches!(it.verdict, Verdict::Fails(_))));
     }
 }

@@ -206,21 +206,6 @@ fn code_is_tested_with_the_drawn_seed_and_again_with_a_typed_one() {
 }
 
 #[test]
-fn code_that_waits_for_the_faults_to_end_is_flagged_under_both_versions_of_the_test() {
-    let source = include_str!("../../../../tests/challenges/echo/wrong-waits.js");
-    let mut model = page_with_code(source);
-    finish(&mut model, Action::Drawn(Challenge::Echo, 7));
-    finish(&mut model, Action::TypeRuns("21".to_owned()));
-    for (action, outcome) in [(Action::UseSeeds, "failed"), (Action::UseVersion(1), "passed")] {
-        finish(&mut model, action);
-        let row = &state(&model).table.rows[0];
-        assert_eq!((row.outcome.name(), &row.doubts[..]), (outcome, &[Doubt::OnlyOldTest][..]));
-    }
-    let notes = state(&model).table.rows[0].notes();
-    assert!(notes.iter().any(|it| it.starts_with("Answered under faults: 0 of ")), "{notes:?}");
-}
-
-#[test]
 fn a_stopped_test_of_code_continues_after_the_runs_that_it_has_passed() {
     let mut model = page();
     finish(&mut model, Action::Drawn(Challenge::Blank, 7));
@@ -319,5 +304,24 @@ fn the_tables_of_an_exercise_and_of_a_list_name_a_guessed_encoding() {
         finish(&mut model, Action::AddFile("form.csv".into(), Some(file)));
         let texts = Rendered::of(&model).texts(remarks);
         assert!(texts.concat().contains("It was read as Windows-1252"), "{texts:?}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn code_that_waits_for_the_faults_to_end_is_flagged_under_both_versions_of_the_test() {
+        let source = include_str!("../../../../tests/challenges/echo/wrong-waits.js");
+        let mut model = page_with_code(source);
+        finish(&mut model, Action::Drawn(Challenge::Echo, 7));
+        finish(&mut model, Action::TypeRuns("21".to_owned()));
+        for (action, outcome) in [(Action::UseSeeds, "failed"), (Action::UseVersion(1), "passed")] {
+            finish(&mut model, action);
+            let row = &state(&model).table.rows[0];
+            assert_eq!((row.outcome.name(), &row.doubts[..]), (outcome, &[Doubt::OnlyOldTest][..]));
+        }
+        let notes = state(&model).table.rows[0].notes();
+        assert!(notes.iter().any(|it| it.starts_with("Answered under faults: 0 of ")), "{notes:?}");
     }
 }

@@ -34,23 +34,6 @@ fn printed(model: &Model) -> Vec<Step<(usize, u64)>> {
 }
 
 #[test]
-fn every_sentence_of_every_story_is_printed_once_with_the_picture_of_its_moment() {
-    for story in Story::ALL {
-        let mut captions = story.scenario().captions;
-        captions.sort_by_key(|caption| caption.branch);
-        let steps = printed(&told(&format!("story={}", story.name())));
-        assert_eq!(steps.len(), captions.len(), "{story:?}");
-        for (step, caption) in steps.iter().zip(&captions) {
-            assert_eq!(step.sentence, caption.english, "{story:?}");
-            assert_eq!(step.picture, (caption.branch, caption.at.time_us), "{story:?}");
-            assert_eq!(step.question.is_some(), caption.ask.is_some(), "{story:?}");
-            let asked = step.question.iter().filter(|asked| !asked.choices.is_empty());
-            assert!(asked.into_iter().all(|it| it.choices.contains(&it.answer)), "{story:?}");
-        }
-    }
-}
-
-#[test]
 fn the_run_gives_the_answer_of_the_next_step() {
     let steps = printed(&told("story=first-election&step=3"));
     let asked = steps[0].question.as_ref().expect("it asks who will lead");
@@ -97,4 +80,25 @@ fn a_link_that_opens_only_on_this_computer_has_no_code() {
     let has_code = |link| code::picture(Language::ENGLISH, link).is_some();
     assert!(has_code("https://example.edu/#story=split-vote"));
     assert!(!has_code("http://127.0.0.1:8080/#story=split-vote"));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_sentence_of_every_story_is_printed_once_with_the_picture_of_its_moment() {
+        for story in Story::ALL {
+            let mut captions = story.scenario().captions;
+            captions.sort_by_key(|caption| caption.branch);
+            let steps = printed(&told(&format!("story={}", story.name())));
+            assert_eq!(steps.len(), captions.len(), "{story:?}");
+            for (step, caption) in steps.iter().zip(&captions) {
+                assert_eq!(step.sentence, caption.english, "{story:?}");
+                assert_eq!(step.picture, (caption.branch, caption.at.time_us), "{story:?}");
+                assert_eq!(step.question.is_some(), caption.ask.is_some(), "{story:?}");
+                let asked = step.question.iter().filter(|asked| !asked.choices.is_empty());
+                assert!(asked.into_iter().all(|it| it.choices.contains(&it.answer)), "{story:?}");
+            }
+        }
+    }
 }

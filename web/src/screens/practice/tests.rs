@@ -169,26 +169,6 @@ fn the_quorums_topic_asks_only_about_its_own_lab() {
 }
 
 #[test]
-fn every_question_is_worded_explained_and_can_be_answered_right() {
-    let mut model = practising();
-    let questions = all_worded();
-    for (question, language) in
-        questions.iter().flat_map(|one| Language::complete().map(|l| (one, l)))
-    {
-        assert!(question.words(language).contains('?'), "{}", question.link);
-        assert!(!question.explanation(language).is_empty(), "{}", question.link);
-    }
-    let count = questions.len();
-    let whole = Round { topic: 0, questions, verdicts: Vec::new(), position: 0 };
-    model.practice.as_mut().expect("practice was opened").round = Some(whole);
-    for _ in 0..count {
-        send(&mut model, Action::Next);
-        answer(&mut model, true);
-    }
-    assert_eq!((round(&model).verdicts.len(), round(&model).mistakes()), (count, Vec::new()));
-}
-
-#[test]
 fn a_question_has_its_own_setting_or_its_steps_and_is_explained_by_the_next_step() {
     let (pool, language) = (Pool::new(PRACTISED), Language::ENGLISH);
     let question = |story, step| pool.question(ShortLink { story, step }).expect("it is listed");
@@ -321,26 +301,6 @@ fn reloaded(effects: &[Effect]) -> Model {
 }
 
 #[test]
-fn a_round_outlasts_a_reload_at_every_question_answer_and_its_score() {
-    let mut model = practising();
-    let everything = practice(&model).pool.topics.len() - 1;
-    let mut effects = send(&mut model, Action::Drawn(Selection::Topic(everything), 7));
-    let seen = |model: &Model| {
-        let Round { topic, verdicts, position, .. } = round(model);
-        let moment = practice(model).stage.as_ref().map(|stage| stage.run.scene.moment);
-        (*topic, links(model), verdicts.clone(), *position, moment)
-    };
-    for index in 0..ROUND_LENGTH {
-        assert_eq!(seen(&reloaded(&effects)), seen(&model));
-        effects = answer(&mut model, index % 2 == 0);
-        assert_eq!(seen(&reloaded(&effects)), seen(&model));
-        effects = send(&mut model, Action::Next);
-    }
-    assert_eq!(seen(&reloaded(&effects)), seen(&model));
-    assert!(practice(&reloaded(&send(&mut model, Action::Quit))).round.is_none());
-}
-
-#[test]
 fn a_stored_round_that_does_not_fit_is_dropped() {
     let pool = Pool::new(PRACTISED);
     let (name, link) = (&pool.topics[0].name.english(), pool.topics[0].questions[0]);
@@ -354,5 +314,49 @@ fn a_stored_round_that_does_not_fit_is_dropped() {
         format!("0\t{name}\n{link}\n{link}\trun\tyes\t\tno\t"),
     ] {
         assert!(Round::read(&text, &pool).is_none(), "{text}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_question_is_worded_explained_and_can_be_answered_right() {
+        let mut model = practising();
+        let questions = all_worded();
+        for (question, language) in
+            questions.iter().flat_map(|one| Language::complete().map(|l| (one, l)))
+        {
+            assert!(question.words(language).contains('?'), "{}", question.link);
+            assert!(!question.explanation(language).is_empty(), "{}", question.link);
+        }
+        let count = questions.len();
+        let whole = Round { topic: 0, questions, verdicts: Vec::new(), position: 0 };
+        model.practice.as_mut().expect("practice was opened").round = Some(whole);
+        for _ in 0..count {
+            send(&mut model, Action::Next);
+            answer(&mut model, true);
+        }
+        assert_eq!((round(&model).verdicts.len(), round(&model).mistakes()), (count, Vec::new()));
+    }
+
+    #[test]
+    fn a_round_outlasts_a_reload_at_every_question_answer_and_its_score() {
+        let mut model = practising();
+        let everything = practice(&model).pool.topics.len() - 1;
+        let mut effects = send(&mut model, Action::Drawn(Selection::Topic(everything), 7));
+        let seen = |model: &Model| {
+            let Round { topic, verdicts, position, .. } = round(model);
+            let moment = practice(model).stage.as_ref().map(|stage| stage.run.scene.moment);
+            (*topic, links(model), verdicts.clone(), *position, moment)
+        };
+        for index in 0..ROUND_LENGTH {
+            assert_eq!(seen(&reloaded(&effects)), seen(&model));
+            effects = answer(&mut model, index % 2 == 0);
+            assert_eq!(seen(&reloaded(&effects)), seen(&model));
+            effects = send(&mut model, Action::Next);
+        }
+        assert_eq!(seen(&reloaded(&effects)), seen(&model));
+        assert!(practice(&reloaded(&send(&mut model, Action::Quit))).round.is_none());
     }
 }

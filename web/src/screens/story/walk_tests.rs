@@ -1,5 +1,5 @@
 //! A random walk through the stories, which stops a node after each step and checks that every
-//! caption on the screen is true of the run. Without `LOCKSTEP_ALL`, it takes every fourth story.
+//! caption on the screen is true of the run. Without `LOCKSTEP_ALL`, it takes a [`sample`].
 //!
 //! The check is independent of the page: it evaluates each caption's expectations on the session,
 //! instead of calling `Run::is_so`.
@@ -8,6 +8,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Caption, caption_answer};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Luck;
+use lockstep_tests::sample;
 
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
@@ -22,6 +23,8 @@ use crate::shared::words::Language;
 
 /// The number of seeds per story under `LOCKSTEP_ALL`.
 const SEEDS: u64 = 20;
+/// The most steps of a branch after which a node is stopped, without `LOCKSTEP_ALL`.
+const MAX_BREAKS: usize = 8;
 /// The interval between frames on a slow machine.
 const FRAME_MS: f64 = 90.0;
 /// The number of frames within which the page must come to rest.
@@ -45,8 +48,7 @@ impl Walk {
     fn begin(story: Story, seed: u64) -> Self {
         let mut model = page();
         model.story = Some(Telling::default());
-        let place = Story::ALL.iter().position(|other| *other == story);
-        let luck = Luck::new(seed).stream(place.expect("it is in the gallery") as u64);
+        let luck = Luck::new(seed).stream(sample::hash_of(story));
         let mut walk =
             Self { model, story, luck, drawn: 0, now_ms: 0.0, seen: 0, untrue: Vec::new() };
         walk.does(Action::Open(Open::Story(story)));
@@ -185,7 +187,7 @@ impl Walk {
         self.tell_on(branch);
     }
 
-    /// Intervenes after every step of every branch.
+    /// Intervenes after every step of every branch, or in a sample after [`MAX_BREAKS`] of each.
     fn go(mut self) -> Self {
         for branch in 0..self.model.run.scene.branches.len() {
             // Visit the branch from story mode first, and come back.
@@ -198,7 +200,11 @@ impl Walk {
             self.tell_on(branch);
             let steps = self.model.run.told_on(branch).into_iter().enumerate();
             let own = steps.filter(|(_, caption)| caption.branch == branch);
-            for step in own.map(|(step, _)| step).collect::<Vec<_>>() {
+            let mut steps: Vec<usize> = own.map(|(step, _)| step).collect();
+            while steps.len() > MAX_BREAKS && !sample::is_long_sample() {
+                steps.remove(usize::try_from(self.draw(steps.len() as u64)).expect("an index"));
+            }
+            for step in steps {
                 self.break_after(step, branch);
             }
         }
@@ -206,18 +212,21 @@ impl Walk {
     }
 }
 
-#[test]
-fn no_sentence_on_the_screen_is_untrue() {
-    let (seeds, stride) =
-        if std::env::var_os("LOCKSTEP_ALL").is_some() { (SEEDS, 1) } else { (1, 4) };
-    let (mut seen, mut untrue) = (0, Vec::new());
-    for (seed, story) in
-        (1..=seeds).flat_map(|seed| Story::ALL.map(|story| (seed, story))).step_by(stride)
-    {
-        let walk = Walk::begin(story, seed).go();
-        assert!(walk.seen > 0, "{}: nothing was said", story.name());
-        seen += walk.seen;
-        untrue.extend(walk.untrue);
+mod long {
+    use super::*;
+
+    #[test]
+    fn no_sentence_on_the_screen_is_untrue() {
+        let seeds = if sample::is_long_sample() { SEEDS } else { 1 };
+        let (mut seen, mut untrue) = (0, Vec::new());
+        for (seed, story) in
+            (1..=seeds).flat_map(|seed| sample::stories().map(move |it| (seed, it)))
+        {
+            let walk = Walk::begin(story, seed).go();
+            assert!(walk.seen > 0, "{}: nothing was said", story.name());
+            seen += walk.seen;
+            untrue.extend(walk.untrue);
+        }
+        assert!(untrue.is_empty(), "{} of {seen}:\n{}", untrue.len(), untrue.join("\n"));
     }
-    assert!(untrue.is_empty(), "{} of {seen}:\n{}", untrue.len(), untrue.join("\n"));
 }

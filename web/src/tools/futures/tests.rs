@@ -98,15 +98,6 @@ fn a_story_goes_from_the_guess_through_the_other_end_to_its_next_step() {
 }
 
 #[test]
-fn the_sentence_says_what_would_have_had_to_be_otherwise() {
-    let near_miss = said(&told("lock-near-miss"));
-    let end = "2.78 ms. We ran it again with over 2.81 ms: 81 of 81 futures end differently.";
-    assert!(near_miss.starts_with("c1's") && near_miss.ends_with(end), "{near_miss}");
-    let restart = said(&told("fatal-restart"));
-    assert!(restart.starts_with("The turning point is at 0.836 s: n2 restarts."), "{restart}");
-}
-
-#[test]
 fn the_sentence_gives_the_count_of_the_chart() {
     for (name, ending) in
         [("write-just-too-late", "end like this run"), ("lock-near-miss", "end differently")]
@@ -137,40 +128,6 @@ fn who_marks_servers_is_told_whom_they_missed_and_whose_log_forbids_it() {
 }
 
 #[test]
-fn where_luck_had_no_part_random_faults_are_tried() {
-    let mut model = page();
-    seek(&mut model, 1_200_000);
-    let written = goal(&model, "outcome c1 1 is ok");
-    asks(&mut model, [Action::FromWhen(written)]);
-    let start = "Luck alone changes nothing, so we added random faults. It was settled at 0.9";
-    assert!(said(&model).starts_with(start), "{}", said(&model));
-    seek(&mut model, 100_000);
-    asks(&mut model, [Action::Kind(Kind::Luck)]);
-    let flat = "Luck played no part: from every moment, all 100";
-    assert!(said(&model).starts_with(flat), "{}", said(&model));
-    assert!(asked(&model).course().is_some_and(|it| it.in_the_run), "it is about the same end");
-}
-
-#[test]
-fn an_outcome_is_settled_by_the_protocol_and_not_by_its_request() {
-    for (lab, start) in [(Lab::Paxos, "settled at 0.143 s"), (Lab::Commit, "settled at 0.290 s")] {
-        let mut model = page();
-        open_requests(&mut model, lab);
-        seek(&mut model, 460_000);
-        asks(&mut model, [Action::Open, Action::Ask]);
-        let said = said(&model);
-        assert!(
-            said.contains(start) && said.ends_with("From just after it: 100 of 100."),
-            "{said}"
-        );
-        let decision = asked(&model).decision().expect("it has a step");
-        let points = &asked(&model).course().expect("it is a curve").points;
-        let mut later = points.iter().filter(|(time_us, _)| *time_us > decision.time_us);
-        assert!(decision.before.hits < 100 && later.all(|(_, share)| share.hits == 100), "{said}");
-    }
-}
-
-#[test]
 fn what_is_feared_is_shared_as_a_branch_beside_the_run() {
     let mut model = page();
     seek(&mut model, 500_000);
@@ -179,22 +136,6 @@ fn what_is_feared_is_shared_as_a_branch_beside_the_run() {
     let shared = Scenario::decode(&link).expect("a link");
     assert_eq!((&shared.choices, shared.branches.len()), (&Story::ALL[0].scenario().choices, 1));
     assert_eq!(model.run.session.answer("leaders").split(' ').count(), 2);
-}
-
-#[test]
-fn a_search_that_was_stopped_keeps_its_count_and_goes_on_from_there() {
-    let mut model = page();
-    let never = goal(&model, "role n1 is paused");
-    asks(
-        &mut model,
-        [Action::Mode(Mode::GoWrong), Action::Fear(never), Action::Allow(Family::Pauses)],
-    );
-    let part = |tried| Action::Part(pack(&Finding::Search(tried, None)), 9);
-    let actions = [Action::Ask, part(60), Action::Stop, part(90)];
-    assert!(act(&mut model, actions.map(PageAction::Futures)).contains(&Effect::StopFutures));
-    assert_eq!(said(&model), "Not found in 60 futures with these faults.");
-    asks(&mut model, [Action::GoOn]);
-    assert_eq!(said(&model), "Not found in 1\u{2009}560 futures with these faults.");
 }
 
 #[test]
@@ -218,4 +159,72 @@ fn a_shrunk_failure_lists_nothing_that_comes_after_it() {
     assert!(!found.needed.is_empty() && !found.needed.iter().any(is_late), "{found:?}");
     let heals = |(_, choice): &(_, Choice)| !matches!(choice, Choice::Operate { .. });
     assert!(found.future.choices.iter().filter(|one| is_late(one)).any(heals), "{found:?}");
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn the_sentence_says_what_would_have_had_to_be_otherwise() {
+        let near_miss = said(&told("lock-near-miss"));
+        let end = "2.78 ms. We ran it again with over 2.81 ms: 81 of 81 futures end differently.";
+        assert!(near_miss.starts_with("c1's") && near_miss.ends_with(end), "{near_miss}");
+        let restart = said(&told("fatal-restart"));
+        assert!(restart.starts_with("The turning point is at 0.836 s: n2 restarts."), "{restart}");
+    }
+
+    #[test]
+    fn where_luck_had_no_part_random_faults_are_tried() {
+        let mut model = page();
+        seek(&mut model, 1_200_000);
+        let written = goal(&model, "outcome c1 1 is ok");
+        asks(&mut model, [Action::FromWhen(written)]);
+        let start = "Luck alone changes nothing, so we added random faults. It was settled at 0.9";
+        assert!(said(&model).starts_with(start), "{}", said(&model));
+        seek(&mut model, 100_000);
+        asks(&mut model, [Action::Kind(Kind::Luck)]);
+        let flat = "Luck played no part: from every moment, all 100";
+        assert!(said(&model).starts_with(flat), "{}", said(&model));
+        assert!(asked(&model).course().is_some_and(|it| it.in_the_run), "it is about the same end");
+    }
+
+    #[test]
+    fn an_outcome_is_settled_by_the_protocol_and_not_by_its_request() {
+        for (lab, start) in
+            [(Lab::Paxos, "settled at 0.143 s"), (Lab::Commit, "settled at 0.290 s")]
+        {
+            let mut model = page();
+            open_requests(&mut model, lab);
+            seek(&mut model, 460_000);
+            asks(&mut model, [Action::Open, Action::Ask]);
+            let said = said(&model);
+            assert!(
+                said.contains(start) && said.ends_with("From just after it: 100 of 100."),
+                "{said}"
+            );
+            let decision = asked(&model).decision().expect("it has a step");
+            let points = &asked(&model).course().expect("it is a curve").points;
+            let mut later = points.iter().filter(|(time_us, _)| *time_us > decision.time_us);
+            assert!(
+                decision.before.hits < 100 && later.all(|(_, share)| share.hits == 100),
+                "{said}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_search_that_was_stopped_keeps_its_count_and_goes_on_from_there() {
+        let mut model = page();
+        let never = goal(&model, "role n1 is paused");
+        asks(
+            &mut model,
+            [Action::Mode(Mode::GoWrong), Action::Fear(never), Action::Allow(Family::Pauses)],
+        );
+        let part = |tried| Action::Part(pack(&Finding::Search(tried, None)), 9);
+        let actions = [Action::Ask, part(60), Action::Stop, part(90)];
+        assert!(act(&mut model, actions.map(PageAction::Futures)).contains(&Effect::StopFutures));
+        assert_eq!(said(&model), "Not found in 60 futures with these faults.");
+        asks(&mut model, [Action::GoOn]);
+        assert_eq!(said(&model), "Not found in 1\u{2009}560 futures with these faults.");
+    }
 }

@@ -51,26 +51,6 @@ fn searching_in(mut model: Model) -> (Model, Vec<Action>) {
 }
 
 #[test]
-fn results_outlast_a_points_run_and_a_setting_is_taken_over() {
-    let (mut model, findings) = searching(Story::LeaderCrash);
-    let (seed, choices) = (model.run.session.seed(), model.run.session.choices().to_vec());
-    tune(&mut model, findings.into_iter().chain([Action::Ended(true), Action::OpenRun]));
-    settle(&mut model);
-    let (index, best) = tuning(&model).selection().map(|(at, it)| (at, it.setting())).unwrap();
-    assert_eq!(tuning(&model).report().unwrap().recommended(), Some(index));
-    assert!(model.dialog.is_none() && matches!(model.run.replay, Replay::Verified(_)));
-
-    assert_eq!(asked(&tune(&mut model, [Action::Show])), None);
-    assert_eq!(model.dialog, Some(Dialog::Settings(Pane::Search)));
-    assert!(tune(&mut model, [Action::Copy]).contains(&Effect::Copy(best.fields())));
-    tune(&mut model, [Action::Apply]);
-    let session = &model.run.session;
-    assert_eq!((Timeouts::of(session.config()), session.seed()), (best.timeouts, seed));
-    assert_eq!(session.choices(), choices);
-    assert!(asked(&tune(&mut model, [Action::Show])).is_some(), "it is another scenario now");
-}
-
-#[test]
 fn the_cloudflare_story_gets_pre_vote() {
     let (mut model, findings) = searching(Story::Happened(Incident::Cloudflare2020));
     assert!(!model.run.session.config().features.pre_vote);
@@ -102,25 +82,50 @@ fn a_disk_that_hangs_is_told_the_timeout_that_keeps_the_leader_and_its_cost() {
 }
 
 #[test]
-fn stop_keeps_the_points_so_far() {
-    let (mut model, mut findings) = searching(Story::LeaderCrash);
-    let late = findings.split_off(5);
-    assert!(
-        tune(&mut model, findings.into_iter().chain([Action::Stop])).contains(&Effect::StopTuning)
-    );
-    tune(&mut model, late);
-    let report = tuning(&model).report().unwrap();
-    assert_eq!((report.points.len(), report.stage), (5, Stage::Grid));
-    let effects = tune(&mut model, [Action::Search(10)]);
-    assert_eq!(asked(&effects).unwrap().1.min_heartbeat_us, Some(10_000));
-    tune(&mut model, [Action::Ended(false)]);
-    assert_eq!((tuning(&model).status, tuning(&model).report()), (Status::Lost, None));
-}
-
-#[test]
 fn a_lab_without_raft_is_refused_without_the_web_worker() {
     let mut model = page();
     act(&mut model, [PageAction::Open(Open::Lab(Lab::Paxos))]);
     assert_eq!(asked(&tune(&mut model, [Action::Show])), None);
     assert_eq!(tuning(&model).finding, Some(Err(Unsearchable::NoRaft)));
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn results_outlast_a_points_run_and_a_setting_is_taken_over() {
+        let (mut model, findings) = searching(Story::LeaderCrash);
+        let (seed, choices) = (model.run.session.seed(), model.run.session.choices().to_vec());
+        tune(&mut model, findings.into_iter().chain([Action::Ended(true), Action::OpenRun]));
+        settle(&mut model);
+        let (index, best) = tuning(&model).selection().map(|(at, it)| (at, it.setting())).unwrap();
+        assert_eq!(tuning(&model).report().unwrap().recommended(), Some(index));
+        assert!(model.dialog.is_none() && matches!(model.run.replay, Replay::Verified(_)));
+
+        assert_eq!(asked(&tune(&mut model, [Action::Show])), None);
+        assert_eq!(model.dialog, Some(Dialog::Settings(Pane::Search)));
+        assert!(tune(&mut model, [Action::Copy]).contains(&Effect::Copy(best.fields())));
+        tune(&mut model, [Action::Apply]);
+        let session = &model.run.session;
+        assert_eq!((Timeouts::of(session.config()), session.seed()), (best.timeouts, seed));
+        assert_eq!(session.choices(), choices);
+        assert!(asked(&tune(&mut model, [Action::Show])).is_some(), "it is another scenario now");
+    }
+
+    #[test]
+    fn stop_keeps_the_points_so_far() {
+        let (mut model, mut findings) = searching(Story::LeaderCrash);
+        let late = findings.split_off(5);
+        assert!(
+            tune(&mut model, findings.into_iter().chain([Action::Stop]))
+                .contains(&Effect::StopTuning)
+        );
+        tune(&mut model, late);
+        let report = tuning(&model).report().unwrap();
+        assert_eq!((report.points.len(), report.stage), (5, Stage::Grid));
+        let effects = tune(&mut model, [Action::Search(10)]);
+        assert_eq!(asked(&effects).unwrap().1.min_heartbeat_us, Some(10_000));
+        tune(&mut model, [Action::Ended(false)]);
+        assert_eq!((tuning(&model).status, tuning(&model).report()), (Status::Lost, None));
+    }
 }

@@ -50,30 +50,6 @@ fn each_lab_opens_empty_and_alive_and_its_link_shows_the_result_of_the_first_key
 }
 
 #[test]
-fn keys_in_any_order_get_a_result_and_fail_no_check() {
-    let mut faults = Vec::new();
-    for (lab, seed) in labs().flat_map(|lab| seeds(2, 12).map(move |seed| (lab, seed))) {
-        let (mut model, mut random, mut told) = (opened(lab), Random::new(seed), String::new());
-        model.run.player.speed = Speed::near(1.0);
-        for _ in 0..8 {
-            let usable: Vec<_> = keys(&model).into_iter().filter(|it| it.action.is_ok()).collect();
-            let key = random.pick(&usable);
-            press(&mut model, key.name);
-            model.run.refresh();
-            told += &format!("\n  {}: {}", key.label, headline(&model));
-            let is_open = model.run.last_move.is_some() && !has_result(&model);
-            let has_failed = model.run.first_failure(Language::ENGLISH).is_some();
-            if is_open || has_failed || model.notice.is_some() {
-                faults.push(format!("{lab:?}, seed {seed}, {:?}:{told}", model.notice));
-                break;
-            }
-            idle(&mut model, random.pick(&[0, 200_000, 1_000_000]));
-        }
-    }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-}
-
-#[test]
 fn an_address_is_read_as_it_is_typed_and_an_unknown_lab_is_named() {
     let mut model = visited("Lab=Locks.");
     assert_eq!(model.run.scene.lab, Lab::Locks);
@@ -210,4 +186,33 @@ fn a_key_that_begins_a_new_run_keeps_the_bug_hunt() {
     assert!(model.per_run.quiz.is_some());
     press(&mut model, "last");
     assert!(model.per_run.quiz.is_some());
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn keys_in_any_order_get_a_result_and_fail_no_check() {
+        let mut faults = Vec::new();
+        for (lab, seed) in labs().flat_map(|lab| seeds(2, 12).map(move |seed| (lab, seed))) {
+            let (mut model, mut random, mut told) = (opened(lab), Random::new(seed), String::new());
+            model.run.player.speed = Speed::near(1.0);
+            for _ in 0..8 {
+                let usable: Vec<_> =
+                    keys(&model).into_iter().filter(|it| it.action.is_ok()).collect();
+                let key = random.pick(&usable);
+                press(&mut model, key.name);
+                model.run.refresh();
+                told += &format!("\n  {}: {}", key.label, headline(&model));
+                let is_open = model.run.last_move.is_some() && !has_result(&model);
+                let has_failed = model.run.first_failure(Language::ENGLISH).is_some();
+                if is_open || has_failed || model.notice.is_some() {
+                    faults.push(format!("{lab:?}, seed {seed}, {:?}:{told}", model.notice));
+                    break;
+                }
+                idle(&mut model, random.pick(&[0, 200_000, 1_000_000]));
+            }
+        }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
+    }
 }

@@ -51,36 +51,6 @@ fn pages(model: &mut Model, node: NodeId) -> Vec<Vec<String>> {
 }
 
 #[test]
-fn every_menu_is_short_has_one_order_and_reaches_every_request() {
-    for lab in Lab::with_protocol() {
-        let mut model = opened(lab);
-        for node in (0..).map(NodeId).take(model.run.scene.layout.bodies()) {
-            let pages = pages(&mut model, node);
-            let (all, what) = (pages.concat(), format!("{lab:?} {node:?} {pages:?}"));
-            assert!(pages.iter().all(|page| page.len() <= MAX_ENTRIES), "{what}");
-            let order = ["Crash", "a verb", "Time out", "Cut off", "Pause", "Log lines", "More"];
-            let rank = |label: &String| order.iter().position(|it| *it == label.as_str());
-            let ranks: Vec<_> = pages[0].iter().map(|it| rank(it).unwrap_or(1)).collect();
-            assert!(ranks.is_sorted() && ranks.ends_with(&[5, 6]), "{what}");
-
-            let verbs = verbs(&model.run, Language::ENGLISH, node);
-            assert!(verbs.iter().all(|verb| all.contains(&verb.label)), "{what}");
-            let has_form = all.iter().any(|label| label.ends_with('…'));
-            assert!(has_form || verbs.iter().all(|verb| verb.change.is_none()), "{what}");
-            match deed(&model, Command::Operate) {
-                Ok(Deed::Ask(tool)) => assert!(has_form || !tool.concerns(node), "{what}"),
-                Ok(Deed::Make(choice)) => {
-                    let mut made = verbs.into_iter().map(|it| verb::choices(&model.run, it.call));
-                    assert!(made.any(|choices| choices.contains(&choice)), "{what}");
-                }
-                _ => {}
-            }
-            assert!(heading::of(&model.run, Language::ENGLISH, node).ends_with('.'), "{what}");
-        }
-    }
-}
-
-#[test]
 fn a_follower_has_the_usual_entries_under_a_sentence() {
     let mut model = cluster();
     let usual = "Crash, Write here, Read here, Time out, Cut off, Pause, Log lines, More";
@@ -171,6 +141,42 @@ fn a_menu_stays_in_the_room_and_beside_its_node_and_in_a_ring_off_all_nodes() {
             let gap = placement::gap(area, layout.card(index));
             assert!(gap < 80.0 || !layout.shows(index), "{lab:?} {index}: {gap}");
             assert!(lab != Lab::Raft || !(0..layout.bodies()).any(covers), "{index}");
+        }
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_menu_is_short_has_one_order_and_reaches_every_request() {
+        for lab in Lab::with_protocol() {
+            let mut model = opened(lab);
+            for node in (0..).map(NodeId).take(model.run.scene.layout.bodies()) {
+                let pages = pages(&mut model, node);
+                let (all, what) = (pages.concat(), format!("{lab:?} {node:?} {pages:?}"));
+                assert!(pages.iter().all(|page| page.len() <= MAX_ENTRIES), "{what}");
+                let order =
+                    ["Crash", "a verb", "Time out", "Cut off", "Pause", "Log lines", "More"];
+                let rank = |label: &String| order.iter().position(|it| *it == label.as_str());
+                let ranks: Vec<_> = pages[0].iter().map(|it| rank(it).unwrap_or(1)).collect();
+                assert!(ranks.is_sorted() && ranks.ends_with(&[5, 6]), "{what}");
+
+                let verbs = verbs(&model.run, Language::ENGLISH, node);
+                assert!(verbs.iter().all(|verb| all.contains(&verb.label)), "{what}");
+                let has_form = all.iter().any(|label| label.ends_with('…'));
+                assert!(has_form || verbs.iter().all(|verb| verb.change.is_none()), "{what}");
+                match deed(&model, Command::Operate) {
+                    Ok(Deed::Ask(tool)) => assert!(has_form || !tool.concerns(node), "{what}"),
+                    Ok(Deed::Make(choice)) => {
+                        let mut made =
+                            verbs.into_iter().map(|it| verb::choices(&model.run, it.call));
+                        assert!(made.any(|choices| choices.contains(&choice)), "{what}");
+                    }
+                    _ => {}
+                }
+                assert!(heading::of(&model.run, Language::ENGLISH, node).ends_with('.'), "{what}");
+            }
         }
     }
 }
