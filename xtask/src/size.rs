@@ -30,23 +30,23 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
 /// The budget for a first visit, with gzip.
-const BUDGET_BYTES: usize = 334_000;
+const BUDGET_BYTES: usize = 345_000;
 /// The budget for all that another language adds to a first visit, with gzip.
 const LANGUAGE_BUDGET_BYTES: usize = 30_000;
 /// The budget for a link to a story, with gzip.
-const STORY_BUDGET_BYTES: usize = 1_057_000;
+const STORY_BUDGET_BYTES: usize = 1_140_000;
 /// The budget for a story's static page, and for a chapter, with gzip.
 const PAGE_BUDGET_BYTES: usize = 100_000;
 /// The budget for a link to a run in the laboratory, with gzip.
-const RUN_BUDGET_BYTES: usize = 1_180_000;
+const RUN_BUDGET_BYTES: usize = 1_277_000;
 /// The target for opening a lab, with Brotli. The lock, cache and queue labs do not reach it.
 const LAB_TARGET_BYTES: usize = 120_000;
 /// The budget for opening a lab, with Brotli.
-const LAB_BUDGET_BYTES: usize = 157_000;
+const LAB_BUDGET_BYTES: usize = 169_000;
 /// The budget for opening the lock lab, which has two pictures and a state machine.
-const LOCKS_BUDGET_BYTES: usize = 178_000;
+const LOCKS_BUDGET_BYTES: usize = 187_000;
 /// The budget for all that writing code adds to the whole page, with gzip.
-const CODE_BUDGET_BYTES: usize = 752_000;
+const CODE_BUDGET_BYTES: usize = 787_000;
 
 /// The parts for writing code: the lab, and the page around the editor.
 const FOR_CODE: [&str; 2] = ["code", WRITE];
@@ -418,9 +418,9 @@ mod tests {
             let loads = loads(&weights, &format!("fetch(new URL(\"./{lab}\"))"));
             judge(&weights, &loads).map_err(|error| error.to_string())
         };
-        assert_eq!(verdict(334_000, 157_000), Ok(()));
-        assert!(verdict(334_001, 1).unwrap_err().contains("visit is 334001 bytes with gzip"));
-        assert!(verdict(1, 157_001).unwrap_err().contains("is 157001 bytes with Brotli"));
+        assert_eq!(verdict(345_000, 169_000), Ok(()));
+        assert!(verdict(345_001, 1).unwrap_err().contains("visit is 345001 bytes with gzip"));
+        assert!(verdict(1, 169_001).unwrap_err().contains("is 169001 bytes with Brotli"));
     }
 
     #[test]
@@ -447,7 +447,7 @@ mod tests {
             let weights = names.map(|name| Weight { gzip_bytes, ..weight(name, 1) });
             judge(&weights, &[writing_code(&weights, loader)]).is_ok()
         };
-        assert_eq!((verdict(188_000), verdict(188_001)), (true, false));
+        assert_eq!((verdict(196_750), verdict(196_751)), (true, false));
     }
 
     #[test]

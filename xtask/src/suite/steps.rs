@@ -124,7 +124,7 @@ pub(super) const DOC: &[Step] = &[Step {
 pub(super) const SHORT: &[Step] = &[Step {
     name: "short",
     does: "compiles the core and its test programs, then runs all tests but the long ones",
-    slow_s: 900,
+    slow_s: 960,
     install: tools::for_rust_tests,
     work: |plan| rust::test_short(plan.extent),
     ..STEP
@@ -134,7 +134,7 @@ pub(super) const SHORT: &[Step] = &[Step {
 pub(super) const LONG: &[Step] = &[Step {
     name: "long",
     does: "runs the long tests of the same test programs",
-    slow_s: 400,
+    slow_s: 450,
     install: tools::for_rust_tests,
     work: |plan| rust::test_long(plan.extent),
     ..STEP
