@@ -115,6 +115,18 @@ fn the_crates_below_the_core_have_its_level_of_optimisation_wherever_it_is_optim
     }
 }
 
+/// Cargo shares a dependency between macros and tests if their profiles are equal. What is shared
+/// then depends on the selected tests, and each selection compiles the core again.
+#[test]
+fn macros_have_another_profile_than_the_tests() {
+    let manifest = read("Cargo.toml");
+    let overflow_checks = |header: &str| {
+        let table = manifest.split("\n[").find(|it| it.starts_with(header)).expect(header);
+        table.lines().find_map(|it| it.strip_prefix("overflow-checks = ")).expect(header)
+    };
+    assert_ne!(overflow_checks("profile.dev]"), overflow_checks("profile.dev.build-override]"));
+}
+
 /// Selecting a package changes the features of its dependencies, and so compiles the core again.
 /// The crates below the core do not need it, and can be selected.
 #[test]
