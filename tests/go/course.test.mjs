@@ -49,7 +49,7 @@ test("the stand-in serves the store, fails only once its leader dies, and keeps 
   const folder = of2023();
   const files = () => readdirSync(folder.file("src"), { recursive: true }).map((it) => [it, it.includes(".") && folder.read(`src/${it}`)]);
   const before = files();
-  assert.match(folder.lockstep("go . --no-shrink --jobs 1", { status: 1 }), /heard from nobody[^]*Part A fails/);
+  assert.match(folder.lockstep("go . --no-shrink --jobs 1", { status: 1 }), /^Part A fails\.\n[^]*heard from nobody/);
   const said = folder.lockstep("challenge raft-store raft.wasm --test-version 2 --no-shrink --jobs 1", { status: 1 });
   assert.match(said, /got no reply for 10 s, with no faults and only n1 down/);
   assert.deepEqual(files(), before);

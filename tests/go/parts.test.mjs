@@ -27,7 +27,8 @@ const SEED = {
 function tested(edits, options, status = 1) {
   const folder = new Folder("tests/go/raft");
   for (const [old, by] of edits) folder.edit(RAFT, old, by);
-  return { folder, ...JSON.parse(folder.lockstep(`go . --json --no-shrink ${options}`, { status }).split("\n")[0]) };
+  const said = folder.lockstep(`go . --json --no-shrink ${options}`, { status });
+  return { folder, said, ...JSON.parse(said.split("\n")[0]) };
 }
 
 const only = (seed) => `--from ${seed} --seeds 1`;
@@ -43,10 +44,12 @@ test("a right Raft passes, with its log shown across snapshots", () => {
 });
 
 test("a Raft with only elections passes part A, and has not begun B", () => {
-  const { folder, parts } = tested([["return rf.last(), rf.term, rf.leads", "return -1, -1, true"], noSave], "--jobs 2");
+  const { folder, parts, failure, said: all } = tested([["return rf.last(), rf.term, rf.leads", "return -1, -1, true"], noSave], "--jobs 2");
+  assert.match(all, /\nlockstep: part A passes\n$/);
+  assert.equal(failure.file, null);
   assert.deepEqual(parts, { A: "passes", B: "not_begun", C: "untested", D: "untested" });
   const said = folder.lockstep("challenge raft-store raft.wasm --part b --no-shrink", { status: 1 });
-  assert.match(said, /with seed 6\.\nn\d leads, but its Start gives a command no index\.[^]*Part B is not begun\./);
+  assert.match(said, /^Part B is not begun\.\nn\d leads, but its Start gives a command no index\.[^\n]*\n$/);
   assert.match(folder.lockstep("challenge raft-store raft.wasm --part A --test-version 2", { status: 2 }), /--part: only a course's Raft/);
 });
 
@@ -56,6 +59,14 @@ test("a missing Unlock is explained as the page's sample says", () => {
   const said = masked([failure.finding, ...failure.moments.flat()].join("\n"));
   for (const line of readFileSync(join(ROOT, "tests/go/sample.txt"), "utf8").trim().split("\n")) assert.ok(said.includes(masked(line)), `${line}\n${said}`);
   assert.ok(said.includes(`raft.go:${folder.lineOf(RAFT, "func (rf *Raft) RequestVote")})`));
+});
+
+test("a stop in Snapshot names the call, its line, and the snapshot that has overtaken it", () => {
+  const fatal = ["	if index > rf.offset {\n\t\trf.log,", "	if index < rf.offset { log.Fatal(\"too old\") }; if index > rf.offset {\n\t\trf.log,"];
+  const whole = ["args.Snapshot = rf.snapshot", "args.Snapshot, args.Entries = rf.snapshot, nil"];
+  const { folder, failure } = tested([fatal, whole, ['"fmt"', '"fmt"; "log"']], only(SEED.busyService));
+  const line = folder.lineOf(RAFT, "func (rf *Raft) Snapshot");
+  assert.match(failure.moments.flat().join("\n"), new RegExp(`saves another snapshot[^]*stops\\. \\(raft.go:${line}\\)\nSnapshot\\(\\d+\\) is called\\. This service takes 120 ms`));
 });
 
 test("a log file is the console", () => {

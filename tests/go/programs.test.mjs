@@ -35,7 +35,7 @@ test("each way to stop is named, and a crash with its file and line", () => {
     `panic: runtime error: index out of range [1] with length 0 ${at("out of range")}`,
     `fatal error: sync: unlock of unlocked mutex ${at("not locked")}`,
     "exit status 1, after printing: no more",
-    "kept running without waiting",
+    "only while goroutines wait. Look for a loop that never sleeps.",
     `used up its 64 MB of memory ${at("is full")}`,
     "nested its calls or values too deeply",
     "over 256 KB in one event",

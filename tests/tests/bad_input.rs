@@ -205,6 +205,26 @@ fn a_file_that_is_too_long_is_refused_unread() {
 }
 
 #[test]
+fn an_unknown_field_of_a_configuration_is_offered_those_of_its_lab() {
+    let of = |lab: &str, field: &str| {
+        of_file(&format!("{{ lockstep: 1, lab: '{lab}', config: {{ {field} }} }}"))
+    };
+    assert!(of("queue", "loadx: 1").ends_with(r#"did you mean "load"?"#));
+    assert!(of("paxos", "lod: 1").contains("load"));
+    assert_eq!(
+        of("queue", "put_window: 5"),
+        "config.put_window: is a setting, and belongs in “features”"
+    );
+    assert!(of("raft", "pre_vote: true").ends_with("belongs in “features”"));
+    assert!(of("queue", "start: { n1: { term: 1 } }").starts_with("config.start: "));
+    for field in ["zzz: 1", "retry: '50ms', zzz: 1"] {
+        let offer = of("queue", field);
+        assert!(["disk", "request_timeout", "load"].iter().all(|it| offer.contains(it)), "{offer}");
+        assert!(!offer.contains("start") && !offer.contains("servers"), "{offer}");
+    }
+}
+
+#[test]
 fn every_kind_of_problem_is_one_line() {
     let kinds = [
         Kind::Object,

@@ -1,10 +1,11 @@
-//! The queue's load test: each broker finishes 1,000 messages a second, also by a second count, and
-//! a crash in the middle loses no confirmed message.
+//! The queue's load test: each broker finishes 1,000 messages a second, also by a second count.
+//! More load saturates the brokers, another broker helps, and a crash loses no confirmed message.
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::metrics::{Record, Series, Survey};
 use lockstep_core::lab::{LabConfig, Session};
+use lockstep_core::labs::brokers::bottleneck::Bottleneck;
 use lockstep_core::labs::brokers::protocol::record::{Content, Draft};
 use lockstep_core::labs::brokers::protocol::ring::Table;
 use lockstep_core::labs::brokers::protocol::setup::Setup;
@@ -146,6 +147,60 @@ mod long {
             assert!(backlog < 200, "seed {seed}: the load brings this many in 50 ms");
             assert_eq!(processed_by_owner(&session), totals, "seed {seed}");
         }
+    }
+
+    #[test]
+    #[expect(clippy::print_stdout, reason = "the figures are for people to read")]
+    fn saturated_brokers_reach_the_limit_that_their_service_time_gives() {
+        let [three, five] = [3, 5].map(|members| {
+            let mut scenario = Scenario::from_json(LOAD_TEST).expect("a scenario");
+            let queue = scenario.config.brokers_mut().expect("a queue");
+            (queue.members, queue.work_us, queue.features.load_percent) =
+                (members, (500, 500), 250);
+            let (layout, features) = (queue.layout(), queue.features);
+            let mut session = scenario.open();
+            session.go(Goal::Moment(Moment::after(2 * SECOND_US)));
+            let rates = session.view(0).queue().expect("a queue").rates.clone();
+            assert!(matches!(rates.bottleneck, Some(Bottleneck::Broker(_))), "{rates:?}");
+
+            // The manual's formula, with the share of 10,000 messages that the busiest stores.
+            let setup = Setup {
+                node: NodeId(0),
+                layout,
+                features,
+                followed: features,
+                bugs: Default::default(),
+            };
+            let (table, mut stored) = (Table::new(setup.first_ring(), 0), [0_u64; 5]);
+            for number in 1..=10_000 {
+                let key = Content::new(NodeId(0), number, Draft::default()).key;
+                table.places(key, 0).all.iter().for_each(|broker| stored[broker.index()] += 1);
+            }
+            let limit = 10_000 * SECOND_US / (stored.iter().max().unwrap() * features.service_us);
+            println!("{members} brokers: {} a second; by the formula {limit}", rates.finished);
+            assert!(rates.finished.abs_diff(limit) * 10 < limit, "{} of {limit}", rates.finished);
+            rates.finished
+        });
+        assert!(five * 10 >= three * 14, "{three}, {five}");
+    }
+
+    #[test]
+    #[expect(clippy::print_stdout, reason = "the figures are for people to read")]
+    fn a_fourth_broker_relieves_three_at_once() {
+        let choices = r#""choices": [{ "at": "500ms", "set": "load_percent", "to": 125 },
+            { "at": "3145728us", "client": "keeper", "add": "n4" }], "config""#;
+        let scenario = Scenario::from_json(&LOAD_TEST.replace(r#""config""#, choices));
+        let mut session = scenario.expect("a scenario").open();
+        session.go(Goal::Moment(Moment::after(4 * INTERVAL_US)));
+        assert_no_check_fails(&session);
+        let mut survey = Survey::new(&session);
+        while !survey.work(&session, u64::MAX) {}
+        let (record, done) = (survey.record(), series(survey.record(), "queue_done_latency"));
+        let [three, four] =
+            [2, 3].map(|nth| record.spread(done, nth * INTERVAL_US, (nth + 1) * INTERVAL_US));
+        println!("three brokers: {three:?}; four: {four:?}");
+        assert!(three.p50_us * 2 > four.p50_us * 3, "{three:?}, {four:?}");
+        assert!(four.count * 100 > three.count * 105, "{three:?}, {four:?}");
     }
 
     #[test]

@@ -5,12 +5,12 @@ use std::path::Path;
 use lockstep_core::check::Work;
 use lockstep_core::lab::Session;
 use lockstep_core::lab::metrics::{Series, Survey};
-use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::{Scenario, ignored_text};
 use lockstep_core::sim::rules::Rules;
 
 use crate::progress::{played, verdict};
 
-fn file(name: &str) -> String {
+pub(crate) fn file(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("cases/runs/{name}.json"));
     std::fs::read_to_string(path).expect(name)
 }
@@ -20,7 +20,7 @@ fn released(file: &str) -> String {
     file.replacen('{', "{ engine: 5,", 1)
 }
 
-fn measure<T>(session: &Session, name: &str, read: impl Fn(&Series) -> T) -> T {
+pub(crate) fn measure<T>(session: &Session, name: &str, read: impl Fn(&Series) -> T) -> T {
     let mut survey = Survey::new(session);
     while !survey.work(session, u64::MAX) {}
     read(survey.record().series().iter().find(|it| it.metric().name == name).expect(name))
@@ -179,4 +179,39 @@ fn a_shop_can_place_an_order_step_by_step() {
             ["1", "12", "9"]
         );
     }
+}
+
+#[test]
+fn a_timer_starts_again_with_the_delay_that_it_was_set_for() {
+    let jumps = file("clock-by-hand-stretches-timers").replace("25000ms", "12s");
+    for file in [jumps.replace(r#""jump": "1ms""#, r#""rate": 1.01"#), jumps] {
+        let has_leader = |file: &str| played(file).answer("leader") != "nobody";
+        assert!(has_leader(&file), "{file}");
+        assert!(!has_leader(&file.replacen('{', "{ engine: 6,", 1)), "{file}");
+    }
+}
+
+#[test]
+fn an_excuse_counts_only_for_the_wait_that_it_explains() {
+    let recovers = |file: &str| verdict(&played(file), "shop_recovers");
+    let file = file("one-duplicate-excuses-all");
+    assert_eq!(recovers(&file), "fails");
+    let first_choice = r#"{"at": "900ms", "pause": "w1"},"#;
+    let dead_letter = "{ at: '500ms', client: 'c1', put: 'poison', fails: 255 },";
+    assert_eq!(recovers(&file.replace(first_choice, dead_letter)), "fails");
+    let repeated = played(&self::file("ordered-behind-repeated-work"));
+    assert_eq!(verdict(&repeated, "shop_recovers"), "timeouts_tight");
+}
+
+#[test]
+fn a_record_that_a_broker_has_replaced_cannot_tell_it_that_a_message_is_done() {
+    assert_eq!(verdict(&played(&file("done-message-returns")), "stays_done"), "off_ring");
+}
+
+#[test]
+fn a_refused_take_says_what_it_needs() {
+    let session = played(&file("second-take"));
+    assert_eq!(session.ignored().len(), 1);
+    let text = ignored_text(session.ignored().last().unwrap(), session.names());
+    assert!(text.contains("manual_consumers") && text.ends_with("holds at most one"), "{text}");
 }

@@ -69,6 +69,17 @@ fn the_checks_of_a_queue_do_not_read_its_backlog_again_at_each_look() {
     assert!((waiting / 2..2 * waiting).contains(&reviews), "{reviews} reviews of {waiting}");
 }
 
+#[test]
+fn the_checks_of_a_queue_read_its_backlog_once_after_a_crash() {
+    let file = crate::reported_runs::file("crash-with-a-backlog");
+    let Scenario { config, seed, choices, .. } = Scenario::from_json(&file).expect("it reads");
+    let mut run = config.begin(seed, false);
+    while run.step(&choices, Goal::Moment(Moment::after(3 * SECOND_US))).is_some() {}
+    let monitor = run.monitor.own_as::<BrokerMonitor>().expect("a queue is watched");
+    let (waiting, reviews) = (monitor.waiting(), monitor.reviews());
+    assert!(waiting > 4_000 && reviews < 3 * waiting, "{reviews} reviews of {waiting}");
+}
+
 mod long {
     use super::*;
 

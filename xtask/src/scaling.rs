@@ -1,14 +1,16 @@
 //! `cargo xtask bench --scaling`: how the command line's cost grows with the length of a run.
 //!
-//! Runs each command on each scenario of `tests/scaling`, at two lengths. It reports CPU time and
-//! peak resident memory as GNU `time` measures them, since a busy machine changes those far less
-//! than the wall clock. Output is discarded. A missed target is marked, but is not an error.
+//! Runs each command on each scenario of `tests/scaling`, at two lengths, and `run` also with a
+//! crash in the middle. It reports CPU time and peak resident memory as GNU `time` measures them,
+//! since a busy machine changes those far less than the wall clock.
+//! Output is discarded. A missed target is marked, but is not an error.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
 use anyhow::{Context, Result, bail, ensure};
+use serde_json::{Value, json};
 
 use crate::command_line::Build;
 use crate::shell::{command, find, root, timed};
@@ -18,6 +20,8 @@ const SHORT_S: u32 = 300;
 const LONG_S: u32 = 3_000;
 /// The target for the long run's CPU time, as a multiple of the short run's.
 const MAX_RATIO: f64 = 13.0;
+/// The target for the CPU time of a run with a crash, as a multiple of that without.
+const MAX_CRASH_RATIO: f64 = 2.0;
 /// The peak memory that the long run must stay below.
 const MAX_MEMORY_MB: f64 = 400.0;
 /// The number of times that the short run is made. The median counts.
@@ -25,9 +29,8 @@ const SHORT_ROUNDS: usize = 3;
 /// The least CPU time that gives a ratio: `time` counts in hundredths of a second.
 const MIN_CPU_S: f64 = 0.03;
 
-/// The commands that are measured.
-const COMMANDS: [&str; 6] = [
-    "run",
+/// The commands that are measured besides `run`.
+const OTHER_COMMANDS: [&str; 5] = [
     "log",
     "metrics",
     "export --format ndjson",
@@ -57,14 +60,46 @@ pub(crate) fn measure(lab: Option<&str>, program: Option<&str>) -> Result<()> {
     };
     println!("{:35}{SHORT_S:>15} s{LONG_S:>15} s  ratio", "");
     for (lab, file) in &scenarios {
-        for arguments in COMMANDS {
-            let run = |until_s| cost(&time, &program, arguments, file, until_s);
-            let mut short = (0..SHORT_ROUNDS).map(|_| run(SHORT_S)).collect::<Result<Vec<_>>>()?;
-            short.sort_by(|one, other| one.cpu_s.total_cmp(&other.cpu_s));
-            println!("{lab:11}{arguments:24}{}", row(short[SHORT_ROUNDS / 2], run(LONG_S)?));
+        let costs = |arguments| both(|until_s| cost(&time, &program, arguments, file, until_s));
+        let (short, long) = costs("run")?;
+        println!("{lab:11}{:24}{}", "run", row(short, long));
+        let (scenario, crashed) = (fs::read_to_string(file)?, root().join("target/crashed.json"));
+        let (short_crash, long_crash) = both(|until_s| {
+            fs::write(&crashed, with_crash(&scenario, until_s / 2)?)?;
+            cost(&time, &program, "run", &crashed, until_s)
+        })?;
+        let (row_of_crash, extra) = (row(short_crash, long_crash), crash_ratio(long, long_crash));
+        println!("{lab:11}{:24}{row_of_crash}{extra}", "run, with a crash");
+        for arguments in OTHER_COMMANDS {
+            let (short, long) = costs(arguments)?;
+            println!("{lab:11}{arguments:24}{}", row(short, long));
         }
     }
     Ok(())
+}
+
+/// Returns the costs of the short and the long run. `run` makes one of so many seconds.
+fn both(run: impl Fn(u32) -> Result<Cost>) -> Result<(Cost, Cost)> {
+    let mut short = (0..SHORT_ROUNDS).map(|_| run(SHORT_S)).collect::<Result<Vec<_>>>()?;
+    short.sort_by(|one, other| one.cpu_s.total_cmp(&other.cpu_s));
+    Ok((short[SHORT_ROUNDS / 2], run(LONG_S)?))
+}
+
+/// Adds to a scenario the crash of its second node at `at_s`, and its restart 10 s later.
+fn with_crash(scenario: &str, at_s: u32) -> Result<String> {
+    let mut scenario: Value = serde_json::from_str(scenario)?;
+    scenario["choices"] = json!([
+        { "at": format!("{at_s}s"), "crash": "n2" },
+        { "at": format!("{}s", at_s + 10), "restart": "n2" },
+    ]);
+    Ok(scenario.to_string())
+}
+
+/// Compares a run that has a crash with a `plain` one, and marks a missed target.
+fn crash_ratio(plain: Cost, crashed: Cost) -> String {
+    let ratio = crashed.cpu_s / plain.cpu_s.max(MIN_CPU_S);
+    let mark = if ratio > MAX_CRASH_RATIO { ", over the target" } else { "" };
+    format!("  ({ratio:.1} times without it{mark})")
 }
 
 /// Lists the scenario of `lab`, or of every lab, by the lab's name.
@@ -134,6 +169,17 @@ mod tests {
         assert!(is_marked(1.0, 13.1, 399.0));
         assert!(is_marked(1.0, 10.0, 400.0));
         assert!(!is_marked(0.0, 0.01, 5.0), "too short to measure");
+    }
+
+    #[test]
+    fn every_scenario_gets_a_crash_which_may_double_its_time() {
+        for (lab, file) in scenarios(None).unwrap() {
+            let crashed = with_crash(&fs::read_to_string(file).unwrap(), 150).unwrap();
+            assert!(crashed.contains(r#"{"at":"150s","crash":"n2"}"#), "{lab}");
+        }
+        let cost = |cpu_s| Cost { cpu_s, memory_mb: 1.0 };
+        let is_marked = |cpu_s| crash_ratio(cost(1.0), cost(cpu_s)).contains("over");
+        assert!(!is_marked(2.0) && is_marked(2.1));
     }
 
     #[test]

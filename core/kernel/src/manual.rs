@@ -201,7 +201,8 @@ impl<P: Process> World<P> {
         self.manual.ended_us = Some(self.now_us);
         self.manual.late_until_us = self.late_until_us().max(self.now_us);
         for (id, node) in (0..).map(NodeId).zip(&self.nodes) {
-            let due_us = self.timers.restart_overdue(id, &node.clock, self.now_us);
+            let rules = self.surroundings.rules;
+            let due_us = self.timers.restart_overdue(id, &node.clock, self.now_us, rules);
             self.manual.late_until_us = self.manual.late_until_us.max(due_us);
             self.timers.freeze(id, node.paused);
         }

@@ -8,8 +8,10 @@
 
 use super::clock::Clock;
 use super::event::EventId;
+use super::old::OldRule;
 use super::process::NodeId;
 use super::queue::{Key, NEVER};
+use super::rules::Rules;
 
 const STOPPED: u64 = NEVER.0;
 
@@ -24,6 +26,8 @@ pub struct Slot {
     pub cause: EventId,
     /// The expiry time on the node's own clock.
     shown_due_us: u64,
+    /// The delay that it was set for, on that clock.
+    delay_us: u64,
     /// Whether the timer uses the node's steady clock, so that clock jumps do not affect it.
     steady: bool,
     sequence: u64,
@@ -36,6 +40,7 @@ const EMPTY: Slot = Slot {
     set_us: 0,
     cause: EventId::new(0, 0),
     shown_due_us: 0,
+    delay_us: 0,
     steady: false,
     sequence: 0,
     frozen: false,
@@ -142,6 +147,7 @@ impl Timers {
             set_us: setting.now_us,
             cause: setting.cause,
             shown_due_us,
+            delay_us: setting.delay_us,
             steady: setting.steady,
             sequence: setting.sequence,
             frozen: slot.frozen,
@@ -178,16 +184,29 @@ impl Timers {
         self.change_all(node, |slot| slot.frozen = frozen);
     }
 
-    /// Starts a node's overdue timers again, each with the duration that it had. Returns the last
-    /// of their new expiry times, or 0 if none was overdue.
-    pub(super) fn restart_overdue(&mut self, node: NodeId, clock: &Clock, now_us: u64) -> u64 {
+    /// Starts a node's overdue timers again, each with the delay that it was set for. Returns the
+    /// last of their new expiry times, or 0 if none was overdue.
+    pub(super) fn restart_overdue(
+        &mut self,
+        node: NodeId,
+        clock: &Clock,
+        now_us: u64,
+        rules: Rules,
+    ) -> u64 {
         let mut last_us = 0;
         self.change_all(node, |slot| {
-            if slot.due_us < now_us {
-                (slot.due_us, slot.set_us) = (now_us + (slot.due_us - slot.set_us), now_us);
-                slot.shown_due_us = clock.shows_us(slot.due_us);
-                last_us = last_us.max(slot.due_us);
+            if slot.due_us >= now_us {
+                return;
             }
+            if rules.has(OldRule::ClocksStretchTimers) {
+                slot.due_us = now_us + (slot.due_us - slot.set_us);
+                slot.shown_due_us = clock.shows_us(slot.due_us);
+            } else {
+                slot.shown_due_us = clock.shows_us(now_us) + slot.delay_us;
+                slot.due_us = clock.reaches_us(slot.shown_due_us, now_us);
+            }
+            slot.set_us = now_us;
+            last_us = last_us.max(slot.due_us);
         });
         last_us
     }

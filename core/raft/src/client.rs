@@ -81,6 +81,8 @@ pub struct Operated<S: StateMachine> {
     pub command: Rc<S::Command>,
     /// The time of the invocation, in microseconds of true time.
     pub invoked_us: u64,
+    /// The time for which it waited behind earlier operations before that, in microseconds.
+    pub held_back_us: u64,
     /// The time at which the answer arrived or the client gave up, in microseconds of true time.
     pub completed_us: Option<u64>,
     /// The outcome.
@@ -112,7 +114,8 @@ pub struct Client<S: StateMachine> {
     /// The number of operations begun, which is also the latest request's number.
     requests: u64,
     current: Option<Current<S::Command>>,
-    waiting: VecDeque<S::Command>,
+    /// The queued commands, each with the true time at which it was asked for.
+    waiting: VecDeque<(S::Command, u64)>,
     record: SharedList<Operated<S>>,
     caller: Option<Box<dyn AnyCaller<S>>>,
 }
@@ -236,17 +239,22 @@ impl<S: Sampled> Client<S> {
         context: &mut ServerContext<'_, S>,
     ) -> bool {
         if self.current.is_none() {
-            self.begin(command, context);
+            self.begin(command, 0, context);
             return true;
         }
         let room = self.waiting.len() < MAX_WAITING;
         if room {
-            self.waiting.push_back(command);
+            self.waiting.push_back((command, context.true_now_us()));
         }
         room
     }
 
-    fn begin(&mut self, command: S::Command, context: &mut ServerContext<'_, S>) {
+    fn begin(
+        &mut self,
+        command: S::Command,
+        held_back_us: u64,
+        context: &mut ServerContext<'_, S>,
+    ) {
         assert!(self.current.is_none(), "a client does one thing at a time");
         self.requests += 1;
         let request = self.requests;
@@ -255,6 +263,7 @@ impl<S: Sampled> Client<S> {
             request,
             command: Rc::clone(&command),
             invoked_us: context.true_now_us(),
+            held_back_us,
             completed_us: None,
             outcome: Outcome::Pending,
         });
@@ -391,8 +400,8 @@ impl<S: Sampled> Client<S> {
         assert!(last.request == request && last.outcome == Outcome::Pending);
         let completed_us = Some(context.true_now_us());
         self.record.push(Operated { completed_us, outcome, ..last });
-        if let Some(command) = self.waiting.pop_front() {
-            self.begin(command, context);
+        if let Some((command, wanted_us)) = self.waiting.pop_front() {
+            self.begin(command, context.true_now_us() - wanted_us, context);
         } else {
             self.set_load_timer(context);
         }

@@ -120,6 +120,8 @@ impl std::error::Error for Problem {}
 impl Wrong {
     /// The English wording of [`Self::AlreadySo`].
     pub const ALREADY_SO_TEXT: &str = text!("has no effect: it is already so");
+    /// The English wording of [`Self::BelongsInFeatures`].
+    pub const IN_FEATURES_TEXT: &str = text!("is a setting, and belongs in “features”");
     /// The English wording of [`Self::NoFallback`].
     pub const NO_FALLBACK_TEXT: &str =
         text!("has no effect: a fallback needs more servers than replicas");
@@ -136,6 +138,7 @@ impl fmt::Display for Wrong {
             Self::NotJson(syntax) => formatter.write_str(syntax.english()),
             Self::Missing => formatter.write_str("must be given"),
             Self::UnknownField => formatter.write_str("there is no such field"),
+            Self::BelongsInFeatures => formatter.write_str(Self::IN_FEATURES_TEXT),
             Self::NotA(kind) => write!(formatter, "must be {}", kind.english()),
             Self::UnknownVersion(version) => {
                 write!(formatter, "unsupported format version {version}")

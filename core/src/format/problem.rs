@@ -82,6 +82,8 @@ pub enum Wrong {
     AlreadySo,
     /// A setting needs a server that is not a replica, and there is none.
     NoFallback,
+    /// A setting stands beside `features` instead of in it.
+    BelongsInFeatures,
 }
 
 /// What keeps a text from being JSON.

@@ -294,17 +294,28 @@ impl<'a> Fields<'a> {
         if self.path.is_empty() { name.to_owned() } else { format!("{}.{name}", self.path) }
     }
 
+    /// Lets an unknown field's problem offer those of `names` that are `offered`, and no others.
+    pub(crate) fn offer_only(&self, names: &[&'static str], offered: &[&'static str]) {
+        let mut known = self.known.borrow_mut();
+        let is_wanted = |name: &&str| offered.contains(name) || self.map.contains_key(&plain(name));
+        known.retain(|name| !names.contains(name) || is_wanted(name));
+        let new = Vec::from_iter(offered.iter().filter(|name| !known.contains(name)));
+        known.extend(new);
+    }
+
+    /// Returns the first field whose name nobody has asked for.
+    pub(crate) fn unknown(&self) -> Option<(&'a str, Reader<'a>)> {
+        let known: Vec<String> = self.known.borrow().iter().map(|name| plain(name)).collect();
+        let strange = self.map.iter().filter(|(name, _)| !known.contains(name));
+        let (_, Field { name, value }) = strange.min_by_key(|(_, field)| field.value.start())?;
+        Some((name, Reader { value, path: self.place(name) }))
+    }
+
     /// Refuses the first field whose name nobody has asked for.
     pub(crate) fn finish(&self) -> Result<(), Problem> {
+        let Some((name, field)) = self.unknown() else { return Ok(()) };
         let known = self.known.borrow();
-        let plain_known: Vec<String> = known.iter().map(|name| plain(name)).collect();
-        let strange = self.map.iter().filter(|(name, _)| !plain_known.contains(name));
-        let Some((_, Field { name, .. })) = strange.min_by_key(|(_, field)| field.value.start())
-        else {
-            return Ok(());
-        };
         let free: Vec<&str> = known.iter().copied().filter(|name| !self.has(name)).collect();
-        let problem = Problem::new(self.place(name), Wrong::UnknownField);
-        Err(problem.instead(instead(name, &free)))
+        Err(field.problem(Wrong::UnknownField).instead(instead(name, &free)))
     }
 }

@@ -164,6 +164,11 @@ pub enum Ask {
 }
 
 impl Ask {
+    /// Says in English what a node needs to take the request, if its lab says so.
+    pub(crate) const fn requirement(&self) -> Option<&'static str> {
+        if let Self::Broker(order) = self { Some(order.requirement()) } else { None }
+    }
+
     /// Returns the lab that the request belongs to.
     #[must_use]
     pub const fn lab(&self) -> Lab {

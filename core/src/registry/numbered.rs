@@ -144,6 +144,12 @@ impl AnySetting {
         }
     }
 
+    /// Tells whether the setting is a duration, in microseconds.
+    #[must_use]
+    pub const fn is_fine_time(self) -> bool {
+        matches!(self, Self::Broker(setting) if setting.is_fine_time())
+    }
+
     /// Returns the names of the setting's values in numeric order; empty if they have no names.
     #[must_use]
     pub fn options(self) -> Vec<&'static str> {
@@ -166,7 +172,8 @@ impl AnySetting {
     }
 
     /// Lists the settings that have an effect in `lab`, the lab's own first. Raft's settings for
-    /// sessions, retries and reads affect only the clients of the key-value store.
+    /// sessions, retries and reads affect only the clients of the key-value store, and a queue
+    /// that is a layer has no load of its own.
     pub fn of_lab(lab: Lab) -> impl Iterator<Item = Self> {
         use raft::setting::Setting::{Reads, Retries, Sessions};
         let is_of_store =
@@ -175,7 +182,8 @@ impl AnySetting {
         let of_raft = Self::all().filter(move |setting| {
             setting.lab() != lab && setting.is_of(lab) && (lab.has_store() || !is_of_store(setting))
         });
-        own.chain(of_raft)
+        let load = Self::Broker(broker::setting::Setting::LoadPercent);
+        own.chain(of_raft.filter(move |setting| *setting != load))
     }
 }
 

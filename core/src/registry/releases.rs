@@ -359,10 +359,18 @@ pub(crate) static RELEASES: [Release; 7] = [
             (Lab::Code.first(), 9, 0),
             (Lab::Quorums.first(), 6, 6),
         ],
-        changed: &[],
+        changed: &[
+            // An excuse counts only if it explains the late order's own wait.
+            (Check::Shop(ShopCheck::ShopRecovers), Stricter, None),
+            (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
+            // A false alarm was removed: a broker's disk had a record that its memory had replaced.
+            (Check::Broker(BrokerCheck::StaysDone), VoidMoreOften, None),
+            // Another: a message that was on its way to a consumer counted as passed over.
+            (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
+        ],
         changed_declared: &[],
         has_more_overdue: false,
-        added: &[],
+        added: &["load_percent", "service_time"],
     },
 ];
 

@@ -21,7 +21,7 @@ pub enum Timer {
     Retry,
     /// A broker flushes its file to disk, if the setting `sync` delays writes.
     Flush,
-    /// A consumer finishes processing a message.
+    /// A consumer finishes processing a message; a broker's service time ends.
     Work,
     /// A consumer renews its subscriptions.
     Renewal,

@@ -1,7 +1,8 @@
 //! A broker: it stores messages, and delivers those that it owns.
 //!
-//! Its rules are in four files: `storing` has puts and replication, `delivering` has deliveries and
-//! acknowledgements, `handover` has ring changes, and this file has the shared parts.
+//! Its rules are in five files: `storing` has puts and replication, `delivering` has deliveries and
+//! acknowledgements, `handover` has ring changes, `service` has the time that storing takes, and
+//! this file has the shared parts.
 //!
 //! The *keeper* is the node that publishes the *ring*, which assigns messages to brokers. After a
 //! restart or a long pause, a broker is *inactive* until the keeper has told it the newest ring.
@@ -32,6 +33,7 @@ use super::queue::Queue;
 use super::record::{Id, Record, State};
 use super::replication::Replication;
 use super::ring::{Key, MAX_BROKERS, Placement, Places, Ring, Table};
+use super::service::{BusyPeriods, Inbox};
 use super::setting::Sync;
 use super::setup::{HEARTBEAT_US, RETRY_US, Setup};
 use super::store::{Entry, File, Store};
@@ -139,6 +141,8 @@ pub struct Broker {
     promises: SharedList<Promise>,
     /// The expiry of the timer for hidden messages, in microseconds on the broker's clock.
     pub(super) visibility_timer_us: Option<u64>,
+    pub(super) inbox: Inbox,
+    pub(super) busy_periods: BusyPeriods,
 }
 
 impl Broker {
@@ -186,6 +190,8 @@ impl Broker {
             outbox: Vec::new(),
             promises,
             visibility_timer_us: None,
+            inbox: Inbox::default(),
+            busy_periods: BusyPeriods::default(),
             file,
             store,
         };
@@ -193,9 +199,11 @@ impl Broker {
         new
     }
 
-    /// Returns the broker after a crash. Its promises are kept for the checks.
+    /// Returns the broker after a crash. Its promises are kept for the checks, and its busy periods
+    /// for the metrics.
     pub(super) fn recovered(&self, file: File) -> Self {
-        Self::with(self.setup, file, self.life + 1, self.promises.clone())
+        let new = Self::with(self.setup, file, self.life + 1, self.promises.clone());
+        Self { busy_periods: self.busy_periods.clone(), ..new }
     }
 
     /// Recomputes the placement table, which a planted bug may change.
@@ -426,6 +434,16 @@ impl Broker {
 
     pub(super) fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut Kernel<'_>) {
         self.detect_long_pause(kernel);
+        if self.work_us(&packet) > 0 {
+            self.await_service(from, packet, kernel);
+        } else {
+            self.handle(from, packet, kernel);
+        }
+        self.after_event(kernel);
+    }
+
+    /// Handles a packet that needs no service, or has had it.
+    pub(super) fn handle(&mut self, from: NodeId, packet: Packet, kernel: &mut Kernel<'_>) {
         match packet {
             Packet::Put { content, attempt, passing } => {
                 // A put that a full broker has passed on also reports that broker's load.
@@ -491,7 +509,6 @@ impl Broker {
             | Packet::Book { .. }
             | Packet::Booked { .. } => {}
         }
-        self.after_event(kernel);
     }
 
     /// Repeats an inactive broker's request for the ring when the connection to the keeper opens,
@@ -536,6 +553,7 @@ impl Broker {
                 self.has_flush_timer = self.setup.has(Bug::FlushedOnce);
                 self.save(kernel);
             }
+            Timer::Work => self.end_service(kernel),
             _ => {}
         }
         self.after_event(kernel);
@@ -596,8 +614,7 @@ impl Broker {
         }
         let others = NodeSet::first(self.setup.layout.brokers).without(self.setup.node);
         for node in others.minus(self.busy).iter() {
-            if !self.replication.is_complete_on(node) && self.send_batch(node, self.now_us(kernel))
-            {
+            if !self.replication.is_complete_on(node) && self.send_batch(node, kernel) {
                 self.busy = self.busy.with(node);
                 self.sent_us[node.index()] = self.now_us(kernel);
             }

@@ -378,6 +378,27 @@ pub enum Order {
     Ack,
 }
 
+impl Order {
+    /// Says in English what a node needs to take the operation.
+    #[must_use]
+    pub const fn requirement(&self) -> &'static str {
+        match self {
+            Self::Put(..) => "only a producer puts, and it holds at most 10,000 messages back",
+            Self::Leave => "only a consumer that has not left can leave",
+            Self::Join => "only a consumer that has left can join",
+            Self::Add(_) => "only the keeper adds a broker, and only one that is spare or removed",
+            Self::Remove(_) => {
+                "only the keeper removes a broker, and none that is spare or removed"
+            }
+            Self::Take(_) => {
+                "take needs the setting manual_consumers, and a consumer that has not left and \
+                 holds no message: a manual consumer holds at most one"
+            }
+            Self::Ack => "ack needs the setting manual_consumers, and a consumer with a message",
+        }
+    }
+}
+
 impl fmt::Display for Order {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -37,8 +37,8 @@
 //! - [`record`]: a message, and a broker's record of it.
 //! - [`message`]: the packets that the nodes send each other.
 //! - [`store`]: a broker's durable state.
-//! - [`member`]: a broker, with `storing`, `delivering` and `handover`; [`queue`] has the messages
-//!   that it may deliver, [`replication`] the copies that others have not confirmed.
+//! - [`member`]: a broker, with `storing`, `delivering`, `handover` and `service`; [`queue`] has
+//!   the messages that it may deliver, [`replication`] the copies that others have not confirmed.
 //! - [`consumer`], [`producer`], [`keeper`], [`ledger`]: the other nodes; [`load`]: the messages
 //!   that producers generate.
 //! - [`node`]: the process that wraps each kind of node; [`kernel`]: its context and timers.
@@ -63,6 +63,7 @@ mod reconfiguring;
 pub mod record;
 pub mod replication;
 pub mod ring;
+mod service;
 pub mod setting;
 pub mod setup;
 pub mod store;

@@ -59,6 +59,9 @@ pub enum Note {
     Booked(Id),
     /// The ledger has booked this effect before, and does not book it again.
     BookedBefore(Id),
+    /// A producer skips a message of its load, for the first time in a second, because it holds
+    /// too many back.
+    Skipped,
 }
 
 impl Note {
@@ -88,6 +91,7 @@ impl Note {
             Self::Stored(_) => "message_stored",
             Self::Booked(_) => "effect_booked",
             Self::BookedBefore(_) => "effect_known",
+            Self::Skipped => "load_skipped",
         }
     }
 
@@ -116,7 +120,8 @@ impl Note {
             | Self::Settled
             | Self::Missed(_)
             | Self::Joined(_)
-            | Self::Removed(_) => None,
+            | Self::Removed(_)
+            | Self::Skipped => None,
         }
     }
 }

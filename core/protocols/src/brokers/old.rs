@@ -48,11 +48,15 @@ pub enum OldRule {
     /// A keeper that had lost its disk numbered its rings from 1 again. The brokers ignored them,
     /// so the ring could no longer change.
     EpochsStartAgain,
+    /// A batch took the unconfirmed copies in the order of their ids. During a long handover, new
+    /// puts therefore waited behind all messages that were ever finished.
+    HandoverGoesFirst,
 }
 
 impl Old for OldRule {
     fn last(self) -> u32 {
         match self {
+            Self::HandoverGoesFirst => 6,
             Self::EpochsStartAgain => 5,
             Self::ProducersNotTold => 2,
             _ => 1,

@@ -17,6 +17,7 @@ use std::rc::Rc;
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::shared::SharedList;
+use lockstep_kernel::time::SECOND_US;
 
 use super::bug::Bug;
 use super::kernel::{Kernel, Timer, set_timer, steady_us};
@@ -30,7 +31,7 @@ use super::setup::{RETRY_US, Setup};
 
 /// The maximum number of messages that are held back.
 pub const MAX_WAITING: usize = 10_000;
-/// The number of held-back messages at which the load generates no more.
+/// The number of held-back messages at which the load skips its messages.
 const MAX_GENERATED: usize = 10;
 
 /// A producer's timing.
@@ -52,6 +53,8 @@ pub struct Put {
     pub content: Rc<Content>,
     /// The time of the first attempt, in microseconds of true time (the simulator's own clock).
     pub began_us: u64,
+    /// The time for which the message was held back before that attempt, in microseconds.
+    pub held_back_us: u64,
     /// The time at which the producer learned that the message is stored, in microseconds of true
     /// time.
     pub stored_us: Option<u64>,
@@ -60,6 +63,12 @@ pub struct Put {
 }
 
 impl Put {
+    /// Returns the time at which the application wanted to put the message.
+    #[must_use]
+    pub const fn wanted_us(&self) -> u64 {
+        self.began_us - self.held_back_us
+    }
+
     /// Tells whether the producer no longer waits for a reply.
     #[must_use]
     pub const fn has_ended(&self) -> bool {
@@ -98,11 +107,14 @@ pub struct Producer {
     setup: Setup,
     pace: Pace,
     table: Rc<Table>,
-    /// The messages that are held back.
-    waiting: VecDeque<Draft>,
+    /// The messages that are held back, each with the true time at which it was to be put.
+    waiting: VecDeque<(Draft, u64)>,
     /// The puts in flight, oldest first.
     window: Vec<Unanswered>,
     puts: SharedList<Put>,
+    /// The number of the load's messages that were skipped, and the true time of the last.
+    skipped: u64,
+    skipped_us: Option<u64>,
 }
 
 impl Producer {
@@ -117,13 +129,16 @@ impl Producer {
             waiting: VecDeque::new(),
             window: Vec::new(),
             puts: SharedList::default(),
+            skipped: 0,
+            skipped_us: None,
         }
     }
 
     /// Returns the producer after a crash. It continues its message numbers, because brokers would
     /// mistake a reused number for a retry. A real producer could take its numbers from a clock.
     pub(super) fn recovered(&self) -> Self {
-        let mut new = Self { puts: self.puts.clone(), ..Self::new(self.setup, self.pace) };
+        let (puts, skipped) = (self.puts.clone(), self.skipped);
+        let mut new = Self { puts, skipped, ..Self::new(self.setup, self.pace) };
         for put in &self.window {
             new.puts.update(put.index(), |put| put.is_forgotten = true);
         }
@@ -158,6 +173,33 @@ impl Producer {
         self.waiting.len()
     }
 
+    /// Returns the true time at which the application wanted to put the oldest message that is in
+    /// flight or held back.
+    #[must_use]
+    pub fn oldest_wanted_us(&self) -> Option<u64> {
+        let in_flight = self.window.first().and_then(|put| self.puts.get(put.index()));
+        in_flight.map(Put::wanted_us).or(self.waiting.front().map(|(_, wanted_us)| *wanted_us))
+    }
+
+    /// Returns the number of the load's messages that were skipped.
+    #[must_use]
+    pub const fn skipped(&self) -> u64 {
+        self.skipped
+    }
+
+    /// Tells whether the producer has skipped a message in the second before `now_us`, a true time.
+    #[must_use]
+    pub fn is_skipping(&self, now_us: u64) -> bool {
+        self.skipped_us.is_some_and(|skipped_us| now_us < skipped_us + SECOND_US)
+    }
+
+    /// Returns the mean time between two messages of the load under the current settings, in
+    /// microseconds.
+    #[must_use]
+    pub fn load_us(&self) -> Option<u64> {
+        Some(self.pace.load_us? * 100 / u64::from(self.setup.features.load_percent))
+    }
+
     /// Lists the puts in flight, oldest first, each with its number of attempts.
     pub fn in_flight(&self) -> impl ExactSizeIterator<Item = (Id, u32)> {
         self.window.iter().map(|put| (put.id(), put.attempts))
@@ -187,7 +229,7 @@ impl Producer {
 
     /// Sets the timer for the next generated message, if there is one.
     fn schedule_load(&self, kernel: &mut Kernel<'_>) {
-        let Pace { load_us, shape, .. } = self.pace;
+        let (load_us, shape) = (self.load_us(), self.pace.shape);
         if let Some(delay_us) = load_us.and_then(|mean_us| shape.draw_delay_us(mean_us, kernel)) {
             set_timer(kernel, Timer::Load, delay_us);
         }
@@ -195,12 +237,17 @@ impl Producer {
 
     /// Generates a message of the load.
     fn generate(&mut self, kernel: &mut Kernel<'_>) {
-        let group = self.pace.shape.draw_group(kernel);
-        // Backpressure: generate no messages while the brokers cannot keep up.
+        let (group, now_us) = (self.pace.shape.draw_group(kernel), kernel.true_now_us());
         if self.waiting.len() < MAX_GENERATED {
             let body = format!("job {}", self.puts.len() + self.waiting.len() + 1);
-            self.waiting.push_back(Draft { body, group, ..Draft::default() });
+            self.waiting.push_back((Draft { body, group, ..Draft::default() }, now_us));
             self.fill_window(kernel);
+        } else {
+            // Backpressure: skip the message while the brokers cannot keep up.
+            if !self.is_skipping(now_us) {
+                kernel.note(|| Note::Skipped);
+            }
+            (self.skipped, self.skipped_us) = (self.skipped + 1, Some(now_us));
         }
         self.schedule_load(kernel);
     }
@@ -210,14 +257,14 @@ impl Producer {
         if self.waiting.len() + usize::from(times) > MAX_WAITING {
             return false;
         }
-        self.waiting.extend((0..times).map(|_| draft.clone()));
+        self.waiting.extend((0..times).map(|_| (draft.clone(), kernel.true_now_us())));
         self.fill_window(kernel);
         true
     }
 
     /// Tells whether there is a next message, and it may be put now.
     pub(super) fn has_room(&self) -> bool {
-        let Some(next) = self.waiting.front() else { return false };
+        let Some((next, _)) = self.waiting.front() else { return false };
         // Full window: hold the message back until a put is confirmed.
         if self.window.len() >= self.setup.features.window.into() {
             return false;
@@ -232,14 +279,15 @@ impl Producer {
     /// Puts messages, in order, as long as there is room for them.
     fn fill_window(&mut self, kernel: &mut Kernel<'_>) {
         while self.has_room()
-            && let Some(draft) = self.waiting.pop_front()
+            && let Some((draft, wanted_us)) = self.waiting.pop_front()
         {
             let number = u32::try_from(self.puts.len() + 1).unwrap_or(u32::MAX);
             let content = Rc::new(Content::new(self.setup.node, number, draft));
             let put = Unanswered { content: Rc::clone(&content), attempts: 0, retry_us: 0 };
             kernel.note(|| Note::Put(put.id()));
             let began_us = kernel.true_now_us();
-            self.puts.push(Put { content, began_us, stored_us: None, is_forgotten: false });
+            let (held_back_us, stored_us) = (began_us - wanted_us, None);
+            self.puts.push(Put { content, began_us, held_back_us, stored_us, is_forgotten: false });
             self.window.push(put);
             self.send(self.window.len() - 1, kernel);
         }

@@ -48,6 +48,9 @@ impl Broker {
         if self.has_flush_timer {
             set_timer(kernel, Timer::Flush, features.sync.every_us());
         }
+        if features.service_us != before.service_us {
+            self.restart_service(kernel);
+        }
         // When this timer fires, the broker delivers the messages that have become deliverable.
         self.visibility_timer_us = Some(self.now_us(kernel));
         set_timer(kernel, Timer::Visibility, 0);

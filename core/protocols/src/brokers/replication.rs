@@ -7,6 +7,9 @@ use lockstep_kernel::shared_map::{SharedMap, SharedSet};
 use super::record::Id;
 use super::ring::MAX_BROKERS;
 
+/// The maximum number of messages in one batch of copies.
+pub const MAX_BATCH: usize = 64;
+
 /// The copies that are not confirmed, by message and by broker.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Replication {

@@ -96,6 +96,10 @@ pub enum Setting {
     /// The number of puts that a producer may have in flight: sent, and not confirmed yet.
     #[strum(serialize = "put_window")]
     Window,
+    /// The time that a broker needs to store a message, from a put or a copy, in microseconds.
+    ServiceTime,
+    /// The rate of the producers' load, in percent of the configured one.
+    LoadPercent,
 }
 
 impl Setting {
@@ -118,6 +122,12 @@ impl Setting {
     #[must_use]
     pub const fn is_time(self) -> bool {
         matches!(self, Self::Visibility | Self::DedupWindow | Self::Grace | Self::Rest)
+    }
+
+    /// Tells whether the value is a time in microseconds.
+    #[must_use]
+    pub const fn is_fine_time(self) -> bool {
+        matches!(self, Self::ServiceTime)
     }
 
     /// Returns the names of the values in numerical order, if they have names.
@@ -149,6 +159,8 @@ impl Setting {
             Self::Copies | Self::Confirm => Bounds::new(1, 5),
             Self::Placement => Bounds::new(0, Placement::ALL.len() as u64 - 1),
             Self::Points => Bounds::new(1, 256),
+            Self::ServiceTime => Bounds::new(0, 1_000 * MILLISECOND_US),
+            Self::LoadPercent => Bounds::new(25, 300),
         }
     }
 }
@@ -194,6 +206,10 @@ pub struct Features {
     pub manual_consumers: bool,
     /// [`Setting::Window`].
     pub window: u8,
+    /// [`Setting::ServiceTime`], in microseconds.
+    pub service_us: u64,
+    /// [`Setting::LoadPercent`].
+    pub load_percent: u16,
 }
 
 impl Default for Features {
@@ -221,6 +237,8 @@ impl Default for Features {
             effects_once: false,
             manual_consumers: false,
             window: 1,
+            service_us: 0,
+            load_percent: 100,
         }
     }
 }
@@ -254,6 +272,8 @@ impl Features {
             Setting::EffectsOnce => self.effects_once as u64,
             Setting::ManualConsumers => self.manual_consumers as u64,
             Setting::Window => self.window as u64,
+            Setting::ServiceTime => self.service_us,
+            Setting::LoadPercent => self.load_percent as u64,
         }
     }
 
@@ -283,6 +303,8 @@ impl Features {
             Setting::EffectsOnce => self.effects_once = value != 0,
             Setting::ManualConsumers => self.manual_consumers = value != 0,
             Setting::Window => self.window = narrow(value),
+            Setting::ServiceTime => self.service_us = value,
+            Setting::LoadPercent => self.load_percent = narrow(value),
         }
     }
 }

@@ -13,6 +13,7 @@ use std::rc::Rc;
 
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::process::NodeId;
+use lockstep_kernel::shared_map::SharedSet;
 
 use super::bug::Bug;
 use super::kernel::Kernel;
@@ -21,11 +22,10 @@ use super::message::{Attempt, Packet, Passing, Replica};
 use super::note::Note;
 use super::old::OldRule;
 use super::record::{Content, Id, Record, State};
+use super::replication::MAX_BATCH;
 use super::ring::{Key, Placement, Places};
 use super::store::Entry;
 
-/// The maximum number of messages in one batch of copies.
-const MAX_BATCH: usize = 64;
 /// The number of unfinished messages that a broker keeps under the planted bug `TrimUndone`.
 const TRIM_LIMIT: u32 = 8;
 
@@ -230,17 +230,38 @@ impl Broker {
         }
     }
 
+    /// Selects the next batch of messages that `to` has not confirmed.
+    fn next_batch(&self, to: NodeId, kernel: &Kernel<'_>) -> Vec<Id> {
+        let missing = || self.replication.missing_for(to);
+        if missing().nth(MAX_BATCH).is_none() || kernel.rules().has(OldRule::HandoverGoesFirst) {
+            return missing().take(MAX_BATCH).collect();
+        }
+        // More than a batch, as in a handover: half of it is for messages whose clients wait.
+        let awaited = self.puts.iter().chain(self.acks.keys()).copied();
+        let awaited = awaited.filter(|id| self.replication.missing_on(*id).contains(to));
+        let mut batch = SharedSet::default();
+        awaited.take(MAX_BATCH / 2).for_each(|id| batch.insert(id));
+        for id in missing() {
+            if batch.len() == MAX_BATCH {
+                break;
+            }
+            batch.insert(id);
+        }
+        batch.iter().copied().collect()
+    }
+
     /// Sends `to` the next batch of messages that it has not confirmed. Returns `false` if there
     /// are none.
-    pub(super) fn send_batch(&mut self, to: NodeId, now_us: u64) -> bool {
+    pub(super) fn send_batch(&mut self, to: NodeId, kernel: &Kernel<'_>) -> bool {
+        let now_us = self.now_us(kernel);
         let replica = |id: Id| {
             let record = self.store.get(id)?.clone();
             let is_in_flight = self.may_be_in_flight(id, now_us);
             let hidden_for_us = self.hidden_for_us(id, now_us);
             Some(Replica { id, record, is_in_flight, hidden_for_us })
         };
-        let missing = self.replication.missing_for(to).take(MAX_BATCH);
-        let replicas: Vec<Replica> = missing.filter_map(replica).collect();
+        let batch = self.next_batch(to, kernel).into_iter();
+        let replicas: Vec<Replica> = batch.filter_map(replica).collect();
         if replicas.is_empty() {
             return false;
         }

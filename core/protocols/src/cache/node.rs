@@ -330,7 +330,7 @@ impl Process for Node {
     fn operate(&mut self, operation: Operation, context: &mut Context<'_, Self>) -> bool {
         self.before_event(context);
         let taken = match self {
-            Self::Cache(cache) => cache.operate(operation),
+            Self::Cache(cache) => cache.operate(operation, context.true_now_us()),
             Self::Home(_) | Self::Bus(_) | Self::Store(_) => false,
         };
         self.after_event(context);

@@ -129,10 +129,20 @@ pub struct Operated {
     pub operation: Operation,
     /// The start time, in microseconds of true time.
     pub invoked_us: u64,
+    /// The time for which it waited behind earlier operations before that, in microseconds.
+    pub held_back_us: u64,
     /// The completion time, in microseconds of true time.
     pub completed_us: Option<u64>,
     /// The outcome.
     pub outcome: Outcome,
     /// Whether the local copy served the operation, or there was nothing to evict or write back.
     pub hit: bool,
+}
+
+impl Operated {
+    /// Returns the time from when the operation was asked for until it completed, if it has.
+    #[must_use]
+    pub fn took_us(&self) -> Option<u64> {
+        Some(self.completed_us? - self.invoked_us + self.held_back_us)
+    }
 }

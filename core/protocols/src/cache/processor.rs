@@ -17,7 +17,8 @@ pub const MAX_WAITING: usize = 1_000;
 /// A processor.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Processor {
-    waiting: VecDeque<Operation>,
+    /// The queued operations, each with the true time at which it was asked for.
+    waiting: VecDeque<(Operation, u64)>,
     record: SharedList<Operated>,
     /// The number of writes that the workload has generated. It makes each value unique.
     written: u32,
@@ -38,7 +39,7 @@ impl Processor {
 
     /// Lists the queued operations, in order.
     pub fn waiting(&self) -> impl Iterator<Item = &Operation> {
-        self.waiting.iter()
+        self.waiting.iter().map(|(operation, _)| operation)
     }
 
     /// Returns the record of all operations begun, in order.
@@ -66,25 +67,39 @@ impl Processor {
     }
 
     /// Queues an operation. Returns `false` if the queue is full.
-    pub(super) fn enqueue(&mut self, operation: Operation) -> bool {
+    pub(super) fn enqueue(&mut self, operation: Operation, now_us: u64) -> bool {
         let has_room = self.waiting.len() < MAX_WAITING;
         if has_room {
-            self.waiting.push_back(operation);
+            self.waiting.push_back((operation, now_us));
         }
         has_room
     }
 
-    /// Dequeues the next operation, unless one is pending.
-    pub(super) fn take_next(&mut self) -> Option<Operation> {
+    /// Dequeues the next operation with the time at which it was asked for, unless one is pending.
+    pub(super) fn take_next(&mut self) -> Option<(Operation, u64)> {
         if self.busy { None } else { self.waiting.pop_front() }
     }
 
-    /// Records the start of an operation.
-    pub(super) fn begin(&mut self, operation: Operation, hit: bool, invoked_us: u64) {
+    /// Records the start of an operation that was asked for at `wanted_us`.
+    pub(super) fn begin(
+        &mut self,
+        operation: Operation,
+        hit: bool,
+        wanted_us: u64,
+        invoked_us: u64,
+    ) {
         assert!(!self.busy, "a processor has at most one pending operation");
         self.busy = true;
-        let (completed_us, outcome) = (None, Outcome::Pending);
-        self.record.push(Operated { operation, invoked_us, completed_us, outcome, hit });
+        let (held_back_us, completed_us, outcome) =
+            (invoked_us - wanted_us, None, Outcome::Pending);
+        self.record.push(Operated {
+            operation,
+            invoked_us,
+            held_back_us,
+            completed_us,
+            outcome,
+            hit,
+        });
     }
 
     /// Records the outcome of the pending operation, and returns that operation.

@@ -183,7 +183,8 @@ pub struct Client {
     settings: ClientSettings,
     /// The link to each group.
     links: Vec<Link>,
-    waiting: VecDeque<Script>,
+    /// The queued scripts, each with the true time at which it was asked for.
+    waiting: VecDeque<(Script, u64)>,
     current: Option<Transaction>,
     holds: LiteMap<Resource, Held>,
     /// Whether the renewal timer runs.
@@ -272,7 +273,7 @@ impl Client {
 
     /// Returns the scripts that queue behind the running one, in order.
     pub fn waiting(&self) -> impl Iterator<Item = &Script> {
-        self.waiting.iter()
+        self.waiting.iter().map(|(script, _)| script)
     }
 
     /// Returns the last failure of a step, in any transaction.
@@ -415,7 +416,7 @@ impl Client {
             Order::Stop => self.stop(context),
             Order::Run(script) if self.current.is_none() => self.run(script, context),
             Order::Run(script) if self.waiting.len() < MAX_WAITING => {
-                self.waiting.push_back(script);
+                self.waiting.push_back((script, context.true_now_us()));
                 self.end_after_last_step(context);
             }
             Order::Run(_) => return false,

@@ -70,6 +70,8 @@ pub struct Order {
     pub price: Option<Word>,
     /// The start of the order, in microseconds of *true time*: the simulator's clock, not a node's.
     pub began_us: u64,
+    /// The time for which it waited behind the shop's earlier scripts before that, in microseconds.
+    pub held_back_us: u64,
     /// The time at which the till reported the message as sent, in microseconds of true time.
     pub sent_us: Option<u64>,
     /// The order's ending, once it has ended.

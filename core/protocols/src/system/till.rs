@@ -176,8 +176,9 @@ impl Till {
         let current = current.filter(|current| current.script().is_order())?;
         let id = OrderId { shop: self.shop, number: current.number() };
         let item = current.script().item().cloned();
+        let (began_us, held_back_us) = (now_us, current.held_back_us());
         self.open =
-            Some(Order { id, item, price: None, began_us: now_us, sent_us: None, end: None });
+            Some(Order { id, item, price: None, began_us, held_back_us, sent_us: None, end: None });
         Some(Note::Began(id))
     }
 

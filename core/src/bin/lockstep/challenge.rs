@@ -1,5 +1,6 @@
 //! `lockstep challenge`: tests a user's node in random runs, and prints the first that fails.
 
+use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::num::{NonZeroU8, NonZeroU64};
 use std::process::ExitCode;
@@ -10,9 +11,9 @@ use std::thread;
 use clap::Args;
 use lockstep_core::encoding;
 use lockstep_core::lab::declared::Program;
-use lockstep_core::labs::code::part::{FIRST_VERSION, Selection, Verdicts};
+use lockstep_core::labs::code::part::{FIRST_VERSION, Selection, Verdict, Verdicts};
 use lockstep_core::labs::code::search::{self, Answers, DEFAULT_RUNS};
-use lockstep_core::labs::code::{Challenge, Part, go};
+use lockstep_core::labs::code::{Challenge, Finding, Part, go};
 use lockstep_core::marking::{CodeTest, challenge_named};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::json::LONGEST_FILE;
@@ -122,7 +123,7 @@ pub(crate) fn test(
     let runs = options.seeds.unwrap_or(parts.map_or(usual_runs, Selection::round_runs));
     let test = CodeTest { challenge, first_seed: options.from, runs, version: program.sandbox };
     let jobs = options.jobs.map_or_else(cores, |jobs| jobs.get().into());
-    let (answers, passed, failure) = run_each(runs, jobs, |run| match parts {
+    let make = |run| match parts {
         Some(parts) => {
             let seed = parts.seed(test.first_seed, run);
             let part = Part::of_seed(seed).0.name();
@@ -131,21 +132,41 @@ pub(crate) fn test(
             failure.map_or(Ok(Answers::default()), |failure| Err(Box::new(failure)))
         }
         None => run_one(&test, program, run, "testing"),
-    });
+    };
+    let announce =
+        |passed| parts.into_iter().for_each(|it| announce_part(it, test.first_seed, passed));
+    let (answers, passed, failure) = run_each(runs, jobs, make, announce);
     let failed = failure.as_ref().and_then(|it| Some((Part::of(&it.trial.config)?, &it.finding)));
     let verdicts = parts.map(|parts| parts.verdicts(test.first_seed, passed, failed));
-    let report = failure.map(|failure| Report::of(failure, binary, options.no_shrink));
+    let report = failure.map(|failure| match failure.finding {
+        // Such a run shows no fault, so it is not worth opening.
+        Finding::NotBegun { .. } => Report::of(failure, None, true),
+        _ => Report::of(failure, binary, options.no_shrink),
+    });
     let result = report.as_ref().map_or(Ok(answers), Err);
     let untested = verdicts
         .map_or_else(|| challenge.untested(English, binary.is_some()), |it| it.untested(English));
     if options.json {
         say(&result_json(&test, result, verdicts, &untested))?;
     } else {
-        let explained = result.err().filter(|_| options.moments);
-        let moments = explained.map(|it| moments_text(&it.failure)).unwrap_or_default();
-        print(&(result_text(&test, result.err(), verdicts, &untested) + &moments))?;
+        // The moments need a replay, which the finding does not wait for.
+        print(&result_text(&test, result.err(), verdicts, &untested))?;
+        if let Some(report) = result.err().filter(|it| options.moments && it.is_begun()) {
+            print(&moments_text(&report.failure))?;
+        }
     }
     Ok(if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+/// Says that a part passes, if the last of the first `passed` runs has completed it.
+fn announce_part(parts: Selection, first_seed: u64, passed: u64) {
+    let [Verdicts(before), Verdicts(now)] =
+        [passed - 1, passed].map(|passed| parts.verdicts(first_seed, passed, None));
+    for (index, part) in Part::ALL.into_iter().enumerate() {
+        if now[index] == Verdict::Passes && before[index] != Verdict::Passes {
+            terminal::note(format_args!("part {} passes", part.name()));
+        }
+    }
 }
 
 /// A failure, with the ways to open it.
@@ -161,7 +182,8 @@ impl Report {
     fn of(failure: search::Failure, binary: Option<&Binary>, whole: bool) -> Self {
         let link = Scenario::of_trial(&failure.trial).encode();
         let (file, seed) = (binary.and_then(|it| it.save_with(&link)), failure.seed);
-        if whole {
+        let is_faultless = binary.is_some() && failure.trial.choices.is_empty();
+        if whole || is_faultless {
             return Self { failure, link, file };
         }
         // Shrinking a Go program's run can take minutes, so the user need not wait for it.
@@ -172,6 +194,11 @@ impl Report {
         }
         terminal::progress(format_args!("seed {seed} fails; shrinking its run"));
         Self::of(failure.shrunk(), binary, true)
+    }
+
+    /// Tells whether the solution has begun the part that fails.
+    const fn is_begun(&self) -> bool {
+        !matches!(self.failure.finding, Finding::NotBegun { .. })
     }
 }
 
@@ -230,7 +257,8 @@ pub(super) fn run_all(
     jobs: usize,
     label: &str,
 ) -> (Answers, Option<search::Failure>) {
-    let (answers, _, failure) = run_each(test.runs, jobs, |run| run_one(test, program, run, label));
+    let make = |run| run_one(test, program, run, label);
+    let (answers, _, failure) = run_each(test.runs, jobs, make, |_| {});
     (answers, failure)
 }
 
@@ -239,30 +267,54 @@ fn run_one(test: &CodeTest, program: &Program, run: u64, label: &str) -> Ran {
     test.run(program, run..run + 1)
 }
 
-/// Calls `make` with the numbers up to `runs`, on up to `jobs` threads. Returns the runs' work
-/// under faults, the number of those before the first that fails, and its failure.
+/// The runs that have passed so far.
+#[derive(Default)]
+struct Passed {
+    answers: Answers,
+    /// The number of runs from the first on that have all passed.
+    in_order: u64,
+    /// The numbers of the others.
+    later: BTreeSet<u64>,
+}
+
+/// Calls `make` with the numbers up to `runs`, on up to `jobs` threads, and `announce` with each
+/// number of first runs that have all passed. Returns the runs' work under faults, the number of
+/// those before the first that fails, and its failure.
 fn run_each(
     runs: u64,
     jobs: usize,
     make: impl Fn(u64) -> Ran + Sync,
+    announce: impl Fn(u64) + Sync,
 ) -> (Answers, u64, Option<search::Failure>) {
     // Runs start in order and are never abandoned, so all before the lowest failing one are made.
     let (next, end) = (AtomicU64::new(0), AtomicU64::new(runs));
-    let answers = Mutex::new(Answers::default());
+    let passed = Mutex::new(Passed::default());
     let work = || {
         let numbers = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
         for run in numbers.take_while(|run| *run < end.load(Ordering::Relaxed)) {
-            match make(run) {
-                Ok(own) => *answers.lock().expect("no thread panics") += own,
-                Err(_) => _ = end.fetch_min(run, Ordering::Relaxed),
+            let own = make(run).inspect_err(|_| _ = end.fetch_min(run, Ordering::Relaxed));
+            let own = own.map_err(|failure| (run, failure))?;
+            let passed = &mut *passed.lock().expect("no thread panics");
+            passed.answers += own;
+            passed.later.insert(run);
+            while passed.later.remove(&passed.in_order) {
+                passed.in_order += 1;
+                announce(passed.in_order);
             }
         }
+        Ok(())
     };
-    thread::scope(|scope| (0..runs).take(jobs).for_each(|_| _ = scope.spawn(work)));
-    // A failure cannot leave its thread, so its run is made again.
-    let passed = end.into_inner();
-    let failure = (passed < runs).then(|| make(passed)).and_then(Result::err);
-    (answers.into_inner().expect("no thread panics"), passed, failure.map(|it| *it))
+    let own: Result<(), (u64, Box<search::Failure>)> = thread::scope(|scope| {
+        (0..runs).take(jobs).skip(1).for_each(|_| _ = scope.spawn(|| drop(work())));
+        work()
+    });
+    let Passed { answers, in_order, .. } = passed.into_inner().expect("no thread panics");
+    let failure = match own {
+        Err((run, failure)) if run == in_order => Some(failure),
+        // A failure cannot leave its thread, so another thread's run is made again.
+        _ => (in_order < runs).then(|| make(in_order)).and_then(Result::err),
+    };
+    (answers, in_order, failure.map(|it| *it))
 }
 
 /// Describes the runs of a test, such as `300 runs of echo from seed 0`.
@@ -279,21 +331,24 @@ fn result_text(
     untested: &str,
 ) -> String {
     let parts = verdicts.map(|it| it.wording(English) + "\n").unwrap_or_default();
-    let Some(Report { failure, link, file }) = report else {
+    let Some(report @ Report { failure, link, file }) = report else {
         return format!(
             "passed: no check failed in {}, with random faults.\n\
              {parts}This is no proof: another seed may find a bug.\n{untested}\n",
             description(test)
         );
     };
+    // The code writes parts of the sentence, and must not add lines to the result.
+    let sentence = failure.sentence().replace(char::is_control, " ");
+    if !report.is_begun() {
+        return format!("{parts}{sentence}\n");
+    }
     let saved = file.as_ref().map(|file| format!("To see the run, drop {file} on the page.\n"));
     format!(
-        "failed: {} in {} with seed {}.\n{}\n#{link}\n{}{parts}",
+        "{parts}failed: {} in {} with seed {}.\n{sentence}\n#{link}\n{}",
         failure.violation.check.name(),
         test.challenge.name(),
         failure.seed,
-        // The code writes parts of the sentence, and must not add lines to the result.
-        failure.sentence().replace(char::is_control, " "),
         saved.unwrap_or_default()
     )
 }

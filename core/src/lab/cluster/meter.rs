@@ -1,8 +1,9 @@
 //! Metrics of Raft clusters, whatever their state machine, and of the key-value store's clients.
 
 use super::stalls::Stalls;
-use crate::lab::metrics::{Meter, Metric, Record, Run};
+use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
 use crate::lab::{Choice, Event, Note, What};
+use crate::raft::client::Outcome;
 use crate::raft::log::Index;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::node_set::NodeSet;
@@ -21,8 +22,10 @@ static COMMIT: Metric = Metric::duration(
     "commit_latency",
     "Time from an entry's being in the leader's log to its being committed.",
 );
-static REQUEST: Metric =
-    Metric::duration("request_latency", "Time from a client's request to its answer.");
+static REQUEST: Metric = Metric::duration(
+    "request_latency",
+    "Time from a client's request to its answer, with its wait behind earlier ones.",
+);
 static REQUESTS: Metric = Metric::rate("requests", "Requests that a client has done with.")
     .by("outcome", &["answered", "unknown"]);
 
@@ -136,8 +139,8 @@ pub(crate) fn has_leader(Run { world, monitor, .. }: &Run, stalls: &Stalls, now_
 /// The meter for the key-value store's clients.
 #[derive(Debug, Default)]
 pub struct ClientMeter {
-    /// The start time of each node's pending request, in microseconds.
-    began_us: Vec<Option<u64>>,
+    /// The progress through each client's operations.
+    done: Ended,
 }
 
 impl Meter for ClientMeter {
@@ -146,20 +149,21 @@ impl Meter for ClientMeter {
     }
 
     fn see(&mut self, event: &Event, record: &mut Record) {
-        let client = event.node.index();
         match &event.what {
-            What::Noted(Note::Invoked { .. }) => {
-                self.began_us.resize(self.began_us.len().max(client + 1), None);
-                self.began_us[client] = Some(event.time_us);
-            }
-            What::Noted(Note::Completed { .. }) => {
-                record.count(&REQUESTS, 0);
-                if let Some(since_us) = self.began_us.get_mut(client).and_then(Option::take) {
-                    record.took(&REQUEST, event.time_us - since_us);
-                }
-            }
+            What::Noted(Note::Completed { .. }) => record.count(&REQUESTS, 0),
             What::Noted(Note::GaveUp { .. }) => record.count(&REQUESTS, 1),
             _ => {}
+        }
+    }
+
+    fn look(&mut self, _: u64, run: &Run, record: &mut Record) {
+        let clients = run.world.nodes().iter().filter_map(|node| node.process.client());
+        for (nth, client) in clients.enumerate() {
+            for one in self.done.of(nth, client.record(), |one| one.outcome != Outcome::Pending) {
+                if let (Outcome::Ok(_), Some(completed_us)) = (&one.outcome, one.completed_us) {
+                    record.took(&REQUEST, completed_us - one.invoked_us + one.held_back_us);
+                }
+            }
         }
     }
 }

@@ -221,6 +221,15 @@ impl Setup for Manifest {
         (self.can_answer)(config, question)
     }
 
+    fn shared_fields(&self) -> Vec<&'static str> {
+        let of_store = ["request_timeout", "retry", "load"].into_iter().filter(|_| self.has_store);
+        ["servers", "clients"]
+            .into_iter()
+            .chain(self.has_disks.then_some("disk"))
+            .chain(of_store)
+            .collect()
+    }
+
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         within("servers", config.servers.into(), self.servers.bounds())?;
         within("clients", config.clients.into(), self.clients.bounds())?;

@@ -53,6 +53,8 @@ pub enum Apart {
     Extend = 124,
     /// The window of the queue's producers, and whether it changes during the run.
     Window = 125,
+    /// The service time of the queue's brokers, and whether it changes during the run.
+    ServiceTime = 126,
 }
 
 /// A seeded random number generator.

@@ -161,20 +161,37 @@ impl LabConfig {
         }
     }
 
-    /// Returns the load test, in which each of three brokers finishes over 1,000 messages a second.
-    /// Its network, disks, copies and syncs are the defaults.
+    /// Returns the load test, in which each of three brokers finishes over 1,000 messages a second,
+    /// and two more are spare. Its network, disks, copies and syncs are the defaults.
     #[must_use]
     pub fn of_load_test() -> Self {
         let own = BrokerConfig {
+            brokers: 5,
+            members: 3,
             consumers: MAX_CLIENTS,
             producers: MAX_CLIENTS,
             work_us: (MILLISECOND_US, MILLISECOND_US),
             load: LoadShape { groups: 0, until_us: Some(30 * SECOND_US) },
-            features: Features { window: 20, credit: 100, points: 256, ..Features::default() },
+            features: Features {
+                window: 50,
+                credit: 100,
+                points: 256,
+                service_us: 320,
+                ..Features::default()
+            },
             ..BrokerConfig::default()
         };
-        let load_us = Some(2 * MILLISECOND_US);
-        Self { load_us, own: OwnConfig::Brokers(own), ..Self::of_brokers() }
+        let (load_us, request_timeout_us) = (Some(2 * MILLISECOND_US), 500 * MILLISECOND_US);
+        Self { load_us, request_timeout_us, own: OwnConfig::Brokers(own), ..Self::of_brokers() }
+    }
+
+    /// Returns the messages a second that the queue lab's load offers at 100 percent.
+    #[must_use]
+    pub fn queue_load_rate(&self) -> u64 {
+        let (OwnConfig::Brokers(queue), Some(load_us)) = (&self.own, self.load_us) else {
+            return 0;
+        };
+        u64::from(queue.producers) * SECOND_US / load_us
     }
 
     /// Returns the queue's configuration, if this lab has a queue.

@@ -36,6 +36,11 @@ const SET: u8 = 3;
 /// A consumer, a producer or the keeper crashes and restarts.
 const CRASH: u8 = 4;
 
+/// The settings that have random streams of their own.
+const DRAWN_APART: [Setting; 2] = [Setting::Window, Setting::ServiceTime];
+/// The longest service time that is drawn, in microseconds.
+const MAX_SERVICE_US: u64 = 8 * MILLISECOND_US;
+
 /// The faults that this lab injects.
 const FAULTS: [Fault; 21] = [
     Fault::Crash,
@@ -62,7 +67,7 @@ const FAULTS: [Fault; 21] = [
 ];
 
 /// The branches that count towards coverage.
-const BRANCHES: [&str; 41] = [
+const BRANCHES: [&str; 42] = [
     "ack_too_late",
     "broker_joined",
     "broker_missed",
@@ -71,6 +76,7 @@ const BRANCHES: [&str; 41] = [
     "delivery_timed_out",
     "effect_booked",
     "effect_known",
+    "load_skipped",
     "message:ack",
     "message:acked",
     "message:beat",
@@ -116,6 +122,7 @@ impl FaultModel for BrokerFaults {
     fn draw(&self, rng: &mut Rng, demand: Demand) -> Option<FaultProfile> {
         let mut profile = draw(rng);
         draw_window(&mut profile, &mut rng.apart(Apart::Window));
+        draw_service_time(&mut profile, &mut rng.apart(Apart::ServiceTime));
         if let Some(AnyBug::Broker(bug)) = demand.bug {
             bias(bug, &mut profile, rng);
         }
@@ -164,7 +171,7 @@ impl FaultModel for BrokerFaults {
         let with = |shrinker: &mut Shrinker, change: &dyn Fn(&mut BrokerConfig)| {
             shrinker.try_with(|config| config.brokers_mut().into_iter().for_each(change))
         };
-        for setting in drawn_settings().chain([Setting::Window]) {
+        for setting in drawn_settings().chain(DRAWN_APART) {
             with(shrinker, &|own| own.features.set(setting, defaults.get(setting)));
         }
         with(shrinker, &|own| own.ledger = false);
@@ -186,10 +193,11 @@ impl FaultModel for BrokerFaults {
     }
 }
 
-/// Lists the settings that random runs vary, but for the window, which is drawn apart. The nemesis
-/// tells no consumer to take a message.
+/// Lists the settings that random runs vary, but for those that are drawn apart. The nemesis tells
+/// no consumer to take a message, and the load is drawn as a whole.
 fn drawn_settings() -> impl Iterator<Item = Setting> {
-    Setting::ALL.into_iter().filter(|it| !matches!(it, Setting::ManualConsumers | Setting::Window))
+    let is_fixed = |it: &Setting| matches!(it, Setting::ManualConsumers | Setting::LoadPercent);
+    Setting::ALL.into_iter().filter(move |it| !is_fixed(it) && !DRAWN_APART.contains(it))
 }
 
 /// Gives the producers of half of all runs a window, which some of them change.
@@ -198,6 +206,16 @@ fn draw_window(profile: &mut FaultProfile, rng: &mut Rng) {
     own.features.window = rng.pick(&[2, 4, 16]);
     if rng.once_in(3) {
         profile.own_settable.push((AnySetting::Broker(Setting::Window), Bounds::new(1, 16)));
+    }
+}
+
+/// Gives the brokers of a third of all runs a service time, which some of them change.
+fn draw_service_time(profile: &mut FaultProfile, rng: &mut Rng) {
+    let Some(own) = profile.config.brokers_mut().filter(|_| rng.once_in(3)) else { return };
+    own.features.service_us = rng.scale(100, MAX_SERVICE_US);
+    if rng.once_in(3) {
+        let bounds = Bounds::new(0, MAX_SERVICE_US);
+        profile.own_settable.push((AnySetting::Broker(Setting::ServiceTime), bounds));
     }
 }
 

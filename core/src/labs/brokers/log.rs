@@ -28,6 +28,7 @@ pub(crate) const fn phrase(note: &Note) -> Option<&'static str> {
         Note::Stored(_) => "learned that message {message} is stored",
         Note::Booked(_) => "recorded message {message}",
         Note::BookedBefore(_) => "had already recorded message {message}",
+        Note::Skipped => "began to skip its load",
         _ => return None,
     })
 }

@@ -6,12 +6,17 @@ use crate::lab::machine::Machine;
 use crate::lab::times::Times;
 use crate::labs::brokers::checks::{BrokerMonitor, Moved, Totals};
 use crate::labs::brokers::protocol::node::Node;
+use crate::labs::brokers::protocol::producer::{Producer, Put};
+use crate::labs::brokers::protocol::record::Id;
 use crate::raft::Participant;
 use crate::sim::world::World;
 
 /// The number of recent puts per producer in the latency metric. The limit keeps the metric current
 /// and its cost constant.
 const LATEST: usize = 1_000;
+
+/// The number of the first unfinished messages among which the oldest is sought.
+const MAX_EXAMINED: usize = 32;
 
 /// The summary metrics of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -22,7 +27,7 @@ pub struct Metrics {
     pub out: u64,
     /// The number of messages that are neither done nor dead letters.
     pub waiting: u64,
-    /// The age of the oldest of them, in microseconds.
+    /// The longest wait so far of a message that is unfinished or held back, in microseconds.
     pub oldest_us: u64,
     /// The number of deliveries.
     pub deliveries: u64,
@@ -44,6 +49,21 @@ pub struct Metrics {
     pub stored: Times,
 }
 
+/// Returns the time at which the application wanted to put a message.
+pub(super) fn wanted_us(world: &World<Participant<Machine>>, id: Id) -> Option<u64> {
+    world.node(id.producer()).process.own::<Node>()?.producer()?.put(id).map(Put::wanted_us)
+}
+
+/// Returns that time for the oldest message that is unfinished or held back.
+pub(super) fn oldest_wanted_us(
+    world: &World<Participant<Machine>>,
+    monitor: &BrokerMonitor,
+) -> Option<u64> {
+    let stored = monitor.undone().take(MAX_EXAMINED).filter_map(|(id, _)| wanted_us(world, id));
+    let producers = world.nodes().iter().filter_map(|node| node.process.own::<Node>()?.producer());
+    stored.chain(producers.filter_map(Producer::oldest_wanted_us)).min()
+}
+
 /// Computes the metrics of the run so far.
 pub(super) fn metrics(world: &World<Participant<Machine>>, monitor: &BrokerMonitor) -> Metrics {
     let nodes = || world.nodes().iter().filter_map(|node| node.process.own::<Node>());
@@ -51,16 +71,15 @@ pub(super) fn metrics(world: &World<Participant<Machine>>, monitor: &BrokerMonit
     let mut stored = Vec::new();
     for producer in nodes().filter_map(Node::producer) {
         let latest = producer.puts().newest_first().take(LATEST);
-        stored.extend(latest.filter_map(|put| Some(put.stored_us? - put.began_us)));
+        stored.extend(latest.filter_map(|put| Some(put.stored_us? - put.wanted_us())));
     }
     let Totals { deliveries, redeliveries, works, duplicates, dead, done } = monitor.totals();
     let Moved { moved, all, .. } = monitor.moved();
-    let oldest = monitor.undone().next();
     Metrics {
         ready: queues().map(|queue| queue.ready_count() as u64).sum(),
         out: queues().map(|queue| queue.in_flight_count() as u64).sum(),
         waiting: monitor.waiting(),
-        oldest_us: oldest.map_or(0, |(_, message)| world.now_us() - message.since_us),
+        oldest_us: oldest_wanted_us(world, monitor).map_or(0, |it| world.now_us() - it),
         deliveries,
         redeliveries,
         works,

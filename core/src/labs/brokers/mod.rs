@@ -4,6 +4,7 @@
 //! them to the lab framework (the other modules).
 
 mod answers;
+pub mod bottleneck;
 pub mod checks;
 pub mod config;
 pub mod contents;

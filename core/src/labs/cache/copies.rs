@@ -207,7 +207,7 @@ fn copy_view(
 }
 
 fn operation_view(operated: &Operated) -> OperationView {
-    let Operated { operation, invoked_us, completed_us, outcome, hit } = *operated;
+    let Operated { operation, invoked_us, completed_us, outcome, hit, .. } = *operated;
     let value = match outcome {
         Outcome::Read(value) | Outcome::Differed(value) => Some(value),
         Outcome::Pending | Outcome::Done | Outcome::Swapped | Outcome::Unknown => None,

@@ -3,7 +3,7 @@
 use super::metrics::Misses;
 use super::monitor::CacheWatch;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
-use crate::labs::cache::protocol::operation::Outcome;
+use crate::labs::cache::protocol::operation::{Operated, Outcome};
 
 static ACCESSES: Metric = Metric::share("cache_accesses", "Reads and writes that were begun.")
     .by("result", &["hit", "miss"]);
@@ -11,7 +11,7 @@ static MISSES: Metric = Metric::count("cache_misses", "Reads and writes that mis
     .by("cause", &["cold", "capacity", "dropped", "coherence", "false_sharing"]);
 static ACCESS: Metric = Metric::duration(
     "cache_access_latency",
-    "Time that a read or a write takes, hits too, without its wait behind earlier ones.",
+    "Time that a read or a write takes, hits too, with its wait behind earlier ones.",
 );
 static INVALIDATIONS: Metric =
     Metric::rate("cache_invalidations", "Copies that another node's request has taken away.");
@@ -36,7 +36,7 @@ impl Meter for CacheMeter {
             let operations = cache.processor().record();
             let done = self.done.of(nth, operations, |one| one.outcome != Outcome::Pending);
             let accesses = done.filter(|one| one.operation.address().is_some());
-            let times = accesses.filter_map(|one| Some(one.completed_us? - one.invoked_us));
+            let times = accesses.filter_map(Operated::took_us);
             times.for_each(|took_us| record.took(&ACCESS, took_us));
         }
         let Some(CacheWatch { tally, .. }) = run.monitor.cache() else { return };

@@ -56,12 +56,9 @@ pub(super) fn metrics(world: &World<Participant<Machine>>, tally: &Tally) -> Met
     let caches = world.nodes().iter().filter_map(|node| node.process.cache_node()?.cache());
     for cache in caches {
         for operated in cache.processor().record().newest_first().take(LATEST) {
-            let (Some(_), Some(completed_us)) =
-                (operated.operation.address(), operated.completed_us)
-            else {
+            let Some(took_us) = operated.operation.address().and(operated.took_us()) else {
                 continue;
             };
-            let took_us = completed_us - operated.invoked_us;
             all.push(took_us);
             if !operated.hit {
                 missed.push(took_us);

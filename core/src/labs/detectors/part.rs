@@ -55,6 +55,10 @@ impl Setup for DetectorsSetup {
         own(config).names()
     }
 
+    fn shared_fields(&self) -> Vec<&'static str> {
+        vec!["disk", "load"]
+    }
+
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         config.check_unused(&self.usual(), |plain| {
             (plain.sync_min_us, plain.sync_max_us) = (config.sync_min_us, config.sync_max_us);

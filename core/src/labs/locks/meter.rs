@@ -10,10 +10,10 @@ use crate::labs::locks::protocol::command::{Ask, Cause};
 use crate::labs::locks::protocol::note::Note as LockNote;
 
 static WAIT: Metric =
-    Metric::duration("lock_wait", "Time from a client's asking for a lock to its having it.");
+    Metric::duration("lock_wait", "Time from a client's wanting a lock to its having it.");
 static FAILED_WAIT: Metric = Metric::duration(
     "lock_failed_wait",
-    "Time from a client's asking for a lock to its refusal, timeout or abort.",
+    "Time from a client's wanting a lock to its refusal, timeout or abort.",
 );
 static WAITERS: Metric = Metric::level("lock_waiters", "Requests that wait for a lock.");
 static GRANTS: Metric = Metric::rate("lock_grants", "Locks that were granted.");
@@ -88,5 +88,5 @@ fn waited_us(operated: &Operated) -> Option<u64> {
     else {
         return None;
     };
-    Some(operated.completed_us? - operated.invoked_us)
+    operated.took_us()
 }

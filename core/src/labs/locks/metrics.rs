@@ -52,8 +52,7 @@ pub(super) fn got(operated: &Operated) -> Option<(u64, bool)> {
         return None;
     };
     let Outcome::Answered(Answer::Granted { .. }) = operated.outcome else { return None };
-    let took_us = operated.completed_us? - operated.invoked_us;
-    Some((took_us, operated.queued_us.is_some()))
+    Some((operated.took_us()?, operated.queued_us.is_some()))
 }
 
 /// Computes the metrics of the run so far.

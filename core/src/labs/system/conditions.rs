@@ -11,9 +11,14 @@ use crate::labs::locks::protocol::payload::Order;
 use crate::labs::system::protocol::rules::Setting;
 use crate::registry::OwnConfig;
 use crate::sim::disk::DiskSpeed;
+use crate::sim::time::MILLISECOND_US;
 
 /// The shortest of the [`timeouts`] for which the guarantee is made, in percent of their defaults.
 pub(super) const MIN_PERCENT: [u64; 6] = [100, 100, 100, 50, 50, 50];
+/// The longest service time of a broker for which the guarantee is made, in microseconds.
+pub(super) const MAX_SERVICE_US: u64 = 5 * MILLISECOND_US;
+/// The service times by which the deadline grows: those of the orders ahead, and of a handover.
+const SERVICES: u64 = 100;
 
 /// Lists the timeouts that an order may have to wait for after a fault: the longest election
 /// timeout, the client's request timeout, the visibility timeout, the leases of the locks and of
@@ -48,6 +53,11 @@ pub(super) fn deadline_us(config: &LabConfig) -> Option<u64> {
         deadline_us = deadline_us.max(DEADLINE_US * *given_us / *default_us);
         *given_us = *default_us;
     }
+    let service_us = std::mem::take(&mut own_mut(&mut given).queue.features.service_us);
+    if service_us > MAX_SERVICE_US {
+        return None;
+    }
+    deadline_us += SERVICES * service_us;
     reset_harmless(&mut given, &default);
     has_default_settings(&given).then_some(deadline_us)
 }

@@ -5,7 +5,7 @@
 //! If a layer's bug is planted, that layer leads.
 
 use super::LAYERS;
-use super::conditions::{MIN_PERCENT, deadline_us, timeouts};
+use super::conditions::{MAX_SERVICE_US, MIN_PERCENT, deadline_us, timeouts};
 use super::config::{MAX_LINES, Size, SystemConfig, own, own_mut};
 use crate::check::MAX_DRIFT_PPM;
 use crate::lab::LabConfig;
@@ -341,6 +341,7 @@ fn vary_settings(config: &mut LabConfig, rng: &mut Rng) {
     queue.features.extending = rng.once_in(2);
     queue.features.ordered = rng.once_in(2);
     queue.features.credit = rng.pick(&[1, 2, 8]);
+    queue.features.service_us = rng.pick(&[0, 0, MAX_SERVICE_US / 10, MAX_SERVICE_US]);
 }
 
 /// Biases a fault profile so that `bug`, a bug of the shop, is likely to show.

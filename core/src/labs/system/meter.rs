@@ -8,10 +8,14 @@ use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
 
 static LATENCY: Metric = Metric::duration(
     "shop_order_latency",
-    "Time from the begin of an order until its message is stored.",
+    "Time from placing an order until its message is stored.",
 );
 static SALES: Metric = Metric::count("shop_sales", "Pieces that the store has sold.");
 static PARCELS: Metric = Metric::count("shop_parcels", "Parcels that the post has shipped.");
+static LEFT: Metric = Metric::rate(
+    "shop_customers_left",
+    "Customers of a rush who left before they had seen all their prices.",
+);
 
 /// The meter of this lab, which includes those of its layers.
 #[derive(Debug)]
@@ -31,7 +35,7 @@ impl SystemMeter {
 
 impl Meter for SystemMeter {
     fn metrics(&self) -> Vec<&'static Metric> {
-        [&LATENCY, &SALES, &PARCELS]
+        [&LATENCY, &SALES, &PARCELS, &LEFT]
             .into_iter()
             .chain(self.layers.iter().flat_map(|layer| layer.metrics()))
             .collect()
@@ -47,9 +51,10 @@ impl Meter for SystemMeter {
         for (nth, till) in stacks().filter_map(Layers::till).enumerate() {
             let ended = self.orders.of(nth, till.ended(), |_| true);
             ended
-                .filter_map(|order| Some(order.sent_us? - order.began_us))
+                .filter_map(|order| Some(order.sent_us? - order.began_us + order.held_back_us))
                 .for_each(|took_us| record.took(&LATENCY, took_us));
         }
+        record.set(&LEFT, 0, stacks().map(|layers| layers.customers.left).sum());
         if let Some(post) = stacks().find_map(Layers::post) {
             record.set(&PARCELS, 0, post.parcels().len() as u64);
         }

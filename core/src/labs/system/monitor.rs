@@ -5,6 +5,7 @@ use std::any::Any;
 
 use super::conditions::{deadline_us, taken_by};
 use super::config::{memory_store, own};
+use super::excuses::{Evidence, LatestTerm};
 use super::layers::{Layer, Layers, Turns};
 use super::promises::{Promises, is_request};
 use super::routes::{Places, Routes};
@@ -41,6 +42,7 @@ pub(super) struct SystemMonitor {
     pub(super) shop: ShopMonitor,
     /// `None` under [`OldRule::DeadlinesEndForGood`].
     promises: Option<Promises>,
+    latest_term: LatestTerm,
     /// Whether the step is a choice, and if so whether it only gives the system ordinary work.
     is_request: Option<bool>,
     timings: Timings,
@@ -82,6 +84,7 @@ impl SystemMonitor {
             detectors: DetectorMonitor::default(),
             shop,
             promises,
+            latest_term: LatestTerm::default(),
             is_request: None,
             timings: Timings::new(names.count()),
             routes: None,
@@ -257,8 +260,15 @@ impl OwnMonitor for SystemMonitor {
             OwnMonitor::observe(&mut self.detectors, stepped, world);
         }
         self.shop.observe_deadlines(&self.queue, world.into());
-        let livelock = || self.promises.as_ref()?.livelock(&self.queue, world);
-        self.shop.observe_recovery(&self.queue, &self.cache.checks, livelock, world.into());
+        if let Some(node) = stepped.node.filter(|_| is_machine) {
+            self.latest_term.observe(node, world);
+        }
+        let Self { promises, queue, cache, latest_term, shop, .. } = self;
+        let excuse = |late| {
+            let (config, latest_term) = (promises.as_ref()?.config(), *latest_term);
+            Evidence { config, world, queue, cache: &cache.checks, latest_term }.excuse(late)
+        };
+        shop.observe_recovery(queue, excuse, world.into());
         // A request is no fault, so it postpones no deadline.
         if self.is_request.take().map_or(stepped.meddled, |is_request| !is_request) {
             self.survey(world);

@@ -11,7 +11,7 @@ use crate::check::outage::{all_nodes, any_fault, first_broken};
 use crate::lab::machine::Ask;
 use crate::lab::numbered::AnySetting;
 use crate::lab::{Choice, LabConfig, Node};
-use crate::labs::brokers::checks::BrokerMonitor;
+use crate::labs::brokers::checks::longest_service_us;
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::system::protocol::rules::Setting;
 use crate::sim::disk::DiskSpeed;
@@ -144,31 +144,22 @@ impl Promises {
             (is_tight, Assumption::TimeoutsTight),
             (queue.features.manual_consumers, Assumption::SettingsChanged),
         ]);
+        // A handover stores every unfinished message again.
+        let queues = || all_nodes(world).iter().map(|id| &layers(world, id).queue);
+        let stored = queues().filter_map(|it| Some(u64::from(it.broker()?.store().waiting())));
+        let service_us = stored.sum::<u64>() * queue.features.service_us
+            + queues().next().map_or(0, |it| longest_service_us(it.setup()));
         let within_us = DEADLINE_US
+            + 2 * service_us
             + 2 * (self.all_timeouts_us() + u64::from(queue.features.credit) * queue.work_us.1)
             + RECOVERY_LEASES * cache.features.lease_us
             + RECOVERY_ROUNDS * round_us;
         Promise { from_us: self.settles_us.max(arrived_us(world)), within_us, hindrance }
     }
 
-    /// Returns the reason why the settings can keep a late order waiting for ever, if they can.
-    #[cold]
-    pub(super) fn livelock(
-        &self,
-        queue: &BrokerMonitor,
-        world: &World<Node>,
-    ) -> Option<Assumption> {
-        // If late acknowledgements do not count, work that outlasts its timeout is never done.
-        let repeats = !own(&self.config).queue.features.late_acks && queue.totals().duplicates > 0;
-        // A removed server unseats each leader (Raft §6), and each new leader renews all leases.
-        let servers = || world.nodes().iter().filter_map(|node| node.process.server());
-        let is_removed = |id| servers().any(|it| !it.configuration().members().contains(id));
-        let disrupts = !self.config.features.check_quorum
-            && servers().any(|it| it.may_campaign() && is_removed(it.id()));
-        first_broken(&[
-            (repeats, Assumption::TimeoutsTight),
-            (disrupts, Assumption::CheckQuorumOff),
-        ])
+    /// Returns the configuration with the settings in force.
+    pub(super) fn config(&self) -> &LabConfig {
+        &self.config
     }
 
     /// Adds up the timeouts that an order may have to wait for, one after another.

@@ -143,7 +143,7 @@ impl Routes {
     pub(super) fn lock_only(&self, id: OrderId) -> Option<Order> {
         let trip = self.trips.get(&id).filter(|trip| trip.route.is_lock_only)?;
         let (item, began_us) = (trip.resource.clone(), trip.began_us);
-        Some(Order { id, item, price: None, began_us, sent_us: None, end: None })
+        Some(Order { id, item, price: None, began_us, held_back_us: 0, sent_us: None, end: None })
     }
 
     fn running_at(&mut self, shop: NodeId) -> Option<&mut Trip> {

@@ -48,12 +48,14 @@ pub(super) struct Customers {
     looks: u8,
     /// Whether the machine is to change a price before the next look.
     changes_price: bool,
+    /// The number of customers who have left with prices yet to look at.
+    pub(super) left: u64,
 }
 
 impl Customers {
     /// Creates the state of a node without a customer.
     pub(super) const fn new(items: usize) -> Self {
-        Self { items, looks: 0, changes_price: false }
+        Self { items, looks: 0, changes_price: false, left: 0 }
     }
 }
 
@@ -88,6 +90,7 @@ impl Layers {
         if !self.features.rush || !is_machine && self.till().is_none() {
             return;
         }
+        self.customers.left += u64::from(self.customers.looks > 0);
         self.customers.looks = if is_machine { MACHINE_LOOKS } else { SHOP_LOOKS };
         self.customers.changes_price = is_machine && draw(context, 1, VISITS_PER_CHANGE) == 1;
         let (layer, timer) = VISIT_TIMER;

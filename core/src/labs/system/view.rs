@@ -251,7 +251,7 @@ fn order_view(
     timing: Timing,
     route: Route,
 ) -> OrderView {
-    let Order { id, ref item, price, began_us, sent_us, end } = *order;
+    let Order { id, ref item, price, began_us, sent_us, end, .. } = *order;
     OrderView {
         name: id.to_string(),
         shop: NodeName::Client(id.shop),

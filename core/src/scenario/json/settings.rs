@@ -1,11 +1,12 @@
-//! The JSON form of settings: `true` or `false` for a switch, a name if every value has one, and a
-//! number otherwise.
+//! The JSON form of settings: `true` or `false` for a switch, a name if every value has one, a time
+//! with its unit if it can be below a millisecond, and a number otherwise.
 
 use serde_json::{Map, Value};
 
 use crate::format::Must;
-use crate::format::reader::Reader;
-use crate::format::word::meant;
+use crate::format::reader::{Fields, Reader};
+use crate::format::text::duration;
+use crate::format::word::{meant, plain};
 use crate::lab::Lab;
 use crate::lab::LabConfig;
 use crate::lab::numbered::AnySetting;
@@ -38,9 +39,13 @@ pub(super) fn value(setting: AnySetting, reader: &Reader<'_>) -> Result<u64, Pro
     if !options.is_empty() {
         return reader.which(&options).map(|place| place as u64);
     }
-    let value = if setting.is_time() { reader.milliseconds() } else { reader.number() }?;
     let Bounds { low, high } = setting.bounds();
-    let out_of_bounds = || reader.problem(Wrong::OutOfBounds(Must::LieBetween(low, high)));
+    let (value, must) = match setting {
+        _ if setting.is_fine_time() => (reader.duration()?, Must::LastBetween(low, high)),
+        _ if setting.is_time() => (reader.milliseconds()?, Must::LieBetween(low, high)),
+        _ => (reader.number()?, Must::LieBetween(low, high)),
+    };
+    let out_of_bounds = || reader.problem(Wrong::OutOfBounds(must));
     if setting.bounds().contains(value) { Ok(value) } else { Err(out_of_bounds()) }
 }
 
@@ -51,7 +56,20 @@ pub(super) fn spelled(setting: AnySetting, value: u64) -> Value {
     match name {
         Some(name) => (*name).into(),
         None if is_switch(setting) => (value != 0).into(),
+        None if setting.is_fine_time() => duration(value).into(),
         None => value.into(),
+    }
+}
+
+/// Refuses a setting that stands among the `fields` of a configuration, and is none of them.
+pub(super) fn refuse_misplaced(fields: &Fields<'_>, lab: Lab) -> Result<(), Problem> {
+    let is_setting = |name: &str| {
+        let is_named = |setting: AnySetting| plain(setting.name()) == plain(name);
+        AnySetting::with_short_name(name, lab).is_some() || AnySetting::of_lab(lab).any(is_named)
+    };
+    match fields.unknown() {
+        Some((name, field)) if is_setting(name) => Err(field.problem(Wrong::BelongsInFeatures)),
+        _ => Ok(()),
     }
 }
 

@@ -124,8 +124,8 @@ impl LabForm for BrokersForm {
         let language = parts.page.language;
         let effect = tr!(
             language,
-            "Eight producers with a window of 20 and eight quick consumers, for 30 s: each broker \
-             finishes over 1,000 messages a second.",
+            "Three brokers with a service time finish over 1,000 messages a second each, for 30 s. \
+             Raise the load until they saturate, and then add a spare one.",
         );
         let like = NewRun { seed: parts.new_run.seed, ..NewRun::of(&LabConfig::of_load_test()) };
         parts.preset("about-load-test", [tr!(language, "Load test"), effect], like)

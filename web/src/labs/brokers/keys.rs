@@ -1,7 +1,10 @@
 //! The queue lab's first run, and its keys.
 
-use lockstep_core::lab::{Lab, LabConfig, LabView};
+use lockstep_core::lab::numbered::AnySetting;
+use lockstep_core::lab::{Choice, Lab, LabConfig, LabView};
 use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::protocol::setting::Setting;
+use lockstep_core::labs::brokers::rates::BUSY_RATE;
 use lockstep_core::labs::brokers::view::BrokerView;
 use lockstep_core::sim::time::SECOND_US;
 
@@ -11,6 +14,11 @@ use crate::labs::play::Key;
 use crate::player::interventions::Verb;
 use crate::shared::run::{Reason, Run};
 use crate::shared::words::{Language, say, tr};
+
+/// The setting that the keys for more and less load change.
+pub(super) const LOAD: AnySetting = AnySetting::Broker(Setting::LoadPercent);
+/// The percentage points by which one tap changes it.
+const LOAD_STEP: u64 = 25;
 
 /// Returns the configuration that the lab opens with.
 pub(super) fn first_config() -> Option<LabConfig> {
@@ -26,7 +34,8 @@ pub(super) fn first_config() -> Option<LabConfig> {
     Some(config)
 }
 
-/// Lists the keys. Consumers that work by themselves need no Take and no Ack.
+/// Lists the keys. Consumers that work by themselves need no Take and no Ack, and under a heavy
+/// load a single message would not be seen.
 pub(super) fn all(run: &Run, language: Language) -> Vec<Key> {
     let (view, queue) = (&*run.scene.view, own(&run.scene.view));
     let send = |name, count| {
@@ -34,6 +43,20 @@ pub(super) fn all(run: &Run, language: Language) -> Vec<Key> {
         key(name, &verbs::send_label(language, count), verb, Reason::NoProducer)
     };
     let (ring, crash) = (ring(queue, language).minor(true), crash(run, language));
+    if has_heavy_load(run) && !progress::is_manual(queue) {
+        let percent = run.session.setting(LOAD).unwrap_or_default();
+        return vec![
+            load_key("more", tr!(language, "More load"), percent, percent + LOAD_STEP),
+            load_key(
+                "less",
+                tr!(language, "Less load"),
+                percent,
+                percent.saturating_sub(LOAD_STEP),
+            ),
+            ring.minor(false),
+            crash.minor(true),
+        ];
+    }
     if !progress::is_manual(queue) {
         return vec![send("send", 1), send("batch", verbs::BATCH), ring, crash];
     }
@@ -46,6 +69,20 @@ pub(super) fn all(run: &Run, language: Language) -> Vec<Key> {
         ring,
         crash,
     ]
+}
+
+/// Tells whether the run's load is heavy, and has not ended.
+fn has_heavy_load(run: &Run) -> bool {
+    let config = run.session.config();
+    let lasts = config.brokers().is_some_and(|it| it.load.lasts_at(run.scene.view.time_us));
+    lasts && config.queue_load_rate() >= BUSY_RATE
+}
+
+/// Returns a key that changes the load from `percent` towards `wanted`.
+fn load_key(name: &'static str, label: &str, percent: u64, wanted: u64) -> Key {
+    let value = LOAD.bounds().clamp(wanted);
+    let set = (value != percent).then(|| vec![Choice::Set { setting: LOAD.number(), value }]);
+    Key::making(name, label, set.ok_or(Reason::LoadAtLimit))
 }
 
 fn key(name: &'static str, label: &str, verb: Option<Verb>, reason: Reason) -> Key {

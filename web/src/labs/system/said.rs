@@ -83,6 +83,7 @@ impl LabWords for SystemWords {
     fn metric(&self, language: Language, name: &str) -> Option<&'static str> {
         Some(match name {
             "shop_order_latency" => tr!(language, "Order latency"),
+            "shop_customers_left" => tr!(language, "Customers who left early"),
             "shop_sales" => tr!(language, "Items sold"),
             "shop_parcels" => tr!(language, "Parcels shipped"),
             _ => Lab::System.layers().iter().find_map(|lab| words(*lab).metric(language, name))?,

@@ -127,6 +127,13 @@ impl Test {
         };
         let is_lower = |other: &Subject| other.seed() < subject.seed();
         self.open.retain(|work| matches!(work, Work::Try(runs) if runs.iter().any(is_lower)));
+        // A replay of a Go program takes seconds, and a run without faults has nothing to remove.
+        if self.open.is_empty()
+            && self.program.wasm.is_some()
+            && let Some(found) = self.found.as_ref().filter(|found| found.moves_left == 0)
+        {
+            return Progress::Shrunk(found.clone());
+        }
         let shrink = self.open.is_empty().then(|| self.job(Work::Shorten(subject)));
         Progress::Going(shrink.into_iter().collect())
     }

@@ -397,8 +397,11 @@ fn hear(writing: &mut Writing, job: &Job, answer: Answer) -> Vec<Request> {
         }
         Progress::Passed => writing.test.take().map(|test| pass(writing, test)).unwrap_or_default(),
         Progress::Shrunk(found) => {
+            // Without a shrinking, later runs of the test are still queued.
+            let stop = test.finding.is_none() && test.program.wasm.is_some();
             writing.test = None;
-            report(writing, found)
+            let stop = stop.then_some(Request::Browser(Task::StopWork));
+            stop.into_iter().chain(report(writing, found)).collect()
         }
     }
 }

@@ -58,6 +58,8 @@ pub enum Reason {
     NobodyElse,
     NothingCut,
     NoClients,
+    /// The load is at its highest or lowest value.
+    LoadAtLimit,
     /// A partition needs a node on either side.
     OneSided,
     /// A seek is still in progress.

@@ -86,6 +86,7 @@ impl Language {
                 tr!(self, "There is no other node.")
             }
             Reason::NothingCut => tr!(self, "No link is cut."),
+            Reason::LoadAtLimit => tr!(self, "The load is at the end of its range."),
             Reason::NoClients => {
                 tr!(self, "This cluster has no client.")
             }

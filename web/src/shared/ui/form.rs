@@ -150,6 +150,7 @@ impl Blank {
                 Unit::Probability => Measure::Chance,
             },
             Self::Setting(setting) if setting.is_time() => Measure::Milliseconds,
+            Self::Setting(setting) if setting.is_fine_time() => Measure::Time,
             Self::Own(Measured { measure, .. }) => measure,
             Self::Setting(_) | Self::Voters => Measure::Count,
             Self::DelayBy | Self::ClockJump | Self::DiskSync => Measure::Time,

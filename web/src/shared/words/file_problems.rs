@@ -15,6 +15,7 @@ impl Language {
             Wrong::NotText(wrong) => self.not_text(*wrong),
             Wrong::NotJson(syntax) => self.syntax(*syntax).to_owned(),
             Wrong::UnknownField => tr!(self, "unknown field").to_owned(),
+            Wrong::BelongsInFeatures => self.translate_marked(Wrong::IN_FEATURES_TEXT).to_owned(),
             Wrong::NotA(kind) => {
                 let kind = self.kind(*kind);
                 // Translators: {kind} is a noun phrase, such as "a whole number".

@@ -68,6 +68,13 @@ pub fn microseconds(number: f64) -> u64 {
     u64::try_from(whole(number)).unwrap_or(0)
 }
 
+/// Returns a `part` of `all` in whole percent. Less than all is never rounded up to 100.
+#[must_use]
+pub fn percent(part: u64, all: u64) -> u64 {
+    let rounded = (100 * part + all / 2).checked_div(all).unwrap_or(0);
+    if part < all { rounded.min(99) } else { rounded }
+}
+
 /// Returns the position of `now` between `from` and `to`, from 0 to 1.
 #[must_use]
 pub fn fraction(from: u64, to: u64, now: u64) -> f64 {

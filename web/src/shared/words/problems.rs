@@ -81,6 +81,7 @@ impl Language {
             | Wrong::NotJson(_)
             | Wrong::NotA(_)
             | Wrong::UnknownField
+            | Wrong::BelongsInFeatures
             | Wrong::NeverAnswered(_)
             | Wrong::NeverHappens(_)
             | Wrong::NotComparable(_)

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::shared::ui::icons::icon;
 use crate::shared::words::number::grouped;
+use crate::shared::words::say;
 use crate::tools::metrics::Action;
 use crate::tools::metrics::figure::{
     Figure, Measure, Reading, Referral, Unit, Verdict, node_rates,
@@ -95,7 +96,7 @@ fn number(figure: &Figure, side: &Measured<'_>, unit: Unit, reading: Reading) ->
             Verdict::Unknown => ("key-verdict", None),
             Verdict::Met => ("key-verdict is-met", Some(MET)),
             Verdict::Below => ("key-verdict is-missed", Some(BELOW)),
-            Verdict::Above => ("key-verdict is-missed", Some(ABOVE)),
+            Verdict::Above | Verdict::Skips => ("key-verdict is-missed", Some(ABOVE)),
         };
         html! {
             <p {class}>
@@ -105,6 +106,11 @@ fn number(figure: &Figure, side: &Measured<'_>, unit: Unit, reading: Reading) ->
             </p>
         }
     });
+    let judged = reading.judged.map(|value| {
+        let value = language.short_amount(unit, value);
+        say!(language, "In the last 2 s: {value}.")
+    });
+    let remark = judged.or_else(|| figure.remark?(language, side.recent()));
     html! {
         <div class="key-reading">
             if let Some(branch) = side.name {
@@ -115,6 +121,9 @@ fn number(figure: &Figure, side: &Measured<'_>, unit: Unit, reading: Reading) ->
             { figure.referral.map(|it| referral(side, it)).unwrap_or_default() }
             if figure.measure == Measure::Slowest {
                 { rates_of_nodes(figure, side) }
+            }
+            if let Some(remark) = remark {
+                <p class="key-remark">{ remark }</p>
             }
         </div>
     }

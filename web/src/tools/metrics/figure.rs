@@ -6,13 +6,15 @@ use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::metrics::{Kind, Metric, Record, Series, Split};
 use lockstep_core::sim::time::SECOND_US;
 
-use crate::shared::words::Text;
+use crate::shared::words::{Language, Text};
+use crate::tools::metrics::recent::Recent;
 use crate::tools::metrics::view::Measured;
 
 /// The number of figures that the metrics open with.
 const FIGURES: usize = 4;
 
-/// The fewest events of its metric in the last second for which a target gets a verdict.
+/// The fewest recent events of its metric for which a target gets a verdict. To be met, it needs
+/// as many in the last second.
 const MIN_LOAD: u64 = 5;
 
 /// The definition of a figure.
@@ -27,7 +29,13 @@ pub(crate) struct Figure {
     pub(crate) referral: Option<Referral>,
     /// The metric of the finished work, without which the target is not met.
     output: Option<&'static str>,
+    /// The metric of the work that was skipped, and is therefore missing from the figure.
+    skipped: Option<&'static str>,
+    pub(super) remark: Option<Remark>,
 }
+
+/// A function that says what a figure leaves out or follows from, if there is something to say.
+pub(crate) type Remark = fn(Language, Recent<'_>) -> Option<String>;
 
 /// A pointer from a figure to another run, in which its target is measured.
 #[derive(Clone, Copy, Debug)]
@@ -45,11 +53,12 @@ pub(crate) enum Measure {
     Leaderless,
     /// The number of events in the last second.
     Rate,
-    /// The lowest of the nodes' rates in the last second. The chart has a line for each node.
+    /// The lowest of the nodes' rates in the last two seconds. Each has a line in the chart.
     Slowest,
-    /// The median of all durations.
+    /// The median of all durations; with a target, of those of the last two seconds.
     Median,
-    /// The share of all events that have the label's first value.
+    /// The share of all events that have the label's first value. A target is judged on the share
+    /// of the last two seconds.
     Share,
     /// The number of all events.
     Total,
@@ -79,6 +88,8 @@ pub(crate) enum Target {
     /// Both bounds are included.
     Between(u64, u64),
     AtLeast(u64),
+    /// The expected range of a value that is the better the higher it is: only less is a miss.
+    Expected(u64, u64),
 }
 
 /// The relation of a figure to its target.
@@ -89,6 +100,8 @@ pub(super) enum Verdict {
     Met,
     Below,
     Above,
+    /// Work is being skipped, so the figure cannot meet its target.
+    Skips,
 }
 
 /// A figure at one moment.
@@ -97,6 +110,8 @@ pub(super) struct Reading {
     pub(super) value: Option<u64>,
     /// The verdict, if the figure has a target.
     pub(super) verdict: Option<Verdict>,
+    /// The recent value that the verdict is about, if `value` would have got another.
+    pub(super) judged: Option<u64>,
 }
 
 impl Target {
@@ -104,7 +119,7 @@ impl Target {
     pub(super) const fn bounds(self) -> [Option<u64>; 2] {
         match self {
             Self::Below(limit) => [None, Some(limit)],
-            Self::Between(min, max) => [Some(min), Some(max)],
+            Self::Between(min, max) | Self::Expected(min, max) => [Some(min), Some(max)],
             Self::AtLeast(min) => [Some(min), None],
         }
     }
@@ -113,7 +128,9 @@ impl Target {
         match self {
             Self::Below(limit) if value >= limit => Verdict::Above,
             Self::Between(_, max) if value > max => Verdict::Above,
-            Self::Between(min, _) | Self::AtLeast(min) if value < min => Verdict::Below,
+            Self::Between(min, _) | Self::AtLeast(min) | Self::Expected(min, _) if value < min => {
+                Verdict::Below
+            }
             _ => Verdict::Met,
         }
     }
@@ -124,7 +141,16 @@ impl Figure {
     pub(crate) const LEADERLESS: Self = Self::new(Measure::Leaderless, "leaderless_time");
 
     pub(crate) const fn new(measure: Measure, metric: &'static str) -> Self {
-        Self { metric, measure, title: None, target: None, referral: None, output: None }
+        Self {
+            metric,
+            measure,
+            title: None,
+            target: None,
+            referral: None,
+            output: None,
+            skipped: None,
+            remark: None,
+        }
     }
 
     /// Returns the figure that suits a metric's type.
@@ -156,6 +182,14 @@ impl Figure {
         Self { output: Some(output), ..self }
     }
 
+    pub(crate) const fn with_skipped(self, skipped: &'static str) -> Self {
+        Self { skipped: Some(skipped), ..self }
+    }
+
+    pub(crate) const fn with_remark(self, remark: Remark) -> Self {
+        Self { remark: Some(remark), ..self }
+    }
+
     pub(super) const fn unit(&self, metric: &Metric) -> Unit {
         match (self.measure, metric.kind) {
             (Measure::Leaderless, _) => Unit::Seconds,
@@ -168,23 +202,36 @@ impl Figure {
 
     /// Returns the value and the verdict at the time of the numbers.
     pub(super) fn read(&self, measured: &Measured<'_>) -> Reading {
-        let time_us = measured.time_us;
         let series = measured.series(self.metric);
-        // Earlier work says nothing about a system that is idle or stuck now.
-        let recent = |metric| rate(measured.record, measured.series(metric)?, time_us);
-        let is_idle =
-            || self.measure != Measure::Leaderless && recent(self.metric) < Some(MIN_LOAD);
-        let is_stuck = || self.output.is_some_and(|output| recent(output) == Some(0));
-        let value = series.and_then(|series| self.value(measured, series, time_us));
-        // The first election can miss its target before it is over, but cannot meet it.
-        let is_open = self.measure == Measure::Leaderless
-            && measured.exact.leaderless_us().first().is_none_or(|first| first.end > time_us);
-        let judge = |target: Target| match value.map(|value| target.judge(value)) {
-            _ if is_idle() => Verdict::Unknown,
-            Some(Verdict::Met) if is_open || is_stuck() => Verdict::Unknown,
-            verdict => verdict.unwrap_or(Verdict::Unknown),
+        let value = series.and_then(|series| self.value(measured, series, measured.time_us));
+        let recent = measured.recent();
+        let judged = if self.measure == Measure::Share { recent.share(self.metric) } else { value };
+        let verdict = self.target.map(|target| match (self.measure, judged) {
+            _ if self.skipped.is_some_and(|metric| recent.count(metric) > 0) => Verdict::Skips,
+            (_, None) => Verdict::Unknown,
+            (Measure::Leaderless, Some(value)) => judge_elections(target, value, measured),
+            (_, Some(value)) => self.judge_work(target, value, recent),
+        });
+        let differs = |target: Target| {
+            let is_met = |value: Option<u64>| value.map(|it| target.judge(it) == Verdict::Met);
+            verdict != Some(Verdict::Unknown) && is_met(value) != is_met(judged)
         };
-        Reading { value, verdict: self.target.map(judge) }
+        Reading { value, verdict, judged: judged.filter(|_| self.target.is_some_and(differs)) }
+    }
+
+    /// Judges a `value` that is measured on `recent` work.
+    fn judge_work(&self, target: Target, value: u64, recent: Recent<'_>) -> Verdict {
+        // Earlier work says nothing good about a system that is idle or stuck now.
+        let now = recent.last(SECOND_US);
+        let is_idle = now.per_second(now.count(self.metric)) < Some(MIN_LOAD);
+        let is_stuck = self.output.is_some_and(|output| now.count(output) == 0);
+        match target.judge(value) {
+            _ if recent.per_second(0).is_none() || recent.count(self.metric) < MIN_LOAD => {
+                Verdict::Unknown
+            }
+            Verdict::Met if is_idle || is_stuck => Verdict::Unknown,
+            verdict => verdict,
+        }
     }
 
     /// Returns the value at `time_us`, or `None` if there is no data yet.
@@ -195,12 +242,17 @@ impl Figure {
         time_us: u64,
     ) -> Option<u64> {
         let record = measured.record;
+        let recent = Recent::before(record, time_us);
         let at = |line| record.at(series, line, time_us);
         let sum = || (0..series.lines()).map(at).sum::<u64>();
         match self.measure {
             Measure::Leaderless => leaderless(measured, time_us).map(|it| it.end - it.start).max(),
-            Measure::Rate => rate(record, series, time_us),
+            Measure::Rate => {
+                let last = recent.last(SECOND_US);
+                last.per_second(last.count(self.metric))
+            }
             Measure::Slowest => node_rates(record, series, time_us).map(|(_, rate)| rate).min(),
+            Measure::Median if self.target.is_some() => recent.median_us(self.metric),
             Measure::Median => {
                 let spread = record.spread(series, 0, time_us + record.width_us());
                 (spread.count > 0).then_some(spread.p50_us)
@@ -215,6 +267,16 @@ impl Figure {
     }
 }
 
+/// Judges the longest time without a leader. The first election can miss its target before it is
+/// over, but cannot meet it.
+fn judge_elections(target: Target, longest_us: u64, measured: &Measured<'_>) -> Verdict {
+    let first = measured.exact.leaderless_us().first();
+    match target.judge(longest_us) {
+        Verdict::Met if first.is_none_or(|first| first.end > measured.time_us) => Verdict::Unknown,
+        verdict => verdict,
+    }
+}
+
 /// Lists the times without a leader up to `until_us`.
 pub(super) fn leaderless<'a>(
     measured: &Measured<'a>,
@@ -224,32 +286,18 @@ pub(super) fn leaderless<'a>(
     begun.map(move |it| it.start..it.end.min(until_us))
 }
 
-/// Returns a metric's events a second at `time_us`. Returns `None` in the run's first second.
-fn rate(record: &Record, series: &Series, time_us: u64) -> Option<u64> {
-    per_second(record, time_us, |from_us, to_us| match series.metric().kind {
-        Kind::Duration => record.spread(series, from_us, to_us).count,
-        _ => (0..series.lines()).map(|line| record.growth(series, line, from_us, to_us)).sum(),
-    })
-}
-
-/// Lists the nodes that have a counter, each with its events a second at `time_us`. The list is
-/// empty in the run's first second.
+/// Lists the nodes that have a counter, each with its recent events a second at `time_us`. The
+/// list is empty in the run's first second.
 pub(super) fn node_rates<'a>(
     record: &'a Record,
     series: &'a Series,
     time_us: u64,
 ) -> impl Iterator<Item = (usize, u64)> {
-    (0..series.lines()).filter(|line| series.is_known(*line)).filter_map(move |line| {
-        let count = |from_us, to_us| record.growth(series, line, from_us, to_us);
-        Some((line, per_second(record, time_us, count)?))
+    let recent = Recent::before(record, time_us);
+    let known = (0..series.lines()).filter(move |line| record.is_known_at(series, *line, time_us));
+    known.filter_map(move |line| {
+        Some((line, recent.per_second(recent.count_line(series.metric().name, line))?))
     })
-}
-
-/// Scales a `count` over the last whole buckets that span a second before `time_us`, if they exist.
-fn per_second(record: &Record, time_us: u64, count: impl Fn(u64, u64) -> u64) -> Option<u64> {
-    let span_us = SECOND_US.next_multiple_of(record.width_us());
-    let to_us = time_us - time_us % record.width_us();
-    Some((count(to_us.checked_sub(span_us)?, to_us) * SECOND_US + span_us / 2) / span_us)
 }
 
 /// Returns the four figures of a run: those that its lab has `listed`, and then its first other

@@ -6,7 +6,8 @@
 //! as far as it is still valid, until the new one has caught up. Compared branches are both
 //! measured, and their charts stand side by side.
 //!
-//! A lab's `figure`s are drawn as `cards`, from the paths of `marks`. The folded `groups` have
+//! A lab's `figure`s are drawn as `cards`, from the paths of `marks`, and judged on what is
+//! `recent`. The folded `groups` have
 //! those of [`mod@chart`], and the numbers of `readings`. Both put them into a `plot`, which has
 //! the axes and the run's `faults`. For a comparison, `terms` draws the terms above the lanes, and
 //! `totals` the table of differences.
@@ -19,6 +20,7 @@ pub(crate) mod groups;
 mod marks;
 mod plot;
 mod readings;
+pub(crate) mod recent;
 pub(crate) mod terms;
 #[cfg(test)]
 pub(crate) mod tests;

@@ -18,6 +18,7 @@ use crate::tools::metrics::cards::Card;
 use crate::tools::metrics::faults::Faults;
 use crate::tools::metrics::figure::{self, Figure, Measure, Reading};
 use crate::tools::metrics::groups::{self, Grouping};
+use crate::tools::metrics::recent::Recent;
 use crate::tools::metrics::{Action, Metrics};
 
 const LED_BY_HAND: Text =
@@ -70,6 +71,11 @@ pub(super) struct Measured<'a> {
 }
 
 impl<'a> Measured<'a> {
+    /// Returns the last seconds before the time of the numbers.
+    pub(super) fn recent(&self) -> Recent<'a> {
+        Recent::before(self.record, self.time_us)
+    }
+
     /// Finds a metric by its name.
     pub(super) fn series(&self, name: &str) -> Option<&'a Series> {
         self.record.series().iter().find(|series| series.metric().name == name)

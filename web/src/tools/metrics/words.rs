@@ -4,7 +4,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::lab::metrics::{Kind, Metric, Split};
 use lockstep_core::sim::time::SECOND_US;
 
-use crate::shared::words::number::{grouped, microseconds, tenths};
+use crate::shared::words::number::{grouped, microseconds, percent, tenths};
 use crate::shared::words::{Language, plural, say, sentences, tr, words};
 use crate::tools::metrics::figure::{Figure, Measure, Reading, Target, Unit, Verdict};
 
@@ -78,6 +78,7 @@ impl Language {
         let name = self.metric(lab, metric.name);
         match figure.measure {
             Measure::Leaderless => tr!(self, "Longest time without a leader").to_owned(),
+            Measure::Median if figure.target.is_some() => say!(self, "{name}, median of 2 s"),
             Measure::Median => say!(self, "{name}, median"),
             Measure::Share | Measure::Total => say!(self, "{name}, so far"),
             Measure::Highest if metric.split != Split::Whole => say!(self, "{name}, highest"),
@@ -92,7 +93,7 @@ impl Language {
             Unit::Count => (grouped(value), ""),
             Unit::PerSecond => (grouped(value), tr!(self, "a second", context = "unit of a rate")),
             Unit::PerMille if is_precise => (self.tenths(value), "%"),
-            Unit::PerMille => (grouped((value + 5) / 10), "%"),
+            Unit::PerMille => (grouped(percent(value, 1_000)), "%"),
             Unit::Time if value < 10_000 || is_precise && value < 100_000 => {
                 (self.brief(value / 100 * 100_000), "ms")
             }
@@ -120,7 +121,7 @@ impl Language {
                 let limit = self.short_amount(unit, min);
                 return say!(self, "target: at least {limit}");
             }
-            Target::Between(min, max) => {
+            Target::Between(min, max) | Target::Expected(min, max) => {
                 format!("{}–{}", self.amount(unit, min, false).0, self.short_amount(unit, max))
             }
         };
@@ -134,6 +135,7 @@ impl Language {
             Verdict::Met => tr!(self, "Met", context = "a target"),
             Verdict::Below => tr!(self, "Below", context = "a target"),
             Verdict::Above => tr!(self, "Above", context = "a target"),
+            Verdict::Skips => tr!(self, "Not met", context = "a target"),
         }
     }
 

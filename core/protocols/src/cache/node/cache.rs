@@ -113,8 +113,8 @@ impl CacheNode {
     /// Runs after the node has handled an event: starts the processor's queued operations, and
     /// updates the write-back timer.
     pub(super) fn after_event(&mut self, context: &mut Context<'_, Node>) {
-        while let Some(operation) = self.processor.take_next() {
-            self.begin(operation, context);
+        while let Some((operation, wanted_us)) = self.processor.take_next() {
+            self.begin(operation, wanted_us, context);
         }
         if self.controller.setup().features.write_back_within_us == 0
             && self.write_back_timer_us.is_none()
@@ -174,8 +174,8 @@ impl CacheNode {
         }
     }
 
-    pub(super) fn operate(&mut self, operation: Operation) -> bool {
-        self.processor.enqueue(operation)
+    pub(super) fn operate(&mut self, operation: Operation, now_us: u64) -> bool {
+        self.processor.enqueue(operation, now_us)
     }
 
     pub(super) fn timeout(&mut self, timer: Timer, context: &mut Context<'_, Node>) {
@@ -184,7 +184,7 @@ impl CacheNode {
                 let operation = self.source.next(&mut self.processor, |purpose, low, high| {
                     context.random_between(purpose, low, high)
                 });
-                self.begin(operation, context);
+                self.begin(operation, context.true_now_us(), context);
             }
             Timer::Renewal => {
                 let mut renewal_us = None;
@@ -204,9 +204,9 @@ impl CacheNode {
         }
     }
 
-    fn begin(&mut self, operation: Operation, context: &mut Context<'_, Node>) {
+    fn begin(&mut self, operation: Operation, wanted_us: u64, context: &mut Context<'_, Node>) {
         let hit = self.controller.serves(operation);
-        self.processor.begin(operation, hit, context.true_now_us());
+        self.processor.begin(operation, hit, wanted_us, context.true_now_us());
         context.note(|| Note::Began { operation, hit });
         self.with_controller(context, |controller, kernel| controller.begin(operation, kernel));
     }

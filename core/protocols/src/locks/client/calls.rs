@@ -52,6 +52,7 @@ impl Client {
             transaction,
             attempt,
             invoked_us: since_us,
+            held_back_us: self.held_back_us(),
             queued_us: None,
             completed_us: None,
             outcome: Outcome::Pending,

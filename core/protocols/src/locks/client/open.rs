@@ -32,7 +32,7 @@ impl Client {
             self.waiting = waiting;
         }
         let Some(current) = &mut self.current else {
-            self.start_transaction(steps, true, context);
+            self.start_transaction(steps, true, 0, context);
             return true;
         };
         let was_idle = current.is_idle();

@@ -56,6 +56,9 @@ pub struct Operated {
     pub attempt: u64,
     /// The time of invocation, in microseconds of true time.
     pub invoked_us: u64,
+    /// The time for which its script waited behind earlier ones before that, in microseconds. It
+    /// is 0 but for a transaction's first operation.
+    pub held_back_us: u64,
     /// The time at which the client was first told to wait, in microseconds of true time.
     pub queued_us: Option<u64>,
     /// The time at which the operation was answered or dropped, in microseconds of true time.
@@ -63,6 +66,14 @@ pub struct Operated {
     pub completed_us: Option<u64>,
     /// The outcome.
     pub outcome: Outcome,
+}
+
+impl Operated {
+    /// Returns the time from when the operation was wanted until it completed, if it has.
+    #[must_use]
+    pub fn took_us(&self) -> Option<u64> {
+        Some(self.completed_us? - self.invoked_us + self.held_back_us)
+    }
 }
 
 /// Records when the client was first told to wait for its last operation.

@@ -33,21 +33,31 @@ impl Client {
 
     /// Starts `script` as a new transaction.
     pub(super) fn run<S: Locks>(&mut self, script: Script, context: &mut LockContext<'_, S>) {
-        self.start_transaction(script, false, context);
+        self.start_transaction(script, false, 0, context);
     }
 
-    /// Starts `script` as a new transaction, which may be open.
+    /// Starts `script` as a new transaction, which may be open. It has waited for `held_back_us`.
     pub(super) fn start_transaction<S: Locks>(
         &mut self,
         script: Script,
         is_open: bool,
+        held_back_us: u64,
         context: &mut LockContext<'_, S>,
     ) {
         assert!(self.current.is_none(), "a client does one thing at a time");
         context.cancel_timer(Timer::Load);
         self.transactions += 1;
-        self.current.insert(Transaction::new(script, self.transactions)).is_open = is_open;
+        let current = self.current.insert(Transaction::new(script, self.transactions));
+        (current.is_open, current.held_back_us) = (is_open, held_back_us);
         self.begin(context);
+    }
+
+    /// Returns the time that the next operation has waited behind earlier scripts. Only a
+    /// transaction's first operation has.
+    pub(super) fn held_back_us(&self) -> u64 {
+        let last = self.record.last().map(|operated| operated.transaction);
+        let current = self.current.as_ref().filter(|current| last != Some(current.number()));
+        current.map_or(0, Transaction::held_back_us)
     }
 
     /// Starts an attempt.
@@ -203,6 +213,7 @@ impl Client {
             transaction: current.number(),
             attempt: current.attempt(),
             invoked_us: since_us,
+            held_back_us: self.held_back_us(),
             queued_us: None,
             completed_us: None,
             outcome: Outcome::Pending,
@@ -361,7 +372,9 @@ impl Client {
 
     fn take_next<S: Locks>(&mut self, context: &mut LockContext<'_, S>) {
         match self.waiting.pop_front() {
-            Some(script) => self.run(script, context),
+            Some((script, wanted_us)) => {
+                self.start_transaction(script, false, context.true_now_us() - wanted_us, context);
+            }
             None => self.set_load_timer(context),
         }
     }

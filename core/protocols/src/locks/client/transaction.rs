@@ -135,6 +135,7 @@ pub struct Transaction {
     pub(super) stopped: bool,
     /// Whether the user has extended the transaction, so that it outlasts its last step.
     pub(super) is_open: bool,
+    pub(super) held_back_us: u64,
     /// The start of the current step on the client's clock, in microseconds.
     pub(super) step_us: u64,
     /// The time worked in this attempt, in microseconds.
@@ -155,6 +156,7 @@ impl Transaction {
             ending: None,
             stopped: false,
             is_open: false,
+            held_back_us: 0,
             step_us: 0,
             spent_us: 0,
             known: LiteMap::new(),
@@ -184,6 +186,12 @@ impl Transaction {
     #[must_use]
     pub const fn number(&self) -> u64 {
         self.number
+    }
+
+    /// Returns the time for which the first attempt waited behind earlier scripts, in microseconds.
+    #[must_use]
+    pub const fn held_back_us(&self) -> u64 {
+        self.held_back_us
     }
 
     /// Returns the attempt, from 1.

@@ -45,6 +45,13 @@ impl Backlog {
         if is_misplaced { self.misplaced.insert(id) } else { self.misplaced.remove(&id) }
     }
 
+    /// Records that a message was not free after all.
+    pub(super) fn take(&mut self, id: Id) {
+        if self.free.contains_key(&id) {
+            self.set(id, None, self.misplaced.contains(&id));
+        }
+    }
+
     /// Forgets the free messages, so that none counts as passed over.
     pub(super) fn clear_free(&mut self) {
         (self.free, self.by_turn) = Default::default();

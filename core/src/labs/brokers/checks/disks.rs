@@ -20,6 +20,8 @@ pub(super) struct Disk {
     pub promises: usize,
     /// Whether the broker was up at the last observation.
     pub was_up: bool,
+    /// Whether the monitor has dropped all that the broker has lost in its crash.
+    pub is_swept: bool,
     /// The newest epoch at the time when the broker came up.
     pub up_since: u32,
     /// The broker's ring at the last observation.
@@ -44,7 +46,7 @@ impl Disk {
         let is_new = destroyed > self.destroyed;
         if is_new {
             (self.read, self.heard, self.destroyed, self.settled) = (0, 0, destroyed, 0);
-            self.leaving = Vec::new();
+            (self.leaving, self.is_swept) = (Vec::new(), false);
         }
         is_new
     }

@@ -11,8 +11,9 @@ use super::backlog::Backlog;
 use crate::check::{Assumption, MAX_DRIFT_PPM};
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::record::Id;
+use crate::labs::brokers::protocol::replication::MAX_BATCH;
 use crate::labs::brokers::protocol::setting::Features;
-use crate::labs::brokers::protocol::setup::HEARTBEAT_US;
+use crate::labs::brokers::protocol::setup::{HEARTBEAT_US, Setup};
 use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::connection::Phase;
 use crate::sim::node_set::NodeSet;
@@ -125,6 +126,8 @@ pub(super) struct FaultFree {
     span_us: u64,
     /// The maximum duration of a disk sync since the last intervention, in microseconds.
     pub sync_us: u64,
+    /// The longest time that a request waits for the brokers' service, in microseconds.
+    pub service_us: u64,
     /// The longest time for which a free message may still be hidden, in microseconds.
     rest_us: u64,
     /// The number of messages with unconfirmed copies at the last inspection.
@@ -144,12 +147,14 @@ impl FaultFree {
     /// is the maximum duration of a disk sync.
     pub(super) fn begin(
         &mut self,
-        features: Option<&Features>,
+        setup: Option<&Setup>,
         sync_us: u64,
         is_fault_free: bool,
         now_us: u64,
     ) {
-        let others_us = SECOND_US.max(2 * WRITES * sync_us);
+        let features = setup.map(|setup| &setup.features);
+        self.service_us = setup.map_or(0, longest_service_us);
+        let others_us = SECOND_US.max(2 * WRITES * sync_us) + self.service_us;
         let default_us = |features: &Features| default_span_us(features) + others_us;
         (self.changed_us, self.sync_us) = (now_us, sync_us);
         self.span_us = features.map_or(0, default_us);
@@ -197,6 +202,14 @@ impl FaultFree {
 /// Returns the part of a span that the queue's timeouts take.
 pub(super) const fn default_span_us(features: &Features) -> u64 {
     features.grace_us + 2 * features.visibility_us + features.rest_us
+}
+
+/// Returns the longest time that a request waits for the brokers' service: for every put in flight
+/// with its copies, and for a batch from each other broker.
+pub(crate) fn longest_service_us(Setup { layout, features, .. }: &Setup) -> u64 {
+    let puts = u64::from(layout.producers) * u64::from(features.window);
+    let batches = u64::from(layout.brokers - 1) * MAX_BATCH as u64;
+    (puts * u64::from(features.copies) + batches) * features.service_us
 }
 
 /// Returns the obstacle to a fault-free period, or `None` if all required nodes run and all links

@@ -18,6 +18,7 @@ mod rebalance;
 
 use strum::VariantArray;
 
+pub(crate) use fault_free::longest_service_us;
 pub use message::Message;
 pub use monitor::{BrokerMonitor, Moved, Totals};
 pub(crate) use rebalance::Rebalance;

@@ -218,6 +218,8 @@ pub struct BrokerMonitor {
     /// The last change of the members, unless the points or the placement have changed since.
     rebalance: Option<Rc<Rebalance>>,
     totals: Totals,
+    /// The last time at which a message was processed again, in microseconds.
+    duplicated_us: Option<u64>,
     findings: Findings<BrokerCheck>,
 }
 
@@ -275,6 +277,7 @@ impl Default for BrokerMonitor {
             moved: Moved::default(),
             rebalance: None,
             totals: Totals::default(),
+            duplicated_us: None,
             findings: Findings::default(),
         }
     }
@@ -313,6 +316,11 @@ impl BrokerMonitor {
     #[must_use]
     pub const fn totals(&self) -> Totals {
         self.totals
+    }
+
+    /// Returns the last time at which a message was processed again, in microseconds.
+    pub(crate) const fn duplicated_us(&self) -> Option<u64> {
+        self.duplicated_us
     }
 
     /// Returns the messages that are to be delivered, oldest first.
@@ -445,8 +453,8 @@ impl BrokerMonitor {
         self.has_strayed |= nodes.iter().any(|node| node.clock.strays(MAX_DRIFT_PPM));
         self.lends_to_silent = world.surroundings().rules.has(OldRule::SilentConsumersHaveRoom);
         self.trusts_old_rings = world.surroundings().rules.has(OldRule::OldRingTrusted);
-        let features = nodes.iter().find_map(|node| Some(of(&node.process)?.setup().features));
-        if let Some(features) = features {
+        let setup = nodes.iter().find_map(|node| Some(of(&node.process)?.setup()));
+        if let Some(features) = setup.map(|setup| setup.features) {
             let before = std::mem::replace(&mut self.features, features);
             if before.visibility_us != features.visibility_us {
                 self.shift_promises(world);
@@ -480,7 +488,7 @@ impl BrokerMonitor {
         if sync_us < self.fault_free.sync_us {
             self.disks.iter_mut().for_each(|disk| disk.unsynced = None);
         }
-        self.fault_free.begin(features.as_ref(), sync_us, is_fault_free, world.now_us());
+        self.fault_free.begin(setup, sync_us, is_fault_free, world.now_us());
         self.fault_free.all_up =
             (is_fault_free && brokers().all(|node| node.up)).then(|| AllUp::of(world));
         if self.is_late && self.has_crashed {

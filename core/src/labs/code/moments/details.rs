@@ -219,6 +219,7 @@ impl Builder<'_> {
             moment.remarks.extend(self.trace.original(index).map(|_| Remark::Duplicate));
         }
         moment.remarks.extend(event.is_fired.then_some(Remark::FiredEarly));
+        moment.remarks.extend(activity.snapshot_index.map(Remark::SnapshotCalled));
         let (chosen, mut fields) = (self.chosen(index), fields(event, before));
         if let Some((passage, message)) = chosen {
             moment.sent = Some(passage);
@@ -248,8 +249,10 @@ impl Builder<'_> {
         moment.deed = self.deed(index, moment.sent);
         moment.handler = Some(activity.line).filter(|line| *line > 0);
         let sending = chosen.map(|(_, message)| message.line).filter(|line| *line > 0);
+        // `log.Fatal` gives no line, so a stop in `Snapshot` leads to that method.
+        let in_snapshot = moment.handler.filter(|_| activity.snapshot_index.is_some());
         moment.line = match (&moment.deed, self.finding) {
-            (Deed::Stops, Finding::Halted { halt, .. }) => halt.line,
+            (Deed::Stops, Finding::Halted { halt, .. }) => halt.line.or(in_snapshot),
             (Deed::Starts | Deed::Restarts, _) => {
                 let keys = Vec::from_iter(activity.missing.iter().map(|(key, _)| key.clone()));
                 moment.remarks.extend((!keys.is_empty()).then_some(Remark::NotOnDisk(keys)));
@@ -271,7 +274,8 @@ impl Builder<'_> {
             _ => moment.handler.or(sending),
         };
         moment.file = match (&moment.deed, self.finding) {
-            (Deed::Stops, Finding::Halted { halt, .. }) => halt.file,
+            (Deed::Stops, Finding::Halted { halt, .. }) if halt.line.is_some() => halt.file,
+            (Deed::Stops, _) => in_snapshot.and(activity.file),
             _ if moment.line == moment.handler => activity.file,
             _ => chosen.and_then(|(_, message)| message.file),
         };

@@ -150,10 +150,15 @@ pub enum Remark {
     OfTerm(Text, u64),
     /// The node starts without a snapshot, although it has had one.
     NoSnapshot,
+    /// The service has called `Snapshot` with this index, which it does late on purpose.
+    SnapshotCalled(i64),
+    /// The node saves a snapshot from this message, before its service calls `Snapshot`.
+    SavedBeforeCall,
 }
 
 /// Finds the moments that lead to `finding`, with which the session's branch fails in `step`. They
-/// are in order of time. There are fewer than three only if no more has happened.
+/// are in order of time. There are fewer than three only if no more has happened, or if a Go
+/// program never waits.
 #[must_use]
 pub fn key_moments(session: &Session, finding: &Finding, step: u64) -> Vec<KeyMoment> {
     let trace = trace::Trace::read(session, step);

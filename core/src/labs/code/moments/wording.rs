@@ -201,6 +201,15 @@ impl Remark {
             Self::NoSnapshot => {
                 say!(language, "It had a snapshot before, but none is on its disk.")
             }
+            Self::SnapshotCalled(index) => say!(
+                language,
+                "Snapshot({index}) is called. This service takes 120 ms for a snapshot, longer \
+                 than the course's, so that races with it show.",
+                index
+            ),
+            Self::SavedBeforeCall => {
+                say!(language, "It saves another snapshot here, before its service calls Snapshot.")
+            }
             Self::LastChange => say!(language, "No server's fields change after this."),
         }
     }

@@ -25,6 +25,8 @@ pub struct Activity {
     pub applied: Vec<(i64, Text)>,
     /// The statements of a course's adapter, each after the number of entries applied before it.
     pub statements: Vec<(usize, Statement)>,
+    /// The index with which the service has called `Snapshot`, if the code has then stopped.
+    pub snapshot_index: Option<i64>,
     /// The first lines that a Go program printed.
     pub printed: Vec<Text>,
     /// The keys that the starting code did not find on the disk, each with the line of its `load`.

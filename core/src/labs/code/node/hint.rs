@@ -33,6 +33,8 @@ pub enum Hint {
     Calls(Vec<Text>),
     /// A Go program has ended at its first request, as a node for Maelstrom does.
     Maelstrom,
+    /// A Go program has used up an event's fuel, as a loop without a sleep does.
+    NeverSleeps,
 }
 
 impl Hint {
@@ -77,6 +79,10 @@ impl Hint {
                 say!(language, "Browsers or Node have {name}, but this sandbox does not.", name)
             }
             Self::Maelstrom => go::not_maelstrom(language),
+            Self::NeverSleeps => say!(
+                language,
+                "Look for a loop that never sleeps. “go test” may tolerate that; add a time.Sleep."
+            ),
             Self::Calls(calls) => {
                 let calls =
                     language.listed(&Vec::from_iter(calls.iter().map(|it| format!("{it}()"))));

@@ -216,6 +216,12 @@ impl Server {
                         activity.printed.push(text);
                     }
                 }
+                Effect::State { statement }
+                    if handled.heap.is_err()
+                        && let Some(Statement::Snapshot(index)) = Statement::parse(statement) =>
+                {
+                    activity.snapshot_index = Some(index);
+                }
                 _ => {}
             }
         }
@@ -333,6 +339,8 @@ impl Server {
         let script = self.compiled.as_ref().filter(|_| !self.is_go());
         let hint = script.and_then(|it| Hint::of(&halt, &it.program.source));
         let hint = hint.or(self.refuses_requests(&halt).then_some(Hint::Maelstrom));
+        let hint =
+            hint.or((halt.reason == Reason::Sandbox(Cause::Busy)).then_some(Hint::NeverSleeps));
         self.halt = Some(Halt { hint, ..halt });
     }
 

@@ -21,6 +21,7 @@ use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::client::transaction::Transaction;
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::script::{Errand, Script, Step};
+use crate::labs::system::excuses::is_dead_letter;
 use crate::labs::system::protocol::order::OrderId;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, Process};
@@ -248,7 +249,7 @@ impl ShopMonitor {
             Some(message) => (message.is_promised
                 && message.disks.minus(self.deadlines.stopped).is_empty())
             .then_some(Assumption::TooManyFaults),
-            None => (queue.totals().dead > 0).then_some(Assumption::DeadLetter),
+            None => is_dead_letter(order, queue).then_some(Assumption::DeadLetter),
         }
     }
 }

@@ -15,6 +15,7 @@ use strum::VariantArray;
 pub use deadline::DEADLINE_US;
 pub(super) use deadline::{Promise, does_other_work};
 pub use monitor::{OrderOutcome, ShopMonitor};
+pub(super) use recovery::LateOrder;
 
 use crate::check::Kind;
 use crate::sim::enums::{variant_name, variants};

@@ -6,9 +6,9 @@
 
 use super::{Promise, ShopCheck, ShopMonitor};
 use crate::check::{Assumption, Now, Verdict, Void};
-use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
-use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
+use crate::labs::brokers::checks::BrokerMonitor;
 use crate::labs::system::protocol::order::{End, Order, OrderId};
+use crate::sim::process::NodeId;
 
 const CHECK: ShopCheck = ShopCheck::ShopRecovers;
 
@@ -35,6 +35,18 @@ struct Followed {
     due_us: u64,
     /// The number of messages that were ahead of it in the queue at its previous deadline.
     ahead: Option<usize>,
+}
+
+/// An order that has missed its deadline.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LateOrder {
+    pub(crate) order: OrderId,
+    /// The node of its shop.
+    pub(crate) node: NodeId,
+    /// Whether the queue has stored its message.
+    pub(crate) is_sent: bool,
+    /// The middle of the time that it was given.
+    pub(crate) halfway_us: u64,
 }
 
 impl Recovery {
@@ -103,19 +115,18 @@ impl ShopMonitor {
         }
     }
 
-    /// Fails the check if an order's deadline has passed, unless a `livelock` excuses it.
+    /// Fails the check if an order's deadline has passed, unless it has an `excuse`.
     pub(crate) fn observe_recovery(
         &mut self,
         queue: &BrokerMonitor,
-        cache: &CacheMonitor,
-        livelock: impl FnOnce() -> Option<Assumption>,
+        excuse: impl FnOnce(LateOrder) -> Option<Assumption>,
         now: Now,
     ) {
         let Recovery { promise: Some(promise), followed, .. } = &mut self.recovery else { return };
         let Some(late) = followed.iter_mut().find(|it| it.due_us < now.moment.time_us) else {
             return;
         };
-        let Followed { order, is_sent, .. } = *late;
+        let Followed { order, is_sent, due_us, .. } = *late;
         let mut bodies = queue.undone().map(|(_, message)| &message.content.draft.body);
         let ahead = bodies.position(|body| OrderId::of_message(body) == Some(order));
         // The order gets a new deadline for as long as the backlog before it shrinks.
@@ -124,26 +135,12 @@ impl ShopMonitor {
             return;
         }
         followed.clear();
-        let is_dead = is_sent && ahead.is_none() && queue.totals().dead > 0;
-        promise.hindrance =
-            excuse(queue, cache).or(is_dead.then_some(Assumption::DeadLetter)).or_else(livelock);
-        if promise.hindrance.is_none() {
-            self.findings.fail(CHECK, vec![self.node_of(order)], (None, None), now);
+        let (promise, halfway_us) = (*promise, due_us - promise.within_us / 2);
+        let node = self.node_of(order);
+        let hindrance = excuse(LateOrder { order, node, is_sent, halfway_us });
+        self.recovery.promise = Some(Promise { hindrance, ..promise });
+        if hindrance.is_none() {
+            self.findings.fail(CHECK, vec![node], (None, None), now);
         }
     }
-}
-
-/// Returns the reason why a layer need not serve a late order, if there is one.
-fn excuse(queue: &BrokerMonitor, cache: &CacheMonitor) -> Option<Assumption> {
-    let mut drafts = queue.undone().map(|(_, message)| &message.content.draft);
-    // The user's own message may keep a worker busy, or crash it again and again.
-    let has_other_work = drafts.any(|it| {
-        let may_block = it.work_us.is_some() || it.kills || it.fails > 0;
-        may_block && OrderId::of_message(&it.body).is_none()
-    });
-    let verdicts = [cache.verdict(CacheCheck::NoUnexpected), queue.verdict(BrokerCheck::OneRing)];
-    verdicts
-        .iter()
-        .find_map(Verdict::assumption)
-        .or(has_other_work.then_some(Assumption::OtherWork))
 }

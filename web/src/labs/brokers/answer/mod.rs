@@ -16,10 +16,13 @@ use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::brokers::protocol::message::Order;
 use lockstep_core::labs::brokers::view::ConsumerView;
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::SECOND_US;
 
+use crate::labs::brokers::keys::LOAD;
 use crate::labs::brokers::own;
 use crate::labs::brokers::view::short;
 use crate::labs::play::{Answer, Moved};
+use crate::shared::words::number::grouped;
 use crate::shared::words::{Language, say};
 
 /// A move, with the queue before it and now.
@@ -35,6 +38,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let answering = Answering { language, moved, before: own(moved.before), now: own(moved.now) };
     match moved.choices.last()? {
         Choice::Operate { node, operation: Ask::Broker(order) } => answering.order(*node, order),
+        Choice::Set { setting, .. } if *setting == LOAD.number() => answering.load(),
         choice => answering.fault(choice),
     }
 }
@@ -64,6 +68,24 @@ impl Answering<'_> {
                 Some(Answer::Result(say!(language, "{name} rejoins, and can take messages again.")))
             }
         }
+    }
+
+    /// Answers a change of a heavy load.
+    fn load(&self) -> Option<Answer> {
+        let rate =
+            self.moved.session.config().queue_load_rate() * self.moved.session.setting(LOAD)? / 100;
+        let rate = grouped(rate);
+        self.throughput(say!(self.language, "The load is {rate} messages a second."))
+    }
+
+    /// Says after a `cause` how a busy queue does. Its rates take a second to follow a move.
+    fn throughput(&self, cause: String) -> Option<Answer> {
+        let effect = self.now.rates.is_busy.then(|| self.language.queue_throughput(self.now))?;
+        let has_followed = self.moved.elapsed_us() >= SECOND_US;
+        Some(
+            if has_followed { Answer::Result(effect) } else { Answer::Pending(effect) }
+                .after(cause),
+        )
     }
 
     fn name(&self, node: NodeId) -> NodeName {

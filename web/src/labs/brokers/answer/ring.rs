@@ -21,6 +21,9 @@ impl Answering<'_> {
             true => say!(language, "{broker} is added to the ring."),
             false => say!(language, "{broker} is removed from the ring."),
         };
+        if self.now.rates.is_busy {
+            return self.throughput(cause);
+        }
         Some(match is_changing {
             true => self.moved.waiting(cause),
             false => Answer::Result(self.moves(now)).after(cause),

@@ -1,15 +1,16 @@
 //! Tests of free play in the queue lab.
 
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::lab::{Choice, Lab, LabConfig};
 use lockstep_core::labs::brokers::protocol::setting::Setting;
+use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::Action;
 use crate::app::features::interventions::verbs;
 use crate::app::model::Model;
 use crate::app::update::playground::{headline, idle, keys, opened, play, press, visited};
-use crate::app::update::tests::{act, fragment};
+use crate::app::update::tests::{act, fragment, seek};
 use crate::app::view::rendered::Rendered;
 use crate::player::interventions::Action::{Call, Make};
 use crate::shared::run::{Reason, Replay};
@@ -166,4 +167,26 @@ fn with_automatic_consumers_a_send_plays_until_its_ack() {
         tap(&mut model, "batch"),
         "p1 sends 10 messages. The consumers have emptied the queue."
     );
+}
+
+#[test]
+fn the_load_test_shows_a_limit_and_its_cure() {
+    let scenario =
+        Scenario { config: LabConfig::of_load_test(), until_us: 31_000_000, ..Scenario::default() };
+    let mut model = visited(&scenario.encode());
+    let labels: Vec<_> = keys(&model).into_iter().map(|key| key.label).collect();
+    assert_eq!(labels[..3], ["More load", "Less load", "Add a broker"]);
+    let mut settled = |key| {
+        press(&mut model, key);
+        let time_us = model.run.session.moment().time_us + 1_200_000;
+        seek(&mut model, time_us);
+        (headline(&model), Rendered::of(&model))
+    };
+    let (more, shown) = settled("more");
+    assert!(more.starts_with("The load is 5\u{2009}000 messages a second. Done: 4"), "{more}");
+    assert!(more.contains("The bottleneck is broker n"), "{more}");
+    assert_eq!(shown.texts(".busy-bar.is-bottleneck").len(), 1);
+    let (added, shown) = settled("ring");
+    assert!(added.starts_with("n4 is added to the ring.") && added.ends_with("% busy."), "{added}");
+    assert_eq!(shown.texts(".busy-bar").len(), 4);
 }

@@ -8,6 +8,7 @@ use crate::labs::Shown;
 use crate::labs::brokers::view::items::{Letter, Stock};
 use crate::labs::brokers::view::line::{Height, Line, Placed};
 use crate::labs::brokers::view::picture::Picture;
+use crate::labs::brokers::view::rates;
 use crate::labs::brokers::view::shapes::Look;
 use crate::player::stage::node::{Node, Outline};
 use crate::shared::geometry::{Area, Point};
@@ -26,9 +27,11 @@ impl Picture<'_> {
         let (language, card) = (self.language, self.layout.card(broker.node.index()));
         let outage = Outage::of(broker.up, broker.paused);
         let unusual = language.queue_broker(broker, self.view.ring.epoch);
+        let busy = rates::busy(language, self.view, broker);
         let (tone, font, state) = match (outage, &unusual) {
             (Some(outage), _) => ("state", Font::BOLD, outage.word(language)),
             (_, Some(state)) => ("is-unusual", Font::BOLD, state.as_str()),
+            _ if let Some(busy) = &busy => ("queue-busy", Font::PLAIN, busy.as_str()),
             _ if self.shown.has_restarted(broker.node) => {
                 ("", Font::PLAIN, tr!(language, "restarted"))
             }
@@ -40,7 +43,9 @@ impl Picture<'_> {
         let head = Point::new(card.left + INSET, card.top + if is_thin { 10.0 } else { 14.0 });
         let (contents, placed) = if self.view.rates.is_busy {
             let width = card.width - head_width - INSET;
-            (self.broker_rate(broker, Area { left: card.left + head_width, width, ..card }), vec![])
+            let rate =
+                self.broker_rate(broker, Area { left: card.left + head_width, width, ..card });
+            (list([rate, self.busy_bar(broker, card).into()]), vec![])
         } else {
             self.messages(broker, line, head)
         };

@@ -1,13 +1,14 @@
 //! The rates that replace the envelopes while messages are too many to follow one by one.
 
 use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::bottleneck::Bottleneck;
 use lockstep_core::labs::brokers::view::{BrokerView, ConsumerView, ProducerView};
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::brokers::view::picture::Picture;
 use crate::shared::geometry::{Area, Point};
-use crate::shared::picture::{Font, Item, fitted, list};
-use crate::shared::words::number::grouped;
+use crate::shared::picture::{Font, Item, fitted, list, rect};
+use crate::shared::words::number::{fraction, grouped};
 use crate::shared::words::{Language, say};
 
 /// The type of a broker's rate.
@@ -24,6 +25,12 @@ pub(super) fn of_producer(language: Language, view: &QueueView, it: &ProducerVie
 pub(super) fn of_broker(language: Language, view: &QueueView, it: &BrokerView) -> [String; 2] {
     let (rate, count) = (grouped(view.rates.of_node(it.node)), grouped(it.contents.line));
     [say!(language, "{rate} done/s"), say!(language, "{count} unfinished")]
+}
+
+/// Says how busy a broker has been, if it has.
+pub(super) fn busy(language: Language, view: &QueueView, it: &BrokerView) -> Option<String> {
+    let percent = view.rates.busy_percent(it.node);
+    (percent > 0 && view.rates.is_busy).then(|| say!(language, "{percent}% busy"))
 }
 
 /// Returns the two facts about a consumer: its rate, and the messages that it holds.
@@ -48,6 +55,16 @@ impl Picture<'_> {
             fitted("queue-rate", at.shifted(0.0, -8.0), LARGE.end(), &[&rate, &short], free.width),
             fitted("", at.shifted(0.0, 10.0), Font::PLAIN.end(), &[&backlog, ""], free.width),
         ])
+    }
+
+    /// Draws how busy a broker has been, as a bar along the lower edge of its `card`.
+    pub(super) fn busy_bar(&self, broker: &BrokerView, card: Area) -> Option<Item> {
+        let percent = Some(self.view.rates.busy_percent(broker.node)).filter(|it| *it > 0)?;
+        let track = Area::new(card.left + 8.0, card.bottom() - 5.0, card.width - 16.0, 3.0);
+        let bar = Area { width: track.width * fraction(0, 100, percent), ..track };
+        let is_limit = self.view.rates.bottleneck == Some(Bottleneck::Broker(broker.node));
+        let class = if is_limit { "busy-bar is-bottleneck" } else { "busy-bar" };
+        Some(list([rect("busy-track", track, 1.5), rect(class, bar, 1.5)]))
     }
 
     /// Draws a consumer's rate in its tray.

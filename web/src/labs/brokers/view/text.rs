@@ -63,6 +63,7 @@ fn broker(shown: &Shown<'_>, view: &QueueView, broker: &BrokerView) -> String {
         vec![tr!(language, "broker").to_owned(), outage(language, broker.up, broker.paused), state];
     if view.rates.is_busy {
         parts.extend(rates::of_broker(language, view, broker));
+        parts.extend(rates::busy(language, view, broker));
     } else {
         parts.extend([ghosts, waiting, floating, lost, copies, dead, done].map(row));
     }

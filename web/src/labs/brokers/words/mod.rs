@@ -3,7 +3,8 @@
 pub(crate) mod bugs;
 pub(crate) mod checks;
 pub(crate) mod form;
-pub(crate) mod notes;
+pub(crate) mod load;
+mod notes;
 pub(crate) mod promises;
 pub(crate) mod queries;
 pub(crate) mod settings;

@@ -61,6 +61,7 @@ impl Language {
                 let members = self.enumerated(&members);
                 say!(self, "{node} switches to ring {epoch}: {members}.")
             }
+            Note::Skipped => say!(self, "{node} holds too many messages back, and skips new ones."),
             Note::Settled => say!(self, "{node} now has all the messages it owns."),
             Note::Missed(broker) => {
                 let broker = names.name(*broker);

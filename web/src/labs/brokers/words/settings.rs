@@ -79,6 +79,22 @@ impl Language {
                      only one put in flight. Kafka: 5 requests.",
                 ),
             ],
+            Setting::ServiceTime => [
+                tr!(self, "Service time"),
+                tr!(
+                    self,
+                    "How long a broker takes to store one message, from a put or a copy. Others \
+                     wait meanwhile, so this limits its throughput. With 0, a broker has no limit.",
+                ),
+            ],
+            Setting::LoadPercent => [
+                tr!(self, "Load in percent"),
+                tr!(
+                    self,
+                    "Scales the rate of the automatic messages. A producer that holds ten messages \
+                     back skips further ones.",
+                ),
+            ],
             Setting::Rest => [
                 tr!(self, "Retry delay"),
                 tr!(

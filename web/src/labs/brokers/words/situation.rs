@@ -108,6 +108,7 @@ impl Language {
             QueueSituation::Again { .. } => {
                 tr!(self, "The previous delivery was not acknowledged").to_owned()
             }
+            _ if let Some(limit) = self.queue_limit(view) => limit,
             _ => {
                 let (done, works) = (metrics.done, metrics.works);
                 say!(self, "Messages done: {done}. Times processed: {works}")

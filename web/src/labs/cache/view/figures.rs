@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::labs::Action;
 use crate::player::stage::drawn::{facts, times};
 use crate::shared::ui::Page;
-use crate::shared::words::number::grouped;
+use crate::shared::words::number::{grouped, percent};
 use crate::shared::words::{Language, Text, say, text, tr};
 use crate::tools::branches::figures::{Figure, of_facts, of_times};
 
@@ -89,5 +89,5 @@ fn latency(language: Language, cache: &CacheView) -> [(&'static str, Times); 2] 
 
 /// So many of all, in whole per cent.
 fn share(part: u64, all: u64) -> String {
-    format!("{} %", (part * 100 + all / 2).checked_div(all).unwrap_or(0))
+    format!("{} %", percent(part, all))
 }

@@ -15,6 +15,7 @@ use crate::labs::cache::words::transient::ends;
 use crate::shared::geometry::Point;
 use crate::shared::picture::{Item, fitted, left_out, list, text};
 use crate::shared::ui::Page;
+use crate::shared::words::number::percent;
 use crate::shared::words::{Language, say, text, tr};
 
 /// The number of accesses from which a card counts hits and misses.
@@ -103,7 +104,7 @@ fn operation_forms(card: &Card<'_>, cache: &CacheNodeView, operation: &str) -> [
 fn hit_rate(language: Language, cache: &CacheNodeView) -> Option<String> {
     let accesses = cache.hits + cache.misses;
     (accesses >= MIN_ACCESSES_COUNTED).then(|| {
-        let percent = cache.hits * 100 / accesses;
+        let percent = percent(cache.hits, accesses);
         say!(language, "{percent}% hit")
     })
 }

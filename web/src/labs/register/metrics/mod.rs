@@ -2,10 +2,13 @@
 //!
 //! Only the lazy UI reads these tables, so they add nothing to a lab's own chunk.
 
+mod remarks;
 #[cfg(test)]
 mod tests;
 
+use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Lab, LabConfig};
+use lockstep_core::labs::brokers::protocol::setting::Setting;
 use lockstep_core::labs::brokers::rates::BUSY_RATE;
 use lockstep_core::sim::time::SECOND_US;
 
@@ -25,13 +28,19 @@ const SYSTEM: &[Figure] = &[
     Figure::LEADERLESS
         .titled(text!("Longest election (time without a leader)"))
         .with_target(Target::Below(SECOND_US)),
-    LOCK_WAIT.with_target(Target::Between(10_000, 50_000)).with_output("shop_parcels"),
+    LOCK_WAIT
+        .with_target(Target::Between(10_000, 50_000))
+        .with_output("shop_parcels")
+        .with_remark(remarks::customers_left),
     Figure::new(Rate, "shop_parcels").titled(text!("Orders shipped")).with_referral(Referral {
         sentence: text!("The target of 1,000 messages a second is measured in the load test."),
         button: text!("Open the load test"),
         config: LabConfig::of_load_test,
     }),
-    HIT_RATE.with_target(Target::Between(850, 950)).with_output("shop_parcels"),
+    HIT_RATE
+        .with_target(Target::Expected(850, remarks::MAX_EXPECTED_HITS))
+        .with_output("shop_parcels")
+        .with_remark(remarks::many_hits),
 ];
 const RAFT: &[Figure] = &[
     Figure::LEADERLESS,
@@ -54,23 +63,24 @@ const CACHE: &[Figure] = &[
 const BROKERS: &[Figure] = &[
     BACKLOG,
     Figure::new(Highest, "queue_oldest_message_age"),
-    Figure::new(Median, "queue_put_latency"),
+    Figure::new(Median, "queue_put_latency").with_remark(remarks::skipped_load),
     Figure::new(Total, "queue_redeliveries"),
 ];
 /// The target of each broker, in messages a second.
 const BROKER_RATE: u64 = 1_000;
-const FINISHED: Figure =
-    Figure::new(Slowest, "queue_finished").titled(text!("Messages finished, slowest broker"));
-const DONE_LATENCY: Figure = Figure::new(Median, "queue_done_latency");
+const FINISHED: Figure = Figure::new(Slowest, "queue_finished")
+    .titled(text!("Messages finished, slowest broker"))
+    .with_remark(remarks::service_time);
+const DONE_LATENCY: Figure =
+    Figure::new(Median, "queue_done_latency").with_remark(remarks::skipped_load);
+const DONE_IN_TIME: Figure =
+    DONE_LATENCY.with_target(Target::Below(60_000)).with_skipped("queue_load_skipped");
 const BACKLOG: Figure = Figure::new(Sum, "queue_messages");
 const HELD_BACK: Figure = Figure::new(Sum, "queue_puts_held_back");
 const BUSY_BROKERS: &[Figure] = &[FINISHED, DONE_LATENCY, BACKLOG, HELD_BACK];
-const LOAD_TEST: &[Figure] = &[
-    FINISHED.with_target(Target::AtLeast(BROKER_RATE)),
-    DONE_LATENCY.with_target(Target::Below(60_000)),
-    BACKLOG,
-    HELD_BACK,
-];
+const LOAD_TEST: &[Figure] =
+    &[FINISHED.with_target(Target::AtLeast(BROKER_RATE)), DONE_IN_TIME, BACKLOG, HELD_BACK];
+const LIGHT_LOAD_TEST: &[Figure] = &[FINISHED, DONE_IN_TIME, BACKLOG, HELD_BACK];
 const DETECTORS: &[Figure] = &[
     Figure::new(Median, "detector_detection_time"),
     Figure::new(Total, "detector_false_alarms").titled(text!("False positives of all detectors")),
@@ -125,7 +135,7 @@ pub(crate) fn figures(run: &Run) -> &'static [Figure] {
         Lab::Locks => LOCKS,
         Lab::Cache => CACHE,
         Lab::Generals => GENERALS,
-        Lab::Brokers => of_queue(run.session.config()),
+        Lab::Brokers => of_queue(run),
         Lab::Detectors => DETECTORS,
         Lab::System => SYSTEM,
         Lab::Paxos => PAXOS,
@@ -139,12 +149,19 @@ pub(crate) fn figures(run: &Run) -> &'static [Figure] {
 }
 
 /// Lists the queue's figures. Under a heavy load they are about throughput, and they have targets
-/// if the load is enough to meet them.
-fn of_queue(config: &LabConfig) -> &'static [Figure] {
-    let (Some(queue), Some(load_us)) = (config.brokers(), config.load_us) else { return BROKERS };
-    match u64::from(queue.producers) * SECOND_US / load_us {
+/// if the load is enough to meet them. The user may lower it, or spread it over more brokers.
+fn of_queue(run: &Run) -> &'static [Figure] {
+    let config = run.session.config();
+    let (Some(queue), Some(view)) = (config.brokers(), run.scene.view.queue()) else {
+        return BROKERS;
+    };
+    let (offered, members) = (config.queue_load_rate(), u64::from(queue.layout().members));
+    let percent = run.session.setting(AnySetting::Broker(Setting::LoadPercent)).unwrap_or(100);
+    let millionths = view.ring.shares.iter().map(|(_, share)| *share).min().unwrap_or(0);
+    match offered {
         ..BUSY_RATE => BROKERS,
-        offered if offered < u64::from(queue.brokers) * BROKER_RATE => BUSY_BROKERS,
+        _ if offered < members * BROKER_RATE => BUSY_BROKERS,
+        _ if offered * percent / 100 * millionths / 1_000_000 < BROKER_RATE => LIGHT_LOAD_TEST,
         _ => LOAD_TEST,
     }
 }

@@ -5,6 +5,7 @@ use lockstep_core::lab::{Lab, LabConfig};
 use super::figures;
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
+use crate::app::update::playground::{opened, press};
 use crate::app::update::tests::{act, open_file, open_requests, page, seek};
 use crate::app::view::rendered::Rendered;
 use crate::shared::geometry::Form;
@@ -85,6 +86,7 @@ fn the_system_refers_to_the_load_test_in_which_each_broker_meets_the_target() {
     assert_eq!(shown.text("#headline"), "Both targets are met.");
     let verdicts = ["Met target: at least 1\u{2009}000", "Met target: below 60 ms"];
     assert_eq!(shown.texts(".key-verdict"), verdicts);
+    assert!(shown.text(".key-remark").contains("assumed service time"));
     assert_eq!(shown.texts(".key-nodes small"), ["n1", "n2", "n3"]);
     assert_eq!(shown.texts(".key-figure .plotted").len(), 3);
 }
@@ -93,11 +95,12 @@ fn the_system_refers_to_the_load_test_in_which_each_broker_meets_the_target() {
 fn a_full_window_holds_producers_back_and_misses_the_target() {
     let mut model = page();
     let file = include_str!("../../../../../docs/examples/load-test.json");
-    open_file(&mut model, &file.replace(r#""window": 20"#, r#""window": 1"#));
+    open_file(&mut model, &file.replace(r#""window": 50"#, r#""window": 1"#));
     act(&mut model, [Action::Metrics(metrics::Action::Toggle)]);
     measure(&mut model, 1_200_000);
     let shown = Rendered::of(&model);
-    assert_eq!(shown.texts(".key-verdict b"), ["Below", "Met"]);
+    assert_eq!(shown.texts(".key-verdict b"), ["Below", "Not met"]);
+    assert!(shown.texts(".key-remark")[1].starts_with("Skipped in the last 2 s"));
     assert_eq!(shown.texts(".key-figure h3")[3], "Held back by producers");
     let held_back: u64 = shown.texts(".key-number b")[3].parse().unwrap();
     assert!(held_back > 8 * 8, "each producer holds up to ten: {held_back}");
@@ -157,7 +160,7 @@ fn a_phone_draws_only_the_open_chart() {
     act(&mut model, [Action::Metrics(metrics::Action::OpenFigure(1))]);
     let shown = Rendered::of(&model);
     assert_eq!((shown.texts(".key-number").len(), shown.texts(".plot").len()), (4, 1));
-    assert_eq!(shown.text(".has-chart h3"), "Lock wait, median");
+    assert_eq!(shown.text(".has-chart h3"), "Lock wait, median of 2 s");
 }
 
 #[test]
@@ -169,7 +172,70 @@ fn a_story_shows_the_figures_up_to_its_cursor_without_controls() {
     measure(&mut model, 4_000_000);
     let shown = Rendered::of(&model);
     assert_eq!(shown.texts(".picture .key-figure .plot").len(), 4);
-    assert_eq!(shown.text(".highlighted h3"), "Lock wait, median");
+    assert_eq!(shown.text(".highlighted h3"), "Lock wait, median of 2 s");
     assert_eq!(shown.texts(".picture .thumbnail .stage").len(), 1);
     assert!(shown.texts(".charts button, [role=slider].plot, .plot-fault").is_empty());
+}
+
+/// Returns the verdicts of a file's targets just before a change at `change_us`, and 2 s after it.
+fn verdicts_around(file: &str, change_us: u64) -> [Vec<String>; 2] {
+    let mut model = page();
+    open_file(&mut model, file);
+    if !model.per_run.metrics.is_open {
+        act(&mut model, [Action::Metrics(metrics::Action::Toggle)]);
+    }
+    [change_us - 1_000, change_us + 2_000_000].map(|time_us| {
+        measure(&mut model, time_us);
+        Rendered::of(&model).texts(".key-verdict b")
+    })
+}
+
+#[test]
+fn a_rush_has_one_hit_rate_and_a_high_one_is_no_miss() {
+    let mut model = opened(Lab::System);
+    press(&mut model, "rush");
+    model.run.player.playing = false;
+    act(&mut model, [Action::Metrics(metrics::Action::Toggle)]);
+    measure(&mut model, 3_000_000);
+    let shown = Rendered::of(&model);
+    assert_eq!(shown.texts(".key-verdict b"), ["Met"; 3]);
+    assert_eq!(shown.texts(".key-number")[3], "99 %");
+    assert!(shown.text(".thumbnail [data-node=c1]").contains("99% hits"));
+    let remarks = shown.texts(".key-remark");
+    assert!(remarks[0].starts_with("Customers who left early"), "{remarks:?}");
+    assert_eq!(remarks[1], "Higher than expected: the caches have room for all prices in use.");
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn each_target_of_the_system_is_missed_after_a_late_change() {
+        let file = include_str!("../../../../../tests/cases/runs/late-slowdown.json");
+        let [before, after] = verdicts_around(file, 6_000_000);
+        assert_eq!((before, &after[1][..]), (vec!["Met".to_owned(); 3], "Above"));
+
+        let rush = &file[..file.find(r#"{"at": "6000ms""#).unwrap()];
+        let crashes = "{ at: '6s', crash: 'n1' }, { at: '6s', crash: 'n2' }";
+        let small_caches = "{ at: '6s', set: 'capacity', to: 4 }";
+        for (change, index, verdict) in [(crashes, 0, "Above"), (small_caches, 2, "Below")] {
+            let [_, after] = verdicts_around(&format!("{rush}{change}]}}"), 6_000_000);
+            assert_eq!(after[index], verdict, "{change}");
+        }
+    }
+
+    #[test]
+    fn each_target_of_the_load_test_is_missed_after_a_late_change() {
+        let file = include_str!("../../../../../docs/examples/load-test.json");
+        for (change, expected) in [
+            ("set: 'service_time', to: '0.6ms'", ["Below", "Not met"]),
+            ("set: 'credit', to: 1", ["Below", "Above"]),
+        ] {
+            let choices = format!("choices: [{{ at: '3s', {change} }}], config");
+            let [before, after] =
+                verdicts_around(&file.replace(r#""config""#, &choices), 3_000_000);
+            assert_eq!(before, ["Met"; 2]);
+            assert_eq!(after, expected, "{change}");
+        }
+    }
 }

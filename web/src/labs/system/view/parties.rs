@@ -11,9 +11,10 @@ use crate::labs::system::view::texts::{LARGE, two_tones};
 use crate::labs::system::words::Toned;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, group, list};
+use crate::shared::words::number::percent;
 use crate::shared::words::{say, tr};
 
-/// The number of accesses from which a shop's hit rate is shown.
+/// The number of accesses of a shop from which it shows the hit rate.
 const MIN_ACCESSES: u64 = 10;
 /// The most parcels on the van's roof.
 const MAX_PARCELS: u8 = 3;
@@ -55,7 +56,8 @@ impl Picture<'_> {
         group("party", [figure, label, note.into()]).class(is_active.then_some("is-active"))
     }
 
-    /// Returns the most urgent fact about a node: a lock, a fault, or else a shop's hit rate.
+    /// Returns the most urgent fact about a node: a lock, a fault, or else, at a shop, the hit rate
+    /// of all caches.
     fn note(&self, node: NodeId, name: NodeName, how: &str) -> Toned {
         let Self { language, view, system, .. } = *self;
         let client = system.locks.clients.iter().find(|client| client.node == node && client.up);
@@ -93,9 +95,9 @@ impl Picture<'_> {
         if self.shown.has_restarted(node) {
             return ("busy", say!(language, "restarted"));
         }
-        match system.cache.caches.get(node.index()).map(|it| (it.hits, it.hits + it.misses)) {
-            Some((hits, accesses @ MIN_ACCESSES..)) => {
-                let percent = 100 * hits / accesses;
+        match system.cache.caches.get(node.index()).map(|it| it.hits + it.misses) {
+            Some(MIN_ACCESSES..) => {
+                let percent = percent(system.cache.metrics.hits, system.cache.metrics.accesses);
                 ("minor", say!(language, "{percent}% hits"))
             }
             _ => ("", String::new()),

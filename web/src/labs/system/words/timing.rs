@@ -9,6 +9,7 @@ use lockstep_core::labs::system::view::{ItemView, OrderView};
 use crate::labs::system::waiting::{Cause, cause};
 use crate::labs::system::words::{Toned, listed};
 use crate::labs::system::{journey, own};
+use crate::shared::words::number::percent;
 use crate::shared::words::{Language, say, tr};
 
 /// The number of accesses from which a hit rate is meaningful.
@@ -148,7 +149,7 @@ impl Language {
                 let lines = self.enumerated(&lines);
                 let Metrics { hits, accesses, .. } = system.cache.metrics;
                 if accesses >= MANY_ACCESSES {
-                    let percent = (100 * hits + accesses / 2) / accesses;
+                    let percent = percent(hits, accesses);
                     return say!(self, "Cache · prices: {lines} · {percent}% hits");
                 }
                 say!(self, "prices: {lines}")

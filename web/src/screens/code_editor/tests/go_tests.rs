@@ -58,9 +58,18 @@ fn a_dropped_program_is_tested_and_its_next_build_gets_its_failure_first() {
 }
 
 #[test]
-fn shrinking_does_not_wait_for_the_queued_runs() {
+fn a_run_without_faults_opens_at_once() {
     let mut tab = Tab::at("go", &InMemory::default());
     tab.drop_file(file("broadcast", WRONG));
+    tab.work();
+    assert!(tab.jobs.is_empty() && tab.writing().test.is_none());
+    assert_eq!(tab.stops, 1, "the queued runs are stopped");
+}
+
+#[test]
+fn shrinking_does_not_wait_for_the_queued_runs() {
+    let mut tab = Tab::at("go", &InMemory::default());
+    tab.drop_file(file("broadcast", "quiet"));
     assert_eq!(tab.stops, 0);
     tab.work();
     assert!(matches!(tab.jobs[0].work, Work::Shorten(_)));

@@ -269,6 +269,7 @@ fn details(form: &MoveForm, session: &Session, page: &Page<Action>) -> Html {
         }
         (MoveKind::Set(setting), _) => {
             let (bounds, unit) = (setting.bounds(), if setting.is_time() { " ms" } else { "" });
+            let unit = if setting.is_fine_time() { " µs" } else { unit };
             format!("{}–{}{unit}", bounds.low, bounds.high)
         }
         (MoveKind::Clock, _) => say!(language, "Rate (1 is normal)"),

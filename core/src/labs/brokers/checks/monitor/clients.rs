@@ -27,6 +27,10 @@ impl BrokerMonitor {
         }
         let held = consumer.prefetched().skip(has - new);
         watched.prefetched.extend(held.map(|held| (held.id, held.delivery, held.from)));
+        // A delivery that was under way at the last inspection has left its message looking free.
+        if let Some(before) = &mut self.fault_free.before {
+            watched.prefetched.iter().rev().take(new).for_each(|one| before.backlog.take(one.0));
+        }
         let runs = consumer.runs();
         let mut open = std::mem::take(&mut watched.open);
         open.extend((watched.seen..runs.len()).map(|place| (place, None)));
@@ -58,6 +62,9 @@ impl BrokerMonitor {
                 counted = *place + 1;
                 self.totals.works += 1;
                 self.totals.duplicates += u64::from(message.works > 0);
+                if message.works > 0 {
+                    self.duplicated_us = Some(now.moment.time_us);
+                }
                 message.works += 1;
             }
             let is_news = run.acked_us.is_some() && !message.is_acked;

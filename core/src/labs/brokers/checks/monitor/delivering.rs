@@ -76,10 +76,14 @@ impl BrokerMonitor {
                 );
             }
         }
-        if !is_up {
-            self.disks[node.index()].leaving.clear();
+        // A broker that is down is observed for each packet that it misses, and a sweep reads the
+        // whole backlog.
+        if !std::mem::replace(&mut self.disks[node.index()].is_swept, !is_up) && !is_up {
             self.forget_unstored(node);
             self.forget_promises(node);
+        }
+        if !is_up {
+            self.disks[node.index()].leaving.clear();
             self.lenders[node.index()] = Lender::down(now.moment.time_us);
         }
     }
@@ -149,7 +153,9 @@ impl BrokerMonitor {
         message.deliveries += 1;
         self.totals.deliveries += 1;
         self.totals.redeliveries += u64::from(message.deliveries > 1);
-        let done_on = message.done_on.minus(message.leaving);
+        // With a delayed `sync`, the broker's disk may still have a record that it has replaced.
+        let replaced = if self.is_late { message.leaving.with(node) } else { message.leaving };
+        let done_on = message.done_on.minus(replaced);
         let (turn, is_acked) = (message.turn, message.is_acked);
         let (group, key) = (message.content.draft.group.clone(), message.content.key);
         // A consumer that is down, or has left unnoticed, receives later messages but none that it

@@ -144,6 +144,7 @@ impl BrokerMonitor {
         let is_gone = |(_, id): &&(u64, Id)| {
             self.messages.get(id).is_some_and(|one| one.by == node && one.was_never_there())
         };
+        self.reviews += self.waiting();
         let gone: Vec<(u64, Id)> = self.undone.iter().filter(is_gone).copied().collect();
         gone.into_iter().for_each(|(_, id)| self.forget(id));
     }
@@ -196,6 +197,7 @@ impl BrokerMonitor {
         self.undone.insert((message.since_us, id));
         self.lately.now += 1;
         self.loads[message.by.index()] += 1;
+        self.disks[message.by.index()].is_swept = false;
         if let Some(group) = &message.content.draft.group {
             self.put_order.insert((message.content.key, id));
             match self.groups.get_mut(group) {

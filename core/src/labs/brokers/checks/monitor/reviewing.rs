@@ -22,8 +22,8 @@ pub(super) struct Nodes<'a> {
 }
 
 impl BrokerMonitor {
-    /// Returns how often the checks have examined a waiting message in a fault-free period: a
-    /// machine-independent measure of their work.
+    /// Returns how often the checks have examined a waiting message, in a fault-free period or
+    /// after a crash: a machine-independent measure of their work.
     #[must_use]
     pub const fn reviews(&self) -> u64 {
         self.reviews

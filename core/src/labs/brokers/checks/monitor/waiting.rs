@@ -68,7 +68,8 @@ impl BrokerMonitor {
         if check == BrokerCheck::DeliveredAgain && self.features.manual_consumers {
             return None;
         }
-        let bound_us = MAX_WAIT_US.min(2 * (default_span_us(&self.features) + SECOND_US));
+        let span_us = default_span_us(&self.features) + SECOND_US + self.fault_free.service_us;
+        let bound_us = MAX_WAIT_US.min(2 * span_us);
         let work = if check == BrokerCheck::ClientsAnswered {
             let running = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.runs());
             let waits = running.filter_map(|(id, node)| {

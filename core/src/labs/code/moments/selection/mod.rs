@@ -11,7 +11,7 @@ mod raft;
 
 use super::trace::{Event, Trace};
 use super::{MAX_MOMENTS, Remark};
-use crate::labs::code::{Check, Finding, Message};
+use crate::labs::code::{Check, Finding, Hint, Message, Statement};
 use crate::sim::process::NodeId;
 
 /// The number of moments up to which causes are added.
@@ -43,12 +43,19 @@ pub(super) fn select(trace: &Trace, finding: &Finding) -> Vec<Pick> {
     let mut selector = Selector { trace, picks: Vec::new(), key: None };
     // A selection that lacks an event, as at the start of a long run's replay, keeps what it has.
     selector.explain(finding);
-    selector.fill();
+    // Any goroutine of a Go program may be the one that spins, so earlier events are no clue.
+    if !is_spinning(finding) || selector.picks.is_empty() {
+        selector.fill();
+    }
     let Selector { mut picks, key, .. } = selector;
     let key = key.unwrap_or(picks[0].index);
     picks.iter_mut().for_each(|pick| pick.is_key = pick.index == key);
     picks.sort_by_key(|pick| pick.index);
     picks
+}
+
+fn is_spinning(finding: &Finding) -> bool {
+    matches!(finding, Finding::Halted { halt, .. } if halt.hint == Some(Hint::NeverSleeps))
 }
 
 impl<'a> Selector<'a> {
@@ -120,8 +127,35 @@ impl<'a> Selector<'a> {
     fn own_event(&mut self, node: NodeId) -> Option<()> {
         let last = self.add(self.latest(node))?;
         self.add(self.trace.cause(last));
+        self.overtaken_snapshot(last);
         self.add(self.trace.last(0..last, |it| it.node == node && it.has_changes()));
         self.add(self.trace.restart(node, 0, last));
+        Some(())
+    }
+
+    /// Selects the message from which a node has saved a snapshot while its service was making the
+    /// one that it `stops` at.
+    fn overtaken_snapshot(&mut self, stops: usize) -> Option<()> {
+        let (node, index) = (self.event(stops).node, self.event(stops).activity()?.snapshot_index?);
+        let has_applied = |it: &Event| {
+            it.node == node
+                && it.activity().is_some_and(|it| it.applied.iter().any(|it| it.0 == index))
+        };
+        let applied = self.trace.last(0..stops, has_applied)?;
+        let saved_bytes = |it: &Event| {
+            let statements = &it.activity().filter(|_| it.node == node)?.statements;
+            statements.iter().rev().find_map(|(_, statement)| match statement {
+                Statement::Saved { snapshot_bytes, .. } => Some(*snapshot_bytes),
+                _ => None,
+            })
+        };
+        let before = self.trace.last(0..applied + 1, |it| saved_bytes(it).is_some());
+        let before = before.and_then(|it| saved_bytes(self.event(it)));
+        let is_other = |it: &Event| {
+            it.input().is_some() && saved_bytes(it).is_some_and(|it| Some(it) != before)
+        };
+        let saved = self.add(self.trace.first(applied + 1..stops, is_other))?;
+        self.remark(saved, Remark::SavedBeforeCall);
         Some(())
     }
 

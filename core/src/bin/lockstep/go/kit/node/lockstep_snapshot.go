@@ -47,6 +47,8 @@ func (node *node) takeSnapshot(index int) {
 	node.keepEntries([]byte(text))
 	labrpc.State("snapshot", index)
 	if raft, hasMethod := node.raft.(snapshotter); hasMethod {
+		method, _ := reflect.TypeOf(raft).MethodByName("Snapshot")
+		labrpc.Enter(method.Func)
 		labrpc.Watch("Snapshot", func() { raft.Snapshot(index, []byte(text)) })
 	}
 }
