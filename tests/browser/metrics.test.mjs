@@ -81,7 +81,7 @@ test("the queue's load test shows rates, and meets its targets @quick", () =>
     await pressInSettings(page, "Load test");
     await pressInSettings(page, "Apply");
     await seek(page, 1.2);
-    assert.equal(await page.locator(".broker .queue-rate").count(), 3);
+    assert.equal(await page.locator(".broker .busy-bar").count(), 3);
     await shoot(page, "load-test");
     await page.keyboard.press("Escape");
     await choose(page, "view", "Metrics");

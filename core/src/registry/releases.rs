@@ -367,6 +367,8 @@ pub(crate) static RELEASES: [Release; 7] = [
             (Check::Broker(BrokerCheck::StaysDone), VoidMoreOften, None),
             // Another: a message that was on its way to a consumer counted as passed over.
             (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
+            // Another: a broker's crash cancelled the count of a second broker's deliveries.
+            (Check::Broker(BrokerCheck::DeliveriesLimited), Relaxed, None),
         ],
         changed_declared: &[],
         has_more_overdue: false,

@@ -91,7 +91,7 @@ pub(super) const LINT: &[Step] = &[
     Step {
         name: "clippy",
         does: "checks all Rust code as it is compiled for this machine",
-        slow_s: 150,
+        slow_s: 235,
         ignores: NOT_COMPILED,
         // With all features, the command line embeds the engine.
         install: || tools::for_checks().and_then(|()| tools::engine()),

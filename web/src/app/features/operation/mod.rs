@@ -27,12 +27,14 @@ use crate::shared::run::{Origin, Run};
 use crate::shared::words::Language;
 use crate::shared::words::number::microseconds;
 use crate::tools::search;
-use scout::End;
+use scout::{End, Search};
 
 /// The factor by which a move plays faster than a story, at the default speed.
 const TEMPO: f64 = 1.5;
 /// The time for which a move plays if its lab has no answer to it. It covers an election.
 const UNANSWERED_US: u64 = 500_000;
+/// The time in which each further stretch of a move with very many steps is played.
+const STRETCH_MS: f64 = 300.0;
 
 /// A branch, and a moment on it.
 type Cursor = (usize, Moment);
@@ -139,17 +141,23 @@ pub(crate) fn play(model: &mut Model, choices: &[Choice]) {
 /// Finds the result of the move at the cursor.
 fn end_of_move(model: &mut Model) -> End {
     find_last_move(model);
-    let run = &model.run;
-    let settled_us = run.session.moment().time_us + UNANSWERED_US;
-    scout::find_end(&run.session, &|session, view| match answer_at(
+    find_result(&model.run, Search::new(&model.run.session))
+}
+
+/// Searches ahead of the cursor for the result of the last move.
+fn find_result(run: &Run, search: Search) -> End {
+    let made_us =
+        run.last_move.as_ref().map_or(run.session.moment().time_us, |it| it.before.time_us);
+    let has_ended = |session: &Session, view: &LabView| match answer_at(
         run,
         Language::ENGLISH,
         session,
         view,
     ) {
         Some(answer) => matches!(answer, Answer::Result(_)),
-        None => view.time_us >= settled_us,
-    })
+        None => view.time_us >= made_us + UNANSWERED_US,
+    };
+    scout::find_end(&run.session, search, &has_ended)
 }
 
 /// Plays until a node's operation has ended.
@@ -157,7 +165,9 @@ pub(crate) fn play_operation(model: &mut Model, node: NodeId) {
     if model.screen == Screen::Laboratory {
         let lab = labs::page(model.run.scene.lab);
         let has_ended = |_: &Session, view: &LabView| !lab.is_under_way(view, node);
-        play_to(model, scout::find_end(&model.run.session, &has_ended));
+        let session = &model.run.session;
+        let end = scout::find_end(session, Search::new(session), &has_ended);
+        play_to(model, End { rest: None, ..end });
     }
 }
 
@@ -208,13 +218,21 @@ fn advance_move(model: &mut Model, mut playing: Playing, now_ms: f64) {
     let to_us = playing.pace.time_us(playing.watched_ms).min(end.at.time_us.saturating_sub(1));
     let goal = (to_us > run.session.moment().time_us)
         .then(|| within_breakpoints(run, &mut per_run.search, notice, to_us));
-    if run.player.playing && playing.watched_ms >= playing.pace.lasts_ms() {
+    let is_watched = run.player.playing && playing.watched_ms >= playing.pace.lasts_ms();
+    if is_watched && end.rest.is_none() {
         per_run.autoplay.finish(run, end, playing.is_alive);
-        playback::play_to(run, now_ms, Some(Goal::Moment(end.at)));
-    } else {
-        playback::play_to(run, now_ms, goal);
-        per_run.autoplay.playing = Some(Playing { cursor: cursor(run), ..playing });
+        return playback::play_to(run, now_ms, Some(Goal::Moment(end.at)));
     }
+    playback::play_to(run, now_ms, goal);
+    playing.cursor = cursor(run);
+    if let Some(rest) = end.rest.filter(|_| is_watched) {
+        let end = find_result(run, rest);
+        let lasts_ms = if run.window.reduced_motion { 0.0 } else { STRETCH_MS };
+        let pace = Pace::even(playing.cursor.1.time_us, end.at.time_us, lasts_ms);
+        playing = Playing { pace, watched_ms: 0.0, end, ..playing };
+        extend(model, end.at.time_us);
+    }
+    model.per_run.autoplay.playing = Some(playing);
 }
 
 fn advance_freely(model: &mut Model, now_ms: f64) {
@@ -231,7 +249,8 @@ fn advance_freely(model: &mut Model, now_ms: f64) {
         if has_stopped { Goal::Moment(run.session.moment()) } else { goal }
     });
     if has_stopped || may_wait && lab.awaits_key(&run.scene.view) {
-        per_run.autoplay.finish(run, End { at: run.session.moment(), waits: true }, true);
+        let end = End { at: run.session.moment(), waits: true, rest: None };
+        per_run.autoplay.finish(run, end, true);
         playback::stop(run);
     }
 }

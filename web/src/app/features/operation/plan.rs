@@ -23,7 +23,8 @@ pub(crate) fn carry_out(model: &mut Model, Plan { lead_up, fault }: Plan) -> Vec
     if ahead.is_travelling() {
         return effects;
     }
-    let moment = scout::find_end(&ahead, &|_, view| fault(view).is_some()).at;
+    let moment =
+        scout::find_end(&ahead, scout::Search::new(&ahead), &|_, view| fault(view).is_some()).at;
     ahead.go(Goal::Moment(moment));
     let Some(choice) = fault(&ahead.view(0)) else { return effects };
     model.run.session.go(Goal::Moment(moment));

@@ -9,8 +9,10 @@ use crate::shared::run::scene::LISTED_ENTRIES;
 
 /// The longest time for which a move plays. A request to a dead server never ends.
 const MAX_MOVE_US: u64 = 8_000_000;
-/// The most steps of a move, and the most that one frame examines for a stop.
+/// The most steps that one frame examines, for a move's end or for a stop.
 pub(super) const MAX_STEPS: u64 = 6_000;
+/// The most steps of a move. The load test takes a third of them in a second.
+const MAX_MOVE_STEPS: u64 = 20 * MAX_STEPS;
 /// A view is costly, so it is examined at growing intervals. The end is late by at most one step
 /// in this many.
 const PRECISION: u64 = 24;
@@ -23,34 +25,54 @@ pub(super) struct End {
     pub(super) at: Moment,
     /// Whether the lab makes time wait there.
     pub(super) waits: bool,
+    /// The rest of the search, if this is only the end of one frame's steps.
+    pub(super) rest: Option<Search>,
+}
+
+/// The progress of the search for a move's end.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Search {
+    until_us: u64,
+    taken: u64,
+}
+
+impl Search {
+    /// Begins a search at the session's cursor.
+    pub(super) fn new(session: &Session) -> Self {
+        Self { until_us: (session.moment().time_us + MAX_MOVE_US).min(LONGEST_RUN_US), taken: 0 }
+    }
 }
 
 /// Finds the first moment at which `has_ended` holds, or the lab makes time wait.
-pub(super) fn find_end(session: &Session, has_ended: &dyn Fn(&Session, &LabView) -> bool) -> End {
+pub(super) fn find_end(
+    session: &Session,
+    Search { until_us, taken: first }: Search,
+    has_ended: &dyn Fn(&Session, &LabView) -> bool,
+) -> End {
     let (mut scout, lab) = (session.clone(), labs::page(session.config().lab()));
-    let until_us = (session.moment().time_us + MAX_MOVE_US).min(LONGEST_RUN_US);
     // A wait for a key that began before the move does not hold the move up.
     let (mut waited, mut next_look) = (true, 0);
-    for taken in 0..MAX_STEPS {
+    for taken in first..first + MAX_STEPS {
         if taken >= next_look {
             let view = scout.view(LISTED_ENTRIES);
             let waits = lab.awaits_key(&view);
             if waits && !waited || has_ended(&scout, &view) {
-                return End { at: scout.moment(), waits };
+                return End { at: scout.moment(), waits, rest: None };
             }
             (waited, next_look) = (waits, taken + taken / PRECISION);
         }
         let soon_us = scout.moment().time_us + QUIET_US;
         if soon_us > until_us {
-            break;
+            return End { at: scout.moment(), waits: waited, rest: None };
         }
         if !step(&mut scout, soon_us) {
             scout.go(Goal::Moment(Moment::after(soon_us)));
         } else if stops_here(&scout, lab) {
-            return End { at: scout.moment(), waits: true };
+            return End { at: scout.moment(), waits: true, rest: None };
         }
     }
-    End { at: scout.moment(), waits: waited }
+    let rest = Some(Search { until_us, taken: first + MAX_STEPS });
+    End { at: scout.moment(), waits: waited, rest: rest.filter(|it| it.taken < MAX_MOVE_STEPS) }
 }
 
 /// Takes the next step if it is due by `until_us`. Returns whether it has.

@@ -10,7 +10,7 @@ use crate::app::action::Action;
 use crate::app::features::interventions::verbs;
 use crate::app::model::Model;
 use crate::app::update::playground::{headline, idle, keys, opened, play, press, visited};
-use crate::app::update::tests::{act, fragment, seek};
+use crate::app::update::tests::{act, fragment};
 use crate::app::view::rendered::Rendered;
 use crate::player::interventions::Action::{Call, Make};
 use crate::shared::run::{Reason, Replay};
@@ -178,8 +178,6 @@ fn the_load_test_shows_a_limit_and_its_cure() {
     assert_eq!(labels[..3], ["More load", "Less load", "Add a broker"]);
     let mut settled = |key| {
         press(&mut model, key);
-        let time_us = model.run.session.moment().time_us + 1_200_000;
-        seek(&mut model, time_us);
         (headline(&model), Rendered::of(&model))
     };
     let (more, shown) = settled("more");

@@ -57,10 +57,11 @@ impl Picture<'_> {
         ])
     }
 
-    /// Draws how busy a broker has been, as a bar along the lower edge of its `card`.
+    /// Draws how busy a broker has been, as a bar at the lower edge of its `card`. It ends before
+    /// the backlog, for which a low card has no other line.
     pub(super) fn busy_bar(&self, broker: &BrokerView, card: Area) -> Option<Item> {
         let percent = Some(self.view.rates.busy_percent(broker.node)).filter(|it| *it > 0)?;
-        let track = Area::new(card.left + 8.0, card.bottom() - 5.0, card.width - 16.0, 3.0);
+        let track = Area::new(card.left + 8.0, card.bottom() - 5.0, 0.5 * card.width - 8.0, 3.0);
         let bar = Area { width: track.width * fraction(0, 100, percent), ..track };
         let is_limit = self.view.rates.bottleneck == Some(Bottleneck::Broker(broker.node));
         let class = if is_limit { "busy-bar is-bottleneck" } else { "busy-bar" };

@@ -267,15 +267,15 @@ impl BrokerMonitor {
         let is_unbooked = self.booked.as_ref().is_some_and(|booked| !booked.contains(&id));
         let is_unprocessed = state == State::Done && (message.works == 0 || is_unbooked);
         // The message's own count restarts if the broker that first accepted it crashed before it
-        // was on any disk. This broker's deliveries still count.
-        let own_deliveries = || {
-            let leaving = self.disks[node.index()].leaving.iter().filter(|(_, one)| *one == id);
-            let left = self.deliveries[node.index()].get(&id).copied().unwrap_or(0);
-            leaving.fold(left, |count, _| count + 1)
+        // was on any disk. The brokers' own deliveries still count, since a copy carries them.
+        let brokers_deliveries = || {
+            let leaving = self.disks.iter().flat_map(|disk| &disk.leaving);
+            let left: u32 = self.deliveries.iter().filter_map(|counts| counts.get(&id)).sum();
+            leaving.filter(|(_, one)| *one == id).fold(left, |count, _| count + 1)
         };
         let is_dead_early = state == State::Dead
             && message.is_waiting()
-            && (message.earlier_deliveries + message.deliveries).max(own_deliveries())
+            && (message.earlier_deliveries + message.deliveries).max(brokers_deliveries())
                 < self.fewest_deliveries;
         self.advance(node, id, state, now.moment.time_us);
         if self.ahead.get(&id).is_some_and(|known| *known <= state) {
