@@ -18,17 +18,17 @@ use std::{fs, thread};
 ///
 /// The two generals have no budget: their runs are over after a few steps.
 const BUDGETS: [(&str, u64, u64); 11] = [
-    ("raft", 4_334, 2_330),
-    ("locks", 6_997, 3_624),
-    ("cache", 4_948, 2_878),
-    ("queue", 5_740, 3_167),
-    ("detectors", 6_925, 2_740),
-    ("system", 8_207, 4_503),
-    ("paxos", 6_678, 3_455),
-    ("commit", 7_102, 3_373),
-    ("pbft", 8_029, 3_702),
-    ("quorums", 5_602, 3_283),
-    (COMMITS, 71_609, 37_321),
+    ("raft", 4_334, 2_347),
+    ("locks", 6_997, 3_741),
+    ("cache", 4_948, 2_999),
+    ("queue", 5_740, 3_363),
+    ("detectors", 6_925, 2_765),
+    ("system", 8_207, 4_685),
+    ("paxos", 6_678, 3_502),
+    ("commit", 7_102, 3_414),
+    ("pbft", 8_029, 3_750),
+    ("quorums", 5_602, 3_240),
+    (COMMITS, 71_609, 37_742),
 ];
 
 /// The table's name for the workload in which five servers commit commands. All others are labs.

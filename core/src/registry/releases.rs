@@ -365,10 +365,12 @@ pub(crate) static RELEASES: [Release; 7] = [
             (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
             // A false alarm was removed: a broker's disk had a record that its memory had replaced.
             (Check::Broker(BrokerCheck::StaysDone), VoidMoreOften, None),
-            // Another: a message that was on its way to a consumer counted as passed over.
+            // Others: a message in flight, or with two turns, counted as passed over.
             (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
             // Another: a broker's crash cancelled the count of a second broker's deliveries.
             (Check::Broker(BrokerCheck::DeliveriesLimited), Relaxed, None),
+            // Another: brokers that copied steadily fell behind a flood of retries.
+            (Check::Broker(BrokerCheck::InPlace), Relaxed, None),
         ],
         changed_declared: &[],
         has_more_overdue: false,

@@ -374,10 +374,10 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String> {
-        let moves = run.moves_in_words(language)?;
         if let Some(answer) = play::answer(run, language) {
-            return Some(sentences([moves, answer]));
+            return Some(sentences([run.fault_since_move(language).unwrap_or_default(), answer]));
         }
+        let moves = run.moves_in_words(language)?;
         let answer = run.answer_since_move(language).unwrap_or_default();
         Some(sentences([&moves, situation, &answer]))
     }

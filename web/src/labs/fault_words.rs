@@ -1,16 +1,18 @@
 //! The words for faults that several labs share.
 
-use lockstep_core::lab::{Choice, NodeName};
-use lockstep_core::sim::process::NodeId;
+use lockstep_core::lab::{Choice, NodeName, Note, What};
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::process::{NodeId, TimerKind};
 
-use crate::labs::play::Moved;
+use crate::labs::play::{Answer, Moved};
 use crate::shared::run::Run;
-use crate::shared::words::{Language, say};
+use crate::shared::words::events::called;
+use crate::shared::words::{Language, say, sentences};
 
 /// States what a move has done to a node or to the network. Returns `None` for any other move.
 pub(crate) fn stated(language: Language, moved: &Moved<'_>) -> Option<String> {
     let (names, choice) = (moved.session.names(), moved.choices.last()?);
-    let Some(node) = choice.nodes().first().map(|node| names.name(*node)) else {
+    let Some(node) = choice.nodes().first().map(|node| called(names.name(*node))) else {
         return (*choice == Choice::HealAll).then(|| say!(language, "The network is healed."));
     };
     Some(match (choice, node == NodeName::Coordinator) {
@@ -22,6 +24,9 @@ pub(crate) fn stated(language: Language, moved: &Moved<'_>) -> Option<String> {
             say!(language, "The coordinator is back.")
         }
         (Choice::Restart(_) | Choice::Resume(_), false) => say!(language, "{node} is back."),
+        (Choice::Partition(sides), true) if sides[0].len() == 1 => {
+            say!(language, "The coordinator is cut off.")
+        }
         (Choice::Partition(sides), false) if sides[0].len() == 1 => {
             say!(language, "{node} is cut off.")
         }
@@ -32,6 +37,69 @@ pub(crate) fn stated(language: Language, moved: &Moved<'_>) -> Option<String> {
         (Choice::StopLying(_), _) => say!(language, "{node} has stopped lying."),
         _ => return None,
     })
+}
+
+/// Answers a partition that cuts one client off, if that is the move.
+pub(crate) fn lone_client(language: Language, moved: &Moved<'_>) -> Option<Answer> {
+    let [Choice::Partition(sides)] = moved.choices else { return None };
+    let [client] = sides.first()?[..] else { return None };
+    let client = moved.session.names().name(client);
+    let is_lone = matches!(client, NodeName::Client(_))
+        && moved.now.cuts.iter().all(|it| it.0 == client || it.1 == client);
+    is_lone.then(|| {
+        Answer::result(say!(language, "{client} is cut off, so its requests get no answer."))
+    })
+}
+
+/// Gives a server's reason for refusing the instruction of a move.
+pub(crate) fn refusal(language: Language, moved: &Moved<'_>) -> Option<Answer> {
+    let [Choice::Instruct { .. }] = moved.choices else { return None };
+    let (names, events) = (moved.session.names(), moved.last.first_events());
+    let event = events.iter().find(|it| matches!(it.what, What::Noted(Note::Unwilling { .. })));
+    let event = event.or_else(|| events.iter().find(|it| matches!(it.what, What::Ignored(..))))?;
+    Some(Answer::result(language.event(names, event)?))
+}
+
+/// Says which timer a move has made expire, and what its node has done about that.
+pub(crate) fn timeout(language: Language, moved: &Moved<'_>) -> Option<Answer> {
+    let [choice @ Choice::Fire { node, timer }] = moved.choices else { return None };
+    let (names, events) = (moved.session.names(), moved.last.first_events());
+    let is_over = moved.elapsed_us()
+        > moved.session.config().sync_max_us + 2 * moved.session.network().delay_max_us;
+    let reply = moved.find(|event, note| {
+        let is_reply = match *note {
+            Note::RefusedPreVote { candidate, .. } => candidate == *node,
+            Note::BecameLeader { .. } => event.node == *node,
+            _ => false,
+        };
+        is_reply.then(|| language.event(names, event))?
+    });
+    let mut notes = events.iter().rev().filter(|it| matches!(it.what, What::Noted(_)));
+    let effect =
+        reply.or_else(|| notes.find_map(|it| language.event(names, it))).unwrap_or_else(|| {
+            let reached = moved.last.aftermath.borrow_mut().reached(moved.session);
+            let peers =
+                language.list(&Vec::from_iter(reached.iter().map(|it| called(names.name(it)))));
+            let fault = moved.obstacle(*node).map(|it| it.stated(language, names));
+            match (peers.is_empty(), fault) {
+                (false, fault) => sentences([
+                    say!(language, "It reaches {peers} ahead of time."),
+                    fault.unwrap_or_default(),
+                ]),
+                (true, Some(fault)) => fault,
+                (true, None) if is_over => say!(language, "No other node has heard of that."),
+                (true, None) => String::new(),
+            }
+        });
+    let timer = Timer::ALL.iter().find(|it| it.number() == *timer && !names.has_named_timers);
+    let cause = timer.map_or_else(
+        || language.choice(names, choice),
+        |timer| {
+            let (node, timer) = (called(names.name(*node)), language.timer(*timer));
+            say!(language, "{node}'s {timer} expires.")
+        },
+    );
+    Some(Answer::result(effect).after(cause).once(is_over))
 }
 
 /// Formats the sum of the jumps of a node's clock up to the cursor, unless it is zero.

@@ -1,14 +1,17 @@
 //! A lab's part of free play: the keys for its usual moves, and the outcome of a move in words.
 
-use lockstep_core::lab::{Choice, Lab, LabView, Session};
+use lockstep_core::lab::{Choice, Event, Lab, LabView, Note, Session, What};
 use lockstep_core::scenario::fragment::Fragment;
+use lockstep_core::sim::process::NodeId;
 
-use crate::labs::{Action, page};
+pub use crate::labs::claim::{Answer, Claim};
+use crate::labs::{Action, fault_words, page};
 use crate::player::interventions::{self, Call};
 use crate::shared::run::last_move::LastMove;
 use crate::shared::run::narration::has_bug;
+use crate::shared::run::scene::LISTED_ENTRIES;
 use crate::shared::run::{Reason, Run};
-use crate::shared::words::{Language, sentences};
+use crate::shared::words::Language;
 
 /// The time after which a move that still waits needs another move, in microseconds.
 const PATIENCE_US: u64 = 5_000_000;
@@ -61,6 +64,7 @@ pub struct Moved<'a> {
     /// The view at the session's cursor.
     pub now: &'a LabView,
     pub session: &'a Session,
+    pub(super) last: &'a LastMove,
 }
 
 impl Moved<'_> {
@@ -75,27 +79,43 @@ impl Moved<'_> {
         self.now.time_us.saturating_sub(self.before.time_us)
     }
 
+    /// Tells whether the move ends a fault.
+    pub(crate) fn is_repair(&self) -> bool {
+        matches!(
+            self.choices.last(),
+            Some(Choice::Restart(_) | Choice::Resume(_) | Choice::Heal { .. } | Choice::HealAll)
+        )
+    }
+
     /// Answers that the move waits. That becomes its result once the usual timeouts have passed.
     pub(crate) const fn waiting(&self, text: String) -> Answer {
-        if self.elapsed_us() < PATIENCE_US { Answer::Pending(text) } else { Answer::Result(text) }
+        if self.has_waited() { Answer::result(text) } else { Answer::pending(text) }
     }
-}
 
-/// The answer to a move: one or two short sentences, which become the headline.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
-    /// The move is under way, and playback goes on towards its result.
-    Pending(String),
-    /// The result, with its reason. A wait that only another move can end is a result too.
-    Result(String),
-}
+    /// Tells whether the usual timeouts have passed since the move.
+    pub(crate) const fn has_waited(&self) -> bool {
+        self.elapsed_us() >= PATIENCE_US
+    }
 
-impl Answer {
-    /// Puts a sentence before the answer.
-    pub(crate) fn after(mut self, first: String) -> Self {
-        let (Self::Pending(text) | Self::Result(text)) = &mut self;
-        *text = sentences([first, std::mem::take(text)]);
-        self
+    /// Tells whether `holds` is true when the move's time is up, if the user does nothing else.
+    pub(crate) fn stays(&self, holds: impl FnOnce(&LabView) -> bool) -> bool {
+        self.last.later().is_some_and(holds)
+    }
+
+    /// Reads the first trace event since the move that `read` accepts.
+    pub(crate) fn find<T>(&self, read: impl Fn(&Event, &Note) -> Option<T>) -> Option<T> {
+        let mut aftermath = self.last.aftermath.borrow_mut();
+        aftermath.events(self.session).iter().find_map(|event| match &event.what {
+            What::Noted(note) => read(event, note),
+            _ => None,
+        })
+    }
+
+    /// Tells an event as a result, with the claim that it is about its node and `others`.
+    pub(crate) fn telling(&self, text: String, event: &Event, others: &[NodeId]) -> Answer {
+        let nodes = [event.node].into_iter().chain(others.iter().copied());
+        let names = nodes.map(|node| self.session.names().name(node)).collect();
+        Answer::result(text).claiming(Claim::Happened(event.id, names))
     }
 }
 
@@ -111,18 +131,22 @@ pub(crate) fn answer_at(
     session: &Session,
     now: &LabView,
 ) -> Option<Answer> {
-    let LastMove { choices, before, .. } = run.last_move.as_deref()?;
-    page(run.scene.lab).answer(language, &Moved { choices, before, now, session })
+    let last = run.last_move.as_deref()?;
+    let moved = Moved { choices: &last.choices, before: &last.before, now, session, last };
+    fault_words::refusal(language, &moved)
+        .or_else(|| page(run.scene.lab).answer(language, &moved))
+        .or_else(|| fault_words::timeout(language, &moved))
 }
 
-/// Returns the lab's answer to the last move. A layer that is shown alone has its own headline.
+/// Returns the lab's answer to the last move. A layer that is shown alone has its own headline,
+/// except in a story.
 pub(crate) fn answer(run: &Run, language: Language) -> Option<String> {
-    if run.scene.layout.lab != run.scene.lab {
-        return None;
+    let answer = |view: &LabView| answer_at(run, language, &run.session, view).map(|it| it.text);
+    match (run.scene.layout.lab == run.scene.lab, run.captions.is_empty()) {
+        (true, _) => answer(&run.scene.view),
+        (false, false) if run.last_move.is_some() => answer(&run.session.view(LISTED_ENTRIES)),
+        (false, _) => None,
     }
-    let (Answer::Pending(text) | Answer::Result(text)) =
-        answer_at(run, language, &run.session, &run.scene.view)?;
-    Some(text)
 }
 
 /// Returns the address of a lab's empty run, without `#`.

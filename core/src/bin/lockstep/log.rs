@@ -55,7 +55,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let nodes = nodes.collect::<Result<Vec<_>, _>>()?;
     let line_of = |event: &Event| {
         if plain || packets {
-            let line = LogLine::of(event, session.config().lab())?;
+            let line = LogLine::in_run(event, session.config())?;
             let is_wanted = nodes.is_empty() || nodes.iter().any(|node| line.concerns(*node));
             (is_wanted && (packets || !line.is_routine)).then(|| line.printed(names))
         } else if nodes.is_empty() || nodes.contains(&event.node) {

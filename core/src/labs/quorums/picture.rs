@@ -165,7 +165,18 @@ impl Row {
         let (quorum, flying) =
             (if is_query { replied } else { holders }, in_flight(operation, is_query, world));
         let has_write_back = is_read && account.is_some_and(|it| it.has_stored);
+        let later = || checks.operations.iter().filter(|it| it.begun_us > operation.begun_us);
+        // A server that a read has found without a finished write got it from that read's repair.
+        let is_finished =
+            matches!(operation.outcome, Outcome::Answered(_)) && !operation.demands.is_sloppy;
+        let has_missed = |server: NodeId| {
+            let mut replies = later().flat_map(|it| &it.replies);
+            is_finished
+                && !operation.acks.union(holders).contains(server)
+                && replies.any(|(from, copy)| *from == server && operation.write_in(copy).is_none())
+        };
         let cell = |(server, column): (NodeId, &Column)| {
+            let is_stored = operation.write_in(&column.copy).is_some() && !has_missed(server);
             let reply = operation.replies.iter().find(|(from, _)| *from == server);
             match reply.filter(|_| is_query) {
                 Some((_, copy)) if replied.contains(server) => Cell::Replied {
@@ -174,17 +185,16 @@ impl Row {
                     copy: copy.clone(),
                 },
                 Some(_) => Cell::Late,
-                None if !is_query && operation.write_in(&column.copy).is_some() => Cell::Stored,
+                None if !is_query && is_stored => Cell::Stored,
                 None if flying.contains(server) => Cell::OnItsWay,
-                None if !is_query && operation.acks.union(holders).contains(server) => {
-                    let mut later =
-                        checks.operations.iter().filter(|it| it.begun_us > operation.begun_us);
-                    match column.copy.siblings() {
-                        [] if !checks.cluster.replicas.contains(server) => Cell::HandedOff,
-                        _ if later.any(|it| it.write_in(&column.copy).is_some()) => Cell::Replaced,
-                        _ => Cell::Discarded,
-                    }
-                }
+                None if !is_query && operation.acks.union(holders).contains(server) => match column
+                    .copy
+                    .siblings()
+                {
+                    [] if !checks.cluster.replicas.contains(server) => Cell::HandedOff,
+                    _ if later().any(|it| it.write_in(&column.copy).is_some()) => Cell::Replaced,
+                    _ => Cell::Discarded,
+                },
                 None if phase.is_some() && checks.cluster.replicas.contains(server) => Cell::Silent,
                 None => Cell::Idle,
             }

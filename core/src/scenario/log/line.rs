@@ -4,8 +4,9 @@ use super::{quoted, raft, seconds, simulator};
 use crate::lab::about::Field;
 use crate::lab::machine::{Ask, Own};
 use crate::lab::view::{message_fields, message_kind_name};
-use crate::lab::{Choice, Event, Lab, Names, Note, What};
+use crate::lab::{Choice, Event, Lab, LabConfig, Names, Note, What};
 use crate::raft::state_machine::OwnNote;
+use crate::sim::network::Transport;
 use crate::sim::process::NodeId;
 
 /// An event that has a line in a log.
@@ -18,6 +19,8 @@ pub struct LogLine {
     /// Whether the line is about a packet, or about something as frequent. A log shows such lines
     /// only on request.
     pub is_routine: bool,
+    /// Whether the line is about a node's first start, at which its connections are open.
+    pub starts_connected: bool,
 }
 
 /// The text of a line.
@@ -46,7 +49,17 @@ impl LogLine {
             What::Chosen(choice) if simulator::logs(choice) => (true, false),
             _ => return None,
         };
-        Some(Self { event: event.clone(), by_simulator, is_routine })
+        Some(Self { event: event.clone(), by_simulator, is_routine, starts_connected: false })
+    }
+
+    /// Returns the line of an event like [`Self::of`]. The first connections have no events, so a
+    /// node's first line names them.
+    #[must_use]
+    pub fn in_run(event: &Event, config: &LabConfig) -> Option<Self> {
+        let starts_connected = event.what == What::Started
+            && event.id.step() == 0
+            && config.transport == Transport::Streams;
+        Some(Self { starts_connected, ..Self::of(event, config.lab())? })
     }
 
     /// Tells whether the line stands in a node's log. A fault stands in every log, because it
@@ -67,7 +80,14 @@ impl LogLine {
         let words = match &self.event.what {
             What::Noted(Note::Own(note)) => return LogText::of_lab(note, names),
             What::Noted(note) => raft::words(note, names),
-            What::Started => "started".to_owned(),
+            What::Started => {
+                let peers = (0..names.servers).map(NodeId).filter(|it| *it != self.event.node);
+                let peers = Vec::from_iter(peers.map(|peer| name(&peer).to_string())).join(", ");
+                match self.starts_connected && !peers.is_empty() {
+                    true => format!("started, and connected to {peers}"),
+                    false => "started".to_owned(),
+                }
+            }
             What::Connected { peer, via: None, .. } => format!("connected to {}", name(peer)),
             What::Connected { peer, via: Some(via), .. } => {
                 format!("connected to {} through {}", name(peer), name(via))

@@ -59,8 +59,11 @@ fn make_in_session(model: &mut Model, choices: &[Choice]) -> Vec<Effect> {
         story::update::keep(telling, run);
     }
     let branched = interventions::update::make(run, choices);
-    if let Some(telling) = story {
-        story::update::follow(telling, run);
+    if story.is_some() {
+        let result_us = features::operation::result_us(model);
+        if let Some(telling) = &mut model.story {
+            story::update::follow(telling, &mut model.run, result_us);
+        }
         return Vec::new();
     }
     features::operation::play(model, choices);

@@ -1,5 +1,6 @@
 //! Playback on the page, with breakpoints, a story's own pace and the notices about them.
 
+use lockstep_core::lab::Choice;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
@@ -71,7 +72,10 @@ fn warn_of_ignored(model: &mut Model) {
         && model.story.is_none()
         && let Some(first) = ignored.get(*warned)
     {
-        model.notice = Some(Notice::Ignored(first.clone()));
+        // The answer to an instruction gives the server's reason, which the notice does not know.
+        let is_answered = matches!(first.choice, Choice::Instruct { .. })
+            && model.run.last_move.as_ref().is_some_and(|it| it.choices.contains(&first.choice));
+        model.notice = (!is_answered).then(|| Notice::Ignored(first.clone()));
         *warned = ignored.len();
     }
 }

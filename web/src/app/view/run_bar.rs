@@ -195,7 +195,8 @@ fn checks(model: &Model, page: &Context) -> Html {
     let (class, label) = if is_forked && !alarms.contains(&Tab::Checks) {
         ("unpromised", tr!(page.language, "⚠ Quorums too small"))
     } else if alarms.is_empty() {
-        ("holds", tr!(page.language, "✓ No check fails"))
+        let defeat = lab_page(model).defeat(page.language, &model.run.scene.view);
+        defeat.map_or(("holds", tr!(page.language, "✓ No check fails")), |it| ("unpromised", it))
     } else if is_excused && alarms.len() == 1 {
         ("unpromised", tr!(page.language, "⚠ Not linearizable"))
     } else {

@@ -1,21 +1,18 @@
 //! The answers to the moves of the commit lab.
 
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::{Ask, Own};
+use lockstep_core::lab::{Choice, Event, LabView, Note};
+use lockstep_core::labs::commit::State;
 use lockstep_core::labs::commit::picture::{ParticipantView, Scene};
 use lockstep_core::labs::commit::protocol::{self, Outcome, Transaction, TransactionId, Variant};
-use lockstep_core::labs::commit::{Parameter, State};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::commit::verbs::READ;
 use crate::labs::declared::reach::{listed, reached};
 use crate::labs::fault_words;
-use crate::labs::play::{Answer, Moved};
+use crate::labs::play::{Answer, Claim, Moved};
 use crate::shared::words::{Language, say, sentences};
-
-/// The messages in a row that a participant's attempt to learn the decision may take.
-const MAX_HOPS: u64 = 8;
 
 /// A move, with the pictures before it and now.
 #[derive(Clone, Copy)]
@@ -63,13 +60,31 @@ impl Change<'_> {
         locked.map(|it| it.node).filter(|node| !reached(self.moved.now, *node).is_empty()).collect()
     }
 
-    /// Tells whether each participant has had the time to ask for a decision since the move.
-    fn is_overdue(self) -> bool {
-        let (session, config) = (self.moved.session, self.moved.session.config());
-        let timeout_us =
-            config.declared().map_or(0, |it| it.parameter_us(Parameter::DecisionTimeout));
-        let hop_us = session.network().delay_max_us + config.sync_max_us;
-        self.moved.elapsed_us() > timeout_us + MAX_HOPS * hop_us
+    /// Reads the first trace event since the move that has one of `names`, about a transfer.
+    fn find<T>(
+        self,
+        id: TransactionId,
+        names: &[&str],
+        read: impl Fn(&Event) -> Option<T>,
+    ) -> Option<T> {
+        self.moved.find(|event, note| {
+            let Note::Own(Own::Declared(note)) = note else { return None };
+            let is_about = note.fields.get("transaction") == Some(&id.into());
+            (is_about && names.contains(&note.name)).then(|| read(event))?
+        })
+    }
+
+    /// Tells whether a participant has missed the decision of a transfer, and none of those in
+    /// doubt learns it unless the user acts.
+    fn is_blocked(self, id: TransactionId) -> bool {
+        let doubters = self.doubters(id);
+        let keeps_locks = |later: &LabView| {
+            let accounts = later.picture::<Scene>().map_or(&[][..], |it| &it.participants);
+            doubters.iter().all(|node| accounts.get(node.index()).and_then(lock) == Some(id))
+        };
+        !doubters.is_empty()
+            && self.find(id, &["decision_overdue"], |_| Some(())).is_some()
+            && self.moved.stays(keeps_locks)
     }
 
     fn after_request(self, client: NodeId, payer: NodeId, is_read: bool) -> Option<Answer> {
@@ -80,19 +95,9 @@ impl Change<'_> {
         let is_own = |it: &Transaction| it.payer == payer && it.is_read() == is_read;
         let own = answers.iter().filter(|it| is_own(&it.0) && !known.contains(it));
         let Some(&(transaction, told)) = own.max_by_key(|it| it.0.id) else {
-            return Some(match lock(self.now.participants.get(payer.index())?) {
-                _ if !self.is_overdue() && is_read => {
-                    Answer::Pending(say!(language, "The client asks {account} for its balance."))
-                }
-                _ if !self.is_overdue() => Answer::Pending(say!(
-                    language,
-                    "The servers vote on the transfer. Each yes locks an account.",
-                )),
-                Some(id) if self.doubters(id).contains(payer) => Answer::Result(self.blocked(id)),
-                _ => Answer::Result(say!(language, "The client gets no answer from {account}.")),
-            });
+            return Some(self.unanswered(client, payer, is_read));
         };
-        Some(Answer::Result(match told {
+        Some(Answer::result(match told {
             protocol::Answer::Balance(balance) => {
                 say!(language, "{account} has {balance}. Reading one account needs no vote.")
             }
@@ -105,6 +110,34 @@ impl Change<'_> {
             protocol::Answer::Transfer(Outcome::Committed) => self.committed(transaction),
             protocol::Answer::Transfer(Outcome::Aborted) => self.aborted(transaction),
         }))
+    }
+
+    /// Says where a request is, or why it gets no answer.
+    fn unanswered(self, client: NodeId, payer: NodeId, is_read: bool) -> Answer {
+        let (language, moved) = (self.language, self.moved);
+        let locked = self.now.participants.get(payer.index()).and_then(lock);
+        if let Some(id) =
+            locked.filter(|id| self.doubters(*id).contains(payer) && self.is_blocked(*id))
+        {
+            return self.blocked(id);
+        }
+        let obstacle = moved.obstacle(client).filter(|it| it.concerns(client) || is_read);
+        let answers = |view: &LabView| {
+            let mut clients = view.picture::<Scene>()?.clients.iter();
+            Some(clients.find(|it| it.node == client)?.answers.clone())
+        };
+        if moved.has_waited()
+            || obstacle.is_some() && moved.stays(|it| answers(it) == answers(moved.now))
+        {
+            let account = moved.session.names().name(payer);
+            let text = say!(language, "The client gets no answer from {account}.");
+            return Answer::result(text).and(obstacle.and_then(|_| moved.blame(language, client)));
+        }
+        let account = moved.session.names().name(payer);
+        Answer::pending(match is_read {
+            true => say!(language, "The client asks {account} for its balance."),
+            false => say!(language, "The servers vote on the transfer. Each yes locks an account."),
+        })
     }
 
     fn committed(self, transaction: Transaction) -> String {
@@ -144,10 +177,10 @@ impl Change<'_> {
         }
     }
 
-    fn blocked(self, id: TransactionId) -> String {
+    fn blocked(self, id: TransactionId) -> Answer {
         let (language, doubters) = (self.language, self.doubters(id));
         let names = self.names(doubters);
-        if self.now.variant == Variant::TwoPhase
+        let text = if self.now.variant == Variant::TwoPhase
             && doubters.intersection(self.coordinated()).is_empty()
         {
             say!(
@@ -157,27 +190,25 @@ impl Change<'_> {
             )
         } else {
             say!(language, "{id} is blocked: no decision has reached {names}.")
-        }
+        };
+        doubters.iter().map(Claim::Blocked).fold(Answer::result(text), Answer::claiming)
     }
 
     fn after_fault(self) -> Option<Answer> {
         let (language, fault) = (self.language, fault_words::stated(self.language, self.moved)?);
         let mut locks = self.now.participants.iter().filter_map(lock);
         Some(match locks.find(|id| !self.doubters(*id).is_empty()) {
-            Some(id) if self.is_overdue() => Answer::Result(self.blocked(id)),
+            Some(id) if self.is_blocked(id) => self.blocked(id),
             Some(id) => {
                 let waiting = say!(language, "{id} keeps its locks, and waits for the decision.");
-                Answer::Pending(sentences([fault, waiting]))
+                Answer::pending(sentences([fault, waiting]))
             }
-            None => {
-                let effect = self.released().unwrap_or_else(|| self.prospect());
-                Answer::Result(sentences([fault, effect]))
-            }
+            None => self.released().unwrap_or_else(|| self.prospect()).after(fault),
         })
     }
 
     /// Says how the transfer has ended that held a lock before the move.
-    fn released(self) -> Option<String> {
+    fn released(self) -> Option<Answer> {
         let mut accounts = self.before.participants.iter().zip(&self.now.participants);
         let (id, state) = accounts.find_map(|(before, now)| {
             let id = lock(before)?;
@@ -186,25 +217,37 @@ impl Change<'_> {
         let is_presumed = self.now.variant == Variant::TwoPhase
             && self.moved.choices == [Choice::Restart(self.now.coordinator.node)]
             && !self.before.coordinator.is_logged;
-        let language = self.language;
-        Some(match state {
+        let (language, coordinator) = (self.language, self.now.coordinator.node);
+        let alone = self.find(id, &["terminated", "decision_chosen"], |event| {
+            let node = self.moved.session.names().name(event.node);
+            let text = match state {
+                State::Committed => {
+                    say!(language, "{node} decides without the coordinator: {id} commits.")
+                }
+                _ => say!(language, "{node} decides without the coordinator: {id} aborts."),
+            };
+            Some((event.node != coordinator).then(|| self.moved.telling(text, event, &[])))
+        });
+        let text = match state {
             State::Committed => say!(language, "{id} commits, and releases its locks."),
             _ if is_presumed => {
                 say!(language, "Its disk has no commit, so {id} aborts and releases its locks.")
             }
             _ => say!(language, "{id} aborts, and releases its locks."),
-        })
+        };
+        Some(alone.flatten().unwrap_or(Answer::result(text)))
     }
 
     /// Says what the next transfer can expect.
-    fn prospect(self) -> String {
+    fn prospect(self) -> Answer {
         let (language, coordinated) = (self.language, self.coordinated());
         if coordinated.is_empty() {
-            say!(language, "No transfer can commit, because nobody collects the votes.")
+            let text = say!(language, "No transfer can commit, because nobody collects the votes.");
+            Answer::result(text).claiming(Claim::Serves(false))
         } else if self.now.participants.iter().all(|it| coordinated.contains(it.node)) {
-            say!(language, "Every server can vote on the next transfer.")
+            Answer::result(say!(language, "Every server can vote on the next transfer."))
         } else {
-            say!(language, "Can a transfer commit while a vote is missing?")
+            Answer::result(say!(language, "Can a transfer commit while a vote is missing?"))
         }
     }
 }

@@ -75,7 +75,7 @@ pub trait Drawing: Debug + Sync {
     /// Says what has come of the user's last move. By default, only the store's operations have an
     /// answer; the page names any other move, and adds [`Self::head`].
     fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
-        store::begun(moved).map(|(_, asked)| store::answer(language, asked, None))
+        store::begun(moved).map(|begun| store::answer(language, moved, begun, None))
     }
 
     /// Draws the parts that lie below links, nodes and messages.

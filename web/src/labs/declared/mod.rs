@@ -34,6 +34,7 @@ pub use crate::labs::declared::drawing::{Cards, Drawing};
 pub use crate::labs::declared::request::RequestForm;
 pub use crate::labs::declared::words::{DeclaredUi, Sentences};
 
+use crate::labs::fault_words;
 use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb, fire, selected_node};
@@ -106,7 +107,7 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
     }
 
     fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
-        self.1.answer(language, moved)
+        fault_words::lone_client(language, moved).or_else(|| self.1.answer(language, moved))
     }
 
     fn legend(&self, run: &Run, page: &Page<Action>) -> Html {

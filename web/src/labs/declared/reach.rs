@@ -5,6 +5,7 @@ use lockstep_core::lab::{LabView, NodeName};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
+use crate::labs::play::{Answer, Claim, Moved};
 use crate::shared::words::{Language, say};
 
 /// Lists the nodes that are neither down nor paused.
@@ -29,18 +30,31 @@ pub(crate) fn most_reached(view: &LabView, members: NodeSet) -> u32 {
 /// Says whether the `members` can still form a quorum of the size `needed`.
 pub(crate) fn quorum_left(
     language: Language,
-    view: &LabView,
+    moved: &Moved<'_>,
     members: NodeSet,
     needed: u32,
-) -> String {
-    let (count, all) = (most_reached(view, members), members.len());
-    if count < needed {
+) -> Answer {
+    let (count, all) = (most_reached(moved.now, members), members.len());
+    let honest = moved.now.liars.iter().fold(members, |others, it| others.without(it.node));
+    if count >= needed && most_reached(moved.now, honest) < needed {
+        let liars = listed(language, moved.now, members.minus(honest));
+        return Answer::result(say!(
+            language,
+            "A quorum needs {needed} of {all}, so it depends on the lying {liars}."
+        ));
+    }
+    let text = if count < needed {
         say!(language, "A quorum needs {needed} of {all}, but only {count} can take part.")
-    } else if count < all {
+    } else if count == all {
+        say!(language, "Every server can take part, and a quorum needs {needed} of {all}.")
+    } else if most_reached(moved.before, members) == count {
+        say!(language, "As before, {count} of {all} can take part, and a quorum needs {needed}.")
+    } else if most_reached(moved.before, members) == all {
         say!(language, "The others can go on, because a quorum needs only {needed} of {all}.")
     } else {
-        say!(language, "Every server can take part, and a quorum needs {needed} of {all}.")
-    }
+        say!(language, "Now {count} of {all} can take part, and a quorum needs {needed}.")
+    };
+    Answer::result(text).claiming(Claim::Serves(count >= needed))
 }
 
 /// Names some nodes, as in "n1 and n2".

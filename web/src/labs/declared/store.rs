@@ -7,7 +7,7 @@ use lockstep_core::raft::store::{self, Operation};
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::play::{Answer, Moved};
-use crate::shared::words::{Language, say, sentences};
+use crate::shared::words::{Language, say};
 
 /// Returns the client and the operation that a move has begun, while it is that client's newest.
 pub(crate) fn begun<'a>(moved: &Moved<'a>) -> Option<(NodeId, &'a OperationView)> {
@@ -20,8 +20,13 @@ pub(crate) fn begun<'a>(moved: &Moved<'a>) -> Option<(NodeId, &'a OperationView)
     })
 }
 
-/// Says how an operation stands, and adds the lab's `reason`.
-pub(crate) fn answer(language: Language, asked: &OperationView, reason: Option<String>) -> Answer {
+/// Says how an operation stands, and adds the lab's `reason`. A client's own cut link comes first.
+pub(crate) fn answer(
+    language: Language,
+    moved: &Moved<'_>,
+    (node, asked): (NodeId, &OperationView),
+    reason: Option<Answer>,
+) -> Answer {
     let client = asked.client;
     let standing = match (asked.outcome, &asked.operation, &asked.answer) {
         (OutcomeView::Pending, Operation::Put(key, value), _) => {
@@ -42,6 +47,7 @@ pub(crate) fn answer(language: Language, asked: &OperationView, reason: Option<S
             say!(language, "{client} gets the answer “{result}”.")
         }
     };
-    let text = sentences([standing].into_iter().chain(reason));
-    if asked.outcome == OutcomeView::Pending { Answer::Pending(text) } else { Answer::Result(text) }
+    let is_failure = asked.outcome == OutcomeView::Unknown;
+    let link = is_failure.then(|| moved.blame_own_link(language, node)).flatten();
+    Answer::result(standing).and(link.or(reason)).once(asked.outcome != OutcomeView::Pending)
 }

@@ -49,7 +49,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let others = view.nodes.iter().filter(|it| it.node != id && it.up && !it.paused);
     let Some(other) = others.min_by_key(|it| !is_cut(it.name)) else {
         let unseen = say!(language, "No other node is running to notice it.");
-        return Some(Answer::Result(sentences([fault, unseen])));
+        return Some(Answer::result(sentences([fault, unseen])));
     };
     let opinions = &view.thought(other.node, node)?.opinions;
     let (observer, verdict) =
@@ -61,6 +61,8 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
         Some(say!(language, "That is wrong: {node} is only paused and cut off."))
     } else if watched.paused {
         Some(say!(language, "That is wrong: {node} is only paused."))
+    } else if is_cut(observer) && !watched.works {
+        Some(say!(language, "That is wrong: {node} is only stuck and cut off."))
     } else if is_cut(observer) {
         Some(say!(language, "That is wrong: {node} is only cut off."))
     } else {
@@ -70,20 +72,24 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     Some(match truth {
         Some(truth) if verdict.opinion >= Opinion::Failed => {
             let belief = say!(language, "{observer} hears nothing, and declares {node} failed.");
-            Answer::Result(sentences([belief, truth]))
+            Answer::result(sentences([belief, truth]))
         }
-        Some(_) => Answer::Pending(after_fault(say!(
+        Some(_) => Answer::pending(after_fault(say!(
             language,
             "{observer} cannot see that, and has not declared {node} failed.",
         ))),
         None if verdict.opinion.is_bad() => {
-            Answer::Pending(after_fault(say!(language, "{observer} still distrusts {node}.")))
+            Answer::pending(after_fault(say!(language, "{observer} still distrusts {node}.")))
         }
-        None if watched.works => Answer::Result(after_fault(say!(
+        // Without heartbeats, the observer may know of the node only from others.
+        None if !view.features.heartbeats => {
+            Answer::result(after_fault(say!(language, "{observer} takes {node} for alive.")))
+        }
+        None if watched.works => Answer::result(after_fault(say!(
             language,
             "{observer} hears from {node}, and so takes it for alive.",
         ))),
-        None => Answer::Result(say!(
+        None => Answer::result(say!(
             language,
             "{node}'s worker is stuck, but {observer} still hears from {node} and takes it for \
              alive.",

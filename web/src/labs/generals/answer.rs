@@ -1,7 +1,9 @@
 //! The answers to the moves of the two generals lab.
 
-use lockstep_core::lab::{Choice, LabView};
+use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::{Choice, LabView, NodeName, Note, What};
 use lockstep_core::labs::generals::GeneralView;
+use lockstep_core::labs::generals::protocol as generals;
 
 use crate::labs::fault_words;
 use crate::labs::generals::{attackers, chain, own};
@@ -28,21 +30,41 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     };
     let generals = own(moved.now);
     let will_decide = |it: &GeneralView| it.up && !it.paused && it.attacked.is_none();
-    Some(if attackers(own(moved.before)).is_some() {
-        Answer::Result(sentences([fault, say!(language, "The time of the attack has passed.")]))
+    let decisions = decisions(moved);
+    let was_decided = |it: &GeneralView| {
+        decisions.iter().any(|(name, step, _)| *name == it.name && *step <= moved.before.steps)
+    };
+    Some(if attackers(own(moved.before)).is_some() || generals.iter().all(was_decided) {
+        Answer::result(sentences([
+            fault,
+            say!(language, "The time of the attack has passed, so that changes nothing."),
+        ]))
     } else if generals.iter().any(will_decide) {
-        Answer::Pending(sentences([fault, say!(language, "Who will attack?")]))
+        Answer::pending(sentences([fault, say!(language, "Who will attack?")]))
     } else {
-        Answer::Result(battle(language, generals, lost))
+        let attacks = decisions.iter().filter(|it| it.2).map(|it| it.0);
+        Answer::result(battle(language, &Vec::from_iter(attacks), generals[0].confirmations, lost))
     })
 }
 
+/// Lists each general's first decision, with its step and whether he attacked. A crash clears the
+/// view's record of it, and a whole run has only a few steps.
+fn decisions(moved: &Moved<'_>) -> Vec<(NodeName, u64, bool)> {
+    let mut all: Vec<(NodeName, u64, bool)> = Vec::new();
+    for event in moved.session.events(0, moved.now.steps) {
+        let name = moved.session.names().name(event.node);
+        if let What::Noted(Note::Own(Own::Generals(note))) = event.what
+            && all.iter().all(|it| it.0 != name)
+        {
+            all.push((name, event.id.step(), note == generals::Note::Attacked));
+        }
+    }
+    all
+}
+
 /// Says who has attacked, and why. `lost` is the number of the message that the move has lost.
-fn battle(language: Language, generals: &[GeneralView], lost: Option<u8>) -> String {
-    let count = generals[0].confirmations;
-    let attacking: Vec<_> =
-        generals.iter().filter(|it| it.attacked == Some(true)).map(|it| it.name).collect();
-    match (&attacking[..], lost) {
+fn battle(language: Language, attacking: &[NodeName], count: u8, lost: Option<u8>) -> String {
+    match (attacking, lost) {
         ([], Some(1)) => {
             say!(language, "Nobody attacks: n2 never got the plan, so n1 got no confirmation.")
         }

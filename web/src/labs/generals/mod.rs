@@ -96,6 +96,10 @@ impl LabPage for GeneralsPage {
         answer::opening(language, view)
     }
 
+    fn defeat(&self, language: Language, view: &LabView) -> Option<&'static str> {
+        (attackers(own(view)) == Some(1)).then(|| tr!(language, "⚠ The generals lose"))
+    }
+
     fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
         keys::of(run, language)
     }

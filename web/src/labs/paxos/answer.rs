@@ -13,7 +13,7 @@ use crate::labs::declared::store;
 use crate::labs::fault_words;
 use crate::labs::paxos::notes::{proposed, server};
 use crate::labs::paxos::verbs::proposal;
-use crate::labs::play::{Answer, Moved};
+use crate::labs::play::{Answer, Claim, Moved};
 use crate::shared::words::{Language, say, sentences};
 
 pub(super) fn opening(language: Language, view: &LabView) -> Option<String> {
@@ -54,27 +54,40 @@ fn to_proposal(
         (reached(moved.now, node).len(), needed(decree), decree.learned.len());
     if is_proposing(moved.now, node) {
         let has_tried = moved.elapsed_us() > 2 * moved.session.network().delay_max_us;
-        return Some(if count < needed && has_tried {
-            Answer::Result(say!(
-                language,
-                "{proposer} cannot get {wanted} chosen: it reaches only {count} of {all}, and \
+        return Some(
+            if count < needed && has_tried && moved.stays(|later| is_proposing(later, node)) {
+                Answer::result(say!(
+                    language,
+                    "{proposer} cannot get {wanted} chosen: it reaches only {count} of {all}, and \
                  needs {needed}.",
-            ))
-        } else {
-            Answer::Pending(say!(
-                language,
-                "{proposer} wants {wanted}. It asks for promises, and then for votes.",
-            ))
-        });
+                ))
+                .claiming(Claim::Blocked(node))
+            } else {
+                Answer::pending(say!(
+                    language,
+                    "{proposer} wants {wanted}. It asks for promises, and then for votes.",
+                ))
+            },
+        );
     }
     let (value, votes) = (proposed(decree.chosen.first()?), decree.quorums.phase2);
     let own = decree.ballots.iter().rfind(|row| row.ballot.server == node);
+    let has_adopted = own.is_some_and(|row| row.forced_by().is_some() && proposed(row) == value);
+    // An adopted value that an earlier ballot had not chosen is chosen by this one.
+    let was_chosen =
+        decree.chosen.first().zip(own).is_none_or(|(first, own)| first.ballot != own.ballot);
     let text = if value == wanted {
         say!(
             language,
             "{value} is chosen, because a quorum has voted for it: {votes} of {all} are enough."
         )
-    } else if own.is_some_and(|row| row.forced_by().is_some() && proposed(row) == value) {
+    } else if has_adopted && !was_chosen {
+        say!(
+            language,
+            "{value} is chosen. {proposer} wanted {wanted}, but found a vote for {value}, which \
+             might have been chosen already.",
+        )
+    } else if has_adopted {
         say!(
             language,
             "{value} stays chosen. {proposer} wanted {wanted}, but found a vote for {value} and \
@@ -85,7 +98,7 @@ fn to_proposal(
     };
     let is_spreading =
         moved.now.messages.iter().any(|it| it.kind_name == MessageKind::Chosen.name());
-    Some(if is_spreading { Answer::Pending(text) } else { Answer::Result(text) })
+    Some(Answer::result(text).once(!is_spreading))
 }
 
 fn to_fault(language: Language, moved: &Moved<'_>, decree: &Decree) -> Option<Answer> {
@@ -99,11 +112,18 @@ fn to_fault(language: Language, moved: &Moved<'_>, decree: &Decree) -> Option<An
         return to_proposal(language, moved, decree, wish);
     }
     let servers = NodeSet::first(moved.session.names().servers);
+    let is_of_links = moved.before.cuts != moved.now.cuts;
+    let always_meet = decree.quorums.phase1 + decree.quorums.phase2 > servers.len();
     let effect = match decree.chosen.first().filter(|row| row.forgotten.is_empty()).map(proposed) {
-        Some(value) => say!(language, "{value} stays chosen, because its votes are on disk."),
-        None => quorum_left(language, moved.now, servers, needed(decree)),
+        Some(value) if is_of_links && always_meet => {
+            Answer::result(say!(language, "{value} stays chosen: every quorum has a vote for it."))
+        }
+        Some(value) => {
+            Answer::result(say!(language, "{value} stays chosen, because its votes are on disk."))
+        }
+        None => quorum_left(language, moved, servers, needed(decree)),
     };
-    Some(Answer::Result(sentences([fault, effect])))
+    Some(effect.after(fault))
 }
 
 fn of_log(language: Language, moved: &Moved<'_>, log: &Log) -> Option<Answer> {
@@ -117,18 +137,22 @@ fn of_log(language: Language, moved: &Moved<'_>, log: &Log) -> Option<Answer> {
     let leader = log.leader.map(|ballot| ballot.server).filter(leads).map(server);
     let (needed, all) = (promises.max(votes), servers.len());
     let is_stuck = leader.is_none() && most_reached(now, servers) < needed;
-    let lack = is_stuck.then(|| quorum_left(language, now, servers, needed));
-    if let Some((_, asked)) = store::begun(moved) {
+    let lack = is_stuck.then(|| quorum_left(language, moved, servers, needed));
+    if let Some((client, asked)) = store::begun(moved) {
         let chosen = (asked.outcome == OutcomeView::Ok)
             .then(|| say!(language, "Its slot in the log needed the votes of {votes} of {all}."));
-        return Some(store::answer(language, asked, chosen.or(lack)));
+        let is_failure = asked.outcome == OutcomeView::Unknown;
+        let blame = || is_failure.then(|| moved.blame(language, client))?;
+        let reason = chosen.map(Answer::result).or(lack).or_else(blame);
+        return Some(store::answer(language, moved, (client, asked), reason));
     }
     let fault = fault_words::stated(language, moved)?;
     let led = leader.map(|leader| say!(language, "{leader} leads, and reaches a quorum."));
+    let led = led.map(|text| Answer::result(text).claiming(Claim::Serves(true)));
     Some(match led.or(lack) {
-        Some(effect) => Answer::Result(sentences([fault, effect])),
+        Some(effect) => effect.after(fault),
         None => {
-            Answer::Pending(sentences([fault, say!(language, "The servers need a new leader.")]))
+            Answer::pending(sentences([fault, say!(language, "The servers need a new leader.")]))
         }
     })
 }

@@ -11,7 +11,7 @@ use crate::labs::declared::store;
 use crate::labs::fault_words;
 use crate::labs::pbft::situation::Situation;
 use crate::labs::play::{Answer, Moved};
-use crate::shared::words::{Language, plural, say, sentences};
+use crate::shared::words::{Language, plural, say};
 
 pub(super) fn opening(language: Language, view: &LabView) -> Option<String> {
     (view.picture::<Board>()?.tolerated > 0).then(|| {
@@ -28,27 +28,23 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let replicas = NodeSet::first(moved.session.names().servers);
     let has_quorum = most_reached(now, replicas) >= board.quorum;
     let is_led = reached(now, board.primary).len() >= board.quorum;
-    let left = || quorum_left(language, now, replicas, board.quorum);
+    let left = || quorum_left(language, moved, replicas, board.quorum);
     let Some((client, asked)) = store::begun(moved) else {
-        let effect = match has_quorum && !is_led {
-            true => say!(language, "The backups will miss their primary at the next write."),
-            false => left(),
-        };
-        return Some(Answer::Result(sentences([fault_words::stated(language, moved)?, effect])));
+        let fault = fault_words::stated(language, moved)?;
+        let missed = say!(language, "The backups have not noticed: PBFT has no heartbeats.");
+        return Some(
+            if has_quorum && !is_led { Answer::result(missed) } else { left() }.after(fault),
+        );
     };
     let reason = match asked.answer {
-        Some(_) => why_accepted(situation, moved, client, asked),
+        Some(_) => why_accepted(situation, moved, client, asked).map(Answer::result),
         None if !has_quorum => Some(left()),
-        None if !is_led => Some(say!(language, "The primary is silent.")),
-        None => replacement(situation, moved),
+        None if !is_led => Some(Answer::result(say!(language, "The primary is silent."))),
+        None => replacement(situation, moved).map(Answer::result),
     };
     // A reply that comes after the client's decision may be the lie.
-    Some(match store::answer(language, asked, reason) {
-        Answer::Result(text) if now.messages.iter().any(|it| it.id.to == client) => {
-            Answer::Pending(text)
-        }
-        answer => answer,
-    })
+    let is_replying = now.messages.iter().any(|it| it.id.to == client);
+    Some(store::answer(language, moved, (client, asked), reason).once(!is_replying))
 }
 
 fn why_accepted(
@@ -114,7 +110,7 @@ mod tests {
                 ("write", "x=1 is written. c1 waited for 2 matching replies"),
                 ("lie", "c1 reads x=1. n4 lies about the result, but 3 matching replies outvote"),
                 ("lie", "n4 has stopped lying."),
-                ("crash", "n1 is down. The backups will miss their primary at the next write."),
+                ("crash", "n1 is down. The backups have not noticed: PBFT has no heartbeats."),
                 ("write", "x=2 is written. The backups gave up waiting for n1, and made n2"),
                 ("partition", "n2 is cut off. A quorum needs 3 of 4, but only 2 can take part."),
                 ("write", "c1 gets no answer, and gives up. A quorum needs 3 of 4"),

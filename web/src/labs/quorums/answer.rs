@@ -11,7 +11,7 @@ use crate::labs::declared::reach::{listed, quorum_left, reached};
 use crate::labs::declared::store;
 use crate::labs::fault_words;
 use crate::labs::play::{Answer, Moved};
-use crate::shared::words::{Language, say, sentences};
+use crate::shared::words::{Language, say};
 
 pub(super) fn opening(language: Language) -> String {
     say!(language, "Each replica keeps a copy of x, and none leads. Write x, and then read it.")
@@ -22,7 +22,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let (now, board) = (moved.now, moved.now.picture::<Board>()?);
     let Some((client, asked)) = store::begun(moved) else {
         let fault = fault_words::stated(language, moved)?;
-        return Some(Answer::Result(sentences([fault, standing(language, now, board)])));
+        return Some(standing(language, moved, board).after(fault));
     };
     let reason = match (asked.outcome, board.rows.iter().rfind(|it| it.request.client == client)) {
         (OutcomeView::Pending, _) | (_, None) => None,
@@ -36,7 +36,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
             })
         }
     };
-    Some(store::answer(language, asked, reason))
+    Some(store::answer(language, moved, (client, asked), reason.map(Answer::result)))
 }
 
 fn why_answered(language: Language, view: &LabView, board: &Board, row: &Row) -> String {
@@ -59,18 +59,21 @@ fn why_answered(language: Language, view: &LabView, board: &Board, row: &Row) ->
 }
 
 /// Names the replicas that take part without the last write, or else says whether a quorum is left.
-fn standing(language: Language, view: &LabView, board: &Board) -> String {
-    let (cluster, settings) = (board.cluster, board.settings);
+fn standing(language: Language, moved: &Moved<'_>, board: &Board) -> Answer {
+    let (view, cluster, settings) = (moved.now, board.cluster, board.settings);
     let has_write = |node: NodeId| board.columns[node.index()].has_last_write;
     let is_stale = |node: &NodeId| !has_write(*node) && reached(view, *node).iter().any(has_write);
     let stale: NodeSet = cluster.replicas.iter().filter(is_stale).collect();
     if !stale.is_empty() {
         let stale = listed(language, view, stale);
-        return say!(language, "The last write is missing at {stale}. Will a read find it?");
+        return Answer::result(say!(
+            language,
+            "The last write is missing at {stale}. Will a read find it?"
+        ));
     }
     let is_sloppy = settings.fallbacks == Fallbacks::Sloppy;
     let members = if is_sloppy { cluster.servers } else { cluster.replicas };
-    quorum_left(language, view, members, settings.read_replies.max(settings.write_acks))
+    quorum_left(language, moved, members, settings.read_replies.max(settings.write_acks))
 }
 
 #[cfg(test)]

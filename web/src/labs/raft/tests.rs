@@ -146,7 +146,7 @@ fn a_stale_write_outlasts_the_healing_until_the_next_write() {
     let mut model = opened(Lab::Raft);
     let said = ["partition", "write", "partition", "write", "read"]
         .map(|key| tap(&mut model, key, 300_000));
-    assert!(said[2].ends_with("The next write will overwrite x=1."), "{said:?}");
+    assert!(said[2].contains("x=1 is still uncommitted, and lost if n"), "{said:?}");
     assert!(said[3].ends_with("x=2 overwrites x=1, which was never committed."), "{said:?}");
     assert!(said[4].contains(" reads x=2. "), "{said:?}");
 }

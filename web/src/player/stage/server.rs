@@ -35,6 +35,10 @@ pub(crate) fn command(language: Language, entry: &EntryView) -> Option<String> {
     Some(match &entry.operation {
         EntryContent::Operation(operation) => short_operation(operation),
         EntryContent::Blank => tr!(language, "no-op").to_owned(),
+        // Translators: A joint configuration, in at most nine letters.
+        EntryContent::Configuration(it) if !it.outgoing.is_empty() => {
+            tr!(language, "old+new").to_owned()
+        }
         EntryContent::Configuration(_) => tr!(language, "config").to_owned(),
         EntryContent::Own(_) => return None,
     })

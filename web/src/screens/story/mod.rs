@@ -353,7 +353,9 @@ impl Telling {
         // Before the first step, its sentence is shown only while the run is about to jump there.
         let is_ahead = caption.at > run.scene.moment;
         let is_so = if is_ahead { run.session.is_travelling() } else { run.is_so(caption) };
-        if !is_so {
+        // A figure keeps the sentence while it plays, because a status line would be noise there.
+        let is_kept = self.figure.is_some() && self.is_on_its_way();
+        if !is_so && !is_kept {
             return None;
         }
         let text = language.caption(&caption.english, &caption.indonesian);

@@ -401,10 +401,31 @@ pub(crate) fn keep(telling: &mut Telling, run: &mut Run) {
     let (moment, steps) = (run.session.moment(), run.session.steps());
     run.session.go(Goal::Steps(steps + 1));
     run.session.go(Goal::Moment(moment));
+    let end = telling.figure.as_ref().and_then(|it| telling.moment_of(run, it.end.checked_sub(1)?));
+    if let Some(end) = end {
+        fork_within(run, end);
+    }
 }
 
-/// Plays the consequences of an intervention.
-pub(crate) fn follow(telling: &mut Telling, run: &mut Run) {
+/// Goes to a new branch that has the script only up to `end`, if the script goes on after that.
+fn fork_within(run: &mut Run, end: Moment) {
+    let (moment, session) = (run.session.moment(), &mut run.session);
+    let moments = session.choices().iter().map(|(at, _)| *at);
+    let beyond: Vec<Moment> = moments.filter(|at| *at >= end.max(moment)).collect();
+    if !beyond.is_empty() {
+        let branch = run.scene.branches.len();
+        session.grow(session.current_branch(), moment, Vec::new());
+        session.follow(branch, &beyond);
+        session.switch(branch);
+        session.go(Goal::Moment(moment));
+    }
+}
+
+/// Plays the consequences of an intervention, at least up to the time of its result.
+pub(crate) fn follow(telling: &mut Telling, run: &mut Run, result_us: Option<u64>) {
     (telling.is_home, telling.guess, telling.verdict) = (false, None, None);
-    play_on(telling, run);
+    match result_us.filter(|it| *it > run.session.moment().time_us + STRETCH_US) {
+        Some(to_us) => play_to(telling, run, to_us),
+        None => play_on(telling, run),
+    }
 }

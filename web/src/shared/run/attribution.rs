@@ -30,7 +30,14 @@ impl Run {
     pub(crate) fn moves_in_words(&self, language: Language) -> Option<String> {
         let index = self.last_move()?;
         let own = by_user(language, self.session.names(), &self.session.choices()[index].1);
-        Some(sentences([own, self.scripted_fault(language, index).unwrap_or_default()]))
+        let fault = self.scripted_fault(language, index).map(|(_, fault)| fault);
+        Some(sentences([own, fault.unwrap_or_default()]))
+    }
+
+    /// Describes the script's first fault since the user's last move, if one has come.
+    pub(crate) fn fault_since_move(&self, language: Language) -> Option<String> {
+        let (has_come, fault) = self.scripted_fault(language, self.last_move()?)?;
+        has_come.then_some(fault)
     }
 
     /// Describes the latest answer that a client has received since the user's last move.
@@ -59,9 +66,9 @@ impl Run {
         (0..self.applied().len()).rfind(|index| self.session.is_by_hand(*index))
     }
 
-    /// Describes the script's first fault after the choice at `index`, with its time if it is still
-    /// ahead. Faults of one kind at the same time count as one.
-    fn scripted_fault(&self, language: Language, index: usize) -> Option<String> {
+    /// Describes the script's first fault after the choice at `index`, and tells whether it has
+    /// come. One that is ahead gets its time. Faults of one kind at the same time count as one.
+    fn scripted_fault(&self, language: Language, index: usize) -> Option<(bool, String)> {
         let later = self.session.choices().iter().enumerate().skip(index);
         let scripted = later.filter(|(index, _)| !self.session.is_by_hand(*index));
         let mut faults = scripted.map(|(_, timed)| timed).filter(|(_, choice)| {
@@ -77,11 +84,11 @@ impl Run {
             choices.map(|it| object(language, self.session.names(), it)).collect();
         let fault = self.by_script(language, first, &language.listed(&objects))?;
         if *at < self.scene.moment {
-            return Some(language.with_full_stop(&fault));
+            return Some((true, language.with_full_stop(&fault)));
         }
         let time = language.brief(at.time_us);
         // Translators: {fault} is a clause, such as "The story crashes n1".
-        Some(say!(language, "{fault} at {time} s."))
+        Some((false, say!(language, "{fault} at {time} s.")))
     }
 
     /// Describes a common choice of the script in a clause without a full stop.

@@ -4,6 +4,7 @@
 //! alone. It returns requests for anything that it needs from other features.
 
 pub mod action;
+pub(crate) mod aftermath;
 pub(crate) mod attribution;
 pub mod embed;
 pub mod focus;

@@ -55,7 +55,11 @@ impl LogLines {
 
     /// Lists the rows to draw, oldest first, and tells whether earlier ones are left out.
     fn shown(&self) -> (Vec<&Row>, bool) {
-        let wanted = self.tail.matches().filter(|row| self.of_all || row.line.concerns(self.node));
+        let all = || self.tail.matches().filter(|row| self.of_all || row.line.concerns(self.node));
+        // A loose match, and a packet that nobody has asked for, is only the last resort.
+        let rank = |row: &Row| (row.is_loose, row.line.is_routine && !self.tail.has_packets);
+        let best = all().map(rank).min();
+        let wanted = all().filter(|row| Some(rank(row)) == best);
         let mut counts = [0, 0];
         let mut rows = Vec::from_iter(wanted.rev().filter(|row| {
             let count = &mut counts[usize::from(row.line.is_routine)];

@@ -26,6 +26,8 @@ pub(super) struct Row {
     texts: [String; 3],
     /// The texts with the markers of the search, or `None` if none of them matches.
     pub(super) found: Option<[String; 3]>,
+    /// Whether it matches only if `\|` is read as "or".
+    pub(super) is_loose: bool,
 }
 
 impl Row {
@@ -33,13 +35,24 @@ impl Row {
         let LogText { words, fields } = line.text(names);
         let is_foreign = language.tag() != Language::ENGLISH.tag();
         let sentence = is_foreign.then(|| language.sentence(names, &line.event));
-        Self { line, texts: [words, fields, sentence.unwrap_or_default()], found: None }
+        Self {
+            line,
+            texts: [words, fields, sentence.unwrap_or_default()],
+            found: None,
+            is_loose: false,
+        }
     }
 
-    fn search(&mut self, expression: Option<&Expression>) {
-        let mark = |text: &String| expression.filter(|_| !text.is_empty())?.mark(text);
-        let marked = self.texts.each_ref().map(|text| mark(text).unwrap_or_else(|| text.clone()));
-        self.found = (expression.is_none() || marked != self.texts).then_some(marked);
+    /// Marks the matches of the first of the search's readings that has any.
+    fn search(&mut self, readings: &[Expression]) {
+        let marked = |expression: &Expression| {
+            let mark = |text: &String| if text.is_empty() { None } else { expression.mark(text) };
+            self.texts.each_ref().map(|text| mark(text).unwrap_or_else(|| text.clone()))
+        };
+        let found = readings.iter().map(marked).enumerate().find(|(_, it)| *it != self.texts);
+        self.is_loose = matches!(found, Some((1.., _)));
+        self.found =
+            found.map(|(_, it)| it).or_else(|| readings.is_empty().then(|| self.texts.clone()));
     }
 
     const fn step(&self) -> u64 {
@@ -53,7 +66,8 @@ pub(super) struct Tail {
     pub(super) text: String,
     /// The reason why that text is no regular expression. It then matches every line.
     pub(super) mistake: Option<String>,
-    expression: Option<Expression>,
+    /// That text as it stands, and then with `\|` as "or", as `grep` reads it.
+    readings: Vec<Expression>,
     pub(super) has_packets: bool,
     /// The lines from step `first` up to, but without, step `next`.
     rows: Vec<Row>,
@@ -84,10 +98,23 @@ impl Tail {
     pub(super) fn search(&mut self, text: String) {
         let compiled = (!text.trim().is_empty()).then(|| Expression::new(text.trim())).transpose();
         self.mistake = compiled.as_ref().err().cloned();
-        (self.expression, self.text) = (compiled.unwrap_or_default(), text);
-        for row in &mut self.rows {
-            row.search(self.expression.as_ref());
+        let read_packets = self.reads_packets();
+        self.readings = Vec::from_iter(compiled.unwrap_or_default());
+        if !self.readings.is_empty() && text.contains("\\|") {
+            self.readings.extend(Expression::new(&text.trim().replace("\\|", "|")));
         }
+        self.text = text;
+        if self.reads_packets() != read_packets {
+            self.rewind(self.next);
+        }
+        for row in &mut self.rows {
+            row.search(&self.readings);
+        }
+    }
+
+    /// Tells whether packets are read. A search may match nothing else.
+    const fn reads_packets(&self) -> bool {
+        self.has_packets || !self.readings.is_empty()
     }
 
     pub(super) fn keep_packets(&mut self, are_wanted: bool) {
@@ -129,7 +156,7 @@ impl Tail {
 
     /// Drops the lines from `step` on, and all packets, which are then read again.
     fn rewind(&mut self, step: u64) {
-        let again = if self.has_packets { PACKET_STEPS } else { 0 };
+        let again = if self.reads_packets() { PACKET_STEPS } else { 0 };
         let next = step.min(self.next).saturating_sub(again);
         if next <= self.first {
             return self.begin_at(0);
@@ -144,7 +171,7 @@ impl Tail {
     }
 
     fn read(&mut self, session: &Session) {
-        let (cursor, next, has_packets) = (session.steps(), self.next, self.has_packets);
+        let (cursor, next, has_packets) = (session.steps(), self.next, self.reads_packets());
         let reader =
             self.reader.get_or_insert_with(|| session.reader(session.current_branch(), next));
         let events = session.read(reader, cursor, SLICE_STEPS);
@@ -154,10 +181,11 @@ impl Tail {
             !line.is_routine || has_packets && line.event.id.step() + PACKET_STEPS > cursor
         };
         self.rows.retain(|row| is_kept(&row.line));
-        let (lab, names) = (session.config().lab(), session.names());
-        for line in events.iter().filter_map(|event| LogLine::of(event, lab)).filter(is_kept) {
+        let (config, names) = (session.config(), session.names());
+        for line in events.iter().filter_map(|event| LogLine::in_run(event, config)).filter(is_kept)
+        {
             let mut row = Row::new(line, names, self.language);
-            row.search(self.expression.as_ref());
+            row.search(&self.readings);
             self.rows.push(row);
         }
         if self.rows.len() > MAX_ROWS {

@@ -147,3 +147,21 @@ fn the_lines_are_those_of_the_run_after_seeks_and_on_other_branches() {
     act(&mut model, [Action::Branch(0)]);
     check(&mut model);
 }
+
+#[test]
+fn an_operators_searches_are_answered_as_typed() {
+    let mut model = after_an_outage(Lab::System);
+    for (search, expected) in [
+        ("LEADER", "leader"),
+        ("term", "term 1"),
+        ("Connected to", "started, and connected to n2, n3"),
+        ("Heartbeat", "heartbeat"),
+        ("Failed\\|Recovered", "n2 recovered"),
+        ("start\\|connect", "lost the connection to n2"),
+    ] {
+        let lines = found(&mut model, search);
+        assert!(lines.iter().any(|line| line.contains(expected)), "{search}: {lines:?}");
+    }
+    assert!(!found(&mut model, "n2").concat().contains("sent to"), "other lines match");
+    assert!(!found(&mut model, "").concat().contains("sent to"));
+}

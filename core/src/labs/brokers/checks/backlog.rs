@@ -83,6 +83,11 @@ impl Backlog {
         self.misplaced.iter().copied()
     }
 
+    /// Tells whether a message that was misplaced in `before` no longer is.
+    pub(super) fn has_placed_any(&self, before: &Self) -> bool {
+        before.misplaced.iter().any(|id| !self.misplaced.contains(id))
+    }
+
     /// Finds the lowest message that was misplaced in `before`, and still is.
     pub(super) fn still_misplaced(&self, before: &Self) -> Option<Id> {
         self.misplaced.iter().find(|id| before.misplaced.contains(id)).copied()

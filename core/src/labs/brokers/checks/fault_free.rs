@@ -171,6 +171,11 @@ impl FaultFree {
         uncopied > MANY && (before == 0 || uncopied < before)
     }
 
+    /// Tells whether many copies were unconfirmed at the last inspection.
+    pub(super) const fn has_many_uncopied(&self) -> bool {
+        self.uncopied > MANY
+    }
+
     /// Tells whether an inspection is due, and if so schedules the next.
     pub(super) const fn is_due(&mut self, now_us: u64) -> bool {
         let Some(next_us) = self.next_us else { return false };

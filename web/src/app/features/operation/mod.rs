@@ -5,6 +5,10 @@
 //!
 //! The page never completes a move itself. The lab says whether it has its result.
 
+#[cfg(test)]
+mod case_tests;
+#[cfg(test)]
+mod oracle;
 pub(crate) mod plan;
 mod scout;
 #[cfg(test)]
@@ -17,7 +21,7 @@ use lockstep_core::sim::time::{LONGEST_RUN_US, Moment, SECOND_US};
 
 use crate::app::model::{Model, Notice};
 use crate::labs;
-use crate::labs::play::{Answer, answer_at};
+use crate::labs::play::answer_at;
 use crate::player::playback::update as playback;
 use crate::screens::screen::Screen;
 use crate::screens::story::pace::Pace;
@@ -111,7 +115,7 @@ pub(crate) fn find_last_move(model: &mut Model) {
     if !is_on(model) {
         model.run.last_move = None;
     } else if !model.run.session.is_travelling() {
-        model.run.find_last_move();
+        model.run.find_last_move(model.story.is_some());
     }
 }
 
@@ -138,6 +142,14 @@ pub(crate) fn play(model: &mut Model, choices: &[Choice]) {
     play_to(model, end);
 }
 
+/// Returns the time at which the move that has just been made in a story has its result.
+pub(crate) fn result_us(model: &mut Model) -> Option<u64> {
+    if !is_on(model) {
+        return None;
+    }
+    Some(end_of_move(model).at.time_us)
+}
+
 /// Finds the result of the move at the cursor.
 fn end_of_move(model: &mut Model) -> End {
     find_last_move(model);
@@ -154,7 +166,7 @@ fn find_result(run: &Run, search: Search) -> End {
         session,
         view,
     ) {
-        Some(answer) => matches!(answer, Answer::Result(_)),
+        Some(answer) => answer.is_result,
         None => view.time_us >= made_us + UNANSWERED_US,
     };
     scout::find_end(&run.session, search, &has_ended)

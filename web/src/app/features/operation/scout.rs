@@ -5,10 +5,9 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
 
 use crate::labs::{self, LabPage};
+use crate::shared::run::last_move::MAX_MOVE_US;
 use crate::shared::run::scene::LISTED_ENTRIES;
 
-/// The longest time for which a move plays. A request to a dead server never ends.
-const MAX_MOVE_US: u64 = 8_000_000;
 /// The most steps that one frame examines, for a move's end or for a stop.
 pub(super) const MAX_STEPS: u64 = 6_000;
 /// The most steps of a move. The load test takes a third of them in a second.

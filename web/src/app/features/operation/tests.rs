@@ -22,7 +22,7 @@ fn first_key(model: &Model) -> Action {
 fn has_result(model: &Model) -> bool {
     let run = &model.run;
     let answer = answer_at(run, Language::ENGLISH, &run.session, &run.session.view(16));
-    matches!(answer, Some(Answer::Result(_)))
+    answer.is_some_and(|it| it.is_result)
 }
 
 /// Lists the labs of the published page.

@@ -33,16 +33,6 @@ impl Answering<'_> {
         }
     }
 
-    /// Names a fault that can keep a client from getting a reply.
-    pub(super) fn obstacle(&self, client: NodeName) -> Option<String> {
-        let members = || self.now.brokers.iter().filter(|it| it.member);
-        let is_needed = |name: NodeName| name == client || members().any(|it| it.name == name);
-        members().find_map(|it| self.outage(it.node)).or_else(|| {
-            let cut = self.moved.now.cuts.iter().find(|it| is_needed(it.0) && is_needed(it.1))?;
-            Some(self.unreachable(*cut))
-        })
-    }
-
     fn unreachable(&self, (from, to): (NodeName, NodeName)) -> String {
         let [from, to] = [from, to].map(|name| self.language.node_label(name));
         say!(self.language, "{from} cannot reach {to}.")
@@ -51,7 +41,7 @@ impl Answering<'_> {
     fn stop(&self, node: NodeId) -> Option<Answer> {
         let (language, name, cause) = (self.language, self.name(node), self.outage(node)?);
         if let Some(broker) = self.now.brokers.get(node.index()) {
-            return Some(self.broker_gone(broker).after(cause));
+            return Some(self.loss().unwrap_or_else(|| self.broker_gone(broker)).after(cause));
         }
         if let Some(item) = self.owed_by(node) {
             let has_crashed =
@@ -70,17 +60,20 @@ impl Answering<'_> {
             }
             _ => say!(language, "No broker was waiting for an ack from it."),
         };
-        Some(Answer::Result(effect).after(cause))
+        Some(Answer::result(effect).after(cause))
     }
 
     /// Answers the return of a node. A consumer's `message` matters more than the node itself.
     fn back(&self, node: NodeId, message: Option<Answer>) -> Answer {
         let (language, name) = (self.language, self.name(node));
         let held = consumer(self.before, node).and_then(|it| it.pocket.first());
+        let members = || self.now.brokers.iter().filter(|it| it.member).map(|it| it.node);
+        let fault = self.moved.fault_between(node, members());
         let role = || match (name, held.map(|it| self.short(&it.message))) {
+            _ if let Some(fault) = fault => fault.stated(language, self.moved.session.names()),
             (NodeName::Keeper, _) => say!(language, "The ring can change again."),
             (NodeName::Ledger, _) => say!(language, "Consumers can record their work again."),
-            (NodeName::Producer(_), _) => say!(language, "It can send messages again."),
+            (NodeName::Producer(_), _) => say!(language, "It reaches every broker of the ring."),
             (_, Some(message)) => {
                 say!(language, "It goes on with message {message}, unaware of the pause.")
             }
@@ -88,7 +81,7 @@ impl Answering<'_> {
         };
         let effect = match self.now.brokers.get(node.index()) {
             Some(broker) => self.broker_back(broker),
-            None => message.unwrap_or_else(|| Answer::Result(role())),
+            None => message.unwrap_or_else(|| Answer::result(role())),
         };
         let node = language.node_label(name);
         effect.after(say!(language, "{node} runs again."))
@@ -108,14 +101,14 @@ impl Answering<'_> {
             Some(effect.after(self.unreachable((from, to))))
         });
         by_timeout.or_else(|| {
-            let (from, to) = new().next()?;
+            let Some((from, to)) = new().next() else { return Some(self.heal()) };
             let effect = match broker(from).and(broker(to)) {
                 Some(_) => {
                     say!(language, "A message that needs a copy on both cannot be confirmed.")
                 }
                 None => say!(language, "Requests between them get no reply."),
             };
-            Some(Answer::Result(effect).after(self.unreachable((from, to))))
+            Some(Answer::result(effect).after(self.unreachable((from, to))))
         })
     }
 
@@ -136,9 +129,9 @@ impl Answering<'_> {
         match [self.before, self.now].map(progress::has_request) {
             [true, true] => moved.waiting(cause),
             [true, false] => {
-                Answer::Result(say!(language, "A retry has got its reply now.")).after(cause)
+                Answer::result(say!(language, "A retry has got its reply now.")).after(cause)
             }
-            _ => Answer::Result(say!(language, "No request was waiting for that.")).after(cause),
+            _ => Answer::result(say!(language, "No request was waiting for that.")).after(cause),
         }
     }
 }

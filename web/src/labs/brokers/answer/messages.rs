@@ -31,20 +31,48 @@ impl Answering<'_> {
             let message = self.short(current);
             let retries =
                 say!(language, "{producer} gets no reply for message {message}, and retries.");
-            return Some(self.moved.waiting(match tries {
-                ..3 => sends,
-                _ => sentences([self.obstacle(producer).unwrap_or_default(), retries]),
-            }));
+            return Some(match tries {
+                ..3 => self.moved.waiting(sends),
+                _ => self.held_up(node, retries),
+            });
         }
         let is_taken = progress::consumers(self.now).any(|it| !it.is_manual);
         Some(match self.now.message(&name) {
-            _ if count > 1 && is_taken && self.now.metrics.waiting > 0 => self.moved.waiting(sends),
-            _ if count > 1 => Answer::Result(sentences([sends, self.lines()])),
-            Some(item) if !item.state.is_undone() => Answer::Result(self.ending(item)),
-            Some(item) if is_taken => self.moved.waiting(self.stored(item)),
-            Some(item) => Answer::Result(sentences([self.stored(item), self.place(item)])),
-            None => Answer::Result(sends),
+            _ if count > 1 && is_taken && self.now.metrics.waiting > 0 => self.unfinished(sends),
+            _ if count > 1 => Answer::result(sentences([sends, self.lines()])),
+            Some(item) if !item.state.is_undone() => Answer::result(self.ending(item)),
+            Some(item) if is_taken => self.unfinished(self.stored(item)),
+            Some(item) => Answer::result(sentences([self.stored(item), self.place(item)])),
+            None => Answer::result(sends),
         })
+    }
+
+    /// Says that messages are unfinished, and names one that the consumers keep getting again.
+    fn unfinished(&self, text: String) -> Answer {
+        let mut undone = self.now.messages.iter().filter(|it| it.state.is_undone());
+        let repeated = undone.find(|it| it.deliveries > 2).map(|item| {
+            let (message, count) = (self.short(&item.name), item.deliveries);
+            say!(self.language, "Message {message} has had {count} deliveries, but no ack in time.")
+        });
+        self.moved.waiting(sentences([text, repeated.unwrap_or_default()]))
+    }
+
+    /// Says that a client waits, after the fault in its request's way if there is one.
+    fn held_up(&self, client: NodeId, text: String) -> Answer {
+        let waiting = self.moved.waiting(text);
+        match self.moved.blame(self.language, client) {
+            Some(cause) => cause.and(waiting),
+            None => waiting,
+        }
+    }
+
+    /// Tells of the first message that has been lost since the move.
+    pub(super) fn loss(&self) -> Option<Answer> {
+        let was_kept = |it: &MessageItem| {
+            self.before.message(&it.name).is_some_and(|was| was.state != MessageState::Lost)
+        };
+        let mut lost = self.now.messages.iter().filter(|it| it.state == MessageState::Lost);
+        Some(Answer::result(self.ending(lost.find(|it| was_kept(it))?)))
     }
 
     /// Counts the messages in each broker's line.
@@ -128,7 +156,7 @@ impl Answering<'_> {
             let asks = say!(language, "{consumer} asks {broker} for a message.");
             let is_coming =
                 progress::has_request(self.now) || !progress::awaits_key(self.moved.now);
-            return Some(if is_coming { self.moved.waiting(asks) } else { Answer::Result(asks) });
+            return Some(if is_coming { self.moved.waiting(asks) } else { Answer::result(asks) });
         };
         let (item, message) = (self.now.message(&held.message)?, self.short(&held.message));
         let is_hidden =
@@ -147,7 +175,7 @@ impl Answering<'_> {
         Some(if has_traffic(self.moved.now) {
             self.moved.waiting(text)
         } else {
-            Answer::Result(text)
+            Answer::result(text)
         })
     }
 
@@ -165,14 +193,14 @@ impl Answering<'_> {
         let is_open = item.state.is_undone();
         Some(if now.unconfirmed.is_some() || is_open && has_traffic(self.moved.now) {
             let acks = say!(language, "{consumer} acks message {message}, and has no reply yet.");
-            self.moved.waiting(sentences([self.obstacle(consumer).unwrap_or_default(), acks]))
+            self.held_up(node, acks)
         } else if is_open {
-            Answer::Result(say!(
+            Answer::result(say!(
                 language,
                 "{consumer}'s ack has not arrived in time, so message {message} stays in the queue."
             ))
         } else {
-            Answer::Result(self.ending(item))
+            Answer::result(self.ending(item))
         })
     }
 
@@ -197,7 +225,7 @@ impl Answering<'_> {
     pub(super) fn requeued(&self, item: &MessageItem, is_silent: bool) -> Answer {
         let (language, message, broker) = (self.language, self.short(&item.name), item.owner);
         let earlier = self.before.message(&item.name).map_or(item.deliveries, |it| it.deliveries);
-        Answer::Result(match self.record(item).map(|it| &it.wait) {
+        Answer::result(match self.record(item).map(|it| &it.wait) {
             _ if item.deliveries > earlier => {
                 say!(language, "{broker} has delivered message {message} again.")
             }

@@ -51,7 +51,7 @@ impl Answering<'_> {
     fn order(&self, node: NodeId, order: &Order) -> Option<Answer> {
         let (language, name) = (self.language, self.name(node));
         if let Some(outage) = self.outage(node) {
-            return Some(Answer::Result(say!(language, "It cannot do that now.")).after(outage));
+            return Some(Answer::result(say!(language, "It cannot do that now.")).after(outage));
         }
         match *order {
             Order::Put(_, count) => self.send(node, count),
@@ -60,12 +60,12 @@ impl Answering<'_> {
             Order::Add(broker) => self.membership(broker, true),
             Order::Remove(broker) => self.membership(broker, false),
             Order::Leave => {
-                let idle = || Answer::Result(say!(language, "It gets no more messages."));
+                let idle = || Answer::result(say!(language, "It gets no more messages."));
                 let effect = self.given_back(node).unwrap_or_else(idle);
                 Some(effect.after(say!(language, "{name} leaves, and tells the brokers.")))
             }
             Order::Join => {
-                Some(Answer::Result(say!(language, "{name} rejoins, and can take messages again.")))
+                Some(Answer::result(say!(language, "{name} rejoins, and can take messages again.")))
             }
         }
     }
@@ -83,7 +83,7 @@ impl Answering<'_> {
         let effect = self.now.rates.is_busy.then(|| self.language.queue_throughput(self.now))?;
         let has_followed = self.moved.elapsed_us() >= SECOND_US;
         Some(
-            if has_followed { Answer::Result(effect) } else { Answer::Pending(effect) }
+            if has_followed { Answer::result(effect) } else { Answer::pending(effect) }
                 .after(cause),
         )
     }

@@ -26,7 +26,7 @@ impl Answering<'_> {
         }
         Some(match is_changing {
             true => self.moved.waiting(cause),
-            false => Answer::Result(self.moves(now)).after(cause),
+            false => Answer::result(self.moves(now)).after(cause),
         })
     }
 
@@ -53,7 +53,7 @@ impl Answering<'_> {
     pub(super) fn broker_gone(&self, broker: &BrokerView) -> Answer {
         let language = self.language;
         if !self.before.brokers[broker.node.index()].member {
-            return Answer::Result(say!(
+            return Answer::result(say!(
                 language,
                 "It is not on the ring, so it owns no messages."
             ));
@@ -72,7 +72,7 @@ impl Answering<'_> {
             others.flat_map(|other| &other.contents.messages).all(|copy| copy.name != it.name)
                 && it.copies.iter().all(|name| *name == broker.name)
         };
-        Answer::Result(match owned.find(is_stranded).map(|it| self.short(&it.name)) {
+        Answer::result(match owned.find(is_stranded).map(|it| self.short(&it.name)) {
             Some(message) => say!(language, "No other broker has a copy of message {message}."),
             None if had_any && !self.moved.plants_bug() => {
                 say!(
@@ -90,7 +90,7 @@ impl Answering<'_> {
         if self.now.keeper.missing.contains(&broker.name) || is_rebalancing(self.now) {
             return self.moved.waiting(say!(language, "It must catch up with the ring first."));
         }
-        Answer::Result(match (self.before.brokers[broker.node.index()].member, broker.member) {
+        Answer::result(match (self.before.brokers[broker.node.index()].member, broker.member) {
             (_, false) => say!(language, "It is not on the ring, so it owns no messages."),
             (true, _) => say!(language, "It is still on the ring, so no message has to move."),
             _ => say!(language, "The keeper hears it, and gives it back its part of the ring."),

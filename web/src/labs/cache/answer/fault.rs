@@ -1,12 +1,19 @@
 //! The result of a fault in the cache lab, and of its end.
 
-use lockstep_core::lab::Choice;
+use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::{Choice, LabView, Note};
+use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
 use lockstep_core::labs::cache::protocol::state::CacheState;
+use lockstep_core::labs::cache::view::CacheNodeView;
+use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::process::NodeId;
 
-use crate::labs::cache::own;
-use crate::labs::play::{Answer, Moved};
+use crate::labs::cache::answer::has_workload;
+use crate::labs::cache::{own, state_of};
+use crate::labs::obstacle::Fault;
+use crate::labs::play::{Answer, Claim, Moved};
 use crate::shared::words::{Language, say, sentences};
 
 pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> Option<Answer> {
@@ -21,9 +28,14 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> 
             let node = names.name(node);
             say!(language, "{node} restarts with an empty cache, so its next access is a miss.")
         }
-        Choice::Restart(node) | Choice::Resume(node) => {
-            let node = names.name(node);
-            say!(language, "{node} runs again, and answers requests.")
+        Choice::Restart(id) | Choice::Resume(id) => {
+            let node = names.name(id);
+            match moved.fault_between(id, now.nodes().map(|it| it.0)) {
+                Some(fault) => {
+                    sentences([say!(language, "{node} runs again."), fault.stated(language, names)])
+                }
+                None => say!(language, "{node} runs again, and answers requests."),
+            }
         }
         Choice::Partition(_) | Choice::Cut { .. } if now.variant.leases => {
             say!(
@@ -34,20 +46,97 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> 
         Choice::Partition(_) | Choice::Cut { .. } => {
             say!(language, "A cache that is cut off can use its copies, but cannot get new ones.")
         }
-        Choice::HealAll => say!(language, "The network is healed, so requests get through again."),
+        Choice::HealAll => match now.nodes().find_map(|it| Fault::of_node(moved.now, it.0)) {
+            Some(fault) => {
+                sentences([say!(language, "The network is healed."), fault.stated(language, names)])
+            }
+            None => say!(language, "The network is healed, so requests get through again."),
+        },
         Choice::Heal { .. } => say!(language, "The link is healed."),
         _ => return None,
     };
-    if now.transactions.is_empty() {
-        return Some(Answer::Result(text));
+    let own = Answer::result(text);
+    // A workload always has accesses under way.
+    if has_workload(moved) {
+        return Some(own);
     }
-    stuck(language, moved).or(Some(Answer::Pending(text)))
+    let Some(waiter) = waiter(now) else { return Some(own.once(now.transactions.is_empty())) };
+    // A wait that has another cause is no answer to a further fault.
+    let is_concerned = |fault: Fault| match fault {
+        Fault::Cut(..) => choice.cuts(),
+        _ => !choice.cuts() && choice.nodes().iter().any(|node| fault.concerns(*node)),
+    };
+    let is_news = moved.is_repair() || obstacle(moved, waiter).is_some_and(is_concerned);
+    Some(match stuck(language, moved, waiter) {
+        Some(wait) if is_news => wait,
+        Some(wait) => own.once(wait.is_result),
+        None => own.once(false),
+    })
+}
+
+/// Returns the running cache with the newest open access.
+fn waiter(view: &CacheView) -> Option<&CacheNodeView> {
+    let waiting = view.caches.iter().filter(|it| it.up && !it.paused && it.operation.is_some());
+    waiting.max_by_key(|it| it.operation.as_ref().map(|it| it.invoked_us))
+}
+
+/// Tells whether a coherence message is on its way to a running node.
+fn is_busy(moved: &Moved<'_>) -> bool {
+    let mut messages = moved.now.messages.iter().filter(|it| it.coherence().is_some());
+    messages.any(|it| moved.fault_between(it.id.from, [it.id.to]).is_none())
+}
+
+/// Finds the fault that holds up a cache's access. A message for a broken connection waits at its
+/// sender and has no event, so the directory then tells whom the access needs.
+fn obstacle(moved: &Moved<'_>, cache: &CacheNodeView) -> Option<Fault> {
+    moved.obstacle(cache.node).or_else(|| {
+        if is_busy(moved) {
+            return None;
+        }
+        let line = own(moved.now).lines.get(usize::from(cache.operation.as_ref()?.line))?;
+        let (names, is_writing) = (moved.session.names(), line.owner == Some(cache.name));
+        let sharers = line.sharers.iter().filter(|_| line.awaits_data || is_writing);
+        let is_reading = line.awaits_data && line.sharers.contains(&cache.name);
+        let has_arrived =
+            is_writing || is_reading || line.stalled.iter().any(|it| it.0 == cache.name);
+        let home = names.id(line.home?)?;
+        let holders = sharers.chain(&line.owner).filter_map(|it| names.id(*it));
+        let on_the_way = moved.fault_between(cache.node, [home]).filter(|_| !has_arrived);
+        (on_the_way.or_else(|| holders.clone().find_map(|it| Fault::of_node(moved.now, it))))
+            .or_else(|| {
+                moved.fault_between(home, holders).filter(|it| matches!(it, Fault::Cut(..)))
+            })
+    })
+}
+
+/// Tells that a home has given up on a cache with a Modified copy.
+pub(super) fn loss(language: Language, moved: &Moved<'_>) -> Option<Answer> {
+    let names = moved.session.names();
+    moved.find(|event, note| {
+        let Note::Own(Own::Cache(CacheNote::PossiblyLost { line, node: id })) = *note else {
+            return None;
+        };
+        let was = own(moved.before).caches.iter().find(|it| it.node == id)?;
+        let (home, node) = (names.name(event.node), was.name);
+        let text = match state_of(was, line.0) {
+            CacheState::M => {
+                say!(language, "{home} gave up on {node}, so its write of {line} is lost.")
+            }
+            _ => say!(language, "{home} gave up on {node}, which may have written {line}."),
+        };
+        Some(moved.telling(text, event, &[id]))
+    })
 }
 
 fn crash(language: Language, moved: &Moved<'_>, id: NodeId) -> String {
     let node = moved.session.names().name(id);
     let Some(cache) = own(moved.before).caches.iter().find(|it| it.node == id) else {
-        return say!(language, "{node} is down, so it serves no miss. A hit does not need it.");
+        return match own(moved.now).variant.leases {
+            true => say!(language, "{node} is down, so it serves no miss and renews no lease."),
+            false => {
+                say!(language, "{node} is down, so it serves no miss. A hit does not need it.")
+            }
+        };
     };
     match cache.copies.iter().find(|it| it.status == CacheState::M).map(|it| &it.name) {
         Some(line) => {
@@ -64,35 +153,45 @@ fn crash(language: Language, moved: &Moved<'_>, id: NodeId) -> String {
     }
 }
 
-/// Tells of a cache that waits although no message about its line is under way, and how to go on.
-pub(super) fn stuck(language: Language, moved: &Moved<'_>) -> Option<Answer> {
-    let (now, names) = (own(moved.now), moved.session.names());
-    let running = now.caches.iter().filter(|it| it.up && !it.paused);
-    let waiting = running.filter_map(|it| Some((it.name, it.operation.as_ref()?)));
-    let (node, operation) = waiting.max_by_key(|(_, it)| it.invoked_us)?;
-    let line = Line(operation.line);
-    let mut messages = moved.now.messages.iter().filter(|it| it.coherence().is_some());
-    let paused = now.nodes().find(|(_, up, paused)| *up && *paused).map(|it| it.0);
-    if messages.any(|it| Some(it.id.to) != paused) {
+/// Tells of a cache that waits for a fault, or although no message is under way, and how to go on.
+pub(super) fn stuck(
+    language: Language,
+    moved: &Moved<'_>,
+    cache: &CacheNodeView,
+) -> Option<Answer> {
+    let (now, names, operation) =
+        (own(moved.now), moved.session.names(), cache.operation.as_ref()?);
+    let (node, line, obstacle) = (cache.name, Line(operation.line), obstacle(moved, cache));
+    if obstacle.is_none() && is_busy(moved) {
         return None;
     }
-    let down = now.nodes().find(|(_, up, _)| !up).map(|it| names.name(it.0));
-    let is_cut = !moved.now.cuts.is_empty();
-    let fact = match (paused.map(|it| names.name(it)), down) {
-        (Some(other), _) => say!(language, "{node} waits for {line} while {other} is paused."),
-        (_, Some(other)) => say!(language, "{node} waits for {line} while {other} is down."),
-        _ if is_cut => say!(language, "{node} waits for {line} while a link is cut."),
-        _ => say!(language, "{node} waits for {line}, but gets no answer."),
+    let fact = match obstacle {
+        Some(Fault::Paused(other)) => {
+            let other = names.name(other);
+            say!(language, "{node} waits for {line} while {other} is paused.")
+        }
+        Some(Fault::Down(other)) => {
+            let other = names.name(other);
+            say!(language, "{node} waits for {line} while {other} is down.")
+        }
+        Some(Fault::Cut(..)) => say!(language, "{node} waits for {line} while a link is cut."),
+        None => say!(language, "{node} waits for {line}, but gets no answer."),
     };
-    // A lease, or a message that is sent again, can end the wait.
-    Some(if now.variant.leases || moved.session.clone().next_time_us().is_some() {
-        Answer::Pending(fact)
-    } else if paused.is_some() || is_cut {
-        Answer::Result(fact)
-    } else {
-        Answer::Result(sentences([
-            fact,
-            say!(language, "Without leases, only Undo ends the wait."),
-        ]))
-    })
+    let is_open = |later: &LabView| {
+        own(later).caches.iter().any(|it| it.node == cache.node && it.operation == cache.operation)
+    };
+    if !moved.stays(is_open) {
+        return Some(Answer::pending(fact));
+    }
+    let mut answer = Answer::result(fact).claiming(Claim::Blocked(cache.node));
+    answer.claims.extend(obstacle.map(|fault| Claim::Blames(cache.node, fault)));
+    // A message to a node that is down is lost for good, unless reliable links send it again. One
+    // behind a pause or a cut is not.
+    let config = moved.session.config();
+    let is_retried =
+        config.transport != Transport::Streams || config.cache().is_some_and(|it| it.reliable);
+    let is_held = now.nodes().any(|(_, up, paused)| up && paused) || !moved.now.cuts.is_empty();
+    let advice = Answer::result(say!(language, "Without leases, only Undo ends the wait."));
+    let advice = advice.claiming(Claim::Stuck(cache.node));
+    Some(answer.and((!now.variant.leases && !is_held && !is_retried).then_some(advice)))
 }

@@ -1,4 +1,4 @@
-//! The cache lab's answer to a move, from the copies before it and now.
+//! The cache lab's answer to a move, from the copies before it and now, and the events between.
 //!
 //! Those copies cannot explain accesses that overlap, a workload or a planted bug. Then there is no
 //! answer, and the [account](super::account) of the latest transition is the headline.
@@ -7,27 +7,30 @@ mod fault;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::machine::Ask;
-use lockstep_core::lab::{Choice, NodeName};
+use lockstep_core::lab::machine::{Ask, Own};
+use lockstep_core::lab::{Choice, NodeName, Note};
 use lockstep_core::labs::cache::CacheView;
-use lockstep_core::labs::cache::protocol::address::{Address, Line, Word};
+use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 use lockstep_core::labs::cache::protocol::workload::Pattern;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::cache::{own, state_of};
-use crate::labs::play::{Answer, Moved};
-use crate::shared::words::{Language, plural, say, sentences};
+use crate::labs::play::{Answer, Claim, Moved};
+use crate::shared::words::{Language, plural, say};
 
 pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
-    if moved.plants_bug() || moved.session.config().cache()?.workload.pattern != Pattern::None {
-        return None;
-    }
-    match moved.choices.last()? {
+    match moved.choices.last().filter(|_| !moved.plants_bug())? {
+        Choice::Operate { .. } if has_workload(moved) => None,
         Choice::Operate { node, operation: Ask::Cache(it) } => access(language, moved, *node, *it),
         choice => fault::answer(language, moved, choice),
     }
+}
+
+fn has_workload(moved: &Moved<'_>) -> bool {
+    moved.session.config().cache().is_some_and(|it| it.workload.pattern != Pattern::None)
 }
 
 fn access(
@@ -47,29 +50,38 @@ fn access(
             Operation::Evict(_) | Operation::Flush(_) => say!(language, "{node} evicts {line}."),
             _ => say!(language, "{node} asks for the only copy of {line}."),
         };
-        return fault::stuck(language, moved)
-            .or(was.operation.is_none().then_some(Answer::Pending(asks)));
+        return fault::stuck(language, moved, cache)
+            .or(was.operation.is_none().then_some(Answer::pending(asks)));
     }
     let is_alone = before.transactions.iter().all(|it| it.line != line.0);
     let done =
         cache.last.as_ref().filter(|it| is_alone && it.invoked_us >= moved.before.time_us)?;
     let states = (state_of(was, line.0), state_of(cache, line.0));
-    let access = Access { language, before, now, node, line, states };
-    let text = match operation {
-        Operation::Read(address) => access.read(address, done.value?),
-        Operation::Write(address, value) => access.write(address, value),
-        Operation::Evict(_) => access.eviction(),
-        _ => None,
-    }?;
+    let access = Access { language, moved, before, now, node, line, states };
+    let (fact, reason) = match operation {
+        Operation::Read(address) => {
+            let value = done.value?;
+            (say!(language, "{node} reads {address}={value}."), access.read(id))
+        }
+        Operation::Write(address, value) => {
+            (say!(language, "{node} writes {address}={value}."), access.write().map(Answer::result))
+        }
+        Operation::Evict(_) => {
+            (say!(language, "{node} evicts {line}."), access.eviction().map(Answer::result))
+        }
+        _ => return None,
+    };
+    let answer = fault::loss(language, moved).or(reason)?.after(fact);
     // The last messages, such as the data for memory, belong to the move.
     let is_open = now.transactions.iter().any(|it| it.requester == node);
-    Some(if is_open { Answer::Pending(text) } else { Answer::Result(text) })
+    Some(answer.once(!is_open))
 }
 
 /// A finished operation of one cache.
 #[derive(Clone, Copy)]
 struct Access<'a> {
     language: Language,
+    moved: &'a Moved<'a>,
     before: &'a CacheView,
     now: &'a CacheView,
     node: NodeName,
@@ -85,17 +97,32 @@ impl Access<'_> {
         holders.map(|it| it.name).filter(|name| *name != self.node).collect()
     }
 
-    fn read(&self, address: Address, value: Word) -> Option<String> {
-        let (Self { language, node, line, .. }, holders) = (*self, self.others(self.now));
+    /// Returns the cache that has given up a Modified copy for a reader since the move.
+    fn supplier(&self) -> Option<NodeId> {
+        self.moved.find(|event, note| match *note {
+            Note::Own(Own::Cache(CacheNote::Moved { line, from: M, to: S, .. })) => {
+                (line == self.line).then_some(event.node)
+            }
+            _ => None,
+        })
+    }
+
+    /// Gives the reason for the state of a reader's copy.
+    fn read(&self, id: NodeId) -> Option<Answer> {
+        let (Self { language, line, .. }, holders) = (*self, self.others(self.now));
         let (count, others) = (holders.len(), language.list(&holders));
-        let writer = self.before.caches.iter().find(|it| state_of(it, line.0) == M);
         let reason = match (self.states, count) {
             ((M, M) | (E, E) | (S, S), _) => {
                 say!(language, "It has a copy, so this is a hit and needs no message.")
             }
             ((I, E), 0) => say!(language, "Nobody else has {line}, so its copy is Exclusive."),
-            ((I, S), 1) if writer.is_some() => {
-                say!(language, "{others} sends its Modified copy, and both are now Shared.")
+            ((I, S), 1) if let Some(supplier) = self.supplier() => {
+                let text =
+                    say!(language, "{others} sends its Modified copy, and both are now Shared.");
+                let answer = Answer::result(text);
+                // On a bus, the copy reaches the reader through the bus.
+                let to = self.now.bus.as_ref().map_or(id, |bus| bus.node);
+                return Some(answer.claiming(Claim::Sent(supplier, to)));
             }
             ((I, S), 1..) => plural!(
                 language,
@@ -103,13 +130,15 @@ impl Access<'_> {
                 "{others} has {line} too, so the copies are Shared.",
                 "{others} have {line} too, so the copies are Shared.",
             ),
+            ((I, S), 0) => say!(language, "Its copy is Shared, although no other cache has one."),
             _ => return None,
         };
-        Some(sentences([say!(language, "{node} reads {address}={value}."), reason]))
+        Some(Answer::result(reason))
     }
 
-    fn write(&self, address: Address, value: Word) -> Option<String> {
-        let (Self { language, node, .. }, losers) = (*self, self.others(self.before));
+    /// Says how a writer has got the only copy.
+    fn write(&self) -> Option<String> {
+        let (Self { language, .. }, losers) = (*self, self.others(self.before));
         let (count, others) = (losers.len(), language.list(&losers));
         let reason = match self.states {
             _ if !self.others(self.now).is_empty() => return None,
@@ -126,11 +155,11 @@ impl Access<'_> {
             ),
             _ => return None,
         };
-        Some(sentences([say!(language, "{node} writes {address}={value}."), reason]))
+        Some(reason)
     }
 
     fn eviction(&self) -> Option<String> {
-        let Self { language, node, line, .. } = *self;
+        let language = self.language;
         let reason = match self.states {
             (M, I) => say!(language, "Its copy was Modified, so it writes it back to memory."),
             (E | S, I) => {
@@ -138,6 +167,6 @@ impl Access<'_> {
             }
             _ => return None,
         };
-        Some(sentences([say!(language, "{node} evicts {line}."), reason]))
+        Some(reason)
     }
 }

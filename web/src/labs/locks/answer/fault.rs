@@ -2,14 +2,16 @@
 
 use lockstep_core::lab::cluster::situation::Remark;
 use lockstep_core::lab::view::ServerView;
-use lockstep_core::lab::{Choice, NodeName};
+use lockstep_core::lab::{Choice, LabView, NodeName};
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::situation::is_undecided;
 use lockstep_core::labs::locks::view::LockerView;
 use lockstep_core::sim::process::NodeId;
 
+use crate::labs::fault_words;
 use crate::labs::locks::answer::{Change, client, held};
-use crate::labs::play::Answer;
+use crate::labs::locks::steps::is_running;
+use crate::labs::play::{Answer, Claim};
 use crate::player::interventions::condition;
 use crate::shared::words::{say, sentences};
 
@@ -23,21 +25,29 @@ impl Change<'_> {
             | Choice::Resume(node) => {
                 return self.of_node(node);
             }
-            Choice::Partition(_) => say!(language, "The network is partitioned."),
-            Choice::Cut { .. } => say!(language, "The link is cut."),
-            Choice::Heal { .. } => say!(language, "The link is healed."),
-            Choice::HealAll => say!(language, "The network is healed."),
+            Choice::Partition(_) | Choice::Cut { .. } | Choice::Heal { .. } | Choice::HealAll => {
+                fault_words::stated(language, &self.moved)?
+            }
             _ => return None,
         };
-        let lapse = || self.now.clients.iter().find_map(|it| self.lapse(it));
-        self.without_leader().or_else(lapse).or_else(|| self.service(fact, 0))
+        // Only a running client whose links have changed has anything new to tell.
+        let links = |view: &LabView, name| view.cuts.iter().filter(|it| it.0 == name).count();
+        let is_touched = |it: &&LockerView| {
+            let lost_leader = self.is_cut_off(it.name) || self.moved.is_repair();
+            is_running(it)
+                && lost_leader
+                && links(self.moved.before, it.name) != links(self.moved.now, it.name)
+        };
+        let lapse = || self.now.clients.iter().filter(is_touched).find_map(|it| self.lapse(it));
+        let lone = || fault_words::lone_client(language, &self.moved);
+        self.without_leader().or_else(lapse).or_else(lone).or_else(|| self.service(fact, 0))
     }
 
     fn of_node(self, id: NodeId) -> Option<Answer> {
         let (language, node) = (self.language, self.moved.session.names().name(id));
         let (is_up, is_paused) = condition(self.moved.now, id);
         if node == NodeName::Vault {
-            return Some(Answer::Result(match is_up && !is_paused {
+            return Some(Answer::result(match is_up && !is_paused {
                 true => say!(language, "The store runs again, with all its values and tokens."),
                 false => {
                     say!(language, "Reads and writes now wait for the store. Locks do not need it.")
@@ -58,7 +68,7 @@ impl Change<'_> {
             true => say!(language, "It holds no lock."),
             false => say!(language, "It holds {resources}, because its lease has not expired."),
         };
-        Some(self.lapse(locker).unwrap_or_else(|| Answer::Result(sentences([fact, locks]))))
+        Some(self.lapse(locker).unwrap_or_else(|| Answer::result(sentences([fact, locks]))))
     }
 
     /// Tells of a client that cannot keep its lease, or that has lost it earlier.
@@ -69,7 +79,7 @@ impl Change<'_> {
                 language,
                 "{client} learns that its lease has expired, so its locks are gone."
             );
-            return Some(Answer::Result(text));
+            return Some(Answer::result(text));
         }
         let resources = language.listed(&held(self.now, client));
         let text = if resources.is_empty() {
@@ -90,7 +100,8 @@ impl Change<'_> {
         } else {
             return None;
         };
-        Some(Answer::Pending(text))
+        // A paused client learns nothing more.
+        Some(Answer::result(text).once(locker.paused && resources.is_empty()))
     }
 
     /// Adds to `fact` who serves a table.
@@ -107,12 +118,8 @@ impl Change<'_> {
         };
         // A new leader's table lacks the last changes until it has committed an entry of its own.
         let is_behind = |it: &ServerView| it.name == leader && it.last_applied < it.last_index;
-        let text = sentences([fact, service]);
-        Some(if self.moved.now.servers.iter().any(is_behind) {
-            Answer::Pending(text)
-        } else {
-            Answer::Result(text)
-        })
+        let answer = Answer::result(service).after(fact).claiming(Claim::Serves(true));
+        Some(answer.once(!self.moved.now.servers.iter().any(is_behind)))
     }
 
     /// Says that a table has no leader that can commit, if that is so.
@@ -128,16 +135,23 @@ impl Change<'_> {
             if matches!(table.raft.remark, Remark::NoMajority { .. })
                 || !running().any(has_majority)
             {
+                if self.now.tables.len() > 1 {
+                    let servers = language.list(&table.servers);
+                    return Some(Answer::result(say!(
+                        language,
+                        "The table on {servers} has no majority, so it grants no lock."
+                    )));
+                }
                 let text = say!(
                     language,
                     "No server reaches a majority, so no lock can be granted or released."
                 );
-                return Some(Answer::Result(text));
+                return Some(Answer::result(text).claiming(Claim::Serves(false)));
             }
             let is_led = !is_undecided(&table.raft) && table.raft.leader.is_some_and(has_majority);
             let text =
                 say!(language, "No lock is granted until the servers have elected a leader.");
-            (!is_led || !table.raft.leader.is_some_and(runs)).then_some(Answer::Pending(text))
+            (!is_led || !table.raft.leader.is_some_and(runs)).then_some(Answer::pending(text))
         })
     }
 

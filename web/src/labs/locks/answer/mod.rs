@@ -75,7 +75,7 @@ impl Change<'_> {
         // A move that is made during a deadlock plays beyond it.
         let is_result = *cycle != before.cycle && (victim.is_some() || unattended.is_some());
         let text = sentences([fact, advice]);
-        Some(if is_result { Answer::Result(text) } else { Answer::Pending(text) })
+        Some(if is_result { Answer::result(text) } else { Answer::pending(text) })
     }
 
     /// Tells the abort of the client that was `asked`, or of an open transaction.
@@ -171,8 +171,8 @@ impl Change<'_> {
     /// Makes a sentence the result once the clients have learned what the table has done.
     fn once_told(self, client: NodeId, text: String) -> Answer {
         match playing::is_under_way(self.now, client) {
-            true => Answer::Pending(text),
-            false => Answer::Result(text),
+            true => Answer::pending(text),
+            false => Answer::result(text),
         }
     }
 }

@@ -10,7 +10,7 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::labs::locks::answer::{Change, client, held, holds};
 use crate::labs::locks::steps::{is_running, queue_of};
-use crate::labs::play::Answer;
+use crate::labs::play::{Answer, Claim};
 use crate::shared::words::{plural, say, sentences};
 
 impl Change<'_> {
@@ -25,7 +25,7 @@ impl Change<'_> {
         let text = match (locker.doing, steps) {
             (_, [.., Step::Repeat { .. }]) if locker.queued == 0 => {
                 let text = say!(language, "{client} repeats its script until you stop it.");
-                return Some(Answer::Result(text));
+                return Some(Answer::result(text));
             }
             (Doing::Waiting, _) if let Some(lock) = queue => self.wait(client, lock),
             (Doing::Idle, _) if let Some(why) = self.mishap(locker) => {
@@ -41,7 +41,7 @@ impl Change<'_> {
             }
             (Doing::Idle | Doing::Working, _) => self.progress(locker),
             _ => {
-                let asks = || Answer::Pending(language.order_in_words(client, order));
+                let asks = || Answer::pending(language.order_in_words(client, order));
                 return Some(self.obstacle(locker).unwrap_or_else(asks));
             }
         };
@@ -50,15 +50,17 @@ impl Change<'_> {
 
     /// Says why a client's request cannot be answered, if a fault is in its way.
     fn obstacle(self, locker: &LockerView) -> Option<Answer> {
-        let (language, client, store) = (self.language, locker.name, &self.now.vault);
+        let (language, client, node) = (self.language, locker.name, locker.node);
+        let fault = self.moved.obstacle(node);
+        let blame = |text| Some(Answer::result(text).claiming(Claim::Blames(node, fault?)));
         if matches!(locker.doing, Doing::Reading | Doing::Writing) {
-            let is_silent = !store.up || store.paused || self.is_cut(client, NodeName::Vault);
+            let store = self.moved.session.names().id(NodeName::Vault)?;
             let text = say!(language, "{client} waits, because the store does not answer.");
-            return is_silent.then_some(Answer::Result(text));
+            return fault?.concerns(store).then(|| blame(text))?;
         }
         self.without_leader().or_else(|| {
             let text = say!(language, "{client} waits, because it cannot reach the leader.");
-            self.is_cut_off(client).then_some(Answer::Result(text))
+            self.is_cut_off(client).then(|| blame(text))?
         })
     }
 

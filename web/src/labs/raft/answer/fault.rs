@@ -1,48 +1,83 @@
 //! The answer to a fault, or to its end: one sentence on the move, and one on the leader.
 
-use lockstep_core::lab::view::{RoleView, ServerView};
+use lockstep_core::lab::view::{OutcomeView, RoleView, ServerView};
 use lockstep_core::lab::{Choice, LabView};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
+use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
-use super::{have_timers_run, logs, result_if, standstill};
-use crate::labs::play::{Answer, Moved};
+use super::{have_timers_run, logs, news, standstill};
+use crate::labs::fault_words;
+use crate::labs::play::{Answer, Claim, Moved};
 use crate::labs::raft::reach::{
     Reach, has_majority, majority_leader, minority_leader, reached, running,
 };
-use crate::shared::words::{Language, plural, say, sentences};
+use crate::player::stage::server::short_operation;
+use crate::shared::words::{Language, plural, say};
 
 /// Says what has come of a choice that may change the leader.
 pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> Option<Answer> {
+    if let Choice::Instruct { instruction, operand, .. } = *choice
+        && let Some(Instruction::Reconfigure { .. }) =
+            Instruction::from_numbers(instruction, operand)
+    {
+        let asked = language.choice(moved.session.names(), choice);
+        return Some(news::change_of_members(language, moved, asked));
+    }
     let (view, cause) = (moved.now, cause(language, moved, choice)?);
     if let Some(reason) = standstill(language, view) {
-        return Some(result_if(have_timers_run(moved), sentences([cause, reason])));
+        return Some(reason.after(cause).once(have_timers_run(moved)));
     }
-    let Some(leader) = majority_leader(view).filter(|it| is_followed(moved, it)) else {
-        return Some(Answer::Pending(cause));
+    let is_settled = |leader: &&ServerView| is_followed(moved, leader) || moved.has_waited();
+    let Some(leader) = majority_leader(view).filter(is_settled) else {
+        let lack = moved.has_waited().then(|| say!(language, "No leader reaches a majority yet."));
+        return Some(moved.waiting(lack.unwrap_or_default()).after(cause));
     };
     let was = moved.before.servers.get(leader.node.index())?;
-    if was.role != RoleView::Leader || was.current_term != leader.current_term {
-        let elected = elected(language, view, leader);
-        return Some(Answer::Result(match change_of_logs(language, moved, leader) {
-            Some(change) if is_repair(choice) => sentences([elected, change]),
-            _ => sentences([cause, elected]),
-        }));
-    }
-    if is_repair(choice)
-        && let Some(text) = rejoined(language, moved, leader)
+    let answer = if was.role != RoleView::Leader || was.current_term != leader.current_term {
+        election(language, moved, leader, cause)
+    } else if let Some(answer) =
+        moved.is_repair().then(|| rejoined(language, moved, leader)).flatten()
     {
-        return Some(Answer::Result(text));
-    }
-    let (Reach { some, all, .. }, leader) = (Reach::of(view, leader), leader.name);
-    let kept =
-        say!(language, "{leader} still leads, and reaches a majority: {some} of {all} servers.");
-    Some(result_if(have_timers_run(moved), sentences([cause, kept])))
+        answer
+    } else {
+        let refusal =
+            choice.nodes().first().and_then(|it| news::refused_pre_vote(language, moved, *it));
+        let (Reach { some, all, .. }, leader) = (Reach::of(view, leader), leader.name);
+        let kept = say!(
+            language,
+            "{leader} still leads, and reaches a majority: {some} of {all} servers."
+        );
+        let effect = Answer::result(last_write(language, moved, choice).unwrap_or(kept));
+        refusal.unwrap_or(Answer::result(cause)).and(effect).once(have_timers_run(moved))
+    };
+    // A planted bug may keep a leader with a majority from committing.
+    Some(if moved.plants_bug() { answer } else { answer.claiming(Claim::Serves(true)) })
 }
 
-const fn is_repair(choice: &Choice) -> bool {
-    matches!(choice, Choice::Restart(_) | Choice::Resume(_) | Choice::Heal { .. } | Choice::HealAll)
+/// Tells an election with the most notable thing about it: the fate of a write, a refused vote, or
+/// else its `cause`.
+fn election(language: Language, moved: &Moved<'_>, leader: &ServerView, cause: String) -> Answer {
+    let elected = Answer::result(elected(language, moved.now, leader));
+    let fate = match moved.is_repair() {
+        true => change_of_logs(language, moved, leader),
+        false => logs::inherited(language, moved, leader),
+    };
+    match (fate, news::stale_candidate(language, moved, leader.node)) {
+        (Some(fate), _) => elected.and(Answer::result(fate)),
+        (_, Some(refusal)) => refusal.and(elected),
+        _ => elected.after(cause),
+    }
+}
+
+/// Says that the last write of a client that has stopped does not depend on it.
+fn last_write(language: Language, moved: &Moved<'_>, choice: &Choice) -> Option<String> {
+    let (Choice::Crash(node) | Choice::Pause(node)) = choice else { return None };
+    let last = moved.before.clients.iter().find(|it| it.node == *node)?.last.as_ref()?;
+    let write = short_operation(&last.operation);
+    (last.outcome == OutcomeView::Ok && matches!(last.operation, Operation::Put(..)))
+        .then(|| say!(language, "Its write {write} stays committed."))
 }
 
 /// Describes the move. Returns `None` if it is of another kind, or a script has reversed it.
@@ -51,10 +86,18 @@ fn cause(language: Language, moved: &Moved<'_>, choice: &Choice) -> Option<Strin
     let server = |node: &NodeId| view.servers.get(node.index());
     let plain = || language.choice(moved.session.names(), choice);
     match choice {
+        Choice::Crash(node)
+        | Choice::Pause(node)
+        | Choice::Restart(node)
+        | Choice::Resume(node)
+            if server(node).is_none() =>
+        {
+            fault_words::stated(language, moved)
+        }
         Choice::Crash(node) | Choice::Pause(node) => stopped(language, moved, server(node)?),
         Choice::Restart(node) | Choice::Resume(node) => server(node)?.up.then(plain),
         Choice::Partition(_) | Choice::Cut { .. } if !view.cuts.is_empty() => {
-            Some(cut_off(language, view).unwrap_or_else(plain))
+            cut_off(language, view).or_else(|| fault_words::stated(language, moved))
         }
         Choice::Heal { .. } | Choice::HealAll => {
             Some(disruption(language, moved).unwrap_or_else(plain))
@@ -144,7 +187,7 @@ fn change_of_logs(language: Language, moved: &Moved<'_>, leader: &ServerView) ->
 }
 
 /// Names a server that the leader has regained, and says what has become of the logs.
-fn rejoined(language: Language, moved: &Moved<'_>, server: &ServerView) -> Option<String> {
+fn rejoined(language: Language, moved: &Moved<'_>, server: &ServerView) -> Option<Answer> {
     let Moved { before, now, .. } = *moved;
     let was = |it: &ServerView| &before.servers[it.node.index()];
     let has_led = |it: &ServerView| was(it).up && was(it).role == RoleView::Leader;
@@ -153,8 +196,13 @@ fn rejoined(language: Language, moved: &Moved<'_>, server: &ServerView) -> Optio
     };
     let follower = reached(now, server).filter(is_back).max_by_key(|it| has_led(it))?;
     let (node, leader, term) = (follower.name, server.name, server.current_term);
-    let change = change_of_logs(language, moved, server)
-        .or_else(|| logs::caught_up(language, before, follower));
+    let kept_term = (was(follower).role == RoleView::PreCandidate)
+        .then(|| say!(language, "It asked only for pre-votes, so it forces no election."));
+    let change = (change_of_logs(language, moved, server).map(Answer::result))
+        .or_else(|| news::snapshot(language, moved, follower))
+        .or_else(|| {
+            kept_term.or_else(|| logs::caught_up(language, before, follower)).map(Answer::result)
+        });
     let back = if has_led(follower) {
         say!(language, "{node} sees {leader}'s newer term and steps down.")
     } else if change.is_some() {
@@ -162,5 +210,5 @@ fn rejoined(language: Language, moved: &Moved<'_>, server: &ServerView) -> Optio
     } else {
         say!(language, "{node} is back, and follows {leader}, the leader of term {term}.")
     };
-    Some(sentences([back, change.unwrap_or_default()]))
+    Some(Answer::result(back).and(change))
 }

@@ -58,7 +58,31 @@ pub(super) fn left_over(language: Language, view: &LabView, leader: &ServerView)
     let mut entries = reached(view, leader).filter(|it| it.sound).flat_map(|it| &it.log);
     let entry = entries.find(|it| it.index > leader.last_index && write_in(it).is_some())?;
     let write = command(language, entry)?;
-    Some(say!(language, "The next write will overwrite {write}."))
+    let leader = leader.name;
+    Some(say!(language, "{write} is still uncommitted, and lost if {leader} writes next."))
+}
+
+/// Says whether a new leader has a write that was uncommitted before the move, and that some
+/// of its voters lacked.
+pub(super) fn inherited(
+    language: Language,
+    moved: &Moved<'_>,
+    server: &ServerView,
+) -> Option<String> {
+    let logs = &moved.before.servers;
+    let is_open = |entry: &&EntryView| {
+        write_in(entry).is_some()
+            && entry.index > logs.iter().map(|it| it.commit_index).max().unwrap_or(0)
+            && reached(moved.now, server).any(|it| copy(&logs[it.node.index()], entry).is_none())
+    };
+    let entry = logs.iter().flat_map(|it| &it.log).filter(is_open).max_by_key(|it| it.term)?;
+    let (leader, write) = (server.name, command(language, entry)?);
+    let is_known = server.sound && entry.index >= moved.now.first_index;
+    Some(match copy(server, entry) {
+        Some(_) => say!(language, "{leader} has {write} in its log, so that write survives."),
+        None if !is_known || server.log.iter().any(|it| it.asked == entry.asked) => return None,
+        None => say!(language, "{leader} lacks {write}, which was never committed."),
+    })
 }
 
 /// Names a write that lacked a majority before the move, and says whether it is committed now.

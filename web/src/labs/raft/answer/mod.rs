@@ -2,17 +2,20 @@
 //!
 //! - `request`: the outcome of a write or a read;
 //! - `fault`: the leader after a fault, or after its end;
-//! - `logs`: the entries that a move has overwritten, copied or committed.
+//! - `logs`: the entries that a move has overwritten, copied or committed;
+//! - `news`: refused votes, snapshots, and changes of members.
 
 mod fault;
 mod logs;
+mod news;
 mod request;
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::view::ServerView;
 use lockstep_core::lab::{Choice, LabView};
 
-use crate::labs::play::{Answer, Moved};
+use crate::labs::fault_words;
+use crate::labs::play::{Answer, Claim, Moved};
 use crate::labs::raft::reach::{Reach, has_majority, majority_leader, minority_leader, running};
 use crate::shared::words::{Language, say};
 
@@ -26,7 +29,8 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
         Choice::Operate { node, operation: Ask::Store(_) } => {
             request::answer(language, moved, *node)
         }
-        choice => fault::answer(language, moved, choice),
+        choice => fault_words::lone_client(language, moved)
+            .or_else(|| fault::answer(language, moved, choice)),
     }
 }
 
@@ -34,10 +38,6 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
 pub(super) fn opening(language: Language, view: &LabView) -> Option<String> {
     let leader = majority_leader(view).filter(|_| view.last_index == 0)?.name;
     Some(say!(language, "The servers have elected {leader}. Write a value, or crash the leader."))
-}
-
-fn result_if(is_over: bool, text: String) -> Answer {
-    if is_over { Answer::Result(text) } else { Answer::Pending(text) }
 }
 
 /// Tells whether each election timer that ran at the move has expired or has been reset.
@@ -52,14 +52,12 @@ fn too_few(language: Language, view: &LabView, leader: &ServerView) -> String {
 }
 
 /// Says why the cluster is stuck. Returns `None` if any server reaches a majority.
-fn standstill(language: Language, view: &LabView) -> Option<String> {
+fn standstill(language: Language, view: &LabView) -> Option<Answer> {
     if running(view).any(|server| has_majority(view, server)) {
         return None;
     }
-    if let Some(leader) = minority_leader(view) {
-        return Some(too_few(language, view, leader));
-    }
-    Some(match running(view).next().map(|server| Reach::of(view, server)) {
+    let text = match running(view).next().map(|server| Reach::of(view, server)) {
+        _ if let Some(leader) = minority_leader(view) => too_few(language, view, leader),
         None => say!(language, "No server is running."),
         Some(Reach { some, all, majority }) if view.cuts.is_empty() => say!(
             language,
@@ -68,5 +66,6 @@ fn standstill(language: Language, view: &LabView) -> Option<String> {
         Some(Reach { all, majority, .. }) => {
             say!(language, "Nobody leads: no server reaches a majority, {majority} of {all}.")
         }
-    })
+    };
+    Some(Answer::result(text).claiming(Claim::Serves(false)))
 }

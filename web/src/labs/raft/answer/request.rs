@@ -2,12 +2,12 @@
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::view::{EntryView, OperationView, OutcomeView, ServerView};
-use lockstep_core::lab::{Choice, NodeName};
+use lockstep_core::lab::{Choice, NodeName, Note};
 use lockstep_core::raft::setting::Reads;
 use lockstep_core::raft::store::{Answer as Reply, Operation};
 use lockstep_core::sim::process::NodeId;
 
-use super::{have_timers_run, logs, result_if, standstill, too_few};
+use super::{have_timers_run, logs, standstill, too_few};
 use crate::labs::play::{Answer, Moved};
 use crate::labs::raft::reach::{Reach, has_majority, minority_leader, reached};
 use crate::player::interventions::leads;
@@ -18,6 +18,7 @@ use crate::shared::words::{Language, say, sentences};
 struct Request<'a> {
     language: Language,
     moved: &'a Moved<'a>,
+    node: NodeId,
     record: OperationView,
     /// The server that the client has asked first.
     first: NodeName,
@@ -25,27 +26,36 @@ struct Request<'a> {
     last: Option<&'a ServerView>,
 }
 
-/// Says what has come of a client's request. Returns `None` if the client has only queued it.
+/// Says what has come of a client's request.
 pub(super) fn answer(language: Language, moved: &Moved<'_>, client: NodeId) -> Option<Answer> {
     let Moved { before, now, session, choices, .. } = *moved;
     let [was, is] = [before, now].map(|view| view.clients.iter().find(|it| it.node == client));
     let (was, is) = (was?, is?);
     let number = was.last.as_ref().map_or(0, |last| last.request) + 1;
-    let record =
-        session.operations_begun(client, before.time_us).find(|it| it.request == number)?;
+    let Some(record) =
+        session.operations_begun(client, before.time_us).find(|it| it.request == number)
+    else {
+        let client = is.name;
+        return Some(
+            moved.waiting(say!(
+                language,
+                "{client} sends one request at a time, so this one waits."
+            )),
+        );
+    };
     let first = match choices.first()? {
         Choice::Operate { operation: Ask::Connect(server), .. } => session.names().name(*server),
         _ => was.target,
     };
     let is_latest = is.last.as_ref().is_some_and(|last| last.request == number);
     let last = now.servers.iter().find(|server| is_latest && server.name == is.target);
-    let request = Request { language, moved, record, first, last };
+    let request = Request { language, moved, node: client, record, first, last };
     Some(match &request.record.answer {
         Some(Reply::Value(value)) if request.is_read() => {
-            Answer::Result(request.read(value.as_deref()))
+            Answer::result(request.read(value.as_deref()))
         }
-        Some(Reply::Swapped(false)) => Answer::Result(language.answer_received(&request.record)),
-        Some(_) => Answer::Result(request.committed()),
+        Some(Reply::Swapped(false)) => Answer::result(language.answer_received(&request.record)),
+        Some(_) => Answer::result(request.committed()),
         None => request.unanswered(),
     })
 }
@@ -76,15 +86,28 @@ impl Request<'_> {
             None => say!(language, "{client} finds {key} empty."),
         };
         let Some(server) = self.last.filter(|it| it.sound).map(|it| it.name) else { return found };
-        let reason = match self.moved.session.features().reads {
-            Reads::Log | Reads::ReadIndex => {
-                say!(language, "{server} answers once a majority confirms that it still leads.")
+        let is_own = |client, request| client == self.node && request == self.record.request;
+        // A read that was held until a later step has waited for a majority, also under a lease.
+        let held = self.moved.find(|event, note| match *note {
+            Note::ReadHeld { client, request, .. } if is_own(client, request) => {
+                Some(event.id.step())
             }
-            Reads::Lease => say!(language, "{server} answers alone while it has a lease."),
-            Reads::Local => {
-                say!(language, "{server} answers from its own state, which may be old.")
+            _ => None,
+        });
+        let alone = self.moved.find(|event, note| match *note {
+            Note::ReadServed { client, request, lease: true, .. }
+                if is_own(client, request) && held.is_none_or(|step| step == event.id.step()) =>
+            {
+                Some(say!(language, "{server} answers alone while it has a lease."))
             }
-        };
+            Note::ReadLocally { client, request, .. } if is_own(client, request) => {
+                Some(say!(language, "{server} answers from its own state, which may be old."))
+            }
+            _ => None,
+        });
+        let reason = alone.unwrap_or_else(|| {
+            say!(language, "{server} answers once a majority confirms that it still leads.")
+        });
         sentences([found, reason])
     }
 
@@ -127,12 +150,19 @@ impl Request<'_> {
             view.servers.iter().filter_map(|it| self.entry(it)).any(|it| it.committed);
         let holders = view.servers.iter().filter(|it| leads(it) && self.is_at(it));
         let holder = holders.max_by_key(|leader| leader.current_term);
-        if let Some((reason, is_final)) = self.obstacle(holder).filter(|_| !is_committed) {
+        // Until a leader has the request, it has only one way.
+        let link = match holder {
+            _ if !has_given_up => None,
+            Some(_) => moved.blame_own_link(language, self.node),
+            None => moved.blame(language, self.node),
+        };
+        let obstacle = self.obstacle(holder).or(link.map(|link| (link, true)));
+        if let Some((reason, is_final)) = obstacle.filter(|_| !is_committed) {
             let lack = match self.is_read() {
                 true => say!(language, "{client} gets no answer."),
                 false => say!(language, "{write} is not committed."),
             };
-            return result_if(is_final || has_given_up, sentences([lack, reason]));
+            return reason.after(lack).once(is_final || has_given_up);
         }
         let key = self.record.operation.key();
         let text = match holder.map(|it| it.name) {
@@ -148,12 +178,12 @@ impl Request<'_> {
             }
             None => say!(language, "{client} sends {write} to {first}."),
         };
-        result_if(has_given_up, text)
+        Answer::result(text).once(has_given_up)
     }
 
     /// Names the lack of a majority that stops the request, and tells whether it has got as far as
     /// it can. `holder` is the leader that has accepted it.
-    fn obstacle(&self, holder: Option<&ServerView>) -> Option<(String, bool)> {
+    fn obstacle(&self, holder: Option<&ServerView>) -> Option<(Answer, bool)> {
         let Self { language, moved, .. } = *self;
         let (view, is_late) = (moved.now, have_timers_run(moved));
         let Some(leader) = holder else {
@@ -163,6 +193,7 @@ impl Request<'_> {
         };
         let is_spread = is_late || reached(view, leader).all(|server| self.is_at(server));
         let is_final = is_spread && !moved.session.features().retries;
-        (!has_majority(view, leader)).then(|| (too_few(language, view, leader), is_final))
+        (!has_majority(view, leader))
+            .then(|| (Answer::result(too_few(language, view, leader)), is_final))
     }
 }

@@ -1,18 +1,31 @@
 //! The answers to faults and to their ends: what the shop can still do.
 
-use lockstep_core::lab::{LabView, NodeName};
+use lockstep_core::lab::{Choice, LabView, NodeName};
 
-use crate::labs::play::{Answer, Moved};
+use crate::labs::play::{Answer, Claim, Moved};
+use crate::labs::system::answer::trade;
 use crate::labs::system::own;
 use crate::shared::words::{Language, say};
 
-/// Tells of the last node whose condition has changed. Machines come first, and matter least,
-/// because they replace each other.
+/// Tells of the move's node. After a change of links, tells of the first node whose condition has
+/// changed: a machine, or else a shop, before those that only serve them.
 pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
-    let mut both = own(moved.now).shop.nodes.iter().zip(&own(moved.before).shop.nodes);
-    let Some((&(name, how), _)) = both.rfind(|(now, before)| now != before) else {
-        return links(language, moved);
+    let (before, now) = (&own(moved.before).shop.nodes, &own(moved.now).shop.nodes);
+    let changed = || now.iter().zip(before).filter(|(is, was)| is != was).map(|(is, _)| is);
+    let subject = match *moved.choices.last()? {
+        Choice::Crash(id) | Choice::Restart(id) | Choice::Pause(id) | Choice::Resume(id) => {
+            now.get(id.index())
+        }
+        _ if is_shop_parted(moved) => {
+            let text = say!(
+                language,
+                "The shop is cut off from the majority of machines, so no order gets its lock."
+            );
+            return Some(Answer::result(text).claiming(Claim::Serves(false)));
+        }
+        _ => changed().min_by_key(|(_, how)| *how == "up"),
     };
+    let Some(&(name, how)) = subject else { return links(language, moved) };
     let node = language.node_label(name);
     if how == "up" {
         return Some(back(language, moved, name).after(say!(language, "{node} is back.")));
@@ -22,14 +35,23 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     Some(gone(language, moved, name).after(say!(language, "{node} is {how}.")))
 }
 
+/// Tells whether the shops have ended up on the side of a minority of machines.
+fn is_shop_parted(moved: &Moved<'_>) -> bool {
+    let nodes = &own(moved.now).shop.nodes;
+    let shops = || nodes.iter().filter(|it| matches!(it.0, NodeName::Client(_)));
+    let has_machine =
+        |shop| moved.now.servers.iter().any(|it| !moved.now.cuts.contains(&(shop, it.name)));
+    shops().all(|(shop, how)| *how == "cut off" && has_machine(*shop))
+}
+
 /// Answers a change of links that has changed no node's condition.
 fn links(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let (before, now) = (&moved.before.cuts, &moved.now.cuts);
-    Some(Answer::Result(match now.iter().find(|it| !before.contains(it)) {
+    Some(Answer::result(match now.iter().find(|it| !before.contains(it)) {
         Some((from, to)) => {
             say!(language, "The link from {from} to {to} is cut, but that alone cuts off neither.")
         }
-        None if before == now => return None,
+        None if before == now => say!(language, "Those links were cut already."),
         None if now.is_empty() => say!(language, "The network is healed."),
         None => say!(language, "The link is healed."),
     }))
@@ -44,8 +66,14 @@ fn leader(view: &LabView) -> Option<NodeName> {
 }
 
 fn gone(language: Language, moved: &Moved<'_>, name: NodeName) -> Answer {
-    Answer::Result(match name {
-        NodeName::Server(_) => return machines(language, moved),
+    Answer::result(match name {
+        NodeName::Server(_) => {
+            let service = machines(language, moved);
+            return match trade::lost_price(language, moved) {
+                Some(loss) => Answer::result(loss).once(service.is_result),
+                None => service,
+            };
+        }
         NodeName::Worker(_) => {
             match available(moved.now).find(|it| matches!(it, NodeName::Worker(_))) {
                 Some(worker) => say!(language, "The queue can give its orders to {worker}."),
@@ -62,12 +90,13 @@ fn gone(language: Language, moved: &Moved<'_>, name: NodeName) -> Answer {
 fn machines(language: Language, moved: &Moved<'_>) -> Answer {
     let some = available(moved.now).filter(|it| matches!(it, NodeName::Server(_))).count();
     let all = usize::from(moved.session.names().servers);
-    Answer::Result(match leader(moved.now) {
+    Answer::result(match leader(moved.now) {
         _ if 2 * some <= all => {
-            say!(
+            let text = say!(
                 language,
                 "With {some} of {all} machines there is no majority to grant an order's lock."
-            )
+            );
+            return Answer::result(text).claiming(Claim::Serves(false));
         }
         None => {
             return moved.waiting(say!(language, "No order gets its lock until a machine leads."));
@@ -95,15 +124,15 @@ fn back(language: Language, moved: &Moved<'_>, name: NodeName) -> Answer {
     let Some(server) = moved.now.servers.iter().find(|it| it.name == name) else {
         return match [moved.before, moved.now].map(is_late) {
             [_, true] => moved.waiting(say!(language, "An order still waits.")),
-            [true, _] => Answer::Result(say!(language, "The orders that waited are finished.")),
-            _ => Answer::Result(say!(language, "No order was waiting for it.")),
+            [true, _] => Answer::result(say!(language, "The orders that waited are finished.")),
+            _ => Answer::result(say!(language, "No order was waiting for it.")),
         };
     };
     let Some(leader) = leader(moved.now).filter(|it| *it != name) else {
         return machines(language, moved);
     };
     if server.leader == Some(leader) && server.commit_index >= moved.before.situation.committed {
-        Answer::Result(say!(
+        Answer::result(say!(
             language,
             "It follows {leader}, and has caught up with the log of the shop's locks."
         ))

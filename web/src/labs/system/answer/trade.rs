@@ -1,6 +1,10 @@
 //! The answers about orders, prices and the rush.
 
-use lockstep_core::lab::{LabView, NodeName};
+use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::{Choice, LabView, NodeName, Note};
+use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
+use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::view::CopyView;
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
@@ -28,7 +32,7 @@ pub(super) fn order(language: Language, moved: &Moved<'_>, node: NodeId) -> Opti
     if is_crowded(moved) {
         let text =
             say!(language, "{shop} takes your order in turn with those of its other customers.");
-        return Some(Answer::Result(text));
+        return Some(Answer::result(text));
     }
     let client = before.locks.clients.iter().find(|it| it.node == node)?;
     let earlier = before.shop.orders.iter().find(|it| it.shop == shop).map_or(0, |it| it.number);
@@ -47,7 +51,7 @@ fn progress(language: Language, moved: &Moved<'_>, order: &OrderView) -> Answer 
     if order.timing.stage.is_none() && (order.parcels > 0 || order.end.is_some()) {
         let (_, state) = language.order_state(order);
         let other = || say!(language, "Order {name} ends: {state}.");
-        return Answer::Result(shipped(language, moved, order).unwrap_or_else(other));
+        return Answer::result(shipped(language, moved, order).unwrap_or_else(other));
     }
     let way =
         || say!(language, "Order {name} needs a lock, a price, a sale, the queue and a worker.");
@@ -70,6 +74,9 @@ fn held_up(language: Language, view: &LabView, order: &OrderView) -> Option<Stri
 fn shipped(language: Language, moved: &Moved<'_>, order: &OrderView) -> Option<String> {
     let price = order.price.filter(|_| (order.sales, order.parcels) == (1, 1))?;
     let (name, shop) = (&order.name, order.shop);
+    if let Some(loss) = lost_price(language, moved) {
+        return Some(sentences([say!(language, "Order {name} ships for {price}."), loss]));
+    }
     let spent_us = order.timing.spent_us(moved.now.time_us);
     let (longest_us, stage) = spent_us.into_iter().zip(Stage::ALL).max_by_key(|it| it.0)?;
     if longest_us >= HELD_UP_US {
@@ -92,6 +99,29 @@ fn shipped(language: Language, moved: &Moved<'_>, order: &OrderView) -> Option<S
     ))
 }
 
+/// Tells of a price that only one cache had, which has crashed or been given up since the move.
+pub(super) fn lost_price(language: Language, moved: &Moved<'_>) -> Option<String> {
+    let before = own(moved.before);
+    let copies = before
+        .cache
+        .caches
+        .iter()
+        .flat_map(|cache| cache.copies.iter().map(move |it| (cache.node, it)));
+    copies.filter(|(_, it)| it.status == CacheState::M).find_map(|(id, copy)| {
+        let (line, price) = (usize::from(copy.line), *copy.words.first()?);
+        let loss =
+            Note::Own(Own::Cache(CacheNote::PossiblyLost { line: Line(copy.line), node: id }));
+        let is_lost = before.cache.lines.get(line)?.memory.first() != Some(&price)
+            && (moved.choices.contains(&Choice::Crash(id))
+                || moved.find(|_, note| (*note == loss).then_some(())).is_some());
+        let (node, item) =
+            (moved.session.names().name(id), language.item(&before.shop.stock.get(line)?.name));
+        is_lost.then(|| {
+            say!(language, "Only {node} had the {item}'s price of {price}, so that is lost.")
+        })
+    })
+}
+
 /// Follows a node's write of the price in a cache line.
 pub(super) fn price(
     language: Language,
@@ -105,7 +135,7 @@ pub(super) fn price(
     let asks =
         say!(language, "{name} asks for the only copy of the {item}'s price, to make it {price}.");
     if is_crowded(moved) {
-        return Some(Answer::Result(asks));
+        return Some(Answer::result(asks));
     }
     if stock.price != price {
         return Some(moved.waiting(asks));
@@ -124,7 +154,7 @@ pub(super) fn price(
         (_, true) => String::new(),
         _ => say!(language, "First {others} had to drop the old one."),
     };
-    Some(Answer::Result(effect).after(say!(language, "{name} sets the {item}'s price to {price}.")))
+    Some(Answer::result(effect).after(say!(language, "{name} sets the {item}'s price to {price}.")))
 }
 
 /// Answers the start of a rush, or its end.
@@ -134,12 +164,18 @@ pub(super) fn rush(language: Language, moved: &Moved<'_>, is_on: bool) -> Answer
         let over = say!(language, "The rush is over.");
         return match now.shop.orders.iter().any(|it| it.timing.stage.is_some()) {
             true => moved.waiting(over),
-            false => Answer::Result(language.shop_remark(&now.shop)).after(over),
+            false => Answer::result(language.shop_remark(&now.shop)).after(over),
         };
+    }
+    let is_open = |(name, how): &(NodeName, &str)| {
+        matches!(name, NodeName::Client(_)) && !matches!(*how, "down" | "paused")
+    };
+    if !now.shop.nodes.iter().any(is_open) {
+        return Answer::result(say!(language, "No shop is running, so no order begins."));
     }
     let rush = say!(language, "Customers browse and order without a pause.");
     if now.shop.stock.iter().all(|it| it.sold >= it.pieces) {
-        return Answer::Result(say!(language, "Everything is sold out.")).after(rush);
+        return Answer::result(say!(language, "Everything is sold out.")).after(rush);
     }
     if now.shop.shipped < before.shop.shipped + RUSH_PARCELS {
         let stuck = now.shop.orders.iter().find_map(|order| held_up(language, moved.now, order));
@@ -147,5 +183,5 @@ pub(super) fn rush(language: Language, moved: &Moved<'_>, is_on: bool) -> Answer
     }
     let has_hits = 2 * now.cache.metrics.hits > now.cache.metrics.accesses;
     let caches = has_hits.then(|| say!(language, "Most prices come from a local cache."));
-    Answer::Result(sentences([rush, caches.unwrap_or_default()]))
+    Answer::result(sentences([rush, caches.unwrap_or_default()]))
 }

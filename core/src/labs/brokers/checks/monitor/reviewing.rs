@@ -114,7 +114,11 @@ impl BrokerMonitor {
             *first == id && !owner.is_some_and(|(_, owner)| is_behind_earlier_turn(owner, id))
         };
         let is_free = !held.contains(&id) && first.is_none_or(is_first);
-        let free = Free { owner: places.owner, turn: message.turn, deliveries: message.deliveries };
+        // If two brokers have accepted the put, the owner may go by the later of its turns.
+        let own =
+            owner.and_then(|(_, owner)| owner.store().get(id)).filter(|it| it.by != message.by);
+        let turn = own.map_or(message.turn, |record| record.turn.max(message.turn));
+        let free = Free { owner: places.owner, turn, deliveries: message.deliveries };
         let has: NodeSet = records().map(|(node, _)| node).collect();
         backlog.set(id, is_free.then_some(free), has != places.all);
     }

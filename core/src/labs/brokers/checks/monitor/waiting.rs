@@ -193,6 +193,13 @@ impl BrokerMonitor {
             self.fault_free.before = None;
             return;
         }
+        // A saturated broker keeps no deadline, and retries can keep it saturated for good.
+        let (now_us, since_us) = (now.moment.time_us, now.moment.time_us.saturating_sub(SECOND_US));
+        let busy_us = |it: &Broker| it.busy_until_us(now_us) - it.busy_until_us(since_us);
+        if brokers.iter().any(|(_, broker)| busy_us(broker) >= SECOND_US) {
+            self.fault_free.before = None;
+            return;
+        }
         // Losses before the fault-free period may delay a stream or a new connection for long.
         let is_late = |due_us: u64| due_us > now.moment.time_us + SECOND_US / 2;
         if world.flights().any(|flight| is_late(flight.due_us)) || !is_connected(world) {
@@ -217,7 +224,10 @@ impl BrokerMonitor {
                 let missing = missing.or(flaps.then_some(Assumption::DisksSlow));
                 self.fail(missing, BrokerCheck::ClientsAnswered, vec![node], id, now);
             }
-            if let Some(id) = look.backlog.still_misplaced(&before.backlog) {
+            // Retries can add copies faster than slow disks store them. That is no standstill.
+            let is_behind =
+                self.fault_free.has_many_uncopied() && look.backlog.has_placed_any(&before.backlog);
+            if let Some(id) = look.backlog.still_misplaced(&before.backlog).filter(|_| !is_behind) {
                 self.fail(missing, BrokerCheck::InPlace, Vec::new(), id, now);
             }
         }

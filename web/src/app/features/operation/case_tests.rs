@@ -1,0 +1,354 @@
+//! Answers off the happy path: with two faults standing, under other settings, and in figures.
+
+use std::ops::RangeInclusive;
+
+use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::paxos::picture::Board as Paxos;
+use lockstep_core::labs::quorums::picture::{Board, Cell};
+use lockstep_core::raft::instruction::Instruction;
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::scenario::Scenario;
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::{NodeId, TimerKind};
+
+use crate::app::action::{Action, Open};
+use crate::app::features::interventions::verbs;
+use crate::app::model::Model;
+use crate::app::update::playground::{headline, idle, keys, opened, play, press, visited};
+use crate::app::update::tests::{act, page, seek, settle};
+use crate::app::view::rendered::Rendered;
+use crate::player::interventions::Action::{Call, CutOff, Make};
+use crate::player::interventions::sides::move_across;
+use crate::shared::run::embed::Embed;
+use crate::shared::words::Language;
+
+const N1: NodeId = NodeId(0);
+const N2: NodeId = NodeId(1);
+const N3: NodeId = NodeId(2);
+
+pub(super) fn make(model: &mut Model, choice: Choice) -> String {
+    play(model, Action::Interventions(Make(vec![choice])));
+    headline(model)
+}
+
+fn tap(model: &mut Model, key: &str) -> String {
+    press(model, key);
+    headline(model)
+}
+
+pub(super) fn node(model: &Model, name: &str) -> NodeId {
+    model.run.session.names().nodes().find(|it| it.1.to_string() == name).expect("it exists").0
+}
+
+/// Makes a choice about the node with this name.
+fn at(model: &mut Model, name: &str, choice: fn(NodeId) -> Choice) -> String {
+    make(model, choice(node(model, name)))
+}
+
+fn cut_off(model: &mut Model, name: &str) -> String {
+    play(model, Action::Interventions(CutOff(node(model, name))));
+    headline(model)
+}
+
+/// Opens a lab with the fields of a file's `config`, after its first second.
+fn configured(lab: &str, config: &str) -> Model {
+    let file = format!(r#"{{ "lockstep": 1, "lab": "{lab}", "config": {{ {config} }} }}"#);
+    let config = Scenario::from_json(&file).expect("the file is valid").config;
+    let mut model = visited(&Scenario { config, ..Scenario::default() }.encode());
+    seek(&mut model, 1_000_000);
+    model
+}
+
+pub(super) fn cache_with_leases() -> Model {
+    configured("cache", r#""features": { "cache_lease": 100 }"#)
+}
+
+pub(super) fn three_phase() -> Model {
+    configured("commit", r#""protocol": "three_phase""#)
+}
+
+/// Opens a chapter's figure at a step.
+pub(super) fn figure(story: &str, step: usize, steps: RangeInclusive<usize>) -> Model {
+    let mut model = page();
+    model.preferences.autoplay = true;
+    model.run.window.embed = Embed::of_query("?embed&figure&controls=play,step,branch,act");
+    model.run.window.reduced_motion = true;
+    let fragment = format!("story={story}&step={step}&figure={}-{}", steps.start(), steps.end());
+    act(&mut model, [Action::Open(Open::Visit(None, fragment))]);
+    settle(&mut model);
+    model
+}
+
+fn leader(model: &Model) -> String {
+    model.run.scene.view.situation.leader.expect("somebody leads").to_string()
+}
+
+/// Names the last server that does not lead.
+fn follower(model: &Model) -> String {
+    let mut names = model.run.scene.view.servers.iter().map(|it| it.name.to_string());
+    names.rfind(|it| *it != leader(model)).unwrap()
+}
+
+#[track_caller]
+fn assert_says(headline: &str, expected: &str) {
+    assert!(headline.contains(expected), "{headline}");
+}
+
+#[test]
+fn a_paused_cache_loses_its_write_with_its_lease() {
+    let model = &mut cache_with_leases();
+    press(model, "write");
+    make(model, Choice::Pause(N1));
+    assert_eq!(tap(model, "read"), "n2 reads x=0. h1 gave up on n1, so its write of x is lost.");
+    assert_says(&at(model, "h1", Choice::Crash), "renews no lease");
+}
+
+#[test]
+fn a_cache_waits_for_its_home_and_not_for_a_bystander() {
+    let model = &mut opened(Lab::Cache);
+    make(model, Choice::Pause(N3));
+    at(model, "h1", Choice::Crash);
+    assert_eq!(tap(model, "read"), "n1 waits for x while h1 is down.");
+}
+
+#[test]
+fn a_request_waits_for_the_fault_that_it_has_met() {
+    let model = &mut opened(Lab::Cache);
+    at(model, "h1", Choice::Pause);
+    press(model, "read");
+    assert!(!cut_off(model, "h1").contains("while a link is cut"));
+
+    let model = &mut cache_with_leases();
+    cut_off(model, "n1");
+    press(model, "read");
+    press(model, "write");
+    assert!(!make(model, Choice::Crash(N2)).contains("while n2 is down"));
+}
+
+#[test]
+fn a_home_that_is_cut_off_answers_no_requests() {
+    let model = &mut opened(Lab::Cache);
+    cut_off(model, "h1");
+    at(model, "h1", Choice::Pause);
+    assert_eq!(at(model, "h1", Choice::Resume), "h1 runs again. h1 cannot reach n1.");
+}
+
+#[test]
+fn three_phase_commit_decides_without_the_coordinator() {
+    let said = tap(&mut three_phase(), "crash");
+    assert_eq!(said, "The coordinator is down. n1 decides without the coordinator: T1 aborts.");
+}
+
+#[test]
+fn a_write_that_a_healing_leaves_open_can_survive() {
+    let model = &mut opened(Lab::Raft);
+    idle(model, 1_000_000);
+    for key in ["partition", "write"] {
+        press(model, key);
+    }
+    assert_says(&tap(model, "partition"), "x=1 is still uncommitted, and lost if");
+    let said = tap(model, "crash");
+    let has_survived = tap(model, "read").contains("reads x=1");
+    assert_says(&said, if has_survived { "so that write survives" } else { "lacks x=1" });
+}
+
+#[test]
+fn a_lost_price_and_a_lost_message_are_told() {
+    let model = &mut opened(Lab::System);
+    press(model, "price");
+    let lost = "n1 is down. Only n1 had the book's price of 13, so that is lost.";
+    assert_eq!(make(model, Choice::Crash(N1)), lost);
+    assert!(!tap(model, "order").contains("for 13"));
+
+    let model = &mut configured("queue", r#""consumers": 0, "features": { "sync": "never" }"#);
+    press(model, "send");
+    let said = [N1, N2, N3].map(|broker| make(model, Choice::Crash(broker))).concat();
+    assert_says(&said, "Message 1 is lost: no broker has it.");
+}
+
+#[test]
+fn a_shop_that_loses_the_majority_does_not_blame_the_post() {
+    let model = &mut opened(Lab::System);
+    cut_off(model, "n2");
+    let across = move_across(&model.run, N3).unwrap();
+    assert_says(&make(model, across), "The shop is cut off from the majority of machines");
+}
+
+#[test]
+fn a_rush_needs_a_shop() {
+    let model = &mut opened(Lab::System);
+    at(model, "c1", Choice::Crash);
+    assert_eq!(tap(model, "rush"), "No shop is running, so no order begins.");
+}
+
+#[test]
+fn a_repair_counts_the_servers_that_take_part() {
+    let model = &mut opened(Lab::Paxos);
+    make(model, Choice::Crash(N1));
+    make(model, Choice::Crash(N2));
+    let said = make(model, Choice::Restart(N2));
+    assert_eq!(said, "n2 is back. Now 2 of 3 can take part, and a quorum needs 2.");
+}
+
+#[test]
+fn a_value_that_was_not_chosen_yet_does_not_stay_chosen() {
+    let mut adoptions = 0;
+    for delay_us in (10_000..100_000).step_by(2_000) {
+        let model = &mut opened(Lab::Paxos);
+        let key = keys(model).remove(0).action.unwrap();
+        act(model, [key.into()]);
+        seek(model, model.run.session.moment().time_us + delay_us);
+        let said = tap(model, "propose");
+        let Some(Paxos::Decree(decree)) = model.run.scene.view.picture() else {
+            panic!("the lab opens with a single decree")
+        };
+        if decree.chosen[0].ballot.server != N1 && said.contains("found a vote") {
+            assert_says(&said, "X is chosen. n2 wanted Y, but found a vote for X, which might");
+            adoptions += 1;
+        }
+    }
+    assert!(adoptions > 0);
+}
+
+#[test]
+fn a_lease_is_the_reason_only_for_a_read_that_has_not_waited() {
+    let model = &mut configured("raft", r#""features": { "reads": "lease" }"#);
+    assert_says(&tap(model, "read"), "answers once a majority confirms");
+    assert_says(&tap(model, "read"), "answers alone while it has a lease");
+}
+
+#[test]
+fn a_refused_vote_and_a_refused_pre_vote_are_told() {
+    let model = &mut opened(Lab::Raft);
+    idle(model, 1_000_000);
+    let stale = follower(model);
+    cut_off(model, &stale);
+    press(model, "write");
+    at(model, &stale, Choice::Pause);
+    make(model, Choice::HealAll);
+    idle(model, 1_000_000);
+    let said = at(model, &stale, Choice::Resume);
+    assert_says(&said, &format!("refuses to vote for {stale}, whose log is behind."));
+
+    let model = &mut configured("raft", r#""features": { "pre_vote": true }"#);
+    let name = follower(model);
+    let said = at(model, &name, |node| Choice::Fire { node, timer: Timer::Election.number() });
+    assert_says(&said, &format!("refuses {name}'s pre-vote, because it hears a leader."));
+    cut_off(model, &name);
+    assert_says(&make(model, Choice::HealAll), "It asked only for pre-votes");
+}
+
+#[test]
+fn a_snapshot_is_named() {
+    let model = &mut configured("raft", r#""features": { "snapshot_every": 3 }"#);
+    let name = follower(model);
+    at(model, &name, Choice::Crash);
+    (0..4).for_each(|_| press(model, "write"));
+    assert_says(&tap(model, "restart"), "catches up by a snapshot, which ends at entry 3.");
+}
+
+#[test]
+fn a_change_of_members_is_refused_with_its_reason_and_then_committed() {
+    let model = &mut opened(Lab::Raft);
+    idle(model, 1_000_000);
+    let voters = NodeSet::first(5).without(node(model, &follower(model)));
+    let (instruction, operand) =
+        Instruction::Reconfigure { voters, learners: NodeSet::EMPTY }.numbers();
+    let change = Choice::Instruct { node: node(model, &leader(model)), instruction, operand };
+    assert_says(&make(model, change.clone()), "refuses: it has committed nothing in its term yet.");
+    assert_eq!(model.notice, None);
+    press(model, "write");
+    assert_says(&make(model, change), "commits the change. The voters are n1, n2, n3 and n4.");
+}
+
+#[test]
+fn a_paused_holder_is_old_news_at_the_next_fault() {
+    let model = &mut opened(Lab::Locks);
+    idle(model, 1_000_000);
+    let key = keys(model)[0].name;
+    press(model, key);
+    at(model, "c1", Choice::Pause);
+    let name = follower(model);
+    assert_says(
+        &cut_off(model, &name),
+        &format!("{name} is cut off. {} still leads", leader(model)),
+    );
+}
+
+#[test]
+fn a_defeat_has_no_green_badge_and_outlasts_a_crash() {
+    let model = &mut opened(Lab::Generals);
+    press(model, "last");
+    assert_eq!(Rendered::of(model).texts(".check-state"), ["⚠ The generals lose"]);
+    for choice in [Choice::Crash(N1), Choice::Restart(N1), Choice::Pause(N1)] {
+        assert_says(&make(model, choice), "The time of the attack has passed");
+    }
+}
+
+#[test]
+fn a_clients_fault_and_a_timeout_have_a_result() {
+    let model = &mut opened(Lab::Raft);
+    idle(model, 1_000_000);
+    press(model, "write");
+    assert_eq!(at(model, "c1", Choice::Crash), "c1 is down. Its write x=1 stays committed.");
+
+    let model = &mut opened(Lab::Pbft);
+    cut_off(model, "c1");
+    let call = verbs(&model.run, Language::ENGLISH, node(model, "c1")).remove(0).call;
+    play(model, Action::Interventions(Call(call)));
+    assert_says(&headline(model), "c1 gets no answer, and gives up. c1 cannot reach n");
+
+    let model = &mut opened(Lab::Brokers);
+    idle(model, 1_000_000);
+    assert_says(
+        &make(model, Choice::Fire { node: N1, timer: Timer::Heartbeat.number() }),
+        "heartbeat timer expires. It reaches keeper",
+    );
+}
+
+#[test]
+fn a_client_that_is_cut_off_and_a_timer_behind_a_cut_are_the_subject() {
+    for lab in [Lab::Raft, Lab::Locks, Lab::Pbft, Lab::Quorums] {
+        let model = &mut opened(lab);
+        idle(model, 1_000_000);
+        assert_eq!(cut_off(model, "c1"), "c1 is cut off, so its requests get no answer.");
+    }
+    let model = &mut opened(Lab::Raft);
+    idle(model, 1_000_000);
+    let (leader, follower) = (leader(model), follower(model));
+    at(model, &follower, Choice::Crash);
+    let said = at(model, &leader, |node| Choice::Fire { node, timer: Timer::Heartbeat.number() });
+    assert_says(&said, &format!("It reaches n2, n3 and n4 ahead of time. {follower} is down."));
+}
+
+#[test]
+fn a_quorum_that_needs_a_liar_is_no_promise() {
+    let model = &mut opened(Lab::Pbft);
+    for key in ["write", "lie"] {
+        press(model, key);
+    }
+    assert_says(&make(model, Choice::Pause(N2)), "so it depends on the lying n4.");
+}
+
+#[test]
+fn a_later_repair_is_not_drawn_into_a_write() {
+    let model = &mut opened(Lab::Quorums);
+    for key in ["crash", "write", "crash", "read"] {
+        press(model, key);
+    }
+    idle(model, 1_000_000);
+    let board = model.run.scene.view.picture::<Board>().unwrap();
+    assert!(board.columns[2].has_last_write);
+    assert_eq!(board.rows[0].cells[2], Cell::Silent);
+}
+
+#[test]
+fn a_move_in_a_figure_is_answered_and_drops_the_script_beyond_it() {
+    let model = &mut figure("system-tour-1", 2, 1..=2);
+    make(model, Choice::Crash(N3));
+    settle(model);
+    let said = Rendered::of(model).text("#sentence");
+    assert!(said.starts_with("n3 is down.") && said.contains("2 of 3 machines"), "{said}");
+    let later = model.run.session.choices().iter().filter(|it| matches!(it.1, Choice::Crash(_)));
+    assert_eq!(later.count(), 1);
+}

@@ -1,0 +1,12 @@
+//! The oracle: seeded walks of random moves, whose answers are checked claim by claim.
+//!
+//! - `walk` makes the moves, as a visitor would;
+//! - `replay` checks a claim on a new session, without the code of the answers;
+//! - `request_tests` tests whether a lab's request waits, or is served.
+//!
+//! `LOCKSTEP_WALKS=FIRST..END` chooses the seeds, and `--nocapture` shows the counts.
+
+mod replay;
+mod request_tests;
+mod tests;
+mod walk;
