@@ -10,7 +10,7 @@ const MARKS = [
   ["system-tour-5", 2, "[data-node=c1]", /cut: store/],
   ["system-tour-6a", 5, "[data-node=store]", /book: 1 sold/],
   ["system-tour-6b", 3, ".envelope.in-memory", /c1-2/],
-  ["system-tour-8", 2, "[data-node=c1]", /S \d+ .*91% hits/],
+  ["system-tour-8", 2, "[data-node=c1]", /S \d+ .*90% hits/],
   ["system-bug-last-piece-refused", 1, "[data-node=store]", /book: 1 left/],
   ["system-bug-old-price", 3, ".order-status", /c1-2: book, price 12/],
   ["membership-2015", 4, "[data-node=n2]", /refuses/],

@@ -242,7 +242,8 @@ test("a passer-by's browser keeps nothing; after a tap, all stories open without
     await page.locator(".dots li:nth-child(3) .now").waitFor();
     await settled(page);
     await page.goto(`${pageOf("paxos-chosen")}#step=2`, { waitUntil: "commit" });
-    await page.getByText(captionsOf("paxos-chosen")[1]).waitFor();
+    // During the handover, both the static page and the program have the sentence.
+    await page.getByText(captionsOf("paxos-chosen")[1]).first().waitFor();
     await settled(page);
     await page.context().setOffline(false);
   }));

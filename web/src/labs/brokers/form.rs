@@ -107,6 +107,15 @@ impl LabForm for BrokersForm {
         true
     }
 
+    fn has_clients(&self, _: &NewRun) -> bool {
+        true
+    }
+
+    /// Leaves out the clients' fields but the producers' timeout. The table has their load.
+    fn has(&self, field: Field) -> bool {
+        !matches!(field, Field::Retry | Field::Load)
+    }
+
     /// Adds a load, so that there is something to see.
     fn usual(&self) -> LabConfig {
         LabConfig { load_us: Some(100 * MILLISECOND_US), ..LabConfig::usual(Lab::Brokers) }

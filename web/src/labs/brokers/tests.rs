@@ -184,6 +184,12 @@ fn work_can_be_made_to_end_at_once() {
 }
 
 #[test]
+fn the_load_test_comes_back_from_its_form_with_its_service_time() {
+    let config = lockstep_core::lab::LabConfig::of_load_test();
+    assert_eq!(NewRun::of(&config).config(), Some(config));
+}
+
+#[test]
 fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
     let mut config = form(Lab::Brokers).usual();
     if let Some(queue) = config.brokers_mut() {

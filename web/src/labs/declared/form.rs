@@ -85,7 +85,7 @@ impl LabForm for DeclaredUi {
         manifest(self.lab).has_disks
     }
 
-    fn has_store_clients(&self, new_run: &NewRun) -> bool {
+    fn has_clients(&self, new_run: &NewRun) -> bool {
         let clients = new_run.own_texts().get(CLIENTS);
         manifest(self.lab).has_store && clients.is_some_and(|text| text.trim() != "0")
     }

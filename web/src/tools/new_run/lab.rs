@@ -81,8 +81,8 @@ pub trait LabForm: Sync {
         false
     }
 
-    /// Tells whether the run will have clients of the key-value store, although it has no Raft.
-    fn has_store_clients(&self, _: &NewRun) -> bool {
+    /// Tells whether the run will have clients that time out, although it has no Raft.
+    fn has_clients(&self, _: &NewRun) -> bool {
         false
     }
 

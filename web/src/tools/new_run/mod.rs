@@ -96,7 +96,9 @@ impl NewRun {
         let lab = config.lab();
         let own =
             AnySetting::all().filter(|setting| setting.is_of(lab) && setting.lab() != Lab::Raft);
-        let own = own.filter_map(|setting| Some((setting, config.setting(setting)?.to_string())));
+        let own = own.filter_map(|setting| {
+            Some((setting, Blank::Setting(setting).write(config.setting(setting)?.cast_signed())))
+        });
         let voters = if config.voters == 0 { String::new() } else { config.voters.to_string() };
         Self {
             texts: Field::ALL.into_iter().map(text).chain(form(lab).texts(config)).collect(),
@@ -123,13 +125,13 @@ impl NewRun {
     }
 
     /// Tells whether a number applies to this lab. Without Raft, only those of the network, the
-    /// disks and the store's clients do.
+    /// disks and the clients do.
     #[must_use]
     pub fn has(&self, field: Field) -> bool {
         let form = form(self.lab);
         let is_of_disk = matches!(field, Field::SyncMin | Field::SyncMax) && form.has_disks();
         let is_of_clients = matches!(field, Field::RequestTimeout | Field::Retry | Field::Load)
-            && form.has_store_clients(self);
+            && form.has_clients(self);
         (self.lab.has_raft() || is_of_network(field) || is_of_disk || is_of_clients)
             && form.has(field)
     }
