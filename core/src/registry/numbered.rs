@@ -172,8 +172,8 @@ impl AnySetting {
     }
 
     /// Lists the settings that have an effect in `lab`, the lab's own first. Raft's settings for
-    /// sessions, retries and reads affect only the clients of the key-value store, and a queue
-    /// that is a layer has no load of its own.
+    /// sessions, retries and reads affect only the clients of the key-value store. The whole
+    /// system's queue has no load setting, because only the shops send to it.
     pub fn of_lab(lab: Lab) -> impl Iterator<Item = Self> {
         use raft::setting::Setting::{Reads, Retries, Sessions};
         let is_of_store =

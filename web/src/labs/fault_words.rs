@@ -1,4 +1,4 @@
-//! The words for faults that several labs share.
+//! The sentences that several labs share: for faults, forced timers and refused instructions.
 
 use lockstep_core::lab::{Choice, NodeName, Note, What};
 use lockstep_core::raft::participant::Timer;

@@ -76,8 +76,8 @@ impl Rates {
     }
 }
 
-/// Returns the share of the second before `now_us` for which a broker was busy, in percent. One
-/// that is down or paused is not busy.
+/// Returns the share of the second before `now_us` for which a broker was busy, in percent.
+/// Returns 0 for a crashed or paused broker.
 pub(super) fn busy_percent(world: &World<Participant<Machine>>, id: NodeId, now_us: u64) -> u64 {
     let node = world.node(id);
     let broker = node.process.own().and_then(Node::broker).filter(|_| node.runs());

@@ -66,7 +66,7 @@ pub(super) struct Tail {
     pub(super) text: String,
     /// The reason why that text is no regular expression. It then matches every line.
     pub(super) mistake: Option<String>,
-    /// That text as it stands, and then with `\|` as "or", as `grep` reads it.
+    /// The compiled search: first as typed, and then with `\|` as "or", as in `grep`.
     readings: Vec<Expression>,
     pub(super) has_packets: bool,
     /// The lines from step `first` up to, but without, step `next`.

@@ -1,7 +1,7 @@
 //! The cache lab's answer to a move, from the copies before it and now, and the events between.
 //!
-//! Those copies cannot explain accesses that overlap, a workload or a planted bug. Then there is no
-//! answer, and the [account](super::account) of the latest transition is the headline.
+//! An access has no answer if it overlaps another or a workload runs, and no move has one under a
+//! planted bug. Then the [account](super::account) of the latest transition is the headline.
 
 mod fault;
 #[cfg(test)]
