@@ -70,6 +70,16 @@ impl Fault {
 impl Moved<'_> {
     /// Finds the fault that holds up the last request, if `node` has made it.
     pub(crate) fn obstacle(&self, node: NodeId) -> Option<Fault> {
+        self.obstacle_among(node, |_| true)
+    }
+
+    /// Finds that fault among those that `matters` accepts. A request may go to nodes that it can do
+    /// without.
+    pub(crate) fn obstacle_among(
+        &self,
+        node: NodeId,
+        matters: impl Fn(Fault) -> bool,
+    ) -> Option<Fault> {
         let (names, mut aftermath) = (self.session.names(), self.last.aftermath.borrow_mut());
         let mut open = aftermath.undelivered(self.session, node);
         open.find_map(|(id, loss)| {
@@ -77,21 +87,26 @@ impl Moved<'_> {
             let cut = is_cut.then_some(Fault::Cut(id.from, id.to));
             let down = Fault::of_node(self.now, id.to).filter(|it| matches!(it, Fault::Down(_)));
             // A fault that has come after a message's loss is a bystander.
-            match loss {
+            let fault = match loss {
                 None => Fault::on_the_way(self.now, names, id.from, id.to),
                 Some(LossReason::Cut) => cut,
                 Some(LossReason::Down) => down,
                 Some(LossReason::Disconnected) => cut.or(down),
                 Some(LossReason::Chance | LossReason::Choice) => None,
-            }
+            };
+            fault.filter(|it| matters(*it))
         })
     }
 
     /// States that fault as the reason for the wait.
     pub(crate) fn blame(&self, language: Language, node: NodeId) -> Option<Answer> {
-        let fault = self.obstacle(node)?;
+        Some(self.blaming(language, node, self.obstacle(node)?))
+    }
+
+    /// States a fault, with the claim that the request of `node` waits for it.
+    pub(crate) fn blaming(&self, language: Language, node: NodeId, fault: Fault) -> Answer {
         let text = fault.stated(language, self.session.names());
-        Some(Answer::result(text).claiming(Claim::Blames(node, fault)))
+        Answer::result(text).claiming(Claim::Blames(node, fault))
     }
 
     /// States that fault only if it is a cut link of the client itself. A request that goes to many

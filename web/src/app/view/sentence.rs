@@ -1,6 +1,6 @@
 //! The laboratory's sentence: a violated check, impossible logs or a wrong read, else the answer to
 //! the last move, else the lab's latest outcome, else the step at which the run rests, else the
-//! situation.
+//! situation. A failure from before the last move follows that move's answer.
 
 use lockstep_core::check::Assumption;
 use lockstep_core::lab::Lab;
@@ -41,6 +41,15 @@ pub struct Sentence {
 impl Sentence {
     /// Chooses the texts for the run as it stands.
     pub(crate) fn of(model: &Model, language: Language) -> Self {
+        let (sentence, run) = (Self::by_rank(model, language), &model.run);
+        let is_old = sentence.is_failure && !run.player.has_stepped && has_failed_before_move(run);
+        match is_old.then(|| play::answer(run, language)).flatten() {
+            Some(headline) => Self { headline, remark: sentence.headline, ..Self::default() },
+            None => sentence,
+        }
+    }
+
+    fn by_rank(model: &Model, language: Language) -> Self {
         let (run, view) = (&model.run, &model.run.scene.view);
         let outcome = lab_page(model).outcome(language, &run.scene);
         let has_outcome = outcome.is_some();
@@ -142,6 +151,15 @@ impl Sentence {
             </div>
         }
     }
+}
+
+/// Tells whether every failure of the run has come before the user's last move.
+fn has_failed_before_move(run: &Run) -> bool {
+    let Some(before) = run.last_move.as_ref().map(|it| &it.before) else { return false };
+    let mut failures = run.scene.checks.iter().filter_map(|it| it.verdict.failure());
+    let wrong_read = run.violation().and_then(Judged::violation);
+    failures.all(|it| it.step <= before.steps)
+        && wrong_read.is_none_or(|it| it.to <= before.time_us)
 }
 
 /// Tells whether nothing happens in a run unless the user acts.

@@ -242,12 +242,21 @@ impl Change<'_> {
     fn prospect(self) -> Answer {
         let (language, coordinated) = (self.language, self.coordinated());
         if coordinated.is_empty() {
-            let text = say!(language, "No transfer can commit, because nobody collects the votes.");
+            let text = match self.moved.choices.last().map(Choice::nodes) {
+                Some(nodes)
+                    if nodes[..] == [self.now.coordinator.node] && !self.moved.is_repair() =>
+                {
+                    say!(language, "No transfer can commit, because nobody collects the votes.")
+                }
+                _ => say!(language, "No transfer can commit until the coordinator runs again."),
+            };
             Answer::result(text).claiming(Claim::Serves(false))
         } else if self.now.participants.iter().all(|it| coordinated.contains(it.node)) {
             Answer::result(say!(language, "Every server can vote on the next transfer."))
         } else {
-            Answer::result(say!(language, "Can a transfer commit while a vote is missing?"))
+            let all: NodeSet = self.now.participants.iter().map(|it| it.node).collect();
+            let names = self.names(all.minus(coordinated));
+            Answer::result(say!(language, "The coordinator can get no vote from {names}."))
         }
     }
 }

@@ -54,6 +54,8 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let opinions = &view.thought(other.node, node)?.opinions;
     let (observer, verdict) =
         (other.name, opinions.iter().find(|it| it.by != Detector::Connection)?);
+    let earlier = own(moved.before).thought(other.node, node).map_or(&[][..], |it| &it.opinions);
+    let had_failed = earlier.iter().any(|it| it.by == verdict.by && it.opinion >= Opinion::Failed);
     let beats_need_worker = view.features.heartbeats && view.features.sent_by == Sender::Worker;
     let truth = if !watched.up {
         Some(say!(language, "That is right: {node} is down."))
@@ -70,6 +72,10 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     };
     let after_fault = |belief: String| sentences([&fault, &belief]);
     Some(match truth {
+        Some(truth) if verdict.opinion >= Opinion::Failed && had_failed => {
+            let belief = say!(language, "{observer} still takes {node} for failed.");
+            Answer::result(sentences([after_fault(belief), truth]))
+        }
         Some(truth) if verdict.opinion >= Opinion::Failed => {
             let belief = say!(language, "{observer} hears nothing, and declares {node} failed.");
             Answer::result(sentences([belief, truth]))
@@ -117,8 +123,9 @@ mod tests {
     fn a_crash_a_pause_and_a_partition_look_alike_and_a_stalled_worker_goes_unnoticed() {
         let failed = |truth| format!("n1 hears nothing, and declares n2 failed. That is {truth}.");
         let back = "n2 is back. n1 hears from n2, and so takes it for alive.";
-        let both = failed("wrong: n2 is only paused and cut off");
-        assert_lesson(Lab::Detectors, &[("pause", "n1 hears nothing"), ("partition", &both)]);
+        let both =
+            "n2 is cut off. n1 still takes n2 for failed. That is wrong: n2 is only paused and";
+        assert_lesson(Lab::Detectors, &[("pause", "n1 hears nothing"), ("partition", both)]);
         assert_lesson(
             Lab::Detectors,
             &[

@@ -1,11 +1,11 @@
 //! The count of a leader's entry towards a majority (Raft §5.3).
 
-use lockstep_core::lab::view::{EntryView, ServerView};
+use lockstep_core::lab::view::{EntryView, PeerView, ServerView};
 use lockstep_core::lab::{LabView, NodeName};
 
 use crate::shared::words::{Language, say};
 
-/// Lists the leader's voters that store an entry, in their log or in their snapshot.
+/// Lists the voters that store an entry, in their log or snapshot, and whose copy the leader knows of.
 pub(super) fn holders<'a>(
     view: &'a LabView,
     leader: &ServerView,
@@ -21,7 +21,9 @@ pub(super) fn holders<'a>(
         let is_stored = server.log.iter().any(is_copy) && !is_unsynced;
         let votes =
             members.voters.contains(&server.name) || members.outgoing.contains(&server.name);
-        votes && (is_stored || entry.committed && entry.index < server.first_index)
+        let has_replied = |it: &PeerView| it.name == server.name && it.match_index >= entry.index;
+        let is_known = server.name == leader.name || leader.peers.iter().any(has_replied);
+        votes && is_known && (is_stored || entry.committed && entry.index < server.first_index)
     };
     view.servers.iter().filter(holds).collect()
 }

@@ -39,7 +39,9 @@ pub(crate) fn command(language: Language, entry: &EntryView) -> Option<String> {
         EntryContent::Configuration(it) if !it.outgoing.is_empty() => {
             tr!(language, "old+new").to_owned()
         }
-        EntryContent::Configuration(_) => tr!(language, "config").to_owned(),
+        EntryContent::Configuration(_) => {
+            tr!(language, "new", context = "configuration of members").to_owned()
+        }
         EntryContent::Own(_) => return None,
     })
 }

@@ -34,7 +34,7 @@ impl Run {
         Some(sentences([own, fault.unwrap_or_default()]))
     }
 
-    /// Describes the script's first fault since the user's last move, if one has come.
+    /// Describes the script's first fault or repair since the user's last move, if one has come.
     pub(crate) fn fault_since_move(&self, language: Language) -> Option<String> {
         let (has_come, fault) = self.scripted_fault(language, self.last_move()?)?;
         has_come.then_some(fault)
@@ -67,13 +67,19 @@ impl Run {
     }
 
     /// Describes the script's first fault after the choice at `index`, and tells whether it has
-    /// come. One that is ahead gets its time. Faults of one kind at the same time count as one.
+    /// come. One that is ahead gets its time. Faults of one kind at the same time count as one. A
+    /// repair counts once it has come.
     fn scripted_fault(&self, language: Language, index: usize) -> Option<(bool, String)> {
         let later = self.session.choices().iter().enumerate().skip(index);
         let scripted = later.filter(|(index, _)| !self.session.is_by_hand(*index));
-        let mut faults = scripted.map(|(_, timed)| timed).filter(|(_, choice)| {
+        let mut faults = scripted.map(|(_, timed)| timed).filter(|(at, choice)| {
             let is_fault = matches!(choice, Choice::Crash(_) | Choice::Pause(_)) || choice.cuts();
-            is_fault && self.by_script(language, choice, "").is_some()
+            let is_repair = matches!(
+                choice,
+                Choice::Restart(_) | Choice::Resume(_) | Choice::Heal { .. } | Choice::HealAll
+            );
+            (is_fault || is_repair && *at < self.scene.moment)
+                && self.by_script(language, choice, "").is_some()
         });
         let (at, first) = faults.next()?;
         let alike = faults.take_while(|(other, choice)| {

@@ -352,3 +352,38 @@ fn a_move_in_a_figure_is_answered_and_drops_the_script_beyond_it() {
     let later = model.run.session.choices().iter().filter(|it| matches!(it.1, Choice::Crash(_)));
     assert_eq!(later.count(), 1);
 }
+
+#[test]
+fn a_move_after_a_failure_has_its_own_answer() {
+    let model = &mut configured("paxos", r#""servers": 3, "phase1_quorum": 1, "phase2_quorum": 1"#);
+    cut_off(model, "n1");
+    for node in [N1, N2] {
+        let call = verbs(&model.run, Language::ENGLISH, node).remove(0).call;
+        play(model, Action::Interventions(Call(call)));
+    }
+    assert_says(&headline(model), "is violated");
+    assert_says(&make(model, Choice::Crash(N3)), "n3 is down.");
+    assert_says(&Rendered::of(model).text(".subline"), "is violated");
+}
+
+#[test]
+fn a_deadlock_without_a_leader_offers_no_abort() {
+    let model = &mut opened(Lab::Locks);
+    (0..4).for_each(|_| press(model, "lock"));
+    let leader = node(model, &leader(model));
+    act(model, [Action::Interventions(Make(vec![Choice::Pause(leader)]))]);
+    assert_says(&headline(model), "a deadlock. No lock is granted until");
+}
+
+#[test]
+fn a_cut_names_the_cache_and_a_vote_names_its_server() {
+    assert_says(&cut_off(&mut opened(Lab::Cache), "n2"), "n2 cannot reach h1: a miss waits");
+    assert_says(&cut_off(&mut opened(Lab::Commit), "n2"), "can get no vote from n2.");
+}
+
+#[test]
+fn an_order_in_a_rush_is_followed() {
+    let model = &mut opened(Lab::System);
+    press(model, "rush");
+    assert_says(&tap(model, "order"), " ships");
+}

@@ -58,7 +58,11 @@ impl Answering<'_> {
             NodeName::Producer(_) => {
                 say!(language, "The messages that brokers have stored do not need it.")
             }
-            _ => say!(language, "No broker was waiting for an ack from it."),
+            _ if let Some(held) = consumer(self.before, node)?.pocket.first() => {
+                let message = self.short(&held.message);
+                say!(language, "It held message {message}, but no broker was waiting for its ack.")
+            }
+            _ => say!(language, "It held no message, so none has to be delivered again."),
         };
         Some(Answer::result(effect).after(cause))
     }
@@ -77,7 +81,7 @@ impl Answering<'_> {
             (_, Some(message)) => {
                 say!(language, "It goes on with message {message}, unaware of the pause.")
             }
-            _ => say!(language, "It comes back without a message."),
+            _ => say!(language, "It holds no message, and reaches every broker of the ring."),
         };
         let effect = match self.now.brokers.get(node.index()) {
             Some(broker) => self.broker_back(broker),

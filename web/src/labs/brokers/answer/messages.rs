@@ -1,11 +1,13 @@
 //! The answers that follow one message.
 
+use lockstep_core::lab::NodeName;
 use lockstep_core::labs::brokers::contents::{StoredMessage, Wait};
 use lockstep_core::labs::brokers::view::{BrokerView, MessageItem, MessageState};
 use lockstep_core::sim::process::NodeId;
 
 use super::{Answering, consumer};
-use crate::labs::brokers::progress::{self, has_traffic, line};
+use crate::labs::brokers::progress::{self, has_traffic, is_cut, line};
+use crate::labs::obstacle::Fault;
 use crate::labs::play::Answer;
 use crate::shared::words::{plural, say, sentences};
 
@@ -57,11 +59,20 @@ impl Answering<'_> {
         self.moved.waiting(sentences([text, repeated.unwrap_or_default()]))
     }
 
-    /// Says that a client waits, after the fault in its request's way if there is one.
+    /// Says that a client waits, after the fault in its request's way if there is one. A client
+    /// tries every broker in turn, but needs only those of the ring. Which of them it needs is open
+    /// while the keeper misses one that runs.
     fn held_up(&self, client: NodeId, text: String) -> Answer {
+        let members = || self.now.brokers.iter().filter(|it| it.member);
+        let is_open = members().any(|it| is_cut(self.moved.now, it.name, NodeName::Keeper));
+        let matters = |fault: Fault| match fault {
+            Fault::Cut(..) if fault.concerns(client) => true,
+            _ if self.now.brokers.iter().any(|it| !it.member && fault.concerns(it.node)) => false,
+            _ => !is_open,
+        };
         let waiting = self.moved.waiting(text);
-        match self.moved.blame(self.language, client) {
-            Some(cause) => cause.and(waiting),
+        match self.moved.obstacle_among(client, matters) {
+            Some(fault) => self.moved.blaming(self.language, client, fault).and(waiting),
             None => waiting,
         }
     }

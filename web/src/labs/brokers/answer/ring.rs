@@ -58,6 +58,11 @@ impl Answering<'_> {
                 "It is not on the ring, so it owns no messages."
             ));
         }
+        if broker.member && self.now.brokers.iter().filter(|it| it.member).count() == 1 {
+            return self
+                .moved
+                .waiting(say!(language, "The ring has no other broker for its line."));
+        }
         if broker.member || is_rebalancing(self.now) {
             return self
                 .moved

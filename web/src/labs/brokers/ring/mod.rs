@@ -27,6 +27,7 @@ use lockstep_core::labs::brokers::placement::MembershipChange;
 use lockstep_core::labs::brokers::protocol::ring::Placement;
 use lockstep_core::labs::brokers::view::BrokerView;
 use lockstep_core::sim::process::NodeId;
+use yew::{Classes, classes};
 
 pub(super) use self::choice::{arrange, wanted};
 pub(super) use self::controls::switch;
@@ -66,13 +67,12 @@ impl Picture<'_> {
         matches!(self.view.placement.algorithm, Placement::Ring | Placement::Bounded)
     }
 
-    /// Returns the class that gives a broker its colour.
-    fn hue(&self, broker: NodeId) -> String {
-        if Some(broker) == self.subject {
-            "is-subject".to_owned()
-        } else {
-            format!("hue-{}", broker.0)
-        }
+    /// Returns the classes that give a broker its colour, and highlight the subject's arcs.
+    fn hue(&self, broker: NodeId) -> Classes {
+        classes!(
+            format!("hue-{}", broker.0),
+            (Some(broker) == self.subject).then_some("is-subject")
+        )
     }
 
     /// Tells whether the picture offers to change the ring. It does not at a story's question.

@@ -5,19 +5,15 @@
 
 use super::Picture;
 use super::circle::push;
-use super::envelope::{Envelope, LABELLED, MAX_ENVELOPES, PLAIN, Rank};
+use super::envelope::{Envelope, MAX_ENVELOPES, PLAIN, Rank};
 use crate::labs::Action;
 use crate::labs::brokers::update::Deal;
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Handlers, Item, group, list, path, rect};
 use crate::shared::words::number::real;
 
-/// The greatest share of a row that the columns of moved messages take.
-const MAX_COLUMNS: f64 = 0.7;
 /// The gap between two envelopes.
 const GAP: f64 = 2.0;
-/// The amount by which an envelope may be narrower than its label asks for.
-const SQUEEZE: f64 = 5.5;
 /// The greatest width of an envelope without a label.
 const MAX_PLAIN: f64 = 20.0;
 /// The height of a bar.
@@ -43,27 +39,22 @@ impl Picture<'_> {
             return self.bars();
         }
         let shelves = self.places.shelves();
-        let moved = || self.envelopes.iter().filter(|envelope| envelope.from.is_some());
-        let columns = real(moved().count() as u64);
-        let widest = moved().map(|it| it.labelled_size().0).fold(0.0, f64::max) + GAP;
-        let column = widest.min(MAX_COLUMNS * shelves.width / columns.max(1.0));
-        let is_labelled = column >= widest - SQUEEZE;
-        let moved_size = if is_labelled { (column - GAP, LABELLED.1) } else { plain(column) };
-        let free = shelves.width - column * columns - 2.0 * GAP;
-        let (least, pitch) = self.staying_fold(free);
+        let (least, pitch) = self.fold(shelves.width - 2.0 * GAP);
+        let size = |it: &Envelope<'_>| match self.row_rank(it) >= least {
+            true => (it.labelled_size(), it.labelled_size().0 + GAP),
+            false => (plain(pitch), pitch),
+        };
+        let moved = self.envelopes.iter().filter(|envelope| envelope.from.is_some());
 
         // The left end of the next envelope in each row, and of the next column.
         let mut ends = vec![shelves.left; self.view.brokers.len()];
-        let mut columns_end = shelves.left + shelves.width - column * columns;
+        let mut columns_end = shelves.right() - moved.map(|it| size(it).1).sum::<f64>();
         let (mut ghosts, mut arrows, mut envelopes) = (Vec::new(), String::new(), Vec::new());
         for envelope in &self.envelopes {
-            let (end, size, step) = match envelope.from {
-                Some(_) => (&mut columns_end, moved_size, column),
-                None if envelope.rank >= least => {
-                    let size = envelope.labelled_size();
-                    (&mut ends[usize::from(envelope.holder)], size, size.0 + GAP)
-                }
-                None => (&mut ends[usize::from(envelope.holder)], plain(pitch), pitch),
+            let (size, step) = size(envelope);
+            let end = match envelope.from {
+                Some(_) => &mut columns_end,
+                None => &mut ends[usize::from(envelope.holder)],
             };
             let x = *end + step / 2.0;
             *end += step;
@@ -79,16 +70,26 @@ impl Picture<'_> {
         group("shelves", [path("handovers", arrows), list(ghosts).unspoken(), list(envelopes)])
     }
 
-    /// Fits the messages that stay into the width `free`. Returns the least rank that gets a label,
-    /// and the distance between the other envelopes.
-    fn staying_fold(&self, free: f64) -> (Rank, f64) {
+    /// Returns a message's rank in its row. Among plain ones, a move earns no label, because a row's
+    /// length must show its load.
+    fn row_rank(&self, envelope: &Envelope<'_>) -> Rank {
+        let is_only_moved = envelope.rank == Rank::Notable && !envelope.is_misplaced;
+        let has_plain = || self.envelopes.iter().any(|it| it.rank == Rank::Plain);
+        if is_only_moved && has_plain() { Rank::Plain } else { envelope.rank }
+    }
+
+    /// Fits each row, and the columns beside it, into the width `free`. Returns the least rank that
+    /// gets a label, and the distance between the other envelopes.
+    fn fold(&self, free: f64) -> (Rank, f64) {
         let pitch = |least: Rank| {
             let of_row = |broker: u8| {
                 let (mut left, mut count) = (free, 0.0);
                 for envelope in &self.envelopes {
                     match envelope {
-                        _ if envelope.holder != broker || envelope.from.is_some() => {}
-                        _ if envelope.rank >= least => left -= envelope.labelled_size().0 + GAP,
+                        _ if envelope.holder != broker && envelope.from.is_none() => {}
+                        _ if self.row_rank(envelope) >= least => {
+                            left -= envelope.labelled_size().0 + GAP;
+                        }
                         _ => count += 1.0,
                     }
                 }

@@ -62,7 +62,8 @@ fn one_arc_changes_hands_and_its_messages_change_rows() {
     assert_eq!(texts(&model, ".ring-point.is-moved"), ["n5"]);
     assert_eq!(texts(&model, ".ring-point.is-gone"), ["n3"]);
     assert_eq!(texts(&model, ".ring-row .load"), ["19", "7", "1", "13"]);
-    let moved = ["3", "5", "7", "23", "28", "36", "40"];
+    // In the rows, only the message that the story names is wider than those that stay.
+    let moved = ["", "", "7", "", "", "", ""];
     assert_eq!(texts(&model, ".orbit .mail.is-moved"), ["3", "40", "23", "28", "7", "36", "5"]);
     for part in [".shelves .mail.is-moved", ".mail.is-ghost"] {
         assert_eq!(texts(&model, part), moved, "{part}");
@@ -73,7 +74,7 @@ fn one_arc_changes_hands_and_its_messages_change_rows() {
 fn a_question_names_its_message_and_shows_no_move() {
     let model = told("queue-next-clockwise", 0);
     assert_eq!(texts(&model, ".orbit .is-named"), ["7"]);
-    assert_eq!(texts(&model, ".ring-point.is-subject"), ["n3"]);
+    assert_eq!(texts(&model, ".ring-point.hue-2.is-subject"), ["n3"]);
     assert!(texts(&model, ".mail.is-moved, .ring-point.is-moved, .ring-change").is_empty());
 }
 

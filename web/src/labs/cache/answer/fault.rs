@@ -12,12 +12,14 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::labs::cache::answer::has_workload;
 use crate::labs::cache::{own, state_of};
+use crate::labs::fault_words;
 use crate::labs::obstacle::Fault;
 use crate::labs::play::{Answer, Claim, Moved};
 use crate::shared::words::{Language, say, sentences};
 
 pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> Option<Answer> {
     let (now, names) = (own(moved.now), moved.session.names());
+    let mut serves = false;
     let text = match *choice {
         Choice::Crash(node) => crash(language, moved, node),
         Choice::Pause(node) => {
@@ -34,28 +36,27 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> 
                 Some(fault) => {
                     sentences([say!(language, "{node} runs again."), fault.stated(language, names)])
                 }
-                None => say!(language, "{node} runs again, and answers requests."),
+                None => {
+                    serves = true;
+                    say!(language, "{node} runs again, and answers requests.")
+                }
             }
         }
-        Choice::Partition(_) | Choice::Cut { .. } if now.variant.leases => {
-            say!(
-                language,
-                "A cache that is cut off may use its copies only until its lease expires."
-            )
-        }
-        Choice::Partition(_) | Choice::Cut { .. } => {
-            say!(language, "A cache that is cut off can use its copies, but cannot get new ones.")
-        }
+        Choice::Partition(_) | Choice::Cut { .. } => cut(language, moved)?,
         Choice::HealAll => match now.nodes().find_map(|it| Fault::of_node(moved.now, it.0)) {
             Some(fault) => {
                 sentences([say!(language, "The network is healed."), fault.stated(language, names)])
             }
-            None => say!(language, "The network is healed, so requests get through again."),
+            None => {
+                serves = true;
+                say!(language, "The network is healed, so requests get through again.")
+            }
         },
         Choice::Heal { .. } => say!(language, "The link is healed."),
         _ => return None,
     };
-    let own = Answer::result(text);
+    let claims = Vec::from_iter(serves.then_some(Claim::Serves(true)));
+    let own = Answer { claims, ..Answer::result(text) };
     // A workload always has accesses under way.
     if has_workload(moved) {
         return Some(own);
@@ -71,6 +72,32 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> 
         Some(wait) if is_news => wait,
         Some(wait) => own.once(wait.is_result),
         None => own.once(false),
+    })
+}
+
+/// Names the caches that cannot reach a home, and says what they can still do.
+fn cut(language: Language, moved: &Moved<'_>) -> Option<String> {
+    let now = own(moved.now);
+    let is_cut =
+        |one, other| moved.now.cuts.iter().any(|it| [(one, other), (other, one)].contains(it));
+    let homes = now.bus.iter().map(|it| it.node).chain(now.homes.iter().map(|it| it.node));
+    let lost = homes.map(|it| moved.session.names().name(it)).find_map(|home| {
+        let caches = now.caches.iter().map(|it| it.name).filter(|it| is_cut(*it, home));
+        Some((home, Vec::from_iter(caches))).filter(|(_, caches)| !caches.is_empty())
+    });
+    let Some((home, caches)) = lost else {
+        let fault = fault_words::stated(language, moved)?;
+        return Some(sentences([fault, say!(language, "Every cache still reaches its home.")]));
+    };
+    let caches = language.list(&caches);
+    Some(match now.variant.leases {
+        true => {
+            say!(language, "{caches} cannot reach {home}: a miss waits, and no lease is renewed.")
+        }
+        false => say!(
+            language,
+            "{caches} cannot reach {home}: a miss waits, but a hit needs no message."
+        ),
     })
 }
 
@@ -94,18 +121,24 @@ fn obstacle(moved: &Moved<'_>, cache: &CacheNodeView) -> Option<Fault> {
             return None;
         }
         let line = own(moved.now).lines.get(usize::from(cache.operation.as_ref()?.line))?;
-        let (names, is_writing) = (moved.session.names(), line.owner == Some(cache.name));
+        let is_writing = line.owner == Some(cache.name) && cache.operation.as_ref()?.is_access;
+        let names = moved.session.names();
         let sharers = line.sharers.iter().filter(|_| line.awaits_data || is_writing);
         let is_reading = line.awaits_data && line.sharers.contains(&cache.name);
         let has_arrived =
             is_writing || is_reading || line.stalled.iter().any(|it| it.0 == cache.name);
         let home = names.id(line.home?)?;
         let holders = sharers.chain(&line.owner).filter_map(|it| names.id(*it));
-        let on_the_way = moved.fault_between(cache.node, [home]).filter(|_| !has_arrived);
-        (on_the_way.or_else(|| holders.clone().find_map(|it| Fault::of_node(moved.now, it))))
-            .or_else(|| {
-                moved.fault_between(home, holders).filter(|it| matches!(it, Fault::Cut(..)))
-            })
+        if !has_arrived {
+            return moved.fault_between(cache.node, [home]);
+        }
+        holders.clone().find_map(|it| Fault::of_node(moved.now, it)).or_else(|| {
+            // A holder that waits itself has had its message from the home.
+            let waits =
+                |id| own(moved.now).caches.iter().any(|it| it.node == id && it.operation.is_some());
+            let holders = holders.filter(|it| !waits(*it));
+            moved.fault_between(home, holders).filter(|it| matches!(it, Fault::Cut(..)))
+        })
     })
 }
 
@@ -191,6 +224,9 @@ pub(super) fn stuck(
     let is_retried =
         config.transport != Transport::Streams || config.cache().is_some_and(|it| it.reliable);
     let is_held = now.nodes().any(|(_, up, paused)| up && paused) || !moved.now.cuts.is_empty();
+    // A restarted node keeps its messages until its connection opens.
+    let has_restart = moved.session.choices().iter().any(|it| matches!(it.1, Choice::Restart(_)));
+    let is_held = is_held || has_restart && now.nodes().any(|(_, up, _)| !up);
     let advice = Answer::result(say!(language, "Without leases, only Undo ends the wait."));
     let advice = advice.claiming(Claim::Stuck(cache.node));
     Some(answer.and((!now.variant.leases && !is_held && !is_retried).then_some(advice)))

@@ -1,6 +1,6 @@
 //! The cache lab's answer to a move, from the copies before it and now, and the events between.
 //!
-//! An access has no answer if it overlaps another or a workload runs, and no move has one under a
+//! An access has no answer while a workload runs, and no move has one under a
 //! planted bug. Then the [account](super::account) of the latest transition is the headline.
 
 mod fault;
@@ -44,18 +44,19 @@ fn access(
     let node = cache.name;
     if cache.operation.is_some() {
         let asks = match operation {
+            _ if was.operation.is_some() => {
+                say!(language, "{node} makes one access at a time, so this one waits.")
+            }
             Operation::Read(_) => {
                 say!(language, "{node} has no copy of {line}, so it asks for one.")
             }
             Operation::Evict(_) | Operation::Flush(_) => say!(language, "{node} evicts {line}."),
             _ => say!(language, "{node} asks for the only copy of {line}."),
         };
-        return fault::stuck(language, moved, cache)
-            .or(was.operation.is_none().then_some(Answer::pending(asks)));
+        return fault::stuck(language, moved, cache).or(Some(Answer::pending(asks)));
     }
     let is_alone = before.transactions.iter().all(|it| it.line != line.0);
-    let done =
-        cache.last.as_ref().filter(|it| is_alone && it.invoked_us >= moved.before.time_us)?;
+    let done = cache.last.as_ref().filter(|it| it.invoked_us >= moved.before.time_us)?;
     let states = (state_of(was, line.0), state_of(cache, line.0));
     let access = Access { language, moved, before, now, node, line, states };
     let (fact, reason) = match operation {
@@ -70,6 +71,12 @@ fn access(
             (say!(language, "{node} evicts {line}."), access.eviction().map(Answer::result))
         }
         _ => return None,
+    };
+    // The copies before an overlapping access say nothing about this one.
+    let reason = match (is_alone, done.hit) {
+        (true, _) => reason,
+        (_, true) => Some(Answer::result(say!(language, "That is a hit, and needs no message."))),
+        _ => Some(Answer::result(say!(language, "Another access to {line} was under way."))),
     };
     let answer = fault::loss(language, moved).or(reason)?.after(fact);
     // The last messages, such as the data for memory, belong to the move.

@@ -109,7 +109,13 @@ impl Change<'_> {
         let Self { language, before, now, .. } = self;
         let leader = now.tables[table].raft.leader?;
         let is_kept = |it: &LockerView| held(before, it.name) == held(now, it.name);
-        let service = if before.tables[table].raft.leader == Some(leader) {
+        let is_same = before.tables[table].raft.leader == Some(leader);
+        let service = if is_same && self.moved.is_repair() {
+            let servers = &now.tables[table].servers;
+            let is_reached = |it: &&NodeName| self.runs(**it) && !self.is_cut(leader, **it);
+            let (some, all) = (servers.iter().filter(is_reached).count(), servers.len());
+            say!(language, "{leader} still grants the locks, and reaches {some} of {all} servers.")
+        } else if is_same {
             say!(language, "{leader} still leads a majority, so it can grant locks.")
         } else if now.situation.held > 0 && now.clients.iter().all(is_kept) {
             say!(language, "{leader} takes over all locks, because it has a copy.")
@@ -124,8 +130,7 @@ impl Change<'_> {
 
     /// Says that a table has no leader that can commit, if that is so.
     pub(super) fn without_leader(self) -> Option<Answer> {
-        let (language, servers) = (self.language, &self.moved.now.servers);
-        let runs = |name| servers.iter().any(|it| it.name == name && it.up && !it.paused);
+        let (language, runs) = (self.language, |name| self.runs(name));
         self.now.tables.iter().find_map(|table| {
             let running = || table.servers.iter().copied().filter(|it| runs(*it));
             let has_majority = |one| {
@@ -153,6 +158,10 @@ impl Change<'_> {
                 say!(language, "No lock is granted until the servers have elected a leader.");
             (!is_led || !table.raft.leader.is_some_and(runs)).then_some(Answer::pending(text))
         })
+    }
+
+    fn runs(self, server: NodeName) -> bool {
+        self.moved.now.servers.iter().any(|it| it.name == server && it.up && !it.paused)
     }
 
     /// Tells whether a client cannot reach a leader.

@@ -67,6 +67,9 @@ impl Change<'_> {
             (2, 2) => say!(language, "Deadlock: each upgrade waits for the other’s shared lock."),
             _ => language.deadlock_headline(cycle),
         };
+        if let Some(lack) = self.without_leader() {
+            return Some(lack.after(fact));
+        }
         let advice = match playing::victim(now) {
             Some((victim, _)) => say!(language, "Tap “Abort {victim}” to go on."),
             None if unattended.is_some() => say!(language, "A release or a timeout can end it."),

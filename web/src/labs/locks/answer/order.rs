@@ -10,6 +10,7 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::labs::locks::answer::{Change, client, held, holds};
 use crate::labs::locks::steps::{is_running, queue_of};
+use crate::labs::obstacle::Fault;
 use crate::labs::play::{Answer, Claim};
 use crate::shared::words::{plural, say, sentences};
 
@@ -51,16 +52,18 @@ impl Change<'_> {
     /// Says why a client's request cannot be answered, if a fault is in its way.
     fn obstacle(self, locker: &LockerView) -> Option<Answer> {
         let (language, client, node) = (self.language, locker.name, locker.node);
-        let fault = self.moved.obstacle(node);
-        let blame = |text| Some(Answer::result(text).claiming(Claim::Blames(node, fault?)));
+        let blame = |text, matters: &dyn Fn(Fault) -> bool| {
+            let fault = self.moved.obstacle_among(node, matters)?;
+            Some(Answer::result(text).claiming(Claim::Blames(node, fault)))
+        };
         if matches!(locker.doing, Doing::Reading | Doing::Writing) {
             let store = self.moved.session.names().id(NodeName::Vault)?;
             let text = say!(language, "{client} waits, because the store does not answer.");
-            return fault?.concerns(store).then(|| blame(text))?;
+            return blame(text, &|it| it.concerns(store));
         }
         self.without_leader().or_else(|| {
             let text = say!(language, "{client} waits, because it cannot reach the leader.");
-            self.is_cut_off(client).then(|| blame(text))?
+            self.is_cut_off(client).then(|| blame(text, &|it| matches!(it, Fault::Cut(..))))?
         })
     }
 

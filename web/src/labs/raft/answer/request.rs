@@ -191,7 +191,12 @@ impl Request<'_> {
             let reason = standstill(language, view).filter(|_| minority_leader(view).is_none());
             return reason.filter(|_| !is_local).map(|reason| (reason, is_late));
         };
-        let is_spread = is_late || reached(view, leader).all(|server| self.is_at(server));
+        let index = self.entry(leader).map_or(0, |it| it.index);
+        let is_counted = |server: &ServerView| {
+            self.is_at(server)
+                && leader.peers.iter().all(|it| it.name != server.name || it.match_index >= index)
+        };
+        let is_spread = is_late || reached(view, leader).all(is_counted);
         let is_final = is_spread && !moved.session.features().retries;
         (!has_majority(view, leader))
             .then(|| (Answer::result(too_few(language, view, leader)), is_final))

@@ -90,7 +90,7 @@ fn gone(language: Language, moved: &Moved<'_>, name: NodeName) -> Answer {
 fn machines(language: Language, moved: &Moved<'_>) -> Answer {
     let some = available(moved.now).filter(|it| matches!(it, NodeName::Server(_))).count();
     let all = usize::from(moved.session.names().servers);
-    Answer::result(match leader(moved.now) {
+    let text = match leader(moved.now) {
         _ if 2 * some <= all => {
             let text = say!(
                 language,
@@ -107,13 +107,23 @@ fn machines(language: Language, moved: &Moved<'_>) -> Answer {
                 "{leader} still grants the shop's locks: {some} of {all} machines are enough."
             )
         }
+        Some(leader) if moved.before.situation.leader.is_none() => {
+            say!(language, "{leader} is elected, and grants the locks from now on.")
+        }
         Some(leader) => {
             say!(
                 language,
                 "{leader} takes over the shop's locks: {some} of {all} machines are enough."
             )
         }
-    })
+    };
+    // A shop asks for no lock while an earlier order waits.
+    let has_shop = available(moved.now).any(|it| matches!(it, NodeName::Client(_)))
+        && own(moved.now).shop.orders.iter().all(|it| it.timing.stage.is_none());
+    Answer {
+        claims: Vec::from_iter(has_shop.then_some(Claim::Serves(true))),
+        ..Answer::result(text)
+    }
 }
 
 fn back(language: Language, moved: &Moved<'_>, name: NodeName) -> Answer {

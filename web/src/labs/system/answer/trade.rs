@@ -29,16 +29,16 @@ fn is_crowded(moved: &Moved<'_>) -> bool {
 /// Follows the order that was placed at a shop.
 pub(super) fn order(language: Language, moved: &Moved<'_>, node: NodeId) -> Option<Answer> {
     let (before, shop) = (own(moved.before), moved.session.names().name(node));
-    if is_crowded(moved) {
-        let text =
-            say!(language, "{shop} takes your order in turn with those of its other customers.");
-        return Some(Answer::result(text));
-    }
     let client = before.locks.clients.iter().find(|it| it.node == node)?;
     let earlier = before.shop.orders.iter().find(|it| it.shop == shop).map_or(0, |it| it.number);
     let earlier = earlier.max(client.transaction) + client.queued;
     let mut orders = own(moved.now).shop.orders.iter();
     Some(match orders.rfind(|it| it.shop == shop && it.number > earlier) {
+        // Among many orders, the view soon forgets the user's.
+        Some(order) if is_crowded(moved) && order.number > earlier + 1 => Answer::result(say!(
+            language,
+            "{shop} has taken your order in turn with those of its other customers."
+        )),
         Some(order) => progress(language, moved, order),
         None => {
             moved.waiting(say!(language, "{shop} serves one order at a time, so this one waits."))
@@ -134,11 +134,13 @@ pub(super) fn price(
     let (name, item) = (moved.session.names().name(node), language.item(&stock.name));
     let asks =
         say!(language, "{name} asks for the only copy of the {item}'s price, to make it {price}.");
-    if is_crowded(moved) {
-        return Some(Answer::result(asks));
-    }
     if stock.price != price {
         return Some(moved.waiting(asks));
+    }
+    let sets = say!(language, "{name} sets the {item}'s price to {price}.");
+    // Other caches read the line again at once.
+    if is_crowded(moved) {
+        return Some(Answer::result(sets));
     }
     let holders = |view: &LabView| -> Vec<NodeName> {
         let is_valid = |copy: &CopyView| copy.line == line && !copy.state.starts_with('I');
@@ -154,7 +156,7 @@ pub(super) fn price(
         (_, true) => String::new(),
         _ => say!(language, "First {others} had to drop the old one."),
     };
-    Some(Answer::result(effect).after(say!(language, "{name} sets the {item}'s price to {price}.")))
+    Some(Answer::result(effect).after(sets))
 }
 
 /// Answers the start of a rush, or its end.

@@ -60,7 +60,8 @@ impl PartialEq for Logs {
                 it.role,
                 (it.role == RoleView::Leader).then_some(it.current_term),
             );
-            (state, it.first_index, it.last_index, &it.log, &it.store, &it.members)
+            let matched = Vec::from_iter(it.peers.iter().map(|peer| peer.match_index));
+            (state, matched, it.first_index, it.last_index, &it.log, &it.store, &it.members)
         }
         let (one, other) = (&*self.0, &*other.0);
         let is_stuck = |view: &LabView| !view.hung_disks.is_empty();

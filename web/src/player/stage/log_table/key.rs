@@ -14,7 +14,8 @@ const FONT: Font = Font::PLAIN.start();
 /// The width of a sample entry with the gap before its meaning.
 const SAMPLE_WIDTH: f64 = 19.0;
 
-/// Draws the footnote, and a committed and a stored entry with their meanings.
+/// Draws the footnote, and a committed and a stored entry with their meanings. The samples have no
+/// term, and so no colour.
 pub(super) fn draw(
     language: Language,
     view: &LabView,
@@ -25,21 +26,29 @@ pub(super) fn draw(
     let start = Point::new(below.left, below.top + LINE_HEIGHT / 2.0);
     let footnote = table.has_footnote.then(|| footnote(language, view, columns)).flatten();
     let footnote = footnote.filter(|it| FONT.fits(it, below.width));
+    let line = start.shifted(0.0, LINE_HEIGHT * f64::from(table.has_footnote));
     let sample = |x: f64, is_committed: bool, meaning: &str| {
-        let at = start.shifted(x, LINE_HEIGHT * f64::from(table.has_footnote));
+        let at = line.shifted(x, 0.0);
         list([
             signs::entry(Area::new(at.x, at.y - 5.0, 14.0, 10.0), is_committed, Item::default()),
             text("title", at.shifted(SAMPLE_WIDTH, 0.0), FONT, meaning),
         ])
     };
-    let committed = match below.width > 380.0 && below.left > below.width {
-        true => tr!(language, "known to be committed"),
-        false => tr!(language, "committed"),
+    let (stored, colour) = (language.only_stored(), tr!(language, "colour: term"));
+    let room = |meaning| SAMPLE_WIDTH + FONT.width(meaning) + 12.0;
+    let fits = |committed| room(committed) + room(stored) + FONT.width(colour) <= below.width;
+    let committed = match tr!(language, "known to be committed") {
+        long if below.left > below.width && fits(long) => long,
+        _ => tr!(language, "committed"),
     };
-    let second = SAMPLE_WIDTH + FONT.width(committed) + 12.0;
-    let samples = [sample(0.0, true, committed), sample(second, false, language.only_stored())];
+    let third = line.shifted(room(committed) + room(stored), 0.0);
+    let samples = [
+        sample(0.0, true, committed),
+        sample(room(committed), false, stored),
+        fits(committed).then(|| text("title", third, FONT, colour)).into(),
+    ];
     let footnote = footnote.map(|it| text("title", start, FONT, &it));
-    list([footnote.into(), group("samples term-1", samples).unspoken()])
+    list([footnote.into(), group("samples", samples).unspoken()])
 }
 
 /// Explains entries that show only their terms, or else the first value like `2@3`.

@@ -107,3 +107,11 @@ fn the_last_column_shows_where_servers_disagree() {
     assert_eq!(at_end("bug-two-changes-at-once", Summary::Members), ["n1 n2 n3 n4 n5", "n1 n2 n3"]);
     assert_eq!(at_end("bug-no-consistency-check", Summary::Applied), ["x=2@2 y=9", "x=2@1 y=9"]);
 }
+
+#[test]
+fn a_copy_counts_once_the_leader_has_its_reply() {
+    let page = at("replicated-log", 4);
+    assert_eq!(texts(&page, ".log-row .stored").len(), 3);
+    assert_eq!(texts(&page, ".log-copies"), ["1 of 3"]);
+    assert_eq!(texts(&page, ".is-awaited"), ["waits: 1 of 3"]);
+}

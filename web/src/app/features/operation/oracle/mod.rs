@@ -5,6 +5,7 @@
 //! - `request_tests` tests whether a lab's request waits, or is served.
 //!
 //! `LOCKSTEP_WALKS=FIRST..END` chooses the seeds, and `--nocapture` shows the counts.
+//! `LOCKSTEP_LOGS=1` adds each move's log, so that a reader can judge its sentence.
 
 mod replay;
 mod request_tests;

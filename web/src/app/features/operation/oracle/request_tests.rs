@@ -3,6 +3,8 @@
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::view::{OutcomeView, OwnView};
 use lockstep_core::lab::{Choice, LabView, NodeName, Session};
+use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::commit::picture::Scene;
 use lockstep_core::labs::commit::protocol::{Answer, Outcome};
 use lockstep_core::labs::locks::protocol::client::Doing;
@@ -66,10 +68,23 @@ pub(super) fn serves(run: &Run, mut session: Session) -> Option<bool> {
     pass(&mut session, 2 * SECOND_US);
     let mut run = Run { session, ..run.copy(Form::Wide) };
     run.refresh();
+    if let Some(OwnView::Cache(own)) = &run.scene.view.own {
+        let idle = own.caches.iter().filter(|it| it.up && !it.paused && it.operation.is_none());
+        return idle.map(|it| serves_miss(run.session.clone(), it.node)).reduce(|a, b| a || b);
+    }
     let outcomes = names.nodes().filter_map(|(node, _)| try_at(&run, node));
     let mut outcomes = outcomes.peekable();
     outcomes.peek()?;
     Some(outcomes.any(|is_served| is_served))
+}
+
+/// Tells whether a cache gets the first line after it has evicted it.
+fn serves_miss(mut session: Session, node: NodeId) -> bool {
+    for operation in [Operation::Evict(Line(0)), Operation::Own(Line(0))] {
+        session.act(Choice::Operate { node, operation: Ask::Cache(operation) });
+        pass(&mut session, 4 * SECOND_US);
+    }
+    !waits(&session.view(0), node)
 }
 
 fn try_at(run: &Run, node: NodeId) -> Option<bool> {
@@ -82,12 +97,17 @@ fn try_at(run: &Run, node: NodeId) -> Option<bool> {
     Some(calls.into_iter().all(|call| {
         let choices = verb::choices(run, call);
         (0..if is_store { ATTEMPTS } else { 1 }).any(|_| {
+            let asked_us = session.moment().time_us;
             session.make_move(&choices);
             pass(&mut session, 4 * SECOND_US);
             let view = session.view(0);
-            match is_store || view.picture::<Board>().is_some() {
-                true => !waits(&view, asker),
-                false => progress(&view) > before,
+            if is_store && session.config().load_us.is_some() {
+                // The client's last request is one of the workload's.
+                session.operations_begun(asker, asked_us).any(|it| it.outcome == OutcomeView::Ok)
+            } else if is_store || view.picture::<Board>().is_some() {
+                !waits(&view, asker)
+            } else {
+                progress(&view) > before
             }
         })
     }))

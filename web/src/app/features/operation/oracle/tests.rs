@@ -59,6 +59,20 @@ fn servers_serve_only_with_a_majority() {
     }
 }
 
+#[test]
+fn a_home_that_is_cut_off_and_a_shop_without_machines_serve_nobody() {
+    let model = &mut opened(Lab::Cache);
+    assert!(replay::holds(&model.run, &Claim::Serves(true)));
+    make(model, Choice::Partition(vec![vec![H1], vec![N1, N2, N3]]));
+    assert!(!replay::holds(&model.run, &Claim::Serves(true)));
+
+    let model = &mut opened(Lab::System);
+    for (node, serves) in [(N1, true), (N2, false)] {
+        make(model, Choice::Crash(node));
+        assert_eq!(replay::holds(&model.run, &Claim::Serves(true)), serves);
+    }
+}
+
 /// Returns the seeds of the walks.
 fn chosen_seeds(short: u64, long: u64) -> std::ops::Range<u64> {
     let Ok(range) = std::env::var("LOCKSTEP_WALKS") else { return seeds(short, long) };
@@ -74,6 +88,21 @@ mod long {
         let mut tally = Tally::default();
         for lab in Lab::with_protocol().filter(|lab| lab.name() != "example") {
             chosen_seeds(15, 230).for_each(|seed| walk::in_lab(lab, seed, &mut tally));
+        }
+        tally.judge();
+    }
+
+    /// In these walks, a request has met a fault that it can do without.
+    #[test]
+    fn no_bystander_is_blamed() {
+        let mut tally = Tally::default();
+        let walks: [(Lab, &[u64]); _] = [
+            (Lab::Locks, &[4214]),
+            (Lab::Cache, &[24, 69, 4116, 4120]),
+            (Lab::Brokers, &[4192, 4221]),
+        ];
+        for (lab, seeds) in walks {
+            seeds.iter().for_each(|seed| walk::in_lab(lab, *seed, &mut tally));
         }
         tally.judge();
     }

@@ -6,8 +6,8 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 use lockstep_core::lab::{Choice, Lab};
-use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::{LogLine, Scenario};
 use lockstep_core::sim::process::NodeId;
 
 use super::replay;
@@ -18,6 +18,7 @@ use crate::app::features::operation::find_last_move;
 use crate::app::model::Model;
 use crate::app::update::playground::{headline, idle, keys, opened, play, visited};
 use crate::app::update::tests::{Random, settle};
+use crate::app::view::story;
 use crate::labs::obstacle::Fault;
 use crate::labs::play::answer_at;
 use crate::player::interventions::sides::move_across;
@@ -31,6 +32,8 @@ use crate::shared::words::Language;
 /// The moves of a walk in a lab, and in a figure.
 const LAB_MOVES: usize = 8;
 const FIGURE_MOVES: usize = 2;
+/// The most lines of a move's log that are shown, apart from half as many packets.
+const LOG_LINES: usize = 30;
 
 /// The counts of a sample, and the walks that have led to a refuted claim.
 #[derive(Default)]
@@ -105,6 +108,9 @@ fn walk(model: &mut Model, random: &mut Random, moves: usize, mut told: String, 
             answer_at(run, Language::ENGLISH, &run.session, &run.session.view(LISTED_ENTRIES));
         let text = answer.as_ref().map_or_else(|| headline(model), |it| it.text.clone());
         write!(told, "\n  {choice} → {text}").unwrap();
+        if std::env::var_os("LOCKSTEP_LOGS").is_some() {
+            told += &evidence(model);
+        }
         (made, tally.moves) = (made + 1, tally.moves + 1);
         // A failed check, or a lab's account of its latest outcome, is the headline.
         let is_told = run.first_failure(Language::ENGLISH).is_some()
@@ -123,6 +129,26 @@ fn walk(model: &mut Model, random: &mut Random, moves: usize, mut told: String, 
     if std::env::var_os("LOCKSTEP_WALKS").is_some() {
         println!("{told}");
     }
+}
+
+/// Lists what a reader needs to judge an answer: the page's sentence, and the log since the move.
+fn evidence(model: &Model) -> String {
+    let (run, language) = (&model.run, Language::ENGLISH);
+    let shown = match &model.story {
+        Some(telling) => story::sentence(run, telling, language),
+        None => headline(model),
+    };
+    let first = run.last_move.as_ref().map_or(0, |it| it.before.steps + 1);
+    let events = run.session.events(first, run.session.steps());
+    let lines = events.iter().filter_map(|it| LogLine::in_run(it, run.session.config()));
+    let (packets, others): (Vec<_>, Vec<_>) = (lines.map(|it| it.printed(run.session.names())))
+        .enumerate()
+        .partition(|(_, line)| line.contains(": sent to "));
+    let mut lines: Vec<_> =
+        packets.into_iter().take(LOG_LINES / 2).chain(others.into_iter().take(LOG_LINES)).collect();
+    lines.sort();
+    let log = lines.into_iter().map(|(_, line)| line).collect::<Vec<_>>().join("\n      ");
+    format!("\n    Shown at {} µs: {shown}\n      {log}", run.scene.moment.time_us)
 }
 
 /// Picks a key or an entry of a node's menu. A repair is likelier while faults stand.
