@@ -375,7 +375,7 @@ impl LazyUi for WholeLazyUi {
 
     fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String> {
         if let Some(answer) = play::answer(run, language) {
-            return Some(sentences([run.fault_since_move(language).unwrap_or_default(), answer]));
+            return Some(sentences([run.script_since_move(language), answer]));
         }
         let moves = run.moves_in_words(language)?;
         let answer = run.answer_since_move(language).unwrap_or_default();

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::{Choice, NodeName, Note, What};
 use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
 use crate::labs::play::{Answer, Moved};
@@ -49,6 +50,23 @@ pub(crate) fn lone_client(language: Language, moved: &Moved<'_>) -> Option<Answe
     is_lone.then(|| {
         Answer::result(say!(language, "{client} is cut off, so its requests get no answer."))
     })
+}
+
+/// Says what a client can do after a fault of its own or its end, if that is the move.
+pub(crate) fn of_client(language: Language, moved: &Moved<'_>) -> Option<Answer> {
+    let (Choice::Crash(node) | Choice::Pause(node) | Choice::Restart(node) | Choice::Resume(node)) =
+        *moved.choices.last()?
+    else {
+        return None;
+    };
+    let names = moved.session.names();
+    let NodeName::Client(_) = names.name(node) else { return None };
+    let fault = || moved.fault_between(node, NodeSet::first(names.servers).iter());
+    Some(Answer::result(match moved.is_repair() {
+        true if let Some(fault) = fault() => fault.stated(language, names),
+        true => say!(language, "It reaches every server, and can send requests again."),
+        false => say!(language, "The servers do not need it, and keep their state."),
+    }))
 }
 
 /// Gives a server's reason for refusing the instruction of a move.

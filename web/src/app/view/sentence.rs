@@ -42,7 +42,7 @@ impl Sentence {
     /// Chooses the texts for the run as it stands.
     pub(crate) fn of(model: &Model, language: Language) -> Self {
         let (sentence, run) = (Self::by_rank(model, language), &model.run);
-        let is_old = sentence.is_failure && !run.player.has_stepped && has_failed_before_move(run);
+        let is_old = sentence.is_failure && !run.player.has_stepped && run.has_only_old_failures();
         match is_old.then(|| play::answer(run, language)).flatten() {
             Some(headline) => Self { headline, remark: sentence.headline, ..Self::default() },
             None => sentence,
@@ -151,15 +151,6 @@ impl Sentence {
             </div>
         }
     }
-}
-
-/// Tells whether every failure of the run has come before the user's last move.
-fn has_failed_before_move(run: &Run) -> bool {
-    let Some(before) = run.last_move.as_ref().map(|it| &it.before) else { return false };
-    let mut failures = run.scene.checks.iter().filter_map(|it| it.verdict.failure());
-    let wrong_read = run.violation().and_then(Judged::violation);
-    failures.all(|it| it.step <= before.steps)
-        && wrong_read.is_none_or(|it| it.to <= before.time_us)
 }
 
 /// Tells whether nothing happens in a run unless the user acts.

@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::app::model::Model;
 use crate::app::view::{header, named_bugs};
+use crate::labs::play;
 use crate::player::interventions::lie;
 use crate::screens::story::Telling;
 use crate::shared::run::Run;
@@ -18,6 +19,10 @@ fn has_untold_failure(run: &Run, telling: &Telling, language: Language) -> bool 
         _ => None,
     });
     let Some(failed_us) = failures.min() else { return false };
+    if telling.is_left(run) && run.has_only_old_failures() && play::answer(run, language).is_some()
+    {
+        return false;
+    }
     match telling.sentence(run, language).and(telling.step(run)) {
         // On its way to the next step, the story is about to speak.
         Some(step) => telling.steps(run)[step].at.time_us < failed_us && !telling.is_on_its_way(),

@@ -241,14 +241,16 @@ impl Change<'_> {
     /// Says what the next transfer can expect.
     fn prospect(self) -> Answer {
         let (language, coordinated) = (self.language, self.coordinated());
-        if coordinated.is_empty() {
+        if let Some(answer) = fault_words::of_client(language, self.moved) {
+            answer
+        } else if coordinated.is_empty() {
             let text = match self.moved.choices.last().map(Choice::nodes) {
                 Some(nodes)
                     if nodes[..] == [self.now.coordinator.node] && !self.moved.is_repair() =>
                 {
                     say!(language, "No transfer can commit, because nobody collects the votes.")
                 }
-                _ => say!(language, "No transfer can commit until the coordinator runs again."),
+                _ => say!(language, "The coordinator is still away, so no transfer can commit."),
             };
             Answer::result(text).claiming(Claim::Serves(false))
         } else if self.now.participants.iter().all(|it| coordinated.contains(it.node)) {

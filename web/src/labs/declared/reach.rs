@@ -5,6 +5,7 @@ use lockstep_core::lab::{LabView, NodeName};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
+use crate::labs::fault_words;
 use crate::labs::play::{Answer, Claim, Moved};
 use crate::shared::words::{Language, say};
 
@@ -34,6 +35,9 @@ pub(crate) fn quorum_left(
     members: NodeSet,
     needed: u32,
 ) -> Answer {
+    if let Some(answer) = fault_words::of_client(language, moved) {
+        return answer;
+    }
     let (count, all) = (most_reached(moved.now, members), members.len());
     let honest = moved.now.liars.iter().fold(members, |others, it| others.without(it.node));
     if count >= needed && most_reached(moved.now, honest) < needed {

@@ -43,7 +43,8 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
         Answer::pending(sentences([fault, say!(language, "Who will attack?")]))
     } else {
         let attacks = decisions.iter().filter(|it| it.2).map(|it| it.0);
-        Answer::result(battle(language, &Vec::from_iter(attacks), generals[0].confirmations, lost))
+        let battle = battle(language, &Vec::from_iter(attacks), generals[0].confirmations, lost);
+        Answer::result(if lost.is_some() { battle } else { sentences([fault, battle]) })
     })
 }
 

@@ -25,7 +25,9 @@ pub(super) fn opening(language: Language, view: &LabView) -> Option<String> {
 pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     match moved.now.picture()? {
         Board::Decree(decree) => match moved.choices.iter().find_map(proposal) {
-            Some(wish) => to_proposal(language, moved, decree, wish),
+            Some(wish) => {
+                duel(language, moved, decree).or_else(|| to_proposal(language, moved, decree, wish))
+            }
             None => to_fault(language, moved, decree),
         },
         Board::Log(log) => of_log(language, moved, log),
@@ -41,6 +43,25 @@ fn is_proposing(view: &LabView, node: NodeId) -> bool {
 /// Returns the number of servers that a ballot needs for both phases.
 fn needed(decree: &Decree) -> u32 {
     decree.quorums.phase1.max(decree.quorums.phase2)
+}
+
+/// Tells how two proposals that one move has made at once have ended, if they have competed.
+fn duel(language: Language, moved: &Moved<'_>, decree: &Decree) -> Option<Answer> {
+    let Some(Board::Decree(before)) = moved.before.picture() else { return None };
+    let proposers: Vec<_> = moved.choices.iter().filter_map(proposal).map(|it| it.0).collect();
+    let [one, other] = proposers[..] else { return None };
+    if !before.chosen.is_empty()
+        || proposers.iter().any(|it| reached(moved.now, *it).len() < needed(decree))
+    {
+        return None;
+    }
+    let (is_open, one, other) =
+        (proposers.iter().any(|it| is_proposing(moved.now, *it)), server(one), server(other));
+    let duel = say!(language, "{one} and {other} duel: a higher ballot stops a lower one.");
+    let Some(chosen) = decree.chosen.first() else { return Some(moved.waiting(duel)) };
+    let (value, ballot, winner) = (proposed(chosen), chosen.ballot, server(chosen.ballot.server));
+    let end = say!(language, "{winner} gets {value} chosen in ballot {ballot}.");
+    Some(Answer::result(end).after(duel).once(!is_open))
 }
 
 fn to_proposal(
@@ -177,6 +198,14 @@ mod tests {
                     "X stays chosen. n2 wanted Y, but found a vote for X and had to adopt it.",
                 ),
             ],
+        );
+    }
+
+    #[test]
+    fn two_proposals_at_once_are_a_duel() {
+        assert_lesson(
+            Lab::Paxos,
+            &[("duel", "n1 and n2 duel: a higher ballot stops a lower one. n2")],
         );
     }
 

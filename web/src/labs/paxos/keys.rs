@@ -1,5 +1,6 @@
 //! The keys of the Paxos lab.
 
+use lockstep_core::lab::Choice;
 use lockstep_core::lab::declared::NodeView;
 use lockstep_core::labs::paxos::State;
 use lockstep_core::labs::paxos::picture::{Board, Decree};
@@ -12,7 +13,7 @@ use crate::labs::fault_keys::partition_or_heal;
 use crate::labs::paxos::verbs::{proposal, propose};
 use crate::labs::play::Key;
 use crate::shared::run::{Reason, Run};
-use crate::shared::words::{Language, say};
+use crate::shared::words::{Language, say, tr};
 
 pub(super) fn of(run: &Run, language: Language) -> Vec<Key> {
     match run.scene.view.picture() {
@@ -48,5 +49,16 @@ fn of_decree(run: &Run, language: Language, decree: &Decree) -> Vec<Key> {
         Key::calling("propose", &say!(language, "Propose {value}"), call.ok_or(Reason::IsDown)),
         crash(run, language, made.last().map_or(NodeId(0), |it| it.0)),
         partition_or_heal(run, language, next.into_iter().collect()),
+        Key::making("duel", tr!(language, "Propose both"), duel(run, language)).minor(true),
     ]
+}
+
+/// Returns the proposals of two values by two servers at once.
+fn duel(run: &Run, language: Language) -> Result<Vec<Choice>, Reason> {
+    let voters = running(&run.scene.view).filter(|it| it.state != State::LearningOnly.row());
+    let verbs =
+        voters.zip(Letter::ALL).filter_map(|(it, letter)| propose(language, it.node, letter));
+    let choices =
+        verbs.take(2).map(|it| Choice::Operate { node: it.call.node, operation: it.call.ask });
+    Some(Vec::from_iter(choices)).filter(|it| it.len() == 2).ok_or(Reason::NobodyElse)
 }

@@ -31,7 +31,10 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let left = || quorum_left(language, moved, replicas, board.quorum);
     let Some((client, asked)) = store::begun(moved) else {
         let fault = fault_words::stated(language, moved)?;
-        let missed = say!(language, "The backups have not noticed: PBFT has no heartbeats.");
+        let missed = match reached(moved.before, board.primary).len() >= board.quorum {
+            true => say!(language, "The backups have not noticed: PBFT has no heartbeats."),
+            false => say!(language, "The backups have a quorum, but no primary that reaches it."),
+        };
         return Some(
             if has_quorum && !is_led { Answer::result(missed) } else { left() }.after(fault),
         );
@@ -39,7 +42,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let reason = match asked.answer {
         Some(_) => why_accepted(situation, moved, client, asked).map(Answer::result),
         None if !has_quorum => Some(left()),
-        None if !is_led => Some(Answer::result(say!(language, "The primary is silent."))),
+        None if !is_led => Some(Answer::result(say!(language, "The primary reaches no quorum."))),
         None => replacement(situation, moved).map(Answer::result),
     };
     // A reply that comes after the client's decision may be the lie.

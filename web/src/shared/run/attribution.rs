@@ -10,6 +10,9 @@ use crate::shared::run::Run;
 use crate::shared::words::events::called;
 use crate::shared::words::{Language, say, sentences, tr, words};
 
+/// The most choices of the script that are told before the answer to a move.
+const MAX_TOLD: usize = 3;
+
 impl Run {
     /// Describes a choice that has just been applied, and says who made it. The script is named
     /// only once the user has made a choice too.
@@ -30,14 +33,19 @@ impl Run {
     pub(crate) fn moves_in_words(&self, language: Language) -> Option<String> {
         let index = self.last_move()?;
         let own = by_user(language, self.session.names(), &self.session.choices()[index].1);
-        let fault = self.scripted_fault(language, index).map(|(_, fault)| fault);
+        let fault = self.scripted_fault(language, index);
         Some(sentences([own, fault.unwrap_or_default()]))
     }
 
-    /// Describes the script's first fault or repair since the user's last move, if one has come.
-    pub(crate) fn fault_since_move(&self, language: Language) -> Option<String> {
-        let (has_come, fault) = self.scripted_fault(language, self.last_move()?)?;
-        has_come.then_some(fault)
+    /// Describes the script's first faults and repairs since the user's last move.
+    pub(crate) fn script_since_move(&self, language: Language) -> String {
+        let (applied, names) = (self.applied(), self.session.names());
+        let later = applied.iter().skip(self.last_move().map_or(applied.len(), |it| it + 1));
+        let changes = later.map(|(_, choice)| choice).filter(|choice| {
+            !matches!(choice, Choice::Operate { .. } | Choice::Fire { .. } | Choice::Lose(_))
+        });
+        let clause = |it| self.by_script(language, it, &object(language, names, it));
+        sentences(changes.filter_map(clause).take(MAX_TOLD).map(|it| language.with_full_stop(&it)))
     }
 
     /// Describes the latest answer that a client has received since the user's last move.
@@ -66,20 +74,14 @@ impl Run {
         (0..self.applied().len()).rfind(|index| self.session.is_by_hand(*index))
     }
 
-    /// Describes the script's first fault after the choice at `index`, and tells whether it has
-    /// come. One that is ahead gets its time. Faults of one kind at the same time count as one. A
-    /// repair counts once it has come.
-    fn scripted_fault(&self, language: Language, index: usize) -> Option<(bool, String)> {
+    /// Describes the script's first fault after the choice at `index`. One that is ahead gets
+    /// its time. Faults of one kind at the same time count as one.
+    fn scripted_fault(&self, language: Language, index: usize) -> Option<String> {
         let later = self.session.choices().iter().enumerate().skip(index);
         let scripted = later.filter(|(index, _)| !self.session.is_by_hand(*index));
-        let mut faults = scripted.map(|(_, timed)| timed).filter(|(at, choice)| {
+        let mut faults = scripted.map(|(_, timed)| timed).filter(|(_, choice)| {
             let is_fault = matches!(choice, Choice::Crash(_) | Choice::Pause(_)) || choice.cuts();
-            let is_repair = matches!(
-                choice,
-                Choice::Restart(_) | Choice::Resume(_) | Choice::Heal { .. } | Choice::HealAll
-            );
-            (is_fault || is_repair && *at < self.scene.moment)
-                && self.by_script(language, choice, "").is_some()
+            is_fault && self.by_script(language, choice, "").is_some()
         });
         let (at, first) = faults.next()?;
         let alike = faults.take_while(|(other, choice)| {
@@ -90,11 +92,11 @@ impl Run {
             choices.map(|it| object(language, self.session.names(), it)).collect();
         let fault = self.by_script(language, first, &language.listed(&objects))?;
         if *at < self.scene.moment {
-            return Some((true, language.with_full_stop(&fault)));
+            return Some(language.with_full_stop(&fault));
         }
         let time = language.brief(at.time_us);
         // Translators: {fault} is a clause, such as "The story crashes n1".
-        Some((false, say!(language, "{fault} at {time} s.")))
+        Some(say!(language, "{fault} at {time} s."))
     }
 
     /// Describes a common choice of the script in a clause without a full stop.
@@ -112,6 +114,7 @@ impl Run {
             Choice::Restart(_) => {
                 say!(language, "{script} restarts {object}")
             }
+            Choice::DestroyDisk(_) => say!(language, "{script} destroys the disk of {object}"),
             Choice::Pause(_) => {
                 say!(language, "{script} pauses {object}")
             }
@@ -191,6 +194,7 @@ fn is_plain(language: Language, node: NodeName, operation: &Ask) -> bool {
 fn object(language: Language, names: Names, choice: &Choice) -> String {
     match choice {
         Choice::Crash(node)
+        | Choice::DestroyDisk(node)
         | Choice::Restart(node)
         | Choice::Pause(node)
         | Choice::Resume(node)

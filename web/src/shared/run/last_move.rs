@@ -8,6 +8,7 @@ use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
 
 use crate::shared::run::Run;
 use crate::shared::run::aftermath::{Aftermath, MAX_STEPS};
+use crate::shared::run::history::Judged;
 use crate::shared::run::scene::LISTED_ENTRIES;
 
 /// The time within which a move must have its result. A request to a dead server never ends.
@@ -48,6 +49,15 @@ impl LastMove {
 }
 
 impl Run {
+    /// Tells whether there is a last move, and no failure has come since.
+    pub(crate) fn has_only_old_failures(&self) -> bool {
+        let Some(before) = self.last_move.as_ref().map(|it| &it.before) else { return false };
+        let mut failures = self.scene.checks.iter().filter_map(|it| it.verdict.failure());
+        let wrong_read = self.violation().and_then(Judged::violation);
+        failures.all(|it| it.step <= before.steps)
+            && wrong_read.is_none_or(|it| it.to <= before.time_us)
+    }
+
     /// Finds the last move up to the cursor. A later choice of the script outdates it, unless the
     /// run `is_told` as a story, which has no other sentence for the reader's branch.
     pub(crate) fn find_last_move(&mut self, is_told: bool) {

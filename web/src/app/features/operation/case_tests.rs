@@ -387,3 +387,20 @@ fn an_order_in_a_rush_is_followed() {
     press(model, "rush");
     assert_says(&tap(model, "order"), " ships");
 }
+
+#[test]
+fn a_request_that_has_waited_for_its_turn_is_followed() {
+    let model = &mut figure("minority-leader", 2, 1..=3);
+    let call = verbs(&model.run, Language::ENGLISH, node(model, "c1")).remove(0).call;
+    act(model, [Action::Interventions(Call(call))]);
+    settle(model);
+    let answer = crate::labs::play::answer(&model.run, Language::ENGLISH).unwrap();
+    assert!(!answer.contains("this one waits"), "{answer}");
+}
+
+#[test]
+fn a_client_is_the_subject_of_its_crash() {
+    let model = &mut opened(Lab::Pbft);
+    assert_says(&at(model, "c1", Choice::Crash), "The servers do not need it");
+    assert_says(&at(model, "c1", Choice::Restart), "can send requests again");
+}

@@ -96,6 +96,8 @@ impl Answering<'_> {
         let lengths = self.language.listed(&lengths);
         if lengths.is_empty() {
             say!(self.language, "The consumers have emptied the queue.")
+        } else if self.before.metrics.waiting > 0 {
+            say!(self.language, "With the earlier ones, the lines hold {lengths}.")
         } else {
             say!(self.language, "Each waits where its hash puts it: {lengths}.")
         }

@@ -55,13 +55,15 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> 
         Choice::Heal { .. } => say!(language, "The link is healed."),
         _ => return None,
     };
-    let claims = Vec::from_iter(serves.then_some(Claim::Serves(true)));
-    let own = Answer { claims, ..Answer::result(text) };
     // A workload always has accesses under way.
     if has_workload(moved) {
-        return Some(own);
+        return Some(Answer::result(text));
     }
-    let Some(waiter) = waiter(now) else { return Some(own.once(now.transactions.is_empty())) };
+    let claims = Vec::from_iter(serves.then_some(Claim::Serves(true)));
+    let own = Answer { claims, ..Answer::result(text) };
+    let resumed = now.caches.iter().find(|it| *choice == Choice::Resume(it.node));
+    let waiter = resumed.filter(|it| it.operation.is_some()).or_else(|| waiter(now));
+    let Some(waiter) = waiter else { return Some(own.once(now.transactions.is_empty())) };
     // A wait that has another cause is no answer to a further fault.
     let is_concerned = |fault: Fault| match fault {
         Fault::Cut(..) => choice.cuts(),
@@ -130,13 +132,14 @@ fn obstacle(moved: &Moved<'_>, cache: &CacheNodeView) -> Option<Fault> {
         let home = names.id(line.home?)?;
         let holders = sharers.chain(&line.owner).filter_map(|it| names.id(*it));
         if !has_arrived {
-            return moved.fault_between(cache.node, [home]);
+            return Fault::of_node(moved.now, home)
+                .or_else(|| moved.fault_between(cache.node, [home]));
         }
+        // A holder that waits itself has had its message from the home.
+        let waits =
+            |id| own(moved.now).caches.iter().any(|it| it.node == id && it.operation.is_some());
+        let holders = holders.filter(|it| !waits(*it));
         holders.clone().find_map(|it| Fault::of_node(moved.now, it)).or_else(|| {
-            // A holder that waits itself has had its message from the home.
-            let waits =
-                |id| own(moved.now).caches.iter().any(|it| it.node == id && it.operation.is_some());
-            let holders = holders.filter(|it| !waits(*it));
             moved.fault_between(home, holders).filter(|it| matches!(it, Fault::Cut(..)))
         })
     })
@@ -225,7 +228,8 @@ pub(super) fn stuck(
         config.transport != Transport::Streams || config.cache().is_some_and(|it| it.reliable);
     let is_held = now.nodes().any(|(_, up, paused)| up && paused) || !moved.now.cuts.is_empty();
     // A restarted node keeps its messages until its connection opens.
-    let has_restart = moved.session.choices().iter().any(|it| matches!(it.1, Choice::Restart(_)));
+    let mut made = moved.session.choices().iter().take_while(|it| it.0 < moved.session.moment());
+    let has_restart = made.any(|it| matches!(it.1, Choice::Restart(_)));
     let is_held = is_held || has_restart && now.nodes().any(|(_, up, _)| !up);
     let advice = Answer::result(say!(language, "Without leases, only Undo ends the wait."));
     let advice = advice.claiming(Claim::Stuck(cache.node));

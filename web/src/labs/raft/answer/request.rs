@@ -14,6 +14,9 @@ use crate::player::interventions::leads;
 use crate::player::stage::server::short_operation;
 use crate::shared::words::{Language, say, sentences};
 
+/// The number of operations among which one is looked for that has had to wait for its turn.
+const RECENT: usize = 64;
+
 /// The request that a move has made.
 struct Request<'a> {
     language: Language,
@@ -31,10 +34,15 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>, client: NodeId) -> O
     let Moved { before, now, session, choices, .. } = *moved;
     let [was, is] = [before, now].map(|view| view.clients.iter().find(|it| it.node == client));
     let (was, is) = (was?, is?);
-    let number = was.last.as_ref().map_or(0, |last| last.request) + 1;
-    let Some(record) =
-        session.operations_begun(client, before.time_us).find(|it| it.request == number)
+    let number = was.last.as_ref().map_or(0, |last| last.request) + was.waiting + 1;
+    let begun = session.operations_begun(client, before.time_us).find(|it| it.request == number);
+    let is_queued = begun.is_none();
+    let is_own = |it: &OperationView| (it.client, it.request) == (is.name, number);
+    let Some(record) = begun.or_else(|| session.last_operations(RECENT).into_iter().find(is_own))
     else {
+        if is.last.as_ref().is_some_and(|last| last.request > number) {
+            return None;
+        }
         let client = is.name;
         return Some(
             moved.waiting(say!(
@@ -44,6 +52,7 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>, client: NodeId) -> O
         );
     };
     let first = match choices.first()? {
+        _ if is_queued => is.target,
         Choice::Operate { operation: Ask::Connect(server), .. } => session.names().name(*server),
         _ => was.target,
     };

@@ -135,7 +135,9 @@ pub(super) fn price(
     let asks =
         say!(language, "{name} asks for the only copy of the {item}'s price, to make it {price}.");
     if stock.price != price {
-        return Some(moved.waiting(asks));
+        let fault = moved.has_waited().then(|| moved.blame(language, node)).flatten();
+        let waits = moved.has_waited().then(|| say!(language, "It has not got that copy."));
+        return Some(moved.waiting(asks).and(fault.or(waits.map(Answer::result))));
     }
     let sets = say!(language, "{name} sets the {item}'s price to {price}.");
     // Other caches read the line again at once.

@@ -38,6 +38,9 @@ pub(super) fn waits(view: &LabView, node: NodeId) -> bool {
         Some(OwnView::Cache(own)) => {
             own.caches.iter().any(|it| it.node == node && it.operation.is_some())
         }
+        Some(OwnView::System(own)) => {
+            own.cache.caches.iter().any(|it| it.node == node && it.operation.is_some())
+        }
         Some(OwnView::Queue(own)) => {
             own.producers.iter().any(|it| it.node == node && it.putting.is_some())
                 || own.consumers.iter().any(|it| it.node == node && it.unconfirmed.is_some())
