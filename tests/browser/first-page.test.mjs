@@ -9,12 +9,14 @@ import { variants } from "./sample.mjs";
 const LABS = new Set(STORIES.map((story) => story.lab));
 
 for (const [width, height, language] of variants([[1280, 720, "id"], [360, 640, "en"]], [[1280, 720, "en"], [390, 664, "id"]])) {
-  test(`the question and every way in are in sight at ${width} × ${height}: ${language}`, () =>
+  test(`the question and the ways in are in sight at ${width} × ${height}: ${language}`, () =>
     withPage({ width, height, language, fresh: true }, async (page) => {
       await open(page, { told: true });
       await page.locator(".lab-door").first().waitFor();
       assert.equal(await page.locator(".lab-door").count(), LABS.size);
-      for (const part of await page.locator(".product h1, .sentence, .next, .server, .main-doors a, .lab-door, .door").all()) {
+      const isPhone = width < 760;
+      if (isPhone) assert.ok((await page.locator(".lab-door").first().boundingBox()).y >= height, "the small links lie below the first screen");
+      for (const part of await page.locator(`.product h1, .sentence, .next, .server, .main-doors a${isPhone ? "" : ", .lab-door, .door"}`).all()) {
         const box = await part.boundingBox();
         const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
         assert.ok(isInside, await part.textContent());
@@ -33,15 +35,15 @@ test("the door for playing opens free play, and that for learning leads to the r
     await page.locator(".stage-card").waitFor();
   }));
 
-test("each lab's button opens a story of its own lab @quick", () =>
+test("each lab's button opens its lab @quick", () =>
   withPage({ fresh: true }, async (page) => {
     await open(page, { told: true });
     const opened = new Set();
     for (let nth = 0; nth < LABS.size; nth += 1) {
       await page.locator(".lab-door").nth(nth).click();
       await page.locator(".doors").waitFor({ state: "detached" });
-      const { origin } = await state(page);
-      opened.add(STORIES.find((story) => story.name === origin).lab);
+      await page.locator(".move-keys").waitFor();
+      opened.add(await page.evaluate(() => new URLSearchParams(location.hash.slice(1)).get("lab")));
       await page.locator(".to-start").click();
     }
     assert.deepEqual(opened, LABS);

@@ -197,6 +197,20 @@ export async function showSettings(page, pane) {
   if (!(await page.locator(".to-settings").count())) await show(page, "run");
   await page.locator(".to-settings").click();
   if (pane) await pressInSettings(page, pane);
+  else await unfoldSettings(page);
+}
+
+// Opens the folded groups in the form of settings.
+export async function unfoldSettings(page) {
+  await page.locator(".new-run-form").waitFor();
+  const folded = page.locator(".new-run-form .group:not([open]) > summary");
+  while (await folded.count()) await folded.first().click();
+}
+
+// Opens the dialog of sharing from the notice of a copied link, and presses its button of this name.
+export async function shareAs(page, name) {
+  await page.getByRole("button", { name: "More ways to share" }).click();
+  await page.getByRole("dialog").getByRole("button", { name }).click();
 }
 
 // Compares the run with one that has another value, by the names in the panel of settings.
@@ -205,25 +219,28 @@ export async function compareWith(page, name, value) {
   await pressInSettings(page, `${name}: Compare with “${value}”`);
 }
 
-// The sections under each tab of the details, by the names that the labs give them.
+// The sections under each tab of the details: their names in links, and the names that the labs give them.
 const SECTIONS = {
-  State: ["Inspect", "Replicated log", "List", "Opinions"],
-  Protocol: ["Events", "Rules", "Table", "Terms"],
-  Results: ["Checks", "Clients", "Figures", "Shop"],
-  Explore: ["Notes", "Futures"],
+  state: { inspect: ["Inspect"], logs: ["Replicated log", "List", "Opinions"] },
+  protocol: { events: ["Events"], rules: ["Rules", "Table", "Terms"] },
+  results: { checks: ["Checks"], clients: ["Clients", "Figures", "Shop"] },
+  explore: { notes: ["Notes"], futures: ["Futures"] },
 };
 
 // Opens the details at the section of this English name, on a page in any language.
 export async function showTab(page, name) {
   await show(page, "details");
-  const [tab, names] = Object.entries(SECTIONS).find(([, sections]) => sections.includes(name));
-  await page.locator(`#tab-${tab.toLowerCase()}`).click();
-  await page.locator(`#tab-${tab.toLowerCase()}[aria-selected=true]`).waitFor();
-  if (name !== names[0]) await page.locator(".panel-sections button").nth(1).click();
+  const [tab, sections] = Object.entries(SECTIONS).find(([, sections]) => Object.values(sections).flat().includes(name));
+  await page.locator(`#tab-${tab}`).click();
+  await page.locator(`#tab-${tab}[aria-selected=true]`).waitFor();
+  const button = page.locator(`#section-${Object.keys(sections).find((section) => sections[section].includes(name))}`);
+  // The shortcut also reaches the sections that have no button until they are open.
+  while (!(await button.count())) await page.keyboard.press("i");
+  if ((await button.getAttribute("aria-pressed")) === "false") await button.click();
 }
 
 // The sections of the Raft lab's details.
-export const RAFT_SECTIONS = Object.values(SECTIONS).flatMap((names) => names.slice(0, 2));
+export const RAFT_SECTIONS = Object.values(SECTIONS).flatMap((sections) => Object.values(sections).map(([name]) => name));
 
 // Opens a scenario of the current lab, by its value or `{ label }`.
 export async function chooseScenario(page, scenario) {

@@ -121,7 +121,6 @@ test("a new run of two groups is set up, with what is wrong said where it is", (
     await field(page, "c1").fill("lock a x; write; lock b x; write");
     await field(page, "c2").fill("");
     await field(page, "policy").selectOption("2");
-    await page.locator("summary", { hasText: "Advanced" }).click();
     await field(page, "lost_wake_up").check();
     await shoot(page, "lock-new-run-bugs");
     await field(page, "lost_wake_up").uncheck();

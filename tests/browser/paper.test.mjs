@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import jsQR from "jsqr";
-import { assertAccessible, choose, hasPages, open, publishAt, seek, settled, shoot, show, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import { assertAccessible, choose, hasPages, open, publishAt, seek, settled, shareAs, shoot, show, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 
 const HOME = "https://a.example/course/";
 
@@ -110,7 +110,7 @@ test("the code for a wall holds the link of the step", () =>
     await publishAt(page, HOME);
     await open(page, { fragment: "#story=minority-leader&step=3", told: true });
     await page.getByRole("button", { name: "Share" }).click();
-    await page.getByRole("button", { name: "QR code" }).click();
+    await shareAs(page, "QR code");
     const code = page.locator(".wall .qr");
     assert.ok((await code.boundingBox()).height > 400);
     const step = (await hasPages(page)) ? "stories/minority-leader/#step=3" : "#story=minority-leader&step=3";
@@ -132,7 +132,7 @@ test("where only this computer can open the page, handout and wall say so instea
     assert.doesNotMatch(head.text, /Scan|127\.0\.0\.1/);
 
     await page.getByRole("button", { name: "Share" }).click();
-    await page.getByRole("button", { name: "QR code" }).click();
+    await shareAs(page, "QR code");
     await page.locator(".wall").getByText("No QR code").waitFor();
     assert.equal(await page.locator(".qr").count(), 0);
     await shoot(page, "wall-local");

@@ -12,7 +12,7 @@ const DESK = { width: 1280, height: 720, least: [1248, 440] };
 // Lists the parts that scroll, leave the window or lie over another.
 const misfits = (page) =>
   page.evaluate(() => {
-    const parts = [...document.querySelectorAll(".bar, .room, .situation, .move-keys > *, .server-count, .transport, .notice")];
+    const parts = [...document.querySelectorAll(".bar, .room, .situation, .move-keys > *, .what-if, .transport, .notice")];
     const boxes = parts.map((part) => part.getBoundingClientRect());
     const meet = (one, other) => one.left < other.right - 1 && other.left < one.right - 1 && one.top < other.bottom - 1 && other.top < one.bottom - 1;
     const isMisplaced = (box) => box.right > innerWidth || box.bottom > innerHeight || boxes.some((other) => other !== box && meet(box, other));
@@ -60,6 +60,15 @@ test("each lab opens at its address, answers its first key, and fits a phone and
     const lanes = await page.locator(".scrubber:focus").boundingBox();
     assert.ok(lanes.y + lanes.height / 2 < PHONE.height, "the unfolded lanes are in view");
     await page.locator("button.unfold").click();
+    await page.setViewportSize(DESK);
+    await page.locator("[data-key=write]").click();
+    await page.getByRole("button", { name: "1 Partition" }).click();
+    await page.locator("[aria-current=step]", { hasText: "Partition" }).waitFor();
+    await page.getByRole("switch", { name: "Pre-vote" }).click();
+    await page.getByRole("button", { name: "Switch back" }).click();
+    await page.getByRole("switch", { name: "Pre-vote", checked: false }).waitFor();
+    await page.locator(".to-keys").press("Enter");
+    await keys.first().and(page.locator(":focus")).waitFor();
     await page.evaluate(() => (location.hash = "lab=none"));
     await page.locator(".notice").waitFor();
     for (const window of [PHONE, DESK]) await roomIn({ ...window, least: [360, 300] }, "notice");

@@ -146,7 +146,7 @@ test("the share dialog counts, says what is inside, and gives the code for anoth
     await open(page);
     await seek(page, 0.6);
     await page.getByRole("button", { name: "Share this moment" }).click();
-    await page.getByRole("button", { name: "Link and embed code" }).click();
+    await page.getByRole("button", { name: "More ways to share" }).click();
     const link = await dialog(page).getByLabel("Link", { exact: true }).inputValue();
     assert.equal(link, page.url());
     // The page parts thousands by a narrow space.
@@ -165,7 +165,7 @@ test("the notice of a copied link stays small in a story", () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page, { fragment: "#story=split-vote", told: true });
     await page.getByRole("button", { name: "Share" }).click();
-    await page.getByRole("button", { name: "Save picture" }).waitFor();
+    await page.getByRole("button", { name: "More ways to share" }).waitFor();
     assert.ok((await page.locator(".notice").boundingBox()).height < 130);
   }));
 

@@ -6,8 +6,8 @@ import { ENGLISH } from "./site.mjs";
 /** @type {import("./browser.mjs").Form[]} The rooms at 1280 × 720, 390 × 664 and 390 × 844. first-page.css chooses among them. */
 export const FIRST_FORMS = [
   { name: "for-desk", isNarrow: false, roomPx: [736, 396] },
-  { name: "for-phone", isNarrow: true, roomPx: [390, 254] },
-  { name: "for-tall-phone", isNarrow: true, roomPx: [390, 394] },
+  { name: "for-phone", isNarrow: true, roomPx: [390, 374] },
+  { name: "for-tall-phone", isNarrow: true, roomPx: [390, 514] },
 ];
 
 /**

@@ -5,6 +5,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 
+use crate::app::features::steps;
 use crate::app::languages;
 use crate::app::model::{Dialog, Theme};
 use crate::app::parts::Part;
@@ -79,6 +80,8 @@ pub enum Action {
     LogEditor(log_editor::Action),
     /// Undo, redo, or a change of a move.
     Moves(moves::Action),
+    /// Goes to the result of a move, or plays moves again.
+    Steps(steps::Action),
     Open(Open),
     /// Copies a link to this moment.
     Share,
@@ -230,7 +233,9 @@ impl Action {
     #[must_use]
     pub fn is_allowed(&self, embed: Embed) -> bool {
         match self {
-            Self::Play(Play::Start | Play::Stop | Play::Toggle) => embed.has(Control::Play),
+            Self::Play(Play::Start | Play::Stop | Play::Toggle) | Self::Steps(_) => {
+                embed.has(Control::Play)
+            }
             Self::Play(Play::Step(_))
             | Self::Branches(branches::Action::Previous | branches::Action::Next) => {
                 embed.has(Control::Step)

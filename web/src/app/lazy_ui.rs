@@ -97,6 +97,9 @@ pub trait LazyUi: Debug + Sync {
     /// Draws each node's share of the futures.
     fn shares(&self, model: &Model) -> Option<Item>;
 
+    /// Draws each node's group in the partition that a student is putting together.
+    fn groups(&self, model: &Model) -> Option<Item>;
+
     /// Draws a story's handout, if the story has steps.
     fn handout(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Html>;
 
@@ -136,8 +139,17 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the log table into the stage's details, if it has replaced the ring.
     fn add_log_rows(&self, details: &mut Details, shown: &Shown<'_>, page: &Context);
 
-    /// Draws the stepper of the servers, if the lab has any.
-    fn server_count(&self, model: &Model, page: &Context) -> Option<Html>;
+    /// Draws the settings beside the keys.
+    fn what_if(&self, model: &Model, page: &Context) -> Html;
+
+    /// Draws the line that compares a step with the run before a change of the settings.
+    fn difference(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// Draws the button that takes the keyboard to the keys, if the page has any.
+    fn skip_link(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// Draws the keys for a reader who has acted in a story.
+    fn story_keys(&self, model: &Model, page: &Context) -> Option<Html>;
 
     /// Draws the marks of the user's moves over the timeline.
     fn move_marks(&self, model: &Model, page: &Context) -> Html;
@@ -306,8 +318,20 @@ impl LazyUi for WholeLazyUi {
         effects
     }
 
-    fn server_count(&self, model: &Model, page: &Context) -> Option<Html> {
-        settings::stepper::of_servers(&model.run.session, &page.of(Action::Settings))
+    fn what_if(&self, model: &Model, page: &Context) -> Html {
+        view::what_if::controls(model, page)
+    }
+
+    fn difference(&self, model: &Model, page: &Context) -> Option<Html> {
+        view::what_if::difference(model, page)
+    }
+
+    fn skip_link(&self, model: &Model, page: &Context) -> Option<Html> {
+        view::move_keys::applies(model).then(|| view::move_keys::skip_link(page))
+    }
+
+    fn story_keys(&self, model: &Model, page: &Context) -> Option<Html> {
+        view::move_keys::in_story(model, page)
     }
 
     fn page_tools(&self, model: &Model, page: &Context) -> Html {
@@ -340,6 +364,10 @@ impl LazyUi for WholeLazyUi {
 
     fn futures(&self, model: &Model, telling: &Telling, page: &Context) -> Option<Instead> {
         view::story_futures::instead(model, telling, page)
+    }
+
+    fn groups(&self, model: &Model) -> Option<Item> {
+        exercise::view::groups(model.per_run.exercise.as_ref()?, &model.run)
     }
 
     fn shares(&self, model: &Model) -> Option<Item> {

@@ -11,6 +11,7 @@ use lockstep_core::scenario::{Cursor, Problem, Scenario, Wrong};
 use lockstep_core::sim::choice::Ignored;
 
 use crate::app::features::drafts::Drafting;
+use crate::app::features::steps::what_if::WhatIf;
 use crate::app::features::{operation, saved_screen};
 use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
@@ -142,6 +143,8 @@ pub struct PerRun {
     pub moves: Moves,
     /// The runs that changes of the configuration have replaced.
     pub versions: Option<Box<Versions>>,
+    /// The comparison with the run that the last such change has replaced.
+    pub what_if: Option<Box<WhatIf>>,
     pub metrics: Metrics,
     pub futures: Futures,
     pub interventions: Interventions,
@@ -171,6 +174,7 @@ impl PerRun {
             typed_log: None,
             moves: Moves::default(),
             versions: None,
+            what_if: None,
             metrics: Metrics::default(),
             futures: Futures::default(),
             interventions: Interventions::default(),
@@ -255,6 +259,8 @@ pub enum Notice {
     Saved(Said),
     /// The changes that the sender of the opened link made by hand.
     Received(Vec<Timed>),
+    /// The opened link has this many steps, which can be played from the start.
+    Lesson(usize),
     /// The search for better settings has opened this run.
     Tuning(tuning::Opened),
     /// The language with this name could not be fetched.
@@ -276,6 +282,7 @@ impl Notice {
                 | Self::Ignored(_)
                 | Self::Counting
                 | Self::Received(_)
+                | Self::Lesson(_)
                 | Self::Tuning(_)
                 | Self::Catalogue(_)
                 | Self::Backup(_)
@@ -314,6 +321,7 @@ impl Notice {
             | Self::OlderRules
             | Self::Counting
             | Self::Received(_)
+            | Self::Lesson(_)
             | Self::Tuning(_)
             | Self::Search(_) => false,
         }

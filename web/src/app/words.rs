@@ -6,7 +6,7 @@ use lockstep_core::scenario::gallery::Unknown;
 
 use crate::app::keys::{Group, Shortcut};
 use crate::app::model::{Notice, SAFE_LINK};
-use crate::shared::words::{Language, append_sentence, say, sentences, text, tr};
+use crate::shared::words::{Language, append_sentence, plural, say, sentences, text, tr};
 
 /// Ends a headline with a full stop, and appends the sentences of `remark`, which may be empty.
 pub(super) fn stated(language: Language, headline: &str, remark: &str) -> String {
@@ -31,6 +31,10 @@ impl Language {
                 say!(self, "Link copied: {characters} characters that replay this moment anywhere.")
             }
             Notice::Search(finding) => self.search_result(lab, names, finding),
+            Notice::Lesson(count) => {
+                let count = *count;
+                plural!(self, count, "This link has {count} step.", "This link has {count} steps.")
+            }
             Notice::Received(changes) => self.received(names, changes),
             Notice::Ignored(ignored) => {
                 let time = self.seconds(ignored.time_us);

@@ -3,7 +3,7 @@
 //! A request is followed through the causes of events to the messages that have not arrived. The
 //! newest one that has a fault on its way names the obstacle. Without one, no cause is named.
 
-use lockstep_core::lab::{LabView, Names};
+use lockstep_core::lab::{Choice, LabView, Names};
 use lockstep_core::sim::event::LossReason;
 use lockstep_core::sim::process::NodeId;
 
@@ -73,8 +73,8 @@ impl Moved<'_> {
         self.obstacle_among(node, |_| true)
     }
 
-    /// Finds that fault among those that `matters` accepts. A request may go to nodes that it can do
-    /// without.
+    /// Finds that fault among those that `matters` accepts. A request may go to nodes that it can
+    /// do without.
     pub(crate) fn obstacle_among(
         &self,
         node: NodeId,
@@ -88,6 +88,9 @@ impl Moved<'_> {
             let down = Fault::of_node(self.now, id.to).filter(|it| matches!(it, Fault::Down(_)));
             // A fault that has come after a message's loss is a bystander.
             let fault = match loss {
+                None | Some(LossReason::Disconnected) if is_cut && down.is_some() => {
+                    if self.has_crashed_before_cut(id.to) { down } else { cut }
+                }
                 None => Fault::on_the_way(self.now, names, id.from, id.to),
                 Some(LossReason::Cut) => cut,
                 Some(LossReason::Down) => down,
@@ -96,6 +99,13 @@ impl Moved<'_> {
             };
             fault.filter(|it| matters(*it))
         })
+    }
+
+    /// Tells whether the last crash of a node has come before the last cut.
+    pub(crate) fn has_crashed_before_cut(&self, node: NodeId) -> bool {
+        let made = self.session.choices().iter().filter(|it| it.0 < self.session.moment());
+        let last = made.map(|it| &it.1).rfind(|it| it.cuts() || **it == Choice::Crash(node));
+        last.is_some_and(Choice::cuts)
     }
 
     /// States that fault as the reason for the wait.

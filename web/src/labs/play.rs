@@ -124,6 +124,12 @@ pub(crate) fn keys(run: &Run, language: Language) -> Vec<Key> {
     page(run.scene.lab).keys(run, language)
 }
 
+/// Returns the run's last move, as it stands at the cursor of `session`.
+pub(crate) fn moved<'a>(run: &'a Run, session: &'a Session, now: &'a LabView) -> Option<Moved<'a>> {
+    let last = run.last_move.as_deref()?;
+    Some(Moved { choices: &last.choices, before: &last.before, now, session, last })
+}
+
 /// Returns the lab's answer to the run's last move, as it is at the cursor of `session`.
 pub(crate) fn answer_at(
     run: &Run,
@@ -131,8 +137,7 @@ pub(crate) fn answer_at(
     session: &Session,
     now: &LabView,
 ) -> Option<Answer> {
-    let last = run.last_move.as_deref()?;
-    let moved = Moved { choices: &last.choices, before: &last.before, now, session, last };
+    let moved = moved(run, session, now)?;
     fault_words::refusal(language, &moved)
         .or_else(|| page(run.scene.lab).answer(language, &moved))
         .or_else(|| fault_words::timeout(language, &moved))

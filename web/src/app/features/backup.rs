@@ -11,6 +11,10 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Save => vec![Effect::Backup(Task::Save(unsaved(model)))],
         // The next write of any work reports the risk again.
         Action::AtRisk if model.notice.as_ref().is_some_and(|it| !it.expires()) => Vec::new(),
+        // It would cover a student's form, so it waits for the hand-in.
+        Action::AtRisk if model.per_run.exercise.as_ref().is_some_and(|it| !it.has_handed_in()) => {
+            Vec::new()
+        }
         Action::AtRisk => {
             model.notice = Some(Notice::Backup(Report::AtRisk));
             vec![Effect::Backup(Task::RememberWarning)]

@@ -30,7 +30,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         action,
     );
     // That notice is about the run, which the list covers.
-    model.notice.take_if(|notice| matches!(notice, Notice::Received(_)));
+    model.notice.take_if(|notice| matches!(notice, Notice::Received(_) | Notice::Lesson(_)));
     // A covering screen is drawn in a story's frame, and leads back to the story.
     if !model.screen.shows_run() && model.story.is_none() {
         story::update::tell_here(&mut model.story, &mut model.run);

@@ -7,10 +7,12 @@ use lockstep_core::sim::time::Moment;
 
 use crate::app::action::{Action as Any, Open};
 use crate::app::effect::{Effect, Slot};
+use crate::app::features::steps::result::StepResult;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update;
 use crate::player::playback::update as playback;
+use crate::screens::backup::Task;
 use crate::screens::exercise::{self, Action, Request, Solving};
 use crate::screens::list;
 use crate::screens::screen::Screen;
@@ -38,11 +40,24 @@ pub(crate) fn open(model: &mut Model, scenario: &Scenario, before: Option<&Solvi
     }
 }
 
+/// Gives a failed attempt the sentence of its last move.
+fn explain_failure(model: &mut Model) {
+    let (run, language) = (&model.run, model.preferences.language);
+    let Some(solving) = &mut model.per_run.exercise else { return };
+    if solving.lacks_instead(language) && !run.session.is_travelling() {
+        let last = run.session.moves().len().checked_sub(1);
+        let sentence = last.map(|it| StepResult::of(run, &run.session, it).sentence(language));
+        solving.instead = Some((language, sentence.unwrap_or_default()));
+    }
+}
+
 /// Applies an action of the student.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let Some(solving) = &mut model.per_run.exercise else { return Vec::new() };
+    // The warning about unprotected storage has waited for this.
+    let warning = matches!(action, Action::Copied(..)).then_some(Effect::Backup(Task::Protect));
     let requests = exercise::update::update(solving, &mut model.run, action);
-    requests.into_iter().flat_map(|request| carry_out(model, request)).collect()
+    requests.into_iter().flat_map(|request| carry_out(model, request)).chain(warning).collect()
 }
 
 /// Sends an action to [`update()`], which is in a chunk that may still be loading.
@@ -126,6 +141,7 @@ pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
         model.story = None;
     }
     pass_over_script(model);
+    explain_failure(model);
     model.per_run.quiz.as_ref().filter(|quiz| quiz.end == Some(quiz::End::Found))?;
     let name = exercise::list::bug_hunt(model.run.scene.lab);
     model.find.progress.solve(&name).map(Effect::RememberProgress)

@@ -5,8 +5,9 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::Model;
-use crate::app::update::select;
+use crate::app::update::{page, select};
 use crate::shared::run::Selection;
+use crate::tools::inspect::Tab;
 use crate::tools::log_lines::{self, Action, LIST, LogLines};
 
 /// Shows a node's lines in the laboratory.
@@ -20,8 +21,9 @@ pub(crate) fn open(model: &mut Model, node: NodeId) -> Vec<Effect> {
 }
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    let shows_events = action == Action::Events;
     log_lines::update(&mut model.per_run.log_lines, action);
-    Vec::new()
+    if shows_events { page::open_tab(model, Tab::Events) } else { Vec::new() }
 }
 
 /// Updates the lines after every action. Returns `true` if work remains.

@@ -3,7 +3,7 @@
 use lockstep_core::scenario::Scenario;
 
 use crate::app::effect::Effect;
-use crate::app::features::{drafts, timeline};
+use crate::app::features::{drafts, steps, timeline};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{linkable, open, say, share};
 use crate::labs;
@@ -39,7 +39,12 @@ pub(crate) fn receive(model: &mut Model, scenario: &Scenario) {
         && model.run.window.embed.is_none()
     {
         let changes = received::changes(scenario, &model.run.session);
-        model.notice = (!changes.is_empty()).then_some(Notice::Received(changes));
+        let count = model.run.session.moves().len();
+        model.notice = match changes.is_empty() {
+            true => None,
+            false if steps::apply(model) => Some(Notice::Lesson(count)),
+            false => Some(Notice::Received(changes)),
+        };
     }
 }
 

@@ -54,6 +54,7 @@ pub(crate) fn make_move(model: &mut Model, choices: Vec<Choice>) -> Vec<Effect> 
 
 /// Adds a move to the session. A story stays as it is: a branch grows, and is followed.
 fn make_in_session(model: &mut Model, choices: &[Choice]) -> Vec<Effect> {
+    model.notice.take_if(|it| matches!(it, Notice::Lesson(_)));
     let Model { story, run, .. } = model;
     if let Some(telling) = story {
         story::update::keep(telling, run);

@@ -1,9 +1,11 @@
 //! The settings of the open run on the page: the panel, the steppers, and undoing their changes.
 
-use lockstep_core::lab::Session;
+use lockstep_core::lab::{LabConfig, Session};
 
 use crate::app::effect::Effect;
-use crate::app::features::{exercise_editor, operation, saved, script, side_by_side, story};
+use crate::app::features::{
+    exercise_editor, members, operation, saved, script, side_by_side, steps, story,
+};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{gate, open, say};
 use crate::player::map;
@@ -21,6 +23,11 @@ use crate::tools::settings::{Action, Pane, Versions, count};
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     match action {
         Action::Step(counted, value) => step(model, counted, value),
+        Action::Plant(bug) => count::planting(model.run.session.config(), bug).map(|config| {
+            let wanted = Wanted { config, seed: model.run.session.seed(), pinned: Vec::new() };
+            keeping_alive(model, |model| change_and_compare(model, wanted))
+        }),
+        Action::Member(node) => Some(members::toggle(model, node)),
         Action::Aim(pane) => {
             model.dialog = Some(Dialog::Settings(pane));
             None
@@ -41,7 +48,7 @@ fn step(model: &mut Model, counted: Counted, value: u64) -> Option<Vec<Effect>> 
     let (config, seed) = (model.run.session.config(), model.run.session.seed());
     let pinned = Vec::from_iter(count::setting(config, counted));
     let wanted = Wanted { config: count::stepped(config, counted, value)?, seed, pinned };
-    Some(keeping_alive(model, |model| change(model, wanted)))
+    Some(keeping_alive(model, |model| change_and_compare(model, wanted)))
 }
 
 fn apply(model: &mut Model) -> Option<Vec<Effect>> {
@@ -50,7 +57,7 @@ fn apply(model: &mut Model) -> Option<Vec<Effect>> {
     edit.changes_run().then(|| {
         let wanted =
             Wanted { config: edit.config, seed: model.new_run.seed, pinned: edit.settings };
-        keeping_alive(model, |model| change(model, wanted))
+        keeping_alive(model, |model| change_and_compare(model, wanted))
     })
 }
 
@@ -95,7 +102,7 @@ pub(crate) fn edit(model: &Model) -> Option<Edit> {
 }
 
 /// Tells whether the form must not reveal the planted bugs.
-fn conceals(model: &Model) -> bool {
+pub(crate) fn conceals(model: &Model) -> bool {
     model.per_run.quiz.as_ref().is_some_and(|quiz| quiz.end.is_none())
 }
 
@@ -104,6 +111,25 @@ pub(crate) fn restart(model: &mut Model, session: Session) -> Vec<Effect> {
     let mut versions = take_versions(model);
     let version = versions.restart(&model.run, model.scenario(), session);
     reopen(model, versions, version)
+}
+
+/// Replays the run under another configuration. It plays if the open one does.
+pub(crate) fn replay_with(model: &mut Model, config: LabConfig) -> Vec<Effect> {
+    let wanted = Wanted { config, seed: model.run.session.seed(), pinned: Vec::new() };
+    keeping_alive(model, |model| change(model, wanted))
+}
+
+/// Replays the run, and looks for the first step that ends differently.
+fn change_and_compare(model: &mut Model, wanted: Wanted) -> Vec<Effect> {
+    let before = model.run.session.clone();
+    let effects = change(model, wanted);
+    let after = &model.run.session;
+    let is_other = (before.config(), before.seed()) != (after.config(), after.seed());
+    if is_other && steps::what_if::begin(model, before) {
+        // The comparison names the moves that are left out.
+        model.notice.take_if(|it| matches!(it, Notice::LeftOut(_)));
+    }
+    effects
 }
 
 fn change(model: &mut Model, wanted: Wanted) -> Vec<Effect> {

@@ -6,6 +6,7 @@ use lockstep_core::sim::run::Goal;
 
 use crate::app::effect::Effect;
 use crate::app::features::script::reopen;
+use crate::app::features::steps;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{open, say};
 use crate::labs::choice;
@@ -15,6 +16,11 @@ use crate::screens::story_editor::{Action, Request, SENTENCE_FIELD, Stage};
 use crate::shared::run::Origin;
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
+    if action == Action::Write(true)
+        && let Some(story) = steps::as_story(model).filter(|it| it.check().is_ok())
+    {
+        return carry_out(model, Request::Open(Box::new(story)));
+    }
     model.per_run.drafting.is_kept = false;
     let language = model.preferences.language;
     let asked =

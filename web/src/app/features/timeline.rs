@@ -1,6 +1,7 @@
 //! The timeline on the page: its inputs from other features, and its requests.
 
 use crate::app::effect::Effect;
+use crate::app::features::steps;
 use crate::app::model::Model;
 use crate::app::update::{playing, select};
 use crate::player::timeline;
@@ -52,6 +53,7 @@ fn results(model: &Model) -> u8 {
 
 /// Reads a slice of the run for the timeline, after every action. Returns `true` if there is more.
 pub(crate) fn keep_up(model: &mut Model) -> bool {
+    model.per_run.timeline.has_steps = steps::apply(model);
     // A story draws the lanes only when the reader unfolds them.
     let is_drawn = model.story.as_ref().is_none_or(|telling| telling.is_tall);
     let is_compared = model.per_run.branches.compared.is_some();

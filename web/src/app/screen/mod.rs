@@ -89,6 +89,7 @@ const fn needed_for(action: &Action) -> Option<Ability> {
         // `window.lockstep` sets the speed on any screen.
         Action::Play(Play::Speed(_)) => return None,
         Action::Play(_)
+        | Action::Steps(_)
         | Action::Story(_)
         | Action::Select(_)
         | Action::Touch(_)

@@ -131,7 +131,8 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     arrange_picture(model);
     log_table::rows::arrange(&mut model.run);
     features::by_hand::keep_up(model);
-    let mut goes_on = features::search::keep_up(model);
+    let mut goes_on = features::steps::what_if::keep_up(model);
+    goes_on |= features::search::keep_up(model);
     goes_on |= features::log_lines::keep_up(model);
     features::search::find_cone(model);
     features::timeline::reveal(model);
@@ -297,6 +298,7 @@ pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::ByHand(action) => features::by_hand::update(model, action),
         Action::LogEditor(action) => features::log_editor::update(model, action),
         Action::Moves(action) => features::script::update(model, action),
+        Action::Steps(action) => features::steps::update(model, action),
         Action::Open(open) => open::open(model, open),
         Action::Share => share(model),
         Action::Copied { link, copied } => page::copied(model, link, copied),

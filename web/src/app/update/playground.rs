@@ -71,7 +71,7 @@ pub(crate) fn assert_lesson(lab: Lab, taps: &[(&str, &str)]) {
     }
 }
 
-fn frame(model: &mut Model) {
+pub(crate) fn frame(model: &mut Model) {
     let now_ms = model.run.player.last_frame_ms.unwrap_or(model.run.player.drawn_ms) + 100.0;
     act(model, [Action::Frame(now_ms)]);
 }

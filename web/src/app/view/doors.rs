@@ -6,7 +6,8 @@ use yew::prelude::*;
 use crate::app::action::{Action, Open};
 use crate::app::features;
 use crate::app::view::Context;
-use crate::labs::register::doors::{Family, emblem, opening, subject};
+use crate::labs::play;
+use crate::labs::register::doors::{Family, emblem, subject};
 use crate::screens::catalogue;
 use crate::screens::code_editor;
 use crate::screens::exercise;
@@ -34,7 +35,7 @@ pub(crate) fn first_page(page: &Context) -> Html {
 fn Doors(Props { page }: &Props) -> Html {
     let language = page.language;
     let lab = |lab: Lab| {
-        let open = page.on::<MouseEvent>(Action::Open(Open::Story(opening(lab))));
+        let open = page.on::<MouseEvent>(Action::Open(Open::Link(play::address(lab))));
         html! {
             <button class="lab-door" onclick={open}>
                 { emblem(lab) }

@@ -1,5 +1,6 @@
 //! The student's page, with the parts that other features add to it.
 
+use lockstep_core::lab::Choice;
 use yew::prelude::*;
 
 use crate::app::action::Action;
@@ -8,10 +9,13 @@ use crate::app::model::Model;
 use crate::app::view::{
     Context, dialogs, header, language_menu, notice, page_menu, spoken, stage_card, timeline_card,
 };
+use crate::labs;
+use crate::labs::play::{self, Key};
+use crate::player::interventions::Action::{Call, Make};
 use crate::player::timeline::view::{self as timeline, Over};
 use crate::screens::catalogue;
-use crate::screens::exercise::Solving;
 use crate::screens::exercise::view::{self, Additions, Controls};
+use crate::screens::exercise::{self, Solving};
 use crate::screens::screen::Screen;
 use crate::shared::words::tr;
 
@@ -25,7 +29,8 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
             undoing: page.of(Action::Moves),
             way_back: way_back(model, page),
         };
-        Additions { picture: stage_card::drawing(model, page), controls, notice }
+        let (picture, keys) = (stage_card::drawing(model, page), keys(model, solving, page));
+        Additions { picture, keys, controls, notice }
     };
     let large = model.run.window.projector.then_some("large");
     html! {
@@ -45,14 +50,34 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     }
 }
 
-/// Draws the top bar with the exercise's title. A phone has the page's three parts in its menu.
+/// Draws those of the lab's keys whose moves the exercise allows.
+fn keys(model: &Model, solving: &Solving, page: &Context) -> Vec<Html> {
+    let allowed = |key: Key| {
+        let choice = match key.action.ok()? {
+            labs::Action::Interventions(Make(choices)) => {
+                <[_; 1]>::try_from(choices).ok()?[0].clone()
+            }
+            labs::Action::Interventions(Call(call)) => {
+                Choice::Operate { node: call.node, operation: call.ask }
+            }
+            _ => return None,
+        };
+        solving.allows(&choice).then(|| {
+            let onclick = page.on::<MouseEvent>(Action::Exercise(exercise::Action::Make(choice)));
+            html! { <button key={key.name} data-key={key.name} {onclick}>{ key.label }</button> }
+        })
+    };
+    play::keys(&model.run, page.language).into_iter().filter_map(allowed).collect()
+}
+
+/// Draws the top bar with the exercise's title. A phone has the page's four parts in its menu.
 fn top_bar(model: &Model, solving: &Solving, page: &Context) -> Html {
-    let language = page.language;
+    let (language, book) = (page.language, features::chapters::pages(model).list());
     let items = view::head::items(solving, &page.of(Action::Exercise));
     html! {
         <header class="bar exercise-top">
             <h1 class="brand">{ header::home(page) }</h1>
-            { for header::parts(&model.screen, page, "lab wide-only") }
+            { for header::parts(Some(&model.screen), &book, page, "lab wide-only") }
             { view::head::title(solving, language) }
             <div class="page-tools">
                 { for view::head::task_switch(solving, &page.of(Action::Exercise)) }

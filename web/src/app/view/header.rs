@@ -1,9 +1,10 @@
-//! The bar at the top of every page: the way home, the three parts, the language, a menu and Share.
+//! The bar at the top of every page: the way home, the four parts, the language, a menu and Share.
 
 use lockstep_core::lab::numbered::AnyBug;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
+use crate::app::features::chapters::pages;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, language_menu};
@@ -12,6 +13,7 @@ use crate::screens::exercise;
 use crate::screens::screen::Screen;
 use crate::screens::story::strip;
 use crate::shared::ui::icons::{icon, paths};
+use crate::shared::ui::site;
 use crate::shared::words::{Language, columns, plural, tr};
 
 /// The width in columns above which a title gets smaller type, and a third line.
@@ -22,12 +24,12 @@ pub(crate) fn is_home(model: &Model) -> bool {
     matches!(model.screen, Screen::Story) && model.story.as_ref().is_some_and(|it| it.is_home)
 }
 
-/// Draws the bar. The first page has the product's purpose in it, and leads to the lists by itself.
+/// Draws the bar. The first page has the product's purpose in it.
 pub(crate) fn bar(model: &Model, page: &Context) -> Html {
     titled(model, page, None)
 }
 
-/// Draws the bar. A `title` takes the place of the three parts, which the menu then has.
+/// Draws the bar. A `title` takes the place of the four parts, which the menu then has.
 pub(crate) fn titled(model: &Model, page: &Context, title: Option<String>) -> Html {
     let class = title.is_some().then_some("titled");
     let title = title.map(|title| {
@@ -37,7 +39,7 @@ pub(crate) fn titled(model: &Model, page: &Context, title: Option<String>) -> Ht
     draw(model, page, class, title)
 }
 
-/// Draws the bar. The run's `menus` take the place of the three parts in the same way.
+/// Draws the bar. The run's `menus` take the place of the four parts in the same way.
 pub(crate) fn with_menus(model: &Model, page: &Context, menus: Option<Html>) -> Html {
     draw(model, page, menus.is_some().then_some("of-run"), menus)
 }
@@ -48,7 +50,7 @@ fn draw(model: &Model, page: &Context, class: Option<&'static str>, middle: Opti
     let shares = in_laboratory
         || !is_home
             && matches!(screen, Screen::Story | Screen::StoryEditor | Screen::Comparison(_));
-    let [stories, exercises, laboratory] = parts(screen, page, "lab");
+    let parts = parts((!is_home).then_some(screen), &pages(model).list(), page, "lab");
     // The menus keep their room until their chunk has loaded.
     let awaited = || {
         html! {
@@ -60,6 +62,7 @@ fn draw(model: &Model, page: &Context, class: Option<&'static str>, middle: Opti
     };
     html! {
         <header class={classes!("bar", class)}>
+            { lazy_ui().and_then(|it| it.skip_link(model, page)).unwrap_or_default() }
             if is_home {
                 { logo() }
                 <div class="product">
@@ -73,10 +76,8 @@ fn draw(model: &Model, page: &Context, class: Option<&'static str>, middle: Opti
                 </div>
             } else {
                 <h1 class="brand">{ home(page) }</h1>
-                { stories }
-                { exercises }
             }
-            { laboratory }
+            { for parts }
             { middle.unwrap_or_default() }
             <div class="page-tools">
                 { lazy_ui().map_or_else(awaited, |lazy_ui| lazy_ui.page_tools(model, page)) }
@@ -88,20 +89,30 @@ fn draw(model: &Model, page: &Context, class: Option<&'static str>, middle: Opti
     }
 }
 
-/// Draws the buttons that lead to the stories, the exercises and the laboratory.
-pub(crate) fn parts(screen: &Screen, page: &Context, class: &'static str) -> [Html; 3] {
+/// Draws the ways to the chapters, whose list has the path `book`, the stories, the exercises and
+/// the laboratory. On the first page, no `screen` is the current one.
+pub(crate) fn parts(
+    screen: Option<&Screen>,
+    book: &str,
+    page: &Context,
+    class: &'static str,
+) -> [Html; 4] {
     let part = |label: &'static str, is_current: bool, action: fn() -> Action| {
         let (current, onclick) = (is_current.then_some("page"), page.click(action));
         html! { <button {class} aria-current={current} {onclick}>{ label }</button> }
     };
-    let in_laboratory = matches!(screen, Screen::Laboratory | Screen::CodeEditor);
-    let in_exercises =
-        matches!(screen, Screen::Exercise | Screen::Exercises | Screen::Practice | Screen::Marking);
-    let in_stories =
-        !in_laboratory && !in_exercises && !matches!(screen, Screen::Logs | Screen::Go(_));
+    let in_laboratory = matches!(screen, Some(Screen::Laboratory | Screen::CodeEditor));
+    let in_exercises = matches!(
+        screen,
+        Some(Screen::Exercise | Screen::Exercises | Screen::Practice | Screen::Marking)
+    );
+    let in_stories = !in_laboratory
+        && !in_exercises
+        && !matches!(screen, None | Some(Screen::Logs | Screen::Go(_)));
     let to_exercises = || Action::Find(catalogue::Action::Show(Screen::Exercises));
     let to_laboratory = || Action::Page(Page::Laboratory);
     [
+        html! { <a {class} href={site::address_of(book)}>{ tr!(page.language, "Chapters") }</a> },
         part(tr!(page.language, "Stories"), in_stories, || Action::Page(Page::Stories)),
         part(exercise::list::heading(page.language), in_exercises, to_exercises),
         part(tr!(page.language, "Laboratory"), in_laboratory, to_laboratory),

@@ -38,18 +38,21 @@ pub(crate) mod sentence;
 pub(crate) mod settings;
 pub(crate) mod stage_card;
 pub(crate) mod steppers;
+pub(crate) mod steps;
 pub(crate) mod story;
 pub(crate) mod story_editor;
 pub(crate) mod story_frame;
 pub(crate) mod story_futures;
 pub(crate) mod story_trouble;
 pub(crate) mod timeline_card;
+pub(crate) mod what_if;
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::numbered::AnyBug;
 use yew::prelude::*;
 
 use crate::app::action::Action;
+use crate::app::features::steps::what_if::shown as what_if_shown;
 use crate::app::model::Model;
 use crate::app::parts::{self, lazy_ui, viewer};
 use crate::app::screen::lazy;
@@ -150,6 +153,7 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
         window.projector.then_some("large"),
         (!model.run.captions.is_empty()).then_some("captioned"),
         (!model.per_run.timeline.is_folded(&model.run)).then_some("has-lanes"),
+        what_if_shown(model).is_some().then_some("has-difference"),
     );
     let menus = has_lab_sheet(model).then(|| run_bar::in_top_bar(model, page));
     html! {

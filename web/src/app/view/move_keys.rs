@@ -1,15 +1,20 @@
 //! The row of keys with a lab's usual moves.
 
 use lockstep_core::lab::Choice;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::app::action::Action;
+use crate::app::features::operation;
 use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::labs;
 use crate::labs::play::{self, Key};
+use crate::player::interventions;
 use crate::player::interventions::Action::{Make, Refuse};
 use crate::screens::screen::Screen;
+use crate::shared::run::embed::{Control, shows};
 use crate::shared::words::tr;
 
 /// The number of keys that a phone has room for.
@@ -27,6 +32,18 @@ pub(crate) fn of(model: &Model, page: &Context) -> Vec<Key> {
         keys.retain(|key| action(key).is_allowed(embed));
     }
     keys
+}
+
+/// Draws the keys in a story whose reader has acted. A key that plans a fault needs the laboratory.
+pub(crate) fn in_story(model: &Model, page: &Context) -> Option<Html> {
+    let (run, telling) = (&model.run, model.story.as_ref()?);
+    let is_free = operation::is_on(model) && !interventions::view::is_message(run);
+    if !telling.is_left(run) || !is_free || !shows(run.window.embed, Control::Act) {
+        return None;
+    }
+    let mut keys = play::keys(run, page.language);
+    keys.retain(|key| !matches!(key.action, Ok(labs::Action::Plan(_))));
+    (!keys.is_empty()).then(|| row(model, page, keys))
 }
 
 /// Tells whether a key heals all links.
@@ -68,6 +85,18 @@ fn Row(props: &Props) -> Html {
         shown = placed(keys, &places.take(), *is_held);
         places.replace(shown.iter().map(|key| key.name).collect());
     }
+    let row = use_node_ref();
+    // A key that vanishes with its own tap, as Restart does, hands the focus to its neighbour.
+    let had_focus = row.cast::<Element>().is_some_and(|it| it.matches(":focus-within") == Ok(true));
+    use_effect_with(Vec::from_iter(shown.iter().map(|key| key.name)), {
+        let row = row.clone();
+        move |_| {
+            let row = row.cast::<Element>().filter(|it| it.matches(":focus-within") == Ok(false));
+            if let Some(last) = row.filter(|_| had_focus).and_then(|it| it.last_element_child()) {
+                focus(&last);
+            }
+        }
+    });
     let button = |key: &Key| {
         let title = key.action.as_ref().err().map(|reason| page.language.reason(*reason));
         html! {
@@ -84,9 +113,27 @@ fn Row(props: &Props) -> Html {
         }
     };
     html! {
-        <div class="move-keys" role="group" aria-label={tr!(page.language, "Moves")}>
+        <div ref={row} class="move-keys" role="group" aria-label={tr!(page.language, "Moves")}>
             { for shown.into_iter().map(button) }
         </div>
+    }
+}
+
+/// Draws the button that takes the keyboard to the first key. It shows only with the focus.
+pub(crate) fn skip_link(page: &Context) -> Html {
+    let onclick = |event: MouseEvent| {
+        let document = event.target_dyn_into().and_then(|it: Element| it.owner_document());
+        let first = document.and_then(|it| it.query_selector(".move-keys > button").ok()?);
+        first.iter().for_each(focus);
+    };
+    let label = tr!(page.language, "Go to the moves");
+    html! { <button class="button to-keys" {onclick}>{ label }</button> }
+}
+
+fn focus(key: &Element) {
+    if let Some(key) = key.dyn_ref::<HtmlElement>() {
+        // Fails only for an element that cannot have the focus.
+        let _ = key.focus();
     }
 }
 

@@ -6,7 +6,7 @@ use crate::app::action::{Action, Open, Page};
 use crate::app::languages;
 use crate::app::model::{Model, Notice, SAFE_LINK};
 use crate::app::parts::viewer;
-use crate::app::view::{Context, about, paper};
+use crate::app::view::{Context, about, steps};
 use crate::screens::backup;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::tr;
@@ -80,12 +80,8 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                             class="button"
                             onclick={page.on::<MouseEvent>(Action::Saved(saved::Action::Details))}
                         >
-                            { tr!(page.language, "Link and embed code") }
+                            { tr!(page.language, "More ways to share") }
                         </button>
-                        { paper::code_button(page) }
-                        <span class="narrow-only">{ paper::print_button(model, page) }</span>
-                        { about::still(page) }
-                        { about::film(page) }
                     }
                     if let Notice::NoLanguage(name) = notice {
                         <button class="button reload" onclick={page.on(reload_in(name.clone()))}>
@@ -94,6 +90,9 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                     }
                     if let Notice::Backup(backup::Report::AtRisk) = notice {
                         { about::back_up(page) }
+                    }
+                    if let Notice::Lesson(_) = notice {
+                        { steps::from_the_start(page, "button tell") }
                     }
                     if let Notice::Broken = notice {
                         <button

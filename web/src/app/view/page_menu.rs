@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
+use crate::app::features::chapters;
 use crate::app::languages::Offer;
 use crate::app::model::{Dialog, Model, Theme};
 use crate::app::parts::viewer;
@@ -34,7 +35,10 @@ pub(crate) fn menu_with(model: &Model, page: &Context, own: Html) -> Html {
     let (theme, offers) = (model.theme(), Rc::clone(&model.languages.offers));
     let (screen, is_home) = (model.screen.clone(), is_home(model));
     let (page, has_keys) = (page.clone(), !model.preferences.ignores_characters);
-    html! { <Menu {page} {theme} {screen} {is_home} {is_embedded} {has_keys} {offers} {own} /> }
+    let book = chapters::pages(model).list();
+    html! {
+        <Menu {page} {theme} {screen} {book} {is_home} {is_embedded} {has_keys} {offers} {own} />
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -42,6 +46,8 @@ struct Props {
     page: Context,
     theme: Theme,
     screen: Screen,
+    /// The path of the list of chapters.
+    book: String,
     is_home: bool,
     is_embedded: bool,
     /// Whether single-key shortcuts are on.
@@ -53,7 +59,7 @@ struct Props {
 /// Draws the items that apply to this part of the page. As a component, it is skipped in frames.
 #[component]
 fn Menu(props: &Props) -> Html {
-    let Props { page, theme, screen, is_home, is_embedded, has_keys, offers, own } = props;
+    let Props { page, theme, screen, book, is_home, is_embedded, has_keys, offers, own } = props;
     let item = |class: &'static str, label: &'static str, picture: Html, action: Action| {
         html! {
             <button class={classes!("button", class)} onclick={page.on::<MouseEvent>(action)}>
@@ -86,7 +92,9 @@ fn Menu(props: &Props) -> Html {
         <Dropdown class="page-menu" {name} label={icon(paths::MORE)}>
             { own.clone() }
             if has_parts && !*is_embedded {
-                <div class="narrow-only page-parts">{ for parts(screen, page, "button") }</div>
+                <div class="narrow-only page-parts">
+                    { for parts(Some(screen), book, page, "button") }
+                </div>
             }
             if !*is_home {
                 <div class="narrow-only">{ language_menu::items(offers, page) }</div>

@@ -34,7 +34,7 @@ pub(crate) fn card(model: &Model, page: &Context) -> Html {
     html! {
         <aside class="panel" aria-label={tr!(page.language, "Details")}>
             <div class="panel-head">
-                { tabs(page, Group::of(current), &alarms) }
+                { tabs(model, page, Group::of(current), &alarms) }
                 { icon_button(&page.of(Action::Page), close, paths::CLOSE, Page::Details(false)) }
             </div>
             { sections(model, page, current, &alarms) }
@@ -157,7 +157,11 @@ fn position(run: &Run, page: &Context) -> Html {
 /// Draws the buttons for the sections of the open tab.
 fn sections(model: &Model, page: &Context, current: Tab, alarms: &[Tab]) -> Html {
     let mut sections = model.tabs(page.language);
-    sections.retain(|(section, _)| Group::of(*section) == Group::of(current));
+    // The log lines lead to the events, and the picture may have the table of logs.
+    let has_table = model.run.scene.layout.log_table().is_some();
+    let is_elsewhere =
+        |it: Tab| it != current && (it == Tab::Events || it == Tab::Logs && has_table);
+    sections.retain(|(it, _)| Group::of(*it) == Group::of(current) && !is_elsewhere(*it));
     let button = |(section, name): (Tab, &'static str)| {
         html! {
             <button
@@ -175,7 +179,8 @@ fn sections(model: &Model, page: &Context, current: Tab, alarms: &[Tab]) -> Html
 }
 
 /// Draws the tabs. The left and right arrows move between them.
-fn tabs(page: &Context, current: Group, alarms: &[Tab]) -> Html {
+fn tabs(model: &Model, page: &Context, current: Group, alarms: &[Tab]) -> Html {
+    let has_rules = model.has_tab(Tab::Rules);
     let tab = |(index, group): (usize, Group)| {
         let count = Group::ALL.len();
         let beside = [count - 1, 1].map(|step| Group::ALL[(index + step) % count]);
@@ -190,8 +195,8 @@ fn tabs(page: &Context, current: Group, alarms: &[Tab]) -> Html {
                 aria-selected={selected.to_string()}
                 aria-controls="panel"
                 tabindex={if selected { "0" } else { "-1" }}
-                onclick={page.on::<MouseEvent>(Action::Page(Page::Tab(group.first())))}
-                onkeydown={neighbours(page, beside)}
+                onclick={page.on::<MouseEvent>(Action::Page(Page::Tab(group.first(has_rules))))}
+                onkeydown={neighbours(page, beside, has_rules)}
             >
                 { group.name(page.language) }
             </button>
@@ -205,7 +210,11 @@ fn tabs(page: &Context, current: Group, alarms: &[Tab]) -> Html {
 }
 
 /// Returns the handler that moves to a neighbouring tab, and moves the focus with it.
-fn neighbours(page: &Context, [left, right]: [Group; 2]) -> Callback<KeyboardEvent> {
+fn neighbours(
+    page: &Context,
+    [left, right]: [Group; 2],
+    has_rules: bool,
+) -> Callback<KeyboardEvent> {
     let dispatch = page.dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         let next = match event.key().as_str() {
@@ -214,7 +223,7 @@ fn neighbours(page: &Context, [left, right]: [Group; 2]) -> Callback<KeyboardEve
             _ => return,
         };
         event.prevent_default();
-        dispatch.emit(Action::Page(Page::Tab(next.first())));
+        dispatch.emit(Action::Page(Page::Tab(next.first(has_rules))));
         let document =
             event.target_dyn_into().and_then(|tab: web_sys::Element| tab.owner_document());
         let neighbour = document.and_then(|document| document.get_element_by_id(next.id()));
@@ -228,7 +237,7 @@ fn neighbours(page: &Context, [left, right]: [Group; 2]) -> Callback<KeyboardEve
 mod tests {
     use lockstep_core::lab::Lab;
 
-    use super::{Action, Group, Page, digest};
+    use super::{Action, Group, Page, Tab, digest};
     use crate::app::action::Open;
     use crate::app::update::tests::{act, page, seek};
     use crate::app::view::rendered::Rendered;
@@ -239,7 +248,8 @@ mod tests {
         for lab in Lab::with_protocol() {
             let mut model = page();
             act(&mut model, [Action::Open(Open::FirstRun(lab))]);
-            assert!(Group::ALL.iter().all(|group| model.has_tab(group.first())), "{lab:?}");
+            let first = Group::ALL.map(|group| group.first(model.has_tab(Tab::Rules)));
+            assert!(first.into_iter().all(|section| model.has_tab(section)), "{lab:?}");
             for (section, name) in model.tabs(Language::ENGLISH) {
                 act(&mut model, [Action::Page(Page::Tab(section))]);
                 let drawn = Rendered::of(&model);

@@ -10,7 +10,7 @@ use crate::app::model::Model;
 use crate::app::parts::viewer;
 use crate::app::view::{
     Context, about, doors, has_lab_sheet, header, lab_page, move_keys, named_bugs, panel, picker,
-    timeline_card,
+    steps, timeline_card,
 };
 use crate::labs;
 use crate::player::interventions::Command;
@@ -109,6 +109,7 @@ fn settings(page: &Context) -> Html {
 }
 
 fn run_menu(model: &Model, page: &Context) -> Html {
+    let has_moves = features::steps::apply(model) && features::steps::has_moves(&model.run);
     html! {
         <Run
             page={page.clone()}
@@ -117,6 +118,7 @@ fn run_menu(model: &Model, page: &Context) -> Html {
             is_quiz={model.per_run.quiz.is_some()}
             is_draft={matches!(model.screen, Screen::ExerciseEditor)}
             has_settings={model.has_sheet()}
+            has_steps={has_moves && model.run.captions.is_empty()}
             has_switch={timeline_card::is_compact(model)}
         />
     }
@@ -140,12 +142,15 @@ struct RunProps {
     has_settings: bool,
     /// Whether it has the switch "By hand", which is then off.
     has_switch: bool,
+    /// Whether the run has steps, which tell it better than a story without captions does.
+    has_steps: bool,
 }
 
 /// Draws the run's name, which opens the menu of labs, scenarios and files.
 #[component]
 fn Run(props: &RunProps) -> Html {
-    let RunProps { page, lab, origin, is_quiz, is_draft, has_settings, has_switch } = props;
+    let RunProps { page, lab, origin, is_quiz, is_draft, has_settings, has_switch, has_steps } =
+        props;
     let language = page.language;
     let title = match origin {
         _ if *is_quiz => tr!(language, "Find the planted bug").to_owned(),
@@ -178,7 +183,11 @@ fn Run(props: &RunProps) -> Html {
                 if !is_draft {
                     { about::open_file(page, tr!(language, "Open…")) }
                     { button(tr!(language, "Save…"), save) }
-                    { button(tr!(language, "Show as a story"), tell) }
+                    if *has_steps {
+                        { steps::from_the_start(page, "button") }
+                    } else {
+                        { button(tr!(language, "Show as a story"), tell) }
+                    }
                 }
             </div>
             { doors::choices(page, *lab) }

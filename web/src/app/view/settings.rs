@@ -7,6 +7,7 @@ use crate::app::features;
 use crate::app::model::{Dialog, Model};
 use crate::app::view::dialogs::Frame;
 use crate::app::view::{Context, notice};
+use crate::labs::register::what_if::{Variable, variables};
 use crate::player::interventions::view::network;
 use crate::screens::screen::Screen;
 use crate::screens::side_by_side;
@@ -82,9 +83,11 @@ fn form(model: &Model, page: &Context, pane: Pane) -> Html {
         edit: features::settings::edit(model),
         warnings: model.new_run.warnings().len(),
     };
+    let first = Vec::from_iter(variables(model.new_run.lab).iter().map(Variable::name));
+    let own = page.of(Action::NewRun);
     html! {
         <form class="new-run-form" {onsubmit}>
-            { new_run::view::fields(&model.new_run, &model.run.session, &page.of(Action::NewRun)) }
+            { new_run::view::fields(&model.new_run, &model.run.session, &own, &first) }
             { foot.draw() }
         </form>
     }

@@ -50,7 +50,9 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     let charts = lazy_ui().filter(|_| model.per_run.metrics.is_open);
     let charts = charts.map(|lazy_ui| lazy_ui.metrics(model, page, &mut sentence));
     let by_hand = run.scene.view.manual.then_some("by-hand");
+    let difference = lazy_ui().and_then(|it| it.difference(model, page));
     let head = |first: Html, last: Html| {
+        let last = difference.unwrap_or(last);
         html! {
             <div class={classes!("stage-head", by_hand)}>
                 { first }
@@ -81,16 +83,17 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     }
 }
 
-/// Draws the keys and the number of servers. A form, if the page `asks`, takes their place, and so
+/// Draws the keys and "What if". A form, if the page `asks`, takes their place, and so
 /// do the actions for a selected message.
 fn controls(model: &Model, page: &Context, asks: bool) -> Html {
     let (run, embed) = (&model.run, model.run.window.embed);
     let is_free = !asks && !interventions::view::is_message(run);
     let keys = if is_free { move_keys::of(model, page) } else { Vec::new() };
-    // Beside keys, the only action is Heal. A low frame hides its keys.
-    let is_repeated = embed.is_none() && keys.iter().any(move_keys::heals);
-    let has_count = is_free && embed.is_none() && !model.has_sheet() && move_keys::applies(model);
-    let count = lazy_ui().filter(|_| has_count).and_then(|it| it.server_count(model, page));
+    // Beside keys, the only action is Heal. A low frame with lanes hides its keys.
+    let has_room = embed.is_none() || model.per_run.timeline.is_folded(run);
+    let is_repeated = has_room && keys.iter().any(move_keys::heals);
+    let has_settings = is_free && embed.is_none() && move_keys::applies(model);
+    let what_if = lazy_ui().filter(|_| has_settings).map(|it| it.what_if(model, page));
     // A node's menu has this button itself, and a phone's top bar opens the details too.
     let is_selected = matches!(run.selection, Some(Selection::Message(_) | Selection::Event(_)));
     let is_hidden = is_selected && run_bar::has_details(model) && !model.shows_details;
@@ -108,7 +111,7 @@ fn controls(model: &Model, page: &Context, asks: bool) -> Html {
                     </button>
                 }
             </div>
-            { count.unwrap_or_default() }
+            { what_if.unwrap_or_default() }
         </>
     }
 }
@@ -247,10 +250,11 @@ fn composed(
     (text, (stage::view::picture(shown.run, shown.interventions, &page, own), bounds))
 }
 
-/// Draws the shares of futures, or the nodes that answer a question. An author sees the right one.
+/// Draws the shares of futures, a student's groups, or the nodes that answer a question. An author
+/// sees the right one.
 fn marked(model: &Model, page: &Context) -> Item {
-    if let Some(shares) = lazy_ui().and_then(|lazy_ui| lazy_ui.shares(model)) {
-        return shares;
+    if let Some(marks) = lazy_ui().and_then(|it| it.shares(model).or_else(|| it.groups(model))) {
+        return marks;
     }
     match &model.story {
         Some(_) if model.per_run.author.writes() => {

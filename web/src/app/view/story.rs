@@ -5,6 +5,7 @@ use lockstep_core::scenario::{Question, Words};
 use yew::prelude::*;
 
 use crate::app::action::Action;
+use crate::app::features::chapters;
 use crate::app::model::Model;
 use crate::app::parts::{demo, lazy_ui, viewer};
 use crate::app::view::main_doors::main_doors;
@@ -77,6 +78,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         question: asked.map(|question| at_its_time(telling, run, language, question)),
         failure: instead.failure,
         code: viewer().and_then(|viewer| viewer.code_button(model, page)),
+        onward: chapters::after_welcome(model, telling, language),
     };
     let foot =
         (!telling.is_home).then(|| instead.foot.unwrap_or_else(|| foot(model, telling, page)));

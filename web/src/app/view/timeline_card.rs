@@ -1,5 +1,5 @@
-//! The bottom bar, with the controls of playback and a folded timeline. Unfolded, the timeline has
-//! lanes with their messages, and the branches below them.
+//! The bottom bar, with the controls of playback, and the steps or a folded timeline. Unfolded, the
+//! timeline has lanes with their messages, and the branches below them.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::app::features;
 use crate::app::features::script;
 use crate::app::model::{Model, PerRun};
 use crate::app::parts::lazy_ui;
-use crate::app::view::{Context, has_lab_sheet, lab_page};
+use crate::app::view::{Context, has_lab_sheet, lab_page, steps};
 use crate::player::playback::controls::{Player, Steps};
 use crate::player::playback::speed;
 use crate::player::timeline::view::Over;
@@ -50,15 +50,21 @@ fn bar(model: &Model, page: &Context) -> Html {
     let (hand, undoing) = (page.of(Action::ByHand), page.of(Action::Moves));
     let (is_folded, is_manual) = (model.per_run.timeline.is_folded(run), run.scene.view.manual);
     let is_whole_page = run.window.embed.is_none();
+    let has_steps = features::steps::apply(model);
     let line = match is_folded {
         true if is_manual && is_whole_page => {
             moves::view::strip(&model.per_run.moves, run, &undoing)
         }
+        true if has_steps => steps::bar(model, page),
         true => marked(model, page, folded(model, page)),
         false => lens(model, page),
     };
     let mut player = Player::of_events(run, speed(model, page));
     player.deliver = is_manual.then(|| hand.click(|| by_hand::Action::DeliverAll));
+    // An embedded page has the buttons that its controls name.
+    if has_steps && is_folded && is_whole_page {
+        player.steps = Steps::None;
+    }
     if model.takes_taps() && !run.player.playing {
         (player.is_playing, player.steps) = (None, Steps::None);
     }
@@ -76,7 +82,8 @@ fn bar(model: &Model, page: &Context) -> Html {
                 if embed.has(Control::Step) {
                     { notes::walk(run, &page.of(Action::Branches)) }
                 }
-            } else {
+            }
+            if is_whole_page || has_steps {
                 { controls::arrow(is_folded, &own) }
             }
         </div>

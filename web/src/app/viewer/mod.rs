@@ -253,7 +253,10 @@ impl Viewer for WholeViewer {
         let signs = view::signs(&model.run, view::lab_page(model), page.language);
         let offer = view::story_futures::offer(model, telling, page);
         let offer = offer.or_else(|| features::tuning::offer(model, telling, page));
-        let row = story::what_if::row(telling, &model.run, &own, &command, signs, offer);
+        let row = match lazy_ui().and_then(|it| it.story_keys(model, page)) {
+            Some(keys) => html! { <>{ keys }{ offer.unwrap_or_default() }</> },
+            None => story::what_if::row(telling, &model.run, &own, &command, signs, offer),
+        };
         let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
         let of_tour = view::practice::way_back(model, page).or(of_tour);
         let is_over = telling.is_at_end(&model.run) && !telling.is_left(&model.run);

@@ -271,6 +271,11 @@ impl LabPage for BrokersPage {
         answer::of(language, moved)
     }
 
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        let messages = own(moved.now).messages.iter();
+        messages.flat_map(|it| [it.state as u64, it.works.into()]).collect()
+    }
+
     fn awaits_key(&self, view: &LabView) -> bool {
         progress::awaits_key(view)
     }

@@ -39,6 +39,16 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     }
 }
 
+/// Tells whether an account is locked, and whether money has moved.
+pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
+    let [Some(before), Some(now)] = [moved.before, moved.now].map(LabView::picture::<Scene>) else {
+        return Vec::new();
+    };
+    let mut accounts = before.participants.iter().zip(&now.participants);
+    let is_locked = now.participants.iter().any(|it| it.doubt.is_some());
+    [is_locked, accounts.any(|(was, is)| was.balance != is.balance)].map(u64::from).into()
+}
+
 /// Returns the transfer that has locked an account.
 fn lock(account: &ParticipantView) -> Option<TransactionId> {
     account.doubt.as_ref().and(account.transfer).map(|(id, _)| id)

@@ -106,6 +106,10 @@ impl Drawing for Accounts {
         answer::of(language, moved)
     }
 
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        answer::facts(moved)
+    }
+
     fn head(&self, language: Language, _: Lab, view: &LabView) -> (String, String) {
         Situation::new(language, view).map(|it| (it.headline(), it.remark())).unwrap_or_default()
     }

@@ -78,6 +78,11 @@ pub trait Drawing: Debug + Sync {
         store::begun(moved).map(|begun| store::answer(language, moved, begun, None))
     }
 
+    /// Lists the lab's own [facts](crate::labs::LabPage::facts) about a move's result.
+    fn facts(&self, _: &Moved<'_>) -> Vec<u64> {
+        Vec::new()
+    }
+
     /// Draws the parts that lie below links, nodes and messages.
     fn backdrop(&self, _: &Shown<'_>, _: &Page<Action>) -> Item {
         Item::default()

@@ -110,6 +110,10 @@ impl<D: Drawing> LabPage for DeclaredPage<D> {
         fault_words::lone_client(language, moved).or_else(|| self.1.answer(language, moved))
     }
 
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        self.1.facts(moved)
+    }
+
     fn legend(&self, run: &Run, page: &Page<Action>) -> Html {
         let kind = |it: &Label<Shape>| (message_icon(it.look.kind(), 0), it.name);
         let own = |(icon, label)| {

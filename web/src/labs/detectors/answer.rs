@@ -33,6 +33,16 @@ fn subject(moved: &Moved<'_>) -> Option<NodeId> {
     }
 }
 
+/// Tells whether any node's first detector distrusts the move's node.
+pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
+    let (view, Some(id)) = (own(moved.now), subject(moved)) else { return Vec::new() };
+    let thoughts =
+        view.nodes.iter().filter_map(|it| view.thought(it.node, moved.session.names().name(id)));
+    let first =
+        thoughts.filter_map(|it| it.opinions.iter().find(|it| it.by != Detector::Connection));
+    vec![first.into_iter().any(|it| it.opinion.is_bad()).into()]
+}
+
 /// Follows the first detector in the list, as the chart's bar of silence does.
 pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let (view, id) = (own(moved.now), subject(moved)?);

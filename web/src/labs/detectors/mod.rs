@@ -117,6 +117,10 @@ impl LabPage for DetectorsPage {
         answer::of(language, moved)
     }
 
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        answer::facts(moved)
+    }
+
     fn head(&self, language: Language, view: &LabView) -> (String, String) {
         language.detector_situation(&own(view).situation)
     }

@@ -108,6 +108,10 @@ impl LabPage for GeneralsPage {
         answer::of(language, moved)
     }
 
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        Vec::from_iter(attackers(own(moved.now)).map(|it| it as u64))
+    }
+
     fn head(&self, language: Language, view: &LabView) -> (String, String) {
         let [headline, remark] = language.generals_situation(own(view));
         (headline.to_owned(), remark.to_owned())

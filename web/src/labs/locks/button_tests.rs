@@ -141,7 +141,10 @@ fn by_hand_a_tap_is_one_move_which_undo_and_redo_take_whole() {
         let (made, names) = (model.run.session.moves(), model.run.session.names());
         let labels =
             made.iter().map(|it| moves::words::label(Language::ENGLISH, names, &it.choices));
-        assert_eq!(labels.skip(1).collect::<Vec<_>>(), DEADLOCK);
+        assert_eq!(
+            labels.skip(1).collect::<Vec<_>>(),
+            DEADLOCK.map(|it| it.replace(' ', " locks "))
+        );
         let digest = model.run.session.digest();
         act(&mut model, [Action::Moves(moves::Action::Undo)]);
         assert!(view(&model).cycle.is_empty() && button(&model, "c2 orders").action.is_some());

@@ -75,7 +75,10 @@ fn lay_out(session: &Session, room: Room, told: bool, before: Option<Cast>) -> L
         clients: names.clients,
         workers: names.id(NodeName::Client(1)).map_or(0, |first| first.0 - names.servers),
         resources: before.map_or(u8::try_from(resources).unwrap_or(u8::MAX), |it| it.resources),
-        has_buttons: !told && room.form == Form::Wide && session.config().lab() == Lab::Locks,
+        has_buttons: !told
+            && session.is_manual()
+            && room.form == Form::Wide
+            && session.config().lab() == Lab::Locks,
         is_open: before.is_some_and(|it| it.is_open),
         hides_workers: before.is_some_and(|it| it.hides_workers),
     };
@@ -245,6 +248,12 @@ impl LabPage for LocksPage {
 
     fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
         answer::answer(language, moved)
+    }
+
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        let locks = own(moved.now);
+        let lengths = locks.resources.iter().flat_map(|it| [it.holders.len(), it.queue.len()]);
+        lengths.chain([locks.cycle.len()]).map(|it| it as u64).collect()
     }
 
     fn is_under_way(&self, view: &LabView, node: NodeId) -> bool {

@@ -34,6 +34,13 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     }
 }
 
+/// Lists the letters of the values that a single decree has chosen.
+pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
+    let Some(Board::Decree(decree)) = moved.now.picture() else { return Vec::new() };
+    let is_chosen = |it: &Letter| decree.chosen.iter().any(|row| proposed(row) == it.name());
+    Letter::ALL.iter().map(|it| is_chosen(it).into()).collect()
+}
+
 /// Tells whether a server still tries to have a value chosen.
 fn is_proposing(view: &LabView, node: NodeId) -> bool {
     let state = view.declared_nodes()[node.index()].state;

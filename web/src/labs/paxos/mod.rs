@@ -88,6 +88,10 @@ impl Drawing for PaxosDrawing {
         answer::of(language, moved)
     }
 
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        answer::facts(moved)
+    }
+
     fn head(&self, language: Language, _: Lab, view: &LabView) -> (String, String) {
         match view.picture() {
             Some(Board::Decree(decree)) => notes::decree_head(language, decree),

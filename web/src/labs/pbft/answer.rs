@@ -50,6 +50,14 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     Some(store::answer(language, moved, (client, asked), reason).once(!is_replying))
 }
 
+/// Tells whether the primary has been replaced, and whether the honest replicas disagree.
+pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
+    let [Some(before), Some(now)] = [moved.before, moved.now].map(LabView::picture::<Board>) else {
+        return Vec::new();
+    };
+    [before.primary != now.primary, now.fork.is_some()].map(u64::from).into()
+}
+
 fn why_accepted(
     situation: Situation<'_>,
     moved: &Moved<'_>,

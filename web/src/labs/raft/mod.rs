@@ -95,6 +95,10 @@ impl LabPage for RaftPage {
         playground::loaded()?.answer(language, moved)
     }
 
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        playground::loaded().map(|it| it.facts(moved)).unwrap_or_default()
+    }
+
     fn opening(&self, language: Language, view: &LabView) -> Option<String> {
         playground::loaded()?.opening(language, view)
     }

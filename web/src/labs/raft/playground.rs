@@ -13,6 +13,7 @@ use crate::shared::words::Language;
 pub trait Playground: Sync {
     fn keys(&self, run: &Run, language: Language) -> Vec<Key>;
     fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer>;
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64>;
     fn opening(&self, language: Language, view: &LabView) -> Option<String>;
 }
 
@@ -26,6 +27,10 @@ impl Playground for WholePlayground {
 
     fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
         answer::answer(language, moved)
+    }
+
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        answer::facts(moved)
     }
 
     fn opening(&self, language: Language, view: &LabView) -> Option<String> {

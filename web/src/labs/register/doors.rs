@@ -1,10 +1,8 @@
 //! The labs' names and emblems on the first page and in the lab chooser.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::{BrokerStory, DetectorStory, LockStory, Story};
 use yew::prelude::*;
 
-use crate::labs::first_story;
 use crate::shared::words::{Language, tr};
 
 /// A group of labs.
@@ -46,19 +44,6 @@ impl Family {
             Self::Agreement => tr!(language, "Reaching agreement"),
             Self::Systems => tr!(language, "Building systems"),
         }
-    }
-}
-
-/// Returns the story that a lab's button on the first page opens.
-pub(crate) fn opening(lab: Lab) -> Story {
-    match lab {
-        // The first page itself shows Raft's first story.
-        Lab::Raft => Story::SplitVote,
-        Lab::Locks => Story::Locks(LockStory::OppositeOrder),
-        Lab::Brokers => Story::Brokers(BrokerStory::FiftyRuns),
-        Lab::Detectors => Story::Detectors(DetectorStory::DeadSlowCut),
-        Lab::System => Story::DEMO,
-        _ => first_story(lab),
     }
 }
 
@@ -192,11 +177,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_lab_is_listed_once_and_opens_one_of_its_own_stories() {
+    fn every_lab_is_listed_once() {
         let listed: Vec<Lab> = Family::ALL.into_iter().flat_map(Family::labs).collect();
         for lab in Lab::with_protocol() {
             assert_eq!(listed.iter().filter(|other| **other == lab).count(), 1, "{lab:?}");
-            assert_eq!(opening(lab).scenario().config.lab(), lab);
         }
     }
 }

@@ -7,6 +7,7 @@ pub(crate) mod doors;
 pub(crate) mod metrics;
 mod pictures;
 pub(crate) mod rules;
+pub(crate) mod what_if;
 
 use lockstep_core::lab::Lab;
 

@@ -142,6 +142,12 @@ impl LabPage for SystemPage {
         answer::of(language, moved)
     }
 
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        let shop = &own(moved.now).shop;
+        let stock = shop.stock.iter().flat_map(|it| [it.sold.into(), it.price.into()]);
+        stock.chain([shop.shipped]).collect()
+    }
+
     /// Draws no legend, because the picture has its own labels.
     fn legend(&self, _: &Run, _: &Page<Action>) -> Html {
         Html::default()

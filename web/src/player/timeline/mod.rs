@@ -74,6 +74,8 @@ pub struct Timeline {
     pub is_unfolded: bool,
     /// Whether the screen has no lanes to unfold, as an exercise.
     pub stays_folded: bool,
+    /// Whether the steps take the place of the folded lanes, also in an embedded page.
+    pub has_steps: bool,
     /// The number of results that other features had for the unfolded lanes after the last action.
     pub results: u8,
     /// The visible window. `None` shows the whole run.
@@ -199,7 +201,8 @@ impl Timeline {
     /// page always have them in full, and a story folds its own timeline.
     #[must_use]
     pub fn is_folded(&self, run: &Run) -> bool {
-        let has_lanes = self.is_unfolded || run.window.prints || run.window.embed.is_some();
+        let has_lanes =
+            self.is_unfolded || run.window.prints || run.window.embed.is_some() && !self.has_steps;
         self.stays_folded || !has_lanes && !run.is_told()
     }
 

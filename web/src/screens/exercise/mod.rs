@@ -77,6 +77,8 @@ pub struct Solving {
     form: Option<MoveForm>,
     /// The result of the last check, until the attempt changes.
     checked: Option<Checked>,
+    /// The sentence on what a failed attempt's last move has done, in a language.
+    pub(crate) instead: Option<(Language, String)>,
     /// The moment that shows that result.
     result_moment: Moment,
     forecast: Option<Forecast>,
@@ -162,6 +164,7 @@ impl Solving {
             own: handed_in.unwrap_or_default(),
             form: None,
             checked: None,
+            instead: None,
             result_moment: Moment::START,
             forecast: None,
             playing_on: None,

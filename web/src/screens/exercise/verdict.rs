@@ -14,6 +14,7 @@ use lockstep_core::sim::time::Moment;
 use crate::screens::exercise::Solving;
 use crate::shared::run::Run;
 use crate::shared::words::number::{microseconds, real};
+use crate::shared::words::{Language, tr};
 
 /// The time in which a check plays the rest of a run by hand, in milliseconds.
 const PLAY_ON_MS: f64 = 2_000.0;
@@ -131,6 +132,24 @@ impl Solving {
         self.verdict().is_some_and(Verdict::is_reached)
     }
 
+    /// Tells whether a check of a timed attempt has failed, and the page lacks the sentence on what
+    /// has happened instead.
+    pub(crate) fn lacks_instead(&self, language: Language) -> bool {
+        let has_failed = self.verdict().is_some() && !self.is_reached() && !self.is_by_hand();
+        has_failed && !self.is_reading() && self.instead.as_ref().is_none_or(|it| it.0 != language)
+    }
+
+    /// Tells whether the student has got the link to hand in.
+    pub(crate) const fn has_handed_in(&self) -> bool {
+        self.link.is_some()
+    }
+
+    /// Returns the sentence on what has happened instead.
+    pub(super) fn instead(&self, language: Language) -> Option<String> {
+        let (_, sentence) = self.instead.as_ref().filter(|it| !it.1.is_empty())?;
+        Some(language.with_label(tr!(language, "Instead"), sentence))
+    }
+
     /// Tells whether line `index` of the goal is met. Returns `None` while that is open.
     pub(super) fn is_met(&self, index: usize) -> Option<bool> {
         match self.verdict().filter(|_| !self.is_playing_on()) {
@@ -156,6 +175,7 @@ impl Solving {
     }
 
     fn show(&mut self, Forecast { attempt, result, .. }: &Forecast) {
+        self.instead = None;
         self.checked = Some(result.clone());
         let decisive = result.verdict().and_then(|it| self.assignment.decisive_moment(attempt, it));
         self.result_moment = self.moment_of_result(decisive);

@@ -4,16 +4,16 @@ use lockstep_core::lab::Choice;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
-use super::tests::{send, solving};
+use super::tests::{open_form, send, solving};
 use super::{Action, menu};
-use crate::app::action::{Action as Any, Open};
+use crate::app::action::{Action as Any, Open, Page};
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, seek};
 use crate::app::update::update;
 use crate::app::view::rendered::Rendered;
 use crate::player::interventions::condition;
-use crate::screens::marking;
+use crate::screens::{backup, marking};
 use crate::tools::by_hand::Action::{DeliverAll, Tap};
 use crate::tools::moves;
 
@@ -168,4 +168,31 @@ fn marking_opens_a_hand_in_for_reading_at_its_first_move() {
     );
     assert!(shown.texts(".exercise-check, .undo, .deliver-all, .exercise-moves").is_empty());
     assert_eq!(shown.text(".exercise-actions > button"), "Back to marking");
+}
+
+#[test]
+fn an_exercise_has_the_keys_that_it_allows_and_says_what_has_happened_instead() {
+    let mut model = practising("no-majority");
+    assert_eq!(Rendered::of(&model).texts(".move-keys button, .what-if"), ["Partition"]);
+    open_form(&mut model, 0);
+    send(&mut model, Action::Pick(NodeId(1)));
+    assert_eq!(Rendered::of(&model).text(".groups").trim(), "A B A A A");
+    let sides = [&["n1", "n2", "n3"][..], &["n4", "n5"]];
+    let sides = sides.map(|side| side.iter().map(|name| node(&model, name)).collect());
+    send(&mut model, Action::Make(Choice::Partition(sides.into())));
+    send(&mut model, Action::Check);
+    let said = Rendered::of(&model).text(".instead");
+    assert!(said.starts_with("Instead: ") && said.contains("of 5"), "{said}");
+}
+
+#[test]
+fn the_warning_about_storage_waits_for_the_hand_in() {
+    let at_risk = || [Any::Page(Page::Backup(backup::Action::AtRisk))];
+    let mut model = practising("no-majority");
+    act(&mut model, at_risk());
+    assert_eq!(model.notice, None);
+    let effects = send(&mut model, Action::Copied("link".into(), true));
+    assert!(effects.contains(&Effect::Backup(backup::Task::Protect)));
+    act(&mut model, at_risk());
+    assert_eq!(model.notice, Some(Notice::Backup(backup::Report::AtRisk)));
 }

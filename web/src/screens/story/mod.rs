@@ -60,6 +60,8 @@ pub struct Telling {
     pub came_from: Option<(usize, usize)>,
     /// Whether this is the home page, which lists the labs below the story.
     pub is_home: bool,
+    /// Whether the story has begun on that page. It then leads on to the first chapter.
+    pub is_welcome: bool,
     /// Whether the story is an item of a list, which then decides what follows it.
     pub is_listed: bool,
     /// Whether the story is the last item of that list.

@@ -26,11 +26,13 @@ pub(crate) struct Texts {
     pub(crate) failure: Option<Html>,
     /// The button that shows the code, if the step has any.
     pub(crate) code: Option<Html>,
+    /// The link that takes the place of Next, if the way on leaves the page.
+    pub(crate) onward: Option<Html>,
 }
 
 /// Draws the strip, which is above the picture, or below it on a phone.
 pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Texts) -> Html {
-    let Texts { title, sentence, marked, question, failure, code } = texts;
+    let Texts { title, sentence, marked, question, failure, code, onward } = texts;
     let [code_above, code_in_row] = code::view::placed(code, telling.has_sheet(run));
     let failed = failure.is_some().then_some("failed");
     let verdict = telling.verdict.as_ref().filter(|_| !is_leaving(telling)).map(|verdict| {
@@ -89,7 +91,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
             </div>
             <div class="ways">
                 { dots(telling, run, page) }
-                { buttons(telling, run, page, code_in_row) }
+                { buttons(telling, run, page, code_in_row, onward) }
             </div>
         </section>
     }
@@ -187,7 +189,13 @@ pub(crate) fn next_once(page: &Page<Action>) -> Callback<MouseEvent> {
 }
 
 /// Draws Back and Next, each labelled with its current effect.
-fn buttons(telling: &Telling, run: &Run, page: &Page<Action>, code: Html) -> Html {
+fn buttons(
+    telling: &Telling,
+    run: &Run,
+    page: &Page<Action>,
+    code: Html,
+    onward: Option<Html>,
+) -> Html {
     let (is_left, at_end) = (telling.is_left(run), telling.is_at_end(run));
     let asks = asks_quietly(telling, run);
     let next = match is_left || telling.steps(run).is_empty() {
@@ -230,12 +238,16 @@ fn buttons(telling: &Telling, run: &Run, page: &Page<Action>, code: Html) -> Htm
                     { page.language.translate(back) }
                 </button>
             }
-            <button
-                class={classes!("primary", "next", asks.then_some("quiet"))}
-                onclick={next_once(page)}
-            >
-                { page.language.translate(next) }
-            </button>
+            if let Some(link) = onward {
+                { link }
+            } else {
+                <button
+                    class={classes!("primary", "next", asks.then_some("quiet"))}
+                    onclick={next_once(page)}
+                >
+                    { page.language.translate(next) }
+                </button>
+            }
             { code }
             if telling.has_sheet(run) {
                 { controls::toggle(telling, page) }

@@ -58,7 +58,8 @@ pub(crate) fn update(
 /// Positions the run at its first step, and returns the state of the home page.
 pub(crate) fn welcome(run: &mut Run) -> Telling {
     // A projector shows the story itself instead of the home page.
-    let telling = Telling { is_home: !run.window.projector, ..Telling::default() };
+    let is_home = !run.window.projector;
+    let telling = Telling { is_home, is_welcome: is_home, ..Telling::default() };
     if let Some(first) = telling.moment_of(run, 0) {
         run.session.go(Goal::Moment(first));
     }

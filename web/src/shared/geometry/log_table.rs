@@ -125,6 +125,13 @@ mod tests {
     }
 
     #[test]
+    fn a_large_screen_has_a_seat_beside_each_lower_server() {
+        let room = Room { size_px: Some([1_896, 780]), ..Form::Wide.into() };
+        let layout = Layout::new(5, 4, room).with_log_table(room, Extras::default());
+        assert_eq!(layout.with_seats().1.len(), 4);
+    }
+
+    #[test]
     fn the_table_and_the_nodes_do_not_overlap_in_any_cluster() {
         for room in Room::samples() {
             for (servers, clients) in (1..=9).flat_map(|one| (0..=4).map(move |two| (one, two))) {

@@ -86,6 +86,12 @@ impl Layout {
             let share =
                 (ROUND_SPREAD * area.height.min(0.62 * area.width) / (right.x - left.x)).min(1.0);
             layout.servers.iter_mut().for_each(|it| it.x = top.x + (it.x - top.x) * share);
+            // The two lower servers close up if that frees the seats beside them.
+            let room = top.x - upper[0].x - SEAT_WIDTH / 2.0 - layout.radius - 2.0 * MARGIN;
+            if room >= layout.radius + 2.0 * MARGIN {
+                let closer = |it: &mut Point| it.x = it.x.clamp(top.x - room, top.x + room);
+                layout.servers[2..4].iter_mut().for_each(closer);
+            }
             let is_free = |seat: &Point| {
                 let card = Area::around(*seat, (SEAT_WIDTH, CARD_HEIGHT)).inset(-MARGIN, 0.0);
                 (0..layout.server_count()).all(|server| !layout.covers(server, card))

@@ -13,7 +13,7 @@ const LINE: f64 = 1.35;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counted {
     Servers,
-    /// A parameter or a setting of a declared lab, by its name in files.
+    /// A setting, or a parameter of a declared lab, by its name in files.
     Named(&'static str),
 }
 

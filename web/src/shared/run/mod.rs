@@ -99,12 +99,17 @@ impl Run {
     /// Returns a copy with a story's layout in this form, without selection or playback.
     #[must_use]
     pub fn copy(&self, form: Form) -> Self {
+        self.with_session(self.session.clone(), form)
+    }
+
+    /// Returns such a copy that shows another session of the same lab.
+    pub(crate) fn with_session(&self, session: Session, form: Form) -> Self {
         Self {
-            session: self.session.clone(),
+            scene: Scene::of(&session, form.into(), false, true),
+            session,
             captions: Rc::clone(&self.captions),
             title: self.title.clone(),
             source: self.source.clone(),
-            scene: Scene::of(&self.session, form.into(), false, true),
             player: Player::default(),
             last_move: None,
             selection: None,

@@ -72,7 +72,9 @@ fn mark(path: &'static str) -> Html {
 struct Entries {
     failed: Vec<Html>,
     others: Vec<Html>,
-    /// The number of checks with each verdict, as in "12 hold · 3 not reached".
+    /// The settings or faults for which the protocol does not promise what has been violated.
+    excuses: String,
+    /// Those, and the number of checks with each verdict, as in "12 hold · 3 not reached".
     tally: String,
 }
 
@@ -89,20 +91,18 @@ fn entries(
     let all: Vec<_> = all.chain(history).collect();
     let counted = || all.iter().filter(|(class, _)| *class != STALE_READ);
     let count = |class| counted().filter(|(other, _)| other.starts_with(class)).count();
-    let mut tally = language.tally([FAILS, "holds", "not-reached", "void"].map(count));
-    if let Some(reason) = excuse {
-        tally = sentences([language.unpromised(reason), &tally]);
-    }
-    if reports.iter().any(|report| failure_by_quorums(&report.verdict).is_some()) {
-        tally = sentences([language.assumption(Assumption::QuorumsDisjoint), &tally]);
-    }
+    let has_small_quorums = reports.iter().any(|it| failure_by_quorums(&it.verdict).is_some());
+    let quorums = has_small_quorums.then(|| language.assumption(Assumption::QuorumsDisjoint));
+    let excuses = sentences(quorums.into_iter().chain(excuse.map(|it| language.unpromised(it))));
+    let tally = language.tally([FAILS, "holds", "not-reached", "void"].map(count));
+    let tally = sentences([&excuses, &tally]);
     let (failed, others) =
         all.into_iter().partition(|(class, _)| [FAILS, BROKEN, STALE_READ].contains(class));
     let drawn = |entries: Vec<(&str, Html)>| entries.into_iter().map(|(_, it)| it).collect();
-    Entries { failed: drawn(failed), others: drawn(others), tally }
+    Entries { failed: drawn(failed), others: drawn(others), excuses, tally }
 }
 
-/// Draws a line for each check that fails, and counts the others.
+/// Draws a line for each check that fails, or says that none does.
 pub(crate) fn summary(run: &Run, page: &Page<Action>) -> Html {
     let history = (linearizability_line(run, page), excuse(run));
     html! { <Summary page={page.clone()} reports={Rc::clone(&run.scene.checks)} {history} /> }
@@ -130,13 +130,15 @@ fn Summary(props: &SummaryProps) -> Html {
             </li>
         }
     };
-    let Entries { failed, tally, .. } =
+    let Entries { failed, excuses, .. } =
         entries(page.language, &props.reports, line, props.history.clone());
+    let is_sound = failed.is_empty() && excuses.is_empty();
+    let sound = tr!(page.language, "No check has found a broken rule in this run so far.");
     html! {
         <div class="check-summary">
             <h3 class="section">{ tr!(page.language, "Checks") }</h3>
             <ul class="checks">{ for failed }</ul>
-            <p class="check-count">{ tally }</p>
+            <p class="check-count">{ if is_sound { sound } else { &excuses } }</p>
         </div>
     }
 }
@@ -258,7 +260,7 @@ pub(crate) fn reports(run: &Run, search: &Search, page: &Page<Action>) -> Html {
             </li>
         }
     };
-    let Entries { failed, others, tally } =
+    let Entries { failed, others, tally, .. } =
         entries(page.language, reports, report, (linearizability_report(run, page), excuse(run)));
     html! {
         <div class="check-reports">

@@ -23,10 +23,11 @@ impl Group {
         }
     }
 
-    /// Returns the section that the tab opens with, which every lab has.
-    pub(crate) const fn first(self) -> Tab {
+    /// Returns the section that the tab opens with. Every lab has it, unless it lists no rules.
+    pub(crate) const fn first(self, has_rules: bool) -> Tab {
         match self {
             Self::State => Tab::Inspect,
+            Self::Protocol if has_rules => Tab::Rules,
             Self::Protocol => Tab::Events,
             Self::Results => Tab::Checks,
             Self::Explore => Tab::Notes,

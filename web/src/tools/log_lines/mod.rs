@@ -35,6 +35,8 @@ pub enum Action {
     Search(String),
     AllNodes(bool),
     Packets(bool),
+    /// Shows the events of the whole run in place of the lines.
+    Events,
     Close,
 }
 
@@ -77,6 +79,6 @@ pub(crate) fn update(open: &mut Option<Box<LogLines>>, action: Action) {
         Action::Search(text) => lines.tail.search(text),
         Action::AllNodes(of_all) => lines.of_all = of_all,
         Action::Packets(are_wanted) => lines.tail.keep_packets(are_wanted),
-        Action::Close => *open = None,
+        Action::Close | Action::Events => *open = None,
     }
 }

@@ -22,7 +22,7 @@ pub(crate) fn panel(lines: &LogLines, run: &Run, page: &Page<Action>) -> Html {
     let (rows, is_cut) = lines.shown();
     let remark = match (rows.is_empty(), is_cut) {
         (true, _) if lines.lags(&run.session) => Some(tr!(language, "Looking…")),
-        (_, true) => Some(tr!(language, "Earlier events are under Details.")),
+        (_, true) => Some(tr!(language, "“All events” has the earlier ones.")),
         (true, false) => Some(tr!(language, "No matching lines so far.")),
         (false, false) => None,
     };
@@ -61,6 +61,9 @@ fn filters(lines: &LogLines, page: &Page<Action>) -> Html {
             />
             { toggle(page, tr!(language, "All nodes"), of_all, Action::AllNodes(!of_all)) }
             { toggle(page, tr!(language, "Packets"), tail.has_packets, packets) }
+            <button class="button" onclick={page.on::<MouseEvent>(Action::Events)}>
+                { tr!(language, "All events") }
+            </button>
             <p class="wrong" role="status">{ wrong }</p>
         </div>
     }

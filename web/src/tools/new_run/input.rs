@@ -120,7 +120,8 @@ impl Section<'_> {
         let parts = self.parts;
         let form = form(parts.new_run.lab);
         let inputs = form.inputs(parts.page.language, parts.new_run).into_iter().enumerate();
-        for (index, input) in inputs.filter(|(_, it)| it.is_shown && is_wanted(&it.name)) {
+        let is_drawn = |it: &Input| it.is_shown && is_wanted(&it.name) && !parts.omits(&it.name);
+        for (index, input) in inputs.filter(|(_, it)| is_drawn(it)) {
             self.is_wrong |= input.fault.is_some();
             let set = move |new_run: &mut NewRun, text| {
                 form.retype(new_run.own_texts_mut(), index, text);
@@ -133,7 +134,8 @@ impl Section<'_> {
     /// Adds the settings of a lab, or of one layer of the whole system.
     pub(crate) fn settings(mut self, lab: Lab) -> Self {
         let parts = self.parts;
-        for (setting, _) in parts.new_run.own_settings.iter().filter(|(it, _)| it.lab() == lab) {
+        let settings = parts.new_run.own_settings.iter().map(|(it, _)| it);
+        for setting in settings.filter(|it| it.lab() == lab && !parts.omits(it.name())) {
             self.is_wrong |= parts.new_run.setting(*setting).is_err();
             self.rows.push(parts.setting(*setting));
         }
@@ -155,6 +157,11 @@ impl Section<'_> {
     /// Adds content below the rows. Only a section with a title draws it.
     pub(crate) fn below(self, below: Html, is_wrong: bool) -> Self {
         Self { below: Some(below), is_wrong: self.is_wrong || is_wrong, ..self }
+    }
+
+    /// Draws the first row alone.
+    pub(crate) fn bare(self) -> Html {
+        self.rows.into_iter().next().unwrap_or_default()
     }
 
     /// Draws the rows without a title.

@@ -23,6 +23,14 @@ pub struct Parts<'a> {
     /// The fault of each field, in the order of [`Field::ALL`].
     pub(crate) faults: Vec<Option<Fault>>,
     pub(crate) warnings: Vec<Warning>,
+    /// The names of the values that are drawn elsewhere.
+    pub(crate) omitted: &'a [&'static str],
+}
+
+impl Parts<'_> {
+    pub(crate) fn omits(&self, name: &str) -> bool {
+        self.omitted.contains(&name)
+    }
 }
 
 /// The name of a value of the form, and its text.

@@ -18,82 +18,133 @@ use crate::tools::new_run::input::{Control, Input};
 use crate::tools::new_run::lab::{Parts, form};
 use crate::tools::new_run::{Action, NewRun};
 
-/// The fields that are changed most often. The others are folded away.
-pub(crate) const BASIC: [Field; 9] = [
-    Field::Servers,
-    Field::Clients,
-    Field::ElectionMin,
-    Field::ElectionMax,
-    Field::Heartbeat,
-    Field::DelayMin,
-    Field::DelayMax,
-    Field::Loss,
-    Field::Load,
-];
+/// The fields that count nodes. The others are about time, the network and the disks.
+const NODES: [Field; 2] = [Field::Servers, Field::Clients];
 
-/// Draws the fields of the form. `shown` is the open run.
-pub(crate) fn fields(new_run: &NewRun, shown: &Session, page: &Page<Action>) -> Html {
-    let lab = new_run.lab;
-    let parts = Parts { page, new_run, faults: new_run.faults(), warnings: new_run.warnings() };
-    let beyond = parts.is_beyond_wrong();
-    let has = |field: &Field| new_run.has(*field);
-    let basic = BASIC.into_iter().filter(has);
-    let advanced = Field::ALL.into_iter().filter(|field| has(field) && !BASIC.contains(field));
-    // A folded section must show that it has a fault.
-    let hidden = Field::ALL
-        .into_iter()
-        .zip(&parts.faults)
-        .any(|(field, fault)| fault.is_some() && !BASIC.contains(&field));
-    let basic = html! { <div class="numbers-form">{ for basic.map(|it| parts.row(it)) }</div> };
-    let own = if lab == Lab::Raft { Html::default() } else { form(lab).sections(&parts, shown) };
-    // The numbers of the protocol come first. Without Raft, the shared ones are the network's.
-    let (first, second) = if lab.has_raft() { (basic, own) } else { (own, basic) };
-    html! {
+/// Returns the `name` of a field's control.
+fn field_name(field: Field) -> String {
+    format!("{field:?}").to_ascii_lowercase()
+}
+
+/// Draws the fields of the form: those whose names come `first`, and the others in four folded
+/// groups. `shown` is the open run.
+pub(crate) fn fields(
+    new_run: &NewRun,
+    shown: &Session,
+    page: &Page<Action>,
+    first: &[&'static str],
+) -> Html {
+    let (faults, warnings) = (new_run.faults(), new_run.warnings());
+    let all = Parts { page, new_run, faults, warnings, omitted: &[] };
+    let lecture: Html = first.iter().map(|name| all.named(name)).collect();
+    let (parts, language, lab) = (Parts { omitted: first, ..all }, page.language, new_run.lab);
+    let is_wrong = |fields: &dyn Fn(&Field) -> bool| {
+        Field::ALL.iter().zip(&parts.faults).any(|(field, fault)| fields(field) && fault.is_some())
+    };
+    let is_of_time = |field: &Field| !NODES.contains(field);
+    let is_timing_wrong = is_wrong(&is_of_time) || parts.has_wrong_place();
+    let is_protocol_wrong = new_run.config().is_none() && !is_timing_wrong;
+    let group = |key: &'static str, title: &'static str, is_wrong: bool, content: Html| {
+        html! {
+            <details {key} class="group">
+                <summary class={is_wrong.then_some("wrong")}>{ title }</summary>
+                { content }
+            </details>
+        }
+    };
+    let timing = html! {
         <>
-            { for lab.has_store().then(|| parts.like_etcd()) }
-            { form(lab).presets(&parts) }
-            <div>{ first }</div>
-            <div>{ second }</div>
-            if lab == Lab::Raft {
-                <p class="hint">{ tr!(
-                    page.language,
-                    "To start from your own logs, switch “By hand” on, and tap a log.",
-                ) }</p>
-            }
+            <div class="numbers-form">{ for parts.rows(&is_of_time) }</div>
             if lab.has_raft() {
-                <details key="beyond" open={lab.has_store()}>
-                    <summary class={beyond.then_some("wrong")}>{ page.language.beyond() }</summary>
-                    { parts.beyond() }
-                </details>
+                <div class="numbers-form">{ parts.transport() }</div>
             }
             { parts.places(!shown.config().places.is_empty()) }
-            <details key="more">
-                <summary class={hidden.then_some("wrong")}>
-                    { tr!(page.language, "Advanced: network, disk, clients, bugs") }
-                </summary>
-                <div class="numbers-form">
-                    { for advanced.map(|field| parts.row(field)) }
-                    if lab.has_raft() {
-                        { parts.transport() }
-                    }
-                </div>
-                <h3>{ tr!(page.language, "Bugs to plant") }</h3>
-                { for [lab].iter().chain(lab.layers()).map(|lab| parts.own_bugs(*lab)) }
-                if lab.has_raft() {
-                    { for Area::ALL.map(|area| parts.bugs(area)) }
-                }
-                <p class="hint">{ parts.presets(shown) }</p>
-            </details>
-            <div class="whole-run">
-                { parts.seed() }
-                { parts.which_lab(shown) }
-                { parts.defaults() }
-            </div>
+        </>
+    };
+    let whole = html! {
+        <div class="whole-run">{ parts.seed() }{ parts.which_lab(shown) }{ parts.defaults() }</div>
+    };
+    let groups = [
+        group(
+            "protocol",
+            tr!(language, "Nodes and protocol"),
+            is_protocol_wrong,
+            parts.protocol(shown),
+        ),
+        group("timing", tr!(language, "Timing, network and disks"), is_timing_wrong, timing),
+        group("bugs", tr!(language, "Break a rule"), false, parts.all_bugs()),
+        group("whole", tr!(language, "Seed, lab and defaults"), false, whole),
+    ];
+    html! {
+        <>
+            if !first.is_empty() {
+                <h3>{ tr!(language, "What if") }</h3>
+            }
+            <div class="numbers-form lecture">{ lecture }</div>
+            <div>{ for groups }</div>
         </>
     }
 }
 
 impl Parts<'_> {
+    /// Draws the field, the lab's own row or the setting that has this name.
+    fn named(&self, name: &str) -> Html {
+        let setting = AnySetting::of_lab(self.new_run.lab).find(|it| it.name() == name);
+        let field = || self.rows(&|field| field_name(*field) == name).next();
+        let own = || self.section().rows(&[name]).bare();
+        setting.map(|it| self.setting(it)).or_else(field).unwrap_or_else(own)
+    }
+
+    /// Draws the shared fields that this lab has, among those that `is_wanted` accepts.
+    fn rows(&self, is_wanted: &dyn Fn(&Field) -> bool) -> impl Iterator<Item = Html> {
+        let is_shown = move |it: &Field| {
+            is_wanted(it) && self.new_run.has(*it) && !self.omits(&field_name(*it))
+        };
+        Field::ALL.into_iter().filter(is_shown).map(|it| self.row(it))
+    }
+
+    /// Draws the presets, the numbers of nodes, and the protocol's own values.
+    fn protocol(&self, shown: &Session) -> Html {
+        let (lab, language) = (self.new_run.lab, self.page.language);
+        html! {
+            <>
+                { for lab.has_store().then(|| self.like_etcd()) }
+                { form(lab).presets(self) }
+                <div class="numbers-form">{ for self.rows(&|it| NODES.contains(it)) }</div>
+                if lab == Lab::Raft {
+                    <p class="hint">{ tr!(
+                        language,
+                        "To start from your own logs, switch “By hand” on, and tap a log.",
+                    ) }</p>
+                } else {
+                    <div>{ form(lab).sections(self, shown) }</div>
+                }
+                if lab.has_raft() {
+                    <details key="beyond" open={lab.has_store()}>
+                        <summary class={self.is_beyond_wrong().then_some("wrong")}>
+                            { language.beyond() }
+                        </summary>
+                        { self.beyond() }
+                    </details>
+                }
+                <p class="hint">{ self.presets(shown) }</p>
+            </>
+        }
+    }
+
+    /// Draws the checkboxes of all bugs of the lab and of its layers.
+    fn all_bugs(&self) -> Html {
+        let lab = self.new_run.lab;
+        html! {
+            <>
+                <div>{ for [lab].iter().chain(lab.layers()).map(|lab| self.own_bugs(*lab)) }</div>
+                if lab.has_raft() {
+                    <div>{ for Area::ALL.map(|area| self.bugs(area)) }</div>
+                }
+            </>
+        }
+    }
+
     /// Draws the menu of labs.
     fn which_lab(&self, shown: &Session) -> Html {
         let language = self.page.language;
@@ -198,7 +249,7 @@ impl Parts<'_> {
     fn row(&self, field: Field) -> Html {
         let (language, new_run) = (self.page.language, self.new_run);
         let index = Field::ALL.iter().position(|other| *other == field).unwrap_or(0);
-        let name = format!("{field:?}").to_ascii_lowercase();
+        let name = field_name(field);
         let hint = form(new_run.lab).effect(language, field);
         let words = [language.field(field), hint.unwrap_or_else(|| language.effect(field))];
         let warning = self.warnings.iter().find(|warning| warning.field() == Some(field));
@@ -311,7 +362,7 @@ impl Parts<'_> {
     /// Lists those of Raft's settings that apply to this lab.
     fn raft_settings(&self) -> impl Iterator<Item = AnySetting> {
         let of_lab = AnySetting::of_lab(self.new_run.lab);
-        of_lab.filter(|setting| matches!(setting, AnySetting::Raft(_)))
+        of_lab.filter(|it| matches!(it, AnySetting::Raft(_)) && !self.omits(it.name()))
     }
 
     /// Tells whether the initial members can be chosen, which requires a single cluster.

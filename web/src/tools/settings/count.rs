@@ -1,8 +1,8 @@
 //! The number that a stepper shows, and the configuration that a step leads to.
 
 use lockstep_core::lab::config::Field;
-use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{LabConfig, Session};
+use lockstep_core::lab::numbered::{AnyBug, AnySetting};
+use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::sim::bounds::Bounds;
 
 use crate::shared::geometry::stepper::Counted;
@@ -19,11 +19,25 @@ pub(crate) const MAJORITIES: [&str; 2] = ["phase1_quorum", "phase2_quorum"];
 /// Returns the setting that a stepper changes, unless it changes a value that is fixed for a run.
 pub(crate) fn setting(config: &LabConfig, counted: Counted) -> Option<AnySetting> {
     let Counted::Named(name) = counted else { return None };
-    config.lab().manifest()?.all_settings().find(|setting| setting.name() == name)
+    named_setting(config.lab(), name)
+}
+
+/// Returns the setting of a lab that has this name in files.
+pub(crate) fn named_setting(lab: Lab, name: &str) -> Option<AnySetting> {
+    AnySetting::of_lab(lab).find(|setting| setting.name() == name)
+}
+
+/// Returns the configuration in which only this bug is planted, or none.
+pub(crate) fn planting(config: &LabConfig, bug: Option<AnyBug>) -> Option<LabConfig> {
+    let mut new_run = NewRun::of(config);
+    new_run.conceal_bugs();
+    let mut next = LabConfig { rules: config.rules, ..new_run.config()? };
+    bug.map_or(Ok(()), |bug| next.plant(bug)).ok()?;
+    next.check().is_ok().then_some(next)
 }
 
 /// Returns the value in force, and the values that a stepper offers.
-pub(super) fn value(session: &Session, counted: Counted) -> Option<(u64, Bounds)> {
+pub(crate) fn value(session: &Session, counted: Counted) -> Option<(u64, Bounds)> {
     let config = session.config();
     let Counted::Named(name) = counted else {
         return Some((config.servers.into(), server_bounds(config)));
@@ -60,7 +74,7 @@ pub(crate) fn stepped(config: &LabConfig, counted: Counted, value: u64) -> Optio
         let is_default = MAJORITIES.contains(&name) && value == majority(config);
         next.declared_mut()?.parameters[index] = if is_default { 0 } else { value };
     }
-    config.lab().manifest()?.clamp(&mut next);
+    config.lab().manifest().into_iter().for_each(|it| it.clamp(&mut next));
     next.check().is_ok().then_some(next)
 }
 

@@ -20,6 +20,9 @@ pub(crate) mod stepper;
 mod tests;
 pub(crate) mod versions;
 
+use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::sim::process::NodeId;
+
 use crate::shared::geometry::stepper::Counted;
 pub use crate::tools::settings::versions::Versions;
 
@@ -53,6 +56,10 @@ impl Pane {
 pub enum Action {
     /// Replays the run with this value of a stepper.
     Step(Counted, u64),
+    /// Replays the run with only this bug planted, or with none.
+    Plant(Option<AnyBug>),
+    /// Asks the leader to add this server to the cluster, or to remove it.
+    Member(NodeId),
     /// Chooses what the form's values are for, and leaves them as they are.
     Aim(Pane),
     /// Replays the run with the form's values.

@@ -48,23 +48,24 @@ pub(crate) fn draw(
     )
 }
 
-/// Draws the stepper beside the keys, unless the lab has no servers.
-pub(crate) fn of_servers(session: &Session, page: &Page<Action>) -> Option<Html> {
-    let config = session.config();
-    if !config.lab().has_raft() && config.declared().is_none() {
-        return None;
-    }
-    let (value, bounds) = count::value(session, Counted::Servers)?;
+/// Draws the stepper of the servers, outside a picture.
+pub(crate) fn of_servers(page: &Page<Action>, value: u64, bounds: Bounds) -> Html {
     let name = tr!(page.language, "Servers");
     let [less, more] = pair(page, Counted::Servers, name, neighbours(value, bounds), true);
-    Some(html! {
-        <div class="server-count" data-counts="servers" role="group" aria-label={name}>
-            { name }
+    html! {
+        <div
+            key="servers"
+            class="server-count"
+            data-counts="servers"
+            role="group"
+            aria-label={name}
+        >
+            <span>{ name }</span>
             { less }
             <b class="count" aria-live="polite">{ value }</b>
             { more }
         </div>
-    })
+    }
 }
 
 /// Returns the next lower and the next higher value, where the bounds have them.

@@ -298,3 +298,16 @@ fn a_living_run_goes_on_after_the_panel_and_a_paused_one_rests() {
         }
     }
 }
+
+#[test]
+fn the_panel_opens_with_at_most_fifteen_controls_in_every_lab() {
+    for lab in Lab::with_protocol() {
+        let mut model = playground::opened(lab);
+        does(&mut model, Any::Page(Page::Dialog(Dialog::Settings(Pane::Values))));
+        let count = |selector| Rendered::of(&model).texts(selector).len();
+        let all = count("dialog.settings :is(button, input, select, summary)");
+        let folded =
+            count(".group:not([open]) :is(button, input, select, details details > summary)");
+        assert!((5..=15).contains(&(all - folded)), "{lab:?}: {all} − {folded}");
+    }
+}

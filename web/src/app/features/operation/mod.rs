@@ -11,6 +11,7 @@ mod case_tests;
 mod oracle;
 pub(crate) mod plan;
 mod scout;
+pub(crate) mod telling;
 #[cfg(test)]
 mod tests;
 
@@ -49,6 +50,7 @@ pub struct Autoplay {
     playing: Option<Playing>,
     /// The cursor at which the lab has made a living run wait.
     waits_at: Option<Cursor>,
+    rest: Option<telling::Rest>,
 }
 
 /// The playback of a move.
@@ -61,6 +63,8 @@ struct Playing {
     is_alive: bool,
     /// The cursor after the last frame.
     cursor: Cursor,
+    /// The index of the move that is told next.
+    next: Option<usize>,
 }
 
 impl Autoplay {
@@ -71,7 +75,7 @@ impl Autoplay {
 
     /// Tells whether the run goes on by itself once nothing holds it up.
     pub(crate) fn is_alive(&self, run: &Run) -> bool {
-        let is_free = run.player.playing || self.waits_at.is_some();
+        let is_free = run.player.playing && self.rest.is_none() || self.waits_at.is_some();
         self.playing.as_ref().map_or(is_free, |it| it.is_alive)
     }
 
@@ -124,7 +128,8 @@ pub(crate) fn keep_up(model: &mut Model) {
     let (run, autoplay) = (&mut model.run, &mut model.per_run.autoplay);
     autoplay.waits_at.take_if(|at| *at != cursor(run));
     let is_over = |playing: &mut Playing| !run.player.playing || playing.cursor != cursor(run);
-    if autoplay.playing.take_if(is_over).is_some() && run.player.playing {
+    let rest = autoplay.rest.take_if(|it| !run.player.playing || it.is_left(cursor(run)));
+    if (autoplay.playing.take_if(is_over).is_some() || rest.is_some()) && run.player.playing {
         playback::stop(run);
     }
 }
@@ -156,18 +161,36 @@ fn end_of_move(model: &mut Model) -> End {
     find_result(&model.run, Search::new(&model.run.session))
 }
 
+/// Returns a run of `session` just after one of its moves, and the moment of that move's result, or
+/// that of the next move if it comes first. `like` is the open run.
+pub(crate) fn end_of_step(like: &Run, session: &Session, index: usize) -> (Run, Moment) {
+    let (mut copy, next) = (session.clone(), session.moves().get(index + 1).map(|it| it.at));
+    copy.go(Goal::Moment(session.end_of_move(index)));
+    let mut run = like.with_session(copy, like.window.form);
+    run.find_last_move(true);
+    let start = run.session.clone();
+    let mut end = find_result_before(&run, Search::new(&start), next);
+    while let Some(rest) = end.rest {
+        run.session.go(Goal::Moment(end.at));
+        end = find_result_before(&run, rest, next);
+    }
+    run.session = start;
+    (run, next.map_or(end.at, |next| end.at.min(next)))
+}
+
 /// Searches ahead of the cursor for the result of the last move.
 fn find_result(run: &Run, search: Search) -> End {
+    find_result_before(run, search, None)
+}
+
+/// Does the same, but gives up at the `next` move.
+fn find_result_before(run: &Run, search: Search, next: Option<Moment>) -> End {
     let made_us =
         run.last_move.as_ref().map_or(run.session.moment().time_us, |it| it.before.time_us);
-    let has_ended = |session: &Session, view: &LabView| match answer_at(
-        run,
-        Language::ENGLISH,
-        session,
-        view,
-    ) {
-        Some(answer) => answer.is_result,
-        None => view.time_us >= made_us + UNANSWERED_US,
+    let has_ended = |session: &Session, view: &LabView| {
+        next.is_some_and(|next| session.moment() >= next)
+            || answer_at(run, Language::ENGLISH, session, view)
+                .map_or(view.time_us >= made_us + UNANSWERED_US, |it| it.is_result)
     };
     scout::find_end(&run.session, search, &has_ended)
 }
@@ -193,11 +216,12 @@ fn play_to(model: &mut Model, end: End) {
         false => Pace::ahead(&run.session, end.at.time_us),
     };
     (run.player.playing, run.player.last_frame_ms) = (true, None);
-    autoplay.playing = Some(Playing { pace, watched_ms: 0.0, end, is_alive, cursor });
+    autoplay.playing = Some(Playing { pace, watched_ms: 0.0, end, is_alive, cursor, next: None });
+    autoplay.rest = None;
 }
 
 /// Puts the end of a run beyond `time_us`, unless an author has chosen it.
-fn extend(model: &mut Model, time_us: u64) {
+pub(crate) fn extend(model: &mut Model, time_us: u64) {
     if time_us < model.run.until_us || !is_on(model) || model.per_run.film.taking.is_some() {
         return;
     }
@@ -211,9 +235,10 @@ fn extend(model: &mut Model, time_us: u64) {
 
 /// Advances a playing run by one animation frame, as far as breakpoints and the lab allow.
 pub(crate) fn advance(model: &mut Model, now_ms: f64) {
-    match model.per_run.autoplay.playing.take() {
-        Some(playing) => advance_move(model, playing, now_ms),
-        None => advance_freely(model, now_ms),
+    match (model.per_run.autoplay.playing.take(), model.per_run.autoplay.rest.take()) {
+        (Some(playing), _) => advance_move(model, playing, now_ms),
+        (_, Some(rest)) => telling::advance(model, rest, now_ms),
+        _ => advance_freely(model, now_ms),
     }
     if model.run.session.moment().time_us >= LONGEST_RUN_US {
         model.notice = Some(Notice::AtEnd);
@@ -233,7 +258,8 @@ fn advance_move(model: &mut Model, mut playing: Playing, now_ms: f64) {
     let is_watched = run.player.playing && playing.watched_ms >= playing.pace.lasts_ms();
     if is_watched && end.rest.is_none() {
         per_run.autoplay.finish(run, end, playing.is_alive);
-        return playback::play_to(run, now_ms, Some(Goal::Moment(end.at)));
+        playback::play_to(run, now_ms, Some(Goal::Moment(end.at)));
+        return playing.next.into_iter().for_each(|next| telling::read(model, next));
     }
     playback::play_to(run, now_ms, goal);
     playing.cursor = cursor(run);

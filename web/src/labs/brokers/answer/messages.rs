@@ -61,10 +61,11 @@ impl Answering<'_> {
 
     /// Says that a client waits, after the fault in its request's way if there is one. A client
     /// tries every broker in turn, but needs only those of the ring. Which of them it needs is open
-    /// while the keeper misses one that runs.
+    /// while the keeper cannot hear them all.
     fn held_up(&self, client: NodeId, text: String) -> Answer {
         let members = || self.now.brokers.iter().filter(|it| it.member);
-        let is_open = members().any(|it| is_cut(self.moved.now, it.name, NodeName::Keeper));
+        let is_open = members().any(|it| is_cut(self.moved.now, it.name, NodeName::Keeper))
+            || self.outage(self.now.keeper.node).is_some();
         let matters = |fault: Fault| match fault {
             Fault::Cut(..) if fault.concerns(client) => true,
             _ if self.now.brokers.iter().any(|it| !it.member && fault.concerns(it.node)) => false,

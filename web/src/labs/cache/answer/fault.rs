@@ -132,13 +132,21 @@ fn obstacle(moved: &Moved<'_>, cache: &CacheNodeView) -> Option<Fault> {
         let home = names.id(line.home?)?;
         let holders = sharers.chain(&line.owner).filter_map(|it| names.id(*it));
         if !has_arrived {
-            return Fault::of_node(moved.now, home)
-                .or_else(|| moved.fault_between(cache.node, [home]));
+            let older =
+                Fault::of_node(moved.now, home).filter(|_| moved.has_crashed_before_cut(home));
+            return older.or_else(|| moved.fault_between(cache.node, [home]));
         }
-        // A holder that waits itself has had its message from the home.
+        // A holder that waits itself has had its message from the home. So may one that has crashed
+        // after the request.
+        let has_crashed_since = |id| {
+            let made = moved.session.choices().iter().filter(|it| it.0 < moved.session.moment());
+            let is_request =
+                |it: &Choice| matches!(*it, Choice::Operate { node, .. } if node == cache.node);
+            made.rev().take_while(|it| !is_request(&it.1)).any(|it| it.1 == Choice::Crash(id))
+        };
         let waits =
             |id| own(moved.now).caches.iter().any(|it| it.node == id && it.operation.is_some());
-        let holders = holders.filter(|it| !waits(*it));
+        let holders = holders.filter(|it| !waits(*it) && !has_crashed_since(*it));
         holders.clone().find_map(|it| Fault::of_node(moved.now, it)).or_else(|| {
             moved.fault_between(home, holders).filter(|it| matches!(it, Fault::Cut(..)))
         })

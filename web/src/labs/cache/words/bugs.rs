@@ -38,7 +38,7 @@ impl Language {
                 tr!(self, "Ignore a forwarded request while evicting the line")
             }
             Bug::OwnerNotChanged => {
-                tr!(self, "Forward a GetM but keep the old owner in the directory")
+                tr!(self, "Forward a request to write, but keep the old owner in the directory")
             }
             Bug::AckSentHome => tr!(self, "Send the Inv-Ack to the home instead of to the writer"),
             Bug::MemoryReadWhileOwned => {

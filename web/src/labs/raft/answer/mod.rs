@@ -12,7 +12,7 @@ mod request;
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::view::ServerView;
-use lockstep_core::lab::{Choice, LabView};
+use lockstep_core::lab::{Choice, LabView, Note};
 
 use crate::labs::fault_words;
 use crate::labs::play::{Answer, Claim, Moved};
@@ -32,6 +32,16 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
         choice => fault_words::lone_client(language, moved)
             .or_else(|| fault::answer(language, moved, choice)),
     }
+}
+
+/// Tells whether a fault or its end has deposed a leader, and whether a snapshot was installed.
+pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
+    let [was, is] =
+        [moved.before, moved.now].map(|it| majority_leader(it).map(|it| it.current_term));
+    let is_request = matches!(moved.choices.last(), Some(Choice::Operate { .. }));
+    let snapshot =
+        moved.find(|_, note| matches!(note, Note::SnapshotInstalled { .. }).then_some(()));
+    [!is_request && was.is_some() && was != is, snapshot.is_some()].map(u64::from).into()
 }
 
 /// Describes a cluster that has a leader and empty logs.

@@ -117,8 +117,9 @@ fn machines(language: Language, moved: &Moved<'_>) -> Answer {
             )
         }
     };
-    // A shop asks for no lock while an earlier order waits.
+    // A shop asks for no lock while an earlier order waits, or without the store.
     let has_shop = available(moved.now).any(|it| matches!(it, NodeName::Client(_)))
+        && available(moved.now).any(|it| it == NodeName::Store)
         && own(moved.now).shop.orders.iter().all(|it| it.timing.stage.is_none());
     Answer {
         claims: Vec::from_iter(has_shop.then_some(Claim::Serves(true))),

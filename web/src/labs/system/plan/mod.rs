@@ -88,9 +88,7 @@ pub(super) struct Plan {
 impl Plan {
     pub(super) fn new(names: Names, room: Room) -> Self {
         match (room.form, room.size_px) {
-            (Form::Wide, Some([width, _]))
-                if (MIN_COLUMNS_PX..MIN_LANDSCAPE_PX).contains(&width) && !room.is_flat() =>
-            {
+            (Form::Wide, Some([width, _])) if width >= MIN_COLUMNS_PX && !room.is_flat() => {
                 columns::plan(names, room)
             }
             (Form::Wide, Some(size @ [..=MAX_MINIATURE_PX, _]))

@@ -115,6 +115,11 @@ impl Language {
             "book" => tr!(self, "book", context = "an item of the shop"),
             "cup" => tr!(self, "cup", context = "an item of the shop"),
             "pen" => tr!(self, "pen", context = "an item of the shop"),
+            "hat" => tr!(self, "hat", context = "an item of the shop"),
+            "map" => tr!(self, "map", context = "an item of the shop"),
+            "bag" => tr!(self, "bag", context = "an item of the shop"),
+            "toy" => tr!(self, "toy", context = "an item of the shop"),
+            "tea" => tr!(self, "tea", context = "an item of the shop"),
             _ => name,
         }
     }

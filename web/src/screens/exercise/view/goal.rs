@@ -42,6 +42,7 @@ pub(super) fn brief(solving: &Solving, page: &Page<Action>) -> Html {
                 if solving.is_by_hand() && !solving.is_reading() {
                     { button(page, "button skip", to_messages, Action::FocusMessage) }
                 }
+                <b class="goal-title" aria-hidden="true">{ tr!(language, "The goal") }</b>
                 <ul
                     class="goal-lines"
                     aria-label={tr!(language, "The goal")}

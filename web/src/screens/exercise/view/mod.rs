@@ -24,6 +24,7 @@ mod sentence;
 use yew::prelude::*;
 
 pub(crate) use crate::screens::exercise::view::bar::{Controls, too_early};
+pub(crate) use crate::screens::exercise::view::moves::groups;
 use crate::screens::exercise::{Action, Solving, Stage};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
@@ -43,6 +44,8 @@ pub(super) const REASON: &str = "student-reason";
 pub(crate) struct Additions {
     /// The picture of the run.
     pub(crate) picture: Html,
+    /// The lab's keys that the exercise allows.
+    pub(crate) keys: Vec<Html>,
     pub(crate) controls: Controls,
     /// The page's notice.
     pub(crate) notice: Html,
@@ -50,7 +53,7 @@ pub(crate) struct Additions {
 
 /// Draws everything below the top bar.
 pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Additions) -> Html {
-    let Additions { picture, controls, notice } = added;
+    let Additions { picture, keys, controls, notice } = added;
     let pace = if solving.is_by_hand() { "tapped" } else { "timed" };
     let sheet = match solving.stage {
         Stage::Record => Some(attempts::record(solving, run, page)),
@@ -68,7 +71,7 @@ pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Add
             }
             <div class="picture">{ picture }</div>
             <div id={MOVES} class="exercise-foot" tabindex="-1">
-                { moves::row(solving, run, page) }
+                { moves::row(solving, run, page, keys) }
                 { sentence::line(solving, run, page) }
                 { bar::bar(solving, run, page, controls) }
                 if let Some(sheet) = sheet {

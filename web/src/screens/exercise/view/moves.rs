@@ -13,8 +13,10 @@ use crate::labs;
 use crate::screens::exercise::form::{BOTH_SIDES, DISK_SPEEDS, example, is_script};
 use crate::screens::exercise::{Action, MoveForm, Solving, words};
 use crate::shared::geometry::Form;
+use crate::shared::picture::{Item, group, signs};
 use crate::shared::run::{self, Play, Run};
 use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::{Page, inputs};
 use crate::shared::words::liars::{COPIES, copy_name};
 use crate::shared::words::{Language, say, sentences, tr};
@@ -22,14 +24,14 @@ use crate::shared::words::{Language, say, sentences, tr};
 /// The most messages in flight that a form lists, and the longest text of a form.
 const MAX_MESSAGES: usize = 24;
 const MAX_TEXT_CHARS: usize = 400;
-/// The most kinds of moves in a phone's row. More are in a menu.
+/// The most keys or kinds of moves in a phone's row. More are in a menu.
 const MAX_KEYS: usize = 2;
 /// The id of the text that says how a form's field is filled in.
 const HELP: &str = "move-help";
 
 /// Draws the allowed moves, their open form, or the reason why no move can be made now. By hand,
 /// it has only the moves that the picture does not offer.
-pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
+pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>, keys: Vec<Html>) -> Html {
     let (language, allow) = (page.language, &solving.assignment.exercise().allow);
     if let Some(form) = &solving.form {
         return self::form(solving, form, run, page);
@@ -49,18 +51,27 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
             <li key={permission.kind.name()}>
                 <button class="button strong" {disabled} {onclick}>
                     { words::move_kind(language, run.scene.lab, &permission.kind) }
+                    <span aria-hidden="true">{ "…" }</span>
                 </button>
             </li>
         }
     };
     let listed = || allow.moves.iter().filter(|it| !solving.is_by_hand() || !is_drawn(&it.kind));
     let buttons = || {
-        let keys = html! { <ul>{ for listed().map(kind) }</ul> };
-        if run.window.form == Form::Narrow && listed().count() > MAX_KEYS {
-            let label = say!(language, "Make a move");
-            return html! { <Dropdown class="move-kinds upwards" {label}>{ keys }</Dropdown> };
+        let kinds = html! { <ul>{ for listed().map(kind) }</ul> };
+        let is_narrow = run.window.form == Form::Narrow;
+        let has_keys =
+            !keys.is_empty() && !solving.is_by_hand() && solving.can_move(run.scene.moment);
+        let keys = keys.into_iter().take(if is_narrow { MAX_KEYS } else { usize::MAX });
+        let keys = html! { if has_keys { <div class="move-keys">{ for keys }</div> } };
+        if is_narrow && (has_keys || listed().count() > MAX_KEYS) {
+            let name = say!(language, "Make a move");
+            let label = if has_keys { icon(paths::MORE) } else { Html::from(name.clone()) };
+            let name = Some(AttrValue::from(name));
+            let class = "move-kinds upwards";
+            return html! { <>{ keys }<Dropdown {class} {label} {name}>{ kinds }</Dropdown></> };
         }
-        html! { <><b class="wide-only">{ tr!(language, "Your move:") }</b>{ keys }</> }
+        html! { <><b class="wide-only">{ tr!(language, "Your move:") }</b>{ keys }{ kinds }</> }
     };
     let content = match solving.moves_left() {
         _ if solving.is_reading() || listed().next().is_none() => return Html::default(),
@@ -127,6 +138,21 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
             </div>
         </form>
     }
+}
+
+/// Marks each node in the picture with the group that the open form of a partition gives it.
+pub(crate) fn groups(solving: &Solving, run: &Run) -> Option<Item> {
+    let form = solving.form.as_ref().filter(|it| it.permission.kind == MoveKind::Partition)?;
+    let layout = &run.scene.layout;
+    let mark = |(node, group): &(NodeId, u8)| {
+        signs::answer_mark("ask-mark", layout.corner(node.index()), &letter(*group))
+    };
+    let shown = form.groups.iter().filter(|(node, _)| layout.shows(node.index()));
+    Some(group("groups", shown.map(mark)).unspoken())
+}
+
+fn letter(group: u8) -> String {
+    char::from(b'A' + group).to_string()
 }
 
 /// Says what a form asks for.
@@ -200,7 +226,7 @@ fn node_chip(form: &MoveForm, node: NodeId, names: Names, page: &Page<Action>) -
     };
     let group = group.filter(|group| form.liar().is_none() || *group < BOTH_SIDES);
     let copy = form.liar().zip(group).map(|(liar, copy)| (names.name(liar), usize::from(copy)));
-    let group = group.map(|group| char::from(b'A' + group).to_string());
+    let group = group.map(letter);
     let label =
         copy.map(|(liar, copy)| format!("↔{}", copy_name(liar, copy))).or_else(|| group.clone());
     let is_toggle = !has_groups && !form.takes_one_pick();

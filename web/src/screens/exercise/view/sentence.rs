@@ -91,6 +91,7 @@ pub(super) fn verdict(solving: &Solving, page: &Page<Action>) -> Html {
     // A finding does not name its line, so it can stand here only if no other line is unmet.
     let mut unmet = attempts::unmet(solving, language);
     let only = unmet.next().filter(|_| unmet.next().is_none()).map(|(_, finding)| finding);
+    let instead = solving.instead(language);
     html! {
         <p class="exercise-verdict">
             <b>{ result }</b>
@@ -98,7 +99,9 @@ pub(super) fn verdict(solving: &Solving, page: &Page<Action>) -> Html {
                 { " " }
                 { button(page, "link-button", tr!(language, "Details"), Action::ShowRecord(true)) }
                 { " " }
-                <small>{ only.unwrap_or_default() }</small>
+                <small class={instead.is_some().then_some("instead")}>
+                    { instead.or(only).unwrap_or_default() }
+                </small>
             }
         </p>
     }

@@ -21,7 +21,6 @@ impl Parts<'_> {
         // The nodes are unknown while another field is wrong.
         let names = self.new_run.config_without_places().map(|it| it.names()).unwrap_or_default();
         let places = form.places(names);
-        let is_wrong = pairs(&places).into_iter().any(|pair| form.is_wrong(pair));
         let warning = self.distance_warning().filter(|_| !places.is_empty());
         let [title, hint] = language.places_section();
         // A browser ignores `selected` once the user has chosen, so new regions need new elements.
@@ -29,7 +28,7 @@ impl Parts<'_> {
         let select = |(_, node)| self.node_place(&form, node, &key);
         html! {
             <details key="places" class="places-form" open={is_open}>
-                <summary class={is_wrong.then_some("wrong")}>{ title }</summary>
+                <summary class={self.has_wrong_place().then_some("wrong")}>{ title }</summary>
                 <p class="effect">{ hint }</p>
                 <div class="regions" role="group" aria-label={title}>
                     { for form.known().into_iter().map(|place| self.region(&form, place)) }
@@ -44,6 +43,13 @@ impl Parts<'_> {
                 }
             </details>
         }
+    }
+
+    /// Tells whether a round trip between two places is invalid.
+    pub(crate) fn has_wrong_place(&self) -> bool {
+        let form = self.new_run.places_form();
+        let names = self.new_run.config_without_places().map(|it| it.names()).unwrap_or_default();
+        pairs(&form.places(names)).into_iter().any(|pair| form.is_wrong(pair))
     }
 
     /// Says that a timeout is too short for the distances. Its field may be out of sight.

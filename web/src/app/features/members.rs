@@ -1,0 +1,70 @@
+//! Adds a server to a Raft cluster or removes one, by the protocol's change of members.
+
+use lockstep_core::lab::config::Field;
+use lockstep_core::lab::{Choice, LabConfig, NodeName};
+use lockstep_core::raft::instruction::Instruction;
+use lockstep_core::sim::process::NodeId;
+
+use crate::app::effect::Effect;
+use crate::app::features::{script, settings};
+use crate::app::model::{Model, Notice};
+use crate::app::update::say;
+use crate::player::playback::update as playback;
+use crate::shared::geometry::stepper::Counted;
+use crate::shared::run::{Reason, Run};
+use crate::tools::settings::count;
+
+/// Offers the first server that is no member, or else a new one, and the last member. Each comes
+/// with whether it is a member.
+pub(crate) fn offered(run: &Run) -> Vec<(NodeId, NodeName, bool)> {
+    let (view, config) = (&run.scene.view, run.session.config());
+    let newest = view.servers.iter().max_by_key(|it| (it.current_term, it.last_index));
+    let Some(voters) = newest.filter(|_| config.lab().has_raft() && config.lab().has_store())
+    else {
+        return Vec::new();
+    };
+    let voters = &voters.members.voters;
+    let spare =
+        view.servers.iter().find(|it| !voters.contains(&it.name)).map(|it| (it.node, it.name));
+    let new = Field::Servers.bounds().contains(u64::from(config.servers) + 1);
+    let new = new.then_some((NodeId(config.servers), NodeName::Server(config.servers + 1)));
+    let last = view.servers.iter().rfind(|it| voters.len() > 1 && voters.contains(&it.name));
+    let added = spare.or(new).map(|(node, name)| (node, name, false));
+    added.into_iter().chain(last.map(|it| (it.node, it.name, true))).collect()
+}
+
+/// Asks the leader to add a server to the voters, or to remove it. A server that the run lacks is
+/// first made to have waited outside the cluster from the start.
+pub(crate) fn toggle(model: &mut Model, node: NodeId) -> Vec<Effect> {
+    if leader(&model.run).is_none() {
+        return say(model, Notice::CannotDo(Reason::NobodyLeads));
+    }
+    let mut effects = Vec::new();
+    if node.0 >= model.run.session.config().servers {
+        let Some(config) = with_spare(model.run.session.config()) else { return effects };
+        effects = settings::replay_with(model, config);
+        while model.run.session.is_travelling() {
+            playback::travel(&mut model.run);
+        }
+    }
+    let Some(leader) = leader(&model.run) else { return effects };
+    let old = model.run.session.configuration(leader);
+    let voters =
+        if old.voters.contains(node) { old.voters.without(node) } else { old.voters.with(node) };
+    let change = Instruction::Reconfigure { voters, learners: old.learners.without(node) };
+    let (instruction, operand) = change.numbers();
+    let choice = Choice::Instruct { node: leader, instruction, operand };
+    effects.extend(script::make_move(model, vec![choice]));
+    effects
+}
+
+fn leader(run: &Run) -> Option<NodeId> {
+    run.session.names().id(run.scene.view.situation.leader?)
+}
+
+/// Returns a configuration with one more server, which is no member.
+fn with_spare(config: &LabConfig) -> Option<LabConfig> {
+    let voters = if config.voters == 0 { config.servers } else { config.voters };
+    let larger = count::stepped(config, Counted::Servers, u64::from(config.servers) + 1)?;
+    Some(LabConfig { voters, ..larger })
+}

@@ -1,0 +1,296 @@
+//! Steps, links that tell them, and "What if".
+
+use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::process::NodeId;
+
+use super::Action::{Play, Show, Start, Tell};
+use super::result::StepResult;
+use crate::app::action::{Action, Open};
+use crate::app::model::Model;
+use crate::app::update::playground::{frame, headline, idle, opened, play, press, visited};
+use crate::app::update::tests::{act, fragment, settle};
+use crate::app::view::rendered::Rendered;
+use crate::labs::register::what_if::{Values, variables};
+use crate::player::interventions::Action::{CutOff, Make};
+use crate::screens::{story, story_editor};
+use crate::shared::geometry::stepper::Counted;
+use crate::shared::run::embed::Embed;
+use crate::shared::run::{self, Replay};
+use crate::shared::words::Language;
+use crate::tools::moves;
+use crate::tools::quiz::Quiz;
+use crate::tools::settings::{self, count};
+
+const PARTITION: [&str; 4] = ["partition", "write", "write", "partition"];
+const N3: NodeId = NodeId(2);
+
+/// Taps keys with the pause of a user who reads, and returns the sentences.
+fn tap(model: &mut Model, keys: &[&str]) -> Vec<String> {
+    let tap = |key: &&str| {
+        idle(model, 200_000);
+        press(model, key);
+        headline(model)
+    };
+    keys.iter().map(tap).collect()
+}
+
+fn make(model: &mut Model, action: crate::player::interventions::Action) {
+    idle(model, 200_000);
+    play(model, Action::Interventions(action));
+}
+
+/// Changes a setting, and returns the line below the sentence once all steps are compared.
+fn change(model: &mut Model, action: settings::Action) -> String {
+    play(model, Action::Settings(action));
+    while model.is_reading {
+        frame(model);
+    }
+    Rendered::of(model).texts(".difference span").concat()
+}
+
+fn set(model: &mut Model, name: &'static str, value: u64) -> String {
+    change(model, settings::Action::Step(Counted::Named(name), value))
+}
+
+#[track_caller]
+fn assert_says(text: &str, expected: &str) {
+    assert!(text.contains(expected), "{text}");
+}
+
+#[test]
+fn each_move_is_a_named_step_that_returns_to_its_sentence() {
+    let model = &mut opened(Lab::Raft);
+    let said = tap(model, &PARTITION);
+    let names = ["1 Partition", "2 Write x=1", "3 Write x=2", "4 Heal"];
+    assert_eq!(Rendered::of(model).texts(".lesson-steps li"), names);
+    for index in [2, 0, 3, 1] {
+        play(model, Action::Steps(Show(index)));
+        assert_eq!(headline(model), said[index]);
+        assert_eq!(Rendered::of(model).text("[aria-current=step]"), names[index]);
+    }
+    play(model, Action::Steps(Start));
+    play(model, Action::Steps(Play(0)));
+    assert_eq!((headline(model), model.run.player.playing), (said[0].clone(), false));
+}
+
+#[test]
+fn a_step_has_the_sentence_of_its_move_in_every_lab() {
+    for lab in Lab::with_protocol().filter(|it| it.name() != "example") {
+        let model = &mut opened(lab);
+        let mut said = Vec::new();
+        for nth in [0, 0, 2] {
+            let keys = crate::app::update::playground::keys(model);
+            let key = keys.iter().cycle().skip(nth).find(|it| it.action.is_ok()).unwrap().name;
+            said = tap(model, &[key]);
+        }
+        let last = model.run.session.moves().len() - 1;
+        let result = StepResult::of(&model.run, &model.run.session, last);
+        assert_eq!(result.sentence(Language::ENGLISH), said[0], "{lab:?}");
+    }
+}
+
+#[test]
+fn a_long_run_folds_its_steps() {
+    let model = &mut opened(Lab::Raft);
+    tap(model, &["write"; 20]);
+    play(model, Action::Steps(Show(9)));
+    let page = Rendered::of(model);
+    assert_eq!(page.texts(".lesson-steps li b"), ["8", "9", "10", "11", "12", "13"]);
+    assert_eq!(page.texts(".folded-steps"), ["1–7", "14–20"]);
+}
+
+#[test]
+fn a_link_opens_at_the_end_and_tells_its_steps_from_the_start() {
+    let sender = &mut opened(Lab::Raft);
+    let said = tap(sender, &PARTITION);
+    let model = &mut visited(&fragment(&act(sender, [Action::Share])));
+    assert!(matches!(model.run.replay, Replay::Verified(_)));
+    assert_eq!(headline(model), said[3]);
+    assert_eq!(Rendered::of(model).text(".notice p"), "This link has 4 steps.");
+    assert_eq!(Rendered::of(model).text(".notice .tell"), "Play from the start");
+
+    act(model, [Action::Steps(Tell)]);
+    let mut read: Vec<(String, u32)> = Vec::new();
+    while model.run.player.playing {
+        frame(model);
+        match read.last_mut().filter(|it| it.0 == headline(model)) {
+            Some((_, frames)) => *frames += 1,
+            None => read.push((headline(model), 1)),
+        }
+    }
+    for sentence in &said[..3] {
+        assert!(read.iter().any(|(text, frames)| text == sentence && *frames >= 30), "{read:?}");
+    }
+    assert_eq!((headline(model), &model.notice), (said[3].clone(), &None));
+}
+
+#[test]
+fn a_key_or_pause_ends_the_telling() {
+    let model = &mut opened(Lab::Raft);
+    let said = tap(model, &PARTITION);
+    for stops in [Action::Play(run::Play::Toggle), Action::Interventions(CutOff(N3))] {
+        act(model, [Action::Steps(Tell)]);
+        while headline(model) != said[0] || model.per_run.autoplay.plays_move() {
+            frame(model);
+        }
+        play(model, stops);
+        assert!(!model.run.player.playing);
+    }
+    assert_eq!(Rendered::of(model).texts(".lesson-steps li"), ["1 Partition", "2 Cut off n3"]);
+}
+
+#[test]
+fn an_embedded_page_has_steps_and_with_act_also_keys() {
+    for (controls, keys) in [("play", 0), ("play,act", 4)] {
+        let model = &mut opened(Lab::Raft);
+        let said = tap(model, &PARTITION);
+        model.run.window.embed = Embed::of_query(&format!("?embed&controls={controls}"));
+        model.run.window.stage_px = Some([720, 280]);
+        play(model, Action::Steps(Show(1)));
+        let page = Rendered::of(model);
+        let counts = [".lesson-steps li", ".move-keys button", ".what-if, .tools"];
+        assert_eq!(counts.map(|it| page.texts(it).len()), [3, keys, 0]);
+        assert_eq!(headline(model), said[1]);
+    }
+}
+
+#[test]
+fn a_story_shows_keys_once_the_reader_breaks_in() {
+    let model = &mut visited("story=leader-crash&step=2");
+    assert!(Rendered::of(model).texts(".move-keys").is_empty());
+    make(model, Make(vec![Choice::Crash(N3)]));
+    assert!(Rendered::of(model).texts(".move-keys button").concat().contains("Restart n"));
+}
+
+#[test]
+fn the_first_pages_story_ends_at_the_first_chapter() {
+    let model = &mut visited("");
+    play(model, Action::Open(Open::Welcome));
+    model.run.window.reduced_motion = true;
+    while Rendered::of(model).texts("a.next").is_empty() {
+        assert_eq!(model.run.captions.len(), Story::FirstElection.scenario().captions.len());
+        play(model, Action::Story(story::Action::Next));
+        frame(model);
+    }
+    assert_eq!(Rendered::of(model).text("a.next[href$='learn/one-server/']"), "Read chapter 1");
+}
+
+#[test]
+fn the_story_editor_starts_from_the_steps() {
+    let model = &mut opened(Lab::Raft);
+    let said = tap(model, &PARTITION);
+    act(model, [Action::Author(story_editor::Action::Write(true))]);
+    assert!(model.per_run.author.writes());
+    assert_eq!(Vec::from_iter(model.run.captions.iter().map(|it| it.english.clone())), said);
+    let reader = &mut visited(&fragment(&act(model, [Action::Share])));
+    settle(reader);
+    assert_eq!((reader.story.is_some(), &reader.notice), (true, &None));
+}
+
+#[test]
+fn pre_vote_spares_an_election_and_switching_back_restores_it() {
+    let model = &mut opened(Lab::Raft);
+    make(model, CutOff(N3));
+    let said = tap(model, &["partition"]).concat();
+    assert_eq!(set(model, "pre_vote", 1), format!("Before the change: {said}"));
+    assert_says(&headline(model), "It asked only for pre-votes, so it forces no election.");
+    play(model, Action::Moves(moves::Action::Undo));
+    assert_eq!(headline(model), said);
+}
+
+#[test]
+fn a_change_that_alters_no_step_still_ends_at_a_result() {
+    let model = &mut opened(Lab::Raft);
+    model.run.player.playing = false;
+    tap(model, &PARTITION);
+    assert_says(&set(model, "pre_vote", 1), "each step ends as before");
+    assert_says(&headline(model), "steps down");
+}
+
+#[test]
+fn a_server_catches_up_by_snapshot() {
+    let model = &mut opened(Lab::Raft);
+    make(model, Make(vec![Choice::Crash(N3)]));
+    tap(model, &["write", "write", "write", "restart"]);
+    assert_says(&set(model, "snapshot_every", 2), "n3 catches up on 3 entries");
+    assert_says(&headline(model), "n3 catches up by a snapshot");
+}
+
+#[test]
+fn a_new_server_joins_by_the_protocol() {
+    let model = &mut opened(Lab::Raft);
+    tap(model, &["write"]);
+    change(model, settings::Action::Member(NodeId(5)));
+    assert_says(&headline(model), "The voters are n1, n2, n3, n4, n5 and n6.");
+    change(model, settings::Action::Member(NodeId(5)));
+    assert_says(&headline(model), "The voters are n1, n2, n3, n4 and n5.");
+}
+
+#[test]
+fn three_phase_commit_does_not_block() {
+    let model = &mut opened(Lab::Commit);
+    tap(model, &["crash"]);
+    assert_says(&set(model, "protocol", 1), "Before the change: T1 is blocked");
+    assert_says(&headline(model), "decides without the coordinator");
+}
+
+#[test]
+fn a_smaller_read_quorum_reads_a_stale_value() {
+    let model = &mut opened(Lab::Quorums);
+    tap(model, &["crash", "write", "crash", "read"]);
+    assert_says(&set(model, "read_replies", 1), "c1 reads x=1.");
+    assert_says(&headline(model), "although the write of 1 had finished");
+}
+
+#[test]
+fn msi_and_wait_die_end_differently() {
+    let model = &mut opened(Lab::Cache);
+    tap(model, &["read"]);
+    assert_says(&set(model, "exclusive", 0), "its copy is Exclusive");
+
+    let model = &mut opened(Lab::Locks);
+    tap(model, &["lock"; 4]);
+    assert_eq!(Rendered::of(model).texts(".lesson-steps li")[0], "1 c1 locks orders");
+    assert_says(&set(model, "policy", 1), "a deadlock");
+    assert_says(&headline(model), "Wait-die");
+}
+
+#[test]
+fn other_numbers_are_no_other_outcome_and_a_move_that_is_left_out_is_named() {
+    let model = &mut opened(Lab::Raft);
+    let servers = |count| settings::Action::Step(Counted::Servers, count);
+    tap(model, &["write"]);
+    make(model, Make(vec![Choice::Crash(NodeId(4))]));
+    let same = "servers from the start, each step ends as before.";
+    assert_eq!(change(model, servers(6)), format!("Replayed with 6 {same}"));
+    assert_eq!(Rendered::of(model).texts(".difference button")[0], "See where it matters");
+    let gone = "Step 2, “Crash n5”, no longer applies.";
+    assert_eq!(change(model, servers(4)), format!("Replayed with 4 {same} {gone}"));
+    tap(model, &["read"]);
+    assert!(Rendered::of(model).texts(".difference").is_empty());
+}
+
+#[test]
+fn every_variable_and_rule_of_every_lab_can_be_changed() {
+    for lab in Lab::with_protocol().filter(|it| it.name() != "example") {
+        let session = &opened(lab).run.session;
+        assert!(variables(lab).len() <= 3);
+        for it in variables(lab) {
+            let (_, bounds) = count::value(session, it.counted).expect(it.name());
+            let values = match it.values {
+                Values::Neighbours => vec![],
+                Values::Switch(on) => vec![0, on],
+                Values::All => (bounds.low..=bounds.high).collect(),
+                Values::These(values) => values.to_vec(),
+            };
+            let is_valid = |value| count::stepped(session.config(), it.counted, value).is_some();
+            assert!(values.into_iter().all(is_valid), "{it:?}");
+            assert!(Story::ALL.iter().any(|story| story.name() == it.story), "{it:?}");
+        }
+        for bug in Quiz::guessed(lab) {
+            let config = count::planting(session.config(), Some(bug)).expect(bug.name());
+            assert_eq!(count::planting(&config, None).as_ref(), Some(session.config()));
+        }
+    }
+}

@@ -1,0 +1,247 @@
+//! "What if": the few settings beside the keys, and the line on what a change of them has altered.
+
+use std::rc::Rc;
+
+use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::lab::{Lab, LabConfig, NodeName, Session};
+use lockstep_core::scenario::gallery::{ShortLink, Story};
+use lockstep_core::sim::bounds::Bounds;
+use lockstep_core::sim::process::NodeId;
+use yew::prelude::*;
+
+use crate::app::action::{Action as Any, Open};
+use crate::app::features::steps::what_if::{Finding, WhatIf};
+use crate::app::features::{self, members};
+use crate::app::model::Model;
+use crate::app::view::{Context, steps};
+use crate::labs::register::what_if::{Values, Variable, variables};
+use crate::shared::run::stories;
+use crate::shared::ui::dropdown::Dropdown;
+use crate::shared::ui::{Page, inputs};
+use crate::shared::words::{Language, capitalised, say, sentences, tr, words};
+use crate::tools::moves;
+use crate::tools::quiz::Quiz;
+use crate::tools::settings::{Action, count, stepper};
+
+/// The least width of the picture at which the settings stand beside the keys, in pixels.
+const ROOMY_PX: u32 = 1_200;
+/// The most moves that are named as no longer applying.
+const MAX_NAMED: usize = 2;
+
+/// Draws the settings, or the button that opens them where there is no room.
+pub(crate) fn controls(model: &Model, page: &Context) -> Html {
+    let (run, session) = (&model.run, &model.run.session);
+    let value = |it: Variable| Some((it, count::value(session, it.counted)?));
+    let is_known = !features::settings::conceals(model);
+    let is_roomy = run.window.stage_px.is_none_or(|[width, _]| width >= ROOMY_PX);
+    html! {
+        <Controls
+            page={page.of(Any::Settings)}
+            lab={run.scene.lab}
+            values={variables(run.scene.lab).into_iter().filter_map(value).collect::<Rc<[_]>>()}
+            planted={is_known.then(|| session.config().all_bugs().next())}
+            members={members::offered(run)}
+            is_open={is_roomy && !run.window.projector && !model.has_sheet()}
+        />
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Properties)]
+struct Props {
+    page: Page<Action>,
+    lab: Lab,
+    /// Each variable, with the value in force and its bounds.
+    values: Rc<[(Variable, (u64, Bounds))]>,
+    /// The first planted bug, if any. It is `None` while the user is to guess that.
+    planted: Option<Option<AnyBug>>,
+    /// The servers that can join or leave, each with whether it is a member.
+    members: Vec<(NodeId, NodeName, bool)>,
+    is_open: bool,
+}
+
+/// Draws the settings. As a component, it is skipped in frames.
+#[component]
+fn Controls(Props { page, lab, values, planted, members, is_open }: &Props) -> Html {
+    let mut controls: Vec<_> = values.iter().map(|it| control(page, *lab, it)).collect();
+    controls.extend(planted.and_then(|planted| rules(page, *lab, planted)));
+    controls.extend((!members.is_empty()).then(|| member_list(page, members)));
+    let label = tr!(page.language, "What if");
+    html! {
+        if controls.is_empty() {
+        } else if *is_open {
+            <div class="what-if in-row" role="group" aria-label={label}>
+                <b aria-hidden="true">{ label }</b>
+                <div class="variables">{ for controls }</div>
+            </div>
+        } else {
+            <Dropdown class="what-if upwards" label={Html::from(label)}>
+                <div class="variables">{ for controls }</div>
+            </Dropdown>
+        }
+    }
+}
+
+fn control(page: &Page<Action>, lab: Lab, entry: &(Variable, (u64, Bounds))) -> Html {
+    let (variable, (value, bounds)) = *entry;
+    let (language, counted, name) = (page.language, variable.counted, variable.name());
+    let label = language.translate(variable.label);
+    let mut offered: Vec<u64> = match variable.values {
+        Values::Neighbours => return stepper::of_servers(page, value, bounds),
+        Values::Switch(on) => {
+            let onclick = page.on(Action::Step(counted, if value == 0 { on } else { 0 }));
+            let is_on = (value > 0).to_string();
+            return html! {
+                <button key={name} class="hand-switch" role="switch" aria-checked={is_on} {onclick}>
+                    <i aria-hidden="true" />{ label }
+                </button>
+            };
+        }
+        Values::All => (bounds.low..=bounds.high).collect(),
+        Values::These(values) => values.to_vec(),
+    };
+    if let Err(place) = offered.binary_search(&value) {
+        offered.insert(place, value);
+    }
+    let option = |it| (value_name(language, lab, variable, it), Action::Step(counted, it));
+    let chosen = offered.iter().position(|it| *it == value);
+    let list = list(page, label, offered.into_iter().map(option).collect(), chosen);
+    html! { <label key={name} class="variable"><span>{ label }</span>{ list }</label> }
+}
+
+fn value_name(language: Language, lab: Lab, variable: Variable, value: u64) -> String {
+    if let Some(setting) = count::named_setting(lab, variable.name()) {
+        return language.setting_value(setting, value);
+    }
+    let row =
+        lab.manifest().and_then(|it| it.parameters.iter().find(|it| it.name == variable.name()));
+    let option = row.and_then(|it| it.options.get(usize::try_from(value).ok()?));
+    option.map_or_else(|| value.to_string(), |it| words(lab).term(language, it).to_owned())
+}
+
+/// Draws the list of rules to break, which are those of the bug hunt.
+fn rules(page: &Page<Action>, lab: Lab, planted: Option<AnyBug>) -> Option<Html> {
+    let (language, mut bugs) = (page.language, Quiz::guessed(lab));
+    bugs.extend(planted.filter(|it| !bugs.contains(it)));
+    let label = tr!(language, "Break a rule");
+    let none = if planted.is_some() { tr!(language, "Break no rule") } else { label };
+    let option = |bug: &AnyBug| (language.any_bug_rule(*bug).to_owned(), Action::Plant(Some(*bug)));
+    let options =
+        [(none.to_owned(), Action::Plant(None))].into_iter().chain(bugs.iter().map(option));
+    let chosen = bugs.iter().position(|it| Some(*it) == planted).map_or(0, |it| it + 1);
+    let list = list(page, label, options.collect(), Some(chosen));
+    (!bugs.is_empty()).then(|| html! { <div key="rules" class="variable rules">{ list }</div> })
+}
+
+/// Draws the menu that adds or removes a member.
+fn member_list(page: &Page<Action>, members: &[(NodeId, NodeName, bool)]) -> Html {
+    let language = page.language;
+    let item = |(id, node, is_member): &(NodeId, NodeName, bool)| {
+        let label =
+            if *is_member { say!(language, "Remove {node}") } else { say!(language, "Add {node}") };
+        let onclick = page.on::<MouseEvent>(Action::Member(*id));
+        html! { <button key={id.0} class="button" {onclick}>{ label }</button> }
+    };
+    html! { <div key="members" class="variable voters">{ for members.iter().map(item) }</div> }
+}
+
+/// Draws a `select` whose options send their actions.
+fn list(
+    page: &Page<Action>,
+    label: &'static str,
+    options: Vec<(String, Action)>,
+    chosen: Option<usize>,
+) -> Html {
+    let option = |(index, (text, _)): (usize, &(String, Action))| {
+        let (value, selected) = (index.to_string(), Some(index) == chosen);
+        // A browser ignores `selected` once the user has chosen, so a change needs new elements.
+        let key = format!("{index} {selected}");
+        html! { <option {key} {value} {selected}>{ capitalised(text) }</option> }
+    };
+    let drawn = options.iter().enumerate().map(option);
+    let element = html! { <select class="field" aria-label={label}>{ for drawn }</select> };
+    let dispatch = page.dispatch.clone();
+    let choose = move |value: String| {
+        let option = value.parse().ok().and_then(|index: usize| options.get(index));
+        option.into_iter().for_each(|(_, action)| dispatch.emit(*action));
+    };
+    inputs::select(Callback::from(choose), element)
+}
+
+/// Draws the line that compares the step at the cursor with the run before a change.
+pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
+    let what_if = features::steps::what_if::shown(model)?;
+    let (language, session) = (page.language, &model.run.session);
+    let change = Change::between(&what_if.before, session);
+    let (text, story) = match (&what_if.finding, change) {
+        (Finding::Differs(_, before), _) => {
+            let (sentence, label) = (before.sentence(language), tr!(language, "Before the change"));
+            (language.with_label(label, &sentence), None)
+        }
+        (_, change) => (same_run(language, session, change), change.and_then(Change::story)),
+    };
+    let open = |story| Any::Open(Open::Link(ShortLink::to(story).to_string()));
+    let back = page.on::<MouseEvent>(Any::Moves(moves::Action::Undo));
+    Some(html! {
+        <p class="second-line difference" role="status">
+            <span>{ sentences([text, left_out(language, what_if)]) }</span>
+            if let Some(story) = story {
+                <button onclick={page.on::<MouseEvent>(open(story))}>
+                    { tr!(language, "See where it matters") }
+                </button>
+            }
+            <button onclick={back}>{ tr!(language, "Switch back") }</button>
+        </p>
+    })
+}
+
+/// The first thing in which two runs differ, of those that "What if" offers.
+#[derive(Clone, Copy)]
+enum Change {
+    Variable(Variable),
+    Bug(AnyBug),
+}
+
+impl Change {
+    fn between(before: &Session, now: &Session) -> Option<Self> {
+        let value = |session, it: &Variable| count::value(session, it.counted).map(|it| it.0);
+        let mut variables = variables(now.config().lab()).into_iter();
+        let is_new = |bug: &AnyBug| before.config().all_bugs().all(|it| it != *bug);
+        (variables.find(|it| value(before, it) != value(now, it)).map(Self::Variable))
+            .or_else(|| now.config().all_bugs().find(is_new).map(Self::Bug))
+    }
+
+    /// Returns a story in which the change matters.
+    fn story(self) -> Option<Story> {
+        let plants = |config: LabConfig, bug| config.all_bugs().any(|it| it == bug);
+        Story::ALL.into_iter().find(|story| match self {
+            Self::Variable(variable) => story.name() == variable.story,
+            Self::Bug(bug) => {
+                story.section().lab() == bug.lab() && plants(stories::scenario(*story).config, bug)
+            }
+        })
+    }
+}
+
+/// Says that the moves have been replayed, and that no step ends differently.
+fn same_run(language: Language, session: &Session, change: Option<Change>) -> String {
+    let servers = session.config().servers;
+    match change {
+        Some(Change::Variable(Variable { values: Values::Neighbours, .. })) => {
+            say!(
+                language,
+                "Replayed with {servers} servers from the start, each step ends as before."
+            )
+        }
+        _ => say!(language, "Replayed with this change, each step ends as before."),
+    }
+}
+
+/// Names the moves that no longer apply.
+fn left_out(language: Language, what_if: &WhatIf) -> String {
+    let named = what_if.left_out.iter().take(MAX_NAMED).map(|(index, made)| {
+        let (number, name) = (index + 1, steps::name(language, what_if.before.names(), made));
+        say!(language, "Step {number}, “{name}”, no longer applies.")
+    });
+    let count = what_if.left_out.len();
+    sentences(named.chain((count > MAX_NAMED).then(|| say!(language, "In all, {count} do not."))))
+}
