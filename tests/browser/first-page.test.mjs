@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, site, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, shoot, site, waitFor, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
 import { variants } from "./sample.mjs";
 

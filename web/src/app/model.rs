@@ -145,6 +145,8 @@ pub struct PerRun {
     pub versions: Option<Box<Versions>>,
     /// The comparison with the run that the last such change has replaced.
     pub what_if: Option<Box<WhatIf>>,
+    /// Whether the run is a link's lesson, whose comparison has yet to begin.
+    pub is_uncompared: bool,
     pub metrics: Metrics,
     pub futures: Futures,
     pub interventions: Interventions,
@@ -175,6 +177,7 @@ impl PerRun {
             moves: Moves::default(),
             versions: None,
             what_if: None,
+            is_uncompared: false,
             metrics: Metrics::default(),
             futures: Futures::default(),
             interventions: Interventions::default(),

@@ -45,6 +45,7 @@ pub(crate) fn receive(model: &mut Model, scenario: &Scenario) {
             false if steps::apply(model) => Some(Notice::Lesson(count)),
             false => Some(Notice::Received(changes)),
         };
+        model.per_run.is_uncompared = matches!(model.notice, Some(Notice::Lesson(_)));
     }
 }
 

@@ -125,7 +125,7 @@ fn change_and_compare(model: &mut Model, wanted: Wanted) -> Vec<Effect> {
     let effects = change(model, wanted);
     let after = &model.run.session;
     let is_other = (before.config(), before.seed()) != (after.config(), after.seed());
-    if is_other && steps::what_if::begin(model, before) {
+    if is_other && steps::what_if::begin(model, before, true) {
         // The comparison names the moves that are left out.
         model.notice.take_if(|it| matches!(it, Notice::LeftOut(_)));
     }

@@ -5,6 +5,7 @@ use std::ops::Range;
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::session::Move;
 use lockstep_core::lab::{Choice, Names};
+use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::store::Operation;
 use yew::prelude::*;
 
@@ -15,7 +16,7 @@ use crate::app::view::Context;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::events::called;
-use crate::shared::words::{Language, capitalised, say, tr};
+use crate::shared::words::{Language, capitalised, plural, say, tr};
 use crate::tools::moves::words;
 
 /// The most steps in the row. Those before and after them are folded.
@@ -29,6 +30,18 @@ const NARROW_PX: u32 = 640;
 pub(crate) fn name(language: Language, names: Names, made: &Move) -> String {
     let label = || words::label(language, names, &made.choices);
     match made.choices.last() {
+        _ if let [one @ Choice::Operate { .. }, other] = &made.choices[..]
+            && one.nodes() != other.nodes() =>
+        {
+            language.listed(&[one, other].map(|it| language.choice_label(names, it)))
+        }
+        Some(&Choice::Instruct { instruction, operand, .. })
+            if let Some(Instruction::Reconfigure { voters, .. }) =
+                Instruction::from_numbers(instruction, operand) =>
+        {
+            let count = voters.len() as usize;
+            plural!(language, count, "Change to {count} voter", "Change to {count} voters")
+        }
         Some(Choice::Operate { operation: Ask::Store(Operation::Put(key, value)), .. }) => {
             say!(language, "Write {key}={value}")
         }

@@ -174,8 +174,9 @@ pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
     let change = Change::between(&what_if.before, session);
     let (text, story) = match (&what_if.finding, change) {
         (Finding::Differs(_, before), _) => {
-            let (sentence, label) = (before.sentence(language), tr!(language, "Before the change"));
-            (language.with_label(label, &sentence), None)
+            let label = change.and_then(|it| it.undone(language, &what_if.before));
+            let label = label.unwrap_or_else(|| say!(language, "Before the change"));
+            (language.with_label(&label, &before.sentence(language)), None)
         }
         (_, change) => (same_run(language, session, change), change.and_then(Change::story)),
     };
@@ -189,7 +190,9 @@ pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
                     { tr!(language, "See where it matters") }
                 </button>
             }
-            <button onclick={back}>{ tr!(language, "Switch back") }</button>
+            if what_if.is_own {
+                <button onclick={back}>{ tr!(language, "Switch back") }</button>
+            }
         </p>
     })
 }
@@ -208,6 +211,27 @@ impl Change {
         let is_new = |bug: &AnyBug| before.config().all_bugs().all(|it| it != *bug);
         (variables.find(|it| value(before, it) != value(now, it)).map(Self::Variable))
             .or_else(|| now.config().all_bugs().find(is_new).map(Self::Bug))
+    }
+
+    /// Names the run `before` the change, as in "Without “Pre-vote”".
+    fn undone(self, language: Language, before: &Session) -> Option<String> {
+        let Self::Variable(variable) = self else {
+            let is_sound = before.config().all_bugs().next().is_none();
+            return is_sound.then(|| say!(language, "With no rule broken"));
+        };
+        let (value, _) = count::value(before, variable.counted)?;
+        let label = language.translate(variable.label);
+        let setting = match variable.values {
+            Values::Switch(_) => label.to_owned(),
+            _ => {
+                let value = value_name(language, before.config().lab(), variable, value);
+                language.with_label(label, &value)
+            }
+        };
+        Some(match variable.values {
+            Values::Switch(_) if value == 0 => say!(language, "Without “{setting}”"),
+            _ => say!(language, "With “{setting}”"),
+        })
     }
 
     /// Returns a story in which the change matters.

@@ -236,6 +236,10 @@ impl Change<'_> {
                 }
                 _ => say!(language, "{node} decides without the coordinator: {id} aborts."),
             };
+            // Only the lack of a pre-commit lets the termination protocol abort.
+            let why = (self.now.variant == Variant::ThreePhase && state == State::Aborted)
+                .then(|| say!(language, "No survivor that it reaches has pre-committed."));
+            let text = sentences([text, why.unwrap_or_default()]);
             Some((event.node != coordinator).then(|| self.moved.telling(text, event, &[])))
         });
         let text = match state {

@@ -65,7 +65,11 @@ fn duel(language: Language, moved: &Moved<'_>, decree: &Decree) -> Option<Answer
     let (is_open, one, other) =
         (proposers.iter().any(|it| is_proposing(moved.now, *it)), server(one), server(other));
     let duel = say!(language, "{one} and {other} duel: a higher ballot stops a lower one.");
-    let Some(chosen) = decree.chosen.first() else { return Some(moved.waiting(duel)) };
+    let Some(chosen) = decree.chosen.first() else {
+        return Some(
+            moved.waiting(sentences([duel, say!(language, "No value is chosen so far.")])),
+        );
+    };
     let (value, ballot, winner) = (proposed(chosen), chosen.ballot, server(chosen.ballot.server));
     let end = say!(language, "{winner} gets {value} chosen in ballot {ballot}.");
     Some(Answer::result(end).after(duel).once(!is_open))

@@ -7,10 +7,10 @@ use lockstep_core::labs::quorums::protocol::Fallbacks;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 
-use crate::labs::declared::reach::{listed, quorum_left, reached};
+use crate::labs::declared::reach::{listed, most_reached, quorum_left, reached};
 use crate::labs::declared::store;
 use crate::labs::fault_words;
-use crate::labs::play::{Answer, Moved};
+use crate::labs::play::{Answer, Claim, Moved};
 use crate::shared::words::{Language, say};
 
 pub(super) fn opening(language: Language) -> String {
@@ -73,7 +73,17 @@ fn standing(language: Language, moved: &Moved<'_>, board: &Board) -> Answer {
     }
     let is_sloppy = settings.fallbacks == Fallbacks::Sloppy;
     let members = if is_sloppy { cluster.servers } else { cluster.replicas };
-    quorum_left(language, moved, members, settings.read_replies.max(settings.write_acks))
+    let (reads, writes) = (settings.read_replies, settings.write_acks);
+    let answer = quorum_left(language, moved, members, reads.max(writes));
+    if reads == writes || !matches!(answer.claims[..], [Claim::Serves(_)]) {
+        return answer;
+    }
+    let (count, all) = (most_reached(view, members), members.len());
+    let text = say!(
+        language,
+        "At most {count} of {all} reach each other. A read needs {reads}, and a write {writes}."
+    );
+    Answer { text, ..answer }
 }
 
 #[cfg(test)]

@@ -96,6 +96,7 @@ pub(crate) fn variables(lab: Lab) -> Vec<Variable> {
         ],
         Lab::Quorums => vec![
             servers("quorums-meet"),
+            named("read_replies", text!("Read quorum (R)"), All, "quorums-meet"),
             named("read_repair", text!("Read repair"), All, "quorums-back-in-time"),
         ],
         _ if lab.manifest().is_some() && !lab.has_program() => vec![servers("")],

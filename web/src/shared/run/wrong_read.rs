@@ -38,10 +38,14 @@ impl Language {
 
     /// Gives the verdict on a history that is not linearizable, and need not be for this reason.
     pub(crate) fn unpromised(self, reason: Assumption) -> &'static str {
-        if reason == Assumption::DisksDestroyed {
-            tr!(self, "Not linearizable, which is not promised once a disk is lost.")
-        } else {
-            tr!(self, "Not linearizable, which these settings do not promise.")
+        match reason {
+            Assumption::DisksDestroyed => {
+                tr!(self, "Not linearizable, which is not promised once a disk is lost.")
+            }
+            Assumption::QuorumsSmall => {
+                tr!(self, "Not linearizable: R + W is at most N, so quorums need not overlap.")
+            }
+            _ => tr!(self, "Not linearizable, which these settings do not promise."),
         }
     }
 }

@@ -136,7 +136,11 @@ fn a_home_that_is_cut_off_answers_no_requests() {
 #[test]
 fn three_phase_commit_decides_without_the_coordinator() {
     let said = tap(&mut three_phase(), "crash");
-    assert_eq!(said, "The coordinator is down. n1 decides without the coordinator: T1 aborts.");
+    assert_eq!(
+        said,
+        "The coordinator is down. n1 decides without the coordinator: T1 aborts. \
+         No survivor that it reaches has pre-committed."
+    );
 }
 
 #[test]

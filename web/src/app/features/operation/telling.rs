@@ -4,6 +4,7 @@ use lockstep_core::sim::run::Goal;
 
 use super::scout::End;
 use super::{Cursor, cursor, end_of_step, find_last_move, play_to};
+use crate::app::features::steps::what_if;
 use crate::app::model::Model;
 use crate::app::view::sentence::Sentence;
 use crate::player::playback::update as playback;
@@ -55,6 +56,8 @@ pub(crate) fn play(model: &mut Model, index: usize, goes_on: bool) {
 pub(super) fn read(model: &mut Model, next: usize) {
     find_last_move(model);
     let letters = columns(&Sentence::of(model, model.preferences.language).headline);
+    // A step that ends differently has a second sentence.
+    let letters = if what_if::shown(model).is_some() { 2 * letters } else { letters };
     rest(model, next, LOOKING_MS + LETTER_MS * real(letters as u64));
 }
 

@@ -193,7 +193,7 @@ fn pre_vote_spares_an_election_and_switching_back_restores_it() {
     let model = &mut opened(Lab::Raft);
     make(model, CutOff(N3));
     let said = tap(model, &["partition"]).concat();
-    assert_eq!(set(model, "pre_vote", 1), format!("Before the change: {said}"));
+    assert_eq!(set(model, "pre_vote", 1), format!("Without “Pre-vote”: {said}"));
     assert_says(&headline(model), "It asked only for pre-votes, so it forces no election.");
     play(model, Action::Moves(moves::Action::Undo));
     assert_eq!(headline(model), said);
@@ -223,6 +223,7 @@ fn a_new_server_joins_by_the_protocol() {
     tap(model, &["write"]);
     change(model, settings::Action::Member(NodeId(5)));
     assert_says(&headline(model), "The voters are n1, n2, n3, n4, n5 and n6.");
+    assert_eq!(Rendered::of(model).text("[aria-current=step]"), "2 Change to 6 voters");
     change(model, settings::Action::Member(NodeId(5)));
     assert_says(&headline(model), "The voters are n1, n2, n3, n4 and n5.");
 }
@@ -231,8 +232,34 @@ fn a_new_server_joins_by_the_protocol() {
 fn three_phase_commit_does_not_block() {
     let model = &mut opened(Lab::Commit);
     tap(model, &["crash"]);
-    assert_says(&set(model, "protocol", 1), "Before the change: T1 is blocked");
-    assert_says(&headline(model), "decides without the coordinator");
+    assert_says(&set(model, "protocol", 1), "Two-phase commit”: T1 is blocked");
+    assert_says(&headline(model), "T1 aborts. No survivor that it reaches has pre-committed.");
+}
+
+#[test]
+fn a_link_compares_its_steps_with_the_value_that_the_lab_opens_with() {
+    let sender = &mut opened(Lab::Commit);
+    let read = |sender: &mut Model| {
+        let mut model = visited(&fragment(&act(sender, [Action::Share])));
+        while model.is_reading {
+            frame(&mut model);
+        }
+        assert_eq!(model.run.session.digest(), sender.run.session.digest());
+        Rendered::of(&model).texts(".difference").concat()
+    };
+    tap(sender, &["crash"]);
+    assert_eq!(read(sender), "");
+    let line = set(sender, "protocol", 1);
+    assert_eq!(read(sender), line);
+}
+
+#[test]
+fn proposers_without_random_waits_choose_nothing() {
+    let model = &mut opened(Lab::Paxos);
+    tap(model, &["duel"]);
+    assert_eq!(Rendered::of(model).text(".lesson-steps li"), "1 n1 wants X and n2 wants Y");
+    assert_says(&set(model, "backoff", 0), "With “Random waits”: ");
+    assert_says(&headline(model), "stops a lower one. No value is chosen so far.");
 }
 
 #[test]
@@ -241,6 +268,14 @@ fn a_smaller_read_quorum_reads_a_stale_value() {
     tap(model, &["crash", "write", "crash", "read"]);
     assert_says(&set(model, "read_replies", 1), "c1 reads x=1.");
     assert_says(&headline(model), "although the write of 1 had finished");
+    while model.run.watch.judged(&model.run.session).is_none() {
+        model.run.watch.work(&model.run.session);
+    }
+    assert_says(&Rendered::of(model).text(".situation"), "R + W is at most N");
+
+    let model = &mut opened(Lab::Quorums);
+    set(model, "read_replies", 1);
+    assert_says(&tap(model, &["partition"])[0], "A read needs 1, and a write 2.");
 }
 
 #[test]

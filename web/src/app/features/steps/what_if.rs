@@ -1,14 +1,21 @@
 //! The first step that ends differently after a change of the configuration.
 //!
-//! A replay keeps the moments of the moves, so those identify a step in both runs.
+//! A replay keeps the moments of the moves, so those identify a step in both runs. A link holds only
+//! one run, so its reader's comparison is with the value that the lab opens with.
 
 use lockstep_core::lab::Session;
 use lockstep_core::lab::session::Move;
+use lockstep_core::scenario::Scenario;
 
 use super::result::StepResult;
 use super::{apply, begun, show};
 use crate::app::features::operation;
 use crate::app::model::Model;
+use crate::labs::first_run;
+use crate::labs::register::what_if::{Variable, variables};
+use crate::shared::geometry::stepper::Counted;
+use crate::tools::settings::count;
+use crate::tools::settings::replay::{Wanted, replay};
 
 /// The most steps that one frame compares.
 const STEPS_PER_FRAME: usize = 6;
@@ -21,6 +28,8 @@ pub struct WhatIf {
     /// Its moves that no longer apply, with their indexes.
     pub(crate) left_out: Vec<(usize, Move)>,
     pub(crate) finding: Finding,
+    /// Whether the user has made the change. Otherwise a link has, and the cursor stays.
+    pub(crate) is_own: bool,
     /// The open run's revision and branch for which all this holds.
     valid: (u64, usize),
 }
@@ -36,7 +45,7 @@ pub(crate) enum Finding {
 
 /// Begins to compare the open run with the one that it has just replaced. Returns `false` if there
 /// are no steps to compare.
-pub(crate) fn begin(model: &mut Model, before: Session) -> bool {
+pub(crate) fn begin(model: &mut Model, before: Session, is_own: bool) -> bool {
     let (old, new) = (before.moves(), model.run.session.moves());
     let is_same_lab = before.config().lab() == model.run.scene.lab;
     if old.is_empty() || !is_same_lab || before.was_manual() || !operation::is_on(model) {
@@ -46,8 +55,25 @@ pub(crate) fn begin(model: &mut Model, before: Session) -> bool {
         |(_, made): &(usize, Move)| new.binary_search_by_key(&made.at, |it| it.at).is_err();
     let left_out = old.into_iter().enumerate().filter(is_gone).collect();
     let (finding, valid) = (Finding::Comparing(0), revision(model));
-    model.per_run.what_if = Some(Box::new(WhatIf { before, left_out, finding, valid }));
+    model.per_run.what_if = Some(Box::new(WhatIf { before, left_out, finding, is_own, valid }));
     true
+}
+
+/// Returns the run's configuration with one variable set as the lab opens, or else without its
+/// planted bugs. Returns `None` if that changes nothing. The number of servers needs no comparison.
+fn usual(model: &Model) -> Option<Wanted> {
+    let (session, lab) = (&model.run.session, model.run.scene.lab);
+    let (config, seed) = (session.config(), session.seed());
+    let first = Scenario { config: first_run(lab).0.config, ..Scenario::default() }.open();
+    let reset = |it: Variable| {
+        let [(value, _), (usual, _)] =
+            [count::value(session, it.counted)?, count::value(&first, it.counted)?];
+        let is_changed = it.counted != Counted::Servers && value != usual;
+        is_changed.then(|| count::stepped(config, it.counted, usual))?
+    };
+    let mended = || count::planting(config, None).filter(|_| config.all_bugs().next().is_some());
+    let config = variables(lab).into_iter().find_map(reset).or_else(mended)?;
+    Some(Wanted { config, seed, pinned: Vec::new() })
 }
 
 const fn revision(model: &Model) -> (u64, usize) {
@@ -56,6 +82,13 @@ const fn revision(model: &Model) -> (u64, usize) {
 
 /// Compares some more steps, after every action. Returns `true` if there are more.
 pub(crate) fn keep_up(model: &mut Model) -> bool {
+    if !model.run.session.is_travelling()
+        && std::mem::take(&mut model.per_run.is_uncompared)
+        && model.per_run.quiz.is_none()
+        && let Some(wanted) = usual(model)
+    {
+        begin(model, replay(&model.run.session, &wanted).scenario.open(), false);
+    }
     let now = revision(model);
     model.per_run.what_if.take_if(|it| it.valid != now);
     let (run, Some(what_if)) = (&model.run, &mut model.per_run.what_if) else { return false };
@@ -74,8 +107,9 @@ pub(crate) fn keep_up(model: &mut Model) -> bool {
     let rest = if end < new.len() { Finding::Comparing(end) } else { Finding::Same };
     what_if.finding = difference.unwrap_or(rest);
     match what_if.finding {
-        Finding::Differs(index, _) => show(model, index),
         Finding::Comparing(_) => return true,
+        _ if !what_if.is_own => {}
+        Finding::Differs(index, _) => show(model, index),
         // The step at the cursor may take longer than it did.
         Finding::Same if !run.player.playing => {
             let last = begun(run).checked_sub(1);
@@ -99,7 +133,7 @@ pub(crate) fn shown(model: &Model) -> Option<&WhatIf> {
         Finding::Differs(index, _) => {
             begun(&model.run) == index + 1 && !model.per_run.autoplay.plays_move()
         }
-        Finding::Same => true,
+        Finding::Same => what_if.is_own,
     };
     (is_shown && apply(model)).then_some(what_if)
 }
