@@ -312,7 +312,7 @@ fn every_variable_and_rule_of_every_lab_can_be_changed() {
         let session = &opened(lab).run.session;
         assert!(variables(lab).len() <= 3);
         for it in variables(lab) {
-            let (_, bounds) = count::value(session, it.counted).expect(it.name());
+            let (_, bounds) = count::value(session, it.counted).expect("the lab has it");
             let values = match it.values {
                 Values::Neighbours => vec![],
                 Values::Switch(on) => vec![0, on],
@@ -324,7 +324,7 @@ fn every_variable_and_rule_of_every_lab_can_be_changed() {
             assert!(Story::ALL.iter().any(|story| story.name() == it.story), "{it:?}");
         }
         for bug in Quiz::guessed(lab) {
-            let config = count::planting(session.config(), Some(bug)).expect(bug.name());
+            let config = count::planting(session.config(), Some(bug)).expect("it can be planted");
             assert_eq!(count::planting(&config, None).as_ref(), Some(session.config()));
         }
     }

@@ -235,10 +235,15 @@ pub(super) fn stuck(
     let is_retried =
         config.transport != Transport::Streams || config.cache().is_some_and(|it| it.reliable);
     let is_held = now.nodes().any(|(_, up, paused)| up && paused) || !moved.now.cuts.is_empty();
-    // A restarted node keeps its messages until its connection opens.
-    let mut made = moved.session.choices().iter().take_while(|it| it.0 < moved.session.moment());
-    let has_restart = made.any(|it| matches!(it.1, Choice::Restart(_)));
-    let is_held = is_held || has_restart && now.nodes().any(|(_, up, _)| !up);
+    // After a restart, or a healing that has come after the crash, a node keeps its messages until
+    // its connection opens.
+    let made = || moved.session.choices().iter().take_while(|it| it.0 < moved.session.moment());
+    let reconnects = |down: NodeId| {
+        let mut since = made().skip_while(|it| it.1 != Choice::Crash(down));
+        made().any(|it| matches!(it.1, Choice::Restart(_)))
+            || since.any(|it| it.1 == Choice::HealAll)
+    };
+    let is_held = is_held || now.nodes().any(|(node, up, _)| !up && reconnects(node));
     let advice = Answer::result(say!(language, "Without leases, only Undo ends the wait."));
     let advice = advice.claiming(Claim::Stuck(cache.node));
     Some(answer.and((!now.variant.leases && !is_held && !is_retried).then_some(advice)))
