@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, pressEntry, seek, shoot, showTab, state, withPage } from "./harness.mjs";
+import { assertAccessible, open, pressEntry, seek, shoot, showNewRun, showTab, state, withPage } from "./harness.mjs";
 
 const button = (page, name) => page.getByRole("button", { name });
 const roles = async (page) => (await state(page)).state.servers.map((server) => server.role);
@@ -16,7 +16,7 @@ async function openRun(page, config, choices) {
 test("the preset fills in the form, and a changed number overrides it", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
-    await page.keyboard.press("n");
+    await showNewRun(page);
     await button(page, "Like etcd").click();
     await page.locator(".like [aria-pressed=true]").waitFor();
     assert.equal(await page.locator("[name=electionmin]").inputValue(), "1000");

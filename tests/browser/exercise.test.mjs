@@ -87,8 +87,12 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     await button(page, "Check").click();
     assert.match(await page.locator(".goal-lines").textContent(), /Still to do/);
     await pickTime(page, 0.65);
-    assert.deepEqual(await page.locator(".exercise-moves li").allInnerTexts(), ["Partition", "Time out"]);
-    await button(page, "Partition").click();
+    assert.deepEqual(await page.locator(".move-keys button").allInnerTexts(), ["Partition"]);
+    await button(page, "Make a move").click();
+    const kinds = page.locator(".move-kinds li button");
+    await kinds.first().waitFor();
+    assert.deepEqual(await kinds.allTextContents(), ["Partition…", "Time out…"]);
+    await kinds.first().click();
     await page.locator(".stage .server.leader").click();
     await assertAccessible(page);
     await button(page, "Make the move").click();
@@ -176,7 +180,7 @@ test("on a phone turned sideways, the picture stands beside the moves", () =>
     await button(page, "Practise without a number").click();
     for (const name of ["Goal", "Speed: Normal", "+10 ms"]) await button(page, name).click();
     await page.keyboard.press("Escape");
-    await button(page, "Time out").click();
+    for (const name of ["Make a move", "Time out"]) await button(page, name).click();
     await page.locator(".node-chip", { hasText: "n2" }).click();
     await shoot(page, "exercise-sideways");
     await choose(page, "more", "Your moves");

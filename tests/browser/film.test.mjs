@@ -6,7 +6,7 @@ import { basename } from "node:path";
 import { test } from "node:test";
 import { ALL_FORMATS, BufferSource, Input } from "mediabunny";
 import { decode, decodeFrames } from "modern-gif";
-import { assertAccessible, open, seek, shareAs, shoot, state, withPage } from "./harness.mjs";
+import { assertAccessible, open, seek, shoot, state, withPage } from "./harness.mjs";
 import { ONLY_ALL, variants } from "./sample.mjs";
 
 // Asks for a film where a link is shared.
@@ -64,7 +64,7 @@ test("where the browser encodes videos, a film can be one", ONLY_ALL, () =>
 async function askWithChangingText(page) {
   await open(page, { fragment: "#story=minority-leader" });
   await page.keyboard.press("s");
-  await shareAs(page, "Export video…");
+  await page.getByRole("button", { name: "Export video…" }).click();
   await page.getByLabel("From second").fill("0");
   await page.getByLabel("to second").fill("2");
 }

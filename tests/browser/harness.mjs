@@ -200,8 +200,14 @@ export async function showSettings(page, pane) {
   else await unfoldSettings(page);
 }
 
+// Opens the form of a new run by its shortcut, with all groups unfolded.
+export async function showNewRun(page) {
+  await page.keyboard.press("n");
+  await unfoldSettings(page);
+}
+
 // Opens the folded groups in the form of settings.
-export async function unfoldSettings(page) {
+async function unfoldSettings(page) {
   await page.locator(".new-run-form").waitFor();
   const folded = page.locator(".new-run-form .group:not([open]) > summary");
   while (await folded.count()) await folded.first().click();

@@ -4,7 +4,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  applySettings, assertAccessible, chooseScenario, open, pressInSettings, seek, shoot, showTab, state, waitFor, withPage,
+  applySettings,
+  assertAccessible,
+  chooseScenario,
+  open,
+  pressInSettings,
+  seek,
+  shoot,
+  showNewRun,
+  showTab,
+  state,
+  waitFor,
+  withPage,
 } from "./harness.mjs";
 
 const messages = async (page) => (await state(page)).state.messages;
@@ -224,7 +235,7 @@ test("a new run is set up number by number: bounds at the field, warnings, and i
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
     const { digest } = await state(page);
-    await page.keyboard.press("n");
+    await showNewRun(page);
     await field(page, "servers").fill("12");
     await page.locator("#about-servers").getByText("Must be 1–9.").waitFor();
     assert.equal(await field(page, "servers").getAttribute("aria-invalid"), "true");
@@ -252,7 +263,7 @@ test("a new run is set up number by number: bounds at the field, warnings, and i
     const terms = (await state(page)).state.servers.map(({ current_term }) => current_term);
     assert.ok(Math.max(...terms) > 5, `${terms}`);
     // The form begins where this run is.
-    await page.keyboard.press("n");
+    await showNewRun(page);
     assert.equal(await field(page, "heartbeat").inputValue(), "400");
     await page.locator("dialog").getByRole("button", { name: "Defaults" }).click();
     assert.equal(await field(page, "heartbeat").inputValue(), "50");

@@ -15,11 +15,12 @@ const button = (page, name) => page.getByRole("button", { name });
 const nodeMenu = (page) => page.locator(".node-menu");
 const offered = async (page) => nodeMenu(page).locator(".button").allTextContents();
 
-// Returns the labels of the visible controls. Nodes, messages, keys and steppers, which belong to the picture, do not count.
+// Returns the labels of the visible controls. Nodes, messages, keys, steppers and "What if", which belong to the picture, do not count.
+// Neither does the link that only a keyboard reaches.
 const controls = (page) =>
   page.evaluate(() => {
     const all = [...document.querySelectorAll("button, select, input, a[href], summary")];
-    const shown = all.filter((control) => control.checkVisibility() && !control.closest("[data-counts], .move-keys"));
+    const shown = all.filter((control) => control.checkVisibility() && !control.closest("[data-counts], .move-keys, .what-if, .to-keys"));
     return shown.map((control) => control.ariaLabel ?? control.textContent);
   });
 
@@ -33,7 +34,7 @@ const overPicture = (page) =>
   });
 
 for (const language of variants(["id"], ["en"])) {
-  test(`in every lab the picture has 60 % of the window, and at most 20 controls around it: ${language} @quick`, () =>
+  test(`in every lab the picture has 60 % of the window, and at most 21 controls around it: ${language} @quick`, () =>
     withPage({ ...laptop, language, folded: true }, async (page) => {
       await open(page);
       const seen = [];
@@ -44,7 +45,7 @@ for (const language of variants(["id"], ["en"])) {
           const { width, height } = await page.locator(".pane").boundingBox();
           assert.ok(width * height >= 0.6 * laptop.width * laptop.height, `${lab} at ${seconds} s: ${width} × ${height}`);
           const shown = await controls(page);
-          assert.ok(shown.length <= 20, `${lab}: ${shown.length}: ${shown}`);
+          assert.ok(shown.length <= 21, `${lab}: ${shown.length}: ${shown}`);
           assert.deepEqual(await overPicture(page), [], lab);
         }
         assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), laptop.height, lab);

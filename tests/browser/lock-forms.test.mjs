@@ -4,7 +4,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  applySettings, assertAccessible, open, pressEntry, pressInSettings, seek, shoot, showSettings, state, waitFor, withPage,
+  applySettings,
+  assertAccessible,
+  open,
+  pressEntry,
+  pressInSettings,
+  seek,
+  shoot,
+  showNewRun,
+  showSettings,
+  state,
+  waitFor,
+  withPage,
 } from "./harness.mjs";
 
 const field = (page, name) => page.locator(`dialog [name=${name}]`);
@@ -104,7 +115,7 @@ test("the policy is switched from now on, and compared from the beginning on", (
 test("a new run of two groups is set up, with what is wrong said where it is", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
-    await page.keyboard.press("n");
+    await showNewRun(page);
     await page.locator("#lab").selectOption("locks");
     await field(page, "groups").selectOption("2");
     await field(page, "servers").fill("5");

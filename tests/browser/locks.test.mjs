@@ -48,13 +48,13 @@ test("the lab chooser leads to the lock lab, where four taps make a deadlock, an
     await chooseLab(page, "Locks");
     await page.waitForSelector(".lock-table");
     await page.getByRole("button", { name: "Lab: Locks" }).waitFor();
-    for (const [key, hasText] of [
-      ["c1 orders", "c1 gets an exclusive lock on orders"],
-      ["c2 stock", "c2 gets an exclusive lock on stock"],
-      ["c1 stock", "c1 waits for stock"],
-      ["c2 orders", "c1 waits for c2, and c2 waits for c1: a deadlock."],
+    for (const hasText of [
+      "c1 gets an exclusive lock on orders",
+      "c2 gets an exclusive lock on stock",
+      "c1 waits for stock",
+      "c1 waits for c2, and c2 waits for c1: a deadlock.",
     ]) {
-      await page.locator(`[data-key="${key}"]`).click();
+      await page.locator("[data-key=lock]").click();
       await page.locator("#headline", { hasText }).waitFor();
     }
     await page.locator("[data-key=abort]").click();

@@ -13,6 +13,7 @@ import {
   pressInSettings,
   seek,
   shoot,
+  showNewRun,
   showSettings,
   showTab,
   state,
@@ -60,7 +61,7 @@ const leaderOf = async (page) => (await state(page)).state.servers.find(({ up, r
 test("everything is switched on by one button, and a spare server stands apart", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
-    await page.keyboard.press("n");
+    await showNewRun(page);
     await page.locator("#about-sessions").getByText("session exactness is not applicable").waitFor();
     await button(page, "Everything on").click();
     assert.equal(await field(page, "pre_vote").isChecked(), true);
@@ -85,7 +86,7 @@ test("everything is switched on by one button, and a spare server stands apart",
     assert.deepEqual(leader.members.voters, ["n1", "n2", "n3", "n4"]);
     assert.equal(leader.log[0].operation, "blank");
     // The form begins where this run is, and goes back to the paper's core.
-    await page.keyboard.press("n");
+    await showNewRun(page);
     assert.equal(await field(page, "pipeline").inputValue(), "2");
     await button(page, "The paper's §5 only").click();
     assert.equal(await field(page, "pre_vote").isChecked(), false);

@@ -237,8 +237,14 @@ impl Change<'_> {
                 _ => say!(language, "{node} decides without the coordinator: {id} aborts."),
             };
             // Only the lack of a pre-commit lets the termination protocol abort.
-            let why = (self.now.variant == Variant::ThreePhase && state == State::Aborted)
-                .then(|| say!(language, "No survivor that it reaches has pre-committed."));
+            let is_terminated = self.now.variant == Variant::ThreePhase && state == State::Aborted;
+            let why = is_terminated.then(|| {
+                say!(
+                    language,
+                    "Three-phase commit allows that, because no survivor in reach has \
+                     pre-committed."
+                )
+            });
             let text = sentences([text, why.unwrap_or_default()]);
             Some((event.node != coordinator).then(|| self.moved.telling(text, event, &[])))
         });

@@ -139,7 +139,7 @@ fn three_phase_commit_decides_without_the_coordinator() {
     assert_eq!(
         said,
         "The coordinator is down. n1 decides without the coordinator: T1 aborts. \
-         No survivor that it reaches has pre-committed."
+         Three-phase commit allows that, because no survivor in reach has pre-committed."
     );
 }
 

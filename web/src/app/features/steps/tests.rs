@@ -222,7 +222,10 @@ fn a_new_server_joins_by_the_protocol() {
     let model = &mut opened(Lab::Raft);
     tap(model, &["write"]);
     change(model, settings::Action::Member(NodeId(5)));
-    assert_says(&headline(model), "The voters are n1, n2, n3, n4, n5 and n6.");
+    assert_says(
+        &headline(model),
+        "The voters are n1, n2, n3, n4, n5 and n6. A majority is now 4 of 6.",
+    );
     assert_eq!(Rendered::of(model).text("[aria-current=step]"), "2 Change to 6 voters");
     change(model, settings::Action::Member(NodeId(5)));
     assert_says(&headline(model), "The voters are n1, n2, n3, n4 and n5.");
@@ -233,7 +236,7 @@ fn three_phase_commit_does_not_block() {
     let model = &mut opened(Lab::Commit);
     tap(model, &["crash"]);
     assert_says(&set(model, "protocol", 1), "Two-phase commit”: T1 is blocked");
-    assert_says(&headline(model), "T1 aborts. No survivor that it reaches has pre-committed.");
+    assert_says(&headline(model), "T1 aborts. Three-phase commit allows that, because");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::labs::play::{Answer, Moved};
 use crate::labs::raft::reach::majority_leader;
-use crate::shared::words::{Language, say};
+use crate::shared::words::{Language, say, sentences};
 
 /// Tells of a candidate other than the `winner` that was refused for its log (Raft §5.4.1).
 pub(super) fn stale_candidate(
@@ -80,12 +80,14 @@ pub(super) fn change_of_members(language: Language, moved: &Moved<'_>, asked: St
         let leader = majority_leader(moved.now).filter(|it| it.members.outgoing.is_empty())?;
         let was = &moved.before.servers[leader.node.index()].members;
         let is_settled = leader.members != *was && leader.commit_index == leader.last_index;
-        let voters = language.list(&leader.members.voters);
+        let (voters, all) = (language.list(&leader.members.voters), leader.members.voters.len());
+        let needed = all / 2 + 1;
+        let majority = say!(language, "A majority is now {needed} of {all}.");
         moved.find(|event, note| {
             (is_settled && matches!(note, Note::ChangeCommitted { .. })).then(|| {
                 let leader = names.name(event.node);
                 let text = say!(language, "{leader} commits the change. The voters are {voters}.");
-                moved.telling(text, event, &[])
+                moved.telling(sentences([&text, &majority]), event, &[])
             })
         })
     };
