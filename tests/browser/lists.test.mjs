@@ -48,7 +48,8 @@ async function follow(page, link) {
   await button(page, "Start").click();
   const { width } = await page.locator(".scrubber").boundingBox();
   await page.locator(".scrubber").click({ position: { x: width * 0.65, y: 30 } });
-  await button(page, "Partition").click();
+  await button(page, "Make a move").click();
+  await page.locator(".move-kinds li", { hasText: "Partition" }).click();
   await page.locator(".stage .server.leader").click();
   await button(page, "Make the move").click();
   await page.reload();

@@ -31,6 +31,8 @@ test("a value that a user proposes is chosen without the crashed server @quick",
 
     assert.deepEqual(await page.getByRole("tab").allTextContents(), ["State", "Protocol", "Results", "Explore"]);
     await page.getByRole("tab", { name: "State" }).press("ArrowRight");
+    await page.locator("#section-rules[aria-pressed=true]").waitFor();
+    await showTab(page, "Events");
     await page.getByRole("button", { name: "n1 learns that Z is chosen" }).click();
     await page.getByRole("button", { name: "Why?" }).click();
     await page.locator(".chain").getByText("n2 begins ballot 1.2").first().waitFor();

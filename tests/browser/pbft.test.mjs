@@ -29,8 +29,7 @@ test("a user's request is executed without the crashed backup @quick", () =>
 
 test("two taps make the primary lie, and the outvoted backup waits", () =>
   withPage({ width: 390, height: 664, hasTouch: true, fresh: true }, async (page) => {
-    await open(page, { told: true });
-    await page.locator(".lab-door", { hasText: "PBFT" }).tap();
+    await open(page, { fragment: "#story=pbft-normal-case", told: true });
     await page.locator(".stage .pbft [data-node=n1]").tap();
     const lie = page.getByRole("button", { name: "Make it lie" });
     const { x, width } = await lie.boundingBox();

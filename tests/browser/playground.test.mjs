@@ -62,7 +62,7 @@ test("each lab opens at its address, answers its first key, and fits a phone and
     await page.locator("button.unfold").click();
     await page.setViewportSize(DESK);
     await page.locator("[data-key=write]").click();
-    await page.getByRole("button", { name: "1 Partition" }).click();
+    await page.locator(".lesson-steps li", { hasText: "Partition" }).click();
     await page.locator("[aria-current=step]", { hasText: "Partition" }).waitFor();
     await page.getByRole("switch", { name: "Pre-vote" }).click();
     await page.getByRole("button", { name: "Switch back" }).click();

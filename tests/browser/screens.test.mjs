@@ -185,16 +185,22 @@ test("on an upright phone all of a lock story's picture is in sight", () =>
   }));
 
 for (const window of [phone, sideways[0]]) {
-  test(`on a phone the notice of a link leaves the sentence free, and offers paper (${window.width})`, () =>
+  test(`on a phone the notice of a link leaves the sentence free, and leads to paper (${window.width})`, () =>
     withPage({ ...window, language: "id", fresh: true, permissions: ["clipboard-write"] }, async (page) => {
       await open(page, { told: true, fragment: "#story=minority-leader" });
       await page.locator(".share").click();
-      await page.locator(".notice").getByText("Cetak lembar kerja").waitFor();
+      const more = page.locator(".notice").getByText("Cara berbagi lainnya");
+      await more.waitFor();
       assert.ok(await areInSight(page, ".sentence, .next, .notice button"));
+      await more.click();
+      await page.getByRole("dialog").getByText("Cetak lembar kerja").waitFor();
+      await page.keyboard.press("Escape");
       await toLaboratory(page);
       await page.locator(".bar .primary").click();
-      await page.locator(".notice").getByText("Cetak", { exact: true }).waitFor();
+      await more.waitFor();
       assert.ok((await areInSight(page, ".notice button")) && (await box(page, ".notice")).height < 200);
+      await more.click();
+      await page.getByRole("dialog").getByText("Cetak", { exact: true }).waitFor();
     }));
 }
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, open, shareAs, showSettings, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, open, showSettings, waitFor, withPage } from "./harness.mjs";
 
 const BLOCKED = {
   lockstep: 1,
@@ -24,7 +24,7 @@ async function save(page, format) {
 
 // Saves the SVG under a title, checks that it stands alone, and returns its texts.
 async function savedTexts(page) {
-  await shareAs(page, "Save picture…");
+  await page.getByRole("button", { name: "Save picture…" }).click();
   await page.getByLabel("Title (optional)").fill(TITLE);
   const svg = (await save(page, "SVG")).toString();
   assert.doesNotMatch(svg, /<(style|script|foreignObject|b)\b|var\(|class=|NaN|undefined/);
@@ -61,7 +61,7 @@ test("three commit protocols stand side by side, and are saved as SVG and PNG @q
     await page.keyboard.press("Escape");
     await page.keyboard.press("1");
     await share(page);
-    await shareAs(page, "Save picture…");
+    await page.getByRole("button", { name: "Save picture…" }).click();
     await page.getByLabel("Title (optional)").fill(TITLE);
     await page.getByLabel("This run only").check();
     const strokes = (svg) => svg.match(/stroke(-width)?="[^"]*"/g);

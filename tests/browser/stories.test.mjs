@@ -35,7 +35,7 @@ for (const [form, window, usual, other] of [["projector", projector, "en", "id"]
       withPage({ ...window, language, fresh: true, reducedMotion: "no-preference" }, async (page) => {
         await open(page, { told: true });
         const controls = await page.locator("button:visible:not(.doors *)").count();
-        assert.ok(controls <= 4, "the question has one button, and the bar three");
+        assert.ok(controls <= 6, "the question has one button, and the bar the five of every page");
         await assertAccessible(page);
         await shoot(page, `story-home-${form}-${language}`);
         await next(page).click();
