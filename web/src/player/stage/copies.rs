@@ -5,7 +5,8 @@ use lockstep_core::lab::{LabView, NodeName};
 
 use crate::shared::words::{Language, say};
 
-/// Lists the voters that store an entry, in their log or snapshot, and whose copy the leader knows of.
+/// Lists the voters that store an entry, in their log or snapshot, and whose copy the leader
+/// knows of.
 pub(super) fn holders<'a>(
     view: &'a LabView,
     leader: &ServerView,

@@ -1,7 +1,7 @@
 //! The first step that ends differently after a change of the configuration.
 //!
-//! A replay keeps the moments of the moves, so those identify a step in both runs. A link holds only
-//! one run, so its reader's comparison is with the value that the lab opens with.
+//! A replay keeps the moments of the moves, so those identify a step in both runs. A link holds
+//! only one run, so its reader's comparison is with the value that the lab opens with.
 
 use lockstep_core::lab::Session;
 use lockstep_core::lab::session::Move;

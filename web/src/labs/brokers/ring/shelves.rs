@@ -70,8 +70,8 @@ impl Picture<'_> {
         group("shelves", [path("handovers", arrows), list(ghosts).unspoken(), list(envelopes)])
     }
 
-    /// Returns a message's rank in its row. Among plain ones, a move earns no label, because a row's
-    /// length must show its load.
+    /// Returns a message's rank in its row. Among plain ones, a move earns no label, because a
+    /// row's length must show its load.
     fn row_rank(&self, envelope: &Envelope<'_>) -> Rank {
         let is_only_moved = envelope.rank == Rank::Notable && !envelope.is_misplaced;
         let has_plain = || self.envelopes.iter().any(|it| it.rank == Rank::Plain);
