@@ -64,7 +64,7 @@ struct Props {
 fn Controls(Props { page, lab, values, planted, members, is_open }: &Props) -> Html {
     let mut controls: Vec<_> = values.iter().map(|it| control(page, *lab, it)).collect();
     controls.extend(planted.and_then(|planted| rules(page, *lab, planted)));
-    controls.extend((!members.is_empty()).then(|| member_list(page, members)));
+    controls.extend((!members.is_empty()).then(|| member_buttons(page, members)));
     let label = tr!(page.language, "What if");
     html! {
         if controls.is_empty() {
@@ -132,8 +132,8 @@ fn rules(page: &Page<Action>, lab: Lab, planted: Option<AnyBug>) -> Option<Html>
     (!bugs.is_empty()).then(|| html! { <div key="rules" class="variable rules">{ list }</div> })
 }
 
-/// Draws the menu that adds or removes a member.
-fn member_list(page: &Page<Action>, members: &[(NodeId, NodeName, bool)]) -> Html {
+/// Draws the buttons that add or remove a member.
+fn member_buttons(page: &Page<Action>, members: &[(NodeId, NodeName, bool)]) -> Html {
     let language = page.language;
     let item = |(id, node, is_member): &(NodeId, NodeName, bool)| {
         let label =
@@ -174,7 +174,7 @@ pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
     let change = Change::between(&what_if.before, session);
     let (text, story) = match (&what_if.finding, change) {
         (Finding::Differs(_, before), _) => {
-            let label = change.and_then(|it| it.undone(language, &what_if.before));
+            let label = change.and_then(|it| it.old_value_label(language, &what_if.before));
             let label = label.unwrap_or_else(|| say!(language, "Before the change"));
             (language.with_label(&label, &before.sentence(language)), None)
         }
@@ -214,7 +214,7 @@ impl Change {
     }
 
     /// Names the run `before` the change, as in "Without “Pre-vote”".
-    fn undone(self, language: Language, before: &Session) -> Option<String> {
+    fn old_value_label(self, language: Language, before: &Session) -> Option<String> {
         let Self::Variable(variable) = self else {
             let is_sound = before.config().all_bugs().next().is_none();
             return is_sound.then(|| say!(language, "With no rule broken"));

@@ -162,11 +162,11 @@ fn end_of_move(model: &mut Model) -> End {
 }
 
 /// Returns a run of `session` just after one of its moves, and the moment of that move's result, or
-/// that of the next move if it comes first. `like` is the open run.
-pub(crate) fn end_of_step(like: &Run, session: &Session, index: usize) -> (Run, Moment) {
+/// that of the next move if it comes first. The run takes its title and window from `open`.
+pub(crate) fn end_of_step(open: &Run, session: &Session, index: usize) -> (Run, Moment) {
     let (mut copy, next) = (session.clone(), session.moves().get(index + 1).map(|it| it.at));
     copy.go(Goal::Moment(session.end_of_move(index)));
-    let mut run = like.with_session(copy, like.window.form);
+    let mut run = open.with_session(copy, open.window.form);
     run.find_last_move(true);
     let start = run.session.clone();
     let mut end = find_result_before(&run, Search::new(&start), next);

@@ -17,7 +17,7 @@ use crate::shared::words::{Language, sentences};
 #[derive(Debug)]
 pub(crate) struct StepResult(Run);
 
-/// What has come of a step, apart from the names and numbers with which it is told.
+/// A step's outcome, without the names and numbers in its sentence.
 #[derive(Debug, PartialEq)]
 pub(super) struct Outcome {
     failed_checks: usize,
@@ -30,9 +30,9 @@ pub(super) struct Outcome {
 }
 
 impl StepResult {
-    /// Plays one of the moves of `session` to its result. `like` is the open run.
-    pub(crate) fn of(like: &Run, session: &Session, index: usize) -> Self {
-        let (mut run, end) = operation::end_of_step(like, session, index);
+    /// Plays one of the moves of `session` to its result, in a copy of the `open` run.
+    pub(crate) fn of(open: &Run, session: &Session, index: usize) -> Self {
+        let (mut run, end) = operation::end_of_step(open, session, index);
         run.session.go(Goal::Moment(end));
         run.refresh();
         Self(run)

@@ -61,18 +61,19 @@ pub(crate) fn begin(model: &mut Model, before: Session, is_own: bool) -> bool {
 
 /// Returns the run's configuration with one variable set as the lab opens, or else without its
 /// planted bugs. Returns `None` if that changes nothing. The number of servers needs no comparison.
-fn usual(model: &Model) -> Option<Wanted> {
+fn baseline(model: &Model) -> Option<Wanted> {
     let (session, lab) = (&model.run.session, model.run.scene.lab);
     let (config, seed) = (session.config(), session.seed());
     let first = Scenario { config: first_run(lab).0.config, ..Scenario::default() }.open();
     let reset = |it: Variable| {
-        let [(value, _), (usual, _)] =
+        let [(value, _), (default, _)] =
             [count::value(session, it.counted)?, count::value(&first, it.counted)?];
-        let is_changed = it.counted != Counted::Servers && value != usual;
-        is_changed.then(|| count::stepped(config, it.counted, usual))?
+        let is_changed = it.counted != Counted::Servers && value != default;
+        is_changed.then(|| count::stepped(config, it.counted, default))?
     };
-    let mended = || count::planting(config, None).filter(|_| config.all_bugs().next().is_some());
-    let config = variables(lab).into_iter().find_map(reset).or_else(mended)?;
+    let without_bugs =
+        || count::planting(config, None).filter(|_| config.all_bugs().next().is_some());
+    let config = variables(lab).into_iter().find_map(reset).or_else(without_bugs)?;
     Some(Wanted { config, seed, pinned: Vec::new() })
 }
 
@@ -85,7 +86,7 @@ pub(crate) fn keep_up(model: &mut Model) -> bool {
     if !model.run.session.is_travelling()
         && std::mem::take(&mut model.per_run.is_uncompared)
         && model.per_run.quiz.is_none()
-        && let Some(wanted) = usual(model)
+        && let Some(wanted) = baseline(model)
     {
         begin(model, replay(&model.run.session, &wanted).scenario.open(), false);
     }
