@@ -22,21 +22,30 @@ const hasStills = async (page) => (await page.locator(".figure-steps").count()) 
 // Waits until each figure has a picture.
 const drawn = (page) => waitFor(page, () => [...document.querySelectorAll("figure")].every((it) => it.querySelector(".still .stage, [data-live] .stage")));
 
-test("a figure takes a guess, a crash and its undoing, and opens in the laboratory @quick", () =>
+test("a figure plays its first step, takes a guess, keeps a crash until it is undone, and opens in the laboratory @quick", () =>
   withOwnPage(PHONE, async (page) => {
     const figure = page.locator("#figure-1");
     await page.goto(pageOf("election"));
     await drawn(page);
     const title = await page.title();
+    // The development build has drawn the other figures meanwhile.
+    if (!(await hasStills(page))) await shown(figure, ".dot").first().click();
+    await live(figure);
+    await shown(figure, ".next").click();
+    await shown(figure, ".is-mentioned > .message").first().waitFor();
     await shown(figure, "[role=group] > button").nth(1).click();
     await shown(figure, ".sentence > :is(.right, .wrong)").waitFor();
-    await live(figure);
     const caption = await shown(figure, ".sentence").innerText();
     assert.match(caption, /^[✓✕]/, "the program has the guess too");
 
     await shown(figure, "[data-node=n1]").click();
     await pressEntry(page, "Crash");
     await shown(figure, ".node.down").waitFor();
+    await page.locator("#figure-3").evaluate((other) => other.scrollIntoView());
+    await live(page.locator("#figure-3"));
+    assert.equal(await shown(figure, ".node.down").count(), 1, "the still has the crash");
+    await figure.evaluate((own) => own.scrollIntoView());
+    await live(figure);
     await figure.getByRole("button", { name: "Undo" }).click();
     await shown(figure, ".node.down").waitFor({ state: "hidden" });
     assert.ok(caption.endsWith(await shown(figure, ".sentence").innerText()));
@@ -45,9 +54,26 @@ test("a figure takes a guess, a crash and its undoing, and opens in the laborato
 
     const { time_us } = await state(page);
     await page.locator("h1").click();
-    await page.keyboard.press("PageDown");
-    await waitFor(page, () => scrollY > 300);
+    const top = await page.evaluate(() => scrollY);
+    await page.keyboard.press("ArrowDown");
+    await waitFor(page, (top) => scrollY > top, top);
     assert.deepEqual([(await state(page)).time_us, await page.title()], [time_us, title]);
+
+    const [task, question] = [page.locator(".chapter-task"), page.locator(".chapter-question").first()];
+    for (const [count, key] of ["crash", "crash", "crash"].entries()) {
+      await shown(task, `[data-key=${key}][aria-disabled=false]`).click();
+      await shown(task, ".node.down").nth(count).waitFor();
+      await shown(task, ".saying[aria-busy=false]").waitFor();
+    }
+    await task.locator(".task-goal > [data-met]").waitFor();
+    await question.getByRole("radio").first().check();
+    assert.match(await shown(question, "p").innerText(), /^Not quite\./);
+    await assertAccessible(page);
+    await shown(question, "a").click();
+    await shown(page, "#figure-2 .sentence:has-text('two leaders')").waitFor();
+    await shown(figure, ".dot").nth(2).click();
+    await live(figure);
+    await waitFor(page, (time_us) => globalThis.lockstep.state().time_us === time_us, time_us);
 
     await figure.getByRole("button", { name: "Open in the laboratory" }).click();
     await page.waitForURL((url) => !url.pathname.includes("/learn/"));
@@ -56,11 +82,12 @@ test("a figure takes a guess, a crash and its undoing, and opens in the laborato
     await waitFor(page, (time_us) => globalThis.lockstep.state().time_us === time_us, time_us);
   }));
 
-test("stills step without the program and keep their height, and the end of a chapter is stored", () =>
+test("while data is saved, stills step without the program and keep their height, and the end of a chapter is stored", () =>
   withOwnPage(DESK, async (page) => {
     const programs = [];
     page.on("request", (request) => isProgram(new URL(request.url())) && programs.push(request.url()));
     const release = await hold(page, isProgram);
+    await page.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
     await page.goto(pageOf("election", "id/"));
     assert.ok(await hasStills(page), "only the published page has stills");
     await assertAccessible(page);
@@ -88,9 +115,9 @@ test("stills step without the program and keep their height, and the end of a ch
     assert.ok(await page.evaluate(() => document.activeElement.matches("#app .next")));
 
     await page.emulateMedia({ media: "print" });
-    for (const printed of await page.locator("figure").all()) {
+    for (const printed of await page.locator("figure:not(.chapter-task)").all()) {
       const [first, last] = (await printed.getAttribute("data-steps")).split("-");
-      assert.deepEqual([await shown(printed, ".stage").count(), await shown(printed, ".figure-steps > li").count()], [1, last - first + 1]);
+      assert.deepEqual([await shown(printed, ".stage").count(), await shown(printed, ".figure-steps > li").count()], [2, last - first + 1]);
     }
   }));
 
@@ -121,7 +148,7 @@ test("without scripts, a figure is a picture with all its captions", ONLY_ALL, (
   withOwnPage({ ...PHONE, javaScriptEnabled: false }, async (page) => {
     await page.goto(pageOf("election"));
     const figure = page.locator("#figure-1");
-    assert.deepEqual(await Promise.all([".stage", ".figure-steps > li", "button"].map((part) => shown(figure, part).count())), [1, 3, 0]);
+    assert.deepEqual(await Promise.all([".stage", ".figure-steps > li", "button"].map((part) => shown(figure, part).count())), [1, 4, 0]);
   }));
 
 test("once a figure has run, all chapters of its language open without a network", ONLY_ALL, () =>

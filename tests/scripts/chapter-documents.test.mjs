@@ -10,10 +10,14 @@ const HOME = "https://a.example/course/";
 const TITLE = 'Is "a" < b & c?';
 const term = (isDefinedHere) => ({ kind: "term", id: "leader", isDefinedHere, content: ["leader"] });
 const link = (address) => ({ kind: "link", address, content: ["Try"] });
+const answer = (isRight) => ({ text: "<So>", reason: "<Thus>.", isRight });
 const blocks = [
   { kind: "heading", text: "<Silence>" },
   { kind: "paragraph", content: ["<b>A ", term(true), term(true), term(false)] },
-  { kind: "figure", text: "An election", story: "split-vote", steps: [2, 3] },
+  { kind: "figure", text: "An election", story: "split-vote", steps: [4, 4], name: "new", options: "", goal: [] },
+  { kind: "figure", text: "An election", story: "split-vote", steps: [2, 3], options: "&without=terms", goal: [] },
+  { kind: "figure", text: "Win <it>", story: "split-vote", steps: [1, 1], name: "task", options: '&goal=value x is "a"', goal: ["<n1> leads"] },
+  ...[3, 9].map((step) => ({ kind: "question", text: "<Why>?", story: "split-vote", step, answers: [answer(false), answer(true)] })),
   { kind: "list", isOrdered: false, items: ["#story=split-vote", "#story=bug-vote-twice"].map((address) => [link(address), "：see."]) },
 ];
 const chapters = ["election", "log"].map((slug) => ({ slug, title: TITLE, lead: "Who leads?", words: 400, blocks }));
@@ -52,12 +56,22 @@ test("a chapter's links keep its language and its folder", () => {
   assert.deepEqual(attributes(document, "link[rel=stylesheet]", "href"), ["../../../style-1.css", "../../../learn/page-1.css"]);
 });
 
+test("a figure with a name leaves the numbered anchors as they were, and a question leads to its step", () => {
+  const document = chapterAt(0);
+  assert.deepEqual(attributes(document, "figure", "id"), ["figure-new", "figure-1", "figure-task"]);
+  assert.deepEqual(attributes(document, "figure", "data-options").slice(1), ["figure=2-3&without=terms", 'figure=1-1&goal=value x is "a"']);
+  assert.deepEqual(attributes(document, ".is-right a", "href"), ["#figure-1", "../../../?lang=id#story=split-vote&step=9"]);
+  const texts = ["#figure-1 b", ".task-goal", "legend", ".is-wrong"].map((selector) => document.querySelector(selector).textContent.trim());
+  assert.deepEqual(texts, ["Figure 2", "Done: <n1> leads", "<Why>?", "<So>Not quite. <Thus>. See it happen"]);
+});
+
 test("each chapter leads to the next, and the last to the exercises", () => {
   assert.deepEqual([0, 1].flatMap((nth) => attributes(chapterAt(nth), ".chapter-end a", "href")), ["../log/", "../../../?lang=id#exercises"]);
 });
 
 test("the list has each chapter, and the glossary leads to the definitions", () => {
-  const { document } = parseHTML(listDocument(edition));
+  const { document } = parseHTML(listDocument(edition, [{ patterns: [], cover: "<svg></svg>" }, { patterns: [] }]));
   assert.deepEqual(attributes(document, "[data-chapter] > a, dt > a", "href"), ["election/", "log/", "election/#term-leader"]);
+  assert.deepEqual(attributes(document, "[data-chapter]:has(.chapter-cover > svg)", "data-chapter"), ["election"]);
   assert.equal(document.querySelector("dd").textContent, "It <decides>.");
 });

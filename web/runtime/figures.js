@@ -1,13 +1,13 @@
 // Runs the figures of a chapter. Each is a still (web/build/chapters/still.mjs), whose steps and answers need no program.
 //
-// The first use of a figure starts the program. Its root, #app, is moved into the figure in use, follows the still out of sight, and
-// is shown once it has drawn the same step. All other figures stay stills.
+// The first figure that comes into view starts the program. Its root, #app, is moved into the figure in view or in use, follows the
+// still out of sight, and is shown once it has drawn the same step. All other figures stay stills.
 /* global lockstepAddress, lockstepHandover */
 (() => {
   /** The time without a tap after which the program takes over. It would take a quicker tap for a double press. */
   const REST_MS = 600;
-  /** The share of a figure that must be in the window for the running program to move there by itself. */
-  const IN_VIEW = 0.5;
+  /** The share of its figure in the window below which the program moves to one that is seen better. */
+  const IN_VIEW = 0.25;
 
   /** @type {(id: string) => HTMLElement} */
   const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -24,10 +24,14 @@
   let wanted;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let resting;
-  let [isPressed, isRunning, hasFailed] = [false, false, false];
+  /** @type {Map<Element | undefined, number>} The share of each figure that is in the window. */
+  const shares = new Map();
+  /** The number of times that a question has led to a figure. */
+  let visits = 0;
+  let [isPressed, isRunning, isUsed, hasFailed] = [false, false, false, false];
 
   const isLive = () => Boolean(current?.hasAttribute("data-live"));
-  const fragment = () => (current ? `story=${current.dataset.story}&${current.dataset.state}&figure=${current.dataset.steps}` : "");
+  const fragment = () => (current ? `story=${current.dataset.story}&${current.dataset.state}&${current.dataset.options}` : "");
 
   /** @param {"waits" | "lacks"} [status] */
   const report = (status) => {
@@ -43,7 +47,8 @@
    */
   const likeOf = (control, figure) => {
     /** @type {(it: Element) => string} */
-    const name = (it) => it.getAttribute("data-node") ?? ["next", "back"].find((role) => it.classList.contains(role)) ?? it.ariaLabel ?? it.textContent;
+    const name = (it) =>
+      it.getAttribute("data-node") ?? it.getAttribute("data-key") ?? ["next", "back"].find((role) => it.classList.contains(role)) ?? it.ariaLabel ?? it.textContent;
     const part = figure.hasAttribute("data-live") ? "#app" : ".still > [data-shown]";
     return all(figure, `${part} :is(a, button, [data-node])`).find((it) => name(it) === name(control));
   };
@@ -66,27 +71,36 @@
    */
   const show = (figure, state) => {
     figure.dataset.state = state;
+    for (const copy of all(figure, ".with-moves")) copy.remove();
     for (const part of all(figure, "[data-in]")) part.toggleAttribute("data-shown", part.dataset.in?.split(" ").includes(state));
   };
 
-  /** Returns copies of the program's picture and caption, for a figure that the build has not drawn. */
-  const copies = () =>
+  /**
+   * Returns copies of the program's picture and caption, for a state that the build has not drawn.
+   * @param {string} kind their class
+   */
+  const copies = (kind) =>
     all(byId("app"), ".in-figure > :is(.picture, .figure-words)").map((part) => {
       const copy = /** @type {HTMLElement} */ (part.cloneNode(true));
       for (const named of all(copy, "[id]:not(pattern), [aria-labelledby]")) ["id", "aria-labelledby"].forEach((name) => named.removeAttribute(name));
-      copy.classList.add("for-paper", ...(part.matches(".asking > *") ? ["asking"] : []));
+      copy.classList.add(kind, ...(part.matches(".asking > *") ? ["asking"] : []));
       copy.dataset.shown = "";
       return copy;
     });
 
   /**
-   * Turns the live figure back into a still, at the step that it has reached.
+   * Turns the live figure back into a still, at the step that it has reached, or with the result of the reader's moves.
+   * The program keeps those moves.
    * @param {HTMLElement} figure
    */
   const freeze = (figure) => {
     const nth = all(byId("app"), ".dot").findIndex((dot) => dot.matches(".now"));
-    if (nth >= 0) show(figure, `step=${parseInt(figure.dataset.steps ?? "") + nth}`);
-    if (!figure.querySelector(".figure-steps")) stillOf(figure).replaceChildren(...copies());
+    show(figure, nth < 0 ? (figure.dataset.state ?? "") : `step=${parseInt(figure.dataset.steps ?? "") + nth}`);
+    if (!figure.querySelector(".figure-steps")) stillOf(figure).replaceChildren(...copies("for-paper"));
+    else if (figure.querySelector("[data-moved]")) {
+      for (const part of all(figure, ".still > [data-shown]")) part.removeAttribute("data-shown");
+      stillOf(figure).append(...copies("with-moves"));
+    }
     keepingFocus(figure, () => (byId("app").inert = !figure.toggleAttribute("data-live", false)));
   };
 
@@ -125,10 +139,14 @@
     follow();
   };
 
-  /** Draws the next figure that has no still. The development build makes none. */
+  /** Finds a figure that has no still. The development build makes none. */
+  const blank = () => all(document, ".chapter-figure").find((figure) => figure !== current && !stillOf(figure).firstChild);
+
+  /** Draws the next such figure. After the last, the program returns to the reader's. */
   const drawBlank = () => {
-    const blank = all(document, ".chapter-figure").find((figure) => figure !== current && !stillOf(figure).firstChild);
-    if (blank) wake(blank);
+    const next = blank();
+    if (next) wake(next);
+    else if (!isUsed) followView();
   };
 
   /**
@@ -154,28 +172,61 @@
     // The program's links to other runs lead out of the chapter.
     const link = target.closest("#app a[href^='#']");
     link?.setAttribute("href", lockstepAddress.first() + link.getAttribute("href"));
+    const answerLink = target.closest(".chapter-question a[data-step]");
+    if (answerLink instanceof HTMLAnchorElement) return showAnswer(answerLink);
     const control = target.closest(".still :is(button, [data-node], .picture)");
     if (!figure || !control) return;
     // A node stands for the answer that has its name.
     const isAnswer = (/** @type {Element} */ button) => button.textContent === control.getAttribute("data-node");
     const state = (all(figure, "[data-shown] [role=group] > button").find(isAnswer) ?? control).getAttribute("data-to");
-    if (state) return step(figure, state);
-    wake(figure);
+    // The running program plays the step, unless the reader is tapping on without it.
+    const isPlayed = isRunning && !hasFailed && !resting && !wanted && !figure.querySelector("[data-shown] .sentence > :is(.right, .wrong)");
+    isUsed = true;
+    if (state && !isPlayed) return step(figure, state);
+    if (figure !== current || !isRunning || resting) wake(figure);
     wanted = control;
-    report(hasFailed ? "lacks" : "waits");
+    report(hasFailed ? "lacks" : isRunning ? undefined : "waits");
   };
 
-  /** Moves the running program to a figure in view, once its own has left the window. Open code would close, and shift the text. */
+  /**
+   * Shows the step that answers a question, in the figure that its link leads to.
+   * @param {HTMLAnchorElement} link
+   */
+  const showAnswer = (link) => {
+    const figure = byId(link.hash.slice(1));
+    if (figure === current && isLive()) freeze(figure);
+    // A figure with moves would open with them.
+    figure.dataset.options = `${figure.dataset.options?.split("&visit=")[0]}&visit=${++visits}`;
+    step(figure, `step=${link.dataset.step}`);
+  };
+
+  /** Ticks the lines of a task's goal that the program reports as met. */
+  const tickGoal = () => {
+    const met = current && drawn === fragment() ? all(current, "#app [data-met]")[0]?.dataset.met : undefined;
+    if (!current || met === undefined) return;
+    all(current, ".task-goal > li").forEach((line, nth) => {
+      const isNew = !line.hasAttribute("data-met");
+      if (line.toggleAttribute("data-met", nth < Number(met)) && isNew) byId("figure-spoken").textContent = line.textContent;
+    });
+  };
+
+  /** Moves the program to the figure that is seen best, once its own has nearly left the window. Open code would close, and shift the text. */
+  const followView = () => {
+    const savesData = /** @type {{ connection?: { saveData?: boolean } }} */ (navigator).connection?.saveData;
+    /** @type {(figure?: Element) => number} */
+    const shareOf = (figure) => shares.get(figure) ?? 0;
+    const [best] = all(document, ".chapter-figure").sort((one, other) => shareOf(other) - shareOf(one));
+    const isLeft = shareOf(current) < Math.min(IN_VIEW, shareOf(best)) && !current?.querySelector(".code-panel");
+    if (isLeft && !resting && !wanted && (isRunning || !savesData) && !blank()) wake(best);
+  };
+
   const followScrolling = () => {
-    /** @type {Map<Element, number>} */
-    const shares = new Map();
     const observer = new IntersectionObserver(
       (entries) => {
         for (const { target, intersectionRatio } of entries) shares.set(target, intersectionRatio);
-        const next = all(document, ".chapter-figure").find((figure) => Number(shares.get(figure)) >= IN_VIEW);
-        if (isRunning && next && current && shares.get(current) === 0 && !current.querySelector(".code-panel")) wake(next);
+        followView();
       },
-      { threshold: [0, IN_VIEW] },
+      { threshold: [0, IN_VIEW / 2, IN_VIEW, 2 * IN_VIEW] },
     );
     for (const figure of all(document, ".chapter-figure")) observer.observe(figure);
   };
@@ -204,11 +255,14 @@
   for (const name of ["lockstep-failed", "lockstep-missed"]) {
     addEventListener(name, () => {
       hasFailed = true;
-      if (!isLive()) report("lacks");
+      wanted = undefined;
+      if (isUsed && !isLive()) report("lacks");
     });
   }
   addEventListener("DOMContentLoaded", () => {
-    followScrolling();
+    new MutationObserver(tickGoal).observe(byId("app"), { subtree: true, attributeFilter: ["data-met"] });
     drawBlank();
   });
+  // The text and the stills come first.
+  addEventListener("load", followScrolling);
 })();

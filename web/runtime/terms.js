@@ -53,6 +53,7 @@
     const [title, text, link, close] = dialog.querySelectorAll("div > *");
     [title.textContent, text.textContent, close.textContent] = [name, definition, translated("Close")];
     Object.assign(link, { textContent: translated("Open the chapter"), href: term.href, target: window === top ? "" : "_blank" });
+    if (term.pathname === location.pathname) link.remove();
     dialog.setAttribute("aria-labelledby", "term-name");
     dialog.setAttribute("aria-describedby", "term-definition");
     // A tap on the backdrop has the dialog as its target.

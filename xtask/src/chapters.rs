@@ -4,7 +4,7 @@
 
 use crate::translations;
 use anyhow::Result;
-use lockstep_learn::{Block, Book, Chapter, Figure, Inline, Term};
+use lockstep_learn::{Answer, Block, Book, Chapter, Figure, Inline, Question, Task, Term};
 use serde_json::{Map, Value, json};
 
 /// Prints an object with a book for each language's tag.
@@ -34,17 +34,31 @@ fn of_book(book: &Book, word_counts: &[usize]) -> Value {
 
 fn of_block(block: &Block) -> Value {
     match block {
-        Block::Heading(text) => json!({ "kind": "heading", "text": text }),
+        Block::Heading { text, name } => json!({ "kind": "heading", "text": text, "name": name }),
         Block::Paragraph(prose) => json!({ "kind": "paragraph", "content": all(&prose.inlines) }),
         Block::List { is_ordered, items } => {
             let items = Vec::from_iter(items.iter().map(|item| all(&item.inlines)));
             json!({ "kind": "list", "isOrdered": is_ordered, "items": items })
         }
-        Block::Figure(Figure { description, story, steps, .. }) => {
-            let steps = [steps.start(), steps.end()];
-            json!({ "kind": "figure", "text": description, "story": story, "steps": steps })
+        Block::Figure(figure) => of_figure(figure, &[]),
+        Block::Task(Task { figure, goal }) => of_figure(figure, goal),
+        Block::Question(Question { text, story, step, answers, .. }) => {
+            let answers = Vec::from_iter(answers.iter().map(|Answer { text, reason, is_right }| {
+                json!({ "text": text, "reason": reason, "isRight": is_right })
+            }));
+            json!({
+                "kind": "question", "text": text, "story": story, "step": step, "answers": answers,
+            })
         }
     }
+}
+
+fn of_figure(figure: &Figure, goal: &[String]) -> Value {
+    let Figure { description, story, steps, name, options, .. } = figure;
+    json!({
+        "kind": "figure", "text": description, "story": story, "steps": [steps.start(), steps.end()],
+        "name": name, "options": options, "goal": goal,
+    })
 }
 
 fn all(inlines: &[Inline]) -> Value {

@@ -6,6 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::OwnConfig;
+use super::parts::Part;
 use super::pictures::{Detail, Picture};
 use crate::lab::Choice;
 use crate::lab::LabConfig;
@@ -158,6 +159,8 @@ pub(crate) enum ShowFact {
     Event(u32, u32),
     Panel(u8),
     Aspect(u8),
+    /// A part that is left out.
+    Without(Part),
 }
 
 /// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**

@@ -18,7 +18,7 @@
 //! - [`messages`]: lab-specific messages and trace events.
 //! - [`numbered`]: the bugs and settings of all protocols.
 //! - [`numbering`]: the unique numbers and names of checks, bugs and settings.
-//! - `pictures`: the pictures that a story's step or a link can name.
+//! - `pictures`, `parts`: the pictures that a story's step or a link can name, and their parts.
 //! - `releases`: the contents of each released version, and the checks that have changed since.
 //! - [`requests`]: requests to nodes as one line of text.
 //! - `rules`: the rules of the typed labs' protocols.
@@ -35,6 +35,7 @@ mod log;
 pub mod messages;
 pub mod numbered;
 pub mod numbering;
+pub(crate) mod parts;
 pub(crate) mod pictures;
 pub(crate) mod releases;
 pub mod requests;

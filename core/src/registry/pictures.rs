@@ -35,6 +35,8 @@ pub enum Picture {
     Pair,
     /// Every node's opinion of every other.
     Everyone,
+    /// Raft's servers in a row, each above its disk.
+    Disks,
 }
 
 impl Picture {
@@ -54,6 +56,7 @@ impl Picture {
             Self::Lines => "lines",
             Self::Pair => "pair",
             Self::Everyone => "everyone",
+            Self::Disks => "disks",
         }
     }
 }
@@ -69,6 +72,10 @@ pub enum Detail {
     Outage,
     /// The names of a cache's transient states.
     TransientNames,
+    /// The outlines of majorities round Raft's disks.
+    Majorities,
+    /// The messages that the script has lost since the previous step.
+    Losses,
 }
 
 impl Detail {
@@ -83,6 +90,8 @@ impl Detail {
             Self::NextIndex => "next_index",
             Self::Outage => "outage",
             Self::TransientNames => "transient_names",
+            Self::Majorities => "majorities",
+            Self::Losses => "losses",
         }
     }
 }
@@ -92,7 +101,7 @@ impl Lab {
     #[must_use]
     pub const fn pictures(self) -> &'static [Picture] {
         match self {
-            Self::Raft => &[Picture::Ring, Picture::LogTable],
+            Self::Raft => &[Picture::Ring, Picture::LogTable, Picture::Disks],
             Self::Locks => &[Picture::Locks, Picture::Servers, Picture::Folded, Picture::Lease],
             Self::Cache => &[Picture::States, Picture::AllStates, Picture::Cards],
             Self::Brokers => &[Picture::Lines, Picture::Ring],
@@ -104,10 +113,11 @@ impl Lab {
     /// Lists the details that the lab's pictures can have.
     #[must_use]
     pub const fn details(self) -> &'static [Detail] {
+        use Detail::{Losses, Majorities, NextIndex, NoMap, Outage, TransientNames};
         match self {
-            Self::Raft => &[Detail::NoMap, Detail::NextIndex, Detail::Outage],
-            Self::Cache => &[Detail::NoMap, Detail::TransientNames],
-            _ => &[Detail::NoMap],
+            Self::Raft => &[NoMap, Losses, NextIndex, Outage, Majorities],
+            Self::Cache => &[NoMap, Losses, TransientNames],
+            _ => &[NoMap, Losses],
         }
     }
 }

@@ -7,10 +7,19 @@ import { ENGLISH } from "../stories/site.mjs";
  *   | { kind: "link", address: string, content: Inline[] }
  *   | { kind: "term", id: string, isDefinedHere: boolean, content: Inline[] }} Inline
  *
- * @typedef {{ kind: "figure", text: string, story: string, steps: [first: number, last: number] }} Figure
+ * @typedef {object} Figure A figure, or with a goal the chapter's task.
+ * @property {"figure"} kind
+ * @property {string} text
+ * @property {string} story
+ * @property {[first: number, last: number]} steps
+ * @property {string | null} name its anchor, unless it is numbered
+ * @property {string} options for the program: see web/src/app/features/figure/mod.rs
+ * @property {string[]} goal
  *
- * @typedef {Figure
- *   | { kind: "heading", text: string }
+ * @typedef {{ kind: "question", text: string, story: string, step: number, answers: { text: string, reason: string, isRight: boolean }[] }} Question
+ * @typedef {{ kind: "heading", text: string, name: string | null }} Heading
+ *
+ * @typedef {Figure | Question | Heading
  *   | { kind: "paragraph", content: Inline[] }
  *   | { kind: "list", isOrdered: boolean, items: Inline[][] }} Block
  *
@@ -26,5 +35,22 @@ import { ENGLISH } from "../stories/site.mjs";
  */
 export const pathOf = (language, slug) => `${language === ENGLISH ? "" : `${language}/`}learn/${slug ? `${slug}/` : ""}`;
 
-/** @param {Chapter} chapter */
+/** @param {{ blocks: Block[] }} chapter */
 export const figuresOf = ({ blocks }) => blocks.filter((block) => block.kind === "figure");
+
+/**
+ * Returns the anchor of a heading or a figure. Those without a name are numbered among themselves, so one with a name can be added
+ * anywhere.
+ * @param {Block[]} blocks
+ * @param {Heading | Figure} block
+ */
+export const anchorOf = (blocks, block) => {
+  const number = blocks.filter((it) => it.kind === block.kind && !it.name).indexOf(block) + 1;
+  return block.kind === "figure" ? `figure-${block.name ?? number}` : (block.name ?? `section-${number}`);
+};
+
+/**
+ * Returns the part of a figure's address that follows its step.
+ * @param {Figure} figure
+ */
+export const optionsOf = ({ steps, options }) => `figure=${steps.join("-")}${options}`;

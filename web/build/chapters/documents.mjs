@@ -2,9 +2,9 @@
 import { description } from "../stories/documents.mjs";
 import { ENGLISH, pathOf as storyPathOf, rootOf } from "../stories/site.mjs";
 import { escaped } from "../stories/words.mjs";
-import { figuresOf, pathOf } from "./book.mjs";
+import { anchorOf, figuresOf, pathOf } from "./book.mjs";
 import { proseOf } from "./prose.mjs";
-import { FORMS, QUERY } from "./still.mjs";
+import { FORM, QUERY } from "./still.mjs";
 
 /**
  * @typedef {import("./book.mjs").Chapter} Chapter
@@ -65,9 +65,9 @@ ${rooted(site.sheets.join("\n"))}
 <nav class="chapter-tabs" aria-label="Lockstep"><a class="lab" aria-current="${slug ? "true" : "page"}" href="${slug ? "../" : "./"}">${words.chapters}</a>
 ${tab("#find", words.stories)}${tab("#exercises", words.exercises)}${tab("#lab=raft", words.laboratory)}</nav>
 ${languages}
+<details class="language-menu"><summary aria-label="${language.toUpperCase()}: ${words.languages}">${language.toUpperCase()}</summary>${languages}</details>
 </header>
 ${content}
-<footer>${languages}</footer>
 </body>
 </html>
 `;
@@ -80,7 +80,7 @@ ${content}
  */
 const contentsOf = ({ book, words }, open) => {
   const headings = open.blocks.filter((block) => block.kind === "heading");
-  const sections = headings.map(({ text }, nth) => `<li><a href="#section-${nth + 1}">${escaped(text)}</a></li>`);
+  const sections = headings.map((it) => `<li><a href="#${anchorOf(open.blocks, it)}">${escaped(it.text)}</a></li>`);
   const items = book.chapters.map(({ slug, title }) => {
     const [current, inside] = slug === open.slug ? [' aria-current="page"', `<ul>${sections.join("")}</ul>`] : ["", ""];
     return `<li data-chapter="${slug}"><a href="../${slug}/"${current}>${escaped(title)}<span class="is-read unseen"> ${words.isRead}</span></a>${inside}</li>`;
@@ -103,19 +103,19 @@ export const chapterDocument = (edition, chapter, { stills, patterns }) => {
     ? [words.next, `../${next.slug}/`, escaped(next.title), escaped(next.lead)]
     : [words.end, linkTo(edition, slug, "#exercises"), words.exercises, words.afterEnd];
   const lab = site.stories.find(({ name }) => figuresOf(chapter).some(({ story }) => story === name))?.lab;
-  // handover.js has the program draw for the room that is shown, and with the stills' widths of text.
-  const rooms = FORMS.map(({ name, roomPx }) => `<i class="${name}" data-room="${roomPx.join(" ")}"></i>`);
+  const wayOn = `<div class="chapter-card chapter-end" data-ends="${slug}"><b>${kicker}</b> <a href="${href}">${heading}</a> <p>${sentence}</p></div>`;
+  // handover.js has the program draw for this room, and with the stills' widths of text.
+  const room = `<i data-room="${FORM.roomPx.join(" ")}"></i>`;
   const content = `<div class="chapter-layout">
 <main class="chapter-text">
 <p class="chapter-kicker"><a href="../">${words.place(number, book.chapters.length)}</a> · ${words.duration(minutesOf(chapter))}</p>
 <h1>${title}</h1>
 <p class="chapter-lead">${lead}</p>
-${proseOf(blocks, { terms: book.terms, words, stills, linkTo: (fragment) => linkTo(edition, slug, fragment) })}
-<div class="chapter-card chapter-end" data-ends="${slug}"><b>${kicker}</b> <a href="${href}">${heading}</a> <p>${sentence}</p></div>
+${proseOf(blocks, { terms: book.terms, words, stills, wayOn, linkTo: (fragment) => linkTo(edition, slug, fragment) })}
 <div id="app" data-query="?${escaped(QUERY)}" inert></div>
 <p id="figure-status" role="status" data-waits="${words.waits}" data-lacks="${words.lacks}"></p>
 <p id="figure-spoken" class="unseen" aria-live="polite"></p>
-<div class="unseen" aria-hidden="true">${rooms.join("")}<svg>${patterns.join("")}</svg></div>
+<div class="unseen" aria-hidden="true">${room}<svg>${patterns.join("")}</svg></div>
 </main>
 ${contentsOf(edition, chapter)}
 </div>`;
@@ -125,14 +125,16 @@ ${contentsOf(edition, chapter)}
 /**
  * Returns the document with the list of chapters and the glossary.
  * @param {Edition} edition
+ * @param {import("./draw.mjs").Drawn[]} drawn for each chapter
  */
-export const listDocument = (edition) => {
+export const listDocument = (edition, drawn) => {
   const { shared, language, book, words } = edition;
   const { chapters } = book;
   const cards = chapters.map((chapter, nth) => {
     const kicker = `${words.place(nth + 1, chapters.length)} · ${words.duration(minutesOf(chapter))}<span class="is-read"> · ✓ ${words.isRead}</span>`;
+    const cover = drawn[nth].cover ? `<div class="chapter-cover told" aria-hidden="true">${drawn[nth].cover}</div>` : "";
     const link = `<a href="${chapter.slug}/">${escaped(chapter.title)}</a>`;
-    return `<li class="chapter-card" data-chapter="${chapter.slug}"><b>${kicker}</b> ${link} <p>${escaped(chapter.lead)}</p></li>`;
+    return `<li class="chapter-card" data-chapter="${chapter.slug}">${cover}<b>${kicker}</b> ${link} <p>${escaped(chapter.lead)}</p></li>`;
   });
   const progress = chapters.map((_, nth) => `<span data-finished="${nth + 1}" hidden>${words.progress(nth + 1, chapters.length)}</span>`);
   const terms = book.terms.toSorted((one, other) => one.name.localeCompare(other.name, language));
@@ -144,6 +146,7 @@ export const listDocument = (edition) => {
 <ol class="chapter-cards">${cards.join("\n")}</ol>
 <h2 id="glossary">${words.glossary}</h2>
 <dl>${entries.join("\n")}</dl>
+<svg class="unseen" aria-hidden="true">${[...new Set(drawn.flatMap(({ patterns }) => patterns))].join("")}</svg>
 </main>`;
   return documentOf(edition, { title: words.title, lead: words.lead, preview: shared.previews.system }, content);
 };

@@ -1,13 +1,14 @@
 // Draws the stills of one language. main.mjs runs it in a thread of its own, since the program takes over all globals.
 import { parentPort, workerData } from "node:worker_threads";
-import { inForm, open, start } from "../stories/program.mjs";
+import { open, start } from "../stories/program.mjs";
 import { ANSWERS, texts, verdictsOn } from "../stories/states.mjs";
-import { figuresOf } from "./book.mjs";
-import { FORMS, QUERY, stillOf } from "./still.mjs";
+import { figuresOf, optionsOf } from "./book.mjs";
+import { FORM, QUERY, coverOf, stillOf } from "./still.mjs";
 
 /**
  * @typedef {object} Drawn The stills of a chapter.
  * @property {string[]} stills one for each figure
+ * @property {string} [cover] a picture for the list of chapters
  * @property {string[]} patterns the patterns that their pictures are filled with
  */
 
@@ -15,23 +16,19 @@ import { FORMS, QUERY, stillOf } from "./still.mjs";
 const { folder, language, chapters } = workerData;
 
 /**
- * Opens a state of a figure, and reads it in all forms.
+ * Opens a state of a figure, and reads it.
  * @param {import("./book.mjs").Figure} figure
  * @param {string} id
  * @param {number} step the step that it shows
  * @returns {Promise<import("./still.mjs").State>}
  */
-const capture = async ({ story, steps }, id, step) => {
-  const page = await open(`story=${story}&${id}&figure=${steps.join("-")}`, FORMS[0]);
-  const [picture, words] = page.children;
-  const state = { id, step, saying: texts(page, ".saying h2").join(" "), answers: texts(page, ANSWERS), words: words.outerHTML };
-  const pictures = [];
-  for (const form of FORMS) {
-    // The styles hide an answer in the picture by this class.
-    const asking = (await inForm(form)).classList.contains("asking") ? " asking" : "";
-    pictures.push(`<div class="picture${asking}">${picture.innerHTML}</div>`);
-  }
-  return { ...state, pictures, next: step < steps[1] ? `step=${step + 1}` : undefined };
+const capture = async (figure, id, step) => {
+  const page = await open(`story=${figure.story}&${id}&${optionsOf(figure)}`, FORM);
+  const [drawn, words] = page.children;
+  // The styles hide an answer in the picture by this class.
+  const picture = `<div class="picture${page.classList.contains("asking") ? " asking" : ""}">${drawn.innerHTML}</div>`;
+  const next = step < figure.steps[1] ? `step=${step + 1}` : undefined;
+  return { id, step, next, picture, saying: texts(page, ".saying h2").join(" "), answers: texts(page, ANSWERS), words: words.outerHTML };
 };
 
 /**
@@ -41,16 +38,19 @@ const capture = async ({ story, steps }, id, step) => {
  */
 const drawChapter = async (chapter) => {
   const [stills, patterns] = /** @type {string[][]} */ ([[], []]);
+  let cover;
   for (const figure of figuresOf(chapter)) {
     const steps = [];
     for (let [step] = figure.steps; step <= figure.steps[1]; step++) steps.push(await capture(figure, `step=${step}`, step));
     stills.push(stillOf(steps, await verdictsOn(steps, (id, step) => capture(figure, id, step))));
-    patterns.push(...(steps.flatMap(({ pictures }) => pictures).join("").match(/<pattern.*?<\/pattern>/g) ?? []));
+    // A question's marks would be out of place in the list.
+    cover ??= coverOf(steps.slice(1).find(({ answers }) => answers.length === 0) ?? steps[0]);
+    patterns.push(...(steps.map(({ picture }) => picture).join("").match(/<pattern.*?<\/pattern>/g) ?? []));
   }
-  return { stills, patterns: [...new Set(patterns)] };
+  return { stills, cover, patterns: [...new Set(patterns)] };
 };
 
-await start(folder, language, FORMS[0], QUERY);
+await start(folder, language, FORM, QUERY);
 /** @type {Drawn[]} */
 const drawn = [];
 for (const chapter of chapters) drawn.push(await drawChapter(chapter));

@@ -62,7 +62,7 @@ const write = async ([language]) => {
   const edition = { site, shared, language, book: books[language], words: wordsIn(translationsOf(language)) };
   const drawn = await draw(language);
   const chapters = edition.book.chapters.map((chapter, nth) => [pathOf(language, chapter.slug), chapterDocument(edition, chapter, drawn[nth])]);
-  return [[pathOf(language), listDocument(edition)], ...chapters].map(([path, html]) => {
+  return [[pathOf(language), listDocument(edition, drawn)], ...chapters].map(([path, html]) => {
     mkdirSync(join(site.folder, path), { recursive: true });
     writeFileSync(join(site.folder, path, "index.html"), html);
     return path;

@@ -5,14 +5,11 @@ import { freeze, replaced, shortened, withoutReferences } from "../stories/marku
 import { ANSWERS } from "../stories/states.mjs";
 
 /**
- * @typedef {import("../stories/states.mjs").Reading & { words: string, pictures: string[] }} State with a picture for each of {@link FORMS}
+ * @typedef {import("../stories/states.mjs").Reading & { words: string, picture: string }} State
  */
 
-/** @type {import("../stories/browser.mjs").Form[]} The rooms of a figure's picture, as in web/style/chapter/figure.css. */
-export const FORMS = [
-  { name: "for-desk", isNarrow: false, roomPx: [960, 360] },
-  { name: "for-phone", isNarrow: true, roomPx: [360, 340] },
-];
+/** @type {import("../stories/browser.mjs").Form} The room of a figure's picture on a phone. Larger screens enlarge the same picture. */
+export const FORM = { name: "for-phone", isNarrow: true, roomPx: [390, 340] };
 /** The query string under which the program is a figure: see web/src/shared/run/embed.rs. */
 export const QUERY = "embed&figure&controls=play,step,branch,act";
 
@@ -53,35 +50,46 @@ const wordsOf = (state, first) => {
 };
 
 /**
- * Returns each distinct picture of one form. That of the last step also goes on paper.
+ * Returns each distinct picture. Those of the first and the last step also go on paper.
  * @param {State[]} states
- * @param {number} form its index in {@link FORMS}
  * @param {State} last
  */
-const picturesOf = (states, form, last) => {
+const picturesOf = (states, last) => {
   /** @type {Map<string, State[]>} */
   const distinct = new Map();
   for (const state of states) {
-    const markup = shortened(state.pictures[form]);
+    const markup = shortened(state.picture);
     distinct.set(markup, [...(distinct.get(markup) ?? []), state]);
   }
   return [...distinct.values()].map((users) => {
-    const picture = parsed(users[0].pictures[form]);
+    const picture = parsed(users[0].picture);
     freeze(picture);
-    picture.classList.add(FORMS[form].name);
-    picture.classList.toggle("for-paper", users.includes(last));
+    if (users.includes(last)) picture.classList.add("for-paper");
+    else if (users.includes(states[0])) picture.classList.add("first-on-paper");
     return finished(picture, users, states[0]);
   });
 };
 
 /**
- * Returns a figure's still. Paper, and a browser without scripts, show only its last picture and the list of its captions.
+ * Returns a state's drawing alone.
+ * @param {State} state
+ */
+export const coverOf = (state) => {
+  const picture = parsed(state.picture);
+  freeze(picture);
+  withoutReferences(picture);
+  return shortened(picture.querySelector(".stage")?.outerHTML ?? "");
+};
+
+/**
+ * Returns a figure's still. A browser without scripts shows only its last picture and the list of its captions, and paper its first
+ * picture too.
  * @param {State[]} steps
  * @param {State[]} verdicts
  */
 export const stillOf = (steps, verdicts) => {
   const states = [...steps, ...verdicts];
-  const pictures = FORMS.flatMap((_, form) => picturesOf(states, form, steps[steps.length - 1]));
+  const pictures = picturesOf(states, steps[steps.length - 1]);
   const captions = steps.map(({ saying }) => Object.assign(document.createElement("li"), { textContent: saying }).outerHTML);
   return `${pictures.join("")}${states.map((state) => wordsOf(state, steps[0])).join("")}<ol class="figure-steps">${captions.join("")}</ol>`;
 };

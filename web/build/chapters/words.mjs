@@ -26,6 +26,10 @@ export const wordsIn = (translations) => {
     end: translated("That was the last chapter"),
     afterEnd: translated("Now make the protocols fail yourself, in the exercises."),
     wholeStory: translated("Whole story"),
+    isMet: translated("Done"),
+    isRight: translated("Right."),
+    isWrong: translated("Not quite."),
+    seeIt: translated("See it happen"),
     waits: translated("Loading the simulator …"),
     lacks: translated("The simulator is not running, so nothing moves and you cannot add faults."),
     /** @type {(number: number, count: number) => string} */

@@ -30,7 +30,7 @@ const frames = new Map();
 let lastFrame = 0;
 
 /** @param {string} query */
-const matches = (query) => (query.includes("32em") && form.isNarrow) || (query.includes("reduced-motion") && Boolean(form.reducesMotion));
+const matches = (query) => query === "all" || (query.includes("32em") && form.isNarrow) || (query.includes("reduced-motion") && Boolean(form.reducesMotion));
 
 /** @param {string} query */
 const matchMedia = (query) => ({

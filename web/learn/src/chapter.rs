@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 use std::slice;
 
+use crate::ending::{self, Question, Task};
 use crate::markdown::{self, Element, Mistake};
 use crate::prose::Prose;
 use crate::{Kind, is_name};
@@ -25,8 +26,13 @@ pub struct Chapter {
 /// A part of a chapter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Block {
-    /// The heading with which a section begins, as plain text.
-    Heading(String),
+    /// The heading with which a section begins.
+    Heading {
+        /// Its plain text.
+        text: String,
+        /// Its anchor. Headings without one are numbered.
+        name: Option<String>,
+    },
     /// A paragraph.
     Paragraph(Prose),
     /// A list.
@@ -38,6 +44,10 @@ pub enum Block {
     },
     /// A figure.
     Figure(Figure),
+    /// A figure that the reader plays.
+    Task(Task),
+    /// A question with its answers.
+    Question(Question),
 }
 
 /// Some steps of a story.
@@ -51,6 +61,33 @@ pub struct Figure {
     pub story: String,
     /// The steps, counted from 1.
     pub steps: RangeInclusive<usize>,
+    /// Its anchor. Figures without one are numbered.
+    pub name: Option<String>,
+    /// The options that the program reads, each after an `&`.
+    pub options: String,
+}
+
+impl Block {
+    /// Returns its paragraph, or the items of its list.
+    #[must_use]
+    pub fn prose(&self) -> &[Prose] {
+        match self {
+            Self::Paragraph(prose) => slice::from_ref(prose),
+            Self::List { items, .. } => items,
+            Self::Heading { .. } | Self::Figure(_) | Self::Task(_) | Self::Question(_) => &[],
+        }
+    }
+
+    /// Lists its plain texts.
+    fn plain_texts(&mut self) -> Vec<&mut String> {
+        match self {
+            Self::Heading { text, .. } => vec![text],
+            Self::Figure(figure) => vec![&mut figure.description],
+            Self::Task(task) => task.texts().collect(),
+            Self::Question(question) => question.texts().collect(),
+            Self::Paragraph(_) | Self::List { .. } => Vec::new(),
+        }
+    }
 }
 
 impl Chapter {
@@ -61,19 +98,24 @@ impl Chapter {
         else {
             return Err(Mistake::new(1, "begin with \"# Title\" and a paragraph, the lead"));
         };
+        let mut blocks = Vec::new();
+        for (line, element) in elements {
+            let block = ending::joined(&mut blocks, block(line, element)?)?;
+            blocks.push(block);
+        }
         Ok(Self {
             slug: slug.to_owned(),
             path: path.to_owned(),
             title: title.unmarked()?,
             lead: lead.unmarked()?,
-            blocks: elements.map(|(line, it)| block(line, it)).collect::<Result<_, _>>()?,
+            blocks,
         })
     }
 
     /// Lists the headings of the sections.
     pub fn headings(&self) -> impl Iterator<Item = &str> {
         self.blocks.iter().filter_map(|block| match block {
-            Block::Heading(text) => Some(text.as_str()),
+            Block::Heading { text, .. } => Some(text.as_str()),
             _ => None,
         })
     }
@@ -86,13 +128,25 @@ impl Chapter {
         })
     }
 
+    /// Lists the tasks.
+    pub fn tasks(&self) -> impl Iterator<Item = &Task> {
+        self.blocks.iter().filter_map(|block| match block {
+            Block::Task(task) => Some(task),
+            _ => None,
+        })
+    }
+
+    /// Lists the questions.
+    pub fn questions(&self) -> impl Iterator<Item = &Question> {
+        self.blocks.iter().filter_map(|block| match block {
+            Block::Question(question) => Some(question),
+            _ => None,
+        })
+    }
+
     /// Lists the paragraphs after the lead, and the items of lists.
     pub fn prose(&self) -> impl Iterator<Item = &Prose> {
-        self.blocks.iter().flat_map(|block| match block {
-            Block::Paragraph(prose) => slice::from_ref(prose),
-            Block::List { items, .. } => items,
-            Block::Heading(_) | Block::Figure(_) => &[],
-        })
+        self.blocks.iter().flat_map(Block::prose)
     }
 
     /// Lists the identifiers of the terms that it defines.
@@ -117,17 +171,15 @@ impl Chapter {
             *text = lookup(Kind::Listing, text).unwrap_or_else(|| text.clone());
         }
         for block in &mut self.blocks {
+            let is_heading = matches!(block, Block::Heading { .. });
+            let kind = if is_heading { Kind::Heading } else { Kind::Prose };
+            for text in block.plain_texts() {
+                *text = lookup(kind, text).unwrap_or_else(|| text.clone());
+            }
             let paragraphs = match block {
-                Block::Heading(text) => {
-                    *text = lookup(Kind::Heading, text).unwrap_or_else(|| text.clone());
-                    continue;
-                }
-                Block::Figure(Figure { description: text, .. }) => {
-                    *text = lookup(Kind::Prose, text).unwrap_or_else(|| text.clone());
-                    continue;
-                }
                 Block::Paragraph(prose) => slice::from_mut(prose),
                 Block::List { items, .. } => items,
+                _ => continue,
             };
             for prose in paragraphs {
                 if let Some(markdown) = lookup(Kind::Prose, &prose.markdown) {
@@ -142,20 +194,39 @@ impl Chapter {
 fn block(line: usize, element: Element) -> Result<Block, Mistake> {
     Ok(match element {
         Element::Title(_) => return Err(Mistake::new(line, "a section begins with ##")),
-        Element::Heading { text, .. } => Block::Heading(text.unmarked()?),
+        Element::Heading { id: Some(name), .. } if !is_name(&name) => {
+            return Err(Mistake::new(line, "an anchor has only a-z, 0-9 and -"));
+        }
+        Element::Heading { text, id } => Block::Heading { text: text.unmarked()?, name: id },
         Element::Paragraph(prose) => Block::Paragraph(prose),
         Element::List { is_ordered, items } => Block::List { is_ordered, items },
         Element::Image { address, text } => {
             let cause = "a figure's address is like #story=first-election&steps=1-3";
-            let (story, steps) = story_and_steps(&address).ok_or(Mistake::new(line, cause))?;
-            Block::Figure(Figure { line, description: text.unmarked()?, story, steps })
+            Block::Figure(
+                figure(line, text.unmarked()?, &address).ok_or(Mistake::new(line, cause))?,
+            )
         }
     })
 }
 
-fn story_and_steps(address: &str) -> Option<(String, RangeInclusive<usize>)> {
-    let (story, steps) = address.strip_prefix("#story=")?.split_once("&steps=")?;
+fn figure(line: usize, description: String, address: &str) -> Option<Figure> {
+    let mut fields = address.split('&').map(|field| field.split_once('='));
+    let (Some(("#story", story)), Some(("steps", steps))) = (fields.next()?, fields.next()?) else {
+        return None;
+    };
     let (first, last) = steps.split_once('-').unwrap_or((steps, steps));
     let (first, last) = (first.parse().ok()?, last.parse().ok()?);
-    (is_name(story) && (1..=last).contains(&first)).then(|| (story.to_owned(), first..=last))
+    let (mut name, mut options) = (None, String::new());
+    for field in fields {
+        match field? {
+            ("name", value) if is_name(value) => name = Some(value.to_owned()),
+            (key @ ("picture" | "without" | "keys"), value) => {
+                options.extend(["&", key, "=", value])
+            }
+            _ => return None,
+        }
+    }
+    let is_valid = is_name(story) && (1..=last).contains(&first);
+    let (story, steps) = (story.to_owned(), first..=last);
+    is_valid.then_some(Figure { line, description, story, steps, name, options })
 }

@@ -4,6 +4,7 @@
 //! docs/chapters.md describes the files. Each error names its file and line.
 
 mod chapter;
+mod ending;
 pub mod forms;
 mod glossary;
 mod markdown;
@@ -16,6 +17,7 @@ use std::fs;
 use std::path::Path;
 
 pub use chapter::{Block, Chapter, Figure};
+pub use ending::{Answer, Question, Task};
 pub use glossary::Term;
 pub use prose::{Inline, Prose};
 
@@ -33,7 +35,7 @@ pub enum Kind {
     Listing,
     /// The heading of a section.
     Heading,
-    /// A paragraph or an item as Markdown, or the description of a figure.
+    /// A paragraph or an item as Markdown, or a plain text of a figure or a question.
     Prose,
     /// A term's name or definition.
     Glossary,

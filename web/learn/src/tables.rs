@@ -4,16 +4,23 @@
 
 use crate::{Book, Chapter, Figure, Kind, Term};
 
-/// Generates each chapter's slug and the stories of its figures, as an array. An unknown story
-/// fails to compile, with its file and line.
+/// Generates each chapter's slug, the stories of its figures and those that it cites, as an array.
+/// An unknown story fails to compile, with its file and line.
 #[must_use]
 pub fn outlines(book: &Book) -> String {
     array(book.chapters.iter().map(|chapter @ Chapter { slug, path, .. }| {
-        let stories = array(chapter.figures().map(|Figure { story, line, .. }| {
+        let named = |story: &str, line: usize| {
             let unknown = format!("{path}:{line}: the gallery has no such story");
             format!("named({story:?}).expect({unknown:?})")
-        }));
-        format!("Outline {{ slug: {slug:?}, stories: &{stories} }}")
+        };
+        let of_figure = |Figure { story, line, .. }: &Figure| named(story, *line);
+        let linked = chapter.prose().flat_map(|prose| {
+            let stories = prose.links().filter_map(|link| link.strip_prefix("#story="));
+            stories.filter_map(|it| it.split('&').next()).map(|story| named(story, prose.line))
+        });
+        let stories = array(chapter.figures().map(of_figure));
+        let cited = array(chapter.tasks().map(|task| of_figure(&task.figure)).chain(linked));
+        format!("Outline {{ slug: {slug:?}, stories: &{stories}, cited: &{cited} }}")
     }))
 }
 

@@ -16,6 +16,19 @@ votes. See [the log](#story=log).
 
 - A [candidate](term:candidate) can lose.
 ";
+const ENDING: &str = "
+## Try it {#try}
+
+![Elect another](#story=first-election&steps=3&keys=crash,restart&name=again)
+
+- n5 is down: `role n5 is down`
+- Another leads: `leader is not nobody`
+
+[Why did n5 win?](#story=first-election&step=2)
+
+- **It is the fastest.** All are equally fast.
+- ✓ **It asked first.** Its timer was the shortest.
+";
 const TERMS: &str = "\
 # Glossary
 
@@ -68,6 +81,34 @@ fn a_mistake_is_named_with_its_file_and_line() {
 }
 
 #[test]
+fn a_list_makes_a_task_of_a_figure_with_keys_and_a_question_of_a_link() {
+    let source = [CHAPTER, ENDING].concat();
+    let chapter = book(&source, TERMS).unwrap().chapters.remove(0);
+    let (task, question) = (chapter.tasks().next().unwrap(), chapter.questions().next().unwrap());
+    assert_eq!(task.goal, ["n5 is down", "Another leads"]);
+    assert_eq!(task.figure.name.as_deref(), Some("again"));
+    assert_eq!(
+        task.figure.options,
+        "&keys=crash,restart&goal=role n5 is down;leader is not nobody"
+    );
+    assert_eq!((&*question.text, question.step), ("Why did n5 win?", 2));
+    let right = question.answers.iter().find(|it| it.is_right).unwrap();
+    assert_eq!([&right.text, &right.reason], ["It asked first.", "Its timer was the shortest."]);
+
+    for (old, new, error) in [
+        ("`role n5 is down`", "role n5 is down", "2.md:18: a line of a goal is like"),
+        ("&name=again", "&title=again", "2.md:16: a figure's address is like"),
+        ("{#try}", "{#Try}", "2.md:14: an anchor has only"),
+        ("&step=2", "", "2.md:21: a question links to"),
+        ("✓ ", "", "2.md:21: exactly one answer"),
+        (" All are equally fast.", "", "2.md:23: an answer is like"),
+    ] {
+        let found = book(&source.replace(old, new), TERMS).unwrap_err();
+        assert!(found.starts_with(error), "{found}");
+    }
+}
+
+#[test]
 fn each_block_is_translated_alone_and_keeps_its_links() {
     let book = book(CHAPTER, TERMS).unwrap();
     let paragraph = "A [**candidate**](term:candidate) asks for votes. See [the log](#story=log).";
@@ -99,8 +140,30 @@ fn each_chapter_has_300_to_700_words_and_3_to_5_figures() {
         let (words, figures) = (chapter.word_count(), chapter.figures().count());
         assert!((300..=700).contains(&words), "{} has {words} words", chapter.path);
         assert!((3..=5).contains(&figures), "{} has {figures} figures", chapter.path);
-        assert_eq!(chapter.headings().last(), Some("Your turn"), "{}", chapter.path);
     }
+}
+
+#[test]
+fn each_chapter_ends_with_a_task_and_three_questions_of_which_one_asks_why() {
+    for chapter in published().chapters {
+        let (path, headings) = (&chapter.path, Vec::from_iter(chapter.headings()));
+        assert!(headings.ends_with(&["Try it", "Check yourself", "More to explore"]), "{path}");
+        assert_eq!((chapter.tasks().count(), chapter.questions().count()), (1, 3), "{path}");
+        assert!(chapter.questions().any(|it| it.text.contains("Why ")), "{path}");
+        let mut links = chapter.prose().flat_map(Prose::links);
+        assert!(!links.any(|it| it.starts_with("#exercise=")), "{path}: it asks for a number");
+    }
+}
+
+#[test]
+fn the_numbered_anchors_are_the_released_ones() {
+    let count = |chapter: &Chapter| {
+        let is_numbered = |it: &&Block| matches!(it, Block::Heading { name: None, .. });
+        let figures = chapter.figures().filter(|it| it.name.is_none()).count();
+        (chapter.blocks.iter().filter(is_numbered).count(), figures)
+    };
+    let counts = Vec::from_iter(published().chapters.iter().map(count));
+    assert_eq!(counts, [(4, 4), (5, 4), (4, 4), (5, 4), (5, 5), (5, 4), (5, 5), (5, 4)]);
 }
 
 #[test]

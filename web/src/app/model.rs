@@ -11,6 +11,7 @@ use lockstep_core::scenario::{Cursor, Problem, Scenario, Wrong};
 use lockstep_core::sim::choice::Ignored;
 
 use crate::app::features::drafts::Drafting;
+use crate::app::features::figure::Figures;
 use crate::app::features::steps::what_if::WhatIf;
 use crate::app::features::{operation, saved_screen};
 use crate::app::languages::{Languages, Report};
@@ -69,6 +70,8 @@ pub struct Model {
     /// The state of the story. It is `None` unless the run is told as one, or a screen covers the
     /// run.
     pub story: Option<Telling>,
+    /// The figures of a chapter in which the reader has made moves.
+    pub figures: Figures,
     /// The excerpts of the protocols' code, which stories show.
     pub excerpts: Excerpts,
     /// The catalogue's search, and the reader's progress.
@@ -436,6 +439,7 @@ impl Model {
             opening: Opening::default(),
             speech: Speech::default(),
             arrivals: Arrivals::default(),
+            figures: Figures::default(),
             excerpts: Excerpts::default(),
             is_reading: false,
             changes: 0,

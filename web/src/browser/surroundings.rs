@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use lockstep_core::scenario::show::Parts;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlInputElement, HtmlSelectElement, KeyboardEvent, MediaQueryList};
 use yew::Callback;
@@ -21,8 +22,8 @@ use crate::shared::run::embed::Embed;
 const NARROW: &str = "(max-width: 47.5em), (max-height: 32em)";
 /// The query for the narrow form in an embedded page, whose frame may be small but wide.
 const UPRIGHT: &str = "(max-aspect-ratio: 1/1)";
-/// The query for the narrow form of a figure, as in `web/style/chapter/figure.css`.
-const NARROW_FIGURE: &str = "(max-width: 63em), (max-height: 32em)";
+/// The query for the narrow form of a figure, which has that form on every screen.
+const NARROW_FIGURE: &str = "all";
 /// The query for a window in which a timeline of the default height would leave the stage
 /// illegible.
 const LOW: &str = "(max-height: 50em)";
@@ -60,6 +61,8 @@ pub fn look() -> Surroundings {
         form: form(matches(narrow())),
         stage_px: handover::room_px().map(|room| room.map(measure::pixels)),
         picture_px: None,
+        without: Parts::NONE,
+        is_task: false,
         wants_whole: false,
         has_columns: false,
         line_px: 0,

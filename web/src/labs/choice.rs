@@ -1,6 +1,8 @@
 //! The choice of picture: that of a story's step, and the reader's own on top of it.
 
-use lockstep_core::scenario::show::{Detail, Show};
+use std::rc::Rc;
+
+use lockstep_core::scenario::show::{Detail, Parts, Show};
 use lockstep_core::sim::time::Moment;
 
 use crate::labs::{arrange, page};
@@ -24,7 +26,17 @@ pub(crate) fn show_step(run: &mut Run, place: (usize, Moment)) {
         }
         page(run.scene.lab).show_step(run, step);
     }
+    leave_out(run);
     arrange(run);
+}
+
+/// Lays the picture out again if the step that is told leaves other parts out.
+pub(crate) fn leave_out(run: &mut Run) {
+    let step = run.captions.get(run.focus.step.unwrap_or(0)).filter(|_| run.is_told());
+    let without = step.and_then(|step| step.show.as_ref()).map_or(Parts::NONE, |it| it.without);
+    if std::mem::replace(&mut run.window.without, without) != without {
+        run.lay_out_like(&Rc::clone(&run.scene.layout));
+    }
 }
 
 fn hides_map(run: &Run, step: Option<usize>) -> bool {

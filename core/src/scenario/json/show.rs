@@ -7,7 +7,7 @@ use super::read::node;
 use crate::format::Must;
 use crate::format::reader::{Fields, Reader};
 use crate::lab::{Lab, LabConfig, Names};
-use crate::scenario::show::{Detail, Panel, Picture, SavedScreen, Selection, Show};
+use crate::scenario::show::{Detail, Panel, Part, Picture, SavedScreen, Selection, Show};
 use crate::scenario::text::duration;
 use crate::scenario::{Problem, Wrong};
 use crate::sim::event::EventId;
@@ -55,6 +55,9 @@ fn show_in(fields: &Fields<'_>, config: &LabConfig, usual: Lab) -> Result<Show, 
     fields.read("with", &mut show.details, |all| {
         all.list()?.iter().map(|it| it.one_of(lab.details(), Detail::name)).collect()
     })?;
+    fields.read("without", &mut show.without, |all| {
+        all.list()?.iter().map(|it| part(it, lab)).collect()
+    })?;
     fields.read("log", &mut show.log, |all| all.list()?.iter().map(Reader::number).collect())?;
     fields.read("scene", &mut show.scene, |it| it.narrow().map(Some))?;
     fields.read("metric", &mut show.metric, |it| it.narrow().map(Some))?;
@@ -67,6 +70,13 @@ fn picture(reader: &Reader<'_>, lab: Lab) -> Result<Picture, Problem> {
         return Err(reader.problem(Wrong::OutOfBounds(Must::BelongToLab)));
     }
     reader.one_of(lab.pictures(), Picture::name)
+}
+
+fn part(reader: &Reader<'_>, lab: Lab) -> Result<Part, Problem> {
+    if lab.parts().is_empty() {
+        return Err(reader.problem(Wrong::OutOfBounds(Must::BelongToLab)));
+    }
+    reader.one_of(lab.parts(), Part::name)
 }
 
 fn selection(reader: &Reader<'_>, names: Names) -> Result<Selection, Problem> {
@@ -82,6 +92,7 @@ fn selection(reader: &Reader<'_>, names: Names) -> Result<Selection, Problem> {
 pub(super) fn write_show(show: &Show, names: Names) -> Map<String, Value> {
     let node = |node| json!(names.name(node).to_string());
     let details: Vec<&str> = show.details.iter().map(|detail| detail.name()).collect();
+    let without: Vec<&str> = show.without.members().map(Part::name).collect();
     present([
         ("layer", show.layer.map(|layer| layer.name().into())),
         ("picture", show.picture.map(|picture| picture.name().into())),
@@ -89,6 +100,7 @@ pub(super) fn write_show(show: &Show, names: Names) -> Map<String, Value> {
         ("observer", show.observer.map(node)),
         ("range", show.range_us.map(|(from, to)| json!([duration(from), duration(to)]))),
         ("with", (!details.is_empty()).then(|| json!(details))),
+        ("without", (!without.is_empty()).then(|| json!(without))),
         ("log", (!show.log.is_empty()).then(|| json!(show.log))),
         ("scene", show.scene.map(Value::from)),
         ("metric", show.metric.map(Value::from)),

@@ -18,7 +18,8 @@ pub(in crate::scenario) fn of_show(show: &Show) -> Vec<ShowFact> {
     ];
     let details = show.details.iter().copied().map(ShowFact::Detail);
     let log = show.log.iter().copied().map(ShowFact::Term);
-    facts.into_iter().flatten().chain(details).chain(log).collect()
+    let without = show.without.members().map(ShowFact::Without);
+    facts.into_iter().flatten().chain(details).chain(log).chain(without).collect()
 }
 
 pub(in crate::scenario) fn of_screen(screen: &SavedScreen) -> Vec<ShowFact> {
@@ -52,6 +53,7 @@ pub(in crate::scenario) fn screen(facts: Vec<ShowFact>) -> Result<SavedScreen, W
             ShowFact::Scene(scene) => show.scene = Some(scene),
             ShowFact::Metric(metric) => show.metric = Some(metric),
             ShowFact::Detail(detail) => show.details.push(detail),
+            ShowFact::Without(part) => show.without.insert(part),
             ShowFact::Term(term) => show.log.push(term),
             ShowFact::Story(is_story) => screen.is_story = Some(is_story),
             ShowFact::Node(node) => screen.selection = Some(Selection::Node(node)),

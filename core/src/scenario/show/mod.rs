@@ -9,6 +9,7 @@ use strum::VariantArray;
 use super::{Caption, Problem, Scenario, Wrong};
 use crate::format::Must;
 use crate::lab::{Lab, LabConfig};
+pub use crate::registry::parts::{Part, Parts};
 pub use crate::registry::pictures::{Detail, Picture};
 use crate::sim::enums::variants;
 use crate::sim::event::EventId;
@@ -34,6 +35,8 @@ pub struct Show {
     pub range_us: Option<(u64, u64)>,
     /// Some of the [details](Lab::details) of the layer or the lab, each once.
     pub details: Vec<Detail>,
+    /// The [parts](Lab::parts) that are left out.
+    pub without: Parts,
     /// The terms of a log that is drawn below the servers' logs, for comparison.
     pub log: Vec<u64>,
     /// The scene of the demo that the step belongs to, from 0.
@@ -149,6 +152,8 @@ impl Show {
             ("with", Must::BelongToLab)
         } else if known < self.details.len() {
             ("with", Must::NameEachOnce)
+        } else if self.without.members().any(|it| !shown.parts().contains(&it)) {
+            ("without", Must::BelongToLab)
         } else if self.observer.is_some() && self.subject.or(self.observer) == self.observer {
             ("observer", Must::NameTwoNodes)
         } else if self.range_us.is_some_and(|(from_us, to_us)| from_us >= to_us) {

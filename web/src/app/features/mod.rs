@@ -14,6 +14,7 @@ pub(crate) mod comparison;
 pub(crate) mod drafts;
 pub(crate) mod exercise;
 pub(crate) mod exercise_editor;
+pub(crate) mod figure;
 pub(crate) mod film;
 pub(crate) mod futures;
 pub(crate) mod go;

@@ -62,6 +62,7 @@ fn make_in_session(model: &mut Model, choices: &[Choice]) -> Vec<Effect> {
     let branched = interventions::update::make(run, choices);
     if story.is_some() {
         let result_us = features::operation::result_us(model);
+        let result_us = result_us.map(|time_us| features::figure::task::end_us(model, time_us));
         if let Some(telling) = &mut model.story {
             story::update::follow(telling, &mut model.run, result_us);
         }

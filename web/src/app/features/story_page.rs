@@ -2,8 +2,6 @@
 //!
 //! `web/build/stories` draws these pages, by opening the same fragments.
 
-use std::ops::Range;
-
 use lockstep_core::scenario::gallery::ShortLink;
 
 use crate::app::model::Model;
@@ -38,12 +36,11 @@ pub(crate) fn link(model: &Model, fragment: &str) -> String {
 /// Repeats what the reader has done on the static page, in a story that has just been opened.
 ///
 /// `&answer=2` stands for the step's second answer, and `&answer=0` for "Just show me". `&tapped`
-/// says that the reader has begun to step, and `&figure=2-4` limits a figure to these steps.
+/// says that the reader has begun to step.
 pub(crate) fn resume(model: &mut Model, fragment: &str) {
     let Model { story, run, .. } = model;
     let Some(telling) = story else { return };
     telling.was_tapped = fragment.ends_with("&tapped");
-    telling.figure = figure_in(fragment).filter(|_| run.window.is_figure());
     let answer = fragment.split('&').find_map(|it| it.strip_prefix("answer=")?.parse().ok());
     let Some::<usize>(answer) = answer else { return };
     while run.session.is_travelling() {
@@ -59,13 +56,6 @@ pub(crate) fn resume(model: &mut Model, fragment: &str) {
     let reduced_motion = std::mem::replace(&mut run.window.reduced_motion, true);
     story::update::update(story, run, action);
     run.window.reduced_motion = reduced_motion;
-}
-
-/// Returns the indices of the steps that a fragment limits a figure to.
-fn figure_in(fragment: &str) -> Option<Range<usize>> {
-    let steps = fragment.split('&').find_map(|it| it.strip_prefix("figure="))?;
-    let (first, last) = steps.split_once('-')?;
-    Some(first.parse::<usize>().ok()?.checked_sub(1)?..last.parse().ok()?)
 }
 
 #[cfg(test)]

@@ -131,6 +131,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     arrange_picture(model);
     log_table::rows::arrange(&mut model.run);
     features::by_hand::keep_up(model);
+    features::figure::task::keep_up(model);
     let mut goes_on = features::steps::what_if::keep_up(model);
     goes_on |= features::search::keep_up(model);
     goes_on |= features::log_lines::keep_up(model);
@@ -175,6 +176,7 @@ pub(crate) fn arrange_picture(model: &mut Model) {
     }
     features::labs::follow_story(model);
     features::saved_screen::restore(model);
+    crate::labs::choice::leave_out(&mut model.run);
     features::map::keep_up(model);
     crate::labs::arrange(&mut model.run);
 }

@@ -239,7 +239,9 @@ pub(crate) fn tell(model: &mut Model, short: ShortLink) -> Vec<Effect> {
 
 /// Tells a story as `link` says that the reader has left its static page.
 pub(super) fn tell_as_left(model: &mut Model, short: ShortLink, link: &str) -> Vec<Effect> {
-    let effects = tell(model, short);
+    features::figure::put_aside(model);
+    let mut effects = tell(model, short);
+    effects.extend(features::figure::open(model, link));
     features::story_page::resume(model, link);
     effects
 }

@@ -3,7 +3,7 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::show::{Picture, SavedScreen, Show};
+use lockstep_core::scenario::show::{Part, Picture, SavedScreen, Show};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use yew::Callback;
@@ -71,6 +71,59 @@ fn a_note_stores_the_authors_picture_and_the_preview_is_the_link() {
             assert!(drawing(&class) == drawing(&author), "{lab:?} {picture:?}");
         }
     }
+}
+
+#[test]
+fn an_author_leaves_a_part_out_of_all_steps_and_the_laboratory_still_has_it() {
+    let has_terms = |model: &Model| Rendered::of(model).text("[data-node=n1]").contains("term");
+    let mut author = visited("story=split-vote");
+    does(&mut author, Action::Author(Edit::Write(true)));
+    does(&mut author, Action::Author(Edit::Toggle(Part::Terms)));
+    let mut class = visited(&shared(&mut author));
+    assert!(choices(&mut class).iter().all(|show| show.without.contains(Part::Terms)));
+    assert!(!has_terms(&author) && !has_terms(&class));
+    does(&mut class, Action::Story(Tell(false)));
+    does(&mut author, Action::Author(Edit::Toggle(Part::Terms)));
+    assert!(has_terms(&author) && has_terms(&class));
+}
+
+#[test]
+fn a_file_keeps_its_parts_and_refuses_those_of_another_lab() {
+    let file = |parts: &str| {
+        let step = format!(r#"{{ "en": "Look.", "show": {{ "without": [{parts}] }} }}"#);
+        let choices = format!(r#"[{{ "at": "1ms", "say": {step} }}]"#);
+        Scenario::from_json(&format!(r#"{{ "lockstep": 1, "lab": "raft", "choices": {choices} }}"#))
+    };
+    let read = file(r#""timers", "terms""#).unwrap();
+    let without = read.captions[0].show.as_ref().unwrap().without;
+    assert_eq!(Vec::from_iter(without.members()), [Part::Terms, Part::Timers]);
+    assert_eq!(Scenario::from_json(&read.to_json()).unwrap(), read);
+    assert!(file(r#""tokens""#).unwrap_err().place.ends_with("show.without[0]"));
+}
+
+#[test]
+fn every_lab_draws_each_of_its_pictures_without_any_part() {
+    for lab in Lab::ALL.into_iter().filter(|lab| !lab.parts().is_empty()) {
+        for picture in lab.pictures().iter().copied().map(Some).chain([None]) {
+            let mut scenario = labs::first_story(lab).in_english();
+            let mut sizes = Vec::new();
+            for without in [&[], lab.parts()].map(|parts| parts.iter().copied().collect()) {
+                let show = Show { picture, without, ..Show::default() };
+                scenario.captions.iter_mut().for_each(|it| it.show = Some(Box::new(show.clone())));
+                sizes.push(Rendered::of(&visited(&scenario.encode())).texts(".stage text").len());
+            }
+            assert!(sizes[1] < sizes[0], "{lab:?} {picture:?}: {sizes:?}");
+        }
+    }
+}
+
+#[test]
+fn a_step_marks_the_messages_that_were_lost_since_the_one_before() {
+    let lost = |step| {
+        let model = visited(&format!("story=paxos-different-ballots&step={step}"));
+        Rendered::of(&model).texts(".lost-message").len()
+    };
+    assert_eq!([1, 2, 3, 4].map(lost), [2, 2, 2, 0]);
 }
 
 #[test]

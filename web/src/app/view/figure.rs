@@ -10,20 +10,59 @@ use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::story_frame::Parts;
 use crate::app::view::{self, Context, notice};
-use crate::screens::story::{self, what_if};
+use crate::screens::story::{self, Telling, what_if};
 use crate::shared::words::tr;
 
 /// Draws the figure.
 pub(crate) fn frame(model: &Model, page: &Context, parts: Parts) -> Html {
     let Parts { class, head: [strip, foot], picture, .. } = parts;
     let code = lazy_ui().and_then(|lazy_ui| lazy_ui.code_panel(model, page));
+    let telling = model.story.as_ref();
+    let task = telling.and_then(|it| it.task.as_ref().map(|task| (it, task.met)));
+    let words = task.map_or_else(|| html! { <>{ strip }{ foot }</> }, |it| play(model, it.0, page));
     html! {
-        <div class={classes!("told", "in-figure", class)}>
+        <div
+            class={classes!("told", "in-figure", class)}
+            data-moved={telling.is_some_and(|it| it.is_left(&model.run)).then_some("")}
+            data-met={task.map(|(_, met)| met.to_string())}
+        >
             <div class="picture">{ picture }</div>
-            <div class="figure-words">{ strip }{ foot }</div>
+            <div class="figure-words">{ words }</div>
             { code.unwrap_or_default() }
             { notice::shown(model, page) }
         </div>
+    }
+}
+
+/// Draws the words of a task: the answer to the last move, the keys, and the way back.
+fn play(model: &Model, telling: &Telling, page: &Context) -> Html {
+    let (run, own) = (&model.run, page.of(Action::Story));
+    let (has_moves, command) = (telling.is_left(run), page.dispatch.reform(Action::from));
+    let sentence = match has_moves {
+        true => view::story::sentence(run, telling, page.language),
+        false => tr!(page.language, "Tap a key, and read here what happens.").to_owned(),
+    };
+    let selected = || what_if::selected(run, &own, &command);
+    let tool = lazy_ui().and_then(|it| it.tool(model, page)).or_else(selected);
+    let keys = lazy_ui().and_then(|it| it.story_keys(model, page));
+    html! {
+        <>
+            <div class="saying" aria-live="polite" aria-busy={telling.is_moving().to_string()}>
+                <p id="sentence" class="sentence">{ sentence }</p>
+            </div>
+            <div class="foot">
+                <div class="foot-row">{ tool.or(keys).unwrap_or_default() }</div>
+            </div>
+            <div class="ways">
+                <button
+                    class="to-laboratory"
+                    aria-disabled={(!has_moves).to_string()}
+                    onclick={own.on::<MouseEvent>(story::Action::Back)}
+                >
+                    { tr!(page.language, "Start again") }
+                </button>
+            </div>
+        </>
     }
 }
 

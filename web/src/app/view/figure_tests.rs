@@ -2,32 +2,61 @@
 
 use std::path::Path;
 
+use lockstep_core::lab::Choice;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
-use lockstep_learn::{Chapter, Figure, Prose};
+use lockstep_learn::{Chapter, Figure, Prose, Question, Task};
 
 use crate::app::action::{Action, Open, Page, Window};
 use crate::app::effect::Effect;
-use crate::app::model::Model;
+use crate::app::model::{Model, Preferences};
+use crate::app::update::playground;
 use crate::app::update::tests::{act, page, settle};
 use crate::app::update::update;
 use crate::app::view::rendered::{Rendered, offered_actions};
 use crate::player::interventions::{self, Command};
 use crate::screens::story;
+use crate::shared::geometry::Form;
+use crate::shared::run::Surroundings;
 use crate::shared::run::embed::Embed;
+use crate::shared::words::Language;
 
 /// The query that `web/build/chapters/still.mjs` has for the program.
 const QUERY: &str = "?embed&figure&controls=play,step,branch,act";
 
-fn chapters() -> Vec<Chapter> {
+/// The room that it has for a picture.
+pub(super) const ROOM_PX: [u32; 2] = [390, 340];
+
+pub(super) fn chapters() -> Vec<Chapter> {
     lockstep_learn::chapters(&Path::new(env!("CARGO_MANIFEST_DIR")).join("..")).unwrap()
 }
 
 fn visit(embed: Option<Embed>, fragment: &str) -> Model {
     let mut model = page();
     (model.run.window.embed, model.run.window.reduced_motion) = (embed, true);
-    act(&mut model, [Action::Open(Open::Visit(None, fragment.to_owned()))]);
-    settle(&mut model);
+    go_to(&mut model, fragment);
+    model
+}
+
+fn go_to(model: &mut Model, fragment: &str) {
+    act(model, [Action::Open(Open::Visit(None, fragment.to_owned()))]);
+    settle(model);
+}
+
+fn address(figure: &Figure) -> String {
+    let (Figure { story, options, .. }, (first, last)) =
+        (figure, figure.steps.clone().into_inner());
+    format!("story={story}&step={first}&figure={first}-{last}{options}")
+}
+
+/// Opens a chapter's figure in the room that it has in a window of 390 × 664.
+pub(super) fn on_phone(figure: &Figure, language: Language) -> Model {
+    let (form, stage_px, embed) = (Form::Narrow, Some(ROOM_PX), Embed::of_query(QUERY));
+    let window = Surroundings { form, stage_px, embed, reduced_motion: true, ..Default::default() };
+    let preferences = Preferences { language, autoplay: true, ..Preferences::default() };
+    let mut model = Model::new(preferences, window);
+    go_to(&mut model, &address(figure));
+    assert!(model.notice.is_none(), "{}: {:?}", figure.story, model.notice);
     model
 }
 
@@ -36,7 +65,7 @@ fn figure(story: &str, first: usize, last: usize) -> Model {
 }
 
 /// Applies a story's action, and returns the step after it, from 1.
-fn press(model: &mut Model, action: story::Action) -> usize {
+pub(super) fn press(model: &mut Model, action: story::Action) -> usize {
     act(model, [Action::Story(action)]);
     settle(model);
     model.story.as_ref().unwrap().step(&model.run).unwrap() + 1
@@ -85,6 +114,94 @@ fn a_crash_in_a_figure_can_be_undone_or_opened_in_the_laboratory() {
 }
 
 #[test]
+fn a_figure_keeps_its_moves_while_another_is_open() {
+    let mut model = figure("first-election", 2, 3);
+    let (first, caption) = ("story=first-election&step=2&figure=2-3", sentence(&model));
+    let crash = interventions::Action::Make(vec![Choice::Crash(NodeId(4))]);
+    playground::play(&mut model, Action::Interventions(crash));
+    settle(&mut model);
+    let answer = sentence(&model);
+    go_to(&mut model, "story=first-election&step=4&figure=4-5");
+    assert!(Rendered::of(&model).texts("[data-moved], .node.down").is_empty());
+    go_to(&mut model, first);
+    assert_eq!((sentence(&model), Rendered::of(&model).texts(".node.down").len()), (answer, 1));
+    press(&mut model, story::Action::Back);
+    go_to(&mut model, first);
+    assert_eq!(sentence(&model), caption);
+}
+
+fn sentence(model: &Model) -> String {
+    Rendered::of(model).text("#sentence")
+}
+
+#[test]
+fn a_figure_overrides_the_picture_of_its_story_and_names_an_unknown_part() {
+    let opened = |options| {
+        visit(Embed::of_query(QUERY), &format!("story=one-server&step=3&figure=1-4&{options}"))
+    };
+    let shown = Rendered::of(&opened("picture=ring&without=timers"));
+    assert!(shown.texts(".server-disk").is_empty() && shown.text(".server").contains("term 2"));
+    assert!(opened("without=timers,tokens").notice.is_some_and(|it| it.is_trouble()));
+}
+
+#[test]
+fn the_disks_show_the_last_write_and_two_majorities_that_overlap() {
+    let texts = |story, step, selector| {
+        let texts = Rendered::of(&figure(story, step, step)).texts(selector);
+        Vec::from_iter(texts.iter().map(|it| it.trim().to_owned()))
+    };
+    assert_eq!(texts("one-server", 3, ".is-mentioned > .server-disk"), ["disk x=1"]);
+    assert_eq!(texts("one-server", 4, ".server-disk"), ["disk empty"]);
+    assert_eq!(texts("one-server", 4, ".client .was-told"), ["→ nothing"]);
+    assert_eq!(texts("two-of-three", 3, ".majority"), ["x=3 on 1 of 3"]);
+    assert_eq!(texts("two-of-three", 5, ".majority"), ["another majority", "x=3 on a majority"]);
+    assert_eq!(texts("two-of-three", 5, ".is-mentioned .name"), ["n2", "n3"]);
+    assert_eq!(texts("two-of-three", 5, "#sentence mark"), ["n2 and n3"]);
+}
+
+#[test]
+fn each_task_is_solved_with_its_keys_and_not_before_the_last() {
+    let solutions = [
+        "crash crash write restart write",
+        "crash crash crash restart",
+        "partition write partition write",
+        "pause pause",
+        "lock lock lock lock",
+        "take crash take ack",
+        "read read write read",
+        "crash order",
+    ];
+    assert_eq!(solutions.len(), chapters().len());
+    for (chapter, solution) in chapters().iter().zip(solutions) {
+        let Task { figure, goal } = chapter.tasks().next().unwrap();
+        let mut model = on_phone(figure, Language::ENGLISH);
+        let met = |model: &Model| model.story.as_ref().unwrap().task.as_ref().unwrap().met;
+        let mut taps = Vec::new();
+        for key in solution.split(' ') {
+            let shown = Rendered::of(&model);
+            assert_eq!(shown.texts(&format!("[data-key={key}]")).len(), 1, "{key}: {taps:#?}");
+            assert!(shown.texts("[data-key]").len() <= 3 && met(&model) < goal.len(), "{taps:#?}");
+            playground::press(&mut model, key);
+            settle(&mut model);
+            taps.push((key, met(&model), sentence(&model)));
+        }
+        assert_eq!(met(&model), goal.len(), "{}: {taps:#?}", chapter.path);
+        press(&mut model, story::Action::Back);
+        assert_eq!(met(&model), 0, "{}", chapter.path);
+    }
+}
+
+#[test]
+fn each_question_leads_to_a_step_of_a_figure() {
+    for chapter in chapters() {
+        for Question { story, step, line, .. } in chapter.questions() {
+            let shows = |it: &Figure| it.story == *story && it.steps.contains(step);
+            assert!(chapter.figures().any(shows), "{}:{line}", chapter.path);
+        }
+    }
+}
+
+#[test]
 fn every_link_of_a_chapter_leads_somewhere() {
     let chapters = chapters();
     for chapter in &chapters {
@@ -111,10 +228,9 @@ mod long {
         let fit = Action::Page(Page::Window(Window::Whole(true)));
         let mut refused = Vec::new();
         for chapter in chapters() {
-            for Figure { story, steps, line, .. } in chapter.figures() {
+            for figure @ Figure { steps, line, .. } in chapter.figures() {
                 let place = format!("{}:{line}", chapter.path);
-                let mut model = figure(story, *steps.start(), *steps.end());
-                assert!(model.notice.is_none(), "{place}: {:?}", model.notice);
+                let mut model = on_phone(figure, Language::ENGLISH);
                 let embed = model.run.window.embed.unwrap();
                 for step in steps.clone() {
                     assert_eq!(press(&mut model, story::Action::To(step - 1)), step, "{place}");

@@ -13,6 +13,8 @@ pub(crate) mod exercise;
 pub(crate) mod exercise_editor;
 pub(crate) mod figure;
 #[cfg(test)]
+mod figure_label_tests;
+#[cfg(test)]
 mod figure_tests;
 pub(crate) mod finder;
 pub(crate) mod header;
@@ -49,6 +51,7 @@ pub(crate) mod what_if;
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::scenario::show::Part;
 use yew::prelude::*;
 
 use crate::app::action::Action;
@@ -75,7 +78,7 @@ pub(crate) fn lab_page(model: &Model) -> &'static dyn LabPage {
 pub(crate) fn signs(run: &Run, lab: &dyn LabPage, language: Language) -> &'static str {
     match Diagram::of(run) {
         Some(_) => language.diagram_key(),
-        None if lab.has_signs(run) => lab.signs(language),
+        None if lab.has_signs(run) && run.draws(Part::Key) => lab.signs(language),
         None => "",
     }
 }

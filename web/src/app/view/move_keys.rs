@@ -34,15 +34,20 @@ pub(crate) fn of(model: &Model, page: &Context) -> Vec<Key> {
     keys
 }
 
-/// Draws the keys in a story whose reader has acted. A key that plans a fault needs the laboratory.
+/// Draws the keys in a story whose reader has acted, or those of a chapter's task. A key that plans
+/// a fault needs the laboratory.
 pub(crate) fn in_story(model: &Model, page: &Context) -> Option<Html> {
     let (run, telling) = (&model.run, model.story.as_ref()?);
     let is_free = operation::is_on(model) && !interventions::view::is_message(run);
-    if !telling.is_left(run) || !is_free || !shows(run.window.embed, Control::Act) {
+    let is_played = telling.is_left(run) || telling.task.is_some();
+    if !is_played || !is_free || !shows(run.window.embed, Control::Act) {
         return None;
     }
     let mut keys = play::keys(run, page.language);
     keys.retain(|key| !matches!(key.action, Ok(labs::Action::Plan(_))));
+    if let Some(task) = &telling.task {
+        keys.retain(|key| task.keys.iter().any(|name| name == key.name));
+    }
     (!keys.is_empty()).then(|| row(model, page, keys))
 }
 

@@ -173,7 +173,7 @@ fn attempt(built_in: BuiltIn, screen: Screen, language: Language) -> Vec<String>
 }
 
 /// Saves the markup of the picture with its caption, if `LOCKSTEP_SHOTS` asks for it.
-fn shoot(model: &Model, place: &str, caption: &str) {
+pub(super) fn shoot(model: &Model, place: &str, caption: &str) {
     let Some(folder) = env::var_os("LOCKSTEP_SHOTS") else { return };
     let page = rendered::context(model, Callback::noop());
     let markup = rendered::markup(stage_card::drawing(model, &page), page);
@@ -205,7 +205,7 @@ fn scale(screen: Screen, bounds: Area) -> f64 {
 }
 
 /// Reports each numbered node, such as `n2`, that the caption names and the picture lacks.
-fn missing_nodes(model: &Model, caption: &str, picture: &mut Item) -> Vec<String> {
+pub(super) fn missing_nodes(model: &Model, caption: &str, picture: &mut Item) -> Vec<String> {
     let names = model.run.session.names();
     let is_named = |name: &String| {
         let mut words = caption.split(|letter: char| !letter.is_alphanumeric());

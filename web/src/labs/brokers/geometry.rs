@@ -3,9 +3,10 @@
 //! Messages flow from the producers at the left, through one line per broker, to the consumers at
 //! the right. On a phone the producers are above the lines, and the consumers below them.
 
-use lockstep_core::lab::{Lab, Names};
+use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::scenario::show::Part;
 
-use crate::shared::geometry::{Area, Form, LOWEST, Layout, Room};
+use crate::shared::geometry::{Area, Form, LOWEST, Layout, OFF_STAGE, Room};
 use crate::shared::table::Own;
 
 /// The parts of the picture that the nodes' cards do not describe.
@@ -120,10 +121,14 @@ impl Layout {
         told: bool,
         prefetches: bool,
     ) -> Self {
-        let layout = match room.form {
+        let mut layout = match room.form {
             Form::Wide => Self::wide_queue(names, room, prefetches),
             Form::Narrow => Self::narrow_queue(names, room.upright(), prefetches),
         };
+        let keeper = names.id(NodeName::Keeper).filter(|_| room.without.contains(Part::Keeper));
+        if let Some(card) = keeper.and_then(|it| layout.others.get_mut(it.index())) {
+            *card = OFF_STAGE;
+        }
         Self { told, ..layout }
     }
 

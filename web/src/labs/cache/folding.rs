@@ -5,6 +5,7 @@ use lockstep_core::lab::{Choice, Lab, NodeName};
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::view::{CacheNodeView, HomeView};
 use lockstep_core::scenario::Question;
+use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::cache::geometry::CachePlaces;
@@ -68,7 +69,11 @@ impl Folding {
 pub(super) fn update(run: &mut Run) {
     let Some(places) = run.scene.layout.cache() else { return };
     let may_fold = run.is_told() && run.scene.lab != Lab::Cache;
-    let folding = may_fold.then(|| Folding::of(run, places.picture)).flatten().unwrap_or_default();
+    let folding = may_fold.then(|| Folding::of(run, places.picture)).flatten();
+    let folding = folding.unwrap_or_else(|| Folding {
+        only_line: (!run.draws(Part::Unused)).then(|| sole_line(run).unwrap_or(run.focus.line)),
+        ..Folding::default()
+    });
     if folding != places.folding {
         let own = Some(Own::new(CachePlaces { folding, ..places.clone() }));
         run.lay_out_like(&Layout { own, ..Layout::clone(&run.scene.layout) });

@@ -101,8 +101,8 @@ pub(crate) mod checks {
     use crate::shared::geometry::{Area, Form, Layout, Room};
 
     /// The rooms in projector mode at 1280 × 720, and in an exercise on a phone.
-    pub(crate) const PROJECTOR: Room = Room { form: Form::Wide, size_px: Some([1_240, 439]) };
-    pub(crate) const PHONE: Room = Room { form: Form::Narrow, size_px: Some([366, 470]) };
+    pub(crate) const PROJECTOR: Room = Room::of(Form::Wide, [1_240, 439]);
+    pub(crate) const PHONE: Room = Room::of(Form::Narrow, [366, 470]);
 
     /// Lists the rooms in which a picture is checked.
     pub(crate) fn rooms() -> impl Iterator<Item = Room> {

@@ -4,6 +4,7 @@
 //! has its nodes in a column, left of a chart along time.
 
 use lockstep_core::lab::{Lab, Session};
+use lockstep_core::scenario::show::{Part, Parts};
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::detectors::history::Logs;
@@ -36,6 +37,7 @@ pub(super) struct Places {
     /// The whole picture, without the footer that the whole system adds.
     pub(super) whole: Area,
     pub(super) is_narrow: bool,
+    pub(super) without: Parts,
     /// Whether the titles stand at the left, and not above their halves.
     pub(super) has_gutter: bool,
     /// The part of the chart or the grid above the line. Its bottom is the line.
@@ -71,6 +73,7 @@ fn of_nodes(nodes: u8, mut subject: Subject, room: Room, told: bool) -> Layout {
         subject,
         whole,
         is_narrow,
+        without: room.without,
         has_gutter,
         truth: whole,
         belief: whole,
@@ -116,6 +119,11 @@ impl Places {
             true => Area::new(6.0, self.whole.height - 32.0, GUTTER - 4.0, 26.0),
             false => Area::new(self.whole.width - 142.0, 3.0, GUTTER - 4.0, 26.0),
         }
+    }
+
+    /// Tells whether the only verdict stands in the line of its heading, without any numbers.
+    pub(super) const fn has_verdict_line(&self) -> bool {
+        self.is_narrow && self.subject.listed.len() == 1 && self.without.contains(Part::Readings)
     }
 
     /// Returns the area of a row of truth.
@@ -165,7 +173,11 @@ impl Places {
 
     /// Returns the height above the truth's contents.
     const fn head(&self) -> f64 {
-        if self.has_gutter { 4.0 } else { 32.0 }
+        match self.without.contains(Part::Switches) {
+            _ if self.has_gutter => 4.0,
+            true => 26.0,
+            false => 32.0,
+        }
     }
 
     /// Returns the height between the line and the belief's contents.
@@ -228,6 +240,7 @@ impl Places {
     fn place_verdicts_below(&mut self) -> f64 {
         let height = HEADING
             + match u8::try_from(self.subject.listed.len()).unwrap_or(0) {
+                _ if self.has_verdict_line() => VERDICT - HEADING,
                 ..=1 => VERDICT,
                 2 => 64.0,
                 count => f64::from(count.div_ceil(2)) * VERDICT,

@@ -3,6 +3,7 @@
 //! In the laboratory the user chooses. A story chooses through the queries in its questions and
 //! expectations: `opinion n1 n2 phi` shows that pair, and `accusers n2 swim` shows everyone.
 
+use lockstep_core::lab::session::usual_name;
 use lockstep_core::lab::{Names, Session};
 use lockstep_core::labs::detectors::protocol::bug::Bug;
 use lockstep_core::labs::detectors::protocol::message::Group;
@@ -82,7 +83,11 @@ impl Subject {
         }
         self.choose(run, run.focus.picture, run.focus.observer, run.focus.subject);
         self.choose_detectors(run);
-        self.branches = u8::try_from(run.scene.branches.len()).unwrap_or(u8::MAX).min(MAX_ROWS);
+        // A figure keeps its layout, so the branches that its reader makes get no rows.
+        let names = run.session.branch_names();
+        let has_row = |it: &usize| !run.window.is_figure() || names[*it] != usual_name(*it);
+        let count = (0..names.len().min(run.scene.branches.len())).filter(has_row).count();
+        self.branches = u8::try_from(count).unwrap_or(u8::MAX).clamp(1, MAX_ROWS);
         let is_slow = self.by.contains(&Detector::PhiCassandra) || run.until_us > LONG_RUN_US;
         self.is_long = run.is_told() && is_slow;
     }

@@ -31,7 +31,12 @@ pub(super) fn keys(run: &Run, language: Language) -> Vec<Key> {
         None => say!(language, "Lock", context = "button: take a lock"),
     };
     let lock = writer.map(|(client, it)| (client, steps::lock(it, Mode::Exclusive)));
-    let share = next_reader(view).map(|(client, it)| (client, steps::lock(it, Mode::Shared)));
+    let reader = next_reader(view);
+    let shared = match reader {
+        Some((_, resource)) => say!(language, "Lock {resource} shared"),
+        None => say!(language, "Lock shared"),
+    };
+    let share = reader.map(|(client, it)| (client, steps::lock(it, Mode::Shared)));
     let upgrade =
         ready(view).find_map(|it| Some((it, steps::upgrade(steps::upgradable(it).next()?))));
     let holder = main_holder(view);
@@ -42,7 +47,7 @@ pub(super) fn keys(run: &Run, language: Language) -> Vec<Key> {
     let release = key("release", release, holder.map(|it| (it, Order::Stop)), Reason::NothingHeld);
     vec![
         key("lock", &label, lock, Reason::NobodyCanAcquire),
-        key("share", tr!(language, "Lock shared"), share, Reason::NobodyCanAcquire),
+        key("share", &shared, share, Reason::NobodyCanAcquire),
         key("upgrade", tr!(language, "Upgrade"), upgrade, Reason::NothingShared)
             .minor(abort.is_some()),
         abort.unwrap_or(release),

@@ -38,7 +38,7 @@ use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
 
 use crate::labs::locks::form::ScriptForm;
-use crate::labs::locks::geometry::Cast;
+use crate::labs::locks::geometry::{Cast, LockPlaces};
 use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::side_panel::{self, SidePanel};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
@@ -110,7 +110,8 @@ impl LabStage for LocksPage {
 
     /// Omits what passes between the servers of a folded strip.
     fn omits(&self, layout: &Layout, [one, other]: [usize; 2]) -> bool {
-        one.max(other) < layout.server_count() && layout.locks().is_some_and(|it| !it.cast.is_open)
+        let is_folded = |places: &LockPlaces| !places.cast.is_open || places.strips.is_empty();
+        one.max(other) < layout.server_count() && layout.locks().is_some_and(is_folded)
     }
 
     /// Refuses the line, which would cross the table.

@@ -1,8 +1,10 @@
 //! The layout of Raft's strips, one for each cluster.
 
+use lockstep_core::scenario::show::Part;
+
 use crate::labs::locks::geometry::Cast;
 use crate::player::stage::view::BEAD_RADIUS;
-use crate::shared::geometry::{Area, Body, Lane, Layout, Point, RING_GAP};
+use crate::shared::geometry::{Area, Body, Lane, Layout, OFF_STAGE, Point, RING_GAP, Room};
 
 /// The places of one cluster's strip.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -40,13 +42,26 @@ fn strip_height(cast: Cast, width: f64) -> f64 {
     if cast.is_open { HEAD + SERVER.1 * f64::from(rows) } else { FOLDED_HEIGHT }
 }
 
-/// Returns the height of all strips in a room of this width.
-pub(super) fn height(cast: Cast, width: f64) -> f64 {
+/// Returns the height of all strips in an area of this width.
+pub(super) fn height(cast: Cast, room: Room, width: f64) -> f64 {
+    if room.without.contains(Part::Servers) {
+        return 0.0;
+    }
     (strip_height(cast, width) + GAP) * f64::from(cast.groups) - GAP
 }
 
-/// Places the servers and the collector from the top of `room` down, and returns the strips.
-pub(super) fn lay_out(layout: &mut Layout, cast: Cast, room: Area) -> Vec<Strip> {
+/// Places the servers and the collector in `area`, unless they are left out. Returns the strips.
+pub(super) fn lay_out(layout: &mut Layout, cast: Cast, room: Room, area: Area) -> Vec<Strip> {
+    if !room.without.contains(Part::Servers) {
+        return place(layout, cast, area);
+    }
+    layout.servers = vec![OFF_STAGE.centre(); cast.servers.into()];
+    layout.others.extend((cast.groups > 1).then_some(OFF_STAGE));
+    Vec::new()
+}
+
+/// Places them from the top of `room` down.
+fn place(layout: &mut Layout, cast: Cast, room: Area) -> Vec<Strip> {
     (layout.radius, layout.entries) = if cast.is_open { (18.0, 8) } else { (BEAD_RADIUS, 0) };
     let (width, height) = (strip_width(cast, room.width), strip_height(cast, room.width));
     let (servers, (columns, _)) = (cast.servers / cast.groups, grid(cast, width));

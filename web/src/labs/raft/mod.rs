@@ -31,7 +31,7 @@ use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::stage::log_table;
 use crate::player::stage::message::half_width;
-use crate::shared::geometry::{self, Form, LabStage, Layout, Room, flight};
+use crate::shared::geometry::{self, Form, LabStage, Lane, Layout, Room, flight};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
@@ -64,6 +64,10 @@ impl LabStage for RaftPage {
     fn told_layout(&self, session: &Session, room: Room) -> Layout {
         let names = session.names();
         Layout::told(names.servers, names.clients, room)
+    }
+
+    fn lane(&self, layout: &Layout, from: usize, to: usize, beside: f64) -> Option<Lane> {
+        layout.over_row(from, to, beside)
     }
 }
 

@@ -1,6 +1,6 @@
-//! The names of the labs' pictures, for the story editor.
+//! The names of the labs' pictures and of their parts, for the story editor.
 
-use lockstep_core::scenario::show::Picture;
+use lockstep_core::scenario::show::{Part, Picture};
 
 use crate::shared::words::{Language, tr};
 
@@ -21,6 +21,37 @@ impl Language {
             Picture::Lines => tr!(self, "Lines", context = "queues of messages"),
             Picture::Pair => tr!(self, "Pair", context = "two nodes"),
             Picture::Everyone => tr!(self, "Everyone", context = "all nodes"),
+            Picture::Disks => tr!(self, "Disks", context = "picture"),
+        }
+    }
+
+    /// Names a part of a picture.
+    pub(crate) fn part_name(self, part: Part) -> &'static str {
+        match part {
+            Part::Terms => tr!(self, "terms", context = "part of a picture"),
+            Part::Timers => tr!(self, "timers", context = "part of a picture"),
+            Part::Roles => tr!(self, "all roles", context = "part of a picture"),
+            Part::Followers => tr!(self, "roles but the leader's", context = "part of a picture"),
+            Part::Heartbeats => tr!(self, "heartbeats", context = "part of a picture"),
+            Part::Copies => tr!(self, "counts of copies", context = "part of a picture"),
+            Part::Applied => tr!(self, "applied values", context = "part of a picture"),
+            Part::Logs => tr!(self, "logs", context = "part of a picture"),
+            Part::Servers => tr!(self, "Raft's servers", context = "part of a picture"),
+            Part::Leases => tr!(self, "leases", context = "part of a picture"),
+            Part::Tokens => tr!(self, "tokens", context = "part of a picture"),
+            Part::Graph => tr!(self, "wait-for graph", context = "part of a picture"),
+            Part::Scripts => tr!(self, "scripts", context = "part of a picture"),
+            Part::Store => tr!(self, "store", context = "part of a picture"),
+            Part::StateDiagram => tr!(self, "state diagram", context = "part of a picture"),
+            Part::States => tr!(self, "letters of states", context = "part of a picture"),
+            Part::Hits => tr!(self, "hits and misses", context = "part of a picture"),
+            Part::Awaited => tr!(self, "awaited messages", context = "part of a picture"),
+            Part::Keeper => tr!(self, "keeper", context = "part of a picture"),
+            Part::Times => tr!(self, "times", context = "part of a picture"),
+            Part::Readings => tr!(self, "readings", context = "part of a picture"),
+            Part::Unused => tr!(self, "unused parts", context = "part of a picture"),
+            Part::Key => tr!(self, "legend", context = "part of a picture"),
+            Part::Switches => tr!(self, "switches", context = "part of a picture"),
         }
     }
 }

@@ -357,7 +357,7 @@ mod tests {
     fn regions_stand_where_they_are_and_an_unknown_place_has_no_land_under_it() {
         let chart = |places: [&str; 3]| {
             let names = Names { servers: 3, ..Names::default() };
-            let room = Room { form: Form::Wide, size_px: Some([1_248, 436]) };
+            let room = Room::of(Form::Wide, [1_248, 436]);
             let layout = assert_laid_out(&dealt(names, true, &places.map(Place::named), 0), room);
             Chart::of(&layout).expect("it is a map").clone()
         };
@@ -374,7 +374,7 @@ mod tests {
         let contents =
             dealt(names, true, &["jakarta", "singapore", "virginia"].map(Place::named), 5);
         for size_px in [[360, 340], [390, 426], [390, 600]] {
-            let room = Room { form: Form::Narrow, size_px: Some(size_px) };
+            let room = Room::of(Form::Narrow, size_px);
             let layout =
                 lay_out(&Layout { told: true, ..Layout::new(1, 0, room) }, &contents, room);
             assert_eq!((layout.width, layout.height), room.upright());
@@ -393,7 +393,7 @@ mod tests {
     fn nine_servers_in_seven_cities_need_no_scrolling_on_a_projector() {
         let names = Names { servers: 9, clients: 1, ..Names::default() };
         for size_px in [[857, 240], [1_248, 436]] {
-            let room = Room { form: Form::Wide, size_px: Some(size_px) };
+            let room = Room::of(Form::Wide, size_px);
             let layout = assert_laid_out(&dealt(names, true, &CITIES.map(Some), 9), room);
             assert_eq!(room.lacks(&layout), [false; 2], "{size_px:?}");
         }

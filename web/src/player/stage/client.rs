@@ -1,8 +1,9 @@
 //! A client's card on the stage, with its latest operation and the outcome.
 
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::view::{ClientView, OperationView, OutcomeView, RoleView};
-use lockstep_core::lab::{Lab, LabView};
 use lockstep_core::raft::store::{Answer, Operation};
+use lockstep_core::scenario::show::Part;
 
 use crate::player::interventions::{Action, Interventions};
 use crate::player::stage::copies::{holders, tally};
@@ -51,10 +52,14 @@ pub(super) fn card(
             request = [asked(language, &last.operation), short_operation(&last.operation)];
             match last.outcome {
                 OutcomeView::Pending => {
-                    ("was-told is-awaited", awaited(language, &run.scene.view, client, last))
+                    ("was-told is-awaited", awaited(language, run, client, last))
                 }
                 OutcomeView::Ok if is_commit(run, last) => {
                     ("was-told is-answered", [say!(language, "committed"), answer])
+                }
+                OutcomeView::Ok if last.answer == Some(Answer::Value(None)) => {
+                    let nothing = say!(language, "nothing", context = "the value that was read");
+                    ("was-told", [format!("→ {nothing}"), answer])
                 }
                 OutcomeView::Ok => ("was-told is-answered", [answer, language.outcome(last)]),
                 OutcomeView::Unknown => ("was-told", [answer, "→ ?".to_owned()]),
@@ -104,17 +109,19 @@ fn asked(language: Language, operation: &Operation) -> String {
 /// for the server that it has asked.
 fn awaited(
     language: Language,
-    view: &LabView,
+    run: &Run,
     client: &ClientView,
     last: &OperationView,
 ) -> [String; 2] {
+    let view = &*run.scene.view;
     let (node, request) = (client.target, Some((client.name, last.request)));
     let leader =
         view.servers.iter().find(|it| it.name == node && it.up && it.role == RoleView::Leader);
-    let copies = leader.filter(|_| view.liars.is_empty()).and_then(|leader| {
-        let entry = leader.log.iter().rfind(|it| it.asked == request && !it.committed)?;
-        Some(tally(language, leader, &holders(view, leader, entry)))
-    });
+    let copies =
+        leader.filter(|_| view.liars.is_empty() && run.draws(Part::Copies)).and_then(|leader| {
+            let entry = leader.log.iter().rfind(|it| it.asked == request && !it.committed)?;
+            Some(tally(language, leader, &holders(view, leader, entry)))
+        });
     match copies {
         // Translators: {copies} is such as "2 of 5". Keep it short.
         Some(copies) => [say!(language, "waits: {copies}"), format!("… {copies}")],

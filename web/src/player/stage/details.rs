@@ -7,7 +7,9 @@ use crate::player::interventions::Action;
 use crate::player::stage::divide::{Partition, partition};
 use crate::player::stage::faults::faults;
 use crate::player::stage::view::Details;
-use crate::player::stage::{disks, labels, liars, log_table, lost, seats, timing};
+use crate::player::stage::{
+    disk_row, disks, labels, liars, log_table, losses, lost, seats, subject, timing,
+};
 use crate::shared::picture::{Item, list};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
@@ -22,14 +24,19 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     let disks = disks::tags(run, page.language);
     let times = timing::times(run, page.language).unwrap_or_default();
     let lost = lost::note(run, page.language).filter(|_| !is_asking).unwrap_or_default();
+    let losses = losses::marks(run, page.language);
     let idle_clients = seats::idle_clients(run, page, &partition_label);
+    let sentence = subject::sentence(run, page.language).unwrap_or_default();
     Details {
+        subject: subject::nodes(run, sentence).map(|it| it.0).unwrap_or_default(),
+        sentence: sentence.to_owned(),
         divide: partition.as_ref().and_then(Partition::line),
         faults: list([liars::links(run), faults, times, idle_clients.into()]),
-        liars: list([liars::marks(run, page.language), disks, fault_labels, lost]),
+        liars: list([liars::marks(run, page.language), disks, fault_labels, lost, losses]),
         border,
         partition: partition_label,
-        backdrop: log_table::view::table(run, page.language),
+        backdrop: log_table::view::table(run, page.language)
+            .or_else(|| disk_row::draw(run, page.language)),
         cast: Item::default(),
         labels: labels::labels(run, page.language, is_asking),
         arrange: None,

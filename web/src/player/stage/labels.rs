@@ -6,13 +6,14 @@ use lockstep_core::check::LaneState;
 use lockstep_core::lab::view::{RoleView, ServerView, Standing};
 use lockstep_core::lab::{Choice, Event, Lab, LabView, NodeName, Note, What};
 use lockstep_core::raft::bug::Bug;
+use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::NodeId;
 
 use crate::player::stage::liars;
 use crate::player::stage::log_table::{Summary, summary};
 use crate::player::stage::server::{Label, label_as, standing, state};
 use crate::shared::run::Run;
-use crate::shared::words::{Language, tr};
+use crate::shared::words::{Language, say, tr};
 
 /// The rate of a correct clock, in parts per million.
 const TRUE_RATE_PPM: u64 = 1_000_000;
@@ -75,6 +76,17 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
         let mut label = label(server);
         if refusers.contains(&server.node) {
             label.text = format!("{} · {}", language.lane_state(state(server)), language.refuses());
+        }
+        match state(server) {
+            LaneState::Down | LaneState::Paused => {}
+            _ if !run.draws(Part::Roles) => label.text = say!(language, "server"),
+            // A disk takes the room of a second line.
+            LaneState::Leader if run.scene.layout.disk_row().is_some() => {
+                label.text.truncate(label.text.find(" · ").unwrap_or(label.text.len()));
+            }
+            LaneState::Leader => {}
+            _ if !run.draws(Part::Followers) => label.text.clear(),
+            _ => {}
         }
         label.is_stale = weakness(view, server) == Some(Weakness::Stale);
         label

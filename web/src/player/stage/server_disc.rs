@@ -3,6 +3,7 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::view::ServerView;
 use lockstep_core::lab::{Lab, LabView};
+use lockstep_core::scenario::show::Part;
 use yew::classes;
 
 use crate::player::interventions::{Action, Interventions};
@@ -34,12 +35,13 @@ pub(super) fn draw(
     let (view, layout, language) = (&*run.scene.view, &*run.scene.layout, page.language);
     let (radius, name, term) = (layout.radius, server.name, server.current_term);
     let long = say!(language, "term {term}");
-    let mut content = vec![face(server, radius, [&long, &format!("t{term}")])];
+    let short = format!("t{term}");
+    let mut content = vec![face(server, radius, run.draws(Part::Terms).then_some([&long, &short]))];
     if radius > BEAD_RADIUS {
-        let is_saving = server.syncing && radius >= TERM_RADIUS;
+        let is_saving = server.syncing && radius >= TERM_RADIUS && !run.is_plain();
         content.extend([
-            rim(server, radius, view.time_us),
-            role(layout, server.node.index(), &label.text),
+            run.draws(Part::Timers).then(|| rim(server, radius, view.time_us)).into(),
+            (!label.text.is_empty()).then(|| role(layout, server.node.index(), &label.text)).into(),
             is_saving.then(|| saving(language, layout, server.node.index())).into(),
             strip(view, layout, server),
         ]);
@@ -48,6 +50,7 @@ pub(super) fn draw(
     content.push(disc("hit", Point::ORIGIN, reach).role(Role::Hollow));
     // The name follows the order of the visible texts, for users of voice control.
     let said = match radius >= TERM_RADIUS {
+        _ if !run.draws(Part::Terms) => format!("{name} {}", label.text),
         true => format!("{name} {long} {}", label.text),
         false => format!("{name} {} {long}", label.text),
     };
@@ -64,12 +67,14 @@ pub(super) fn button(
     content: Vec<Item>,
 ) -> Item {
     let claim = if label.is_stale { Lead::Stale } else { Lead::Current };
-    let lead = (state(server) == LaneState::Leader).then_some(claim);
     let outage = Outage::of(server.up, server.paused);
+    let has_role = outage.is_some() || run.draws(Part::Roles);
+    let state = if has_role { state(server) } else { LaneState::Follower };
+    let lead = (state == LaneState::Leader).then_some(claim);
     let outside = label.is_outside.then_some("outside");
     Node { id: server.node, outline: Outline::Disc(radius), outage, lead }
         .draw(run, interventions, page, content)
-        .class(classes!("server", state_class(state(server)), outside))
+        .class(classes!("server", state_class(state), outside))
         .at(run.scene.layout.place(server.node.index()))
 }
 
@@ -83,7 +88,7 @@ pub(super) fn rim(server: &ServerView, radius: f64, now_us: u64) -> Item {
 }
 
 /// Draws the inside of a disc: the name, one of the forms of the term, and a candidate's votes.
-fn face(server: &ServerView, radius: f64, term: [&str; 2]) -> Item {
+fn face(server: &ServerView, radius: f64, term: Option<[&str; 2]>) -> Item {
     let at = |y: f64| Point::new(0.0, y);
     let name =
         |y, size| text("name on-body", at(y), Font::BOLD.sized(size), &server.name.to_string());
@@ -94,6 +99,9 @@ fn face(server: &ServerView, radius: f64, term: [&str; 2]) -> Item {
     };
     let row = |votes: (u8, u8)| {
         pips(votes, Point::new(-pitch * (f64::from(votes.1) - 1.0) / 2.0, 0.7 * radius), pitch)
+    };
+    let Some(term) = term else {
+        return list([name(0.0, name_size + 4.0), votes(server).map(row).into()]);
     };
     list([
         name(-half - 1.0, name_size),

@@ -2,8 +2,9 @@
 
 use std::rc::Rc;
 
-use lockstep_core::lab::Names;
-use lockstep_core::lab::view::{ClientView, MessageView, OutcomeView, ServerView};
+use lockstep_core::lab::view::{ClientView, MessageKind, MessageView, OutcomeView, ServerView};
+use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -15,7 +16,7 @@ use crate::player::stage::message::{
 };
 use crate::player::stage::{client, crowd, server, server_disc};
 use crate::shared::geometry::{Area, Form, Lane, Layout, Point, STAGES, flight};
-use crate::shared::picture::{Item, group, line, list, path, raw, signs, svg};
+use crate::shared::picture::{Item, Role, group, line, list, path, raw, signs, svg};
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::words::events::called;
@@ -27,6 +28,9 @@ use crate::shared::words::tr;
 const MAX_LABELS_IN_LITTLE_ROOM: usize = 12;
 /// The radius of a server that has room only for its name.
 pub(crate) const BEAD_RADIUS: f64 = 13.0;
+
+/// The class of a node, a message or an entry that the sentence names.
+pub(crate) const NAMED: &str = "is-mentioned";
 
 /// The parts of the stage that the viewer chunk draws. They are empty until it has loaded.
 #[derive(Clone, Debug, Default)]
@@ -47,6 +51,10 @@ pub struct Details {
     pub(crate) cast: Item,
     /// The servers' labels, which replace the plain ones.
     pub(crate) labels: Vec<server::Label>,
+    /// The sentence whose messages are marked. It is empty unless the picture is plain.
+    pub(crate) sentence: String,
+    /// The nodes that are the subject of that sentence.
+    pub(crate) subject: Vec<NodeName>,
     /// The function that moves messages off all text, while the run stands still.
     pub(crate) arrange: Option<fn(&mut Item, Area)>,
     /// The picture as text, while the run stands still.
@@ -125,13 +133,17 @@ pub(crate) fn picture(
     let stage = Stage { run, interventions, page, own: &own, has_labels };
     let names = run.session.names();
     let lab = STAGES.of(layout.lab);
-    let is_omitted = |it: &MessageView| lab.omits(layout, [it.id.from.index(), it.id.to.index()]);
+    let is_omitted = |it: &MessageView| {
+        lab.omits(layout, [it.id.from.index(), it.id.to.index()]) || is_left_out(run, it)
+    };
     let is_drawn =
         |it: &&MessageView| stage.is_apart(it) && !is_omitted(it) && !(it.held && own.has_inboxes);
     let apart: Vec<_> = view.messages.iter().filter(is_drawn).map(|it| stage.flight(it)).collect();
     let chips: Vec<_> = apart.iter().map(Flight::chip).collect();
     let servers = view.servers.iter().take(layout.server_count());
+    let servers = servers.filter(|server| layout.shows(server.node.index()));
     let shown = view.clients.iter().filter(|client| layout.shows(client.node.index()));
+    let shown = shown.filter(|client| client.last.is_some() || run.draws(Part::Unused));
     let clients = shown.clone().filter(|_| !layout.has_own_clients);
     let lifts = lifts(&chips);
     let marks = apart.into_iter().zip(lifts).zip(&chips);
@@ -172,7 +184,22 @@ pub(crate) fn picture(
     if let Some(arrange) = details.arrange {
         arrange(&mut picture, layout.bounds());
     }
+    if !details.subject.is_empty() {
+        picture.visit(&mut |item| {
+            if matches!(&item.role, Role::Node(name) if details.subject.contains(name)) {
+                *item = std::mem::take(item).class(NAMED);
+            }
+        });
+    }
     picture
+}
+
+/// Tells whether a message belongs to a part that the picture leaves out, or to one of its nodes.
+fn is_left_out(run: &Run, message: &MessageView) -> bool {
+    let is_off_stage = |node: NodeId| !run.scene.layout.shows(node.index());
+    let is_routine = matches!(message.kind, MessageKind::Heartbeat | MessageKind::Accepted);
+    run.is_plain() && (is_off_stage(message.id.from) || is_off_stage(message.id.to))
+        || is_routine && !run.draws(Part::Heartbeats)
 }
 
 /// Draws the part `bounds` of a picture as the stage. `width` is given if it exceeds its room.
@@ -246,6 +273,8 @@ impl Stage<'_> {
         // Round, or the props would change invisibly in every frame.
         let tail = Point::new((behind.x - at.x).round(), (behind.y - at.y).round());
         let end_us = message.breaks_us.unwrap_or(message.due_us);
+        let word = says.as_deref().and_then(|says| says.split(' ').next());
+        let named = word.filter(|word| own.details.sentence.contains(word)).map(|_| NAMED);
         let mark = Mark {
             id: message.id,
             name: message.name,
@@ -266,7 +295,7 @@ impl Stage<'_> {
             dim: (own.is_dim)(message),
             reach: lane.until(fraction(message.sent_us, message.due_us, end_us)),
         };
-        list([mark.draw(page)]).key(message.name.to_string()).at(at)
+        group(named, [mark.draw(page)]).key(message.name.to_string()).at(at)
     }
 
     fn way(&self, message: &MessageView) -> Lane {

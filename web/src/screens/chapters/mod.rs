@@ -23,6 +23,8 @@ struct Outline {
     slug: &'static str,
     /// The story of each figure.
     stories: &'static [Story],
+    /// The stories that its task starts from, and that it links to.
+    cited: &'static [Story],
 }
 
 static OUTLINES: &[Outline] = &include!(concat!(env!("OUT_DIR"), "/chapter_outlines.rs"));
@@ -37,9 +39,10 @@ impl Chapter {
         (0..OUTLINES.len()).map(Self)
     }
 
-    /// Returns the first chapter with a figure of this story.
+    /// Returns the first chapter with a figure of this story, or else the first that cites it.
     pub(crate) fn of_story(story: Story) -> Option<Self> {
-        Self::all().find(|chapter| chapter.stories().any(|other| other == story))
+        let showing = Self::all().find(|chapter| chapter.stories().any(|other| other == story));
+        showing.or_else(|| Self::all().find(|chapter| OUTLINES[chapter.0].cited.contains(&story)))
     }
 
     pub(crate) fn of_slug(slug: &str) -> Option<Self> {

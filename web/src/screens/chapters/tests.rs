@@ -35,7 +35,7 @@ fn opened(story: Story) -> Model {
 fn next_story_follows_the_figures_of_the_chapters_to_an_end() {
     let path = path();
     let names: Vec<_> = path.iter().map(|story| story.name()).collect();
-    assert!(names.windows(2).any(|pair| pair == ["first-election", "split-vote"]), "{names:?}");
+    assert!(names.windows(2).any(|pair| pair == ["votes-in-flight", "split-vote"]), "{names:?}");
     let mut model = opened(path[0]);
     let mut labels = Vec::new();
     for story in &path {

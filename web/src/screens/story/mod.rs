@@ -68,6 +68,8 @@ pub struct Telling {
     pub is_last_item: bool,
     /// The steps to which a chapter's figure is limited.
     pub figure: Option<Range<usize>>,
+    /// The task of a figure that the reader plays freely.
+    pub task: Option<Box<Task>>,
     /// Whether the timeline is expanded.
     pub is_tall: bool,
     /// Whether a phone's sheet shows the timeline and the player in place of the caption.
@@ -90,6 +92,19 @@ pub struct Telling {
     pub was_tapped: bool,
     /// The x coordinate at which a swipe on the sentence began, in pixels.
     pub pressed: Option<i32>,
+}
+
+/// The task with which a chapter ends.
+#[derive(Clone, Debug, Default)]
+pub struct Task {
+    /// The names of the lab's keys that are offered.
+    pub keys: Vec<String>,
+    /// The conditions that must come true one after another.
+    pub goal: Vec<String>,
+    /// The number of those that have.
+    pub met: usize,
+    /// The branch and the moment up to which the run was judged.
+    pub judged: Option<(usize, Moment)>,
 }
 
 /// The stages of a question about futures, from the guess to watching one future.
@@ -370,7 +385,8 @@ impl Telling {
     #[must_use]
     pub fn asked<'a>(&self, run: &'a Run) -> Option<&'a Question> {
         let step = self.step(run)?;
-        if self.is_left(run) || self.is_on_its_way() || self.answered == Some(step) {
+        let is_free = self.is_left(run) || self.task.is_some();
+        if is_free || self.is_on_its_way() || self.answered == Some(step) {
             return None;
         }
         // The next step has the answer, and lies outside the figure.

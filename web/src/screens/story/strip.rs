@@ -226,6 +226,7 @@ fn buttons(
         true => text!("Back to the story"),
         false => text!("Back", context = "button in a story"),
     };
+    let is_quiet = asks || next == text!("Start again");
     let at_start = telling.step(run).unwrap_or(0) == telling.range(run).start && !returns;
     html! {
         <div class="on">
@@ -242,7 +243,7 @@ fn buttons(
                 { link }
             } else {
                 <button
-                    class={classes!("primary", "next", asks.then_some("quiet"))}
+                    class={classes!("primary", "next", is_quiet.then_some("quiet"))}
                     onclick={next_once(page)}
                 >
                     { page.language.translate(next) }

@@ -7,6 +7,7 @@ use std::ops::Range;
 use lockstep_core::lab::Lab;
 use yew::prelude::*;
 
+use crate::player::stage::subject;
 use crate::screens::chapters::Chapter;
 use crate::screens::chapters::pages::Pages;
 use crate::screens::story::strip::with_whole_formulas;
@@ -38,7 +39,8 @@ struct Term {
 /// A term, with the bytes of a caption that stand for it.
 type Use = (&'static Term, Range<usize>);
 
-/// Draws a sentence with its terms marked, if it is the caption of a built-in story.
+/// Draws a sentence with its terms marked, and beside a plain picture its subject,
+/// if it is the caption of a built-in story.
 pub(crate) fn marked(
     telling: &Telling,
     run: &Run,
@@ -52,13 +54,24 @@ pub(crate) fn marked(
     if !is_built_in || !captions.any(|caption| caption == sentence) {
         return None;
     }
+    let subject = subject::nodes(run, sentence).filter(|_| run.is_plain()).map(|it| it.1);
+    let plain = |bytes: Range<usize>| match subject.clone() {
+        Some(Range { start, end }) if bytes.start <= start && end <= bytes.end => html! {
+            <>
+                { with_whole_formulas(&sentence[bytes.start..start]) }
+                <mark>{ &sentence[start..end] }</mark>
+                { with_whole_formulas(&sentence[end..bytes.end]) }
+            </>
+        },
+        _ => with_whole_formulas(&sentence[bytes]),
+    };
     let (mut pieces, mut drawn) = (Vec::new(), 0);
     for (term, bytes) in uses(sentence, run.scene.lab, language) {
-        pieces.push(with_whole_formulas(&sentence[drawn..bytes.start]));
+        pieces.push(plain(drawn..bytes.start));
         drawn = bytes.end;
         pieces.push(link(term, &sentence[bytes], pages, page));
     }
-    pieces.push(with_whole_formulas(&sentence[drawn..]));
+    pieces.push(plain(drawn..sentence.len()));
     Some(html! { <span>{ for pieces }</span> })
 }
 
@@ -70,6 +83,12 @@ fn link(term: &Term, words: &str, pages: &Pages, page: &Page<Action>) -> Html {
     html! {
         <a class="term" data-term={term.id} aria-haspopup="dialog" {href} {onclick}>{ words }</a>
     }
+}
+
+/// Lists the identifiers of the terms that a picture's English label has.
+#[cfg(test)]
+pub(crate) fn in_label(label: &str, lab: Lab) -> impl Iterator<Item = &'static str> {
+    uses(label, lab, Language::ENGLISH).into_iter().map(|(term, _)| term.id)
 }
 
 /// Finds the first use of each of a lab's terms, in the caption's order. Of too many it keeps the

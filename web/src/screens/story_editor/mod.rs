@@ -29,7 +29,7 @@ pub(crate) mod words;
 use std::rc::Rc;
 
 use lockstep_core::lab::Timed;
-use lockstep_core::scenario::show::Picture;
+use lockstep_core::scenario::show::{Part, Picture};
 use lockstep_core::scenario::{Caption, Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
@@ -140,6 +140,8 @@ pub enum Action {
     Preview,
     /// Shows one of the lab's pictures, or its default, and stores that in the note at the cursor.
     Picture(Option<Picture>),
+    /// Leaves a part out of the pictures of all notes, or draws it again.
+    Toggle(Part),
     /// Stores the picture on the stage in the note at the cursor.
     KeepPicture,
     /// Sets a field's text.

@@ -1,6 +1,7 @@
 //! Stores the picture that the author sees in the story's notes, and offers the lab's pictures.
 
-use lockstep_core::scenario::show::Show;
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::show::{Part, Show};
 use lockstep_core::scenario::{Caption, Scenario};
 use yew::prelude::*;
 
@@ -8,7 +9,7 @@ use crate::labs::choice;
 use crate::screens::story_editor::Action;
 use crate::shared::run::Run;
 use crate::shared::ui::{Page, inputs};
-use crate::shared::words::tr;
+use crate::shared::words::{say, tr};
 
 /// Completes `notes`, which an edit has made of the run's captions. New notes, and the note at the
 /// cursor, get the picture on the stage.
@@ -56,6 +57,47 @@ pub(super) fn menu(run: &Run, page: &Page<Action>) -> Option<Html> {
                     </option>
                 }
             }) }
+        </select>
+    };
+    Some(inputs::select(choose, list))
+}
+
+/// Leaves a part out of all notes of a run of `lab` whose pictures have it, or draws it again.
+pub(super) fn leave_out(notes: &mut [Caption], lab: Lab, part: Part, is_left_out: bool) {
+    for note in notes {
+        let layer = note.show.as_ref().and_then(|show| show.layer).unwrap_or(lab);
+        if layer.parts().contains(&part) {
+            let without = &mut note.show.get_or_insert_default().without;
+            let others = without.members().filter(|other| *other != part);
+            *without = others.chain(is_left_out.then_some(part)).collect();
+        }
+    }
+}
+
+/// Draws the menu that hides and shows the picture's parts, if it has any and there is a note.
+pub(super) fn parts(run: &Run, page: &Page<Action>) -> Option<Html> {
+    let (all, language) = (run.scene.layout.lab.parts(), page.language);
+    let first = all.first().filter(|_| !run.captions.is_empty()).copied()?;
+    let choose = page.dispatch.reform(move |name: String| {
+        Action::Toggle(all.iter().copied().find(|part| part.name() == name).unwrap_or(first))
+    });
+    // New keys replace the options, so that the title is selected again.
+    let state: String = run.window.without.members().map(Part::name).collect();
+    let option = |part: &Part| {
+        let (value, name) = (part.name(), language.part_name(*part));
+        let label = match run.draws(*part) {
+            true => say!(language, "Hide: {name}"),
+            false => say!(language, "Show: {name}"),
+        };
+        html! { <option key={format!("{state} {value}")} {value}>{ label }</option> }
+    };
+    let title = tr!(language, "Parts", context = "of a picture");
+    let head = html! {
+        <option key={state.clone()} value="" disabled=true selected=true>{ title }</option>
+    };
+    let list = html! {
+        <select class="button picture-parts" aria-label={title}>
+            { for [head].into_iter().chain(all.iter().map(option)) }
         </select>
     };
     Some(inputs::select(choose, list))

@@ -70,6 +70,10 @@ pub(crate) fn update(
                 });
             }
         }
+        Action::Toggle(part) => {
+            let (lab, is_drawn) = (run.scene.lab, run.draws(part));
+            change(author, run, None, |notes, _| pictures::leave_out(notes, lab, part, is_drawn));
+        }
         Action::KeepPicture => {
             if at(run, run.scene.moment).is_some() {
                 change(author, run, None, |_, _| {});

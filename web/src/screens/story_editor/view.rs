@@ -157,6 +157,7 @@ pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Opti
                     { button(page, "button", text!("Write my own question"), Action::AskOwn) }
                 }
                 { for pictures::menu(run, page) }
+                { for pictures::parts(run, page) }
                 <span class="hint">{ hint() }</span>
             </>
         },

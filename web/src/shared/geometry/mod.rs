@@ -7,6 +7,7 @@
 pub(crate) mod area;
 mod clearance;
 pub(crate) mod directions;
+pub(crate) mod disk_row;
 pub mod flight;
 pub(crate) mod font;
 pub mod inbox;

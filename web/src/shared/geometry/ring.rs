@@ -133,7 +133,7 @@ impl Layout {
     }
 
     /// Spreads the clients along the top of an area, from its left corner to its right one.
-    fn place_clients(&mut self, count: u8, area: Area) {
+    pub(super) fn place_clients(&mut self, count: u8, area: Area) {
         let row = area.inset(MARGIN, MARGIN);
         let share = row.width / f64::from(count.max(1)) - 4.0;
         self.card_width = (0.25 * area.width).clamp(SEAT_WIDTH, 150.0).min(share);

@@ -6,6 +6,8 @@
 //! Pixels here are those of the default text size. If the reader doubles the text size, the room is
 //! half as wide and half as high.
 
+use lockstep_core::scenario::show::Parts;
+
 use crate::shared::geometry::{Form, Layout};
 
 /// The fewest pixels per unit, at which the smallest text is 11 pixels.
@@ -19,6 +21,8 @@ const AMPLE_HEIGHT: f64 = 341.0;
 const GREATEST_HEIGHT: f64 = 560.0;
 /// The least size of a story's picture on a phone. In 360 × 340 pixels, its text has 11.
 pub(crate) const UPRIGHT: (f64, f64) = (366.0, 370.0);
+/// The least size of such a picture that leaves parts out. In 390 × 340 pixels, its text has 13.
+const PLAIN_UPRIGHT: (f64, f64) = (358.0, 312.0);
 /// The room of a story on a projector of 1280 × 720.
 const USUAL_PX: [u32; 2] = [1_248, 436];
 
@@ -29,15 +33,23 @@ pub struct Room {
     pub form: Form,
     /// The width and the height in pixels, once they have been measured.
     pub size_px: Option<[u32; 2]>,
+    /// The parts that the drawing leaves out, and that so need no room.
+    pub without: Parts,
 }
 
 impl From<Form> for Room {
     fn from(form: Form) -> Self {
-        Self { form, size_px: None }
+        Self { form, size_px: None, without: Parts::NONE }
     }
 }
 
 impl Room {
+    /// Returns a measured room for a whole picture.
+    #[must_use]
+    pub const fn of(form: Form, size_px: [u32; 2]) -> Self {
+        Self { form, size_px: Some(size_px), without: Parts::NONE }
+    }
+
     /// Returns whether the room is wider than high, as on a phone in landscape.
     #[must_use]
     pub fn is_flat(self) -> bool {
@@ -61,20 +73,19 @@ impl Room {
     }
 
     /// Returns the size of a story's picture on a phone. It fills the room, has at least the size
-    /// [`UPRIGHT`], and depends on nothing else, so all pictures of a story have one scale.
+    /// [`UPRIGHT`] unless it leaves parts out, and depends on nothing else, so all pictures of a
+    /// story have one scale.
     #[must_use]
     pub fn upright(self) -> (f64, f64) {
-        let Some(size_px) = self.size_px else { return UPRIGHT };
+        let least = if self.without.is_empty() { UPRIGHT } else { PLAIN_UPRIGHT };
+        let Some(size_px) = self.size_px else { return least };
         let [width, height] = size_px.map(|px| f64::from(px.max(1)));
-        let scale = (width / UPRIGHT.0).min(height / UPRIGHT.1);
+        let scale = (width / least.0).min(height / least.1);
         // A picture that has to scroll is no larger than it must be.
         if scale < LEAST_NARROW_SCALE {
-            return UPRIGHT;
+            return least;
         }
-        (
-            (width / scale).min(1.2 * UPRIGHT.0).round(),
-            (height / scale).min(GREATEST_HEIGHT).round(),
-        )
+        ((width / scale).min(1.2 * least.0).round(), (height / scale).min(GREATEST_HEIGHT).round())
     }
 
     /// Returns the size of a wide drawing that fills the room and has at least the given size.
@@ -106,7 +117,7 @@ impl Room {
     /// laptop, a story on a projector, and a tablet.
     pub(crate) fn samples() -> impl Iterator<Item = Self> {
         let sizes = [[520, 290], [857, 240], [975, 330], USUAL_PX, [770, 800]];
-        let wide = sizes.map(|size| Self { form: Form::Wide, size_px: Some(size) });
+        let wide = sizes.map(|size| Self::of(Form::Wide, size));
         wide.into_iter().chain([Form::Narrow.into()])
     }
 }
@@ -116,12 +127,12 @@ mod tests {
     use super::*;
 
     fn filled(size: [u32; 2]) -> (f64, f64) {
-        Room { form: Form::Wide, size_px: Some(size) }.filled(600.0, 250.0)
+        Room::of(Form::Wide, size).filled(600.0, 250.0)
     }
 
     #[test]
     fn the_ring_of_the_first_page_is_not_scaled_down_on_a_phone() {
-        let layout = Layout::told(5, 1, Room { form: Form::Narrow, size_px: Some([390, 280]) });
+        let layout = Layout::told(5, 1, Room::of(Form::Narrow, [390, 280]));
         assert_eq!((layout.width, layout.height), (390.0, 280.0));
     }
 

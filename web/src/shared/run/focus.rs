@@ -4,7 +4,7 @@
 //! the chosen one. Following a transaction keeps its messages lit and dims the rest.
 
 use lockstep_core::registry::OwnLandmark;
-use lockstep_core::scenario::show::{Picture, Show};
+use lockstep_core::scenario::show::{Part, Picture, Show};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
@@ -58,6 +58,16 @@ impl Run {
     pub(crate) fn step_show(&self) -> Option<&Show> {
         let show = self.captions.get(self.focus.step.unwrap_or(0))?.show.as_deref()?;
         (show.layer.unwrap_or(self.scene.lab) == self.scene.layout.lab).then_some(show)
+    }
+
+    /// Tells whether the picture has a part, which it has unless the story's step leaves it out.
+    pub(crate) const fn draws(&self, part: Part) -> bool {
+        !self.window.without.contains(part)
+    }
+
+    /// Tells whether the picture leaves any part out.
+    pub(crate) const fn is_plain(&self) -> bool {
+        !self.window.without.is_empty()
     }
 
     /// Returns the picture that the reader has chosen, or else that of the step that is told.

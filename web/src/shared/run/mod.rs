@@ -25,6 +25,7 @@ use std::rc::Rc;
 
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::show::Parts;
 pub use lockstep_core::scenario::show::Selection;
 use lockstep_core::scenario::{Caption, Problem, Source, Wording};
 
@@ -115,7 +116,7 @@ impl Run {
             selection: None,
             focus: Focus::default(),
             watch: Watch::default(),
-            window: Surroundings { form, stage_px: None, ..self.window },
+            window: Surroundings { form, stage_px: None, without: Parts::NONE, ..self.window },
             map: self.map.clone(),
             ..*self
         }

@@ -1,5 +1,7 @@
 //! The window that the run is shown in.
 
+use lockstep_core::scenario::show::Parts;
+
 use crate::shared::geometry::{Form, Room};
 use crate::shared::run::embed::Embed;
 
@@ -15,6 +17,10 @@ pub struct Surroundings {
     pub stage_px: Option<[u32; 2]>,
     /// The room that the picture is laid out for instead, while inboxes take a margin of it.
     pub picture_px: Option<[u32; 2]>,
+    /// The parts that the picture leaves out.
+    pub without: Parts,
+    /// Whether the run is a chapter's task, which shows no caption.
+    pub is_task: bool,
     /// Whether the reader wants to see the whole drawing, even if it becomes too small to read.
     pub wants_whole: bool,
     /// Whether the stage is one of several columns, with other runs beside it.
@@ -47,15 +53,14 @@ impl Surroundings {
     /// Returns the room for the drawing.
     #[must_use]
     pub const fn room(&self) -> Room {
-        match self.stage_px {
+        let (form, size_px) = match self.stage_px {
             // Omit the size, or a low column would be taken for a phone in landscape.
             Some([width, _]) if self.has_columns && width < LEAST_WIDE_COLUMN_PX => {
-                Room { form: Form::Narrow, size_px: None }
+                (Form::Narrow, None)
             }
-            Some(_) if self.picture_px.is_some() => {
-                Room { form: self.form, size_px: self.picture_px }
-            }
-            size_px => Room { form: self.form, size_px },
-        }
+            Some(_) if self.picture_px.is_some() => (self.form, self.picture_px),
+            size_px => (self.form, size_px),
+        };
+        Room { form, size_px, without: self.without }
     }
 }

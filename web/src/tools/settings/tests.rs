@@ -260,7 +260,7 @@ fn steppers_overlap_neither_each_other_nor_a_node() {
     ];
     for (lab, config) in configs {
         let mut model = opened(lab, &format!("config: {{{config}}}"));
-        for Room { form, size_px } in Room::samples() {
+        for Room { form, size_px, .. } in Room::samples() {
             (model.run.window.form, model.run.window.stage_px) = (form, size_px);
             model.run.lay_out(false);
             let (layout, what) = (&model.run.scene.layout, format!("{config} {size_px:?}"));

@@ -2,9 +2,10 @@
 //! right. On a phone, the rows are below the circle.
 
 use lockstep_core::lab::{Lab, Names};
+use lockstep_core::scenario::show::Part;
 
 use super::circle::Circle;
-use crate::shared::geometry::{Area, Body, Form, Lane, Layout, Point, Room};
+use crate::shared::geometry::{Area, Body, Form, Lane, Layout, OFF_STAGE, Point, Room};
 use crate::shared::table::Own;
 
 /// The switch between the pictures, on a desk.
@@ -82,7 +83,9 @@ pub(in crate::labs::brokers) fn layout(names: Names, room: Room, told: bool) -> 
     let producers = if names.is_shared() { 0 } else { names.producers };
     let others = names.clients + producers + 1 + u8::from(names.ledger);
     let in_row = others.min(6);
-    let strips = STRIP * f64::from(others.div_ceil(in_row));
+    // The keeper takes its whole row with it.
+    let has_others = !room.without.contains(Part::Keeper);
+    let strips = if has_others { STRIP * f64::from(others.div_ceil(in_row)) } else { 0.0 };
     let frame = Layout::frame(names.servers, room.form);
     let brokers = f64::from(names.servers);
     let (places, (width, height)) = match room.form {
@@ -94,7 +97,7 @@ pub(in crate::labs::brokers) fn layout(names: Names, room: Room, told: bool) -> 
     let other = |nth: u8| {
         let left = places.rows.left + slot * f64::from(nth % in_row);
         let top = places.rows.bottom() + 4.0 + STRIP * f64::from(nth / in_row);
-        Area::new(left, top, slot - 5.0, STRIP - 5.0).card()
+        if has_others { Area::new(left, top, slot - 5.0, STRIP - 5.0).card() } else { OFF_STAGE }
     };
     Layout {
         width,

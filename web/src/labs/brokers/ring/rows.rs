@@ -14,6 +14,7 @@ impl Picture<'_> {
     /// Draws all nodes, and the brokers' buttons.
     pub(super) fn rows(&self) -> Item {
         let others = self.view.nodes().skip(self.view.brokers.len());
+        let others = others.filter(|other| self.shown.run.scene.layout.shows(other.0.index()));
         let brokers = list(self.view.brokers.iter().map(|broker| self.row(broker)));
         list([brokers, list(others.map(|other| self.card(other)))])
     }

@@ -70,7 +70,7 @@ fn a_consumer_waits_for_the_ledger_until_its_ack_leaves() {
 
 #[test]
 fn a_phone_has_low_rows_in_a_picture_of_one_size() {
-    let room = Room { form: Form::Narrow, size_px: Some([360, 340]) };
+    let room = Room::of(Form::Narrow, [360, 340]);
     for (brokers, told) in (1..=3).flat_map(|it| [(it, false), (it, true)]) {
         let layout = Layout::of_queue(names(brokers, 3, 1, true), room, told);
         assert_eq!((layout.width, layout.height), room.upright());
@@ -223,7 +223,7 @@ fn three_consumers_leave_room_for_the_badges_of_a_question() {
 
 #[test]
 fn a_story_of_the_whole_system_keeps_its_scale_above_the_footer() {
-    let room = Room { form: Form::Wide, size_px: Some([1_248, 384]) };
+    let room = Room::of(Form::Wide, [1_248, 384]);
     let layout = Layout::of_queue(Names { vault: true, ..names(3, 2, 1, true) }, room, true);
     assert!(12.0 * 384.0 / layout.height >= 14.0, "{}", layout.height);
     assert!(layout.queue().is_some_and(|places| places.key.is_some()));

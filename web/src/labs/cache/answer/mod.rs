@@ -1,12 +1,13 @@
 //! The cache lab's answer to a move, from the copies before it and now, and the events between.
 //!
-//! An access has no answer while a workload runs, and no move has one under a
-//! planted bug. Then the [account](super::account) of the latest transition is the headline.
+//! An access has no answer while a workload runs, and a fault has none under a planted bug. Then the
+//! [account](super::account) of the latest transition is the headline.
 
 mod fault;
 #[cfg(test)]
 mod tests;
 
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::{Choice, NodeName, Note};
 use lockstep_core::labs::cache::CacheView;
@@ -15,6 +16,7 @@ use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 use lockstep_core::labs::cache::protocol::workload::Pattern;
+use lockstep_core::labs::cache::view::OperationView;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::cache::{own, state_of};
@@ -22,11 +24,51 @@ use crate::labs::play::{Answer, Claim, Moved};
 use crate::shared::words::{Language, plural, say};
 
 pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
-    match moved.choices.last().filter(|_| !moved.plants_bug())? {
+    let has_rules = !moved.plants_bug() && moved.session.config().lab() == Lab::Cache;
+    match moved.choices.last()? {
         Choice::Operate { .. } if has_workload(moved) => None,
-        Choice::Operate { node, operation: Ask::Cache(it) } => access(language, moved, *node, *it),
-        choice => fault::answer(language, moved, choice),
+        Choice::Operate { node, operation: Ask::Cache(it) } if has_rules => {
+            access(language, moved, *node, *it)
+        }
+        Choice::Operate { node, operation: Ask::Cache(it) } => outcome(language, moved, *node, *it),
+        choice => has_rules.then(|| fault::answer(language, moved, choice))?,
     }
+}
+
+/// Tells the result of a read or a write without a reason, where MESI's rules alone give none.
+fn outcome(
+    language: Language,
+    moved: &Moved<'_>,
+    id: NodeId,
+    operation: Operation,
+) -> Option<Answer> {
+    let [was, cache] = [moved.before, moved.now].map(|it| own(it).caches.get(id.index()));
+    let (cache, asked) = (cache?, operation.to_string());
+    let is_own =
+        |it: &&OperationView| it.invoked_us >= moved.before.time_us && it.operation == asked;
+    let (node, line) = (cache.name, operation.line());
+    if cache.operation.as_ref().is_some_and(|it| is_own(&it)) {
+        return Some(moved.waiting(say!(
+            language,
+            "{node} waits for {line}.",
+            context = "a cache"
+        )));
+    }
+    let is_over = was?.operation.is_none() && cache.operation.is_none();
+    let done =
+        cache.last.as_ref().filter(is_own).filter(|it| is_over && it.outcome != "unknown")?;
+    let fact = match (operation, done.value) {
+        (Operation::Read(address), Some(value)) => {
+            say!(language, "{node} reads {address}={value}.")
+        }
+        (Operation::Write(address, value), _) => say!(language, "{node} writes {address}={value}."),
+        _ => return None,
+    };
+    let cost = match done.hit || done.completed_us == Some(done.invoked_us) {
+        true => say!(language, "That is a hit, and needs no message."),
+        false => say!(language, "That is a miss."),
+    };
+    Some(Answer::result(cost).after(fact))
 }
 
 fn has_workload(moved: &Moved<'_>) -> bool {

@@ -3,6 +3,7 @@
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::view::{CacheNodeView, CopyView, OperationView};
+use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::order::arrange;
 
 use crate::labs::Action;
@@ -33,13 +34,20 @@ pub(super) fn draw(card: &Card<'_>, cache: &CacheNodeView, is_chosen: bool) -> I
     ]);
     let row = |(nth, line): (u8, u8)| {
         let copy = cache.copies.iter().find(|copy| copy.line == line);
-        let texts = copy.map(|copy| texts(card, cache, copy)).into();
+        let texts = copy.map_or_else(|| no_copy(card), |copy| texts(card, cache, copy));
         card.row(line, Some(copy.map_or("I", |copy| copy.state)), places.row, is_chosen, texts)
             .at(Point::new(0.0, places.head + places.row * (f64::from(nth) + 0.5)))
     };
     card.draw(cache.name.to_string(), parts, list((0..).zip(lines).map(row)))
         .class("cache-card")
         .class((is_chosen && !card.shown.run.is_told()).then_some("chosen"))
+}
+
+/// Says that a cache lacks a line, if no letter says so.
+fn no_copy(card: &Card<'_>) -> Item {
+    let (at, words) = (Point::new(card.indent(), 0.0), tr!(card.shown.language, "no copy"));
+    let words = || fitted("aside", at, PLAIN, &[words, "–"], card.area.width - at.x - 2.0);
+    (!card.shown.run.draws(Part::States)).then(words).into()
 }
 
 /// Lists the lines to show, in order. If not all fit, these are the chosen line and the most
@@ -61,7 +69,11 @@ fn shown_lines(card: &Card<'_>, cache: &CacheNodeView) -> Vec<u8> {
 /// Writes a cache's name, its operation, the result or its outage, and its usage.
 fn head(card: &Card<'_>, cache: &CacheNodeView) -> Vec<Item> {
     let (language, name) = (card.shown.language, cache.name.to_string());
-    let [operation, answer] = operation(language, cache);
+    let [operation, mut answer] = operation(language, cache);
+    let has_hits = card.shown.run.draws(Part::Hits);
+    if !has_hits && cache.operation.is_none() {
+        answer.clear();
+    }
     let (class, result) =
         card.outage.map_or(("was-told", &*answer), |it| ("state", it.word(language)));
     let (first, end) = (Point::new(card.padding(), 13.0), card.area.width - card.padding());
@@ -73,7 +85,7 @@ fn head(card: &Card<'_>, cache: &CacheNodeView) -> Vec<Item> {
         false => [beside_name, (last.shifted(BOLD.width(result) + 6.0, 0.0), end)],
     };
     let lines = u8::try_from(card.view.lines.len()).unwrap_or(u8::MAX);
-    let usage = usage(language, cache, lines, usage_end - free.x);
+    let usage = usage(language, cache, lines, usage_end - free.x).filter(|_| has_hits);
     let [long, short] = operation_forms(card, cache, &operation);
     let brief = result.split(['→', '…']).next().unwrap_or(result);
     let font = if BOLD.fits(brief.trim_end(), end - last.x) { BOLD } else { PLAIN };
@@ -173,6 +185,10 @@ fn texts(card: &Card<'_>, cache: &CacheNodeView, copy: &CopyView) -> Item {
     if !copy.status.is_stable() {
         return transient(card, copy, room);
     }
+    // A row for a finger has room for several words below its tile.
+    let is_below = copy.words.len() > 2 && card.places.row >= FINGER && card.area.width < SLIM;
+    let at = if is_below { Point::new(card.padding(), 17.0) } else { at };
+    let room = card.area.width - at.x - 2.0;
     let words = Values::of(language, &copy.words, &copy.stale, room);
     let note = tr!(language, "next to evict");
     let is_next = taken(cache) >= usize::from(cache.capacity) && copy.age == 0;
@@ -208,10 +224,15 @@ fn transient(card: &Card<'_>, copy: &CopyView, room: f64) -> Item {
         true => (Point::new(x, 0.0), Point::new(card.padding(), 16.0)),
         false => (Point::new(x, -6.5), Point::new(x, 6.5)),
     };
+    let awaited = waiting(language, copy, variant.bus, room + x - below.x);
     list([
         words.map(|words| words.draw(first)).into(),
         text("transient", first.shifted(indent, 0.0), PLAIN, &name),
-        text("transient", below, PLAIN, &waiting(language, copy, variant.bus, room + x - below.x)),
+        card.shown
+            .run
+            .draws(Part::Awaited)
+            .then(|| text("transient", below, PLAIN, &awaited))
+            .into(),
     ])
 }
 

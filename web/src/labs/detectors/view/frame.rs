@@ -1,6 +1,7 @@
 //! The parts that both pictures have: the two halves with their titles, the nodes and the switch.
 
 use lockstep_core::labs::detectors::view::NodeView;
+use lockstep_core::scenario::show::Part;
 
 use crate::labs::detectors::geometry::{GUTTER, Places};
 use crate::labs::detectors::own;
@@ -68,7 +69,8 @@ pub(in crate::labs::detectors) fn cast(shown: &Shown<'_>, page: &Page<Action>) -
     let places = Places::of(&scene.layout)?;
     let nodes = own(&scene.view).nodes.iter().filter(|it| scene.layout.shows(it.node.index()));
     let nodes = list(nodes.map(|it| node(shown, page, places, it)));
-    Some(group("detectors", [nodes, switch(page, places)]))
+    let switch = shown.run.draws(Part::Switches).then(|| switch(page, places));
+    Some(group("detectors", [nodes, switch.into()]))
 }
 
 /// Draws a node as a disc with the sign of its fault. Above the grid, a word names its state.

@@ -3,6 +3,7 @@
 use lockstep_core::labs::detectors::protocol::accrual::phi;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::labs::detectors::view::{OpinionView, ThoughtView};
+use lockstep_core::scenario::show::Part;
 use yew::classes;
 
 use crate::labs::Action;
@@ -14,13 +15,15 @@ use crate::labs::detectors::view::pair::Pair;
 use crate::labs::detectors::view::{STRONG, class, opinion_classes};
 use crate::player::timeline::strokes;
 use crate::shared::geometry::{Area, Point};
-use crate::shared::picture::{Font, Item, Role, fitted, group, list, path, rect};
+use crate::shared::picture::{Font, Item, Role, fitted, group, list, path, rect, text};
 
 /// The distance between two lines of text.
 const LINE: f64 = 15.0;
 /// The size of a verdict's pill, and of a large one.
 const PILL: (f64, f64) = (70.0, 26.0);
 const LARGE_PILL: (f64, f64) = (170.0, 40.0);
+/// The size of a pill in the line of its heading.
+const LINE_PILL: (f64, f64) = (92.0, 28.0);
 /// The least height in which a verdict is large.
 const LARGE_FROM: f64 = 110.0;
 
@@ -44,6 +47,12 @@ pub(super) fn draw(pair: &Pair<'_>) -> Item {
             .with("data-by", opinion.by.name())
     };
     let heading = pair.language.thinks_that(pair.observer.name, pair.watched.name);
+    if let Some(only) = opinions().next().filter(|_| pair.places.has_verdict_line()) {
+        let (font, at) = (STRONG.start(), Point::new(area.left, area.centre().y));
+        let centre = at.shifted(font.width(&heading) + 8.0 + LINE_PILL.0 / 2.0, 0.0);
+        let pill = pill(pair, only, Area::around(centre, LINE_PILL), STRONG);
+        return group("readings", [text("", at, font, &heading), pill]);
+    }
     let heading = fitted("quiet", at, Font::BOLD.start(), &[&heading], area.width);
     group("readings", [heading, list((0..).zip(opinions()).map(verdict))])
 }
@@ -66,12 +75,10 @@ fn verdict(pair: &Pair<'_>, thought: &ThoughtView, opinion: &OpinionView, area: 
     let is_large = area.height >= LARGE_FROM;
     let (width, height) = if is_large { LARGE_PILL } else { PILL };
     let pill = Area::new(area.left, area.top + 1.0, width, height.min(area.height - 4.0));
-    let said = language.detector_opinion(opinion.opinion);
     let (name_at, font) = match is_large {
         true => (Point::new(area.left, pill.bottom() + 15.0), Font::BOLD.sized(21.0)),
         false => (Point::new(area.left + width + 5.0, area.top + 7.0), STRONG),
     };
-    let said = fitted("said", pill.centre(), font.shrunk(said, width - 8.0), &[said], width - 2.0);
     let right = area.left + area.width;
     let place = |nth: u8| match nth {
         0 => Point::new(name_at.x, name_at.y + LINE),
@@ -101,13 +108,28 @@ fn verdict(pair: &Pair<'_>, thought: &ThoughtView, opinion: &OpinionView, area: 
         let font = if class == "alarm" { Font::BOLD } else { Font::PLAIN };
         fitted(class, at, font.start(), &[&said], right - at.x)
     };
-    let tile = rect("tile", pill, pill.height / 2.0).role(Role::Sign);
     list([
-        group(classes!("opinion", opinion_classes(opinion.opinion)), [tile, said]),
+        self::pill(pair, opinion, pill, font),
         path(classes!("curve", "sample", class(by)), sample),
         fitted("", name_at, Font::BOLD.start(), &[language.detector_name(by)], right - name_at.x),
         list(lines.map(detail)),
     ])
+}
+
+/// Draws an opinion as a word on a pill.
+fn pill(pair: &Pair<'_>, opinion: &OpinionView, area: Area, font: Font) -> Item {
+    let said = pair.language.detector_opinion(opinion.opinion);
+    let parts = [
+        rect("tile", area, area.height / 2.0).role(Role::Sign),
+        fitted(
+            "said",
+            area.centre(),
+            font.shrunk(said, area.width - 8.0),
+            &[said],
+            area.width - 2.0,
+        ),
+    ];
+    group(classes!("opinion", opinion_classes(opinion.opinion)), parts)
 }
 
 /// Lists a verdict's details with their classes, the most important first. The first is short.
@@ -136,6 +158,9 @@ fn details(
         let text =
             if pair.was_down(since_us) { language.untrue() } else { language.false_positive() };
         lines.push(("alarm", text.to_owned()));
+    }
+    if !run.draws(Part::Readings) {
+        return lines;
     }
     if reading.is_some() || !is_wrong {
         lines.push(("reading quiet", reading.unwrap_or_default()));

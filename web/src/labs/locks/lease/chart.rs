@@ -5,6 +5,7 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::leases::{JudgedAccess, LockLog, Tenure};
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::view::LockerView;
+use lockstep_core::scenario::show::{Part, Parts};
 
 use crate::labs::Shown;
 use crate::labs::locks::lease::canvas::{Canvas, LINE};
@@ -46,6 +47,7 @@ pub(super) struct Stretch<'a> {
 
 /// The data of the lease picture at one moment.
 pub(super) struct Chart<'a> {
+    without: Parts,
     pub(super) language: Language,
     pub(super) places: &'a LeasePlaces,
     pub(super) locks: &'a LocksView,
@@ -77,6 +79,7 @@ impl<'a> Chart<'a> {
         let before = log.accesses.partition_point(|access| access.at_us < from_us);
         let first = before.saturating_sub(1).max(log.accesses.len().saturating_sub(MAX_ACCESSES));
         Some(Self {
+            without: shown.run.window.without,
             language: shown.language,
             places,
             locks,
@@ -125,6 +128,11 @@ impl<'a> Chart<'a> {
         stretches
     }
 
+    /// Tells whether the picture has a part.
+    pub(super) const fn draws(&self, part: Part) -> bool {
+        !self.without.contains(part)
+    }
+
     /// Draws the rows' base lines, the time axis, and the line of the present.
     pub(super) fn draw_axis(&self, canvas: &mut Canvas) {
         let (store, now_x) = (self.places.store, self.x(self.now_us));
@@ -146,7 +154,7 @@ impl<'a> Chart<'a> {
         {
             let (x, text) = (self.x(time_us), format!("{} s", self.language.brief(time_us)));
             strokes::line(&mut axis, (x, y), (x, y + 4.0));
-            if canvas.claim(around(x, Font::BOLD.width(&text) + 4.0)) {
+            if self.draws(Part::Times) && canvas.claim(around(x, Font::BOLD.width(&text) + 4.0)) {
                 canvas.text((Font::PLAIN, QUIET), around(x, 0.0).centre(), &text);
             }
         }

@@ -4,6 +4,7 @@
 //! left, and in a wide room each row's present state at the right.
 
 use lockstep_core::lab::{Lab, Names};
+use lockstep_core::scenario::show::{Part, Parts};
 
 use crate::shared::geometry::{Area, Body, Form, Layout, OFF_STAGE, Point, Room};
 use crate::shared::table::Own;
@@ -58,9 +59,16 @@ impl LeasePlaces {
     }
 
     /// Divides the plot into rows. `names` is the column to its left.
-    fn new(subject: Subject, plot: Area, names: Area, states: Option<Area>) -> Self {
+    fn new(
+        subject: Subject,
+        plot: Area,
+        names: Area,
+        states: Option<Area>,
+        has_store: bool,
+    ) -> Self {
         let count = real(subject.clients.len() as u64);
         let (lease_share, store_share, gap_share) = SHARES;
+        let store_share = if has_store { store_share } else { 0.0 };
         let unit = plot.height / (count + lease_share + store_share + (count + 1.0) * gap_share);
         let (gap, mut top) = (unit * gap_share, plot.top);
         let mut row = |share: f64| {
@@ -87,26 +95,37 @@ impl LeasePlaces {
 /// Lays out the picture of `subject`.
 pub(super) fn layout(names: Names, subject: Subject, room: Room, told: bool) -> Layout {
     let mut layout = Layout { told, lab: Lab::Locks, ..Layout::frame(names.servers, room.form) };
+    // The store's row and card are about tokens alone.
+    let has_store = !room.without.contains(Part::Tokens);
     let (places, store, last_server) = if room.form == Form::Wide {
         (layout.width, layout.height) = room.filled(700.0, 280.0);
         let Layout { width, height, .. } = layout;
         let states = Area::new(width - 186.0, 0.0, 184.0, height);
         let plot = Area::new(166.0, 40.0, states.left - 190.0, height - 40.0 - AXIS);
-        let places =
-            LeasePlaces::new(subject, plot, Area::new(14.0, 0.0, 142.0, height), Some(states));
+        let places = LeasePlaces::new(
+            subject,
+            plot,
+            Area::new(14.0, 0.0, 142.0, height),
+            Some(states),
+            has_store,
+        );
         let store = places.card(places.store);
         (places, store, Point::new(width - 22.0, 21.0))
     } else {
         (layout.width, layout.height) = room.upright();
         let store = Area::new(8.0, layout.height - CARD - 3.0, layout.width - 16.0, CARD + 2.0);
-        let plot = Area::new(72.0, 62.0, layout.width - 86.0, store.top - 62.0 - AXIS - 3.0);
-        let places = LeasePlaces::new(subject, plot, Area::new(12.0, 0.0, 56.0, store.top), None);
+        let is_headless = [Part::Servers, Part::Switches].map(|it| room.without.contains(it));
+        let top = if is_headless == [true; 2] { 28.0 } else { 62.0 };
+        let bottom = if has_store { store.top } else { layout.height };
+        let plot = Area::new(72.0, top, layout.width - 86.0, bottom - top - AXIS - 3.0);
+        let column = Area::new(12.0, 0.0, 56.0, bottom);
+        let places = LeasePlaces::new(subject, plot, column, None, has_store);
         (places, store, Point::new(layout.width - 22.0, 21.0))
     };
     let server = |nth: u8| {
         let x = last_server.x - SERVER_PITCH * f64::from(names.servers - 1 - nth);
         let disc = Body::Disc { centre: Point::new(x, last_server.y), radius: SERVER_RADIUS };
-        if has_servers(names) { disc } else { OFF_STAGE }
+        if has_servers(names, room.without) { disc } else { OFF_STAGE }
     };
     let client = |nth: usize| {
         let row = places.subject.clients.iter().position(|client| *client == nth);
@@ -115,12 +134,12 @@ pub(super) fn layout(names: Names, subject: Subject, room: Room, told: bool) -> 
     // The shared stage draws neither these nodes nor links between them.
     layout.others.extend((0..names.servers).map(server));
     layout.others.extend((0..names.clients.into()).map(client));
-    layout.others.push(store.card());
+    layout.others.push(if has_store { store.card() } else { OFF_STAGE });
     layout.others.extend(names.collector.then_some(OFF_STAGE));
     Layout { own: Some(Own::new(places)), ..layout }
 }
 
 /// Tells whether the servers are drawn: one cluster, if it is small.
-pub(super) const fn has_servers(names: Names) -> bool {
-    names.servers <= MAX_SERVERS && !names.collector
+pub(super) const fn has_servers(names: Names, without: Parts) -> bool {
+    names.servers <= MAX_SERVERS && !names.collector && !without.contains(Part::Servers)
 }

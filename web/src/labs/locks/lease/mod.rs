@@ -17,6 +17,7 @@ mod tests;
 mod wedges;
 
 use lockstep_core::lab::{LabView, Session};
+use lockstep_core::scenario::show::Part;
 
 pub(super) use crate::labs::locks::lease::choice::arrange;
 
@@ -71,8 +72,10 @@ fn picture(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -> Item {
     chart.draw_axis(&mut canvas);
     clients::draw(chart, &mut canvas);
     wedges::draw(chart, &mut canvas);
-    store::draw(chart, &mut canvas);
-    store::label(chart, &mut canvas);
+    if chart.draws(Part::Tokens) {
+        store::draw(chart, &mut canvas);
+        store::label(chart, &mut canvas);
+    }
     wedges::label(chart, &mut canvas);
     clients::label(chart, &mut canvas);
     let (cards, servers) = (nodes::cards(shown, page, chart), nodes::servers(shown, page, chart));

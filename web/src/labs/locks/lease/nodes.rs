@@ -1,6 +1,7 @@
 //! The nodes of the lease picture: the cards that name its rows, and the servers.
 
 use lockstep_core::lab::view::{RoleView, ServerView};
+use lockstep_core::scenario::show::Part;
 
 use crate::labs::locks::lease::chart::{Chart, QUIET, Row};
 use crate::labs::locks::lease::geometry::{SERVER_RADIUS, has_servers};
@@ -51,7 +52,8 @@ pub(super) fn cards(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -
         None => tr!(language, "lease"),
     };
     let lock = name_and_role(places.card(places.lease), &chart.log.resource, role);
-    list([list(chart.rows.iter().map(client)), lock, store(shown, page, chart)])
+    let store = chart.draws(Part::Tokens).then(|| store(shown, page, chart));
+    list([list(chart.rows.iter().map(client)), lock, store.into()])
 }
 
 /// Draws the store's card. On a phone it lies below the axis, and has the store's state.
@@ -75,7 +77,7 @@ fn store(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -> Item {
 /// Draws the servers as small discs.
 pub(super) fn servers(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -> Item {
     let (servers, layout) = (&shown.run.scene.view.servers, &shown.run.scene.layout);
-    if !has_servers(shown.run.session.names()) {
+    if !has_servers(shown.run.session.names(), shown.run.window.without) {
         return Item::default();
     }
     let term = |it: &ServerView| (it.up && it.role == RoleView::Leader).then_some(it.current_term);

@@ -5,6 +5,7 @@ use std::fmt::Display;
 use lockstep_core::labs::locks::leases::{JudgedAccess, Tenure};
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::payload::Verdict;
+use lockstep_core::scenario::show::Part;
 
 use crate::labs::locks::lease::chart::{BAD, Chart, QUIET, Row};
 use crate::labs::locks::lease::store::{is_let_in, is_overwritten};
@@ -48,11 +49,11 @@ pub(super) fn column(chart: &Chart<'_>) -> Item {
     let draw = |status: Status, y: f64| status.draw(Point::new(column.left, y), column.width);
     let y = chart.places.store.centre().y - 6.0;
     let value_at = Point::new(column.left, y + 27.0);
+    let value = heading("", value_at, Font::BOLD.start(), &value(chart), column.width);
     list([
         list(chart.rows.iter().map(|row| draw(of_client(chart, row), row.area.centre().y))),
         draw(of_lease(chart), chart.places.lease.centre().y),
-        draw(of_store(chart), y),
-        heading("", value_at, Font::BOLD.start(), &value(chart), column.width),
+        chart.draws(Part::Tokens).then(|| list([draw(of_store(chart), y), value])).into(),
     ])
 }
 

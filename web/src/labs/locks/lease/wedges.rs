@@ -1,6 +1,7 @@
 //! The lease's row: a wedge for each grant, which drains with time and is refilled by a renewal.
 
 use lockstep_core::labs::locks::leases::{Lease, Tenure};
+use lockstep_core::scenario::show::Part;
 
 use crate::labs::locks::lease::canvas::{Canvas, INSIDE, LINE, Ticket};
 use crate::labs::locks::lease::chart::{BAD, Chart, QUIET, Row, Stretch};
@@ -136,7 +137,7 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
             canvas.miss(text);
         }
     }
-    for grant in grants.iter().rev() {
+    for grant in grants.iter().rev().filter(|_| chart.draws(Part::Tokens)) {
         let (Some(x), Some(token)) = (grant.handover(chart), grant.stretch.tenures[0].granted)
         else {
             continue;

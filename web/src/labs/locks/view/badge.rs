@@ -19,10 +19,13 @@ pub(crate) struct Badge {
 
 /// Returns the badge of the `nth` client, if it needs one.
 pub(crate) fn of(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
-    let client = &locks.clients[nth];
-    let plain = |text| Badge { class: "badge-note", text, filled: 0.0 };
-    lease(language, locks, nth)
-        .or_else(|| age(language, locks, nth).or_else(|| attempt(language, client)).map(plain))
+    lease(language, locks, nth).or_else(|| without_lease(language, locks, nth))
+}
+
+/// Returns the badge that the `nth` client has if its lease is of no concern.
+pub(super) fn without_lease(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
+    let text = age(language, locks, nth).or_else(|| attempt(language, &locks.clients[nth]))?;
+    Some(Badge { class: "badge-note", text, filled: 0.0 })
 }
 
 /// Says when the `nth` client's transaction started, if the servers compare its age.

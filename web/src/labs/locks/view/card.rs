@@ -4,6 +4,7 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::view::{BeliefView, LockerView, MishapView};
+use lockstep_core::scenario::show::Part;
 
 use crate::labs::Shown;
 use crate::labs::locks::geometry::CARD_HEAD;
@@ -27,7 +28,13 @@ pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, buttons: Optio
     let Area { left, width, .. } = room.inset(if room.width < 108.0 { 4.0 } else { 5.0 }, 0.0);
     let mut top = buttons.map_or(room.top + CARD_HEAD - 3.0, Area::bottom);
     let (font, mut drawn) = (Font::PLAIN.start(), Vec::new());
-    for (class, remark, filled) in remarks(drawing, nth, buttons.is_some(), width) {
+    let remarks = remarks(drawing, nth, buttons.is_some(), width);
+    // Without the graph, the table alone says who waits.
+    let only_waits = client.doing == Doing::Waiting && client.up && !client.paused;
+    if only_waits && remarks.is_empty() && !drawing.shown.run.draws(Part::Graph) {
+        return Item::default();
+    }
+    for (class, remark, filled) in remarks {
         let height = font.line_height() * real(font.fit(&[&remark], width, 3).len() as u64);
         if top + height > room.bottom() + 1.0 {
             // The table shows a valid lock too, and the store a value.
@@ -55,32 +62,36 @@ pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, buttons: Optio
 /// Lists the remarks on a client, the most important first. Its buttons show its locks.
 fn remarks(drawing: &Drawing<'_>, nth: usize, has_buttons: bool, width: f64) -> Vec<Remark> {
     let (client, language) = (&drawing.locks.clients[nth], drawing.page.language);
-    let is_shop = is_shop_story(drawing.shown);
+    let (is_shop, run) = (is_shop_story(drawing.shown), drawing.shown.run);
     let belief = |BeliefView { resource, token, valid, .. }: &BeliefView| {
         let class = if *valid { "belief" } else { "belief void" };
         let resource = resource_name(drawing.shown, resource);
-        match is_shop {
+        match is_shop || !run.draws(Part::Tokens) {
             true => (class, say!(language, "holds {resource}"), 0.0),
             false => (class, say!(language, "{resource} token {token}"), 0.0),
         }
     };
     let beliefs = |is_valid| client.holds.iter().filter(move |it| it.valid == is_valid).map(belief);
     let mut remarks: Vec<Remark> = beliefs(false).collect();
-    let badge = badge::of(language, drawing.locks, nth);
+    let badge = match run.draws(Part::Leases) {
+        true => badge::of(language, drawing.locks, nth),
+        false => badge::without_lease(language, drawing.locks, nth),
+    };
     let attempt = badge::attempt(language, client)
         .filter(|attempt| badge.as_ref().is_none_or(|badge| badge.text != *attempt));
     remarks.extend(badge.map(|badge| (badge.class, badge.text, badge.filled)));
     let has_failed = mishap(client).is_some();
     if is_shop && !has_failed && client.doing != Doing::Idle {
         remarks.extend(wish(drawing.shown, client).map(|text| ("step", text, 0.0)));
-    } else if has_failed || !has_buttons || client.doing == Doing::Idle {
+    } else if has_failed || !has_buttons && run.draws(Part::Scripts) || client.doing == Doing::Idle
+    {
         let class = if has_failed { "step bad" } else { "step" };
         let room = if has_buttons { width } else { 1.7 * width };
         remarks.push((class, step(language, client, room), 0.0));
     }
     remarks.extend(attempt.map(|text| ("step", text, 0.0)));
     remarks.extend(last_read(language, drawing.locks, client).map(|text| ("belief", text, 0.0)));
-    remarks.extend(beliefs(true).filter(|_| !has_buttons));
+    remarks.extend(beliefs(true).filter(|_| !has_buttons && run.draws(Part::Tokens)));
     remarks
 }
 

@@ -4,6 +4,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
+use lockstep_core::scenario::show::Part;
 use yew::classes;
 
 use crate::labs::locks::geometry::Slot;
@@ -167,13 +168,14 @@ impl<'a> Lock<'a> {
         let mut facts: Vec<_> =
             self.modes().into_iter().map(|mode| mode_name(language, mode).to_owned()).collect();
         let tokens: Vec<_> = self.lock.holders.iter().map(|it| it.token.to_string()).collect();
-        facts.push(match &tokens[..] {
-            [] => tr!(language, "free", context = "a lock that nobody holds").to_owned(),
-            [seen] => say!(language, "token {seen}"),
+        facts.extend(match &tokens[..] {
+            [] => Some(tr!(language, "free", context = "a lock that nobody holds").to_owned()),
+            _ if !self.drawing.shown.run.draws(Part::Tokens) => None,
+            [seen] => Some(say!(language, "token {seen}")),
             _ => {
                 let tokens = tokens.join(", ");
                 // Translators: {tokens} is a list of numbers.
-                say!(language, "tokens {tokens}")
+                Some(say!(language, "tokens {tokens}"))
             }
         });
         facts

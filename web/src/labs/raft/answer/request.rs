@@ -197,7 +197,10 @@ impl Request<'_> {
         let (view, is_late) = (moved.now, have_timers_run(moved));
         let Some(leader) = holder else {
             let is_local = self.is_read() && moved.session.features().reads == Reads::Local;
-            let reason = standstill(language, view).filter(|_| minority_leader(view).is_none());
+            // A leader without a majority may still take the request, until the client gives up.
+            let is_open = self.record.outcome != OutcomeView::Unknown;
+            let may_arrive = is_open && minority_leader(view).is_some();
+            let reason = standstill(language, view).filter(|_| !may_arrive);
             return reason.filter(|_| !is_local).map(|reason| (reason, is_late));
         };
         let index = self.entry(leader).map_or(0, |it| it.index);

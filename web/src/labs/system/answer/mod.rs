@@ -28,6 +28,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
             Ask::Cache(Operation::Write(address, price)) if address.word == 0 => {
                 trade::price(language, moved, *node, address.line.0, *price)
             }
+            Ask::Cache(Operation::Read(_)) => page(Lab::Cache).answer(language, moved),
             Ask::Broker(_) => page(Lab::Brokers).answer(language, moved),
             _ => None,
         },

@@ -8,7 +8,7 @@ use crate::shared::geometry::area::assert_apart;
 use crate::shared::geometry::{Area, Form, Room};
 
 fn room(form: Form, size_px: [u32; 2]) -> Room {
-    Room { form, size_px: Some(size_px) }
+    Room::of(form, size_px)
 }
 
 fn all_sizes() -> Vec<Names> {

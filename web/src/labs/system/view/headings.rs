@@ -3,6 +3,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::system::timing::Stage;
+use lockstep_core::scenario::show::Part;
 
 use crate::labs::Action;
 use crate::labs::system::update::Sight;
@@ -39,13 +40,14 @@ impl Picture<'_> {
             let title = self.title(post, 0.0, tr!(language, "Shipped", context = "heading"));
             list([title, self.subtitle(post, 0.0, "", &[[&parcels, ""]])])
         };
+        let has_beats = self.shown.run.draws(Part::Heartbeats);
         list([
             self.title(shops, 0.0, tr!(language, "Shop")),
             self.subtitle(shops, 0.0, "", &[[&open, ""]]),
             self.opening(Lab::Raft, machines, machine),
-            self.opening(Lab::Detectors, beats, hears),
+            has_beats.then(|| self.opening(Lab::Detectors, beats, hears)).into(),
             list(Stage::ALL.map(|stage| self.stage_heading(stage, stages[stage as usize]))),
-            shipped.class("shipped-count"),
+            self.shown.run.draws(Part::Key).then(|| shipped.class("shipped-count")).into(),
         ])
     }
 
@@ -83,6 +85,7 @@ impl Picture<'_> {
         let is_hit = stage == Stage::Price && self.order.is_some_and(|order| order.route.is_hit);
         let is_current = self.order.is_some_and(|order| order.timing.stage == Some(stage));
         let (class, time) = match time_us {
+            _ if !self.shown.run.draws(Part::Times) => ("", String::new()),
             _ if is_current => ("is-current", language.duration(time_us)),
             _ if is_hit => {
                 ("is-done", tr!(language, "hit", context = "in the shop's own cache").to_owned())

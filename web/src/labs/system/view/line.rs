@@ -3,6 +3,7 @@
 use lockstep_core::labs::system::route::{FailedTry, Setback};
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
+use lockstep_core::scenario::show::Part;
 
 use crate::labs::system::geometry::LINE;
 use crate::labs::system::journey::{self, Journey};
@@ -73,6 +74,9 @@ impl Picture<'_> {
 
     /// Draws the number of a stage on a disc.
     pub(super) fn number(&self, stage: Stage, at: Point, class: &'static str) -> Item {
+        if !self.shown.run.draws(Part::Times) {
+            return Item::default();
+        }
         let radius = match self.plan.shape {
             Shape::Rows => 9.5,
             Shape::Columns => 8.5,

@@ -3,6 +3,7 @@
 use lockstep_core::lab::view::{RoleView, ServerView};
 use lockstep_core::labs::detectors::protocol::opinion::Opinion;
 use lockstep_core::labs::detectors::view::ThoughtView;
+use lockstep_core::scenario::show::Part;
 
 use crate::labs::system::plan::Shape;
 use crate::labs::system::view::picture::Picture;
@@ -31,12 +32,17 @@ impl Picture<'_> {
             rect("body", place.back, 8.0),
             self.ring(server, place.ring),
             (place.role.width > 0.0).then(|| self.role(server, place.role, how)).into(),
-            self.pulses(index, place.pulses).class("pulses").unspoken(),
-            self.log(server, place.log).unspoken(),
+            self.part(Part::Heartbeats, || self.pulses(index, place.pulses).class("pulses")),
+            self.part(Part::Logs, || self.log(server, place.log)),
             self.locks(index, place.locks).unspoken(),
             self.tags(index, place.tags).unspoken(),
             self.queue(index, place.queue).unspoken(),
         ]
+    }
+
+    /// Draws a part for the eye alone, unless the picture leaves it out.
+    fn part(&self, part: Part, draw: impl FnOnce() -> Item) -> Item {
+        self.shown.run.draws(part).then(|| draw().unspoken()).into()
     }
 
     /// Tells whether another machine leads in a later term.
@@ -56,12 +62,14 @@ impl Picture<'_> {
                 ("good", [language.stale_leader(), tr!(language, "stale")])
             }
             (_, RoleView::Leader) => ("good", [full.as_str(), plain]),
+            _ if !self.shown.run.draws(Part::Followers) => ("", [""; 2]),
             (_, RoleView::Follower) => ("calm", [full.as_str(), plain]),
             _ => ("busy", [full.as_str(), tr!(language, "candidate")]),
         };
         let (tone_after, term) = match how {
             "down" => ("", String::new()),
             "cut off" => ("bad", language.node_condition(how).to_owned()),
+            _ if !self.shown.run.draws(Part::Terms) => ("", String::new()),
             _ => ("minor", say!(language, "term {term}")),
         };
         if area.height <= 0.0 {
@@ -134,6 +142,7 @@ impl Picture<'_> {
             _ => "candidate",
         };
         let timer = server.election.filter(|_| server.up && server.role != RoleView::Leader);
+        let timer = timer.filter(|_| self.shown.run.draws(Part::Timers));
         let left = timer.map_or(0.0, |timer| 1.0 - fraction(timer.set_us, timer.due_us, now_us));
         let font = match self.plan.shape {
             Shape::Miniature => LARGE.sized(19.0),

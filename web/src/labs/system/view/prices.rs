@@ -3,6 +3,7 @@
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::view::CopyView;
 use lockstep_core::labs::system::timing::Stage;
+use lockstep_core::scenario::show::Part;
 
 use crate::labs::system::geometry::LINE;
 use crate::labs::system::pictures;
@@ -37,7 +38,8 @@ impl Picture<'_> {
         let has_hole = area.height > 35.0;
         let at = area.centre().shifted(0.0, if has_hole { 4.0 } else { 0.5 });
         // Beside a price, an unexplained letter would read as a currency.
-        let letter = pictures::knows_states(self.shown.run).then_some(letter);
+        let letter = Some(letter).filter(|_| self.shown.run.draws(Part::States));
+        let letter = letter.filter(|_| pictures::knows_states(self.shown.run));
         let lift = if price.is_some() && letter.is_some() { 6.0 } else { 0.0 };
         let parts = [
             path("", outline).filling(area).role(Role::Sign),
@@ -61,7 +63,11 @@ impl Picture<'_> {
             return Some(self.text("bad", line, font, &[tr!(language, "stale")]));
         }
         let has_lease = self.is_about_cache() && self.shown.run.session.names().producers == 1;
-        let home = cache.lines.get(self.item)?.home.filter(|_| has_lease)?;
+        let home = cache
+            .lines
+            .get(self.item)?
+            .home
+            .filter(|_| has_lease && self.shown.run.draws(Part::Leases))?;
         let lease =
             cache.caches[node].leases.iter().find(|it| it.home == home && it.left_us > 0)?;
         let left = language.duration(lease.left_us);

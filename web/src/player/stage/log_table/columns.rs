@@ -21,6 +21,8 @@ const PADDING: f64 = 3.0;
 pub(super) enum Wording {
     /// Only its term, as in the paper's figures.
     Term,
+    /// Only its command.
+    Command,
     /// Its command, and beside that its term: "x=1 t2".
     OneLine,
     /// Its command, and below that its term.
@@ -39,6 +41,7 @@ impl Wording {
         let (command, term) = (Font::BOLD.width(&command), self.term(language, term));
         let inner = match self {
             Self::Term => Font::BOLD.width(&term),
+            Self::Command => command,
             Self::OneLine => command + PADDING + Font::PLAIN.width(&term),
             Self::TwoLines => command.max(Font::PLAIN.width(&term)),
         };
@@ -47,7 +50,7 @@ impl Wording {
 
     fn term(self, language: Language, term: u64) -> String {
         match self {
-            Self::Term => term.to_string(),
+            Self::Term | Self::Command => term.to_string(),
             Self::OneLine => format!("t{term}"),
             Self::TwoLines => say!(language, "term {term}"),
         }
@@ -63,6 +66,7 @@ impl Wording {
                 let font = Font::BOLD.sized(if area.height < 19.0 { 12.0 } else { 14.0 });
                 text("entry-term", middle, font.shrunk(&term, inner.width), &term)
             }
+            Self::Command => command(middle, Font::BOLD, inner.width),
             Self::OneLine => {
                 let room = inner.width - PADDING - Font::PLAIN.width(&term);
                 let [left, right] = [inner.left + room / 2.0, inner.right()];

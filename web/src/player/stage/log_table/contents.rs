@@ -4,10 +4,11 @@ use std::rc::Rc;
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{PeerView, RoleView, ServerView};
-use lockstep_core::scenario::show::Detail;
+use lockstep_core::scenario::show::{Detail, Parts};
 use yew::Properties;
 
 use crate::player::stage::log_table::{Summary, asked, summary};
+use crate::player::stage::subject;
 use crate::shared::geometry::log_table::LogTable;
 use crate::shared::run::{Run, Selection};
 use crate::shared::words::Language;
@@ -26,6 +27,9 @@ pub(super) struct Contents {
     /// The terms of the log that a question asks about.
     pub(super) asked: Option<Vec<u64>>,
     pub(super) selection: Option<Selection>,
+    pub(super) without: Parts,
+    /// The index of the entry that the step's sentence names.
+    pub(super) named: Option<u64>,
 }
 
 impl Contents {
@@ -35,6 +39,9 @@ impl Contents {
         let twin = |node| run.session.twin_server(node, view.first_index);
         let names_peers = run.caption().is_some_and(|step| step.shows(Detail::NextIndex));
         let leader = view.servers.iter().find(|it| Some(it.name) == view.situation.leader);
+        let is_named = |index: &u64| {
+            ["entry", "index"].iter().any(|noun| subject::mentions(run, &format!("{noun} {index}")))
+        };
         Some(Self {
             language,
             table,
@@ -44,6 +51,8 @@ impl Contents {
             peers: leader.filter(|_| names_peers).map(|it| it.peers.clone()).unwrap_or_default(),
             asked: asked::at_cursor(run),
             selection: run.selection,
+            without: run.window.without,
+            named: (view.first_index..=view.last_index).filter(|_| run.is_plain()).find(is_named),
         })
     }
 }

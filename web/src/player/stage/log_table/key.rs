@@ -45,7 +45,9 @@ pub(super) fn draw(
     let samples = [
         sample(0.0, true, committed),
         sample(room(committed), false, stored),
-        fits(committed).then(|| text("title", third, FONT, colour)).into(),
+        (fits(committed) && columns.wording != Wording::Command)
+            .then(|| text("title", third, FONT, colour))
+            .into(),
     ];
     let footnote = footnote.map(|it| text("title", start, FONT, &it));
     list([footnote.into(), group("samples", samples).unspoken()])

@@ -19,10 +19,10 @@ use lockstep_core::lab::{Choice, Lab, LabConfig, Session, Timed};
 use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::instruction::Instruction;
-use lockstep_core::scenario::show::Picture;
+use lockstep_core::scenario::show::{Part, Picture};
 
 pub(crate) use self::summary::Summary;
-use crate::player::stage::seats;
+use crate::player::stage::{disk_row, seats};
 use crate::shared::geometry::log_table::Extras;
 use crate::shared::run::Run;
 
@@ -37,7 +37,7 @@ pub(crate) fn is_offered(run: &Run) -> bool {
 /// Adds the table to the run's layout or removes it, as the reader has chosen. Until the reader
 /// chooses, only a story about elections goes without it. Then seats the clients beside the ring.
 pub(crate) fn arrange(run: &mut Run) {
-    if !is_offered(run) || run.scene.layout.log_rows().is_some() {
+    if !is_offered(run) || run.scene.layout.log_rows().is_some() || disk_row::arrange(run) {
         return;
     }
     let is_story = run.is_told() && !run.captions.is_empty();
@@ -63,7 +63,7 @@ fn extras(run: &Run) -> Extras {
         twins: split.map(|liar| 1_u16 << liar.node.0).sum(),
         has_asked_row: run.is_told()
             && run.captions.iter().any(|step| asked::in_question(step).is_some()),
-        wants_footnote: longest_preset(run.session.config()) > 0,
+        wants_footnote: longest_preset(run.session.config()) > 0 && run.draws(Part::Key),
     }
 }
 

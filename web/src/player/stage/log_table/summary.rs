@@ -15,10 +15,12 @@ pub(crate) enum Summary {
 }
 
 impl Summary {
-    pub(super) fn title(self, language: Language) -> &'static str {
+    /// Returns the column's title. A plain picture does not presuppose the word "apply".
+    pub(super) fn title(self, language: Language, is_whole: bool) -> &'static str {
         match self {
             Self::Members => tr!(language, "Members"),
-            Self::Applied => tr!(language, "Applied"),
+            Self::Applied if is_whole => tr!(language, "Applied"),
+            Self::Applied => tr!(language, "State", context = "of a state machine"),
         }
     }
 

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::view::{EntryView, PeerView, RoleView, ServerView};
 use lockstep_core::lab::{LabView, NodeName};
+use lockstep_core::scenario::show::Part;
 use yew::{Html, classes, component, html};
 
 use crate::player::stage::copies::{holders, tally};
@@ -9,6 +10,7 @@ use crate::player::stage::log_table::columns::{Columns, Wording};
 use crate::player::stage::log_table::contents::Contents;
 use crate::player::stage::log_table::{Summary, key};
 use crate::player::stage::server::{state, term_class};
+use crate::player::stage::view::NAMED;
 use crate::shared::geometry::log_table::{LINE_HEIGHT, LogTable};
 use crate::shared::geometry::{Area, Lane, Point};
 use crate::shared::picture::{
@@ -54,12 +56,18 @@ fn Table(contents: &Contents) -> Html {
 }
 
 fn draw(contents: &Contents) -> Item {
-    let Contents { language, summary, selection, .. } = *contents;
+    let Contents { language, summary, selection, without, named, .. } = *contents;
+    let draws = |part| !without.contains(part);
     let Contents { table, twins, peers, asked, .. } = contents;
     let (view, top) = (&*contents.logs.0, table.row(0));
-    let wording = summary.map_or(Wording::Term, |_| Wording::with_commands(top.height));
+    let wording = match summary {
+        None => Wording::Term,
+        Some(_) if draws(Part::Terms) => Wording::with_commands(top.height),
+        Some(_) => Wording::Command,
+    };
+    let summary = summary.filter(|it| *it != Summary::Applied || draws(Part::Applied));
     let mut rows = rows(view, twins, table);
-    let (mut last_width, title) = (0.0, summary.map(|it| it.title(language)));
+    let (mut last_width, title) = (0.0, summary.map(|it| it.title(language, without.is_empty())));
     if let Some(summary) = summary {
         for row in &mut rows {
             row.summary = last_column(language, summary, wording, row.server, peers);
@@ -76,15 +84,26 @@ fn draw(contents: &Contents) -> Item {
     let band = |row: &Row<'_>| rect("selected-row", row.area.inset(-4.0, 0.0), 4.0);
     let leaders = view.servers.iter().filter(|it| it.up && it.role == RoleView::Leader);
     let below = table.row(view.servers.len());
+    let mark = |index: u64| {
+        let column = columns.cell(top.shifted(0.0, -LINE_HEIGHT), index);
+        let column = column.union(columns.cell(below.shifted(0.0, -below.height), index));
+        rect(NAMED, column.inset(-3.0, -2.0), 6.0).role(Role::Hollow)
+    };
+    let last_numbered = if draws(Part::Unused) { u64::MAX } else { view.last_index };
     let parts = [
         rect("log-card", table.area, 9.0).role(Role::Body),
         list(rows.iter().filter(is_selected).map(band)),
-        head(language, &columns, top, title),
+        named.filter(|index| columns.indexes.contains(index)).map(mark).into(),
+        head(language, &columns, top, title, last_numbered),
         list(rows.iter().map(|row| row.draw(language, &columns, last_width))),
         list(rows.windows(2).filter_map(|two| border(view, &two[0], &two[1]))),
-        list(leaders.filter_map(|it| majority(language, view, table, &columns, it))),
+        list(
+            leaders
+                .filter(|_| draws(Part::Copies))
+                .filter_map(|it| majority(language, view, table, &columns, it)),
+        ),
         asked.as_ref().map(|terms| asked_row(language, &columns, terms, below)).into(),
-        key::draw(language, view, table, &columns),
+        draws(Part::Key).then(|| key::draw(language, view, table, &columns)).into(),
     ];
     group("log-table", parts).with("role", "group").named(language.log_table())
 }
@@ -131,15 +150,21 @@ fn columns(
     Columns { indexes: first..=first + count - 1, left: area.left, width, wording }
 }
 
-/// Draws the titles and the indexes above the first row.
-fn head(language: Language, columns: &Columns, row: Area, last_title: Option<&str>) -> Item {
+/// Draws the titles, and the indexes up to `last_index`, above the first row.
+fn head(
+    language: Language,
+    columns: &Columns,
+    row: Area,
+    last_title: Option<&str>,
+    last_index: u64,
+) -> Item {
     let at = |x: f64| Point::new(x, row.top - LINE_HEIGHT / 2.0 + 1.0);
     let index = |index: u64| {
         text("index", at(columns.cell(row, index).middle()), Font::PLAIN, &index.to_string())
     };
     list([
         text("", at(row.left), Font::BOLD.start(), tr!(language, "Log", context = "of a server")),
-        list(columns.indexes.clone().map(index)),
+        list(columns.indexes.clone().filter(|it| *it <= last_index).map(index)),
         last_title.map(|title| text("", at(row.right()), Font::BOLD.end(), title)).into(),
     ])
     .unspoken()
@@ -156,7 +181,7 @@ fn last_column(
     let mut lines = summary.lines(server);
     let peer = peers.iter().find(|peer| peer.name == server.name && lines.len() < 2);
     lines.extend(peer.map(|PeerView { next_index, .. }| say!(language, "nextIndex {next_index}")));
-    if wording == Wording::OneLine && lines.len() > 1 { vec![lines.join(" ")] } else { lines }
+    if wording != Wording::TwoLines && lines.len() > 1 { vec![lines.join(" ")] } else { lines }
 }
 
 impl Row<'_> {

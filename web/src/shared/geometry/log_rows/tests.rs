@@ -5,8 +5,8 @@ use lockstep_core::lab::LabConfig;
 use super::*;
 use crate::shared::geometry::area::assert_apart;
 
-const PROJECTOR: Room = Room { form: Form::Wide, size_px: Some([1_248, 490]) };
-const PHONE: Room = Room { form: Form::Narrow, size_px: Some([366, 470]) };
+const PROJECTOR: Room = Room::of(Form::Wide, [1_248, 490]);
+const PHONE: Room = Room::of(Form::Narrow, [366, 470]);
 
 fn laid_out(servers: u8, clients: u8, longest_log: usize, room: Room, told: bool) -> Layout {
     let names = LabConfig { servers, clients, ..LabConfig::default() }.names();

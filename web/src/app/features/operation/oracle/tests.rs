@@ -97,6 +97,7 @@ mod long {
     fn no_bystander_is_blamed() {
         let mut tally = Tally::default();
         let walks: [(Lab, &[u64]); _] = [
+            (Lab::Raft, &[13_084]),
             (Lab::Locks, &[4214]),
             (Lab::Cache, &[24, 69, 4116, 4120, 10_002, 10_003, 10_210, 11_088, 11_094, 12_064]),
             (Lab::Brokers, &[4192, 4221, 11_026]),

@@ -1,0 +1,96 @@
+//! A chapter's figures: the options in their addresses, and the moves that the reader has made.
+//!
+//! A figure's address is that of a story's step, followed by these options:
+//!
+//! | Option | Meaning |
+//! | --- | --- |
+//! | `&figure=2-4` | The steps that the reader can go to. All other options follow it |
+//! | `&picture=disks`, `&without=terms,timers` | Replace those fields of each step's `show` |
+//! | `&keys=write,crash`, `&goal=A;B` | Make the figure a [task] |
+
+pub(crate) mod task;
+
+use std::ops::Range;
+
+use lockstep_core::lab::{Lab, Session};
+use lockstep_core::scenario::show::{Parts, Picture};
+use lockstep_core::scenario::{Caption, Problem, Wrong};
+
+use crate::app::effect::Effect;
+use crate::app::model::{Model, Notice};
+use crate::app::update;
+use crate::screens::story::{Task, Telling};
+
+/// The figures of the page. One run serves them all, so a figure with moves is put aside.
+#[derive(Debug, Default)]
+pub struct Figures {
+    /// The identity of the open figure: its story and its options.
+    open: String,
+    aside: Vec<(String, Session, Telling)>,
+}
+
+/// Keeps the open figure, if the reader has made moves in it.
+pub(crate) fn put_aside(model: &mut Model) {
+    let (run, name) = (&model.run, std::mem::take(&mut model.figures.open));
+    if let Some(telling) = model.story.as_ref().filter(|it| !name.is_empty() && it.is_left(run)) {
+        model.figures.aside.push((name, run.session.clone(), telling.clone()));
+    }
+}
+
+/// Applies the options of a figure's address to the story that has just been opened, and restores
+/// the reader's moves.
+pub(crate) fn open(model: &mut Model, fragment: &str) -> Vec<Effect> {
+    let Model { story: Some(telling), run, figures, .. } = model else { return Vec::new() };
+    let found = fragment.find("&figure=").filter(|_| run.window.is_figure());
+    let Some(options) = found.map(|start| &fragment[start..]) else { return Vec::new() };
+    let (picture, without) = match shown(options, run.scene.lab) {
+        Ok(shown) => shown,
+        Err(problem) => return update::say(model, Notice::BadLink(problem)),
+    };
+    let overridden = |step: &Caption| {
+        let mut step = step.clone();
+        let show = step.show.get_or_insert_default();
+        (show.picture, show.without) = (picture.or(show.picture), without.unwrap_or(show.without));
+        step
+    };
+    run.captions = run.captions.iter().map(overridden).collect();
+    let list = |key, comma| Some(option(options, key)?.split(comma).map(str::to_owned).collect());
+    let task = list("keys=", ',').zip(list("goal=", ';'));
+    telling.task = task.map(|(keys, goal)| Box::new(Task { keys, goal, ..Task::default() }));
+    (telling.figure, run.window.is_task) = (steps(options), telling.task.is_some());
+
+    figures.open = [fragment.split('&').next().unwrap_or_default(), options].concat();
+    if let Some(nth) = figures.aside.iter().position(|it| it.0 == figures.open) {
+        let step = telling.steps(run).first().map(|_| telling.range(run).start);
+        (_, run.session, *telling) = figures.aside.swap_remove(nth);
+        (run.focus.step, run.player.last_frame_ms) = (telling.left_at.or(step), None);
+        run.draw(true);
+    }
+    Vec::new()
+}
+
+/// Returns the value after a key such as `keys=`.
+fn option<'a>(options: &'a str, key: &str) -> Option<&'a str> {
+    options.split('&').find_map(|it| it.strip_prefix(key))
+}
+
+/// Returns the indices of the steps that a figure is limited to.
+fn steps(options: &str) -> Option<Range<usize>> {
+    let (first, last) = option(options, "figure=")?.split_once('-')?;
+    Some(first.parse::<usize>().ok()?.checked_sub(1)?..last.parse().ok()?)
+}
+
+/// Reads the picture and the parts that a figure asks for.
+fn shown(options: &str, lab: Lab) -> Result<(Option<Picture>, Option<Parts>), Problem> {
+    let unknown = |key, name: &str| Problem::new(key, Wrong::NoSuchName(name.to_owned()));
+    let picture = |name: &str| {
+        let found = lab.pictures().iter().find(|it| it.name() == name);
+        found.copied().ok_or_else(|| unknown("picture", name))
+    };
+    let part = |name: &str| {
+        let found = lab.parts().iter().find(|it| it.name() == name);
+        found.copied().ok_or_else(|| unknown("without", name))
+    };
+    let without = option(options, "without=").map(|names| names.split(',').map(part).collect());
+    Ok((option(options, "picture=").map(picture).transpose()?, without.transpose()?))
+}

@@ -1,0 +1,61 @@
+//! The task with which a chapter ends: a figure with keys, and a goal of conditions as in an
+//! exercise.
+
+use lockstep_core::analysis::condition::Condition;
+use lockstep_core::analysis::condition::search::{Progress, Search};
+use lockstep_core::lab::Session;
+use lockstep_core::lab::view::OutcomeView;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
+
+use crate::app::model::Model;
+
+/// Returns the time up to which a task plays a move whose result comes at `result_us`. Time stands
+/// still between its moves, so it plays on until no client waits, and each key applies again.
+pub(crate) fn end_us(model: &Model, result_us: u64) -> u64 {
+    if model.story.as_ref().is_none_or(|it| it.task.is_none()) {
+        return result_us;
+    }
+    let mut session = model.run.session.clone();
+    session.go(Goal::Moment(Moment::after(result_us)));
+    let (view, timeout_us) = (session.view(0), session.config().request_timeout_us);
+    let open = view.clients.iter().filter_map(|client| client.last.as_ref());
+    let open = open.filter(|it| it.outcome == OutcomeView::Pending);
+    open.map(|it| it.invoked_us + timeout_us + 1).fold(result_us, u64::max)
+}
+
+/// Judges the reader's moves whenever the run has come to rest.
+pub(crate) fn keep_up(model: &mut Model) {
+    let Model { story: Some(telling), run, .. } = model else { return };
+    let start =
+        telling.task.as_ref().and_then(|_| telling.moment_of(run, telling.range(run).start));
+    let rests = telling.way.is_none() && !run.session.is_travelling();
+    let (has_moves, Some(start), Some(task)) = (telling.is_left(run), start, &mut telling.task)
+    else {
+        return;
+    };
+    let cursor = Some((run.session.current_branch(), run.session.moment()));
+    if rests && std::mem::replace(&mut task.judged, cursor) != cursor {
+        task.met = if has_moves { count_met(&run.session, start, &task.goal) } else { 0 };
+    }
+}
+
+/// Counts the conditions that have held one after another, between `start` and the cursor.
+fn count_met(session: &Session, start: Moment, goal: &[String]) -> usize {
+    let (end, mut walker) = (session.moment(), session.clone());
+    walker.go(Goal::Moment(start));
+    goal.iter().take_while(|text| reach(&mut walker, text, end).is_some()).count()
+}
+
+/// Moves a session to the next moment at which a condition holds, if that is no later than `end`.
+fn reach(session: &mut Session, text: &str, end: Moment) -> Option<()> {
+    let condition = Condition::read(text, session.config().lab(), session.names()).ok()?;
+    if !session.holds(&condition) {
+        let mut search = Search::ahead(session, vec![condition]);
+        let Progress::Found(found) = search.work_until(session, end.time_us, u64::MAX) else {
+            return None;
+        };
+        session.go(found.goal());
+    }
+    (session.moment().time_us <= end.time_us).then_some(())
+}

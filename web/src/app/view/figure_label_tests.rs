@@ -1,0 +1,107 @@
+//! Tests of the labels in the chapters' figures, on a phone. `LOCKSTEP_SHOTS` names a folder for the
+//! markup of each picture, as in `picture_tests`.
+
+use lockstep_learn::{Block, Figure, Prose};
+use yew::Callback;
+
+use crate::app::view::figure_tests::{ROOM_PX, chapters, on_phone, press};
+use crate::app::view::picture_tests::{missing_nodes, shoot};
+use crate::app::view::{rendered, stage_card};
+use crate::screens::story::{Action, terms};
+use crate::shared::picture::findings::findings;
+use crate::shared::words::Language;
+
+/// The picture of one step.
+struct Seen {
+    /// Each text, with its size in pixels.
+    labels: Vec<(String, f64)>,
+    terms: Vec<&'static str>,
+    faults: Vec<String>,
+}
+
+/// Looks at each step of a figure.
+fn look(figure: &Figure, language: Language) -> Vec<Seen> {
+    let mut model = on_phone(figure, language);
+    let (lab, mut first_scale) = (model.run.scene.lab, None);
+    let seen = |step: usize| {
+        press(&mut model, Action::To(step - 1));
+        let page = rendered::context(&model, Callback::noop());
+        let (mut picture, bounds) = stage_card::picture_of(&model, &page);
+        let [width, height] = ROOM_PX.map(f64::from);
+        let scale = (width / bounds.width).min(height / bounds.height);
+        let caption = model.run.caption().map(|it| it.english.clone()).unwrap_or_default();
+        let mut faults = findings(&mut picture, bounds, 11.0 / scale - 0.01);
+        faults.extend(missing_nodes(&model, &caption, &mut picture));
+        if (scale - *first_scale.get_or_insert(scale)).abs() > 0.01 {
+            faults.push("the scale has changed".to_owned());
+        }
+        let place = format!("{}.{step}.line-{}.{}", figure.story, figure.line, language.tag());
+        shoot(&model, &place, &caption);
+        let texts = picture.placed().into_iter().filter_map(|part| part.text());
+        let labels = Vec::from_iter(texts.map(|it| (it.0.to_owned(), it.1.size * scale)));
+        Seen {
+            terms: labels.iter().flat_map(|(label, _)| terms::in_label(label, lab)).collect(),
+            faults: faults.into_iter().map(|fault| format!("{place}: {fault}")).collect(),
+            labels,
+        }
+    };
+    figure.steps.clone().map(seen).collect()
+}
+
+const fn figure_of(block: &Block) -> Option<&Figure> {
+    match block {
+        Block::Figure(figure) => Some(figure),
+        Block::Task(task) => Some(&task.figure),
+        _ => None,
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn no_figure_shows_a_term_before_the_section_that_defines_it() {
+        let (chapters, mut defined, mut early) = (chapters(), Vec::new(), Vec::new());
+        for chapter in &chapters {
+            for section in chapter.blocks.split(|it| matches!(it, Block::Heading { .. })) {
+                let used = section.iter().flat_map(Block::prose).flat_map(Prose::terms);
+                defined.extend(used.filter(|it| it.1).map(|it| it.0));
+                for figure in section.iter().filter_map(figure_of) {
+                    let shown = look(figure, Language::ENGLISH).into_iter().flat_map(|it| it.terms);
+                    let unknown = shown.filter(|term| !defined.contains(term));
+                    early.extend(
+                        unknown.map(|it| format!("{}:{}: {it}", chapter.path, figure.line)),
+                    );
+                }
+            }
+        }
+        early.dedup();
+        assert!(early.is_empty(), "{early:#?}");
+    }
+
+    #[test]
+    fn a_first_figure_opens_with_20_labels_of_13_pixels_and_the_median_has_25() {
+        let mut counts = Vec::new();
+        for chapter in chapters() {
+            for (nth, figure) in chapter.figures().enumerate() {
+                let labels = look(figure, Language::ENGLISH).remove(0).labels;
+                let is_plain = labels.len() <= 20 && labels.iter().all(|it| it.1 >= 13.0);
+                assert!(nth > 0 || is_plain, "{}: {} in {labels:?}", chapter.path, labels.len());
+                counts.push(labels.len());
+            }
+        }
+        println!("labels: {counts:?}");
+        counts.sort_unstable();
+        assert!(counts[counts.len() / 2] <= 25, "{counts:?}");
+    }
+
+    #[test]
+    fn every_step_of_every_figure_can_be_read_in_every_language() {
+        let chapters = chapters();
+        let figures = || chapters.iter().flat_map(|it| &it.blocks).filter_map(figure_of);
+        let all =
+            Language::all().into_iter().flat_map(|it| figures().flat_map(move |of| look(of, it)));
+        let faults = Vec::from_iter(all.flat_map(|seen| seen.faults));
+        assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    }
+}
