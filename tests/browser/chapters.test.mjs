@@ -65,7 +65,7 @@ test("a figure plays its first step, takes a guess, keeps a crash until it is un
       await shown(task, ".node.down").nth(count).waitFor();
       await shown(task, ".saying[aria-busy=false]").waitFor();
     }
-    await task.locator(".task-goal > [data-met]").waitFor();
+    await task.locator(".task-goal > [data-done]").waitFor();
     await question.getByRole("radio").first().check();
     assert.match(await shown(question, "p").innerText(), /^Not quite\./);
     await assertAccessible(page);

@@ -202,11 +202,11 @@
 
   /** Ticks the lines of a task's goal that the program reports as met. */
   const tickGoal = () => {
-    const met = current && drawn === fragment() ? all(current, "#app [data-met]")[0]?.dataset.met : undefined;
+    const met = current && drawn === fragment() ? all(current, ".in-figure")[0]?.dataset.met : undefined;
     if (!current || met === undefined) return;
     all(current, ".task-goal > li").forEach((line, nth) => {
-      const isNew = !line.hasAttribute("data-met");
-      if (line.toggleAttribute("data-met", nth < Number(met)) && isNew) byId("figure-spoken").textContent = line.textContent;
+      const isNew = !line.hasAttribute("data-done");
+      if (line.toggleAttribute("data-done", nth < Number(met)) && isNew) byId("figure-spoken").textContent = line.textContent;
     });
   };
 
@@ -260,7 +260,7 @@
     });
   }
   addEventListener("DOMContentLoaded", () => {
-    new MutationObserver(tickGoal).observe(byId("app"), { subtree: true, attributeFilter: ["data-met"] });
+    for (const task of all(document, ".chapter-task")) new MutationObserver(tickGoal).observe(task, { subtree: true, attributeFilter: ["data-met"] });
     drawBlank();
   });
   // The text and the stills come first.

@@ -55,8 +55,9 @@ fn of_block(block: &Block) -> Value {
 
 fn of_figure(figure: &Figure, goal: &[String]) -> Value {
     let Figure { description, story, steps, name, options, .. } = figure;
+    let steps = [steps.start(), steps.end()];
     json!({
-        "kind": "figure", "text": description, "story": story, "steps": [steps.start(), steps.end()],
+        "kind": "figure", "text": description, "story": story, "steps": steps,
         "name": name, "options": options, "goal": goal,
     })
 }

@@ -1,5 +1,5 @@
-//! Tests of the labels in the chapters' figures, on a phone. `LOCKSTEP_SHOTS` names a folder for the
-//! markup of each picture, as in `picture_tests`.
+//! Tests of the labels in the chapters' figures, on a phone. `LOCKSTEP_SHOTS` names a folder for
+//! the markup of each picture, as in `picture_tests`.
 
 use lockstep_learn::{Block, Figure, Prose};
 use yew::Callback;

@@ -26,7 +26,7 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     let lost = lost::note(run, page.language).filter(|_| !is_asking).unwrap_or_default();
     let losses = losses::marks(run, page.language);
     let idle_clients = seats::idle_clients(run, page, &partition_label);
-    let sentence = subject::sentence(run, page.language).unwrap_or_default();
+    let sentence = run.plain_sentence(page.language).unwrap_or_default();
     Details {
         subject: subject::nodes(run, sentence).map(|it| it.0).unwrap_or_default(),
         sentence: sentence.to_owned(),

@@ -40,7 +40,8 @@ pub(super) fn draw(run: &Run, language: Language) -> Option<Item> {
     let has_majorities = run.step_show().is_some_and(|it| it.details.contains(&Detail::Majorities));
     let disks = list(view.servers.iter().map(|server| disk(language, row, server)));
     let outlines = has_majorities.then(|| majorities(language, row, view)).flatten();
-    Some(list([outlines.into(), disks.class(subject::mentions(run, "disk").then_some(NAMED))]))
+    let is_named = subject::mentions(run, language, tr!(language, "disk"));
+    Some(list([outlines.into(), disks.class(is_named.then_some(NAMED))]))
 }
 
 /// Returns the last entry of a server's log that changes a value, with its operation.

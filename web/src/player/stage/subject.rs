@@ -1,5 +1,7 @@
 //! The subject of a step's sentence, which a plain picture marks: the first nodes that it names,
 //! and the disks, entries and messages that it mentions.
+//!
+//! The marks follow the sentence as the reader sees it, in any language, and change no layout.
 
 use std::ops::Range;
 
@@ -11,19 +13,9 @@ use crate::shared::words::Language;
 /// The texts that join two names into one subject, in all languages.
 const JOINTS: [&str; 6] = [", ", " and ", " dan ", ", dan ", "、", " 和 "];
 
-/// Returns the sentence of the step at the cursor, if its picture is plain.
-pub(crate) fn sentence(run: &Run, language: Language) -> Option<&str> {
-    let step = run
-        .caption()
-        .filter(|it| run.is_plain() && !run.window.is_task && it.at == run.scene.moment)?;
-    let is_own_branch = run.scene.branch == step.branch || run.scene.branch == 0;
-    is_own_branch.then(|| language.caption(&step.english, &step.indonesian))
-}
-
-/// Tells whether that sentence has these English words, not followed by a digit.
-pub(super) fn mentions(run: &Run, words: &str) -> bool {
-    let sentence = sentence(run, Language::ENGLISH).unwrap_or_default();
-    let mut rests = sentence.split(words).skip(1);
+/// Tells whether the sentence beside a plain picture has these words, not followed by a digit.
+pub(super) fn mentions(run: &Run, language: Language, words: &str) -> bool {
+    let mut rests = run.plain_sentence(language).unwrap_or_default().split(words).skip(1);
     rests.any(|rest| !rest.starts_with(|it: char| it.is_ascii_digit()))
 }
 

@@ -198,8 +198,13 @@ pub(crate) fn picture(
 fn is_left_out(run: &Run, message: &MessageView) -> bool {
     let is_off_stage = |node: NodeId| !run.scene.layout.shows(node.index());
     let is_routine = matches!(message.kind, MessageKind::Heartbeat | MessageKind::Accepted);
+    let is_vote = matches!(
+        message.kind,
+        MessageKind::VoteRequest | MessageKind::VoteGranted | MessageKind::VoteRefused
+    );
     run.is_plain() && (is_off_stage(message.id.from) || is_off_stage(message.id.to))
         || is_routine && !run.draws(Part::Heartbeats)
+        || is_vote && !run.draws(Part::Followers)
 }
 
 /// Draws the part `bounds` of a picture as the stage. `width` is given if it exceeds its room.

@@ -331,7 +331,7 @@ fn a_link_to_a_story_that_does_not_exist_searches_for_its_words() {
 
 #[test]
 fn the_questions_beside_the_chapters_path_follow_each_other_in_teaching_order() {
-    let first = Some(Story::LeaderCrash);
+    let first = Some(Story::FirstElection);
     let path: Vec<_> = std::iter::successors(first, |story| after(*story)).collect();
     let all = path.iter().copied().chain(chapters::path());
     assert_eq!(sorted(all), sorted(WEEKS.iter().flat_map(|week| week.stories())));

@@ -1,7 +1,7 @@
 //! The cache lab's answer to a move, from the copies before it and now, and the events between.
 //!
-//! An access has no answer while a workload runs, and a fault has none under a planted bug. Then the
-//! [account](super::account) of the latest transition is the headline.
+//! An access has no answer while a workload runs, and a fault has none under a planted bug. Then
+//! the [account](super::account) of the latest transition is the headline.
 
 mod fault;
 #[cfg(test)]

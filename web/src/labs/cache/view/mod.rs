@@ -159,7 +159,7 @@ pub(crate) fn says(
         text = shown.language.with_clause(&if is_roomy { &text } else { says }, &acks);
     }
     text = Font::PLAIN.fit(&[&text, says], MAX_LABEL, 1).concat();
-    if is_roomy {
+    if is_roomy || shown.run.is_plain() && view.messages.len() <= 2 {
         text = format!("{text} → {}", message.to);
     }
     Some(text.into())

@@ -44,7 +44,7 @@ pub(super) fn plan(names: Names, room: Room) -> Plan {
     };
     let worker = |nth: u8| {
         // A plain picture is narrower, and its workers' notes need the same room.
-        let (van, indent) = if is_plain { (42.0, 27.0) } else { (60.0, 34.0) };
+        let (van, indent) = if is_plain { (54.0, 21.0) } else { (60.0, 34.0) };
         let slot = Area { width: columns.width - van, ..columns }.column(nth, workers);
         let base = Point::new(slot.left + indent, y(365.0));
         let note = note(slot, base.x + 20.0, base.y - 25.0);
@@ -87,7 +87,7 @@ pub(super) fn plan(names: Names, room: Room) -> Plan {
             heading(190.0, 46.0),
             heading(242.0, 40.0),
             heading(283.0, 42.0),
-            heading(329.0, 40.0),
+            heading(if is_plain { 316.0 } else { 329.0 }, 40.0),
             Area::new(width - 84.0, height - 7.0, 82.0, 0.0),
         ],
         status: Area::new(2.0, height - 21.0, width - 48.0, 0.0),

@@ -96,7 +96,11 @@ impl Picture<'_> {
             // Names are wider than narrow tags, and spread to the right.
             let below = place.shifted((32.0 - pitch).max(0.0) * f64::from(nth), 0.0);
             let shape = Area::around(place.centre(), (pitch.min(36.0) - 2.0, place.height));
-            list([self.tag(copy, shape), self.label("", below, Font::PLAIN, &[name])])
+            let has_tag = copy.is_some() || self.shown.run.draws(Part::States);
+            list([
+                has_tag.then(|| self.tag(copy, shape)).into(),
+                self.label("", below, Font::PLAIN, &[name]),
+            ])
         };
         let more = self.more(area, area.left + pitch * real(count as u64), hidden.count());
         let tags = list((0..).zip(copies()).map(tag));

@@ -11,7 +11,7 @@ use crate::player::stage::log_table::{Summary, asked, summary};
 use crate::player::stage::subject;
 use crate::shared::geometry::log_table::LogTable;
 use crate::shared::run::{Run, Selection};
-use crate::shared::words::Language;
+use crate::shared::words::{Language, say};
 
 /// All inputs of the table's drawing.
 #[derive(PartialEq, Properties)]
@@ -39,8 +39,9 @@ impl Contents {
         let twin = |node| run.session.twin_server(node, view.first_index);
         let names_peers = run.caption().is_some_and(|step| step.shows(Detail::NextIndex));
         let leader = view.servers.iter().find(|it| Some(it.name) == view.situation.leader);
-        let is_named = |index: &u64| {
-            ["entry", "index"].iter().any(|noun| subject::mentions(run, &format!("{noun} {index}")))
+        let is_named = |&first: &u64| {
+            let forms = [say!(language, "entry {first}"), say!(language, "index {first}")];
+            forms.iter().any(|words| subject::mentions(run, language, words))
         };
         Some(Self {
             language,
