@@ -337,14 +337,14 @@ fn the_questions_beside_the_chapters_path_follow_each_other_in_teaching_order() 
     assert_eq!(sorted(all), sorted(WEEKS.iter().flat_map(|week| week.stories())));
     let mut model = visited("find");
     let last = *path.last().expect("there are questions");
-    for story in [Story::LeaderCrash, last] {
+    for story in [Story::FirstElection, last] {
         act(&mut model, [Action::Find(catalogue::Action::Play(story))]);
         settle(&mut model);
         while model.run.origin == Origin::Gallery(story) && model.screen.shows_run() {
             act(&mut model, [Action::Story(story::Action::Next)]);
             settle(&mut model);
         }
-        if story == Story::LeaderCrash {
+        if story == Story::FirstElection {
             assert_eq!(model.run.origin, Origin::Gallery(path[1]));
         }
     }
