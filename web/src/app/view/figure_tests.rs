@@ -53,7 +53,7 @@ fn address(figure: &Figure) -> String {
 pub(super) fn on_phone(figure: &Figure, language: Language) -> Model {
     let (form, stage_px, embed) = (Form::Narrow, Some(ROOM_PX), Embed::of_query(QUERY));
     let window = Surroundings { form, stage_px, embed, reduced_motion: true, ..Default::default() };
-    let preferences = Preferences { language, autoplay: true, ..Preferences::default() };
+    let preferences = Preferences { language, autoplay: false, ..Preferences::default() };
     let mut model = Model::new(preferences, window);
     go_to(&mut model, &address(figure));
     assert!(model.notice.is_none(), "{}: {:?}", figure.story, model.notice);

@@ -92,9 +92,9 @@ fn cursor(run: &Run) -> Cursor {
 }
 
 /// Tells whether moves are played and answered. By hand, each step needs a tap, and an embedded
-/// page plays only if its controls allow that.
+/// page plays only if its controls allow that. A chapter's task cannot be played in another way.
 pub(crate) fn is_on(model: &Model) -> bool {
-    model.preferences.autoplay
+    (model.preferences.autoplay || model.run.window.is_task)
         && shows(model.run.window.embed, Control::Play)
         && matches!(model.screen, Screen::Laboratory | Screen::Story)
         && !model.run.session.is_manual()
