@@ -142,7 +142,8 @@ impl Picture<'_> {
             _ => "candidate",
         };
         let timer = server.election.filter(|_| server.up && server.role != RoleView::Leader);
-        let timer = timer.filter(|_| self.shown.run.draws(Part::Timers));
+        let has_timer = self.shown.run.draws(Part::Timers);
+        let timer = timer.filter(|_| has_timer);
         let left = timer.map_or(0.0, |timer| 1.0 - fraction(timer.set_us, timer.due_us, now_us));
         let font = match self.plan.shape {
             Shape::Miniature => LARGE.sized(19.0),
@@ -151,7 +152,7 @@ impl Picture<'_> {
         };
         let parts = [
             disc("ring-track", Point::ORIGIN, radius).role(Role::Sign),
-            disc("ring-face", Point::ORIGIN, radius - 3.0),
+            disc("ring-face", Point::ORIGIN, if has_timer { radius - 3.0 } else { radius + 1.5 }),
             disc("ring-timer", Point::ORIGIN, radius)
                 .with("transform", "rotate(-90)")
                 .with("pathLength", "100")
