@@ -80,6 +80,7 @@ mod long {
     }
 
     #[test]
+    #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
     fn a_first_figure_opens_with_20_labels_of_13_pixels_and_the_median_has_25() {
         let mut counts = Vec::new();
         for chapter in chapters() {
