@@ -17,6 +17,7 @@ const isProgram = (url) => url.pathname.endsWith(".wasm");
 const shown = (within, selector) => within.locator(selector).filter({ visible: true });
 const live = (figure) => figure.and(figure.page().locator("[data-live]")).waitFor();
 const heightOf = async (figure) => (await figure.boundingBox()).height;
+const saveData = (page) => page.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
 const hasStills = async (page) => (await page.locator(".figure-steps").count()) > 0;
 
 // Waits until each figure has a picture.
@@ -87,7 +88,7 @@ test("while data is saved, stills step without the program and keep their height
     const programs = [];
     page.on("request", (request) => isProgram(new URL(request.url())) && programs.push(request.url()));
     const release = await hold(page, isProgram);
-    await page.addInitScript(() => Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
+    await saveData(page);
     await page.goto(pageOf("election", "id/"));
     assert.ok(await hasStills(page), "only the published page has stills");
     await assertAccessible(page);
@@ -123,6 +124,8 @@ test("while data is saved, stills step without the program and keep their height
 
 test("every chapter has its first picture on a phone's first screen, and is accessible in all languages", ONLY_ALL, () =>
   withOwnPage(PHONE, async (page) => {
+    // The first screen is that of the stills, which the program would replace while they are measured.
+    await saveData(page);
     for (const language of ["", "id/", "zh/"]) {
       for (const slug of SLUGS) {
         await page.goto(pageOf(slug, language));

@@ -12,7 +12,8 @@ import { escaped } from "./words.mjs";
 
 /** @type {{ site: import("./site.mjs").Site, shared: import("./documents.mjs").Shared, language: string }} */
 const { site, shared, language } = workerData;
-const FIRST_STORY = "first-election";
+/** The story with which the chapters' path begins. */
+const FIRST_STORY = "one-server";
 
 /** @type {(path: string, html: string) => void} Writes a page, and makes the program's links into the site relative. */
 const write = (path, html) => {
@@ -49,13 +50,9 @@ const writeStory = async ({ name, lab, steps }) => {
 const inOrder = (entries) => {
   const byName = new Map(entries.map((entry) => [entry.name, entry]));
   const followers = new Set(entries.map(({ follower }) => follower));
-  const before = new Map(entries.map(({ name, follower }) => [follower, name]));
-  // The first page's story is on the chapters' path, whose beginning comes first.
-  let head = FIRST_STORY;
-  for (let earlier = before.get(head); earlier; earlier = before.get(head)) head = earlier;
   /** @type {Set<Entry>} */
   const ordered = new Set();
-  for (const first of [head, ...[...byName.keys()].filter((name) => !followers.has(name)), ...byName.keys()]) {
+  for (const first of [FIRST_STORY, ...[...byName.keys()].filter((name) => !followers.has(name)), ...byName.keys()]) {
     for (let entry = byName.get(first); entry && !ordered.has(entry); entry = byName.get(entry.follower ?? "")) ordered.add(entry);
   }
   return [...ordered];
