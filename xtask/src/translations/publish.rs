@@ -182,7 +182,7 @@ mod tests {
         assert_eq!(part("branch\u{4}No fencing"), VIEWER);
         assert_eq!(part("search terms\u{4}split vote, tie, randomized timeout"), REST);
         assert_eq!(part("Electing a leader"), VIEWER);
-        assert_eq!(part("heading in a chapter\u{4}Your turn"), REST);
+        assert_eq!(part("heading in a chapter\u{4}Try it"), REST);
         assert_eq!(part("glossary\u{4}Consensus"), REST);
     }
 }
