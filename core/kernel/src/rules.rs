@@ -13,7 +13,7 @@
 //! releases share one version.
 
 /// The engine version. It changes whenever the same run would take different steps.
-pub const ENGINE_VERSION: u32 = 7;
+pub const ENGINE_VERSION: u32 = 8;
 
 /// The engine version whose rules a run follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

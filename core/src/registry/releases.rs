@@ -100,7 +100,7 @@ pub(crate) struct Release {
 }
 
 /// All releases, the oldest first.
-pub(crate) static RELEASES: [Release; 7] = [
+pub(crate) static RELEASES: [Release; 8] = [
     Release {
         engine: 1,
         labs: 3,
@@ -375,6 +375,29 @@ pub(crate) static RELEASES: [Release; 7] = [
         changed_declared: &[],
         has_more_overdue: false,
         added: &["load_percent", "service_time"],
+    },
+    Release {
+        engine: 7,
+        labs: 12,
+        assumptions: 52,
+        protocols: &[
+            (First::RAFT, 28, 36),
+            (First::LOCK, 24, 27),
+            (First::CACHE, 12, 22),
+            (First::GENERALS, 1, 1),
+            (First::BROKER, 21, 33),
+            (First::DETECTOR, 21, 25),
+            (First::SHOP, 11, 11),
+            (Lab::Paxos.first(), 9, 12),
+            (Lab::Commit.first(), 9, 11),
+            (Lab::Pbft.first(), 6, 15),
+            (Lab::Code.first(), 9, 0),
+            (Lab::Quorums.first(), 6, 6),
+        ],
+        changed: &[],
+        changed_declared: &[],
+        has_more_overdue: false,
+        added: &[],
     },
 ];
 

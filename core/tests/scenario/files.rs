@@ -21,7 +21,7 @@ fn a_file_that_says_nothing_is_the_default() {
 fn defaults_are_not_written() {
     let lines = [
         "{",
-        "  \"engine\": 7,",
+        "  \"engine\": 8,",
         "  \"lab\": \"raft\",",
         "  \"lockstep\": 1,",
         "  \"seed\": 1,",
