@@ -15,12 +15,14 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [test, random, browser, compiled]
+        step: [test, random, go, browser, manual-site, compiled]
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
       - run: rustup toolchain install
-      - if: matrix.step == 'browser'
+      - if: matrix.step == 'browser' || matrix.step == 'manual-site'
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
+      # Verifies the files that each step ignores.
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends strace
       - run: cargo xtask test --all --only ${{ matrix.step }}

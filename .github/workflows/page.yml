@@ -17,7 +17,7 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  # All steps of the suite, in four jobs side by side.
+  # All steps of the suite, in five jobs side by side.
   test:
     strategy:
       fail-fast: false

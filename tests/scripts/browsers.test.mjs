@@ -1,10 +1,8 @@
-// The promised browsers are those of package.json, and the lint refuses what they lack.
+// The lint refuses what the browsers of package.json lack.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { ESLint } from "eslint";
-import { BROWSERS } from "../../web/build/browsers.mjs";
 
 const root = join(import.meta.dirname, "../..");
 const eslint = new ESLint({ cwd: root });
@@ -13,15 +11,6 @@ async function refused(filePath, text) {
   const [{ messages }] = await eslint.lintText(text, { filePath });
   return messages.map(({ message }) => message.split(" is missing in ")[0]);
 }
-
-test("the README and the page name the supported browsers", () => {
-  const { chrome, edge, firefox, safari, ios_saf } = Object.fromEntries(BROWSERS);
-  assert.deepEqual([edge, ios_saf], [chrome, safari]);
-  const promise = `Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or later`;
-  for (const file of ["README.md", "index.html"]) {
-    assert.ok(readFileSync(join(root, file), "utf8").includes(promise), `${file} must say: ${promise}`);
-  }
-});
 
 test("styles that are too new are refused", async () => {
   for (const file of ["web/style/new.css", "web/src/labs/new/style.css"]) {

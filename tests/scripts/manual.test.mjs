@@ -1,8 +1,10 @@
-// The pages of the manual and of the protocols' source: web/build/manual.
+// The pages of the manual and of the protocols' source: web/build/manual. No other file here may read the manual.
 import assert from "node:assert/strict";
-import { posix } from "node:path";
+import { readFileSync } from "node:fs";
+import { join, posix } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { BROWSERS } from "../../web/build/browsers.mjs";
 import { documents } from "../../web/build/manual/documents.mjs";
 import { linker, published, sources } from "../../web/build/manual/links.mjs";
 import { protocols } from "../../web/build/source/files.mjs";
@@ -49,4 +51,17 @@ test("a file that the site lacks is linked in the repository if there is one, an
   assert.equal(linkTo("https://example.org/lockstep.git")("../Cargo.toml"), "https://example.org/lockstep/blob/main/Cargo.toml");
   assert.match(pages.get("manual/about.html"), /href="..\/source\/locks.html#graph.rs-L\d+">the search for a cycle/);
   assert.throws(() => linkTo("")("gone.md"), /docs\/go\.md links to gone\.md, which does not exist/);
+});
+
+test("the README and the page name the supported browsers", () => {
+  const { chrome, edge, firefox, safari, ios_saf } = Object.fromEntries(BROWSERS);
+  assert.deepEqual([edge, ios_saf], [chrome, safari]);
+  const promise = `Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or later`;
+  for (const file of ["README.md", "index.html"]) {
+    assert.ok(readFileSync(join(root, file), "utf8").includes(promise), `${file} must say: ${promise}`);
+  }
+});
+
+test("the page for Go keeps its released address, and its section on the course's Raft", () => {
+  assert.match(pages.get("go-manual.html"), /<h2 id="a-raft-for-mit-65840">/);
 });

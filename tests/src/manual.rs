@@ -1,18 +1,41 @@
-//! The text of the reference manual, for tests that compare it with the code.
+//! The text of the manual, for tests that compare it with the code.
+//!
+//! Such a test stands in a module named `docs`. The suite runs those in a step of their own, which
+//! alone is repeated after a change to the manual. Pages are read at run time, so that such a
+//! change compiles nothing.
+
+use std::fs;
+use std::path::Path;
 
 /// The page on the file format, followed by the page of each lab.
-pub const REFERENCE: &str = concat!(
-    include_str!("../../docs/scenario-files.md"),
-    include_str!("../../docs/labs/raft.md"),
-    include_str!("../../docs/labs/locks.md"),
-    include_str!("../../docs/labs/cache.md"),
-    include_str!("../../docs/labs/generals.md"),
-    include_str!("../../docs/labs/queue.md"),
-    include_str!("../../docs/labs/detectors.md"),
-    include_str!("../../docs/labs/system.md"),
-    include_str!("../../docs/labs/paxos.md"),
-    include_str!("../../docs/labs/commit.md"),
-    include_str!("../../docs/labs/pbft.md"),
-    include_str!("../../docs/labs/quorums.md"),
-    include_str!("../../docs/own-code.md"),
-);
+const REFERENCE: [&str; 13] = [
+    "scenario-files",
+    "labs/raft",
+    "labs/locks",
+    "labs/cache",
+    "labs/generals",
+    "labs/queue",
+    "labs/detectors",
+    "labs/system",
+    "labs/paxos",
+    "labs/commit",
+    "labs/pbft",
+    "labs/quorums",
+    "own-code",
+];
+
+/// Reads a page, given its path in the repository.
+///
+/// # Panics
+///
+/// If there is no such page.
+#[must_use]
+pub fn page(path: &str) -> String {
+    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)).expect(path)
+}
+
+/// Reads the pages of the reference as one text.
+#[must_use]
+pub fn reference() -> String {
+    REFERENCE.map(|name| page(&format!("docs/{name}.md"))).concat()
+}

@@ -480,15 +480,6 @@ fn a_bad_file_is_refused_with_cause_and_place() {
     assert_eq!(newer.wrong, Wrong::UnknownVersion(2));
 }
 
-#[test]
-fn the_example_in_the_manual_runs() {
-    let manual = include_str!("../../docs/comparison.md");
-    let example = manual.split("```json\n").nth(1).unwrap().split("```").next().unwrap();
-    let comparison = Script::from_json(example).unwrap().run().unwrap();
-    assert!(comparison.script.captions.iter().all(|it| comparison.unmet(it).count() == 0));
-    assert!(VerdictKind::ALL.iter().all(|kind| manual.contains(&format!("`{}`", kind.name()))));
-}
-
 mod long {
     use super::*;
 
@@ -516,5 +507,20 @@ mod long {
         let missing: Vec<_> =
             VerdictKind::ALL.into_iter().filter(|it| !seen.contains(it)).collect();
         assert_eq!(missing, []);
+    }
+}
+
+mod docs {
+    use lockstep_tests::manual;
+
+    use super::*;
+
+    #[test]
+    fn the_example_in_the_manual_runs() {
+        let manual = manual::page("docs/comparison.md");
+        let example = manual.split("```json\n").nth(1).unwrap().split("```").next().unwrap();
+        let comparison = Script::from_json(example).unwrap().run().unwrap();
+        assert!(comparison.script.captions.iter().all(|it| comparison.unmet(it).count() == 0));
+        assert!(VerdictKind::ALL.iter().all(|kind| manual.contains(&format!("`{}`", kind.name()))));
     }
 }

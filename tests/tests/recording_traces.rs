@@ -16,10 +16,6 @@ use serde_json::Value;
 
 use super::recording::{assert_saves, failures, file, leaders, open, refusal, remarks, verdicts};
 
-const MANUAL: &str = include_str!("../../docs/trace-format.md");
-const PYTHON: &str = include_str!("../../docs/examples/lockstep_trace.py");
-const GO: &str = include_str!("../../docs/examples/trace.go");
-
 /// Runs the Python example, after `edit` has changed its text.
 fn election(edit: impl Fn(&str) -> String) -> Recording {
     let program = edit(include_str!("../../docs/examples/election.py"));
@@ -47,22 +43,6 @@ fn the_checks_find_the_bug_of_the_python_example() {
         (verdicts(&fixed), leaders(&fixed).len()),
         (vec!["holds", "holds", "no_evidence", "no_evidence"], 2)
     );
-}
-
-fn blocks(language: &str) -> Vec<&'static str> {
-    MANUAL
-        .split("```")
-        .filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n'))
-        .collect()
-}
-
-#[test]
-fn the_manuals_examples_are_the_tested_ones() {
-    assert!(PYTHON.contains(blocks("python")[0]) && GO.contains(blocks("go")[0]));
-    let recording = open(&file(blocks("json")[0]));
-    assert_eq!(recording.summary.sources[0].left_out, 0);
-    assert_eq!(verdicts(&recording), ["holds"; 4]);
-    assert_saves(&recording);
 }
 
 fn exported(session: &mut Session) -> Recording {
@@ -311,5 +291,33 @@ mod long {
         for seed in 1..=4 {
             assert_round_trip(&format!("seed {seed}"), &mut lockstep_tests::faults::stormy(seed));
         }
+    }
+}
+
+mod docs {
+    use lockstep_tests::manual;
+
+    use super::*;
+
+    const PYTHON: &str = include_str!("../../docs/examples/lockstep_trace.py");
+    const GO: &str = include_str!("../../docs/examples/trace.go");
+
+    /// Returns the first block of code in this language on the format's page.
+    fn block(language: &str) -> String {
+        let page = manual::page("docs/trace-format.md");
+        let mut blocks = page.split("```");
+        blocks
+            .find_map(|block| block.strip_prefix(language)?.strip_prefix('\n'))
+            .unwrap()
+            .to_owned()
+    }
+
+    #[test]
+    fn the_manuals_examples_are_the_tested_ones() {
+        assert!(PYTHON.contains(&block("python")) && GO.contains(&block("go")));
+        let recording = open(&file(&block("json")));
+        assert_eq!(recording.summary.sources[0].left_out, 0);
+        assert_eq!(verdicts(&recording), ["holds"; 4]);
+        assert_saves(&recording);
     }
 }

@@ -122,7 +122,8 @@ fn protocols_import_only_the_kernel_and_what_they_stand_on() {
 /// The page's folders; the crate's root, its programs and tests may use all of them.
 fn in_page(place: &str) -> bool {
     let inner = place.strip_prefix("web/src/");
-    inner.is_some_and(|inner| !["lib.rs", "main.rs"].contains(&inner) && !inner.starts_with("bin/"))
+    let is_root = |inner| ["lib.rs", "linted.rs", "main.rs"].contains(&inner);
+    inner.is_some_and(|inner| !is_root(inner) && !inner.starts_with("bin/"))
         && !place.ends_with("tests.rs")
 }
 
@@ -155,7 +156,7 @@ fn nothing_but_the_registers_names_a_lab() {
 }
 
 #[test]
-fn every_lab_is_looked_for_and_every_register_is_explained() {
+fn every_lab_is_looked_for() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("tests are in the root");
     for entry in fs::read_dir(root.join("web/src/labs")).expect("the labs' pages are there") {
         let entry = entry.expect("it can be read");
@@ -167,11 +168,6 @@ fn every_lab_is_looked_for_and_every_register_is_explained() {
                 || entry.path().is_file(),
             "`LABS` does not know {name}"
         );
-    }
-    let guide = fs::read_to_string(root.join("docs/adding-a-lab.md")).expect("there is a guide");
-    for register in REGISTRIES {
-        assert!(root.join(register).exists(), "{register} is gone");
-        assert!(guide.contains(register), "docs/adding-a-lab.md does not name {register}");
     }
 }
 
@@ -199,4 +195,20 @@ fn every_file_of_tests_is_run() {
     let listed = include_str!("main.rs").lines();
     let listed = listed.filter_map(|line| line.strip_prefix("mod ")?.strip_suffix(';'));
     assert_eq!(files.filter(|file| file != "main").collect::<Vec<_>>(), listed.collect::<Vec<_>>());
+}
+
+mod docs {
+    use lockstep_tests::manual;
+
+    use super::*;
+
+    #[test]
+    fn every_registry_is_explained() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("tests are in the root");
+        let guide = manual::page("docs/adding-a-lab.md");
+        for registry in REGISTRIES {
+            assert!(root.join(registry).exists(), "{registry} is gone");
+            assert!(guide.contains(registry), "docs/adding-a-lab.md does not name {registry}");
+        }
+    }
 }

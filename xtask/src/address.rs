@@ -172,34 +172,38 @@ mod tests {
         fs::read_to_string(root().join(file)).unwrap()
     }
 
-    /// Reads the links from a README, so that the test does not need the engine to make them.
-    fn links_of(readme: &str) -> Vec<String> {
-        let lines = readme.lines().filter(|line| line.starts_with("[run "));
-        lines.map(|line| line[line.find('#').unwrap()..].to_owned()).collect()
-    }
+    mod docs {
+        use super::*;
 
-    #[test]
-    fn the_files_say_what_cargo_toml_says() {
-        let address = Address::published().unwrap();
-        let links = links_of(&read("README.md"));
-        assert_eq!(links.len(), if address.is_some() { RUNS.len() } else { 0 });
-        for (file, change) in FILES {
-            let now = read(file);
-            let right = change(&now, address.as_ref(), &links).unwrap();
-            assert!(now == right, "`cargo xtask address` brings {file} up to date");
+        /// Reads the links from a README, so that the test does not need the engine to make them.
+        fn links_of(readme: &str) -> Vec<String> {
+            let lines = readme.lines().filter(|line| line.starts_with("[run "));
+            lines.map(|line| line[line.find('#').unwrap()..].to_owned()).collect()
         }
-    }
 
-    #[test]
-    fn addresses_come_and_go_without_a_trace() {
-        let address = Address::of("https://github.com/Ada/lockstep", "").unwrap();
-        let links = ["#A", "#B", "#C"].map(ToString::to_string);
-        for (file, change) in FILES {
-            let bare = change(&read(file), None, &[]).unwrap();
-            let published = change(&bare, address.as_ref(), &links).unwrap();
-            assert!(published.contains("https://ada.github.io/lockstep/"), "{file}");
-            assert_eq!(change(&published, address.as_ref(), &links).unwrap(), published);
-            assert_eq!(change(&published, None, &[]).unwrap(), bare);
+        #[test]
+        fn the_files_say_what_cargo_toml_says() {
+            let address = Address::published().unwrap();
+            let links = links_of(&read("README.md"));
+            assert_eq!(links.len(), if address.is_some() { RUNS.len() } else { 0 });
+            for (file, change) in FILES {
+                let now = read(file);
+                let right = change(&now, address.as_ref(), &links).unwrap();
+                assert!(now == right, "`cargo xtask address` brings {file} up to date");
+            }
+        }
+
+        #[test]
+        fn addresses_come_and_go_without_a_trace() {
+            let address = Address::of("https://github.com/Ada/lockstep", "").unwrap();
+            let links = ["#A", "#B", "#C"].map(ToString::to_string);
+            for (file, change) in FILES {
+                let bare = change(&read(file), None, &[]).unwrap();
+                let published = change(&bare, address.as_ref(), &links).unwrap();
+                assert!(published.contains("https://ada.github.io/lockstep/"), "{file}");
+                assert_eq!(change(&published, address.as_ref(), &links).unwrap(), published);
+                assert_eq!(change(&published, None, &[]).unwrap(), bare);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ use crate::{serve, tools};
 use anyhow::Result;
 use std::net::{Ipv4Addr, TcpStream};
 use std::path::PathBuf;
+use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
 
@@ -61,6 +62,11 @@ fn announce(port: u16) {
 pub(crate) fn build() -> Result<()> {
     page::compile_programs(PROFILE, Variant::default(), &[])?;
     run(page::trunk("build", Variant::default())?.arg("--dist").arg(folder()?))
+}
+
+/// Returns the command that compiles the page's programs.
+pub(crate) fn cargo_build() -> Result<Command> {
+    page::cargo_build(PROFILE, Variant::default(), &[])
 }
 
 /// Returns the folder of the page that the tests use. It is not `dist/`, which gets published.

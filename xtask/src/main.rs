@@ -15,7 +15,7 @@
 //! - [`development`] builds and serves the page for the edit loop;
 //! - [`engine`] writes the JavaScript engine that the page loads;
 //! - [`translations`] updates the catalogues, and compiles them for the page;
-//! - [`page`] builds `dist/`, [`size`] measures it, and [`serve`] serves it;
+//! - [`page`] builds `dist/`, [`size`] and [`site_size`] measure it, and [`serve`] serves it;
 //! - [`mod@bench`] measures, and [`against`] compares with another revision;
 //! - [`scaling`] measures how time and memory grow with the length of a run;
 //! - [`speed`] checks each lab's instruction budget;
@@ -39,6 +39,7 @@ mod repository;
 mod scaling;
 mod serve;
 mod shell;
+mod site_size;
 mod size;
 mod speed;
 mod suite;
@@ -66,6 +67,8 @@ cargo xtask test --lint                     check formatting, lints and types
 cargo xtask test                            run all of these, and rustdoc; none needs a browser
 cargo xtask test --rest                     run the other steps of continuous integration
 cargo xtask test --full                     run all steps of continuous integration
+cargo xtask test --tree                     check a working tree: those steps, but on the
+                                            development page in place of the published one
 cargo xtask test --dev                      run the quick browser tests on the development page
 cargo xtask test --only STEP                run one step; can be repeated
 cargo xtask test --browser NAME             run tests/browser/NAME.test.mjs on the development page
@@ -153,7 +156,8 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         }
         "size" => {
             options.finish()?;
-            size::report(&page::folder()?, size::Brotli::Everywhere)
+            size::report(&page::folder()?, size::Brotli::Everywhere)?;
+            site_size::report(&page::folder()?)
         }
         "engine" => match &options.0[..] {
             [file] => engine::write(file.as_ref()),
@@ -198,6 +202,7 @@ fn plan(options: &mut Options) -> Result<Plan> {
         ("--lint", Scope::Lint),
         ("--full", Scope::Full),
         ("--rest", Scope::Rest),
+        ("--tree", Scope::Tree),
         ("--dev", Scope::Development),
     ];
     let asked: Vec<_> = scopes.into_iter().filter(|(flag, _)| options.flag(flag)).collect();
@@ -287,6 +292,7 @@ mod tests {
         assert_eq!(scope(&["--full"]), Some(Scope::Full));
         assert_eq!(scope(&["--all"]), Some(Scope::All));
         assert_eq!(scope(&["--dev"]), Some(Scope::Development));
+        assert_eq!(scope(&["--tree"]), Some(Scope::Tree));
         assert_eq!(scope(&["--rest"]), Some(Scope::Rest));
         assert_eq!(scope(&["--full", "--rest"]), None);
     }

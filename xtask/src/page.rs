@@ -85,14 +85,29 @@ pub(crate) fn compile_programs(
     variant: Variant,
     settings: &[(&'static str, String)],
 ) -> Result<()> {
-    let mut build = cargo(&["build", "--package", "lockstep-web", "--bins", "--profile", profile])?;
-    build.args(["--target", WASM_TARGET]).args(variant.features()).envs(settings.iter().cloned());
+    let mut build = cargo_build(profile, variant, settings)?;
     // For minutes the compiler uses only one core: for the largest crate, and for linking.
     thread::scope(|scope| {
         let programs = scope.spawn(tools::for_trunk);
         let compiled = run(&mut build);
         programs.join().expect("installing does not panic").and(compiled)
     })
+}
+
+/// Returns the command that compiles both programs.
+pub(crate) fn cargo_build(
+    profile: &str,
+    variant: Variant,
+    settings: &[(&'static str, String)],
+) -> Result<Command> {
+    let mut build = cargo(&["build", "--package", "lockstep-web", "--bins", "--profile", profile])?;
+    build.args(["--target", WASM_TARGET]).args(variant.features()).envs(settings.iter().cloned());
+    Ok(build)
+}
+
+/// Returns the command that compiles the programs of the published page.
+pub(crate) fn published_build() -> Result<Command> {
+    cargo_build(PROFILE, Variant::default(), &settings(tools::library::source()?.as_deref())?)
 }
 
 /// Returns a command of Trunk that downloads nothing.

@@ -47,16 +47,6 @@ fn the_page_and_the_library_are_built_without_the_command_line() {
     }
 }
 
-#[test]
-fn continuous_integration_runs_the_readmes_command_and_ignores_earlier_passes() {
-    assert!(read("README.md").contains("\ncargo xtask test --short  "));
-    let script = read(".ci/run");
-    let (before, after) =
-        script.split_once("\ncargo xtask test --short\n").expect("the README's command");
-    assert!(before.contains("LOCKSTEP_RECORDS=$(mktemp -d)"));
-    assert!(after.ends_with("\ncargo xtask test --full\n"));
-}
-
 /// A runner's `latest` moves to another system, which may lack a package that a workflow installs.
 #[test]
 fn each_runner_is_named_with_its_version() {
@@ -127,20 +117,13 @@ fn macros_have_another_profile_than_the_tests() {
     assert_ne!(overflow_checks("profile.dev]"), overflow_checks("profile.dev.build-override]"));
 }
 
-/// Selecting a package changes the features of its dependencies, and so compiles the core again.
-/// The crates below the core do not need it, and can be selected.
-#[test]
-fn no_documented_test_command_selects_the_core_or_a_package_above_it() {
-    let mut grep = Command::new("grep");
-    grep.current_dir(root()).args(["-rnE", "cargo test (-p|--package) lockstep-(core|web|tests)"]);
-    let places = ["README.md", "ARCHITECTURE.md", "docs", "core", "web/src", "tests/tests"];
-    let output = grep.args(places).output().expect("grep runs");
-    assert_eq!(output.status.code(), Some(1), "{}", String::from_utf8_lossy(&output.stdout));
-}
-
 #[test]
 fn fresh_seeds_are_explored_on_a_schedule() {
-    let order = ["schedule:", "[test, random, browser, compiled]", "cargo xtask test --all"];
+    let order = [
+        "schedule:",
+        "[test, random, go, browser, manual-site, compiled]",
+        "cargo xtask test --all",
+    ];
     assert_in_order("explore.yml", &order);
 }
 
@@ -171,4 +154,30 @@ fn binstall_takes_nothing_but_our_archives() {
     let only_ours = r#"disabled-strategies = ["quick-install", "compile"]"#;
     assert!(read("core/Cargo.toml").contains(only_ours));
     assert_in_order("release.yml", &["x86_64-unknown-linux-musl", "aarch64-unknown-linux-musl"]);
+}
+
+mod docs {
+    use super::*;
+
+    #[test]
+    fn continuous_integration_runs_the_readmes_command_and_ignores_earlier_passes() {
+        assert!(read("README.md").contains("\ncargo xtask test --short  "));
+        let script = read(".ci/run");
+        let (before, after) =
+            script.split_once("\ncargo xtask test --short\n").expect("the README's command");
+        assert!(before.contains("LOCKSTEP_RECORDS=$(mktemp -d)"));
+        assert!(after.ends_with("\ncargo xtask test --full\n"));
+    }
+
+    /// Selecting a package changes the features of its dependencies, and so compiles the core again.
+    /// The crates below the core do not need it, and can be selected.
+    #[test]
+    fn no_documented_test_command_selects_the_core_or_a_package_above_it() {
+        let mut grep = Command::new("grep");
+        grep.current_dir(root())
+            .args(["-rnE", "cargo test (-p|--package) lockstep-(core|web|tests)"]);
+        let places = ["README.md", "ARCHITECTURE.md", "docs", "core", "web/src", "tests/tests"];
+        let output = grep.args(places).output().expect("grep runs");
+        assert_eq!(output.status.code(), Some(1), "{}", String::from_utf8_lossy(&output.stdout));
+    }
 }

@@ -6,6 +6,7 @@
 
 use crate::tools::{go, programs, trunk};
 use anyhow::{Context, Result, bail};
+use std::cell::RefCell;
 use std::ffi::{OsStr, OsString};
 use std::fmt::Write as _;
 use std::fs::File;
@@ -14,6 +15,11 @@ use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
+
+thread_local! {
+    /// The program that starts this thread's commands, with its options: see [`with_launcher`].
+    static LAUNCHER: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+}
 
 /// Returns the repository's root folder.
 pub(crate) fn root() -> PathBuf {
@@ -85,7 +91,14 @@ pub(crate) fn find(program: &str) -> Option<PathBuf> {
 
 /// Returns a command that runs in the repository's root folder.
 pub(crate) fn command(program: impl AsRef<OsStr>) -> Result<Command> {
-    let mut command = Command::new(program);
+    let mut command = LAUNCHER.with_borrow(|launcher| match launcher.split_first() {
+        Some((launcher, options)) => {
+            let mut command = Command::new(launcher);
+            command.args(options).arg("--").arg(&program);
+            command
+        }
+        None => Command::new(&program),
+    });
     command.current_dir(root()).env("PATH", search_path()?).stdin(Stdio::null());
     Ok(command)
 }
@@ -110,6 +123,14 @@ pub(crate) fn cargo(arguments: &[&str]) -> Result<Command> {
     let mut cargo = command(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))?;
     cargo.args(arguments);
     Ok(cargo)
+}
+
+/// Does some work, during which each [`command`] is started by this program with these arguments.
+pub(crate) fn with_launcher<T>(launcher: Vec<String>, work: impl FnOnce() -> T) -> T {
+    LAUNCHER.set(launcher);
+    let result = work();
+    LAUNCHER.take();
+    result
 }
 
 /// Prints a command and runs it to its end. Fails if the command fails.
@@ -158,9 +179,12 @@ pub(crate) fn output(command: &mut Command) -> Option<String> {
 
 /// Formats a command as a user would type it, without this machine's folders.
 fn describe(command: &Command) -> String {
-    let program = Path::new(command.get_program()).file_name().unwrap_or_default();
+    let words = std::iter::once(command.get_program()).chain(command.get_args());
+    let launcher_words = LAUNCHER.with_borrow(|it| if it.is_empty() { 0 } else { it.len() + 1 });
+    let mut words = words.skip(launcher_words);
+    let program = words.next().and_then(|it| Path::new(it).file_name()).unwrap_or_default();
     let mut shown = program.to_string_lossy().into_owned();
-    for argument in command.get_args() {
+    for argument in words {
         let _ = write!(shown, " {}", argument.to_string_lossy());
     }
     shown
@@ -206,6 +230,17 @@ mod tests {
         let mut command = Command::new("/some/where/cargo");
         command.args(["doc", "--no-deps"]);
         assert_eq!(describe(&command), "cargo doc --no-deps");
+    }
+
+    #[test]
+    fn a_launcher_starts_each_command_of_its_work_and_is_not_shown() {
+        let say = || {
+            let mut echo = command("echo").unwrap();
+            (output(echo.arg("a")).unwrap(), describe(&echo))
+        };
+        let launched = with_launcher(vec!["echo".to_owned(), "by".to_owned()], say);
+        assert_eq!(launched, ("by -- echo a\n".to_owned(), "echo a".to_owned()));
+        assert_eq!(say().0, "a\n");
     }
 
     #[test]

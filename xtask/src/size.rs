@@ -18,7 +18,7 @@
 //! - Writing code: the JavaScript engine, the editor, and the chunks of both and of their lab.
 //!
 //! The rest loads in the background or on demand: the lazy UI chunk, the history checkers, the web
-//! worker, the manual, and the protocols' source. The site also has a budget of files.
+//! worker, the manual, and the protocols' source. [`site_size`](crate::site_size) weighs the whole.
 
 use crate::shell::command;
 use crate::tools::library;
@@ -47,9 +47,6 @@ const LAB_BUDGET_BYTES: usize = 169_000;
 const LOCKS_BUDGET_BYTES: usize = 187_000;
 /// The budget for all that writing code adds to the whole page, with gzip.
 const CODE_BUDGET_BYTES: usize = 787_000;
-
-/// The most files of the site. Cloudflare's upload form takes 1,000: see docs/publishing.md.
-const MAX_FILES: usize = 999;
 
 /// The parts for writing code: the lab, and the page around the editor.
 const FOR_CODE: [&str; 2] = ["code", WRITE];
@@ -153,9 +150,7 @@ pub(crate) fn obstacle() -> Option<&'static str> {
 pub(crate) fn report(folder: &Path, brotli: Brotli) -> Result<()> {
     let index = fs::read_to_string(folder.join("index.html")).context("index.html")?;
     let (mut weights, mut pages, mut loader) = (Vec::new(), Vec::new(), String::new());
-    let all = files(folder)?;
-    let file_count = all.len();
-    for file in all {
+    for file in files(folder)? {
         let bytes = fs::read(&file).with_context(|| format!("{}", file.display()))?;
         let name = file.strip_prefix(folder)?.display().to_string();
         if name.starts_with("manual/") || name.starts_with("source/") {
@@ -195,8 +190,6 @@ pub(crate) fn report(folder: &Path, brotli: Brotli) -> Result<()> {
         }
     }
     println!("{}", table(&weights, &loads));
-    println!("The site has {file_count} files, and the budget is {MAX_FILES}.");
-    ensure!(file_count <= MAX_FILES, "the site has too many files for some hosts");
     judge(&weights, &loads)
 }
 
@@ -383,7 +376,8 @@ pub(crate) fn compressed(bytes: &[u8], quality: i32) -> Result<Vec<u8>> {
     Ok(output.stdout)
 }
 
-fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+/// Lists the files in a folder and below it.
+pub(crate) fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder).with_context(|| format!("{}", folder.display()))? {
         let path = entry?.path();

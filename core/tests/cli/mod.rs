@@ -3,10 +3,10 @@
 mod challenge;
 mod check;
 mod compare;
+mod docs;
 mod help;
 mod latency;
 mod log;
-mod manual;
 mod mark;
 mod random;
 mod run;

@@ -2,7 +2,7 @@
 //
 // - links.mjs gives each file of the repository its place in the site;
 // - prose.mjs turns Markdown into HTML, and documents.mjs puts the page around it.
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { minified } from "../minify.mjs";
 import { publish, readSite } from "../stories/site.mjs";
@@ -11,6 +11,8 @@ import { documents } from "./documents.mjs";
 const SHEETS = ["page", "code", "manual", "source"];
 
 const site = readSite(process.env.TRUNK_STAGING_DIR ?? "");
+// The suite runs this on a finished site too, which may have pages that have gone since.
+rmSync(join(site.folder, "manual"), { recursive: true, force: true });
 const sheet = publish(site, "manual/page.css", minified(SHEETS.map((name) => readFileSync(`web/style/${name}.css`)).join("\n"), { loader: "css" }));
 const repository = /^repository = "(.*)"/m.exec(readFileSync("Cargo.toml", "utf8"))?.[1] ?? "";
 const { pages, copies } = documents(".", { ...site, sheet, repository });

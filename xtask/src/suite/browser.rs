@@ -1,7 +1,7 @@
 //! Runs the tests of `tests/browser` on the development page or on the published one.
 //!
-//! The published page gets every test. The development page gets those with [`QUICK`] in their
-//! name, which cover each lab and each feature.
+//! The published page gets every file. The development page gets all but those that need the
+//! published one, or only the tests with [`QUICK`] in their name, which cover each lab and feature.
 
 use super::Extent;
 use super::report::Notes;
@@ -23,14 +23,41 @@ const QUICK: &str = "@quick";
 /// The page's folder on the browser tests' second server. It is nested, to expose absolute URLs.
 const SUB_PATH: &str = "/teaching/sync/lockstep/";
 
-/// The most times that the whole suite may load the page into Chromium.
-///
-/// A load costs about two seconds of CPU time, and their number is the same on every machine. The
-/// tests of a file share one loaded page: see `withPage` in harness.mjs.
-const MAX_PAGE_LOADS: u64 = 315;
+/// The files on features of the published page only, and the long one that plays all stories.
+const PUBLISHED_ONLY: [&str; 7] =
+    ["gallery", "hosts", "links", "offline", "parts", "published", "story-pages"];
+
+/// The files that read the manual. They run in a step of their own.
+const OF_MANUAL: [&str; 2] = ["embedding", "hosts"];
+
+/// The files that one step runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Group {
+    Manual,
+    Others,
+}
+
+impl Group {
+    /// Returns the most times that its tests may load the published page into Chromium.
+    ///
+    /// A load costs about two seconds of CPU time, and their number is the same on every machine.
+    /// The tests of a file share one loaded page: see `withPage` in harness.mjs.
+    const fn max_page_loads(self) -> u64 {
+        match self {
+            Self::Manual => 35,
+            Self::Others => 280,
+        }
+    }
+
+    fn names(self) -> Result<Vec<String>> {
+        let mut names = all_names()?;
+        names.retain(|name| OF_MANUAL.contains(&name.as_str()) == (self == Self::Manual));
+        Ok(names)
+    }
+}
 
 /// Runs the named files on the development page. Without names, runs the quick tests.
-pub(super) fn on_development_page(names: &[String]) -> Result<Notes> {
+pub(super) fn quick_on_development_page(names: &[String]) -> Result<Notes> {
     let mut node = node(&development::folder()?)?;
     let mut files = files(names)?;
     if names.is_empty() {
@@ -40,16 +67,29 @@ pub(super) fn on_development_page(names: &[String]) -> Result<Notes> {
     Ok(notes(&run_measured(node.args(files))?))
 }
 
-/// Runs the named files on the published page. Without names, runs all.
-pub(super) fn on_published_page(names: &[String], extent: Extent) -> Result<Notes> {
+/// Runs the files of a group that do not need the published page on the development page.
+pub(super) fn on_development_page(group: Group) -> Result<Notes> {
+    let mut names = group.names()?;
+    names.retain(|name| !PUBLISHED_ONLY.contains(&name.as_str()));
+    Ok(notes(&run_measured(node(&development::folder()?)?.args(files(&names)?))?))
+}
+
+/// Names the files that the development page does not get.
+pub(super) fn published_only() -> String {
+    PUBLISHED_ONLY.join(", ")
+}
+
+/// Runs the named files on the published page. Without names, runs those of the group.
+pub(super) fn on_published_page(group: Group, names: &[String], extent: Extent) -> Result<Notes> {
     // The README's links, as they would be if the page were published at the tests' address.
     let address = Address { repository: String::new(), page: SUB_PATH.to_owned() };
     let invitation = address::invitation(&address, &address::links(Build::Tests)?);
+    let files = if names.is_empty() { files(&group.names()?)? } else { files(names)? };
     let mut node = node(&page::folder()?)?;
     extent.tell(&mut node);
-    let costs = run_measured(node.env("LOCKSTEP_INVITATION", invitation).args(files(names)?))?;
-    if extent == Extent::Sample {
-        check_loads(&costs)?;
+    let costs = run_measured(node.env("LOCKSTEP_INVITATION", invitation).args(files))?;
+    if extent == Extent::Sample && names.is_empty() {
+        check_loads(&costs, group.max_page_loads())?;
     }
     Ok(notes(&costs))
 }
@@ -89,18 +129,22 @@ fn page_loads(costs: &[Cost]) -> u64 {
     costs.iter().map(|cost| cost.page_loads).sum()
 }
 
-fn check_loads(costs: &[Cost]) -> Result<()> {
+fn check_loads(costs: &[Cost], max_loads: u64) -> Result<()> {
     let loads = page_loads(costs);
     ensure!(
-        loads <= MAX_PAGE_LOADS,
-        "the tests load the page {loads} times, and the budget is {MAX_PAGE_LOADS}: let them share \
+        loads <= max_loads,
+        "the tests load the page {loads} times, and the budget is {max_loads}: let them share \
          their file's page, or test natively (docs/contributing.md)"
     );
     Ok(())
 }
 
 fn notes(costs: &[Cost]) -> Notes {
-    let remark = Some(format!("The browser tests loaded the page {} times.", page_loads(costs)));
+    let remark = Some(format!(
+        "{} files of browser tests loaded the page {} times.",
+        costs.len(),
+        page_loads(costs)
+    ));
     Notes { remark, ..Notes::slowest(costs.iter().map(|cost| (cost.seconds, cost.file.clone()))) }
 }
 
@@ -161,9 +205,13 @@ fn has_quick_test(file: &Path) -> bool {
 mod tests {
     use super::*;
 
-    /// The files on features of the published page only, and the long one that plays all stories.
-    const PUBLISHED_ONLY: [&str; 7] =
-        ["gallery", "hosts", "links", "offline", "parts", "published", "story-pages"];
+    #[test]
+    fn each_file_is_in_one_group() {
+        let mut names = [Group::Manual, Group::Others].map(|it| it.names().unwrap()).concat();
+        assert_eq!(names[..OF_MANUAL.len()], OF_MANUAL);
+        names.sort();
+        assert_eq!(names, all_names().unwrap());
+    }
 
     #[test]
     fn a_file_is_found_by_its_name_or_its_path() {
@@ -178,8 +226,8 @@ mod tests {
     #[test]
     fn one_page_load_above_the_budget_fails() {
         let cost = |loads| Cost::read(&format!("12.5 {loads} quiz")).unwrap();
-        assert!(check_loads(&[cost(MAX_PAGE_LOADS - 1), cost(1)]).is_ok());
-        assert!(check_loads(&[cost(MAX_PAGE_LOADS), cost(1)]).is_err());
+        assert!(check_loads(&[cost(9), cost(1)], 10).is_ok());
+        assert!(check_loads(&[cost(10), cost(1)], 10).is_err());
     }
 
     #[test]

@@ -2,7 +2,9 @@
 
 use crate::shell::{self, cargo, command, find, run_cargo};
 use crate::tools;
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+use std::process::Command;
 
 /// The packages outside the workspace. Each has a lock file that no other step reads.
 const OTHER_PACKAGES: [&str; 2] = ["tests/versus", "xtask/page-tools"];
@@ -36,20 +38,47 @@ pub(super) fn lint() -> Result<()> {
     }
 }
 
-/// Lints the native code. The page is linted only with its tests; [`clippy_wasm`] does the rest.
+/// Lints all Rust code, as it is compiled for this machine.
+///
+/// The page is linted only with its tests, which also take in its two programs and its code for
+/// browsers: see `web/src/linted.rs`. [`refuse_warnings`] finds the code that only those tests use.
 pub(super) fn clippy() -> Result<()> {
     run_cargo(&format!(
         "clippy --workspace --tests --examples --features {FEATURES} -- -D warnings"
     ))
 }
 
-/// Lints the page as the development build has it, with `cfg(development)`.
-pub(super) fn clippy_wasm() -> Result<()> {
-    let crates = "-p lockstep-web --no-deps";
-    run_cargo(&format!("clippy {crates} --target wasm32-unknown-unknown -- -D warnings"))
+/// Fails if the compiler has warned during a build that is up to date. Cargo repeats the warnings.
+pub(super) fn refuse_warnings(mut build: Command) -> Result<()> {
+    let messages = shell::output(build.arg("--message-format=json")).context("cargo has failed")?;
+    let warnings = warnings_in(&messages);
+    ensure!(warnings.is_empty(), "the compiler warns:\n{warnings}");
+    Ok(())
+}
+
+/// Joins the compiler's messages among the lines of JSON that cargo prints.
+fn warnings_in(messages: &str) -> String {
+    let rendered = |line| {
+        let line: Value = serde_json::from_str(line).ok()?;
+        Some(line["message"]["rendered"].as_str()?.to_owned())
+    };
+    messages.lines().filter_map(rendered).collect()
 }
 
 pub(super) fn doc() -> Result<()> {
     let mut doc = cargo(&["doc", "--workspace", "--no-deps", "--features", FEATURES])?;
     shell::run(doc.env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_warning_is_found_among_the_messages_of_a_build() {
+        let built = r#"{"reason":"build-finished","success":true}"#;
+        let warned = r#"{"reason":"compiler-message","message":{"rendered":"warning: unused"}}"#;
+        assert_eq!(warnings_in(built), "");
+        assert_eq!(warnings_in(&format!("{warned}\n{built}")), "warning: unused");
+    }
 }

@@ -10,7 +10,10 @@ mod code;
 mod compiled;
 mod examples;
 mod extent;
+mod files;
 mod go;
+mod manual;
+mod opened;
 mod passes;
 mod random;
 mod report;
@@ -22,10 +25,13 @@ pub(crate) use extent::Extent;
 
 use crate::estimate::{self, Estimate, Records};
 use crate::shell::timed;
+use crate::tools;
 use anyhow::{Result, bail};
 use passes::Passes;
 use report::{Cost, Outcome};
-use steps::{DEVELOPMENT, DOC, LINT, LONG, RELEASE, REST, SHORT, Step};
+use steps::{
+    DEVELOPMENT, DOC, LINT, LONG, PROGRAMS, PUBLISHED, QUICK_BROWSER, RELEASE, SHORT, Step, TREE,
+};
 
 /// A request to run the suite.
 pub(crate) struct Plan {
@@ -54,6 +60,9 @@ pub(crate) enum Scope {
     Rest,
     /// The steps of continuous integration.
     Full,
+    /// The check of a working tree: those steps, on the development page.
+    Tree,
+    /// The quick browser tests on the development page.
     Development,
     All,
 }
@@ -66,10 +75,13 @@ impl Scope {
             Self::Rust => &[SHORT, LONG],
             Self::Lint => &[LINT],
             Self::Quick => &[LINT, DOC, SHORT, LONG],
-            Self::Rest => &[REST],
-            Self::Full => &[LINT, SHORT, LONG, REST],
-            Self::Development => &[DEVELOPMENT],
-            Self::All => &[LINT, DOC, SHORT, LONG, REST, DEVELOPMENT, RELEASE],
+            Self::Rest => &[PROGRAMS, PUBLISHED],
+            Self::Full => &[LINT, SHORT, LONG, PROGRAMS, PUBLISHED],
+            Self::Tree => &[LINT, SHORT, LONG, PROGRAMS, DEVELOPMENT, TREE],
+            Self::Development => &[DEVELOPMENT, QUICK_BROWSER],
+            Self::All => {
+                &[LINT, DOC, SHORT, LONG, PROGRAMS, PUBLISHED, DEVELOPMENT, QUICK_BROWSER, RELEASE]
+            }
         };
         groups.iter().copied().flatten()
     }
@@ -79,22 +91,49 @@ impl Scope {
     }
 }
 
+/// All steps in their order, in groups, each with the options that select it.
+const GROUPS: [(&str, &[Step]); 10] = [
+    ("--lint", LINT),
+    ("without a flag, also", DOC),
+    ("--short", SHORT),
+    ("--long", LONG),
+    ("--rest, --tree", PROGRAMS),
+    ("--rest", PUBLISHED),
+    ("--dev, --tree", DEVELOPMENT),
+    ("--dev", QUICK_BROWSER),
+    ("--tree", TREE),
+    ("only --all", RELEASE),
+];
+
+/// The names of steps in released versions, with the steps that they stand for.
+const OLD_NAMES: [(&str, &[&str]); 2] =
+    [("test", &["short", "manual", "long"]), ("clippy-wasm", &["clippy"])];
+
+fn all_steps() -> impl Iterator<Item = &'static Step> {
+    GROUPS.iter().flat_map(|(_, steps)| *steps)
+}
+
+fn join_names(steps: &[Step]) -> String {
+    Vec::from_iter(steps.iter().map(|step| step.name)).join(", ")
+}
+
 /// Lists the names of all steps, one line for each group.
 pub(crate) fn list_steps() -> String {
-    let line = |(group, steps): (&str, &[Step])| {
-        let names: Vec<_> = steps.iter().map(|step| step.name).collect();
-        format!("{group}: {}", names.join(", "))
-    };
-    let groups = [
-        ("--short", SHORT),
-        ("--long", LONG),
-        ("--lint", LINT),
-        ("without a flag, also", DOC),
-        ("--rest", REST),
-        ("--dev", DEVELOPMENT),
-        ("only --all", RELEASE),
-    ];
-    groups.map(line).join("\n")
+    GROUPS.map(|(options, steps)| format!("{options}: {}", join_names(steps))).join("\n")
+}
+
+/// Says what the check of a working tree has not looked at.
+fn left_out_of_tree() -> String {
+    format!(
+        "Left out: the published page, and so its sizes, its chunks, the static pages and offline \
+         use.\n\
+         `cargo xtask test --full` adds the steps {}, with the browser files {}.\n\
+         `cargo xtask test --all` also adds {}, {}.",
+        join_names(PUBLISHED),
+        browser::published_only(),
+        join_names(DOC),
+        join_names(RELEASE),
+    )
 }
 
 /// Runs the plan's steps, and those that they need.
@@ -108,7 +147,10 @@ pub(crate) fn run(plan: &Plan) -> Result<()> {
         println!("With {} cores, this takes {time}.", estimate::cores());
         tell_seed(plan.extent);
         // Tools come first, so that the user learns at once what to install by hand.
-        timed("tools", || due.iter().try_for_each(|step| (step.install)()))?;
+        timed("tools", || {
+            due.iter().try_for_each(|step| (step.install)())?;
+            if plan.extent == Extent::Sample { Ok(()) } else { tools::strace() }
+        })?;
     }
     let mut outcomes: Vec<(&str, Outcome)> = Vec::new();
     for step in chosen {
@@ -125,7 +167,11 @@ pub(crate) fn run(plan: &Plan) -> Result<()> {
         outcomes.push((step.name, outcome));
     }
     tell_seed(plan.extent);
-    report::conclude(&outcomes, plan.scope == Scope::Full)
+    let result = report::conclude(&outcomes, plan.scope == Scope::Full);
+    if plan.scope == Scope::Tree {
+        println!("\n{}", left_out_of_tree());
+    }
+    result
 }
 
 /// A run of the suite.
@@ -149,7 +195,11 @@ impl Suite<'_> {
         let (cost, result) = Cost::measure(step.cpu_time, || {
             timed(step.name, || {
                 println!("{}: {}", step.does, self.records.expect(step.name, step.slow_s));
-                (step.work)(self.plan)
+                let work = || (step.work)(self.plan);
+                match self.plan.extent {
+                    Extent::Sample => work(),
+                    Extent::Whole { .. } => opened::watch(step, work),
+                }
             })
         });
         if let Err(error) = result {
@@ -178,12 +228,13 @@ fn tell_seed(extent: Extent) {
 
 /// Lists the steps to run, in their own order, with those that they need.
 fn choose(plan: &Plan) -> Result<Vec<&'static Step>> {
-    let known = Scope::All.names();
-    let mut asked: Vec<&str> = plan.only.iter().map(String::as_str).collect();
-    // The step `test` of released versions had both tiers.
-    if asked.contains(&"test") {
-        asked.retain(|name| *name != "test");
-        asked.extend(Scope::Rust.names());
+    let known = Vec::from_iter(all_steps().map(|step| step.name));
+    let mut asked: Vec<&str> = Vec::new();
+    for name in &plan.only {
+        match OLD_NAMES.iter().find(|(old, _)| old == name) {
+            Some((_, steps)) => asked.extend(*steps),
+            None => asked.push(name),
+        }
     }
     if let Some(unknown) = asked.iter().find(|name| !known.contains(name)) {
         bail!("there is no step `{unknown}`; the steps are {}", known.join(", "));
@@ -191,15 +242,15 @@ fn choose(plan: &Plan) -> Result<Vec<&'static Step>> {
     // A misspelt file is refused before anything is built.
     browser::files(&plan.browser_files)?;
     if !plan.browser_files.is_empty() && !asked.contains(&"browser") {
-        let is_development = matches!(plan.scope, Scope::Quick | Scope::Development);
+        let is_development = matches!(plan.scope, Scope::Quick | Scope::Tree | Scope::Development);
         asked.push(if is_development { "dev-browser" } else { "browser" });
     }
     if asked.is_empty() {
         asked = plan.scope.names();
     }
     let is_asked = |step: &Step| asked.contains(&step.name);
-    let is_needed = |name| Scope::All.steps().any(|it| is_asked(it) && it.needs.contains(&name));
-    Ok(Scope::All.steps().filter(|step| is_asked(step) || is_needed(step.name)).collect())
+    let is_needed = |name| all_steps().any(|it| is_asked(it) && it.needs.contains(&name));
+    Ok(all_steps().filter(|step| is_asked(step) || is_needed(step.name)).collect())
 }
 
 #[cfg(test)]
@@ -220,17 +271,18 @@ mod tests {
     fn the_quick_steps_build_no_page_and_with_the_rest_are_the_full_suite() {
         let [quick, rest, full] =
             [Scope::Quick, Scope::Rest, Scope::Full].map(|scope| chosen(scope, &[], &[]));
-        assert_eq!(quick, ["format", "lint", "clippy", "clippy-wasm", "doc", "short", "long"]);
+        assert_eq!(quick, ["format", "lint", "clippy", "doc", "short", "manual", "long"]);
         let [lint, rust] = [Scope::Lint, Scope::Rust].map(|scope| chosen(scope, &[], &[]));
-        assert_eq!(rust, ["short", "long"]);
+        assert_eq!(rust, ["short", "manual", "long"]);
         assert_eq!([lint, rust, rest].concat(), full);
     }
 
     #[test]
     fn the_tiers_run_apart_and_the_released_name_has_both() {
-        assert_eq!(chosen(Scope::Short, &[], &[]), ["short"]);
+        assert_eq!(chosen(Scope::Short, &[], &[]), ["short", "manual"]);
         assert_eq!(chosen(Scope::Long, &[], &[]), ["long"]);
-        assert_eq!(chosen(Scope::Quick, &["test"], &[]), ["short", "long"]);
+        assert_eq!(chosen(Scope::Quick, &["test"], &[]), ["short", "manual", "long"]);
+        assert_eq!(chosen(Scope::Quick, &["clippy-wasm"], &[]), ["clippy"]);
     }
 
     /// Each of these would compile the core once more.
@@ -243,15 +295,40 @@ mod tests {
     }
 
     #[test]
+    fn the_check_of_a_working_tree_names_each_step_that_it_leaves_out() {
+        let (tree, said) = (chosen(Scope::Tree, &[], &[]), left_out_of_tree());
+        let words: Vec<_> = said.split([' ', ',', '.']).collect();
+        let mut left_out = chosen(Scope::All, &[], &[]);
+        // The quick tests are among those that it runs.
+        left_out.retain(|name| !tree.contains(name) && *name != "dev-browser");
+        assert_eq!(left_out[..5], ["doc", "page", "size", "browser", "manual-site"]);
+        assert!(left_out.iter().all(|name| words.contains(name)), "{said}");
+    }
+
+    #[test]
+    fn a_correction_to_the_manual_repeats_only_its_steps() {
+        let repeated = |scope: Scope, path| {
+            let steps = scope.steps().filter(|step| !files::contains(step.ignores, path));
+            Vec::from_iter(steps.map(|step| step.name))
+        };
+        for path in ["README.md", "docs/labs/raft.md"] {
+            assert_eq!(repeated(Scope::Full, path), ["manual", "manual-site"]);
+            assert_eq!(repeated(Scope::Tree, path), ["manual", "manual-tree"]);
+        }
+        assert!(repeated(Scope::Full, ".github/workflows/release.yml").contains(&"browser"));
+        assert!(repeated(Scope::Full, "tests/browser/sample.mjs").contains(&"go"));
+    }
+
+    #[test]
     fn a_chosen_step_brings_what_it_needs_in_order() {
         let steps = chosen(Scope::Quick, &["browser", "format"], &[]);
-        assert_eq!(steps, ["format", "page", "test-cli", "browser"]);
+        assert_eq!(steps, ["format", "test-cli", "page", "browser"]);
         assert!(choose(&plan(Scope::Quick, &["brwoser"], &[])).is_err());
     }
 
     #[test]
     fn a_browser_file_brings_only_its_page() {
-        let published = ["page", "test-cli", "browser"];
+        let published = ["test-cli", "page", "browser"];
         assert_eq!(chosen(Scope::Quick, &[], &["quiz"]), ["test-cli", "dev-page", "dev-browser"]);
         assert_eq!(chosen(Scope::Full, &[], &["quiz"]), published);
         assert_eq!(chosen(Scope::Quick, &["browser"], &["quiz"]), published);
@@ -260,8 +337,8 @@ mod tests {
 
     #[test]
     fn every_need_is_a_step_that_runs_earlier() {
-        let names = Scope::All.names();
-        for (at, step) in Scope::All.steps().enumerate() {
+        let names = Vec::from_iter(all_steps().map(|step| step.name));
+        for (at, step) in all_steps().enumerate() {
             for need in step.needs {
                 assert!(names[..at].contains(need), "{need}");
             }
@@ -271,8 +348,8 @@ mod tests {
     /// Otherwise a step would not be repeated for a product that has changed.
     #[test]
     fn a_step_ignores_no_input_of_a_step_that_it_needs() {
-        for step in Scope::All.steps() {
-            for need in Scope::All.steps().filter(|it| step.needs.contains(&it.name)) {
+        for step in all_steps() {
+            for need in all_steps().filter(|it| step.needs.contains(&it.name)) {
                 assert!(step.ignores.iter().all(|it| need.ignores.contains(it)), "{}", step.name);
             }
         }

@@ -5,6 +5,7 @@
 //! programs, such as Chromium, are not among them: `--again` repeats a step after an upgrade.
 
 use super::Plan;
+use super::files::{self, Files};
 use super::report::Cost;
 use super::steps::Step;
 use crate::shell::{command, hash, output, root, target_folder};
@@ -73,16 +74,12 @@ pub(super) fn inputs(step: &Step, plan: &Plan) -> Option<String> {
 }
 
 /// Lists the path and the hash of each file of a clone, committed or not.
-fn list_files(clone: &Path, ignored: &[&str]) -> Option<String> {
+fn list_files(clone: &Path, ignored: Files) -> Option<String> {
     let mut git = command("git").ok()?;
     git.current_dir(clone).args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]);
     let listed = output(&mut git).filter(|listed| !listed.is_empty())?;
-    let matches = |path: &str, pattern: &str| match pattern.strip_prefix('*') {
-        Some(suffix) => path.ends_with(suffix),
-        None => path.starts_with(pattern),
-    };
     let mut paths: Vec<&str> = listed.split_terminator('\0').collect();
-    paths.retain(|path| !ignored.iter().any(|pattern| matches(path, pattern)));
+    paths.retain(|path| !files::contains(ignored, path));
     paths.sort_unstable();
     // Git also lists a deleted file until the deletion is staged.
     let line = |path| Some(format!("{path} {}\n", hash(&fs::read(clone.join(path)).ok()?)));
@@ -92,9 +89,8 @@ fn list_files(clone: &Path, ignored: &[&str]) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::page;
     use crate::suite::report::Notes;
-    use crate::suite::steps::{LINT, REST};
+    use crate::suite::steps::LINT;
     use std::time::Duration;
 
     fn empty_folder(name: &str) -> PathBuf {
@@ -111,7 +107,7 @@ mod tests {
         };
         let after_writing = |name: &str, text: &str| {
             fs::write(clone.join(name), text).unwrap();
-            list_files(&clone, &["*.md", "notes"]).unwrap()
+            list_files(&clone, &[&["*.md", "notes"]]).unwrap()
         };
         git(&["init"]);
         let first = after_writing("a.rs", "1");
@@ -121,19 +117,6 @@ mod tests {
         assert_ne!(after_writing("a.rs", "2"), first);
         assert_eq!(after_writing("a.rs", "1"), first);
         assert_ne!(after_writing("new.rs", "1"), first);
-        fs::remove_dir_all(clone).unwrap();
-    }
-
-    #[test]
-    fn the_chapters_and_the_manual_are_inputs_of_the_page() {
-        let page = REST.iter().find(|step| step.name == page::RECORD).unwrap();
-        let clone = empty_folder("page-inputs");
-        output(command("git").unwrap().current_dir(&clone).arg("init")).unwrap();
-        for path in ["docs/code.md", "web/learn/chapters/3-log.md"] {
-            fs::create_dir_all(clone.join(path).parent().unwrap()).unwrap();
-            fs::write(clone.join(path), "# A title").unwrap();
-            assert!(list_files(&clone, page.ignores).unwrap().contains(path), "{path}");
-        }
         fs::remove_dir_all(clone).unwrap();
     }
 

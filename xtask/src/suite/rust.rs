@@ -1,15 +1,23 @@
-//! Runs the Rust tests in two tiers, from one build.
+//! Runs the Rust tests in three steps, from one build.
 //!
-//! A test is long if it stands in a module named `long`. Both tiers select by the same filter, so
-//! each test is in exactly one.
+//! A test that reads the manual stands in a module named `docs`. Any other is long if it stands in
+//! a module named `long`. The steps select by the same two filters, so each test is in exactly one.
 
 use super::Extent;
 use super::report::Notes;
 use crate::shell::{self, cargo, command, root, run_cargo};
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
+use std::fs;
 
 /// The part of a test's path that makes it long.
 const LONG: &str = "long::";
+/// The part of a test's path that lets it read the manual.
+const DOCS: &str = "docs::";
+
+/// The folder with the tests of the build's scripts.
+const SCRIPTS: &str = "tests/scripts";
+/// The one among them that reads the manual.
+const MANUAL_SCRIPT: &str = "manual.test.mjs";
 
 /// The setting of cargo that makes each test program print the time of each test.
 ///
@@ -22,15 +30,16 @@ const REPORT_TIMES: &str = concat!(
 
 /// Runs the first tier, the examples in the documentation, and the tests of the build's scripts.
 pub(super) fn test_short(extent: Extent) -> Result<Notes> {
-    let tested = run(extent, &["--skip", LONG]);
+    let tested = run(extent, &["--skip", LONG, "--skip", DOCS]);
     // Doctests run separately, because rustdoc warns if its tests have a runner. Only their names
     // have `.rs`. Cargo compiles the page again for `--doc`, and the core for a name before `--`.
-    let others = run_cargo("test --no-fail-fast -- --quiet .rs").and(test_scripts());
+    let others = run_cargo("test --no-fail-fast -- --quiet .rs")
+        .and(test_scripts(|name| name != MANUAL_SCRIPT));
     let Tally { times, filtered_out } = tested?;
     others?;
     let remark = format!(
-        "{} Rust tests passed. {filtered_out} long tests are not among them: \
-         `cargo xtask test --long` runs those.",
+        "{} Rust tests passed. {filtered_out} are not among them: the step `manual` runs those of \
+         the manual, and `cargo xtask test --long` the long ones.",
         times.len()
     );
     Ok(Notes { remark: Some(remark), ..Notes::slowest(times) })
@@ -38,7 +47,12 @@ pub(super) fn test_short(extent: Extent) -> Result<Notes> {
 
 /// Runs the second tier.
 pub(super) fn test_long(extent: Extent) -> Result<Notes> {
-    Ok(Notes::slowest(run(extent, &[LONG])?.times))
+    Ok(Notes::slowest(run(extent, &[LONG, "--skip", DOCS])?.times))
+}
+
+/// Runs the tests that read the manual: its samples, its tables and its links.
+pub(super) fn test_manual(extent: Extent) -> Result<()> {
+    run(extent, &[DOCS]).map(drop).and(test_scripts(|name| name == MANUAL_SCRIPT))
 }
 
 /// Runs the tests that these arguments of the test programs select.
@@ -59,10 +73,18 @@ fn run(extent: Extent, filter: &[&str]) -> Result<Tally> {
     Ok(tally)
 }
 
-/// Runs the tests that need only Node. It finds them in its working folder, because versions 20
-/// and 22 disagree on a folder as an argument.
-fn test_scripts() -> Result<()> {
-    shell::run(command("node")?.current_dir(root().join("tests/scripts")).arg("--test"))
+/// Runs the files of tests that need only Node, and whose names are wanted.
+fn test_scripts(is_wanted: fn(&str) -> bool) -> Result<()> {
+    let folder = root().join(SCRIPTS);
+    let mut node = command("node")?;
+    node.current_dir(&folder).arg("--test");
+    for entry in fs::read_dir(&folder).context(SCRIPTS)? {
+        let name = entry?.file_name().to_string_lossy().into_owned();
+        if name.ends_with(".test.mjs") && is_wanted(&name) {
+            node.arg(name);
+        }
+    }
+    shell::run(&mut node)
 }
 
 /// The counts in the output of the test programs.

@@ -1,10 +1,14 @@
 //! The table of the suite's steps.
 
+use super::browser::Group;
+use super::files::{
+    Files, MANUAL, NOT_COMPILED, NOT_IN_BROWSER, NOT_IN_COMMAND_LINE, NOT_IN_GO, NOT_IN_PAGE,
+};
 use super::report::{self, Notes};
-use super::{Plan, browser, code, compiled, examples, go, random, rust};
+use super::{Plan, browser, code, compiled, examples, go, manual, random, rust};
 use crate::command_line::{self, Build};
 use crate::page::{self, Variant};
-use crate::{development, size, speed, tools};
+use crate::{development, site_size, size, speed, tools};
 use anyhow::Result;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -18,8 +22,11 @@ pub(super) struct Step {
     pub(super) slow_s: u32,
     /// The steps whose products it uses.
     pub(super) needs: &'static [&'static str],
-    /// The files that cannot change its result: prefixes of paths, or `*` and a suffix.
-    pub(super) ignores: &'static [&'static str],
+    /// The files whose change does not repeat it.
+    pub(super) ignores: Files,
+    /// The files that it ignores and reads all the same. A later step writes their part of its
+    /// product again, and tests that.
+    pub(super) drafts: Files,
     /// Installs its tools.
     pub(super) install: fn() -> Result<()>,
     /// Returns the reason why it does not apply to this machine, if there is one.
@@ -31,37 +38,20 @@ pub(super) struct Step {
     pub(super) work: fn(&Plan) -> Result<Notes>,
 }
 
-/// The defaults of a step: it reads every file, and needs no tool and no other step.
+/// The defaults of a step: it reads every file but the manual, and needs no tool and no other step.
 const STEP: Step = Step {
     name: "",
     does: "",
     slow_s: 0,
     needs: &[],
-    ignores: &[],
+    ignores: &[MANUAL],
+    drafts: &[],
     install: || Ok(()),
     obstacle: || None,
     product: || None,
     cpu_time: report::own_cpu_time,
     work: |_| unreachable!("each step has its own work"),
 };
-
-/// The files that the compiler never reads.
-const NOT_COMPILED: &[&str] = &[".ci/", ".github/", "tests/browser/"];
-/// The files that do not go into the page. Markdown does, as the chapters and the manual.
-const NOT_IN_PAGE: &[&str] = &[".ci/", ".github/", "core/tests/", "tests/browser/", "tests/tests/"];
-/// The files that do not go into the command line.
-const NOT_IN_COMMAND_LINE: &[&str] = &[
-    ".ci/",
-    ".github/",
-    "*.md",
-    "core/tests/",
-    "tests/browser/",
-    "tests/tests/",
-    "web/src/",
-    "web/style/",
-];
-/// The files that neither go into the page nor are read by a browser test.
-const NOT_IN_BROWSER: &[&str] = &[".ci/", ".github/", "tests/tests/"];
 
 /// Gives a step's result no notes.
 fn plain(result: Result<()>) -> Result<Notes> {
@@ -93,21 +83,12 @@ pub(super) const LINT: &[Step] = &[
     },
     Step {
         name: "clippy",
-        does: "checks all Rust code as it is compiled for this machine",
+        does: "lints all Rust code",
         slow_s: 235,
         ignores: NOT_COMPILED,
         // With all features, the command line embeds the engine.
         install: || tools::for_checks().and_then(|()| tools::engine()),
         work: |_| plain(code::clippy()),
-        ..STEP
-    },
-    Step {
-        name: "clippy-wasm",
-        does: "checks it as it is compiled for the development page",
-        slow_s: 125,
-        ignores: NOT_COMPILED,
-        install: tools::for_checks,
-        work: |_| plain(code::clippy_wasm()),
         ..STEP
     },
 ];
@@ -123,15 +104,26 @@ pub(super) const DOC: &[Step] = &[Step {
     ..STEP
 }];
 
-/// The step of the README's test command. It needs no browser and no root.
-pub(super) const SHORT: &[Step] = &[Step {
-    name: "short",
-    does: "compiles the core and its test programs, then runs all tests but the long ones",
-    slow_s: 960,
-    install: tools::for_rust_tests,
-    work: |plan| rust::test_short(plan.extent),
-    ..STEP
-}];
+/// The steps of the README's test command. They need no browser and no root.
+pub(super) const SHORT: &[Step] = &[
+    Step {
+        name: "short",
+        does: "compiles the core and its test programs, then runs all tests but the long ones",
+        slow_s: 960,
+        install: tools::for_rust_tests,
+        work: |plan| rust::test_short(plan.extent),
+        ..STEP
+    },
+    Step {
+        name: "manual",
+        does: "runs the manual's samples, and checks its tables and its links",
+        slow_s: 30,
+        ignores: &[],
+        install: tools::for_rust_tests,
+        work: |plan| plain(rust::test_manual(plan.extent)),
+        ..STEP
+    },
+];
 
 /// The step of the tests that [`SHORT`] leaves out.
 pub(super) const LONG: &[Step] = &[Step {
@@ -143,34 +135,14 @@ pub(super) const LONG: &[Step] = &[Step {
     ..STEP
 }];
 
-/// The other steps of continuous integration.
-pub(super) const REST: &[Step] = &[
+/// The other steps that need no page.
+pub(super) const PROGRAMS: &[Step] = &[
     Step {
         name: "examples",
         does: "lints and type-checks the examples in Python and Go",
         slow_s: 20,
         install: || tools::go::provide().and_then(|()| tools::python_linters().map(drop)),
         work: |_| plain(examples::check()),
-        ..STEP
-    },
-    Step {
-        name: page::RECORD,
-        does: "builds the page as it is published",
-        slow_s: page::SLOW_S,
-        ignores: NOT_IN_PAGE,
-        install: || tools::for_page().map(drop),
-        product: || Some(page::folder().ok()?.join("index.html")),
-        work: |_| plain(page::compile(Variant::default())),
-        ..STEP
-    },
-    Step {
-        name: "size",
-        does: "weighs the page as a browser would load it",
-        slow_s: 20,
-        needs: &[page::RECORD],
-        ignores: NOT_IN_PAGE,
-        obstacle: size::obstacle,
-        work: |_| plain(size::report(&page::folder()?, size::Brotli::ForBudgets)),
         ..STEP
     },
     Step {
@@ -207,7 +179,7 @@ pub(super) const REST: &[Step] = &[
         does: "builds Go programs, right and wrong, and tests them on the command line",
         slow_s: 150,
         needs: &["test-cli"],
-        ignores: NOT_IN_COMMAND_LINE,
+        ignores: NOT_IN_GO,
         install: tools::go::provide,
         work: |plan| plain(go::test(plan.extent)),
         ..STEP
@@ -219,6 +191,34 @@ pub(super) const REST: &[Step] = &[
         work: |_| plain(install_browsers()),
         ..STEP
     },
+];
+
+/// The steps that build and test the published page.
+pub(super) const PUBLISHED: &[Step] = &[
+    Step {
+        name: page::RECORD,
+        does: "builds the page as it is published",
+        slow_s: page::SLOW_S,
+        ignores: NOT_IN_PAGE,
+        drafts: &[MANUAL],
+        install: || tools::for_page().map(drop),
+        product: || Some(page::folder().ok()?.join("index.html")),
+        work: |_| {
+            page::compile(Variant::default())?;
+            plain(code::refuse_warnings(page::published_build()?))
+        },
+        ..STEP
+    },
+    Step {
+        name: "size",
+        does: "weighs the page as a browser would load it",
+        slow_s: 20,
+        needs: &[page::RECORD],
+        ignores: NOT_IN_PAGE,
+        obstacle: size::obstacle,
+        work: |_| plain(size::report(&page::folder()?, size::Brotli::ForBudgets)),
+        ..STEP
+    },
     Step {
         name: "browser",
         does: "runs the browser tests on the published page",
@@ -227,33 +227,81 @@ pub(super) const REST: &[Step] = &[
         ignores: NOT_IN_BROWSER,
         install: install_browsers,
         cpu_time: report::machine_cpu_time,
-        work: |plan| browser::on_published_page(&plan.browser_files, plan.extent),
+        work: |plan| browser::on_published_page(Group::Others, &plan.browser_files, plan.extent),
+        ..STEP
+    },
+    Step {
+        name: "manual-site",
+        does: "writes the manual into the published site again, weighs that, and tests its links",
+        slow_s: 60,
+        needs: &[page::RECORD, "test-cli"],
+        ignores: &[],
+        install: install_browsers,
+        cpu_time: report::machine_cpu_time,
+        work: |plan| {
+            manual::write(&page::folder()?)?;
+            site_size::report(&page::folder()?)?;
+            browser::on_published_page(Group::Manual, &[], plan.extent)
+        },
         ..STEP
     },
 ];
 
-/// The steps that build and test the development page.
-pub(super) const DEVELOPMENT: &[Step] = &[
+/// The step that builds the development page.
+pub(super) const DEVELOPMENT: &[Step] = &[Step {
+    name: development::RECORD,
+    does: "builds the development page",
+    slow_s: development::SLOW_S,
+    ignores: NOT_IN_PAGE,
+    drafts: &[MANUAL],
+    install: || tools::for_development().map(drop),
+    product: || Some(development::folder().ok()?.join("index.html")),
+    work: |_| {
+        development::build()?;
+        plain(code::refuse_warnings(development::cargo_build()?))
+    },
+    ..STEP
+}];
+
+/// The defaults of a step that runs browser tests on the development page.
+const ON_DEVELOPMENT_PAGE: Step = Step {
+    needs: &[development::RECORD, "test-cli"],
+    install: install_browsers,
+    cpu_time: report::machine_cpu_time,
+    ..STEP
+};
+
+/// The step of the quick browser tests. One of them reads the manual.
+pub(super) const QUICK_BROWSER: &[Step] = &[Step {
+    name: "dev-browser",
+    does: "tries each lab and feature on the development page",
+    slow_s: 300,
+    ignores: &[],
+    install: tools::for_browser,
+    work: |plan| browser::quick_on_development_page(&plan.browser_files),
+    ..ON_DEVELOPMENT_PAGE
+}];
+
+/// The steps that stand in for [`PUBLISHED`] in the check of a working tree.
+pub(super) const TREE: &[Step] = &[
     Step {
-        name: development::RECORD,
-        does: "builds the development page",
-        slow_s: development::SLOW_S,
-        ignores: NOT_IN_PAGE,
-        install: || tools::for_development().map(drop),
-        product: || Some(development::folder().ok()?.join("index.html")),
-        work: |_| plain(development::build()),
-        ..STEP
+        name: "tree-browser",
+        does: "runs the browser tests on the development page",
+        slow_s: 900,
+        ignores: NOT_IN_BROWSER,
+        work: |_| browser::on_development_page(Group::Others),
+        ..ON_DEVELOPMENT_PAGE
     },
     Step {
-        name: "dev-browser",
-        does: "tries each lab and feature on the development page",
-        slow_s: 300,
-        needs: &[development::RECORD, "test-cli"],
-        ignores: NOT_IN_BROWSER,
-        install: tools::for_browser,
-        cpu_time: report::machine_cpu_time,
-        work: |plan| browser::on_development_page(&plan.browser_files),
-        ..STEP
+        name: "manual-tree",
+        does: "writes the manual into the development page again, and tests its examples there",
+        slow_s: 40,
+        ignores: &[],
+        work: |_| {
+            manual::write(&development::folder()?)?;
+            browser::on_development_page(Group::Manual)
+        },
+        ..ON_DEVELOPMENT_PAGE
     },
 ];
 
@@ -283,7 +331,7 @@ pub(super) const RELEASE: &[Step] = &[
         name: "compiled",
         does: "tests the compiling runtime for users' code, and the challenges' right solutions",
         slow_s: 1_200,
-        ignores: NOT_IN_COMMAND_LINE,
+        ignores: NOT_IN_GO,
         install: || tools::engine().and_then(|()| tools::go::provide()),
         work: |plan| plain(compiled::test(plan.extent)),
         ..STEP

@@ -22,7 +22,7 @@ pub(crate) mod trunk;
 pub(crate) use browsers::{drivers, other_browsers};
 pub(crate) use conda::present_actionlint;
 pub(crate) use python::python_linters;
-pub(crate) use system::{present_chromium, protoc, valgrind};
+pub(crate) use system::{present_chromium, protoc, strace, valgrind};
 
 use crate::shell::{cargo, cargo_home, command, find, lock, output, run};
 use crate::version::Version;

@@ -1,4 +1,4 @@
-//! Installs system packages: Chromium, Python, Valgrind and protoc.
+//! Installs system packages: Chromium, Python, Valgrind, strace and protoc.
 //!
 //! xtask installs them only as root on Debian and its relatives. Elsewhere it prints the command
 //! that the user has to run.
@@ -96,6 +96,14 @@ pub(crate) fn valgrind() -> Result<()> {
         return Ok(());
     }
     install(&["valgrind"], help)
+}
+
+/// Installs strace, which lists the files that a step opens, if this machine can have it.
+pub(crate) fn strace() -> Result<()> {
+    if is_there("strace") || !may_install()? {
+        return Ok(());
+    }
+    install(&["strace"], "`--all` verifies the inputs of the steps with strace")
 }
 
 /// Tells whether a program is installed, and prints its path.

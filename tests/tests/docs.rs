@@ -1,5 +1,6 @@
 //! The reference of scenario files (`docs/scenario-files.md` and `docs/labs/`) is complete: it
-//! names everything that a file can name. `docs/figures.md` counts the planted bugs correctly.
+//! names everything that a file can name. The README and `docs/figures.md` count the planted bugs
+//! correctly.
 
 use lockstep_core::check::Check;
 use lockstep_core::lab::Lab;
@@ -9,7 +10,7 @@ use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::Expected;
 use lockstep_core::scenario::show::{Detail, Panel, Part};
 use lockstep_core::sim::process::TimerKind;
-use lockstep_tests::manual::REFERENCE;
+use lockstep_tests::manual;
 
 #[test]
 fn every_name_is_in_the_reference() {
@@ -24,8 +25,9 @@ fn every_name_is_in_the_reference() {
     let pictures = Lab::ALL.into_iter().flat_map(Lab::pictures).map(|picture| picture.name());
     let names = names.chain(pictures).chain(Detail::ALL.map(Detail::name));
     let names = names.chain(Panel::ALL.map(Panel::name)).chain(Part::ALL.map(Part::name));
+    let reference = manual::reference();
     let is_there = |name: &str| {
-        REFERENCE.contains(&format!("`{name}`")) || REFERENCE.contains(&format!("\"{name}\""))
+        reference.contains(&format!("`{name}`")) || reference.contains(&format!("\"{name}\""))
     };
     let missing: Vec<&str> = names.filter(|name| !is_there(name)).collect();
     assert!(missing.is_empty(), "{missing:?}");
@@ -33,7 +35,7 @@ fn every_name_is_in_the_reference() {
 
 #[test]
 fn the_figures_count_the_planted_bugs_of_every_lab() {
-    let figures = include_str!("../../docs/figures.md");
+    let figures = manual::page("docs/figures.md");
     let (_, section) = figures.split_once("\n### Planted bugs\n").expect("it has that section");
     let table = section.split("\n#").next().unwrap_or(section);
     for lab in Lab::with_protocol().filter(|lab| *lab != Lab::Example) {
@@ -41,5 +43,16 @@ fn the_figures_count_the_planted_bugs_of_every_lab() {
         let start = format!("| `{}` | {bugs} |", lab.name());
         let has_row = table.lines().any(|row| row.starts_with(&start));
         assert!(has_row, "docs/figures.md needs a row that begins with {start}");
+    }
+}
+
+#[test]
+fn the_readme_counts_the_planted_bugs_of_every_lab() {
+    let readme = manual::page("README.md");
+    for lab in Lab::with_protocol().filter(|lab| *lab != Lab::Example) {
+        let bugs = AnyBug::all().filter(|bug| bug.lab() == lab).count();
+        let name = format!("| `{}` |", lab.name());
+        let row = readme.lines().find(|line| line.contains(&name)).unwrap_or_default();
+        assert!(row.ends_with(&format!(" {bugs} |")), "README.md needs a row `{name} … {bugs} |`");
     }
 }
