@@ -200,6 +200,7 @@ pub(crate) fn menu(
 pub(crate) fn cancel(page: &Page<Action>) -> Html {
     html! {
         <button
+            type="button"
             class="button"
             onclick={page.on::<MouseEvent>(Action::Cancel)}
         >
