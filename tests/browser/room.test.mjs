@@ -4,18 +4,33 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, settled, show, site, withPage } from "./harness.mjs";
 import { STORIES, eachStep, tell } from "./legibility.mjs";
-import { IS_ALL, variants } from "./sample.mjs";
+import { IS_ALL } from "./sample.mjs";
 
 // The stories with the longest captions, questions and answers, and with the most buttons.
 const LONGEST = ["pbft-fast-read", "pbft-checkpoint", "system-tour-7", "queue-hot-node", "removed-server"];
-const names = IS_ALL ? STORIES.map(({ name }) => name) : LONGEST;
+// The demo's last step with the picture before its metrics, and the first with them. The whole demo is too long for the sample.
+const DEMO_STEPS = [34, 35];
 
 const ANSWER = "[role=group][aria-label^='Your guess'] .button";
 
-for (const [width, height, least] of variants(
-  [[360, 640, [360, 340]], [1280, 720, [1248, 436]]],
-  [[390, 664, [390, 340]], [750, 340, [360, 340]]],
-)) {
+// Calls `visit` at each step of a story. Of the demo, the sample has only `DEMO_STEPS`.
+async function eachSampledStep(page, name, visit) {
+  if (IS_ALL || name !== "system-demo") return tell(page, name).then(() => eachStep(page, visit));
+  for (const step of DEMO_STEPS) {
+    await page.evaluate((link) => globalThis.lockstep.open(link), `#story=${name}&step=${step}`);
+    await settled(page);
+    await visit(step);
+  }
+  await page.locator(".charts").waitFor();
+}
+
+for (const [width, height, least, sample] of [
+  [360, 640, [360, 340], [...LONGEST, "commit-three-phase-split"]],
+  [1280, 720, [1248, 436], [...LONGEST, "commit-blocks", "generals-last-lost"]],
+  [390, 664, [390, 340], []],
+  [750, 340, [360, 340], []],
+]) {
+  const names = IS_ALL ? STORIES.map(({ name }) => name) : [...sample, "system-demo"];
   test(`at ${width} × ${height} the room keeps its size and Next its place, and no question scrolls`, () =>
     withPage({ width, height, fresh: true }, async (page) => {
       await open(page, { told: true });
@@ -24,8 +39,8 @@ for (const [width, height, least] of variants(
         let first;
         const check = async (step) => {
           const { size, hidden, asks } = await page.evaluate((answer) => {
-            // At a desk, the lanes of futures take room from the picture.
-            const room = document.querySelector(".telling:not(:has(> * > .story-player + .futures-course)) .room");
+            // At a desk, the lanes of futures take room from the picture. Metrics fill the room, and have a thumbnail in it.
+            const room = document.querySelector(".telling:not(:has(> * > .story-player + .futures-course)) :is(.charts, .room)");
             const { scrollHeight, clientHeight } = document.querySelector(".sheet") ?? document.documentElement;
             const { top } = document.querySelector(".next").getBoundingClientRect();
             const asks = Boolean(document.querySelector(answer));
@@ -36,8 +51,7 @@ for (const [width, height, least] of variants(
           if (asks && hidden > 1) faults.push(`${name}, ${step}: ${hidden} px are hidden`);
           return asks;
         };
-        await tell(page, name);
-        await eachStep(page, async (step) => {
+        await eachSampledStep(page, name, async (step) => {
           if (!(await check(step))) return;
           await page.locator(ANSWER).first().dispatchEvent("click");
           await settled(page);
