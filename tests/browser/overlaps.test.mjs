@@ -8,21 +8,34 @@ import { test } from "node:test";
 import { open, seek, shoot, waitFor, withPage } from "./harness.mjs";
 import { STORIES, eachStep, goToStep, tell } from "./legibility.mjs";
 import { findUnreadable } from "./overlaps.mjs";
-import { findMispredicted } from "./predicted.mjs";
+import { findMispredicted, watchRuler } from "./predicted.mjs";
 import { IS_ALL } from "./sample.mjs";
 
-const PHONE = { name: "phone", size: { width: 390, height: 664, hasTouch: true }, sample: [["id", "dejavu"], ["zh", "noto"]] };
-const DESK = { name: "desk", size: { width: 1280, height: 720 }, sample: [["en", "dejavu"]] };
-
 // A full picture of each kind.
-const SAMPLE = `^(${[
-  "system-bug-post-forgets|conflicting-log|membership-2015|tuned-slowdown|five-continents|lock-phantom|lock-paused-client",
-  "cache-bus|cache-silent-upgrade|vector-clocks|queue-one-leaves|incident-io-2022|detector-sick-accuser|detector-unlucky-heartbeats",
-  "generals-together|paxos-duel|commit-replicated|quorums-sloppy|pbft-three-replicas",
-].join("|")})$`;
+const KINDS = [
+  ...["system-bug-post-forgets", "conflicting-log", "membership-2015", "tuned-slowdown", "five-continents", "lock-phantom", "lock-paused-client"],
+  ...["cache-bus", "cache-silent-upgrade", "vector-clocks", "queue-one-leaves", "incident-io-2022", "detector-sick-accuser"],
+  ...["detector-unlucky-heartbeats", "generals-together", "paxos-duel", "commit-replicated", "quorums-sloppy", "pbft-three-replicas"],
+];
+const NAMES = STORIES.map(({ name }) => name);
+const [EVEN, ODD] = [0, 1].map((turn) => NAMES.filter((name) => KINDS.includes(name)).filter((_, index) => index % 2 === turn));
 
-const pattern = process.env.LOCKSTEP_STORIES ?? (IS_ALL ? "" : SAMPLE);
-const chosen = STORIES.map(({ name }) => name).filter((name) => name.match(pattern));
+// Each turn of a sample is a language, a font, and its stories.
+const PHONE = {
+  name: "phone",
+  size: { width: 390, height: 664, hasTouch: true },
+  sample: [["id", "dejavu", [...EVEN, "system-tour-6c"]], ["zh", "noto", ODD], ["zh", "dejavu", ["pbft-three-replicas", "far-leader"]]],
+};
+const DESK = {
+  name: "desk",
+  size: { width: 1280, height: 720 },
+  sample: [["en", "dejavu", [...EVEN, "far-leader"]], ["id", "dejavu", ["queue-one-leaves"]]],
+};
+
+const { LOCKSTEP_STORIES: pattern, LOCKSTEP_LANGUAGE: onlyLanguage } = process.env;
+const isSample = !IS_ALL && pattern === undefined && !onlyLanguage;
+const chosen = IS_ALL || pattern !== undefined ? NAMES.filter((name) => name.match(pattern ?? "")) : KINDS;
+const everyTurn = (onlyLanguage ? [onlyLanguage] : ["en", "id", "zh"]).flatMap((language) => [[language, "dejavu", chosen], [language, "noto", chosen]]);
 
 const inStories = (options, use) =>
   withPage({ ...options, fresh: true }, async (page) => {
@@ -31,16 +44,12 @@ const inStories = (options, use) =>
   });
 
 for (const { name, size, sample } of [PHONE, DESK]) {
-  const languages = process.env.LOCKSTEP_LANGUAGE ? [process.env.LOCKSTEP_LANGUAGE] : ["en", "id", "zh"];
-  const all = languages.flatMap((language) => [[language, "dejavu"], [language, "noto"]]);
-  const isSample = pattern === SAMPLE && languages.length > 1;
-  for (const [turn, [language, font]] of (isSample ? sample : all).entries()) {
-    // Each turn of the sample takes every other story.
-    const stories = chosen.filter((_, index) => !isSample || index % 2 === turn);
+  for (const [language, font, stories] of isSample ? sample : everyTurn) {
     test(`all text can be read at the steps of stories (${name}, ${language}, ${font})`, () =>
       inStories({ ...size, language, font }, async (page) => {
         assert.ok(stories.length > 0, "no story has such a name");
         const findings = [];
+        await watchRuler(page);
         for (const story of stories) {
           await tell(page, story);
           await eachStep(page, async (step) => {
@@ -53,8 +62,9 @@ for (const { name, size, sample } of [PHONE, DESK]) {
       }));
   }
 
+  // This test and the next take the pages that the sample has loaded.
   test(`the labels of a user's messages rest beside the cards (${name})`, () =>
-    withPage({ ...size, folded: true }, async (page) => {
+    withPage({ ...size, language: sample[0][0], folded: true }, async (page) => {
       const code = 'show(() => ({ round: 1, leader: "nobody" })); for (const peer of peers) send(peer, { type: "request_vote" });';
       const file = { lockstep: 1, lab: "code", config: { code, network: { delay: ["50ms", "50ms"] } }, until: "100ms" };
       await open(page);
@@ -68,14 +78,14 @@ for (const { name, size, sample } of [PHONE, DESK]) {
     }));
 }
 
-for (const font of ["dejavu", "noto"]) {
+for (const [language, font] of PHONE.sample.slice(0, 2)) {
   test(`each kind of unreadable text is found (${font}) @quick`, () =>
-    inStories({ ...PHONE.size, font }, async (page) => {
+    inStories({ ...PHONE.size, language, font }, async (page) => {
       await tell(page, "pbft-wrong-reply");
       await goToStep(page, 2);
       assert.deepEqual(await findUnreadable(page), []);
       const findings = await findUnreadable(page, "main", () => {
-        const message = [...document.querySelectorAll(".message")].find((one) => one.textContent.includes("reply: lie"));
+        const message = document.querySelector(".message:has(.pill-body)");
         const word = document.querySelectorAll("[data-node=n2] text")[1];
         message.removeAttribute("transform");
         const [from, to] = [message.querySelector(".pill-body"), word].map((one) => one.getBoundingClientRect());
@@ -89,9 +99,9 @@ for (const font of ["dejavu", "noto"]) {
         Object.assign(document.querySelector(".sentence").style, { overflow: "hidden", whiteSpace: "nowrap", width: "5em" });
       });
       for (const kind of [
-        /the message “reply: lie” rests on n2/,
-        /“backup” is under the message “reply: lie”/,
-        /“n3” is under “backup”/,
+        /the message “.+” rests on n2/,
+        /“.+” is under the message “.+”/,
+        /“n3” is under “.+”/,
         /“n…” is shortened/,
         /“n1” sticks out of its card/,
         /is cut off by h2\.sentence/,

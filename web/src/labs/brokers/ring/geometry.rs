@@ -25,7 +25,7 @@ const COMPARISON: f64 = 58.0;
 /// The size of a finger's target on a phone.
 const TARGET: f64 = 42.0;
 /// The width of the button at the end of a row, and of the count before it.
-pub(super) const BUTTON: f64 = 66.0;
+pub(super) const BUTTON: f64 = 76.0;
 const COUNT: f64 = 36.0;
 
 /// The places of the picture's parts.

@@ -6,6 +6,7 @@
 use std::cell::RefCell;
 use std::collections::HashMap;
 
+use js_sys::Reflect;
 use wasm_bindgen::prelude::*;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
@@ -45,6 +46,8 @@ impl Ruler {
         let context = || element.unchecked_into::<HtmlCanvasElement>().get_context("2d").ok()?;
         let canvas = held_ruler().or_else(|| Some(context()?.unchecked_into()))?;
         canvas.set_font(&format!("{weight} {SIZE_PX}px {FAMILIES}"));
+        // As in `stage.css`. By default, a canvas kerns a quotation mark in Chinese text otherwise.
+        Reflect::set(&canvas, &"textRendering".into(), &"geometricPrecision".into()).ok()?;
         Some(Self { canvas, known_em: RefCell::default() })
     }
 

@@ -74,13 +74,14 @@ impl Plan {
             false => [one.left, other.left + other.width],
         };
         let ys = if is_downwards { [one.bottom(), other.top] } else { [one.top, other.bottom()] };
-        let level = |share: f64| [one.top + one.height * share; 2];
+        let level = |share: f64, least: f64| [one.top + (one.height * share).max(least); 2];
         // The outer arrows leave room for their labels at the diagram's edge.
         let (outer, inner) = if self.is_roomy() { (68.0, 104.0) } else { (60.0, 80.0) };
         let (xs, ys, aside) = match (from, to) {
-            (E, M) => (xs, level(0.5), 0.0),
-            (I, S) => (xs, level(0.4), 0.0),
-            (S, I) => (xs, level(0.6), 0.0),
+            (E, M) => (xs, level(0.5, 0.0), 0.0),
+            // The label above this arrow has two lines, which stay below the diagonals' heads.
+            (I, S) => (xs, level(0.4, 29.0), 0.0),
+            (S, I) => (xs, level(0.6, 40.0), 0.0),
             (M, S) => ([one.left + outer; 2], ys, 0.0),
             (S, M) => ([one.left + inner; 2], ys, 0.0),
             (E, I) => ([one.left + one.width - outer; 2], ys, 0.0),
