@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { RAFT_SECTIONS, choose, leaveStory, open, settled, show, showSettings, showTab, withPage } from "./harness.mjs";
 import { STORIES, eachStep, goToStep, measure, tell } from "./legibility.mjs";
-import { IS_ALL, variants } from "./sample.mjs";
+import { IS_ALL, sampleOf, variants } from "./sample.mjs";
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
 
@@ -39,6 +39,26 @@ async function dropFile(page, name, text) {
   }, [name, text]);
 }
 
+// The sample takes these parts of walks by themselves.
+
+async function exerciseByHand(page, check) {
+  await startExercise(page, "blocked-by-hand");
+  await page.locator(".waiting [role=button]").first().click();
+  await check("exercise by hand");
+}
+
+async function storyEditor(page, check) {
+  await openLaboratory(page);
+  await choose(page, "more", "Story editor");
+  await check("story editor");
+}
+
+async function speedMenu(page, check) {
+  await openLaboratory(page);
+  await show(page, "speed");
+  await check("speed menu");
+}
+
 // Each walk starts at the first page, and calls `check` with the name of each state that it reaches.
 const WALKS = {
   async story(page, check) {
@@ -55,9 +75,7 @@ const WALKS = {
     await startExercise(page, "no-majority");
     await press(page, "Partition");
     await check("exercise");
-    await startExercise(page, "blocked-by-hand");
-    await page.locator(".waiting [role=button]").first().click();
-    await check("exercise by hand");
+    await exerciseByHand(page, check);
     await page.locator(".exercise-actions > .primary:not(.deliver-all)").click();
     await page.locator(".exercise-verdict").first().waitFor();
     await check("verdict");
@@ -81,8 +99,9 @@ const WALKS = {
     await check("practice");
   },
   async menus(page, check) {
-    await openLaboratory(page);
-    for (const menu of ["run", "view", "speed"]) {
+    await speedMenu(page, check);
+    await page.keyboard.press("Escape");
+    for (const menu of ["run", "view"]) {
       await show(page, menu);
       await check(`${menu} menu`);
       await page.keyboard.press("Escape");
@@ -138,9 +157,7 @@ const WALKS = {
     await check("list");
   },
   async editors(page, check) {
-    await openLaboratory(page);
-    await choose(page, "more", "Story editor");
-    await check("story editor");
+    await storyEditor(page, check);
     await page.locator(".strip .field:focus").blur();
     await press(page, "Make an exercise");
     await check("exercise editor");
@@ -241,13 +258,16 @@ const paleParts = (page) =>
     const all = (selector, within = document) => [...within.querySelectorAll(selector)].filter(isShown);
     const name = (part) => [part.parentElement.parentElement, part.parentElement, part].map((it) => [it.localName, ...it.classList].join(".")).join(" ");
 
+    // The first shape of a pattern is its ground.
+    const filler = (shape) => document.getElementById(/^url\("?#([\w-]+)/.exec(getComputedStyle(shape).fill)?.[1])?.firstElementChild ?? shape;
+
     // The colour that the shapes before a text leave at its middle.
     const ground = (text, svg, shapes) => {
       const { x, y, width, height } = text.getBoundingClientRect();
       const middle = new DOMPoint(x + width / 2, y + height / 2);
       const isBelow = ({ shape, inverse }) =>
         shape.compareDocumentPosition(text) & Node.DOCUMENT_POSITION_FOLLOWING && shape.isPointInFill(middle.matrixTransform(inverse));
-      const colour = shapes.filter(isBelow).reduce((below, { shape }) => paint(below, shape, "fill"), behind(svg));
+      const colour = shapes.filter(isBelow).reduce((below, { shape }) => paint(below, filler(shape), "fill"), behind(svg));
       return getComputedStyle(text).paintOrder.startsWith("stroke") ? paint(colour, text, "stroke") : colour;
     };
 
@@ -357,24 +377,27 @@ async function assertNoFaults(window, walks, faultsOf) {
 const everyWalk = Object.values(WALKS);
 const some = (...walks) => (IS_ALL ? everyWalk : walks);
 
-async function everyStory(page, check) {
-  for (const { name } of STORIES) {
+// Returns a walk through each step of these stories, or of all under `--all`.
+const throughStories = (...names) => async (page, check) => {
+  for (const { name } of sampleOf(STORIES, names.length, names)) {
     await tell(page, name);
     await eachStep(page, (step) => check(`${name}, step ${step}`));
   }
-}
+};
 
-async function everyExercise(page, check) {
+// Returns a walk that starts and checks these exercises, or all under `--all`.
+const throughExercises = (...names) => async (page, check) => {
   await go(page, "#exercises", ".exercises-head");
   const addresses = await page.locator('a[href^="#exercise="]').evaluateAll((links) => links.map((link) => link.hash));
-  for (const address of new Set(addresses)) {
-    await startExercise(page, address.split("=")[1]);
-    await check(address);
+  const exercises = [...new Set(addresses)].map((address) => ({ name: address.split("=")[1] }));
+  for (const { name } of sampleOf(exercises, names.length, names)) {
+    await startExercise(page, name);
+    await check(name);
     await page.locator(".exercise-actions > .primary:not(.deliver-all)").click();
     await page.locator(".exercise-verdict").first().waitFor();
-    await check(`${address}, checked`);
+    await check(`${name}, checked`);
   }
-}
+};
 
 async function tinyFaults(page) {
   // The metrics have a thumbnail of the picture.
@@ -387,21 +410,27 @@ test("at 400 % zoom a screen is one column that scrolls as a whole @quick", () =
   assertNoFaults(tiny, some(WALKS.story, WALKS.exercise, WALKS.laboratory, WALKS.catalogue), tinyFaults));
 
 test("fields, lines and the text in drawings have enough contrast in both themes", () =>
-  assertNoFaults(laptop, some(WALKS.story, WALKS.exercise), paleParts));
+  assertNoFaults(laptop, some(WALKS.story, WALKS.exercise, storyEditor), paleParts));
 
-for (const window of variants([sized(640, 360)], [laptop, sized(390, 664), sized(320, 256)])) {
+for (const [window, walks] of [
+  [sized(640, 360), [WALKS.story, exerciseByHand, speedMenu]],
+  [laptop, [exerciseByHand]],
+  [sized(390, 664), [exerciseByHand]],
+  ...variants([], [[sized(320, 256), []]]),
+]) {
   test(`the focus is seen, and wide spacing cuts off no text (${window.width})`, () =>
-    assertNoFaults(window, some(WALKS.story), async (page) => [
+    assertNoFaults(window, some(...walks), async (page) => [
       ...(await withWideSpacing(page, () => clippedTexts(page))),
       ...(await focusFaults(page)),
     ]));
 }
 
-if (IS_ALL) {
-  test("at 400 % zoom every exercise can be read and checked", () => assertNoFaults(tiny, [everyExercise], tinyFaults));
+test("at 400 % zoom an exercise can be read and checked", () => assertNoFaults(tiny, [throughExercises("place-five-servers")], tinyFaults));
 
-  test("at 400 % zoom every story can be read", () =>
-    assertNoFaults(tiny, [everyStory], async (page) => [...(await tinyFaults(page)), ...(await paleParts(page))]));
+// A map with bars, a marked server that is down, a marked index of the log, and a bus.
+const COLOURED = ["far-leader", "empty-disk", "one-write", "cache-bus"];
 
-  test("every story has enough contrast on a laptop", () => assertNoFaults(laptop, [everyStory], paleParts));
-}
+test("at 400 % zoom a story can be read", () =>
+  assertNoFaults(tiny, [throughStories(...COLOURED)], async (page) => [...(await tinyFaults(page)), ...(await paleParts(page))]));
+
+test("a story has enough contrast on a laptop", () => assertNoFaults(laptop, [throughStories(...COLOURED)], paleParts));

@@ -1,5 +1,6 @@
 // Samples of what `cargo xtask test --all` tries in full.
 
+import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 
@@ -30,10 +31,13 @@ const tooLong = new Set(pinned.filter(([, , steps]) => Number(steps) > MAX_STEPS
  * @template {{ name: string }} T
  * @param {T[]} stories
  * @param {number} count
+ * @param {string[]} [always] the names of stories that take the first places, however long they are
  * @returns {T[]}
  */
-export function sampleOf(stories, count) {
+export function sampleOf(stories, count, always = []) {
   if (IS_ALL) return stories;
   const rank = (/** @type {T} */ { name }) => createHash("sha256").update(name).digest().readUInt32BE();
-  return stories.filter(({ name }) => !tooLong.has(name)).sort((one, other) => rank(one) - rank(other)).slice(0, count);
+  const named = always.map((name) => stories.find((story) => story.name === name) ?? assert.fail(`there is no ${name}`));
+  const others = stories.filter(({ name }) => !tooLong.has(name) && !always.includes(name));
+  return [...named, ...others.sort((one, other) => rank(one) - rank(other))].slice(0, count);
 }
