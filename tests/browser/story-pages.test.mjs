@@ -2,12 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setTimeout as pause } from "node:timers/promises";
 import { browsers, until } from "./drivers.mjs";
 import { assertAccessible, commandLine, hold, remembered, settled, shoot, site, state, waitFor, withOwnPage } from "./harness.mjs";
 import { withHost } from "./host.mjs";
 import { STORIES } from "./legibility.mjs";
-import { ONLY_ALL, sampleOf, variants } from "./sample.mjs";
+import { sampleOf, variants } from "./sample.mjs";
 
 const PHONE = { width: 390, height: 664, fresh: true, reducedMotion: "no-preference" };
 const DESK = { ...PHONE, width: 1280, height: 720 };
@@ -50,14 +49,14 @@ function layout(within) {
   });
 }
 
-function assertUnmoved(before, after) {
-  assert.deepEqual(after.map(({ name }) => name), before.map(({ name }) => name));
-  assert.ok(before.length > 5);
-  assert.deepEqual(before.filter(({ box }, nth) => box.some((px, side) => Math.abs(px - after[nth].box[side]) > 2)), []);
+function assertUnmoved(before, after, message) {
+  assert.deepEqual(after.map(({ name }) => name), before.map(({ name }) => name), message);
+  assert.ok(before.length > 5, message);
+  assert.deepEqual(before.filter(({ box }, nth) => box.some((px, side) => Math.abs(px - after[nth].box[side]) > 2)), [], message);
 }
 
-// Noto Sans is narrower than the font whose widths the build takes.
-for (const window of variants([{ ...DESK, width: 1920, height: 1080, font: "noto" }], [PHONE, DESK, { ...PHONE, width: 360, height: 740, font: "noto" }])) {
+// Noto Sans is narrower than the font whose widths the build takes. DESK leaves the very room for which the build draws.
+for (const window of variants([{ ...DESK, width: 1920, height: 1080, font: "noto" }, DESK], [PHONE, { ...PHONE, width: 360, height: 740, font: "noto" }])) {
   test(`at ${window.width} × ${window.height}, the program takes over the guess and the focus, and moves nothing`, () =>
     withOwnPage(window, async (page) => {
       const release = await hold(page, isProgram);
@@ -69,6 +68,7 @@ for (const window of variants([{ ...DESK, width: 1920, height: 1080, font: "noto
       await shown(page, ".next").focus();
       const [verdict, before] = [await shown(page, ".sentence").innerText(), await page.evaluate(layout, "#static")];
       assert.match(verdict, /^[✓✕]/);
+      const drawnFor = await shown(page, "#static [data-room]").getAttribute("data-room");
       await shoot(page, `static-${window.width}`);
       release();
       await live(page);
@@ -80,20 +80,32 @@ for (const window of variants([{ ...DESK, width: 1920, height: 1080, font: "noto
       const held = await units();
       await page.locator(".dot").last().click();
       await settled(page);
-      assert.notEqual(await units(), held);
+      const room = await page.locator(".room").evaluate(({ clientWidth, clientHeight }) => `${clientWidth} ${clientHeight}`);
+      assert.equal((await units()) === held, room === drawnFor, `${await units()} in ${room}, after ${held} in ${drawnFor}`);
     }));
+}
+
+// Runs in the page. Records the animations that run when the program is shown, since a slow machine would not see them later.
+function watchSwap() {
+  const record = () => (globalThis.motionsAtSwap ??= document.getAnimations().flatMap(({ animationName }) => animationName ?? []));
+  const page = document.getElementById("static");
+  new MutationObserver(() => page.isConnected || record()).observe(page.parentNode, { childList: true });
 }
 
 test("the build has drawn what the program draws in a browser", () =>
   withOwnPage(PHONE, async (page) => {
-    for (const { name } of sampleOf(PAGES.filter(({ name }) => name !== "system-demo"), 2)) {
+    for (const { name } of sampleOf(PAGES.filter(({ name }) => name !== "system-demo"), 2, ["cache-bus", "system-tour-6b"])) {
       const release = await hold(page, isProgram);
       await page.goto(`${pageOf(name, "zh/")}#step=2`);
+      // A cache's token glides to its state.
+      await waitFor(page, () => document.getAnimations().length === 0);
       const before = await page.evaluate(layout, "#static");
       assert.match(await page.locator("#static-lacks").textContent(), /^\p{Script=Han}/u);
+      await page.evaluate(watchSwap);
       release();
       await live(page);
-      assertUnmoved(before, await page.evaluate(layout, "#app"));
+      assert.deepEqual(await page.evaluate(() => globalThis.motionsAtSwap), [], name);
+      assertUnmoved(before, await page.evaluate(layout, "#app"), name);
       await waitFor(page, () => globalThis.lockstep);
       await settled(page);
       await page.unrouteAll();
@@ -114,7 +126,7 @@ test("the first page shows its picture before the program, which moves nothing, 
     assert.equal(await page.evaluate(isRegistered), false);
   }));
 
-test("a control that needs the program says so, and acts once that has come", ONLY_ALL, () =>
+test("a control that needs the program says so, and acts once that has come", () =>
   withOwnPage(DESK, async (page) => {
     const release = await hold(page, isProgram);
     await page.goto(`${pageOf("first-election")}index.html#step=3).`);
@@ -154,12 +166,14 @@ for (const { name, withBrowser, skip } of browsers) {
       await withBrowser(async ({ open, run }) => {
         await open(`${host.url}stories/minority-leader/`);
         await run(keepTapping);
-        await pause(500);
+        const taps = () => run(() => window.countTaps());
+        await until(taps);
         release();
-        // The taps go on for as long as the program loads, and then the reader rests at some step.
+        // The taps go on until two have followed the program's arrival, and then the reader rests at some step.
         await until(() => run(() => Boolean(globalThis.lockstep && document.querySelector("#app .sentence"))));
+        const atArrival = await taps();
+        await until(async () => (await taps()) >= atArrival + 2);
         const { steps, expected } = await run(() => window.stopTapping());
-        assert.ok(steps.length > 2);
         assert.deepEqual(steps, expected);
         await until(() => run(() => !document.querySelector("#static")));
         assert.equal(await run(() => document.querySelector(".dot.now").getAttribute("aria-label")), `${steps.at(-1)}`);
@@ -186,6 +200,7 @@ function keepTapping() {
     find(way > 0 ? ".next" : ".back").click();
     steps.push(now());
   }, 300);
+  window.countTaps = () => steps.length;
   window.stopTapping = () => (clearInterval(tapping), { steps, expected });
 }
 

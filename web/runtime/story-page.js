@@ -66,6 +66,8 @@
     lockstepAddress.isTapped = false;
     byId("static").remove();
     byId("app").inert = false;
+    // The static picture has played the step's motion already.
+    for (const animation of document.querySelector("#app .stage")?.getAnimations({ subtree: true }) ?? []) animation.finish();
     if (focused) likeOf(focused)("#app")?.focus({ preventScroll: true });
     const repeatTap = () => wanted?.("#app")?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
     // A menu's button is drawn only once the whole program is there.
