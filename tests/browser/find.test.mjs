@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, choose, hasPages, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
-import { ONLY_ALL } from "./sample.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true };
 const phone = { ...laptop, width: 390, height: 844, hasTouch: true, isMobile: true };
@@ -41,7 +40,7 @@ test("the catalogue's index leads to a lab, and a topic to its stories", () =>
     await at(page, "#story=lock-opposite-order");
   }));
 
-test("the index follows the scroll to the last section, and on a phone it is a menu", ONLY_ALL, async () => {
+test("the index follows the scroll to the last section, and on a phone it is a menu", async () => {
   await withPage(laptop, async (page) => {
     await open(page, { fragment: "#find", told: true });
     await page.locator("#shelf-cache").evaluate((shelf) => shelf.scrollIntoView());
@@ -55,7 +54,7 @@ test("the index follows the scroll to the last section, and on a phone it is a m
     await button(index(page), "Queue").tap();
     await index(page).getByRole("button", { name: "Queue", expanded: false }).waitFor();
     assert.ok(await page.locator("#found").evaluate((column) => column.scrollWidth <= column.clientWidth));
-    await assertAccessible(page);
+    await assertAccessible(page, ".finder-index");
     await page.locator("#queue-fifty-runs").tap();
     await tells(page, "queue-fifty-runs");
   });
@@ -78,7 +77,7 @@ test("the catalogue has every story once, a lab's exercises with it, and its pla
     await waitFor(page, () => document.activeElement.id === "queue-bug-stranded");
   }));
 
-test("a search for a subject that no story covers says so, and how the nearest story differs", () =>
+test("a search for a subject that no story covers says so, and how the nearest story differs; a mistyped one gets a link", () =>
   withPage(phone, async (page) => {
     await open(page, { fragment: "#find=clock+synchronisation", told: true });
     await page.getByRole("heading", { name: "Lockstep does not cover clock synchronization." }).waitFor();
@@ -86,13 +85,18 @@ test("a search for a subject that no story covers says so, and how the nearest s
     await assertAccessible(page);
     await page.locator("#lamport-clocks").tap();
     await tells(page, "lamport-clocks");
+    await page.emulateMedia({ colorScheme: "dark" });
+    await page.evaluate(() => (location.hash = "find=dedlock"));
+    await link(page, "deadlock").waitFor();
+    await assertAccessible(page, ".no-hits");
   }));
 
-test("ticks in the catalogue and in a search make one list, and a week of the course starts another", ONLY_ALL, () =>
+test("ticks in the catalogue and in a search make one list, and a week of the course starts another", () =>
   withPage(laptop, async (page) => {
     await open(page, { fragment: "#find", told: true });
     const box = (address) => page.locator(`.entry:has(> a[href="${address}"])`).getByRole("checkbox");
     const listed = (count) => waitFor(page, (count) => document.querySelectorAll(".my-list li").length === count, count);
+    await box("#story=split-vote").scrollIntoViewIfNeeded();
     const before = await box("#story=split-vote").boundingBox();
     await box("#story=split-vote").click();
     await listed(1);
@@ -101,13 +105,13 @@ test("ticks in the catalogue and in a search make one list, and a week of the co
     await box("#exercise=chosen-unknown").click();
     await box("#write=one-decision").click();
     await listed(3);
-    await assertAccessible(page);
+    await assertAccessible(page, ".my-list, .found-others");
     await page.evaluate(() => (location.hash = "course"));
     const week = page.getByRole("row", { name: "Atomic commit" });
     await button(week, "Use as my list").click();
     await listed(await week.locator(".entry").count());
     assert.match(await page.locator(".my-list-name").inputValue(), /^Week \d+: Atomic commit$/);
-    await assertAccessible(page);
+    await assertAccessible(page, ".my-list");
   }));
 
 test("letters go into the search and not to the hidden run, arrows choose, and Enter plays", () =>
@@ -128,14 +132,6 @@ test("letters go into the search and not to the hidden run, arrows choose, and E
     await page.locator(".shelves").waitFor();
     await page.keyboard.type("mesi\n");
     await tells(page, "cache-silent-upgrade");
-  }));
-
-test("a search that finds nothing offers one that does", ONLY_ALL, () =>
-  withPage({ ...laptop, theme: "dark" }, async (page) => {
-    await open(page, { fragment: "#find=dedlock", told: true });
-    await assertAccessible(page);
-    await link(page, "deadlock").click();
-    await page.locator("#lock-opposite-order.chosen-story").waitFor();
   }));
 
 test("the course is copied with its links, and paper has every question", () =>
@@ -199,7 +195,7 @@ test("on a phone Back goes back one view, and Forward on again", () =>
     await page.locator(".stage-card").waitFor();
   }));
 
-test("what was opened and closed again is not on the way back, and takes nothing from the run", ONLY_ALL, () =>
+test("what was opened and closed again is not on the way back, and takes nothing from the run", () =>
   withPage(laptop, async (page) => {
     await open(page, { fragment: "#find=mayoritas", told: true });
     await page.locator("#smallest-cluster").click();
@@ -235,7 +231,7 @@ test("the lists show which stories were seen and how the guesses went, until tha
     await open(page, { fragment: "#find=election", told: true });
     assert.equal(await page.locator("#first-election .seen-mark").innerText(), "✓ seen, 1 of 1 right");
     assert.equal(await page.locator(".seen-mark").count(), 1);
-    await assertAccessible(page);
+    await assertAccessible(page, "#first-election");
     await shoot(page, "find-seen");
     await button(page, "Clear the search").click();
     await page.getByText(/^You have seen 1 story\. Right guesses: 1 of 1\.$/).waitFor();
@@ -245,7 +241,7 @@ test("the lists show which stories were seen and how the guesses went, until tha
     assert.equal(await page.evaluate(() => localStorage.getItem("lockstep/progress")), null);
   }));
 
-test("the first page and the catalogue count the chapters that another tab has read, until that is cleared", ONLY_ALL, () =>
+test("the first page and the catalogue count the chapters that another tab has read, until that is cleared", () =>
   withPage(laptop, async (page) => {
     await open(page, { told: true });
     await page.evaluate((key) => {
@@ -256,11 +252,11 @@ test("the first page and the catalogue count the chapters that another tab has r
     assert.equal(await door.getAttribute("href"), `${site.url}learn/log/`);
     await button(page, "All stories").click();
     await page.locator(".chapter-card").getByText("3 of 16 chapters").waitFor();
-    await assertAccessible(page);
+    await assertAccessible(page, ".chapter-card");
     await button(page, "Clear my progress").click();
     await page.locator(".chapter-card").getByText("16 chapters").waitFor();
     assert.equal(await page.evaluate(() => localStorage.getItem("lockstep/chapters")), null);
     await page.getByRole("search").locator("input").fill("what is a term");
     assert.equal(await page.locator(".found-chapter").getAttribute("href"), `${site.url}learn/election/#term-term`);
-    await assertAccessible(page);
+    await assertAccessible(page, ".found-chapter");
   }));

@@ -3,12 +3,12 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, show, withPage } from "./harness.mjs";
-import { eachMoment, eachStep, measure, openStory } from "./legibility.mjs";
-import { ONLY_ALL } from "./sample.mjs";
+import { assertAccessible, choose, open, seek, settled, show, withPage } from "./harness.mjs";
+import { eachMoment, eachStep, goToStep, measure, openStory } from "./legibility.mjs";
 
-// The fullest picture of each lab.
-const SAMPLE = ["conflicting-log", "lock-phantom", "cache-padding", "queue-one-leaves", "detector-three-eights", "generals-together"];
+// The fullest picture of each lab. All but that of the generals fill their room.
+const FILLING = ["conflicting-log", "lock-phantom", "cache-padding", "queue-one-leaves", "detector-three-eights"];
+const SAMPLE = [...FILLING, "generals-together"];
 
 const projector = { width: 1280, height: 720 };
 
@@ -18,42 +18,33 @@ const inStories = (window, use) =>
     await use(page);
   });
 
-// Opens a story, and returns what `read` finds in the page at one of its steps.
-async function atStep(page, name, wanted, read) {
-  await openStory(page, name);
-  let found;
-  await eachStep(page, async (step) => {
-    if (step === wanted) found = await page.evaluate(read);
-  });
-  return found;
+// Goes to a step of the story that is told, and returns what `read` finds in the page.
+async function atStep(page, step, read) {
+  await goToStep(page, step);
+  return page.evaluate(read);
 }
 
-test("at 1280 × 720 no text is below 11 px in the laboratory", () =>
+test("in the laboratory no text is below 11 px at 1280 × 720, and the picture uses its card at 1440 × 900", () =>
   inStories(projector, async (page) => {
-    const holds = (name, least) => async (where) => {
-      const { px, text } = (await measure(page)).smallest;
-      assert.ok(px >= least && px < 30, `${name}, ${where}: “${text}” has ${px} px`);
-    };
     for (const name of SAMPLE) {
-      await openStory(page, name);
-      await eachMoment(page, [0.5], holds(name, 11));
-    }
-  }));
-
-test("at 1440 × 900 the laboratory's picture uses its card", ONLY_ALL, () =>
-  inStories({ width: 1440, height: 900 }, async (page) => {
-    for (const name of SAMPLE.slice(0, -1)) {
+      await page.setViewportSize(projector);
       await openStory(page, name);
       await eachMoment(page, [0.5], async () => {
-        const { ofCard, ofRoom } = await measure(page);
-        assert.ok(ofCard > 0.5 && ofRoom > 0.85, `${name}: ${ofCard} of its card, ${ofRoom} of its room`);
+        const { px, text } = (await measure(page)).smallest;
+        assert.ok(px >= 11 && px < 30, `${name}: “${text}” has ${px} px`);
       });
+      if (!FILLING.includes(name)) continue;
+      await page.setViewportSize({ width: 1440, height: 900 });
+      await settled(page);
+      const { ofCard, ofRoom } = await measure(page);
+      assert.ok(ofCard > 0.5 && ofRoom > 0.85, `${name}: ${ofCard} of its card, ${ofRoom} of its room`);
     }
   }));
 
 test("a cut has all who hear each other on one side, and an answer is given in full @quick", () =>
   inStories(projector, async (page) => {
-    const sides = await atStep(page, "minority-leader", 3, () => {
+    await openStory(page, "minority-leader");
+    const sides = await atStep(page, 3, () => {
       const line = document.querySelector(".divide-line");
       const [{ x: x1, y: y1 }, { x: x2, y: y2 }] = [0, line.getTotalLength()].map((length) => line.getPointAtLength(length));
       const isLeft = (node) => {
@@ -128,7 +119,7 @@ test("a lecturer types three logs, and the leader backs up and overwrites in 18 
     });
   }));
 
-test("heartbeats stop, and φ climbs past its threshold by one rule after the other", ONLY_ALL, () =>
+test("heartbeats stop, and φ climbs past its threshold by one rule after the other", () =>
   inStories(projector, async (page) => {
     const read = () => {
       const limit = document.querySelector(".watch .limit").getBBox();
@@ -140,6 +131,7 @@ test("heartbeats stop, and φ climbs past its threshold by one rule after the ot
         isSilent: beats.x + beats.width < limit.x + (now.x - limit.x) * 0.9,
       };
     };
-    assert.deepEqual(await atStep(page, "detector-three-eights", 1, read), { above: [], isSilent: false });
-    assert.deepEqual(await atStep(page, "detector-three-eights", 4, read), { above: ["by-phi", "by-phi-akka"], isSilent: true });
+    await openStory(page, "detector-three-eights");
+    assert.deepEqual(await atStep(page, 1, read), { above: [], isSilent: false });
+    assert.deepEqual(await atStep(page, 4, read), { above: ["by-phi", "by-phi-akka"], isSilent: true });
   }));

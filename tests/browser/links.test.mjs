@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, commandLine, hold, open, settled, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
-import { IS_ALL, ONLY_ALL, sampleOf } from "./sample.mjs";
+import { IS_ALL, sampleOf } from "./sample.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
 const visitor = { fresh: true };
@@ -59,7 +59,7 @@ test("before the lazy UI has loaded, a tap answers a question; another is carrie
     await page.locator(".node-menu").getByRole("button", { name: "Crash" }).waitFor();
   }));
 
-test("a shared run plays in the laboratory before the lazy UI has loaded, and goes on after", ONLY_ALL, async () => {
+test("a shared run plays in the laboratory before the lazy UI has loaded, and goes on after", async () => {
   // A link would hold an open side panel, which needs the lazy UI.
   const link = await withPage({ folded: true }, async (page) => {
     await open(page);
@@ -89,7 +89,7 @@ test("a link to a quiz opens once the lazy UI has loaded", () =>
     await page.getByText("Can you find the planted bug?").first().waitFor();
   }));
 
-test("a link whose lab does not load says so, and opens when it is asked for again", ONLY_ALL, () =>
+test("a link whose lab does not load says so, and opens when it is asked for again", () =>
   withOwnPage(visitor, async (page, complaints) => {
     await page.route(/_split_locks/, (route) => route.abort());
     await page.goto(`${site.url}#story=lock-opposite-order`);
@@ -105,51 +105,65 @@ test("a link whose lab does not load says so, and opens when it is asked for aga
     complaints.length = 0;
   }));
 
-// Lists the short links of a folder's stories: to the second step of a sample, or under `--all` to every step of each.
-// Quizzes and questions about futures need the lazy UI, so they are left out.
-async function linksIn(folder) {
-  const links = [];
+// Lists the links to the steps of a folder's stories: to the second step of a sample and to the demo's first metrics, or under `--all`
+// to every step of each. Quizzes and questions about futures need the lazy UI, so they are left out.
+async function stepsIn(folder) {
+  const steps = [];
   for (const file of (await readdir(folder)).filter((file) => file.endsWith(".json"))) {
     const { choices, quiz } = JSON.parse(await readFile(new URL(file, folder), "utf8"));
     if (quiz) continue;
-    const captions = choices.flatMap((choice) => choice.say ?? []);
-    const isTried = (caption, step) => (IS_ALL || step === 1) && !caption.decided && !caption.possible;
     const name = file.replace(".json", "");
-    for (const [step, caption] of captions.entries()) if (isTried(caption, step)) links.push({ name, step });
+    for (const [nth, { decided, possible, show }] of choices.flatMap((choice) => choice.say ?? []).entries()) {
+      if (!decided && !possible) steps.push({ name, nth, link: `#story=${name}&step=${nth + 1}`, hasMetrics: show?.metric !== undefined });
+    }
   }
-  return sampleOf(links, 3).map(({ name, step }) => `#story=${name}&step=${step + 1}`);
+  if (IS_ALL) return steps;
+  const withMetrics = steps.filter(({ hasMetrics }) => hasMetrics).slice(0, 1);
+  return [...sampleOf(steps.filter(({ nth }) => nth === 1), 3 - withMetrics.length), ...withMetrics];
 }
 
-// Returns the text of a story's sentence, question and picture. With `expected`, returns it only once it is that text.
-function told(expected) {
-  const text = [".strip", ".picture"].map((part) => document.querySelector(part)?.textContent).join("\n");
+const WORDS = ".strip, .demo-strip";
+const PICTURE = ".picture";
+
+// Runs in the page. Returns the text of a part. With `expected`, returns it only once it is that text.
+function textOf([part, expected]) {
+  const text = `${part}: ${document.querySelector(part)?.textContent}`;
   return expected === undefined || text === expected ? text : null;
 }
 
+// Waits until a part has a text. After a timeout, the assertion shows the difference.
+const reaches = (page, part, text) =>
+  waitFor(page, textOf, [part, text]).catch(async () => assert.equal(await page.evaluate(textOf, [part]), text, page.url()));
+
 const labs = STORY_FOLDERS.map((folder) => ({ name: folder.pathname.split("/").at(-3), folder }));
 
-for (const { name, folder } of sampleOf(labs, 3)) {
+for (const { name, folder } of sampleOf(labs, 3, ["system"])) {
   test(`the viewer tells stories as the whole page does: ${name}`, async () => {
-    const window = { ...visitor };
-    const expected = await withPage(window, async (page) => {
+    const steps = await stepsIn(folder);
+    assert.ok(steps.length > 0);
+    await withPage(visitor, async (page) => {
       await open(page, { told: true });
-      const texts = new Map();
-      for (const link of await linksIn(folder)) {
-        await page.evaluate((link) => globalThis.lockstep.open(link), link);
+      for (const step of steps) {
+        await page.evaluate((link) => globalThis.lockstep.open(link), step.link);
         await waitFor(page, () => !globalThis.lockstep.state().travelling);
         await settled(page);
-        texts.set(link, await page.evaluate(told));
+        [step.words, step.picture] = [await page.evaluate(textOf, [WORDS]), await page.evaluate(textOf, [PICTURE])];
       }
-      return texts;
     });
-    assert.ok(expected.size > 0);
-    await withOwnPage(window, async (page) => {
-      await hold(page, LAZY_UI);
-      for (const [link, text] of expected) {
+    await withOwnPage(visitor, async (page) => {
+      const release = await hold(page, LAZY_UI);
+      for (const { link, words, picture, hasMetrics } of steps) {
         await page.goto(site.url + link);
-        // After a timeout, the assertion shows the difference.
-        await waitFor(page, told, text).catch(async () => assert.equal(await page.evaluate(told), text, link));
+        await reaches(page, WORDS, words);
+        // The lazy UI draws the metrics. Until it has loaded, the lab's picture stands in for them.
+        await (hasMetrics ? page.locator(".picture > .room .stage").waitFor() : reaches(page, PICTURE, picture));
       }
+      const last = steps.findLast(({ hasMetrics }) => hasMetrics);
+      if (!last) return;
+      await page.goto(site.url + last.link);
+      release();
+      await reaches(page, PICTURE, last.picture);
+      await settled(page);
     });
   });
 }

@@ -9,6 +9,7 @@ use crate::app::effect::Effect;
 use crate::app::languages::{self, Languages};
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, sampled_stories, settle};
+use crate::app::view::rendered::Rendered;
 use crate::screens::catalogue;
 use crate::screens::catalogue::absent::Absent;
 use crate::screens::catalogue::entry::Entry;
@@ -208,6 +209,14 @@ fn where_nothing_is_found_typing_errors_are_corrected() {
         assert_eq!(hits_of(text).first(), None, "{text}");
         assert_eq!(hint(bilingual(), text).as_deref(), offered);
     }
+}
+
+#[test]
+fn a_search_that_finds_nothing_offers_one_that_does() {
+    let offered = Rendered::of(&visited("find=dedlock"));
+    assert_eq!(offered.text(".no-hits a[href='#find=deadlock']"), "deadlock");
+    let found = Rendered::of(&visited("find=deadlock"));
+    assert_eq!(found.texts("#lock-opposite-order.chosen-story").len(), 1);
 }
 
 #[test]
