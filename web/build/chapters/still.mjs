@@ -1,7 +1,7 @@
 // Joins the states of a figure into its still, which web/runtime/figures.js steps through without the program.
 //
 // Each part lists the states that show it in `data-in`, and each button names the state that it leads to in `data-to`.
-import { freeze, replaced, shortened, withoutReferences } from "../stories/markup.mjs";
+import { edited, replaced, shortened } from "../stories/markup.mjs";
 import { ANSWERS } from "../stories/states.mjs";
 
 /**
@@ -13,29 +13,28 @@ export const FORM = { name: "for-phone", isNarrow: true, roomPx: [390, 340] };
 /** The query string under which the program is a figure: see web/src/shared/run/embed.rs. */
 export const QUERY = "embed&figure&controls=play,step,branch,act";
 
-/** @param {string} markup */
-const parsed = (markup) => /** @type {Element} */ (Object.assign(document.createElement("div"), { innerHTML: markup }).firstElementChild);
-
 /**
- * Marks a part with the states that show it, and returns its markup.
- * @param {Element} part
+ * Changes a part, marks it with the states that show it, and returns its markup.
+ * @param {string} markup
  * @param {State[]} users
  * @param {State} first the state that the figure begins with
+ * @param {(part: Element) => void} change
  */
-const finished = (part, users, first) => {
-  part.setAttribute("data-in", users.map(({ id }) => id).join(" "));
-  if (users.includes(first)) part.setAttribute("data-shown", "");
-  withoutReferences(part);
-  return shortened(part.outerHTML);
-};
+const finished = (markup, users, first, change) =>
+  edited(markup, (holder) => {
+    const part = /** @type {Element} */ (holder.firstElementChild);
+    change(part);
+    part.setAttribute("data-in", users.map(({ id }) => id).join(" "));
+    if (users.includes(first)) part.setAttribute("data-shown", "");
+  });
 
 /**
- * Returns a state's caption and buttons.
+ * Has the buttons below a state's caption lead to other states, and fits the caption into a chapter.
+ * @param {Element} words
  * @param {State} state
  * @param {State} first
  */
-const wordsOf = (state, first) => {
-  const words = parsed(state.words);
+const adapt = (words, state, first) => {
   /** @type {(button: Element | null, id: string) => void} */
   const lead = (button, id) => button?.setAttribute("data-to", id);
   lead(words.querySelector(".back"), `step=${Math.max(state.step - 1, first.step)}`);
@@ -46,7 +45,6 @@ const wordsOf = (state, first) => {
   for (const heading of words.querySelectorAll("h2")) replaced(heading, "p");
   for (const term of words.querySelectorAll("a.term")) term.setAttribute("href", `../${term.getAttribute("href")?.split("learn/").pop()}`);
   words.querySelector(".asked")?.remove();
-  return finished(words, [state], first);
 };
 
 /**
@@ -61,25 +59,19 @@ const picturesOf = (states, last) => {
     const markup = shortened(state.picture);
     distinct.set(markup, [...(distinct.get(markup) ?? []), state]);
   }
-  return [...distinct.values()].map((users) => {
-    const picture = parsed(users[0].picture);
-    freeze(picture);
-    if (users.includes(last)) picture.classList.add("for-paper");
-    else if (users.includes(states[0])) picture.classList.add("first-on-paper");
-    return finished(picture, users, states[0]);
-  });
+  return [...distinct.values()].map((users) =>
+    finished(users[0].picture, users, states[0], (picture) => {
+      if (users.includes(last)) picture.classList.add("for-paper");
+      else if (users.includes(states[0])) picture.classList.add("first-on-paper");
+    }),
+  );
 };
 
 /**
  * Returns a state's drawing alone.
  * @param {State} state
  */
-export const coverOf = (state) => {
-  const picture = parsed(state.picture);
-  freeze(picture);
-  withoutReferences(picture);
-  return shortened(picture.querySelector(".stage")?.outerHTML ?? "");
-};
+export const coverOf = (state) => edited(state.picture, (holder) => holder.replaceChildren(holder.querySelector(".stage") ?? ""));
 
 /**
  * Returns a figure's still. A browser without scripts shows only its last picture and the list of its captions, and paper its first
@@ -91,5 +83,6 @@ export const stillOf = (steps, verdicts) => {
   const states = [...steps, ...verdicts];
   const pictures = picturesOf(states, steps[steps.length - 1]);
   const captions = steps.map(({ saying }) => Object.assign(document.createElement("li"), { textContent: saying }).outerHTML);
-  return `${pictures.join("")}${states.map((state) => wordsOf(state, steps[0])).join("")}<ol class="figure-steps">${captions.join("")}</ol>`;
+  const words = states.map((state) => finished(state.words, [state], steps[0], (part) => adapt(part, state, steps[0])));
+  return `${pictures.join("")}${words.join("")}<ol class="figure-steps">${captions.join("")}</ol>`;
 };

@@ -27,7 +27,9 @@ let form = { name: "", isNarrow: false, roomPx: [0, 0] };
 const watchers = new Set();
 /** @type {Map<number, FrameRequestCallback>} */
 const frames = new Map();
-let lastFrame = 0;
+/** @type {Map<number, () => void>} The short timers. They fire with the next frame, since waiting for them would only take time. */
+const timers = new Map();
+let lastId = 0;
 
 /** @param {string} query */
 const matches = (query) => query === "all" || (query.includes("32em") && form.isNarrow) || (query.includes("reduced-motion") && Boolean(form.reducesMotion));
@@ -97,7 +99,6 @@ export const install = (folder, query) => {
   const events = new EventTarget();
   /** @type {(state: unknown, title: string, url?: string) => void} */
   const record = (state, title, url) => void (location.href = new URL(url ?? location, location).href);
-  const { setTimeout } = globalThis;
 
   dom.document.head.append = load;
   for (const name of ["before", "after"]) dom.HTMLLinkElement.prototype[name] = load;
@@ -123,8 +124,9 @@ export const install = (folder, query) => {
     dispatchEvent: events.dispatchEvent.bind(events),
     getComputedStyle: () => ({ fontSize: "16px" }),
     fetch: async (/** @type {string | URL} */ address) => new Response(readFile(address)),
-    setTimeout: (/** @type {() => void} */ call, waitMs = 0) => (waitMs > MAX_WAIT_MS ? 0 : Number(setTimeout(call))),
-    requestAnimationFrame: (/** @type {FrameRequestCallback} */ call) => (frames.set(++lastFrame, call), lastFrame),
+    setTimeout: (/** @type {() => void} */ call, waitMs = 0) => (waitMs > MAX_WAIT_MS ? 0 : (timers.set(++lastId, call), lastId)),
+    clearTimeout: (/** @type {number} */ id) => timers.delete(id),
+    requestAnimationFrame: (/** @type {FrameRequestCallback} */ call) => (frames.set(++lastId, call), lastId),
     cancelAnimationFrame: (/** @type {number} */ id) => frames.delete(id),
     matchMedia,
     ResizeObserver,
@@ -152,8 +154,14 @@ export const navigate = (fragment) => {
   dispatchEvent(Object.assign(new Event("popstate"), { state: null }));
 };
 
-/** Runs the requested animation frames. No time passes between them, so nothing plays. */
+/** Runs the short timers and the requested animation frames. No time passes between frames, so nothing plays. */
 export const frame = async () => {
+  for (const id of [...timers.keys()]) {
+    // An earlier timer may have cleared it.
+    const call = timers.get(id);
+    timers.delete(id);
+    call?.();
+  }
   const calls = [...frames.values()];
   frames.clear();
   calls.forEach((call) => call(0));

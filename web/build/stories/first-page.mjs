@@ -1,5 +1,5 @@
 // Adds the first picture to the shell in index.html, and a link to the pages of stories for those without the program.
-import { freeze } from "./markup.mjs";
+import { edited } from "./markup.mjs";
 import { open } from "./program.mjs";
 import { ENGLISH } from "./site.mjs";
 
@@ -17,9 +17,8 @@ export const FIRST_FORMS = [
 export const drawFirstPicture = async (language) => {
   let rooms = "";
   for (const form of FIRST_FORMS) {
-    const stage = /** @type {Element} */ ((await open("", form)).querySelector(".stage")?.cloneNode(true));
-    freeze(stage);
-    rooms += `<div class="${form.name}" data-room="${form.roomPx.join(" ")}">${stage.outerHTML}</div>`;
+    const stage = /** @type {Element} */ ((await open("", form)).querySelector(".stage"));
+    rooms += `<div class="${form.name}" data-room="${form.roomPx.join(" ")}">${edited(stage.outerHTML, () => {})}</div>`;
   }
   return `<div class="picture" data-language="${language}" aria-hidden="true"${language === ENGLISH ? "" : " hidden"}>${rooms}</div>`;
 };

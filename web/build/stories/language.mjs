@@ -1,10 +1,11 @@
 // Writes the static pages of one language. main.mjs runs it in a thread of its own, since the program takes over all globals.
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import { listDocument, storyDocument } from "./documents.mjs";
 import { FIRST_FORMS, drawFirstPicture } from "./first-page.mjs";
 import { storyMarkup } from "./markup.mjs";
+import { neighbourTest } from "./merge.mjs";
 import { open, start, subject } from "./program.mjs";
 import { pathOf, rootOf, toFirstPage } from "./site.mjs";
 import { FORMS, MAX_STATES, readStory } from "./states.mjs";
@@ -14,6 +15,9 @@ import { escaped } from "./words.mjs";
 const { site, shared, language } = workerData;
 /** The story with which the chapters' path begins. */
 const FIRST_STORY = "one-server";
+
+const sheets = site.sheets.join("").match(/(?<=href=")[^"]+/g) ?? [];
+const needsNeighbour = neighbourTest(sheets.map((name) => readFileSync(join(site.folder, name), "utf8")).join(""));
 
 /** @type {(path: string, html: string) => void} Writes a page, and makes the program's links into the site relative. */
 const write = (path, html) => {
@@ -36,7 +40,7 @@ const writeStory = async ({ name, lab, steps }) => {
   if (states.length > MAX_STATES) throw new Error(`${name} has ${states.length} steps and verdicts, and a page can have ${MAX_STATES}`);
   // Only the first step is described, because a later one would give an answer away.
   const about = { name, title: escaped(title), description: escaped(states[0].saying), preview: shared.previews[lab] };
-  const markup = storyMarkup(states, { first: toFirstPage(language, name), list: "../", next: follower && linkTo(follower) });
+  const markup = storyMarkup(states, { first: toFirstPage(language, name), list: "../", next: follower && linkTo(follower) }, needsNeighbour);
   write(pathOf(language, name), storyDocument(site, shared, language, about, markup));
   return { name, lab, follower, title: about.title };
 };

@@ -4,7 +4,7 @@
 //
 // - browser.mjs and program.mjs run it;
 // - states.mjs goes through a story's steps and answers;
-// - markup.mjs joins them into one page, and documents.mjs puts the HTML around that;
+// - markup.mjs joins them into one page with merge.mjs, and documents.mjs puts the HTML around that;
 // - language.mjs does all this for one language.
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -1,7 +1,8 @@
 // Turns the program's pages for all states of a story into one static page.
 //
-// Each state has an empty target, such as `<i id="step=2">`. A part of the page that not all states share lists those that have it
-// in `data-in`, and a style sheet hides it unless one of them is the `:target`.
+// Each state has an empty target, such as `<i id="step=2">`. An element that not all states share lists those that have it in
+// `data-in` (merge.mjs), and a style sheet hides it unless one of them is the `:target`.
+import { merged } from "./merge.mjs";
 import { ANSWERS, FORMS, PICTURE } from "./states.mjs";
 
 /**
@@ -13,9 +14,21 @@ import { ANSWERS, FORMS, PICTURE } from "./states.mjs";
  * @property {string | undefined} next the next story
  */
 
+/** The elements that make up most of a drawing. */
+const SHAPES = ["g", "text", "rect", "circle", "path", "line"];
 /** The attributes of SVG that say nothing. */
 const DEFAULTS = /^ (c?[xy]="0"|font-weight="400")$/;
+/** The size of most texts in a drawing: `Font::PLAIN` in web/src/shared/geometry/font/mod.rs. */
+const USUAL_SIZE = ' font-size="12"';
+/** The hidden program has the same ids, and the page's script announces each step. */
 const REFERENCES = ["id", "aria-labelledby", "aria-controls", "aria-live"];
+/** The attributes that a switch in a drawing loses, and those that any other element of it loses. */
+const FOR_FOCUS = / (tabindex|id)="[^"]*"/g;
+const FOR_PROGRAM = / (role|tabindex|id|aria-(?!hidden)[\w-]+)="[^"]*"/g;
+/** The start tag and the content of the picture's drawing or the timeline's. A map has another `svg` within it. */
+const DRAWING = /(<svg(?= )[^>]* class="(?:stage|thin)[ "][^>]*>)([^<]*(?:(?:<(?!\/?svg)|<svg.*?<\/svg>)[^<]*)*)<\/svg>/gs;
+/** A character of private use, which no text has. It stands for a drawing's content. */
+const SET_ASIDE = "\ue000";
 
 /**
  * Replaces a button by another kind of element with the same contents, and returns that.
@@ -42,20 +55,46 @@ const link = (button, href) => {
 };
 
 /**
- * Takes from a picture what only the program needs. Its nodes and cards no longer claim to be buttons.
- * @param {Element} picture
+ * Takes from a drawing what only the program needs. Its nodes no longer claim to be buttons.
+ * @param {string} drawing the content of an `svg`
  */
-export const freeze = (picture) => {
-  for (const unused of picture.querySelectorAll("svg :is(title, pattern)")) unused.remove();
-  for (const card of picture.querySelectorAll("button")) replaced(card, "div").classList.add("as-card");
-  for (const item of picture.querySelectorAll("svg :is([role], [tabindex], [aria-label])")) {
+const frozen = (drawing) =>
+  drawing.replace(/<(title|pattern)\b.*?<\/\1>/gs, "").replace(/<\w+(?: [\w-]+(?:="[^"]*")?)+/g, (tag) => {
     // The styles draw a switch by its state.
-    const isSwitch = item.matches("[aria-pressed], [aria-disabled]") && !item.matches("[data-node], [data-message]");
-    const unused = isSwitch ? /^tabindex/ : /^(role|tabindex|aria-(?!hidden))/;
-    for (const name of item.getAttributeNames().filter((name) => unused.test(name))) item.removeAttribute(name);
-  }
-  // stage.css makes this the default.
-  for (const text of picture.querySelectorAll(".stage text[text-anchor=middle]")) text.removeAttribute("text-anchor");
+    const isSwitch = / aria-(pressed|disabled)=/.test(tag) && !/ data-(node|message)=/.test(tag);
+    const kept = tag.replace(isSwitch ? FOR_FOCUS : FOR_PROGRAM, "");
+    // stage.css makes this the default.
+    return kept.replace(' text-anchor="middle"', "");
+  });
+
+/**
+ * Gives a drawing the usual size of its texts, which then inherit it. Returns its start tag and its content.
+ * @param {string} start
+ * @param {string} content
+ */
+const withUsualSize = (start, content) => {
+  const inherits = /<text(?![^>]* font-size=)|<(?!text)[^>]* font-size=/.test(content);
+  return inherits ? [start, content] : [start.replace("<svg", `<svg${USUAL_SIZE}`), content.replaceAll(USUAL_SIZE, "")];
+};
+
+/**
+ * Changes a part of the program's page as a DOM, and returns its markup with frozen drawings. Cards no longer claim to be buttons.
+ * @param {string} markup
+ * @param {(holder: Element) => void} change gets an element around the part
+ * @param {boolean} [needsDrawings] whether `change` reads them. Otherwise they stay text, which saves most of the parsing
+ */
+export const edited = (markup, change, needsDrawings = false) => {
+  /** @type {string[]} */
+  const contents = [];
+  const outline = markup.replace(DRAWING, (_, start, content) => {
+    const [opening, still] = /class="stage/.test(start) ? withUsualSize(start, frozen(content)) : [start, content];
+    return `${opening}${needsDrawings ? still : `${SET_ASIDE}${contents.push(still) - 1}`}</svg>`;
+  });
+  const holder = Object.assign(document.createElement("div"), { innerHTML: outline });
+  for (const card of holder.querySelectorAll(".picture button")) replaced(card, "div").classList.add("as-card");
+  change(holder);
+  for (const element of holder.querySelectorAll(`[${REFERENCES.join("], [")}]`)) REFERENCES.forEach((name) => element.removeAttribute(name));
+  return shortened(holder.innerHTML.replace(new RegExp(`${SET_ASIDE}(\\d+)`, "g"), (_, nth) => contents[nth]));
 };
 
 /**
@@ -83,27 +122,20 @@ const linkUp = (page, { step, answers, next }, exits) => {
 };
 
 /**
- * Shortens SVG, and sorts its attributes, whose order depends on what Yew drew before. Equal parts then have equal markup.
+ * Shortens SVG, and sorts all attributes, whose order depends on what Yew drew before. Equal parts then have equal markup.
  * @param {string} markup
  */
 export const shortened = (markup) =>
   markup
-    .replace(/<(g|text|rect|circle|path|line)((?: [\w-]+="[^"]*")+)/g, (_, name, list) => {
-      const attributes = /** @type {string[]} */ (list.match(/ [\w-]+="[^"]*"/g));
-      const kept = attributes.filter((it) => !DEFAULTS.test(it)).sort();
-      return `<${name}${kept.join("").replace(/="([\w.%-]+)"/g, "=$1")}`;
+    .replace(/<(\w+)((?: [\w-]+="[^"]*")+)/g, (_, name, list) => {
+      const attributes = /** @type {string[]} */ (list.match(/ [\w-]+="[^"]*"/g)).sort();
+      if (!SHAPES.includes(name)) return `<${name}${attributes.join("")}`;
+      return `<${name}${attributes.filter((it) => !DEFAULTS.test(it)).join("").replace(/="([\w.%-]+)"/g, "=$1")}`;
     })
+    .replace(/ d="[^"]*"/g, (path) => ` ${path.slice(1).replace(/ ?([A-Za-z]) ?/g, "$1").replaceAll(" -", "-")}`)
     .replace(/><\/(rect|circle|path|line)>/g, " />")
     // Empty groups only keep places for Yew.
     .replace(/(<g>)?(<g \/>|<g><\/g>)+(<\/g>)?/g, (_, start = "", empty, end = "") => (start && end ? "" : start + end));
-
-/**
- * Removes ids and live regions. The hidden program has the same ids, and the page's script announces each step.
- * @param {Element} holder
- */
-export const withoutReferences = (holder) => {
-  for (const element of holder.querySelectorAll(`[${REFERENCES.join("], [")}]`)) REFERENCES.forEach((name) => element.removeAttribute(name));
-};
 
 /**
  * Returns the static markup for a part of the program's page.
@@ -112,12 +144,11 @@ export const withoutReferences = (holder) => {
  * @param {Exits} exits
  */
 const converted = (markup, state, exits) => {
-  const holder = Object.assign(document.createElement("div"), { innerHTML: markup });
-  if (holder.firstElementChild?.classList.contains("picture")) freeze(holder);
-  linkUp(holder, state, exits);
-  for (const button of holder.querySelectorAll("button[title]")) button.removeAttribute("title");
-  withoutReferences(holder);
-  return shortened(holder.innerHTML);
+  const change = (/** @type {Element} */ holder) => {
+    linkUp(holder, state, exits);
+    for (const button of holder.querySelectorAll("button[title]")) button.removeAttribute("title");
+  };
+  return edited(markup, change, state.answers.some((text) => markup.includes(`data-node="${text}"`)));
 };
 
 /**
@@ -125,8 +156,9 @@ const converted = (markup, state, exits) => {
  * @param {State[]} states
  * @param {number} form its index in `FORMS`
  * @param {Exits} exits
+ * @param {(start: string) => boolean} needsNeighbour
  */
-const joined = (states, form, exits) => {
+const joined = (states, form, exits, needsNeighbour) => {
   /** @type {Map<string, number[]>[]} For each place on the page, the states that have each markup there. */
   const places = [];
   /** @type {Map<string, string>} The verdicts on one question differ only in their captions. */
@@ -134,18 +166,18 @@ const joined = (states, form, exits) => {
   states.forEach((state, nth) => {
     const { classes, parts } = state.drawings[form];
     parts.forEach((part, place) => {
-      // The styles hide an answer in the picture by this class.
-      const source = place === PICTURE && classes.includes("asking") ? part.replace('class="picture"', 'class="picture asking"') : part;
-      const key = `${state.step} ${state.answers} ${state.next} ${source}`;
+      // The styles of the answers in a picture need this class.
+      const source = place === PICTURE && classes.includes("asking") && part.includes("answerable") ? part.replace('class="picture"', 'class="picture asking"') : part;
+      // A picture has links only to the answers.
+      const links = place === PICTURE ? state.answers.length && [state.step, state.answers] : [state.step, state.answers, state.next];
+      const key = `${links} ${source}`;
       const markup = known.get(key) ?? converted(source, state, exits);
       const users = (places[place] ??= new Map());
       known.set(key, markup);
       users.set(markup, [...(users.get(markup) ?? []), nth + 1]);
     });
   });
-  /** @type {(entry: [string, number[]]) => string} */
-  const marked = ([markup, users]) => (users.length === states.length ? markup : markup.replace(/^<\w+/, `$& data-in="${users.join(" ")}"`));
-  const [bar, ...rest] = places.map((users) => [...users].map(marked).join(""));
+  const [bar, ...rest] = places.map((users) => merged(users, states.length, needsNeighbour));
   const { name, roomPx } = FORMS[form];
   const classes = states[0].drawings[form].classes.filter((it) => it !== "asking");
   return `<div class="${classes.join(" ")} ${name}" data-room="${roomPx.join(" ")}">${bar}<main class="telling">${rest.join("")}</main></div>`;
@@ -155,14 +187,15 @@ const joined = (states, form, exits) => {
  * Returns a story's targets, and its page in each form.
  * @param {State[]} states
  * @param {Exits} exits
+ * @param {(start: string) => boolean} needsNeighbour see `neighbourTest` in merge.mjs
  */
-export const storyMarkup = (states, exits) => {
+export const storyMarkup = (states, exits, needsNeighbour) => {
   const patterns = states.flatMap(({ drawings }) => drawings.flatMap(({ parts }) => parts[PICTURE].match(/<pattern.*?<\/pattern>/g) ?? []));
   // A pattern in a hidden picture would fill nothing.
   const definitions = `<svg class="patterns" aria-hidden="true">${[...new Set(patterns)].join("")}</svg>`;
   return {
     targets: states.map(({ id }) => `<i id="${id.replace("&", "&amp;")}"></i>`).join("") + definitions,
-    pages: FORMS.map((_, form) => joined(states, form, exits)).join("\n"),
+    pages: FORMS.map((_, form) => joined(states, form, exits, needsNeighbour)).join("\n"),
   };
 };
 
