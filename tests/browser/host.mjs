@@ -58,7 +58,7 @@ export async function withHost(files, use) {
     const content = host.files.get(name);
     const type = types[name.split(".").slice(1).pop() ?? ""] ?? "application/octet-stream";
     response.writeHead(content ? 200 : 404, { "content-type": type, "cache-control": host.caching(name) });
-    response.end(name === "" && content ? host.altered(content.toString()) : content);
+    response.end(["", "index.html"].includes(name) && content ? host.altered(content.toString()) : content);
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
   host.url = `http://127.0.0.1:${server.address().port}/`;

@@ -1,16 +1,12 @@
-// The page without a network, and while new versions of it come: web/runtime/service-worker.js, web/build/list-files.mjs.
+// The page without a network, and while new versions of it come: web/runtime/service-worker.js.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { copyFile, mkdir, mkdtemp, readFile as read, readdir, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { test } from "node:test";
 import { GOSSIP, runOf } from "./code-links.mjs";
 import { until } from "./drivers.mjs";
 import { open, site, started, waitFor, withOwnPage } from "./harness.mjs";
 import { assertNoComplaints, build, builds, withHost } from "./host.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 
 const WITH_WORKER = { serviceWorkers: "allow" };
 
@@ -36,7 +32,7 @@ async function readFile(page) {
 }
 
 for (const [where, url] of variants([["a folder", site.subPathUrl]], [["a host's root", site.url]])) {
-  test(`once opened from ${where}, the page works without a network`, () =>
+  test(`once opened from ${where}, the page and a link to code work without a network`, () =>
     withOwnPage(WITH_WORKER, async (page) => {
       await open(page, { url });
       await kept(page);
@@ -48,36 +44,12 @@ for (const [where, url] of variants([["a folder", site.subPathUrl]], [["a host's
       await readFile(page);
       await page.goto(`${url}?embed`);
       await started(page);
+      await page.goto(`${url}?code#${(await runOf(GOSSIP)).link}`);
+      await page.locator(".coded").first().waitFor();
+      await page.locator(".cm-content").waitFor();
       await page.context().setOffline(false);
     }));
 }
-
-test("the tab of the first visit opens another lab without the host", ONLY_ALL, async () => {
-  await withHost(await build("one"), (host) =>
-    withOwnPage(WITH_WORKER, async (page, complaints) => {
-      host.caching = () => "no-store";
-      await open(page, { url: host.url });
-      await kept(page);
-      host.down = true;
-      await page.evaluate(() => globalThis.lockstep.open("#story=paxos-chosen"));
-      await waitFor(page, () => globalThis.lockstep.state().origin === "paxos-chosen");
-      await readFile(page);
-      assertNoComplaints(complaints);
-    }),
-  );
-});
-
-test("after one visit, a link to code opens with its editor without a network", ONLY_ALL, () =>
-  withOwnPage(WITH_WORKER, async (page) => {
-    const { link } = await runOf(GOSSIP);
-    await open(page);
-    await kept(page);
-    await page.context().setOffline(true);
-    await page.goto(`${site.url}?offline#${link}`);
-    await page.locator(".coded").first().waitFor();
-    await page.locator(".cm-content").waitFor();
-    await page.context().setOffline(false);
-  }));
 
 test("the visitor's language is kept, and no other", () =>
   withOwnPage({ ...WITH_WORKER, language: "zh" }, async (page, complaints) => {
@@ -104,19 +76,25 @@ const added = (page) => {
   return page.replace("<head>", `<head>${hint}${note}`).replace("</body>", `<script src="counter.js"></script>${note}</body>`);
 };
 
-test("so does a page to which the host adds scripts of its own", ONLY_ALL, async () => {
-  await withHost(await build("one"), (host) =>
+test("the first visit needs no host again, even one that adds scripts, forbids caching and has only index.html", async () => {
+  const files = await build("one");
+  files.set("index.html", files.get("")).delete("");
+  await withHost(files.set("counter.js", Buffer.from("globalThis.counted = true;")), (host) =>
     withOwnPage(WITH_WORKER, async (page, complaints) => {
-      host.altered = added;
-      host.files.set("counter.js", Buffer.from("globalThis.counted = true;"));
-      await open(page, { url: host.url });
+      Object.assign(host, { altered: added, caching: () => "no-store" });
+      await open(page, { url: `${host.url}index.html` });
       await kept(page);
       assert.equal(await page.evaluate(() => globalThis.counted), true);
       host.down = true;
+      await page.evaluate(() => globalThis.lockstep.open("#story=paxos-chosen"));
+      await waitFor(page, () => globalThis.lockstep.state().origin === "paxos-chosen");
+      await readFile(page);
       await page.reload();
       await started(page);
       await readFile(page);
-      complaints.length = 0;
+      // The host's own scripts fail: the page's policy refuses some, and the others are not kept.
+      complaints.splice(0, Infinity, ...complaints.filter((it) => !/counter\.js|Content Security Policy|Failed to load resource|data:text/.test(it)));
+      assertNoComplaints(complaints);
     }),
   );
 });
@@ -126,31 +104,73 @@ const failures = {
   "does not answer": () => {},
   "stalls after the headers": (response) => response.writeHead(200, { "content-type": "text/html" }).write("<!doctype html>"),
 };
-for (const failure of variants(["stalls after the headers"], ["answers 503", "does not answer"])) {
-  test(`if the host ${failure}, the cached page opens a link`, async () => {
-    await withHost(await build("one"), (host) =>
-      withOwnPage(WITH_WORKER, async (page, complaints) => {
-        await open(page, { url: host.url });
-        await kept(page);
-        host.broken = failures[failure];
-        await open(page, { url: `${host.url}?again`, fragment: "#story=lock-opposite-order", told: true });
-        await page.locator(".lock-table").waitFor();
-        assertNoComplaints(complaints);
-      }),
-    );
-  });
-}
-
-test("a host that serves the page only as index.html is not needed again", ONLY_ALL, async () => {
-  const files = await build("one");
-  files.set("index.html", files.get("")).delete("");
-  await withHost(files, (host) =>
+test("if the host reports an error or stalls, the cached page opens a link", async () => {
+  await withHost(await build("one"), (host) =>
     withOwnPage(WITH_WORKER, async (page, complaints) => {
-      await open(page, { url: `${host.url}index.html` });
+      await open(page, { url: host.url });
       await kept(page);
-      host.down = true;
+      for (const [name, failure] of Object.entries(failures)) {
+        host.broken = failure;
+        await open(page, { url: `${host.url}?${encodeURIComponent(name)}`, fragment: "#story=lock-opposite-order", told: true });
+        await page.locator(".lock-table").waitFor();
+      }
+      assertNoComplaints(complaints);
+    }),
+  );
+});
+
+// Lists the addresses in all caches.
+const stored = async () => {
+  const requests = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).keys()));
+  return requests.flat().map(({ url }) => url).sort();
+};
+
+const isStored = async (address) => Boolean(await caches.match(address));
+
+test("after another site of the host has deleted the caches, one visit stores everything again", async () => {
+  await withHost(await build("one"), (host) =>
+    withOwnPage(WITH_WORKER, async (page, complaints) => {
+      await open(page, { url: host.url });
+      await kept(page);
+      await waitUntil(page, isStored, `${host.url}learn/`);
+      const whole = await page.evaluate(stored);
+      await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
       await page.reload();
       await started(page);
+      for (const path of ["", "learn/"]) await waitUntil(page, isStored, host.url + path);
+      assert.deepEqual(await page.evaluate(stored), whole);
+
+      // A stored chapter does not need the stored first page.
+      await page.evaluate(async (address) => (await caches.open((await caches.keys())[0])).delete(address), host.url);
+      host.down = true;
+      await page.goto(`${host.url}learn/`);
+      await page.getByRole("link", { name: "Start reading" }).waitFor();
+      assertNoComplaints(complaints);
+    }),
+  );
+});
+
+test("the stored chapter is the last one that was published or read", async () => {
+  await withHost(await build("one"), (host) =>
+    withOwnPage(WITH_WORKER, async (page, complaints) => {
+      const edit = (name, text, by) => host.files.set(name, Buffer.from(host.files.get(name).toString().replace(text, by)));
+      const says = async ([address, text]) => (await (await caches.match(address))?.text())?.includes(text);
+      const chapter = `${host.url}learn/`;
+      await open(page, { url: host.url });
+      await kept(page);
+      await waitUntil(page, says, [chapter, "Start reading"]);
+
+      // A release that corrects only a chapter has the same version, and another edition.
+      edit("learn/", "Start reading", "Published since");
+      edit("service-worker.js", /"edition":"\w+"/, '"edition":"corrected"');
+      await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+      await waitUntil(page, says, [chapter, "Published since"]);
+
+      edit("learn/", "Published since", "Read since");
+      await page.goto(chapter);
+      host.down = true;
+      await page.reload();
+      await page.getByRole("link", { name: "Read since" }).waitFor();
       assertNoComplaints(complaints);
     }),
   );
@@ -206,7 +226,7 @@ test("of two versions, the page and its engine are always of the same", async ()
   );
 });
 
-test("an open page has its files, however many versions have come since", ONLY_ALL, async () => {
+test("an open page has its files, however many versions have come since", async () => {
   const [one, two, three] = await Promise.all(["one", "two", "three"].map(build));
   await withHost(one, (host) =>
     withOwnPage(WITH_WORKER, async (page, complaints) => {
@@ -230,7 +250,7 @@ test("an open page has its files, however many versions have come since", ONLY_A
 // As hosts do that let a browser keep a page for some minutes without asking.
 const keepsPages = (name) => (name === "" || name.startsWith("start-") ? "max-age=600" : "no-store");
 
-for (const [what, serviceWorkers] of variants([["a service worker", "allow"]], [["no service worker", "block"]])) {
+for (const [what, serviceWorkers] of [["a service worker", "allow"], ["no service worker", "block"]]) {
   test(`with ${what}, a page that the browser has kept gives way to the new version`, async () => {
     const [one, two] = await Promise.all([build("one"), build("two")]);
     await withHost(one, (host) =>
@@ -248,66 +268,6 @@ for (const [what, serviceWorkers] of variants([["a service worker", "allow"]], [
     );
   });
 }
-
-// Gives `use` a folder that holds these files, as a build has staged them, when their names are listed. `contents` has the
-// text of some of them.
-async function withListed(index, names, use, contents = {}) {
-  const folder = await mkdtemp(join(tmpdir(), "lockstep-"));
-  try {
-    for (const name of [...names, "paths-1a.js", "address-1a.js", "stopped-1a.js", "terms-1a.js"]) await writeFile(join(folder, name), contents[name] ?? JSON.stringify(name));
-    await writeFile(join(folder, "index.html"), `<!-- for authors --><html data-worker="" data-build="" data-texts="">${index}`);
-    await mkdir(join(folder, "texts/en"), { recursive: true });
-    await writeFile(join(folder, "texts/en/terms.json"), "{}");
-    await writeFile(join(folder, "texts/index.json"), JSON.stringify({ languages: [], parts: [] }));
-    await copyFile("web/runtime/service-worker.js", join(folder, "service-worker.js"));
-    execFileSync("node", ["web/build/list-files.mjs"], { env: { ...process.env, TRUNK_STAGING_DIR: folder } });
-    const worker = await read(join(folder, "service-worker.js"), "utf8");
-    const listed = JSON.parse(/const FILES = (\[.*?\]);/.exec(worker)[1]);
-    return await use(listed, await readdir(folder, { recursive: true }), await read(join(folder, "index.html"), "utf8"));
-  } finally {
-    await rm(folder, { recursive: true });
-  }
-}
-
-test("the build lists every file by its very name", () => {
-  const fixed = ["worker.js", "lockstep-worker.js", "lockstep-worker_bg.wasm", "camera.js", "still.js", "engine.js", "go.js", "engine.wasm", "editor.js", "excerpts.json"];
-  // One name in 16 is shorter where a number goes without the zeros that it begins with.
-  const hashed = ["start-9bfa95bfdc28417e.js", "style-73a03f804fac915.css", "lockstep-web-d35e8ab9ad28f9_bg.wasm"];
-  return withListed("", [...fixed, ...hashed, "video.js", "licenses.txt"], (listed, there) => {
-    assert.deepEqual(listed.filter((name) => !there.includes(name)), []);
-    const ofEveryBuild = listed.filter((name) => /paths|address|stopped|terms/.test(name)).map((name) => name.replace(/-[0-9a-f]+/, ""));
-    assert.deepEqual(ofEveryBuild, ["address.js", "stopped.js", "texts/en/terms.json"], "paths.js and terms.js are joined to other scripts");
-    assert.equal(listed.length, fixed.length + hashed.length + ofEveryBuild.length, "videos load on demand");
-    // What has no name of its own lies in a folder that is named by what is in it.
-    for (const name of listed) assert.match(name, /-[0-9a-f]+[._/]/);
-  });
-});
-
-test("the program's names follow from its final bytes, and not from the hash that Trunk gave it", async () => {
-  const named = (stem, loader) => {
-    const contents = { [`${stem}_bg.wasm`]: "program", [`${stem}_parts.js`]: `${loader}("./${stem}_bg.wasm")` };
-    return withListed(`<link href="./${stem}_parts.js">`, Object.keys(contents), (listed, there, index) => {
-      assert.ok(index.includes(listed.find((name) => name.endsWith("_parts.js"))), index);
-      return { listed: listed.filter((name) => name.startsWith("lockstep-web-")), index };
-    }, contents);
-  };
-  const first = await named("lockstep-web-1a", "load");
-  assert.deepEqual(await named("lockstep-web-2b", "load"), first);
-  const changed = await named("lockstep-web-1a", "fetch");
-  assert.deepEqual(changed.listed.filter((name) => first.listed.includes(name)), []);
-});
-
-test("a link to the page has a picture once the page has a home", async () => {
-  const card = '<meta property="og:title" content="Lockstep"><meta property="og:image" content="preview.jpeg">';
-  await withListed(card, ["preview.jpeg"], (listed, there, index) => {
-    assert.ok(!there.some((name) => name.includes("preview")) && !index.includes("og:image") && index.includes("og:title"), index);
-  });
-  const home = '<meta name="lockstep-home" content="https://a.example/course/">';
-  await withListed(home + card, ["preview.jpeg"], (listed, there, index) => {
-    const [, picture] = /content="https:\/\/a\.example\/course\/(preview-[0-9a-f]{16}\.jpeg)"/.exec(index);
-    assert.ok(there.includes(picture) && !listed.some((name) => name.includes("preview")));
-  });
-});
 
 test("where there are no service workers, the page works all the same", () =>
   withOwnPage(WITH_WORKER, async (page) => {

@@ -79,7 +79,7 @@
   });
 
   let registration;
-  /** Asks the newest service worker to keep the current language and its chapters for use without a network. */
+  /** Asks the newest service worker to keep the page, the current language and its chapters for use without a network. */
   const keep = () => {
     const worker = registration?.installing ?? registration?.waiting ?? registration?.active;
     worker?.postMessage({ language: current });

@@ -3,7 +3,8 @@
 //
 // All files of one build live in one cache. It is filled completely and with the very index.html that names them, or not at
 // all. The names hold hashes of what is in the files, so an old engine is never served with a new page, nor the other way
-// round. That index.html has VERSION in it, whatever else the host may have added.
+// round. That index.html has VERSION in it, whatever else the host may have added. Other sites of the same host can delete
+// the cache, so each visit stores whatever is missing.
 //
 // Online, the page comes from the host, so that a new version shows at once; its files, which never change, come from
 // whichever cache has them. A host forgets old files when a new version comes. But a new worker waits until the last page
@@ -17,7 +18,8 @@ const VERSION = "";
 const FILES = [];
 // The files of each language, by its tag. They are kept only once a page has shown it (language.js).
 const LANGUAGES = {};
-// For each language, also English: the `pages` of its chapters, their `files`, and the page that says `notStored`.
+// For each language, also English: the `pages` of its chapters, their `files`, the page that says `notStored`, and the `edition`,
+// a hash of the pages. A corrected chapter changes that, and not VERSION.
 const CHAPTERS = {};
 
 const HERE = new URL("./", location).href;
@@ -27,6 +29,8 @@ const PAGES = [HERE, `${HERE}index.html`];
 // The pages that are neither stories nor chapters.
 const OTHER_PAGE = /^(manual|source)(\/|$)|^go-manual/;
 const NAMED_BY_CONTENT = /-[0-9a-f]+[._/]/;
+// The header in which a kept chapter has its edition.
+const EDITION = "Lockstep-Edition";
 // How long the host may take to send the page before the cached one is shown.
 const PATIENCE_MS = 3000;
 
@@ -55,14 +59,37 @@ const keepOnDemand = async (files) => {
   await cache.addAll(files.filter((_, index) => !found[index]).map((file) => HERE + file));
 };
 
+/** Keeps the program's files, and then the page that names them, unless they are kept. */
+const keepProgram = async () => {
+  const cache = await caches.open(CACHE);
+  const page = (await cache.match(HERE)) ? undefined : await ownPage("");
+  await keepOnDemand(FILES);
+  if (page) await cache.put(HERE, page);
+};
+
+/**
+ * Keeps a chapter's page in place of an earlier one, if it names only files that are kept with it.
+ * @param {string} path
+ * @param {string} tag its language
+ * @param {Response} response
+ */
+const keepChapter = async (path, tag, response) => {
+  const [{ edition, files }, text] = [CHAPTERS[tag], await response.text()];
+  if (!response.ok || ![VERSION, ...files].every((name) => text.includes(name))) return;
+  const headers = new Headers(response.headers);
+  headers.set(EDITION, edition);
+  await (await caches.open(CACHE)).put(HERE + path, new Response(text, { headers }));
+};
+
 /**
  * Keeps a language's texts and its chapters. A chapter that does not come is left out, and the next visit asks for it again.
  * @param {string} tag
  */
 const keepLanguage = async (tag) => {
-  const [cache, { pages = [], files = [] }] = [await caches.open(CACHE), CHAPTERS[tag] ?? {}];
+  const [cache, { pages = [], files = [], edition }] = [await caches.open(CACHE), CHAPTERS[tag] ?? {}];
   await keepOnDemand(LANGUAGES[tag] ?? []);
-  const keepPage = async (path) => (await cache.match(HERE + path)) ?? cache.put(HERE + path, await ownPage(path));
+  const isCurrent = async (path) => (await cache.match(HERE + path))?.headers.get(EDITION) === edition;
+  const keepPage = async (path) => (await isCurrent(path)) || keepChapter(path, tag, await ownPage(path));
   await Promise.allSettled([keepOnDemand(files).then(() => Promise.allSettled(pages.map(keepPage)))]);
 };
 
@@ -79,14 +106,26 @@ const wasKept = async (tag) => {
 };
 
 const install = async () => {
-  const page = await ownPage("");
-  const cache = await caches.open(CACHE);
-  await cache.addAll(FILES.map((file) => HERE + file));
+  await keepProgram();
   for (const tag of Object.keys(CHAPTERS)) {
     if (await wasKept(tag)) await keepLanguage(tag);
   }
-  await cache.put(HERE, page);
 };
+
+/**
+ * Stores whatever is missing for a visitor's language. Without the host, that is left to the next visit.
+ * @param {string} tag
+ */
+const refill = (tag) => Promise.allSettled([keepProgram(), keepLanguage(tag)]);
+
+/** @type {Promise<unknown>} The work on the cache that was asked for last. */
+let latest = Promise.resolve();
+
+/**
+ * Does some work on the cache after all earlier work, so that no file is fetched twice.
+ * @param {() => Promise<unknown>} work
+ */
+const inTurn = (work) => (latest = latest.then(work, work));
 
 const forgetOthers = async () => {
   const others = (await caches.keys()).filter((name) => name.startsWith(NAME) && name !== CACHE);
@@ -106,15 +145,23 @@ const complete = async (request) => {
 };
 
 /**
+ * Waits for the host's answer. If that fails or is late, returns the substitute.
+ * @param {Promise<Response>} answer
+ * @param {Response} substitute
+ */
+const orElse = (answer, substitute) => {
+  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, substitute));
+  return Promise.race([answer.catch(() => substitute), late]);
+};
+
+/**
  * Fetches a page. If the host fails, answers with the cached page, or with `detour` that leads there.
  * @param {Request} request
  * @param {Response} [detour]
  */
 const page = async (request, detour) => {
   const cached = await (await caches.open(CACHE)).match(HERE);
-  if (!cached) return fresh(request);
-  const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, detour ?? cached));
-  return Promise.race([complete(request).catch(() => detour ?? cached), late]);
+  return cached ? orElse(complete(request), detour ?? cached) : fresh(request);
 };
 
 /**
@@ -140,13 +187,16 @@ const unkept = (request, language = "en") => {
 };
 
 /**
- * Fetches a chapter. If the host fails, answers with the kept chapter.
+ * Fetches a chapter, and renews its kept copy. If the host fails, answers with that copy.
  * @param {Request} request
  * @param {SitePage} chapter
  */
 const chapter = async (request, { path, language }) => {
   const kept = await (await caches.open(CACHE)).match(HERE + path);
-  return kept ? page(request, kept) : unkept(request, language);
+  if (!kept) return unkept(request, language);
+  // The reader gets the chapter even if the browser has no room for it.
+  const renew = (response) => Promise.allSettled([keepChapter(path, language, response.clone())]).then(() => response);
+  return orElse(complete(request).then(renew), kept);
 };
 
 const file = async (request) => (await caches.match(request.url, { ignoreSearch: true })) ?? fetch(request);
@@ -160,10 +210,10 @@ const folderIndex = async (request) => {
   return response && response.status < 500 ? response : new Response();
 };
 
-addEventListener("install", (event) => event.waitUntil(install()));
+addEventListener("install", (event) => event.waitUntil(inTurn(install)));
 // Without the claim, the tab of a first visit would go on asking the host for its files.
 addEventListener("activate", (event) => event.waitUntil(Promise.all([forgetOthers(), clients.claim()])));
-addEventListener("message", (event) => event.waitUntil(keepLanguage(event.data.language)));
+addEventListener("message", (event) => event.waitUntil(inTurn(() => refill(event.data.language))));
 addEventListener("fetch", (event) => {
   const { request } = event;
   const url = new URL(request.url);

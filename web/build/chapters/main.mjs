@@ -4,6 +4,7 @@
 // - prose.mjs and documents.mjs write the HTML.
 //
 // The development build has no stills, which would slow each rebuild down. There, web/runtime/figures.js has the figures drawn.
+import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -76,7 +77,10 @@ const write = async ([language]) => {
 const listForOffline = (paths) => {
   const [file, place] = [join(site.folder, "service-worker.js"), "const CHAPTERS = {};"];
   const ofLanguages = site.languages.map(([tag], nth) => {
-    return [tag, { pages: paths[nth], files: [shared.script, shared.sheet], notStored: notStoredDocument(tag, wordsIn(translationsOf(tag))) }];
+    const hash = createHash("sha256");
+    for (const path of paths[nth]) hash.update(readFileSync(join(site.folder, path, "index.html")));
+    const edition = hash.digest("hex").slice(0, 16);
+    return [tag, { edition, pages: paths[nth], files: [shared.script, shared.sheet], notStored: notStoredDocument(tag, wordsIn(translationsOf(tag))) }];
   });
   const worker = readFileSync(file, "utf8");
   if (!worker.includes(place)) throw new Error(`${place} has gone`);
