@@ -45,11 +45,13 @@ const flags = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  // No test leaves the machine, whatever address the site has.
+  "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
   `--disable-features=${disabledFeatures.join(",")}`,
 ];
 
 // The files that compare digests, run users' code or compute for long. V8's optimising compilers cost any other file more than they save.
-const OPTIMISED = ["acceptance", "browsers", "code-lab", "film", "futures", "gallery", "go", "marking", "metrics", "timeline", "tuning", "write"];
+const OPTIMISED = ["browsers", "code-lab", "film", "futures", "gallery", "go", "marking", "metrics", "timeline", "tuning", "write"];
 const [, file] = basename(process.argv[1]).match(/(.+)\.test\.mjs$/) ?? [];
 if (file && !OPTIMISED.includes(file) && !IS_ALL) flags.push("--js-flags=--liftoff-only --no-opt --no-maglev");
 

@@ -47,7 +47,7 @@ async function withDriver(executable, capabilities, env, use) {
 }
 
 const withFirefox = (use) => {
-  const options = { args: ["-headless"], prefs: { "intl.accept_languages": "en" } };
+  const options = { args: ["-headless"], prefs: { "intl.accept_languages": "en", "network.dns.disabled": true } };
   const capabilities = new Capabilities({ browserName: Browser.FIREFOX, "moz:firefoxOptions": options });
   return withDriver(geckodriver, capabilities, process.env, use);
 };

@@ -1,8 +1,9 @@
-// The harness keeps its promises: tests see only its fonts, read only what is drawn, and find nothing of the test before them.
+// The harness keeps its promises: tests see only its fonts, stay on this machine, read only what is drawn, and find nothing of
+// the test before them.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { open, state, withOwnPage, withPage } from "./harness.mjs";
+import { open, site, state, withOwnPage, withPage } from "./harness.mjs";
 
 // Chromium reads a fontconfig file only on Linux.
 for (const [font, family] of [["dejavu", "DejaVu Sans"], ["noto", "Noto Sans"]]) {
@@ -17,6 +18,15 @@ for (const [font, family] of [["dejavu", "DejaVu Sans"], ["noto", "Noto Sans"]])
       assert.deepEqual(used.map(({ fonts }) => fonts.map((it) => it.familyName)), [[family], ["Noto Sans SC"]]);
     }));
 }
+
+test("neither a test nor its browser reaches a host of another name", () =>
+  withOwnPage({}, async (page, complaints) => {
+    // Without the guards, this name would lead to the tests' own server (RFC 6761).
+    const other = `${site.url.replace("127.0.0.1", "other.localhost")}licenses.txt`;
+    await assert.rejects(fetch(other), /must not leave the machine/);
+    await assert.rejects(page.goto(other), /ERR_NAME_NOT_RESOLVED/);
+    complaints.length = 0;
+  }));
 
 test("a read waits for a file to be opened, replayed and drawn", () =>
   withPage({}, async (page) => {

@@ -29,6 +29,8 @@ import { countWorkerMessages, evaluateNow, settled, waitBeforeEachCall } from ".
  * @property {boolean} [hasTouch]
  * @property {boolean} [isMobile]
  * @property {boolean} [javaScriptEnabled] only for `withOwnPage`
+ * @property {boolean} [keepsHome] only for `withOwnPage`: whether links lead to the site's published address, if the build has one. By
+ *   default they lead to the tests' server, as the links of a visitor lead to the host that they visit
  * @property {"block" | "allow"} [serviceWorkers] blocked by default: it would download the whole page, and answer past a test's routes
  *
  * @typedef {(page: Page, complaints: string[]) => Promise<any>} Test
@@ -49,6 +51,7 @@ const DEFAULTS = {
   hasTouch: false,
   isMobile: false,
   javaScriptEnabled: true,
+  keepsHome: false,
   serviceWorkers: "block",
 };
 
@@ -99,6 +102,7 @@ class Tab {
     await context.addInitScript(fixRandomness);
     await context.addInitScript(countWorkerMessages);
     await context.addInitScript(grantPersistence);
+    if (!options.keepsHome) await context.addInitScript(forgetHome);
     const page = await context.newPage();
     waitBeforeEachCall(page);
     const tab = new Tab(context, page);
@@ -259,6 +263,11 @@ function forgetEverything(address) {
   scrollTo(0, 0);
   // The new model publishes itself when it has opened its address.
   delete globalThis.lockstep;
+}
+
+/** Takes the published address out of a document, before its program starts. */
+function forgetHome() {
+  document.addEventListener("DOMContentLoaded", () => document.querySelector("meta[name=lockstep-home]")?.remove());
 }
 
 // Gives the page the same random bytes in every test run. It draws the seed of a new run and the quiz's bug from them.

@@ -18,3 +18,11 @@ export const site = {
   cli: fromEnvironment("LOCKSTEP_CLI"),
   chromium: fromEnvironment("LOCKSTEP_CHROMIUM"),
 };
+
+// Refuses a test's own request to another machine. chromium.mjs does so for the browser's.
+const { fetch } = globalThis;
+globalThis.fetch = async (address, options) => {
+  const url = new URL(address instanceof Request ? address.url : address);
+  assert.ok(["127.0.0.1", "localhost", ""].includes(url.hostname), `a test must not leave the machine: ${url}`);
+  return fetch(address, options);
+};

@@ -77,11 +77,15 @@ const filled = (text, place, by) => {
 };
 
 // What the page's source says to its authors need not travel.
-const source = read("index.html").toString().replace(/\s*<!--.*?-->/gs, "");
+const written = read("index.html").toString().replace(/\s*<!--.*?-->/gs, "");
+// Continuous integration builds the site as it would be published, also while `cargo xtask address` has given it no home.
+const HOME = /<meta name="lockstep-home" content="([^"]+)">/;
+const rehearsed = HOME.test(written) ? undefined : process.env.LOCKSTEP_REHEARSED_HOME;
+const source = rehearsed ? filled(written, "</title>", `</title><meta name="lockstep-home" content="${new URL(rehearsed)}">`) : written;
 // Whoever draws a card for a link wants the whole address of its picture: so there is one once the page has a home. A new
 // picture has a new name, because chats keep the old one for long.
 const PICTURE = "preview.jpeg";
-const home = /<meta name="lockstep-home" content="([^"]+)">/.exec(source)?.[1];
+const home = HOME.exec(source)?.[1];
 const withCard = (text) => {
   if (!home) {
     rmSync(join(folder, PICTURE), { force: true });
