@@ -5,6 +5,8 @@
 
 pub(crate) mod arrival;
 #[cfg(test)]
+pub(crate) mod driver;
+#[cfg(test)]
 mod form_tests;
 #[cfg(test)]
 mod frame_tests;

@@ -6,6 +6,8 @@
 
 pub(crate) mod about;
 pub(crate) mod by_hand;
+#[cfg(test)]
+mod caption_tests;
 pub(crate) mod code_editor;
 pub(crate) mod dialogs;
 pub(crate) mod doors;

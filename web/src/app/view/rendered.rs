@@ -37,6 +37,19 @@ impl Rendered {
         assert_eq!(texts.len(), 1, "`{selector}` matches {texts:?}");
         texts.remove(0)
     }
+
+    /// Returns the words of all elements that match a CSS selector, with one space between them.
+    pub(crate) fn words(&self, selector: &str) -> String {
+        let selector = Selector::parse(selector).expect("the selector is valid");
+        let texts = self.0.select(&selector).flat_map(|element| element.text());
+        texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns an attribute of each element that matches a CSS selector and has it.
+    pub(crate) fn attributes(&self, selector: &str, name: &str) -> Vec<String> {
+        let selector = Selector::parse(selector).expect("the selector is valid");
+        self.0.select(&selector).filter_map(|it| Some(it.attr(name)?.to_owned())).collect()
+    }
 }
 
 /// Lists the action of each button, option and field that the page draws. `text` gives what is

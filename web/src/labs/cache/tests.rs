@@ -36,7 +36,7 @@ use crate::shared::words::number::whole;
 use crate::tools::search;
 
 /// Two caches share x; then the first writes it. Every message takes 10 ms.
-const UPGRADE: &str = r#"{ "lockstep": 1, "lab": "cache", "until": "200ms",
+pub(super) const UPGRADE: &str = r#"{ "lockstep": 1, "lab": "cache", "until": "200ms",
     "config": { "caches": 3, "lines": 2, "network": { "delay": ["10ms", "10ms"] } },
     "choices": [ { "at": "5ms", "client": "n1", "read": "x" },
                  { "at": "40ms", "client": "n2", "read": "x" },

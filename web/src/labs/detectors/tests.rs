@@ -9,6 +9,7 @@ use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::features::interventions::deed;
 use crate::app::model::Model;
+use crate::app::update::driver::{attributes, click, count, file_at, show, touch};
 use crate::app::update::tests::{of_lab, open_file, page, seek};
 use crate::app::update::update;
 use crate::labs;
@@ -20,6 +21,7 @@ use crate::player::interventions::{Command, Deed};
 use crate::shared::run::Selection;
 use crate::shared::words::Language;
 use crate::shared::worker::Errand;
+use crate::tools::inspect::Tab;
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::form;
 
@@ -130,4 +132,20 @@ fn a_story_about_one_detector_colours_the_timeline_by_it() {
     let mut model = page();
     update(&mut model, Action::Open(Open::Link("story=detector-dead-slow-cut".to_owned())));
     assert_eq!(chosen(&model.run), Some(Detector::Timeout));
+}
+
+#[test]
+fn a_node_shows_how_silent_the_others_are_and_the_table_who_thinks_what() {
+    let file = "{ lockstep: 1, lab: 'detectors', until: '6s',
+        config: { nodes: 4, features: { lifeguard: true } },
+        choices: [{ at: '2s', crash: 'n3' }] }";
+    let mut model = file_at(file, 2_300_000);
+    touch(&mut model, "n1");
+    assert_eq!(count(&model, "#panel .silence"), 3);
+    assert!(attributes(&model, "#panel .silence .curve.by-phi", "d")[0].len() > 100);
+    show(&mut model, Tab::Logs);
+    for (detector, given_up) in [(Detector::Phi, 3), (Detector::Swim, 0)] {
+        click(&mut model, of_lab(Regard::By(Some(detector))));
+        assert_eq!(count(&model, "#panel td.given-up"), given_up, "{detector:?}");
+    }
 }

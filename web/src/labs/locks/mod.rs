@@ -9,6 +9,8 @@ pub(crate) mod geometry;
 mod keys;
 mod lease;
 pub(crate) mod new_run;
+#[cfg(test)]
+mod panel_tests;
 mod picture;
 #[cfg(test)]
 mod picture_tests;

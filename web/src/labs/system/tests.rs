@@ -105,3 +105,35 @@ fn a_configuration_comes_back_from_its_form_and_scripts_stay_with_their_shop() {
     new_run = new_run.with("shops", "2");
     assert_eq!(new_run.config(), None, "nine caches");
 }
+
+mod long {
+    use super::*;
+    use crate::app::update::driver::{
+        apply, assert_says, count, file_at, go_to, press_keys, touch, words,
+    };
+    use crate::app::update::tests::of_lab;
+
+    #[test]
+    fn the_shop_goes_on_while_each_machine_is_stopped_in_turn() {
+        let mut model = file_at("{ lockstep: 1, lab: 'system', until: '30s' }", 0);
+        for (turn, machine) in (0..).zip(["n1", "n2", "n3"]) {
+            let start_us = 1_000_000 + 8_000_000 * turn;
+            go_to(&mut model, start_us);
+            touch(&mut model, machine);
+            press_keys(&mut model, "k");
+            // By now c1's copy of the price has expired, if its home was on that machine.
+            go_to(&mut model, start_us + 1_200_000);
+            touch(&mut model, "c1");
+            press_keys(&mut model, "o Enter");
+            go_to(&mut model, start_us + 5_000_000);
+            assert_says(&model, ".order-status", &format!("c1-{}: book…shipped", turn + 1));
+            apply(&mut model, of_lab(crate::labs::Action::System(Sight::Alone(Lab::Cache))));
+            assert_eq!(count(&model, ".stage .coherence"), 1);
+            let card = words(&model, ".stage [data-node=c1]");
+            assert!(!card.is_empty() && !card.contains("lease expired"), "{machine}: {card}");
+            apply(&mut model, of_lab(crate::labs::Action::System(Sight::Whole)));
+            touch(&mut model, machine);
+            press_keys(&mut model, "r");
+        }
+    }
+}

@@ -27,6 +27,8 @@ pub mod verb;
 #[cfg(test)]
 mod verb_tests;
 pub(crate) mod view;
+#[cfg(test)]
+mod view_tests;
 pub(crate) mod words;
 
 use std::any::Any;

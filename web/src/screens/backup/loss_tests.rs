@@ -446,6 +446,25 @@ fn other_settings_keep_an_exercises_task_and_say_where_a_story_is() {
     assert_eq!(with_other_seed(Browser::begin_story).notice, Some(Notice::StoryStays));
 }
 
+#[test]
+fn twelve_runs_are_autosaved_and_a_run_is_one_of_them_however_long_it_is_played() {
+    let mut browser = Browser::default();
+    for seed in 1..=14 {
+        browser.visit(&Scenario { seed, ..Scenario::default() }.encode());
+        for time_us in [300_000, 500_000] {
+            browser.send(Action::Play(Play::Seek(time_us)));
+            browser.send(Action::Trail(trail::Action::Wake));
+        }
+    }
+    browser.visit("story=leader-crash");
+    browser.send(Action::Page(Page::Laboratory));
+    browser.send(Action::Saved(saved::Action::Show));
+    assert_eq!(Rendered::of(&browser.tab.model).texts(".last .kept-run").len(), 12);
+    let seeds = browser.tab.model.saved.last.iter().map(|last| &last.place.link);
+    let seeds = seeds.map(|link| Scenario::decode(link).expect("it is a link").seed);
+    assert_eq!(seeds.collect::<Vec<_>>(), Vec::from_iter((3..=14).rev()), "the newest is first");
+}
+
 mod long {
     use super::*;
 

@@ -12,6 +12,7 @@ use super::*;
 use crate::app::action::{Action as Any, Open};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
+use crate::app::update::driver::{address, apply, assert_says, click, count};
 use crate::app::update::tests::{act, page, seek};
 use crate::app::update::update;
 use crate::player::interventions::Command;
@@ -406,4 +407,65 @@ fn an_undone_move_can_be_redone_until_another_is_made() {
     isolate_leader(&mut model);
     act(&mut model, [Undo, Redo, Redo].map(Any::Moves));
     assert_eq!(solving(&model).moves.len(), 1);
+}
+
+#[test]
+fn a_request_that_is_not_valid_shows_an_example_and_cannot_be_made() {
+    let mut model = address("exercise=reach-a-state");
+    click(&mut model, Any::Exercise(Action::StartWithoutNumber));
+    open_form(&mut model, 1);
+    send(&mut model, Action::Pick(NodeId(0)));
+    send(&mut model, Action::Type("nowhere 7".to_owned()));
+    assert_says(&model, "button[aria-disabled=true]", "Make the move");
+    assert_says(&model, "#move-help", "This input is not valid. Example: x 1");
+    send(&mut model, Action::Type("x = 7".to_owned()));
+    click(&mut model, Any::Exercise(Action::Submit));
+    assert_says(&model, "html", "1 move left");
+}
+
+#[test]
+fn the_search_and_the_course_link_to_exercises() {
+    let found = ".found-others a[href='#exercise=cycle-of-three']";
+    assert_eq!(count(&address("find=deadlock"), found), 1);
+    let listed = ".week-exercises a[href='#exercise=false-suspicion']";
+    assert_eq!(count(&address("course"), listed), 1);
+    assert_says(&address("exercise=false-suspicion"), "label", "What is your student number?");
+}
+
+#[test]
+fn figure_8_is_solved_in_21_taps() {
+    use lockstep_core::raft::participant::Timer;
+    use lockstep_core::sim::process::TimerKind;
+
+    use crate::tools::by_hand::Action::{DeliverAll, Tap};
+    let mut model = address("exercise=figure-8-by-hand");
+    click(&mut model, Any::Exercise(Action::StartWithoutNumber));
+    // A delivers all, T times a server out, X drops n1's message to it, and V takes two taps: it
+    // opens the server's menu, and makes its first request.
+    for tap in "T1 A A T5 V1 A A T1 V5 A A X5 A A A A T5 A A".split(' ') {
+        let node = NodeId(tap[1..].parse().map_or(0, |number: u8| number - 1));
+        let action = match &tap[..1] {
+            "A" => Any::ByHand(DeliverAll),
+            "T" => Any::ByHand(Tap(Choice::Fire { node, timer: Timer::Election.number() })),
+            "X" => {
+                let mut ids = model.run.session.waiting().into_iter().map(|waiting| waiting.id);
+                let id = ids.find(|id| (id.from, id.to) == (NodeId(0), node));
+                Any::ByHand(Tap(Choice::Lose(id.expect("a message waits"))))
+            }
+            _ => {
+                let run = &model.run;
+                let verbs =
+                    crate::app::features::interventions::verbs(run, Language::ENGLISH, node);
+                let mut offers = menu::offers(solving(&model), run, node, &verbs).into_iter();
+                let request = offers.find(|offer| matches!(offer.kind, MoveKind::Request(_)));
+                Any::Exercise(request.expect("the menu has a request").action)
+            }
+        };
+        let left = solving(&model).moves_left();
+        apply(&mut model, action);
+        assert_eq!(solving(&model).moves_left(), left - 1, "{tap}");
+    }
+    assert_says(&model, "html", "n5 becomes the leader");
+    click(&mut model, Any::Exercise(Action::Check));
+    assert_says(&model, "html", "The goal is met");
 }

@@ -9,6 +9,7 @@ use lockstep_core::sim::run::Goal;
 use crate::app::action::{Action as PageAction, Open, Page, Window};
 use crate::app::effect::{Effect, Slot};
 use crate::app::model::Model;
+use crate::app::update::driver::{assert_says, count};
 use crate::app::update::tests::{act, page, settle};
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::catalogue::{self, PRACTISED};
@@ -315,6 +316,16 @@ fn a_stored_round_that_does_not_fit_is_dropped() {
     ] {
         assert!(Round::read(&text, &pool).is_none(), "{text}");
     }
+}
+
+#[test]
+fn a_picture_that_would_give_the_answer_away_appears_only_after_the_answer() {
+    let mut model = practising();
+    send(&mut model, Action::Recalled("0\tPBFT\nstory=pbft-fast-read".to_owned()));
+    assert_says(&model, "#practice-heading", "Would two matching replies be enough here?");
+    assert_eq!(count(&model, ".practice .stage"), 0);
+    answer(&mut model, false);
+    assert_eq!(count(&model, ".practice .stage"), 1);
 }
 
 mod long {

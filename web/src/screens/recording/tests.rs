@@ -10,6 +10,7 @@ use crate::app::action::{Action as Page, Open};
 use crate::app::effect::Effect;
 use crate::app::features::recording::are_logs;
 use crate::app::model::Model;
+use crate::app::update::driver::assert_says;
 use crate::app::update::tests::{act, page};
 use crate::player::timeline::{Action as Gesture, Picture, Touch};
 use crate::screens::screen::Screen;
@@ -224,4 +225,11 @@ fn the_sentences_of_the_command_line_are_translated() {
         let problem = Problem { file: Some("a.log".to_owned()), line: Some(3), cause };
         assert_translated(&wording::problem(language, &problem), &problem.to_string());
     }
+}
+
+#[test]
+fn the_legend_names_the_roles_in_the_pages_language() {
+    let mut model = opened("");
+    model.preferences.language = Language::of_tag("zh");
+    assert_says(&model, ".recorded-legend", "领导者");
 }

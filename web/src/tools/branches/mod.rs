@@ -12,6 +12,8 @@ pub(crate) mod tests;
 pub(crate) mod titles;
 pub(crate) mod update;
 pub(crate) mod view;
+#[cfg(test)]
+mod view_tests;
 pub(crate) mod words;
 
 use lockstep_core::analysis::compare::{Comparison, Finding};

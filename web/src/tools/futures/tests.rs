@@ -11,6 +11,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::{Action as PageAction, Open};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
+use crate::app::update::driver::{address, assert_says, click};
 use crate::app::update::tests::{act, fragment, open_requests, page, seek, settle};
 use crate::app::view::rendered::Rendered;
 use crate::screens::story::{Action as Tell, Detour, Telling};
@@ -161,6 +162,13 @@ fn a_shrunk_failure_lists_nothing_that_comes_after_it() {
     assert!(found.future.choices.iter().filter(|one| is_late(one)).any(heals), "{found:?}");
 }
 
+#[test]
+fn after_an_answer_that_is_no_failure_a_story_asks_when_it_was_decided() {
+    let mut model = address("story=first-election&step=3");
+    click(&mut model, PageAction::Story(Tell::To(1)));
+    assert_says(&model, ".from-when-on", "When was it decided?");
+}
+
 mod long {
     use super::*;
 
@@ -226,5 +234,18 @@ mod long {
         assert_eq!(said(&model), "Not found in 60 futures with these faults.");
         asks(&mut model, [Action::GoOn]);
         assert_eq!(said(&model), "Not found in 1\u{2009}560 futures with these faults.");
+    }
+
+    #[test]
+    fn a_search_for_a_failed_check_finds_nothing_and_offers_to_keep_looking() {
+        let mut model = page();
+        let last = fears(&model.run.session).pop().expect("a failure is suggested");
+        asks(&mut model, [Action::Open, Action::Mode(Mode::GoWrong), Action::Fear(last)]);
+        asks(&mut model, [Action::Ask]);
+        let said = "Not found in 1 500 futures with these faults";
+        assert_says(&model, ".decided[aria-busy=false]", said);
+        assert_says(&model, "button", "Keep looking");
+        click(&mut model, PageAction::Futures(Action::GoOn));
+        assert_eq!(Rendered::of(&model).texts(".counting button").len(), 1, "it can be stopped");
     }
 }

@@ -10,8 +10,12 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open, Page};
 use crate::app::model::{Dialog, Model, Notice};
+use crate::app::update::driver::{
+    address, apply, assert_says, click, count, file_at, go_to, press_keys, words,
+};
 use crate::app::update::tests::{act, fragment, page, seek, settle};
 use crate::player::interventions::{Action as Act, Command};
+use crate::shared::words::Language;
 use crate::tools::quiz::{Action as QuizAction, End, Quiz};
 use crate::tools::settings::Pane;
 
@@ -128,4 +132,57 @@ fn in_the_cache_lab_a_rule_of_the_cache_is_broken() {
             |other: &u64| features(&Quiz::scenario(Lab::Cache, *other)) == features(&scenario);
         assert!((0..4 * all).filter(alike).count() >= 10);
     }
+}
+
+#[test]
+fn a_links_card_names_no_bug_and_gives_its_hint_in_the_readers_language() {
+    let mut other = address(&with(Bug::VoteTwice).scenario().encode());
+    other.preferences.language = Language::indonesian();
+    assert_says(&other, "#quiz-title", "Temukan bug yang ditanam");
+    assert!(!words(&other, ".panel").contains("dalam satu term (§5.2)"));
+    assert_eq!(count(&other, ".panel [value=vote_twice]"), 0);
+    click(&mut other, Action::Quiz(QuizAction::Hint));
+    assert_says(&other, ".quiz", "Perhatikan: Pemilihan.");
+    assert_eq!(other.run.scene.branches.len(), 1);
+}
+
+#[test]
+fn the_card_of_the_cache_lab_has_its_own_guide_answers_and_hints() {
+    let file = "{ lockstep: 1, lab: 'cache', until: '20s', quiz: true,
+        config: { network: { delay: ['5ms', '5ms'] }, caches: 3, lines: 2,
+            bugs: ['shared_written'] },
+        choices: [{ at: '10ms', client: 'n1', read: 'x' }, { at: '30ms', client: 'n2', read: 'x' },
+            { at: '60ms', client: 'n1', write: ['x', 1] },
+            { at: '80ms', client: 'n2', read: 'x' }] }";
+    let guide = "Every node here has the same planted bug. Read, write, evict";
+    let answer = |model: &mut Model, name: &str| {
+        let bug = AnyBug::all().find(|bug| bug.lab() == Lab::Cache && bug.name() == name);
+        click(model, Action::Quiz(QuizAction::Pick(bug)));
+        click(model, Action::Quiz(QuizAction::Answer));
+    };
+    let mut model = file_at(file, 0);
+    assert_says(&model, ".quiz", guide);
+    assert_eq!(count(&model, ".panel [value=shared_written]"), 0);
+    press_keys(&mut model, "n");
+    assert!(count(&model, "dialog .bugs input") > 0);
+    assert_eq!(count(&model, "dialog .bugs input[checked]"), 0, "the form keeps silent");
+    press_keys(&mut model, "Escape");
+    go_to(&mut model, 200_000);
+    assert_says(&model, ".notice", "A check fails: something is broken.…Name the bug");
+    assert_eq!(count(&model, ".quiz option[value=vote_twice]"), 0, "it offers none of Raft's");
+    answer(&mut model, "stale_write_back");
+    assert_says(&model, ".quiz", "No, it is a different bug. Tries: 1.");
+    click(&mut model, Action::Quiz(QuizAction::Hint));
+    assert_says(&model, ".quiz", "Look at: Write permission.");
+    model.preferences.language = Language::indonesian();
+    assert_says(&model, ".quiz", "Semua node di sini punya bug yang ditanam. Baca, tulis, evict");
+    assert_says(&model, ".quiz", "Perhatikan: Izin tulis.");
+    model.preferences.language = Language::ENGLISH;
+    answer(&mut model, "shared_written");
+    assert_says(&model, ".quiz", "Right! Tries: 2.");
+
+    click(&mut model, Action::Quiz(QuizAction::Begin));
+    apply(&mut model, Action::Quiz(QuizAction::Drawn(3)));
+    assert_says(&model, ".quiz", &format!("{guide}…No check has failed yet."));
+    assert_eq!(count(&model, ".quiz select"), 0, "there is nothing to name yet");
 }

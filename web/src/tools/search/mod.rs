@@ -14,6 +14,8 @@ pub mod expression;
 pub mod filter;
 pub(crate) mod followed;
 pub mod listing;
+#[cfg(test)]
+mod panel_tests;
 pub(crate) mod refusal;
 pub(crate) mod sentence;
 pub mod target;

@@ -14,6 +14,8 @@ pub(crate) mod compare;
 pub(crate) mod count;
 pub(crate) mod edit;
 pub(crate) mod foot;
+#[cfg(test)]
+mod form_tests;
 pub(crate) mod replay;
 pub(crate) mod stepper;
 #[cfg(test)]

@@ -7,8 +7,9 @@ use lockstep_core::tuning::{Options, Stage, Timeouts, Unsearchable};
 use crate::app::action::{Action as PageAction, Open};
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
+use crate::app::update::driver::{address, assert_says};
 use crate::app::update::tests::{act, open_file, page, settle};
-use crate::app::view::rendered::Rendered;
+use crate::app::view::rendered::{Rendered, offered_actions};
 use crate::shared::run::Replay;
 use crate::shared::words::Language;
 use crate::shared::worker::futures::{pack, unpack};
@@ -54,8 +55,25 @@ fn searching_in(mut model: Model) -> (Model, Vec<Action>) {
 fn the_cloudflare_story_gets_pre_vote() {
     let (mut model, findings) = searching(Story::Happened(Incident::Cloudflare2020));
     assert!(!model.run.session.config().features.pre_vote);
-    tune(&mut model, findings.into_iter().chain([Action::Ended(true), Action::Apply]));
+    tune(&mut model, findings.into_iter().chain([Action::Ended(true)]));
+    assert_says(&model, ".tuning-head", "Recommended: …PreVote");
+    let shown = Rendered::of(&model);
+    let rows = shown.texts(".tuning-table tbody tr");
+    let recommended = rows.iter().position(|row| row.contains("recommended")).unwrap();
+    let elections = shown.texts(".tuning-table tbody td:last-child");
+    let [yours, best] = [0, recommended].map(|row| elections[row].parse::<f64>().unwrap());
+    assert!(yours > 3.0 && (best - 1.0).abs() < 0.01, "{elections:?}");
+    tune(&mut model, [Action::Apply]);
     assert!(model.run.session.config().features.pre_vote);
+}
+
+#[test]
+fn only_a_story_about_timeouts_offers_the_search() {
+    let offers = |step: &str| {
+        offered_actions(&address(step), || "").contains(&PageAction::Tuning(Action::Show))
+    };
+    assert!(offers("story=incident-cloudflare-2020&step=4"));
+    assert!(!offers("story=conflicting-log&step=2"));
 }
 
 #[test]
@@ -127,5 +145,21 @@ mod long {
         assert_eq!(asked(&effects).unwrap().1.min_heartbeat_us, Some(10_000));
         tune(&mut model, [Action::Ended(false)]);
         assert_eq!((tuning(&model).status, tuning(&model).report()), (Status::Lost, None));
+    }
+
+    #[test]
+    fn a_cluster_like_etcd_gets_etcds_flags() {
+        let mut model = page();
+        open_file(&mut model, "{ lockstep: 1, lab: 'raft', seed: 77, config: { like: 'etcd' } }");
+        let (mut model, findings) = searching_in(model);
+        tune(&mut model, findings.into_iter().chain([Action::Ended(true)]));
+        assert_says(&model, ".tuning-head", "Recommended: ");
+        let timeouts = tuning(&model).selection().unwrap().1.timeouts;
+        let [heartbeat, timeout] =
+            [timeouts.heartbeat_us, timeouts.election_min_us].map(|it| it / 1_000);
+        assert!((5 * heartbeat..1_000).contains(&timeout), "{timeouts:?}");
+        let flags = format!("--heartbeat-interval={heartbeat} --election-timeout={timeout}");
+        assert_eq!(Rendered::of(&model).text(".tuning-selected code"), flags);
+        assert!(tune(&mut model, [Action::Copy]).contains(&Effect::Copy(flags)));
     }
 }
