@@ -1,10 +1,9 @@
-// A lecturer makes a story by clicking and writing, and a student opens its link: one knows at once what to do, guesses,
-// and is told by the run.
+// A lecturer makes a story or an exercise by clicking and writing, and a student opens its link.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, pressEntry, remembered, shoot, state, waitFor, withPage } from "./harness.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { assertAccessible, choose, open, pressEntry, remembered, seek, shoot, started, state, waitFor, withPage } from "./harness.mjs";
+import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
 const phone = { width: 390, height: 664, hasTouch: true };
@@ -26,15 +25,14 @@ async function begin(page) {
 const now = async (page) => (await state(page)).time_us / 1e6;
 
 for (const [form, window] of variants([["phone", phone]], [["projector", projector]])) {
-  test(`a story with two sentences and a question is made by hand, and its link asks (${form})`, ONLY_ALL, () =>
-    withPage({ ...window, fresh: true }, async (page) => {
+  test(`a story with two sentences and a question is made by hand, and its link asks (${form})`, async () => {
+    const fragment = await withPage({ ...window, fresh: true }, async (page) => {
       await open(page, { told: true });
       await begin(page);
       await press(page, 0.25);
       assert.equal(await now(page), 0.5);
       await page.getByLabel("Title").fill("Who is next?");
       await page.getByLabel("What to say at 0.5 s").fill("n5 leads.");
-      await assertAccessible(page);
       await shoot(page, `author-${form}`);
       await page.keyboard.press("Escape");
       await page.locator("#write-sentence").blur();
@@ -56,20 +54,21 @@ for (const [form, window] of variants([["phone", phone]], [["projector", project
       await page.getByRole("button", { name: "Back to writing" }).click();
       await page.locator(".share").click();
       await waitFor(page, () => location.hash.length > 1);
-      const fragment = await page.evaluate(() => location.hash);
-      await withPage({ ...window, fresh: true }, async (student) => {
-        await open(student, { fragment, told: true });
-        await student.getByRole("heading", { name: /^Who is the leader at .* s\?$/ }).waitFor();
-        const offer = form === "phone" ? student.getByRole("button", { name: "n5", exact: true }) : student.getByText("Tap a server, or");
-        await offer.waitFor();
-        assert.equal(await student.locator(".ask-mark").count(), 5);
-        await assertAccessible(student);
-        await shoot(student, `author-student-${form}`);
-        await student.locator('[data-node="n5"]').click();
-        await student.locator(".sentence .right").waitFor();
-        assert.match(await student.locator(".sentence").innerText(), /^✓ Right: n5\./);
-      });
-    }));
+      return page.evaluate(() => location.hash);
+    });
+    await withPage({ ...window, fresh: true }, async (student) => {
+      await open(student, { fragment, told: true });
+      await student.getByRole("heading", { name: /^Who is the leader at .* s\?$/ }).waitFor();
+      const offer = form === "phone" ? student.getByRole("button", { name: "n5", exact: true }) : student.getByText("Tap a server, or");
+      await offer.waitFor();
+      assert.equal(await student.locator(".ask-mark").count(), 5);
+      await assertAccessible(student);
+      await shoot(student, `author-student-${form}`);
+      await student.locator('[data-node="n5"]').click();
+      await student.locator(".sentence .right").waitFor();
+      assert.match(await student.locator(".sentence").innerText(), /^✓ Right: n5\./);
+    });
+  });
 }
 
 test("a note is dragged along the timeline, and a draft survives a reload @quick", () =>
@@ -138,3 +137,57 @@ for (const [form, window] of variants([["phone", phone]], [["projector", project
       await shoot(page, `author-own-${form}`);
     }));
 }
+
+const ELECTED = {
+  lockstep: 1,
+  lab: "raft",
+  until: "900ms",
+  config: { servers: 3 },
+  choices: [{ at: "20ms", timeout: "n1" }],
+};
+const task = "Let the cluster elect a <b>second</b> leader.";
+
+test("an exercise is played, tested and handed out, and its draft survives Back and a reload @quick", () =>
+  withPage({ width: 1280, height: 720, fresh: true, permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
+    const next = async (name) => {
+      await assertAccessible(page, ".editor");
+      await shoot(page, `exercise-editor-${name}`);
+      await button(page, "Next").click();
+    };
+    await open(page, { told: true });
+    await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(ELECTED));
+    await choose(page, "more", "Story editor");
+    await button(page, "Make an exercise").click();
+    await seek(page, 0.3);
+    await page.locator(".stage [role=button]").filter({ hasText: "n1" }).first().click();
+    await page.getByRole("button", { name: /^Crash/ }).click();
+    assert.match(await page.locator(".editor-choices .chosen").innerText(), /n1 crashes/);
+    await next("solution");
+
+    await page.getByRole("checkbox", { name: /leader 2 times/ }).check();
+    await page.getByLabel("Or type a condition").fill("role n1 is leder");
+    await page.keyboard.press("Enter");
+    await page.getByText("did you mean “leader”?").waitFor();
+    await next("goal");
+
+    await page.getByLabel("Task for the students").fill(task);
+    await next("task");
+
+    await button(page, "Copy the link").click();
+    await page.getByText("More results of the test").click();
+    await page.getByText("It works in all 40 student variants").waitFor();
+    await page.getByText(/As a recipe, .* passes in \d+ of \d+/).waitFor();
+    await assertAccessible(page);
+    const link = await page.getByLabel("Link for the students").inputValue();
+    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
+
+    await button(page, "Try it as a student").click();
+    await button(page, "Practise without a number").click();
+    await page.getByText(task).first().waitFor();
+    assert.equal(await page.locator(".editor").count(), 0);
+    await page.goBack();
+    assert.equal(await page.getByLabel("Link for the students").inputValue(), link);
+    await page.reload();
+    await started(page);
+    assert.equal(await page.getByLabel("Link for the students").inputValue(), link);
+  }));

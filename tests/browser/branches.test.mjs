@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, choose, compareWith, open, shoot, showTab, state, withPage } from "./harness.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 
 async function seek(page, seconds) {
   await page.evaluate((time) => globalThis.lockstep.seek(time), seconds);
@@ -93,37 +93,6 @@ test("a branch is renamed in place, and deleted without its children", () =>
     assert.deepEqual([seen.servers.filter(({ up }) => !up).length, seen.cuts.length], [1, 12]);
   }));
 
-test("two branches are compared side by side, and the first difference is put into words", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    await grow(page);
-    await page.getByLabel("Compare with").selectOption({ label: "A" });
-    const words = page.locator(".difference");
-    await words.waitFor();
-    const text = await words.innerText();
-    const [, time] = text.match(/First difference at (\d\.\d{3}) s\./);
-    assert.ok(Number(time) >= 0.6 && Number(time) < 0.7, text);
-    assert.match(text, /C\s*n\d crashes\. — This does not happen\./);
-    assert.match(text, /A\s*n\d's heartbeat timer expires\./);
-    assert.equal(await page.locator(".lanes .differs").count(), 2, "it is marked on both");
-    await page.waitForSelector(".line.other .flight");
-    const positions = await page.locator(".differs").evaluateAll((marks) => marks.map((mark) => mark.getAttribute("transform")));
-    assert.equal(positions[0], positions[1]);
-    await page.getByRole("button", { name: "Go there" }).click();
-    await page.waitForFunction((time) => {
-      return Math.floor(globalThis.lockstep.state().time_us / 1_000) === Math.round(time * 1_000);
-    }, Number(time));
-    await assertAccessible(page);
-    await shoot(page, "compared");
-    // It stays while the run is played, and goes on to the other branch.
-    await page.locator(".play").click();
-    await page.waitForFunction(() => globalThis.lockstep.state().time_us > 700_000);
-    await page.locator(".play").click();
-    assert.equal(await page.locator(".lanes .differs").count(), 2);
-    await page.getByLabel("Compare with").selectOption({ label: "none" });
-    await page.locator(".line.other").waitFor({ state: "detached" });
-  }));
-
 test("a comparison names both runs, and gives its result in large text above their timelines", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
@@ -149,6 +118,7 @@ test("a comparison names both runs, and gives its result in large text above the
       const { y, height } = await line.boundingBox();
       assert.ok(y >= table.y + table.height && y + height <= 720, "below the table, and in the window");
     }
+    await page.locator(".difference").waitFor();
     await assertAccessible(page);
   }));
 
@@ -161,50 +131,16 @@ async function note(page, text) {
   await page.locator(".stage-card").waitFor();
 }
 
-test("a note is written, found, and opens elsewhere from a shared link", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    await grow(page);
-    await note(page, "Two of five can do nothing");
-    await page.locator(".caption").getByText("Two of five can do nothing").waitFor();
-    await seek(page, 0.3);
-    const said = page.locator(".caption", { hasText: "Two of five" });
-    assert.equal(await said.count(), 0, "it is not said before");
-    const flags = await page.locator(".lanes .flag").count();
-    await note(page, "Nobody has failed yet");
-    assert.equal(await page.locator(".lanes .flag").count(), flags + 1, "it is on the ruler");
-    const link = await page.evaluate(() => globalThis.lockstep.link());
-    await withPage({}, async (other) => {
-      await open(other, { fragment: new URL(link).hash });
-      await other.locator(".caption").getByText("Nobody has failed yet").waitFor();
-      assert.equal((await names(other)).join(), "A,B: crash,C: partition");
-      await other.keyboard.press("b");
-      await at(other, 0.3, 0);
-      await showTab(other, "Notes");
-      await assertAccessible(other);
-      await other.getByRole("button", { name: /Two of five/ }).click();
-      await at(other, 1.4, 2);
-      await other.keyboard.press("[");
-      await at(other, 0.3, 2);
-      await other.keyboard.press("]");
-      await at(other, 1.4, 2);
-      const item = other.locator("#notes li", { hasText: "Two of five" });
-      await item.getByRole("button", { name: "Delete" }).click();
-      // "A majority has stored it", the story said here: it is not so on this branch.
-      await other.locator(".caption").waitFor({ state: "detached" });
-    });
-    // A press on its star goes to a note.
-    await seek(page, 1.3);
-    await page.locator(".lanes .flag", { hasText: "Nobody has failed" }).click();
-    await at(page, 0.3, 2);
-  }));
-
 for (const [width, height] of variants([[1280, 720]], [[1920, 1080]])) {
   test(`projector mode tells a story by its notes, and is left by Escape, at ${width} × ${height}`, () =>
     withPage({ width, height }, async (page) => {
       await open(page);
       await seek(page, 0.5);
       await note(page, "Every heartbeat puts off the next election");
+      await seek(page, 0.6);
+      // A press on a note's star goes to the note, and not to the lanes below it.
+      await page.locator(".lanes .flag", { hasText: "Every heartbeat puts off" }).click();
+      await at(page, 0.5);
       await seek(page, 0.6);
       await choose(page, "run", "Show as a story");
       await page.keyboard.press("f");

@@ -5,10 +5,10 @@ import { test } from "node:test";
 import { GOSSIP, runOf } from "./code-links.mjs";
 import { browsers, compilingWebKit, until } from "./drivers.mjs";
 import { commandLine, site } from "./harness.mjs";
-import { variants } from "./sample.mjs";
+import { IS_ALL } from "./sample.mjs";
 import { storyOfEachLab } from "./story-folders.mjs";
 
-for (const { name, skip, withBrowser } of variants(browsers, [compilingWebKit])) {
+for (const { name, skip, withBrowser } of IS_ALL ? [...browsers, compilingWebKit] : browsers) {
   // The gallery's own test compares all stories in Chromium, on the published page.
   const tag = name === "Chromium" ? " @quick" : "";
   test(`in ${name}, a story of each lab and a link with code have the native digest${tag}`, { skip }, () =>

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { assertAccessible, chooseLab, compareWith, open, seek, shoot, show, state, waitFor, withPage } from "./harness.mjs";
 import { inSampledLabs } from "./labs.mjs";
 import { findUnreadable } from "./overlaps.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 import { settled } from "./waiting.mjs";
 
 const laptop = { width: 1280, height: 720, folded: true };
@@ -15,23 +15,18 @@ const button = (page, name) => page.getByRole("button", { name });
 const handSwitch = (page) => page.getByRole("switch", { name: "By hand" });
 const headline = (page) => page.locator("#headline");
 
-// Makes taps: A delivers all, T1 times n1 out, P1 lets n1 propose, V1 takes the first verb of n1's menu, and 1x5 drops a message from
-// n1 to n5. Returns the number of clicks.
+// Makes taps: A delivers all, T1 times n1 out, and P1 lets n1 propose. Returns the number of clicks.
 async function play(page, words) {
   let clicks = 0;
   const click = async (target) => {
     await target.first().click();
     clicks += 1;
   };
-  for (const [kind, node, to] of words.split(" ")) {
+  for (const [kind, node] of words.split(" ")) {
     const moves = await page.locator(".move-strip li").count();
     if (kind === "A") await click(page.locator(".deliver-all"));
     else if (kind === "T") await click(button(page, `Time out: n${node}'s election timer`));
-    else if (kind === "P") await click(button(page, `Propose: n${node}`));
-    else if (kind === "V") {
-      await click(page.locator(`.stage [data-node=n${node}]`));
-      await click(page.locator(".node-menu .button:not(.main)"));
-    } else await click(button(page, new RegExp(`^Drop .* from n${kind} to n${to}`)));
+    else await click(button(page, `Propose: n${node}`));
     await page.locator(".move-strip li").nth(moves).waitFor({ state: "attached" });
   }
   return clicks;
@@ -61,7 +56,7 @@ for (const [name, options] of variants([["phone", phone]], [["laptop", laptop]])
     }));
 }
 
-test("a refusal is told with its rule, and keys lead the run", ONLY_ALL, () =>
+test("a refusal is told with its rule, and keys lead the run", () =>
   withPage(laptop, async (page) => {
     await open(page);
     await chooseLab(page, "Paxos");
@@ -79,17 +74,6 @@ test("a refusal is told with its rule, and keys lead the run", ONLY_ALL, () =>
       await waitFor(page, (count) => document.querySelectorAll(".move-strip li").length === count, count);
     }
     assert.match(await moves.last().innerText(), /deliver n1→n2/);
-  }));
-
-test("figure 8 is solved in 21 taps", ONLY_ALL, () =>
-  withPage(laptop, async (page) => {
-    await open(page, { fragment: "#exercise=figure-8-by-hand", told: true });
-    await button(page, /without/).click();
-    assert.equal(await play(page, "T1 A A T5 V1 A A T1 V5 A A 1x5 A A A A T5 A A"), 21);
-    await page.getByText("n5 becomes the leader").first().waitFor();
-    await shoot(page, "by-hand-figure-8");
-    await button(page, /^Check$/).click();
-    await page.getByText("The goal is met").waitFor();
   }));
 
 // The least size of the stage's text on a projector, in pixels, for the labs in which it is not 14.

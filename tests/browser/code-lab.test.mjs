@@ -35,32 +35,6 @@ test("a link with code has the command line's digest, and only such a link fetch
     await assertAccessible(page, ".stage");
   }));
 
-test("code that breaks a limit stops with a message, at the command line's step, and the page goes on", () =>
-  withPage({}, async (page) => {
-    await open(page);
-    await page.evaluate(() => {
-      globalThis.longestTaskMs = 0;
-      const note = ({ duration }) => (globalThis.longestTaskMs = Math.max(globalThis.longestTaskMs, duration));
-      new PerformanceObserver((tasks) => tasks.getEntries().forEach(note)).observe({ type: "longtask" });
-    });
-    for (const [body, message] of [
-      ["for (;;);", "did not finish one event within its limit on work"],
-      ["(function deeper() { deeper(); })();", "nested its calls or values too deeply"],
-      ['for (let i = 0; i < 1_600; i++) send("n2", { type: "flood" });', "kept sending over 1,000 messages or 1 MB a second"],
-      ['for (let all = "x".repeat(1e5); ; ) all = [all, all].join("");', "used up its 16 MB of memory"],
-    ]) {
-      const { link, digest } = await runOf(`on("flood", () => {});\nif (me === "n1") setTimeout(() => { ${body} }, 10);`);
-      await page.evaluate((link) => globalThis.lockstep.open(link), link);
-      await waitFor(page, () => !globalThis.lockstep.state().travelling);
-      await seek(page, 0.3);
-      assert.equal((await state(page)).digest, digest, body);
-      assert.match(await page.locator("#app").innerText(), new RegExp(`n1 .*${message} \\(line 2\\)`));
-      assert.match(await page.locator(".coded").first().textContent(), /stopped: line 2/);
-    }
-    const longestMs = await page.evaluate(() => globalThis.longestTaskMs);
-    assert.ok(longestMs < 3_000, `the page was blocked for ${longestMs} ms`);
-  }));
-
 test("markup in names, values, console lines and errors stays text", () =>
   withPage({}, async (page) => {
     const markup = "<img id=evil src=x>";
@@ -99,4 +73,31 @@ test("an engine that does not come is asked for again, and outlasts the loading 
     await page.evaluate((link) => globalThis.lockstep.open(link), link);
     await seek(page, 0.3);
     assert.equal((await state(page)).digest, digest);
+  }));
+
+// Last, because a page with a test's observer cannot be shared.
+test("code that breaks a limit stops with a message, at the command line's step, and the page goes on", () =>
+  withPage({}, async (page) => {
+    await open(page);
+    await page.evaluate(() => {
+      globalThis.longestTaskMs = 0;
+      const note = ({ duration }) => (globalThis.longestTaskMs = Math.max(globalThis.longestTaskMs, duration));
+      new PerformanceObserver((tasks) => tasks.getEntries().forEach(note)).observe({ type: "longtask" });
+    });
+    for (const [body, message] of [
+      ["for (;;);", "did not finish one event within its limit on work"],
+      ["(function deeper() { deeper(); })();", "nested its calls or values too deeply"],
+      ['for (let i = 0; i < 1_600; i++) send("n2", { type: "flood" });', "kept sending over 1,000 messages or 1 MB a second"],
+      ['for (let all = "x".repeat(1e5); ; ) all = [all, all].join("");', "used up its 16 MB of memory"],
+    ]) {
+      const { link, digest } = await runOf(`on("flood", () => {});\nif (me === "n1") setTimeout(() => { ${body} }, 10);`);
+      await page.evaluate((link) => globalThis.lockstep.open(link), link);
+      await waitFor(page, () => !globalThis.lockstep.state().travelling);
+      await seek(page, 0.3);
+      assert.equal((await state(page)).digest, digest, body);
+      assert.match(await page.locator("#app").innerText(), new RegExp(`n1 .*${message} \\(line 2\\)`));
+      assert.match(await page.locator(".coded").first().textContent(), /stopped: line 2/);
+    }
+    const longestMs = await page.evaluate(() => globalThis.longestTaskMs);
+    assert.ok(longestMs < 3_000, `the page was blocked for ${longestMs} ms`);
   }));

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, seek, settled, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 
 const crash = {
   lockstep: 1,
@@ -59,22 +59,6 @@ test("no message label hides a text of the picture", () =>
     assert.deepEqual(labels.filter((label) => texts.some((text) => overlap(label, text))), []);
   }));
 
-test("a node shows how silent the others are, and the table who thinks what", ONLY_ALL, () =>
-  withPage({ width: 1440, height: 900 }, async (page) => {
-    await load(page);
-    await seek(page, 2.3);
-    await node(page, "n1").click();
-    const panel = page.getByRole("tabpanel");
-    assert.equal(await panel.locator(".silence").count(), 3);
-    assert.ok((await panel.locator(".silence .curve.by-phi").first().getAttribute("d")).length > 100);
-    await showTab(page, "Opinions");
-    await panel.getByRole("button", { name: "φ", exact: true }).click();
-    assert.equal(await panel.locator("td.given-up").count(), 3, "all others have given n3 up");
-    await panel.getByRole("button", { name: "SWIM" }).click();
-    assert.equal(await panel.locator("td.given-up").count(), 0);
-    await shoot(page, "detectors-opinions");
-  }));
-
 for (const [theme, width, height] of variants([["dark", 390, 844]], [["light", 1440, 900]])) {
   test(`nothing hinders who reads otherwise (${theme}, ${width} px)`, () =>
     withPage({ width, height, theme, language: theme === "dark" ? "id" : "en" }, async (page) => {
@@ -88,7 +72,7 @@ for (const [theme, width, height] of variants([["dark", 390, 844]], [["light", 1
 }
 
 // Last, because a page with a route cannot be shared.
-test("what other settings cost is found out while one watches, and can be stopped", ONLY_ALL, () =>
+test("what other settings cost is found out while one watches, and can be stopped", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page);
     await showTab(page, "Figures");

@@ -85,9 +85,9 @@ const withChromium = (use) =>
   });
 
 // Asks until the answer is another than nothing, and gives it.
-export async function until(ask) {
+export async function until(ask, patience_ms = 30_000) {
   let lastError;
-  for (let time_ms = 0; time_ms < 30_000; time_ms += 100) {
+  for (let time_ms = 0; time_ms < patience_ms; time_ms += 100) {
     // A frame that is still being loaded answers nothing at all.
     const answer = await ask().catch((error) => void (lastError = error));
     if (answer) return answer;

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, choose, open, settled, shoot, started, withPage } from "./harness.mjs";
 import { findUnreadable } from "./overlaps.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -74,6 +74,104 @@ for (const language of variants(["en"], ["id", "zh"])) {
     }));
 }
 
+test("an attempt is continued from the list and in another tab, and starting again does not lose it @quick", () =>
+  withPage({ fresh: true }, async (page) => {
+    await start(page, "reach-a-state");
+    await fillRequest(page, "Write", "n1", "x = 38");
+    await page.keyboard.press("Enter");
+    await choose(page, "more", "Hand in as it is");
+    await page.getByLabel("Explain your moves").fill("The read brings memory up to date.");
+    await button(page, "Exercises").click();
+    await page.locator('a[href="#exercise=reach-a-state"]').click();
+    await button(page, "Start").click();
+    await page.getByText("You are continuing your last attempt.").waitFor();
+
+    const other = await page.context().newPage();
+    await other.setViewportSize(page.viewportSize());
+    await start(other, "reach-a-state");
+    await choose(other, "more", "Your moves");
+    await other.locator("blockquote", { hasText: "brings memory" }).waitFor();
+    await fillRequest(other, "Read", "n3", "x");
+    await other.keyboard.press("Enter");
+    await page.getByText("This attempt was changed in another tab.").waitFor();
+    await button(page, "Check").click();
+    await page.getByText("Goal reached with 2 moves.").waitFor();
+
+    await choose(other, "more", "Start again");
+    await choose(page, "more", "Other attempts (1)");
+    await assertAccessible(page);
+    await shoot(page, "exercise-set-aside");
+    await button(page, "Continue this one").click();
+    await other.getByText("0 moves left").waitFor();
+    await other.close();
+  }));
+
+test("on a phone, an error stands at its field, and Check shows the whole picture of the deadlock", () =>
+  withPage({ width: 390, height: 664, fresh: true }, async (page) => {
+    await start(page, "cycle-of-three");
+    await fillRequest(page, "Run", "c1", "lock");
+    await assertInSight(page, "#move-help");
+    await page.locator(".move-text input").fill("lock stock x; work 100ms; lock ledger x");
+    await page.keyboard.press("Enter");
+    for (const name of ["Run", "c3", "Lock ledger", "Lock orders", "Make the move"]) await button(page, name).last().click();
+    await button(page, "Check").click();
+    await page.getByRole("button", { name: /The goal is met at/ }).waitFor();
+    assert.equal(await page.locator(".stage .wait.lit").count(), 3);
+    await assertInSight(page, ".stage");
+    assert.ok((await smallestText(page)) >= 10.95);
+    await assertAccessible(page);
+    await shoot(page, "exercise-deadlock");
+  }));
+
+test("on a phone turned sideways, the picture stands beside the moves", () =>
+  withPage({ width: 844, height: 390 }, async (page) => {
+    await open(page, { fragment: "#exercise=two-leaders", told: true });
+    await button(page, "Practise without a number").click();
+    for (const name of ["Goal", "Speed: Normal", "+10 ms"]) await button(page, name).click();
+    await page.keyboard.press("Escape");
+    for (const name of ["Make a move", "Time out"]) await button(page, name).click();
+    await page.locator(".node-chip", { hasText: "n2" }).click();
+    await shoot(page, "exercise-sideways");
+    await choose(page, "more", "Your moves");
+    assert.match(await page.locator(".made-moves").innerText(), /^0\.310 s: n2/);
+  }));
+
+test("blocked-by-hand takes at most 30 keys, and a guess leaves the focus on Next", () =>
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    let keys = 0;
+    // The focus moves on only once a move has been drawn.
+    const press = (key) => (keys++, page.keyboard.press(key).then(() => settled(page)));
+    const keyTowards = (it) => {
+      if (it === document.activeElement) return "Enter";
+      return it.compareDocumentPosition(document.activeElement) & Node.DOCUMENT_POSITION_FOLLOWING ? "Shift+Tab" : "Tab";
+    };
+    const use = async (name) => {
+      for (let key; key !== "Enter" && keys < 60; await press(key)) key = await page.getByRole("button", { name }).first().evaluate(keyTowards);
+    };
+    await start(page, "blocked-by-hand");
+    await use("Go to the waiting messages");
+    for (let move = 0; move < 5; move++) await press("Enter");
+    await use("Crash: n2");
+    await use(/^Drop .*n3/);
+    assert.match(await page.locator(".exercise-said [aria-live]").innerText(), /^You dropped/);
+    await use("Crash: coordinator");
+    await use("Check");
+    await page.getByText("Goal reached with 8 moves").waitFor();
+    assert.ok(keys <= 30, `${keys} keys`);
+
+    await page.evaluate(() => (location.hash = "#story=commit-not-all-voted"));
+    await button(page, "n1 and n2").press("Enter");
+    await page.locator(".next:focus").waitFor();
+  }));
+
+test("an exercise that is opened by keyboard has the focus in the student number", () =>
+  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
+    await open(page, { fragment: "#exercises", told: true });
+    await page.locator('a[href="#exercise=blocked-by-hand"]').press("Enter");
+    await page.locator("#student-number:focus").waitFor();
+  }));
+
+// Last, because a page with a session of its own cannot be shared.
 test("a student solves an exercise on a phone, reloads, and hands in a link that opens the same work @quick", () =>
   withPage({ width: 390, height: 664, fresh: true }, async (page) => {
     await open(page, { told: true });
@@ -125,120 +223,4 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     assert.match(await page.locator(".exercise-title").innerText(), /Student A11\.2021\.13456/);
     assert.match(await page.locator("blockquote").innerText(), /^<i>The old leader<\/i>/);
     assert.equal(await page.locator(".made-moves li").count(), 1);
-  }));
-
-test("an attempt is continued from the list and in another tab, and starting again does not lose it @quick", () =>
-  withPage({ fresh: true }, async (page) => {
-    await start(page, "reach-a-state");
-    await fillRequest(page, "Write", "n1", "x = 38");
-    await page.keyboard.press("Enter");
-    await choose(page, "more", "Hand in as it is");
-    await page.getByLabel("Explain your moves").fill("The read brings memory up to date.");
-    await button(page, "Exercises").click();
-    await page.locator('a[href="#exercise=reach-a-state"]').click();
-    await button(page, "Start").click();
-    await page.getByText("You are continuing your last attempt.").waitFor();
-
-    const other = await page.context().newPage();
-    await start(other, "reach-a-state");
-    await choose(other, "more", "Your moves");
-    await other.locator("blockquote", { hasText: "brings memory" }).waitFor();
-    await fillRequest(other, "Read", "n3", "x");
-    await other.keyboard.press("Enter");
-    await page.getByText("This attempt was changed in another tab.").waitFor();
-    await button(page, "Check").click();
-    await page.getByText("Goal reached with 2 moves.").waitFor();
-
-    await choose(other, "more", "Start again");
-    await choose(page, "more", "Other attempts (1)");
-    await assertAccessible(page);
-    await shoot(page, "exercise-set-aside");
-    await button(page, "Continue this one").click();
-    await other.getByText("0 moves left").waitFor();
-  }));
-
-test("on a phone, an error stands at its field, and Check shows the whole picture of the deadlock", () =>
-  withPage({ width: 390, height: 664, fresh: true }, async (page) => {
-    await start(page, "cycle-of-three");
-    await fillRequest(page, "Run", "c1", "lock");
-    await assertInSight(page, "#move-help");
-    await page.locator(".move-text input").fill("lock stock x; work 100ms; lock ledger x");
-    await page.keyboard.press("Enter");
-    for (const name of ["Run", "c3", "Lock ledger", "Lock orders", "Make the move"]) await button(page, name).last().click();
-    await button(page, "Check").click();
-    await page.getByRole("button", { name: /The goal is met at/ }).waitFor();
-    assert.equal(await page.locator(".stage .wait.lit").count(), 3);
-    await assertInSight(page, ".stage");
-    assert.ok((await smallestText(page)) >= 10.95);
-    await assertAccessible(page);
-    await shoot(page, "exercise-deadlock");
-  }));
-
-test("on a phone turned sideways, the picture stands beside the moves", () =>
-  withPage({ width: 844, height: 390 }, async (page) => {
-    await open(page, { fragment: "#exercise=two-leaders", told: true });
-    await button(page, "Practise without a number").click();
-    for (const name of ["Goal", "Speed: Normal", "+10 ms"]) await button(page, name).click();
-    await page.keyboard.press("Escape");
-    for (const name of ["Make a move", "Time out"]) await button(page, name).click();
-    await page.locator(".node-chip", { hasText: "n2" }).click();
-    await shoot(page, "exercise-sideways");
-    await choose(page, "more", "Your moves");
-    assert.match(await page.locator(".made-moves").innerText(), /^0\.310 s: n2/);
-  }));
-
-test("an exercise of another lab opens from its address, the search and the course", ONLY_ALL, () =>
-  withPage({ width: 1280, height: 720 }, async (page) => {
-    await open(page, { fragment: "#exercise=reach-a-state", told: true });
-    await button(page, "Practise without a number").click();
-    await button(page, "Write").click();
-    await button(page, "n1").last().click();
-    await page.locator(".move-text input").fill("nowhere 7");
-    assert.equal(await button(page, "Make the move").getAttribute("aria-disabled"), "true");
-    await page.getByText("This input is not valid. Example: x 1").waitFor();
-    await page.locator(".move-text input").fill("x = 7");
-    await page.keyboard.press("Enter");
-    await page.getByText("1 move left").waitFor();
-
-    await button(page, "Stories").click();
-    await page.getByRole("textbox").fill("deadlock");
-    await page.locator('.found-others a[href="#exercise=cycle-of-three"]').waitFor();
-    await page.evaluate(() => (globalThis.location.hash = "course"));
-    await page.locator('.week-exercises a[href="#exercise=false-suspicion"]').click();
-    await page.getByLabel("What is your student number?").waitFor();
-  }));
-
-test("blocked-by-hand takes at most 30 keys, and a guess leaves the focus on Next", () =>
-  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
-    let keys = 0;
-    // The focus moves on only once a move has been drawn.
-    const press = (key) => (keys++, page.keyboard.press(key).then(() => settled(page)));
-    const keyTowards = (it) => {
-      if (it === document.activeElement) return "Enter";
-      return it.compareDocumentPosition(document.activeElement) & Node.DOCUMENT_POSITION_FOLLOWING ? "Shift+Tab" : "Tab";
-    };
-    const use = async (name) => {
-      for (let key; key !== "Enter" && keys < 60; await press(key)) key = await page.getByRole("button", { name }).first().evaluate(keyTowards);
-    };
-    await start(page, "blocked-by-hand");
-    await use("Go to the waiting messages");
-    for (let move = 0; move < 5; move++) await press("Enter");
-    await use("Crash: n2");
-    await use(/^Drop .*n3/);
-    assert.match(await page.locator(".exercise-said [aria-live]").innerText(), /^You dropped/);
-    await use("Crash: coordinator");
-    await use("Check");
-    await page.getByText("Goal reached with 8 moves").waitFor();
-    assert.ok(keys <= 30, `${keys} keys`);
-
-    await page.evaluate(() => (location.hash = "#story=commit-not-all-voted"));
-    await button(page, "n1 and n2").press("Enter");
-    await page.locator(".next:focus").waitFor();
-  }));
-
-test("an exercise that is opened by keyboard has the focus in the student number", () =>
-  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
-    await open(page, { fragment: "#exercises", told: true });
-    await page.locator('a[href="#exercise=blocked-by-hand"]').press("Enter");
-    await page.locator("#student-number:focus").waitFor();
   }));

@@ -1,10 +1,10 @@
-// The first page leads to the chapters, every lab, the demo and the outages, without scrolling.
+// The first page leads to the chapters, every lab, the demo and the outages, without scrolling. Each part of the tour has its address.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, shoot, site, waitFor, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 
 const LABS = new Set(STORIES.map((story) => story.lab));
 
@@ -49,7 +49,7 @@ test("each lab's button opens its lab @quick", () =>
     assert.deepEqual(opened, LABS);
   }));
 
-test("an outage leads to its run, and to its report in another tab", ONLY_ALL, () =>
+test("an outage leads to its run, and to its report in another tab", () =>
   withPage({ fresh: true }, async (page) => {
     await open(page, { told: true });
     await page.getByRole("button", { name: "Real outages" }).click();
@@ -62,5 +62,35 @@ test("an outage leads to its run, and to its report in another tab", ONLY_ALL, (
     const link = page.locator(".strip .source").getByRole("link");
     assert.match(await link.getAttribute("href"), /^https:/);
     assert.deepEqual(await Promise.all(["target", "rel"].map((name) => link.getAttribute(name))), ["_blank", "noopener noreferrer"]);
+    await assertAccessible(page, ".strip");
+  }));
+
+const shows = (page, part) => page.locator(".asked", { hasText: `Part ${part}:` }).waitFor();
+
+test("the demo begins on the first page and links to the chapters, and the tour opens at its addresses @quick", () =>
+  withPage({ language: "en", fresh: true }, async (page) => {
+    await open(page, { told: true });
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await page.getByRole("link", { name: "Watch the demo" }).click();
+    await waitFor(page, () => globalThis.location.hash === "#demo");
+    // It goes on by itself, until a tap stops a machine.
+    await page.locator("#sentence", { hasText: "timer runs out first" }).waitFor();
+    await page.locator("[data-node=n1]").first().click();
+    await page.locator(".asked", { hasText: "You crashed n1" }).waitFor();
+    await page.getByRole("button", { name: "Back to the demo" }).click();
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
     await assertAccessible(page);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.getByRole("button", { name: "An order", exact: true }).click();
+    await page.locator('.more-about[href$="/learn/system/"]', { hasText: "Chapter 11" }).waitFor();
+
+    await open(page, { fragment: "#tour=10", told: true });
+    await shows(page, "10");
+    await page.locator(".dot").last().click();
+    const claim = page.getByRole("button", { name: /No deadlock lasts/ });
+    await claim.waitFor();
+    await assertAccessible(page);
+    await claim.click();
+    await shows(page, "6A");
+    await waitFor(page, () => globalThis.location.hash === "#tour=6a");
   }));

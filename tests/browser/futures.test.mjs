@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, open, seek, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
 const phone = { width: 390, height: 664, hasTouch: true };
@@ -69,25 +69,34 @@ test("the guess can be made with the keyboard @quick", () =>
     await says(page, ".sentence", /^✓ Right\./);
   }));
 
-test("a failed check leads to the step that made the run fragile", ONLY_ALL, () =>
+test("a failed check leads to the step that made the run fragile", () =>
   withPage(projector, async (page) => {
     await openFile(page, "labs/raft/stories/fatal-restart", false);
     await seek(page, 0.9);
     await showTab(page, "Checks");
     await press(page, "When did it go wrong?");
     await says(page, '.decided[aria-busy="false"]', /n2 restarts/);
-    await assertAccessible(page);
+    await assertAccessible(page, ".panel, .timeline");
     await press(page, "Go there");
     assert.equal((await state(page)).time_us, 836_000);
   }));
 
-test("what somebody fears is found, and its link shows it", () =>
+test("after a search is stopped, what somebody fears is found, and its link shows it", () =>
   withPage({ ...projector, permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page);
     await seek(page, 0.5);
     await showTab(page, "Futures");
     await press(page, "What could go wrong?");
-    await assertAccessible(page);
+    await assertAccessible(page, ".panel");
+    // No check ever fails here, so this search is long.
+    const fears = page.getByRole("combobox", { name: "Failure to search for" });
+    await fears.selectOption({ index: (await fears.locator("option").count()) - 1 });
+    await press(page, "Look for it");
+    // In the same task, or a quick machine would be done first.
+    await waitFor(page, () => document.querySelector(".counting progress")?.value > 0 && !document.querySelector(".counting button").click());
+    await says(page, '.decided[aria-busy="false"]', /Not found in \d+ futures/);
+    await press(page, "Change the question");
+    await fears.selectOption({ index: 0 });
     await press(page, "Look for it");
     await press(page, "Copy link");
     await waitFor(page, () => location.hash.length > 1);
@@ -96,27 +105,4 @@ test("what somebody fears is found, and its link shows it", () =>
     await open(page, { fragment });
     const { branch, state: seen } = await state(page);
     assert.deepEqual([branch, seen.servers.filter(({ role }) => role === "leader").length], [1, 2]);
-  }));
-
-test("a search that finds nothing says so, can be stopped, and goes on", ONLY_ALL, () =>
-  withPage(projector, async (page) => {
-    await open(page);
-    await showTab(page, "Futures");
-    await press(page, "What could go wrong?");
-    const fears = page.getByRole("combobox", { name: "Failure to search for" });
-    await fears.selectOption({ index: (await fears.locator("option").count()) - 1 });
-    await press(page, "Look for it");
-    await says(page, ".decided", /Not found in 1\s500 futures with these faults/);
-    await press(page, "Keep looking");
-    // At once, or a quick machine would be done first.
-    await page.$eval(".counting button", (stop) => stop.click());
-    await press(page, "Keep looking");
-    await says(page, '.decided[aria-busy="false"]', /Not found in [34]\s\d{3} futures/);
-  }));
-
-test("after an answer that is no failure, a story does not ask when it went wrong", () =>
-  withPage({ ...projector, fresh: true }, async (page) => {
-    await open(page, { told: true, fragment: "#story=first-election&step=3" });
-    await page.locator(".dot").nth(1).click();
-    await says(page, ".from-when-on", "When was it decided?");
   }));

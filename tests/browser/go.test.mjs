@@ -6,9 +6,11 @@ import { test } from "node:test";
 import { failingBroadcast } from "../go/support.mjs";
 import { browsers, until } from "./drivers.mjs";
 import { assertAccessible, open, seek, shoot, site, state, withPage } from "./harness.mjs";
-import { variants } from "./sample.mjs";
 
 const { folder, failure, digest } = failingBroadcast();
+
+// The longest wait until a program is metered and has run, in milliseconds. WebKit only interprets the code that does so.
+const PROGRAM_MS = 180_000;
 
 test("@quick a Go program is tested, and its failure is saved with it", () =>
   withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
@@ -19,7 +21,7 @@ test("@quick a Go program is tested, and its failure is saved with it", () =>
     const manual = await page.getByRole("link", { name: "Read the manual for Go" }).evaluate(async (link) => (await fetch(link.href)).text());
     assert.match(manual, /<h2 id="a-raft-for-mit-65840">/);
     await page.locator(".go-drop input").setInputFiles(folder.file("broadcast.wasm"));
-    await page.locator(".moments").waitFor({ timeout: 180_000 });
+    await page.locator(".moments").waitFor({ timeout: PROGRAM_MS });
     assert.equal(await page.locator("#headline").innerText(), failure.finding);
     assert.match(await page.locator(".go-source [aria-current]").innerText(), /panic\("seen/);
     await button("Console").click();
@@ -45,7 +47,8 @@ test("@quick a Go program is tested, and its failure is saved with it", () =>
     assert.equal(JSON.parse(folder.lockstep("run broadcast-run.wasm", { status: 1 })).digest, digest);
   }));
 
-for (const { name, skip, withBrowser } of browsers.filter((it) => variants(["Firefox"], ["Chromium", "WebKit"]).includes(it.name))) {
+// The test above compares the digest in Chromium.
+for (const { name, skip, withBrowser } of browsers.filter((it) => it.name !== "Chromium")) {
   test(`in ${name}, a link asks for its program, and then has the native digest`, { skip }, () =>
     withBrowser(async (browser) => {
       await browser.open(site.url + failure.link);
@@ -57,8 +60,9 @@ for (const { name, skip, withBrowser } of browsers.filter((it) => variants(["Fir
         input.dispatchEvent(new Event("change", { bubbles: true }));
       };
       await browser.run(choose, readFileSync(folder.file("broadcast.wasm"), "base64"));
-      await until(() => browser.run(() => document.querySelector(".code-pane") !== null));
-      assert.equal(await until(() => browser.run(() => document.querySelector(".moments") && window.lockstep.state().digest)), digest);
+      await until(() => browser.run(() => document.querySelector(".code-pane") !== null), PROGRAM_MS);
+      const replayed = () => document.querySelector(".moments") && window.lockstep.state().digest;
+      assert.equal(await until(() => browser.run(replayed), PROGRAM_MS), digest);
     }),
   );
 }

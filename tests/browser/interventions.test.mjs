@@ -1,23 +1,22 @@
-// What a person does with their hands: messages held, delayed and delivered, timers fired, links cut and the cluster
-// parted by dragging; a configuration set up, and the clients' history judged.
+// What a person does with their hands: messages are held and dragged, links cut, disks hung, servers made to lie and requests sent,
+// and the clients' history is judged.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  applySettings,
   assertAccessible,
+  chooseLab,
   chooseScenario,
   open,
-  pressInSettings,
+  pressEntry,
   seek,
   shoot,
-  showNewRun,
   showTab,
   state,
   waitFor,
   withPage,
 } from "./harness.mjs";
-import { ONLY_ALL } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 
 const messages = async (page) => (await state(page)).state.messages;
 const middle = async (locator) => {
@@ -60,27 +59,6 @@ test("a message is held, stays where it is, and is delivered @quick", () =>
     assert.ok((await messages(page)).every((message) => message.name !== name), "it has arrived");
   }));
 
-test("a message is let go after it was held, and delayed by a number", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    await seek(page, VOTES_FLY);
-    const [{ name, due_us }] = await messages(page);
-    const due = async () => (await messages(page)).find((message) => message.name === name).due_us;
-    await page.keyboard.press("m");
-    await page.keyboard.press("u");
-    await page.getByRole("button", { name: "Release" }).click();
-    await waitFor(page, () => globalThis.lockstep.state().state.messages.every(({ held }) => !held));
-    assert.equal(await due(), due_us);
-    await page.keyboard.press("y");
-    await page.getByLabel("delay by").fill("-3");
-    assert.match(await page.locator(".wrong").innerText(), /Must be 0 ms–1 hour/);
-    await page.getByRole("button", { name: "100 ms" }).click();
-    await page.getByLabel("delay by").fill("12.5");
-    await page.keyboard.press("Enter");
-    await page.locator(".tools").getByRole("button", { name: /^Delay/ }).waitFor();
-    assert.equal(await due(), due_us + 12_500);
-  }));
-
 test("a menu at the message does the same, by the right button, by a second click and by the keyboard", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
@@ -91,7 +69,7 @@ test("a menu at the message does the same, by the right button, by a second clic
     await mark.click({ button: "right" });
     await menu.waitFor();
     await shoot(page, "menu");
-    await assertAccessible(page);
+    await assertAccessible(page, ".stage, .tools");
     await page.keyboard.press("Escape");
     await menu.waitFor({ state: "detached" });
     await mark.click();
@@ -125,24 +103,6 @@ test("a message is dragged to its receiver, and another back so that it takes lo
     }, second);
   }));
 
-test("every timer of a node is listed with what is left of it, and fires now", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    await seek(page, 0.1);
-    await page.keyboard.press("3");
-    const line = page.locator(".facts .timer");
-    assert.match(await line.innerText(), /election timer\s+\d+ ms \/ \d+ ms/);
-    await page.getByRole("button", { name: "Fire now: election timer" }).click();
-    await waitFor(page, () => globalThis.lockstep.state().state.servers[2].role === "candidate");
-    // A client that waits for an answer has timers, too.
-    await seek(page, 0.8);
-    await page.keyboard.press("o");
-    await page.keyboard.press("Enter");
-    await page.keyboard.press("0");
-    await page.getByRole("button", { name: "Fire now: request timeout" }).click();
-    await waitFor(page, () => globalThis.lockstep.state().state.clients[0].last.outcome === "unknown");
-  }));
-
 test("a link is cut by dragging from one server to another, one way with Shift, and healed by a click", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
@@ -162,7 +122,7 @@ test("a link is cut by dragging from one server to another, one way with Shift, 
     await waitFor(page, () => globalThis.lockstep.state().state.cuts.length === 3);
     assert.ok((await cuts()).includes("n5>n4"));
     await shoot(page, "cuts");
-    await assertAccessible(page);
+    await assertAccessible(page, ".stage");
     // Nothing is cut where a drag ends nowhere, and a short one is a click.
     await drag(page, await at("n2"), (await at("n2")).map((place) => place - 65));
     assert.equal((await cuts()).length, 3);
@@ -206,7 +166,7 @@ test("a finger cuts a link as a mouse does", () =>
     await touch("touchEnd");
     await waitFor(page, () => globalThis.lockstep.state().state.cuts.length === 2);
     await shoot(page, "phone-cut");
-    await assertAccessible(page);
+    await assertAccessible(page, ".stage");
   }));
 
 test("the network and a node's clock are changed from now on, within bounds", () =>
@@ -217,7 +177,7 @@ test("the network and a node's clock are changed from now on, within bounds", ()
     await page.getByLabel("lost").fill("120");
     assert.match(await page.locator(".wrong").innerText(), /Must be 0–100 %/);
     await shoot(page, "network");
-    await assertAccessible(page);
+    await assertAccessible(page, ".tools");
     await page.getByLabel("lost").fill("100");
     await page.keyboard.press("Enter");
     await seek(page, 2);
@@ -230,88 +190,8 @@ test("the network and a node's clock are changed from now on, within bounds", ()
     await waitFor(page, () => globalThis.lockstep.state().state.servers[1].clock_rate_ppm === 500_000);
   }));
 
-const field = (page, name) => page.locator(`dialog [name=${name}]`);
-
-test("a new run is set up number by number: bounds at the field, warnings, and it may begin all the same", ONLY_ALL, () =>
-  withPage({ width: 1440, height: 900 }, async (page) => {
-    await open(page);
-    const { digest } = await state(page);
-    await showNewRun(page);
-    await field(page, "servers").fill("12");
-    await page.locator("#about-servers").getByText("Must be 1–9.").waitFor();
-    assert.equal(await field(page, "servers").getAttribute("aria-invalid"), "true");
-    await page.locator("dialog").getByRole("button", { name: "Apply" }).click({ force: true });
-    assert.equal((await state(page)).digest, digest, "nothing begins while something is wrong");
-    await field(page, "servers").fill("4");
-    await page.locator("#about-servers").getByText("tolerates only 1 down").waitFor();
-    await field(page, "heartbeat").fill("400");
-    await page.locator("#about-heartbeat").getByText("longer than an election timeout").waitFor();
-    await page.locator("dialog").getByText("⚠ 2:").waitFor();
-    await field(page, "syncmax").fill("0.25");
-    await page.locator("#about-syncmax").getByText("Must be at least the minimum.").waitFor();
-    await field(page, "syncmax").fill("20");
-    await field(page, "clients").fill("3");
-    await field(page, "load").fill("5000");
-    await field(page, "commit_old_term").check();
-    await shoot(page, "new-run");
-    await assertAccessible(page);
-    await applySettings(page, "a new run");
-    await waitFor(page, () => globalThis.lockstep.state().origin === "own");
-    const begun = await state(page);
-    assert.deepEqual([begun.state.servers.length, begun.state.clients.length], [4, 3]);
-    // What was warned of happens: leaders that live are deposed.
-    await seek(page, 4);
-    const terms = (await state(page)).state.servers.map(({ current_term }) => current_term);
-    assert.ok(Math.max(...terms) > 5, `${terms}`);
-    // The form begins where this run is.
-    await showNewRun(page);
-    assert.equal(await field(page, "heartbeat").inputValue(), "400");
-    await page.locator("dialog").getByRole("button", { name: "Defaults" }).click();
-    assert.equal(await field(page, "heartbeat").inputValue(), "50");
-  }));
-
-test("other settings keep the seed, and the interventions that still apply", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    await seek(page, 0.6);
-    await page.keyboard.press("5");
-    await page.keyboard.press("k");
-    const { seed } = await state(page);
-    await page.keyboard.press("e");
-    await field(page, "servers").fill("3");
-    await pressInSettings(page, "Apply");
-    await page.locator(".notice").getByText("Moves that no longer apply are left out: 1.").waitFor();
-    await waitFor(page, () => globalThis.lockstep.state().state.servers.length === 3);
-    assert.equal((await state(page)).seed, seed);
-    await seek(page, 1.5);
-    assert.equal((await state(page)).state.clients[0].last.outcome, "ok", "its operations are done");
-  }));
-
 const judged = (page, verdict) =>
   waitFor(page, (verdict) => globalThis.lockstep.state().linearizability?.verdict === verdict, verdict);
-
-test("the clients' history is judged as it grows, off the frame, and found linearizable", ONLY_ALL, () =>
-  withPage({ width: 1440, height: 900 }, async (page) => {
-    await open(page);
-    await chooseScenario(page, "leader-crash");
-    await seek(page, 2);
-    await judged(page, "linearizable");
-    const { linearizability } = await state(page);
-    assert.ok(linearizability.completed > 20);
-    await showTab(page, "Checks");
-    await page.locator(".check-reports summary").click();
-    await page.locator(".reports .holds").getByText("Linearizability").waitFor();
-    await showTab(page, "Clients");
-    await page.getByText(/^Linearizable: \d+ operations/).waitFor();
-    assert.ok((await page.locator(".operation-bar.ok").count()) > 5);
-    // Going back, nothing has to be judged again; further on, it is.
-    await seek(page, 0.5);
-    assert.equal((await state(page)).linearizability.verdict, "linearizable");
-    await seek(page, 4);
-    await judged(page, "linearizable");
-    assert.ok((await state(page)).linearizability.completed > linearizability.completed);
-    assert.ok((await page.locator(".operations .unknown").count()) > 0, "the leader died on some");
-  }));
 
 test("a history that is not linearizable fails the check: the window and the operations that cannot be ordered", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
@@ -330,7 +210,7 @@ test("a history that is not linearizable fails the check: the window and the ope
     assert.equal(await page.locator(".operation-bar.bad").count(), 2);
     assert.equal(await page.locator(".history-picture .window").count(), 1);
     await shoot(page, "violation");
-    await assertAccessible(page);
+    await assertAccessible(page, ".panel");
     await page.locator(".operation-bar.bad").first().click();
     await page.getByRole("button", { name: "Go to its call" }).click();
     await waitFor(page, () => globalThis.lockstep.state().time_us === 700_000);
@@ -338,4 +218,111 @@ test("a history that is not linearizable fails the check: the window and the ope
     await judged(page, "not linearizable");
     await page.locator(".finding").getByRole("button", { name: "Show the moment" }).click();
     await waitFor(page, (time) => globalThis.lockstep.state().time_us === time, linearizability.to_us);
+  }));
+
+const button = (page, name) => page.getByRole("button", { name });
+const roles = async (page) => (await state(page)).state.servers.map((server) => server.role);
+
+async function openRun(page, config, choices) {
+  await open(page);
+  const file = JSON.stringify({ lockstep: 1, lab: "raft", until: "5s", config, choices: [{ at: "1ms", timeout: "n1" }, ...choices] });
+  await page.evaluate((text) => globalThis.lockstep.open(text), file);
+}
+
+test("a disk hangs, slows down and recovers @quick", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await openRun(page, { servers: 3, load: { every: "100ms" } }, []);
+    await seek(page, 0.3);
+    await page.locator(".stage [data-node=n1]").click();
+    await pressEntry(page, "Disk");
+    await button(page, "Hang").click();
+    await page.getByRole("img", { name: "Hung disk: n1." }).waitFor();
+    await page.locator("[aria-live]", { hasText: "n1's disk hangs." }).waitFor({ state: "attached" });
+    await seek(page, 1.5);
+    assert.ok((await roles(page)).indexOf("leader") > 0);
+    assert.equal(await page.locator(".lanes .hung-disk").count(), 1);
+
+    await page.keyboard.press("@");
+    await page.getByRole("textbox", { name: "each sync takes" }).fill("80");
+    await assertAccessible(page, ".stage, .tools");
+    await shoot(page, "hung-disk");
+    await page.getByRole("textbox", { name: "each sync takes" }).press("Enter");
+    await page.getByRole("img", { name: "Slow disk: n1." }).waitFor();
+    await seek(page, 2);
+    assert.equal(await page.locator(".lanes .slow-disk").count(), 1);
+
+    await page.keyboard.press("@");
+    await button(page, "Recover").click();
+    await page.locator(".disk-tag").waitFor({ state: "detached" });
+  }));
+
+const sides = async (page) => (await state(page)).state.liars[0].sides;
+
+test("a lying leader splits its followers, and its sides can be changed", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await open(page);
+    const choices = [{ at: "1ms", timeout: "n1" }];
+    const file = JSON.stringify({ lockstep: 1, lab: "raft", until: "2s", config: { servers: 3, clients: 2 }, choices });
+    await page.evaluate((text) => globalThis.lockstep.open(text), file);
+    await seek(page, 0.3);
+    await page.locator(".stage [data-node=n1]").click();
+    await pressEntry(page, "Make it lie");
+    await seek(page, 0.6);
+    assert.match(await page.locator("#headline").innerText(), /^Honest servers disagreed at 0\.\d+ s \(n[23] and n[23]/);
+    assert.deepEqual((await page.locator(".copy-tag").allTextContents()).map((text) => text.trim()), ["↔n1a", "↔n1b", "↔n1a", "↔n1b"]);
+    assert.deepEqual(await page.locator(".lie tbody tr").last().locator("td").allTextContents(), ["x=A", "x=B"]);
+    assert.equal(await page.locator(".lanes .lying").count(), 1);
+
+    await page.getByText("Change the lie").click();
+    await page.getByRole("group", { name: "n1b talks to" }).getByRole("button", { name: "n2" }).press("Enter");
+    await waitFor(page, () => globalThis.lockstep.state().state.liars[0].sides[1].length === 3);
+    assert.deepEqual(await sides(page), [["n2", "c1"], ["n2", "n3", "c2"]]);
+    await assertAccessible(page, ".stage, .panel");
+    await shoot(page, "liar");
+
+    await page.keyboard.press("#");
+    await page.locator(".split").waitFor({ state: "detached" });
+    await showTab(page, "Checks");
+    const report = page.locator(".check-reports > .reports li", { hasText: "State machine safety" });
+    assert.match(await report.innerText(), /not applicable.*so many lying servers.*Honest servers disagreed/s);
+  }));
+
+test("two taps make a server lie in a story @quick", () =>
+  withPage({ width: 390, height: 664, hasTouch: true }, async (page) => {
+    await open(page, { fragment: "#story=lying-leader&step=1", told: true });
+    await page.locator(".stage [data-node=n1]").tap();
+    await button(page, "Make it lie").tap();
+    await page.locator(".split").waitFor();
+    await page.locator(".telling").getByText(/Honest servers disagreed/).first().waitFor();
+  }));
+
+for (const window of variants([{ width: 390, height: 844, hasTouch: true }], [{ width: 1280, height: 720 }])) {
+  test(`a new run says what to do, and a verb's step is told with its rule: ${window.width}`, () =>
+    withPage(window, async (page) => {
+      await open(page);
+      await chooseLab(page, "Paxos");
+      await page.locator(".invitation").getByText("choose “Propose”").waitFor();
+      await page.locator(".stage [data-node=n1]").click();
+      await page.locator(".node-menu").waitFor();
+      await assertAccessible(page, ".node-menu");
+      await pressEntry(page, "Propose");
+      await page.locator("#headline").getByText("You asked n1 to propose X. n1 begins ballot 1.1").waitFor();
+      assert.match(await page.locator(".situation .rule").innerText(), /^Rule: A proposer begins a ballot/);
+
+      await page.keyboard.press("i");
+      await showTab(page, "Rules");
+      assert.match(await page.locator(".rules .fired").innerText(), /^n1 A proposer begins a ballot/);
+      await page.locator(".rules li.lit .to-code").first().click();
+      await page.locator(".code-panel .excerpt", { hasText: "fn begin_ballot(" }).waitFor();
+    }));
+}
+
+test("a verb's default is changed in a story @quick", () =>
+  withPage({}, async (page) => {
+    await open(page, { fragment: "#story=first-election&step=5", told: true });
+    await page.locator(".stage [data-node=n2]").click();
+    await pressEntry(page, "Other request…");
+    await page.getByLabel("Value").fill("77");
+    await page.keyboard.press("Enter");
+    await page.locator(".sentence").getByText("You asked c1 to write x=77.").waitFor();
   }));

@@ -2,9 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLanguage, open, shoot, site, started, state, waitFor, withOwnPage } from "./harness.mjs";
+import { assertAccessible, chooseLanguage, open, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { assertNoComplaints } from "./host.mjs";
-import { ONLY_ALL } from "./sample.mjs";
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const shownLanguage = (page) => page.getAttribute("html", "lang");
@@ -39,11 +38,27 @@ test("the browser's language is shown, and no other is downloaded until the menu
     assert.equal(await shownLanguage(page), "id");
   }));
 
-test("the address sets the language for one visit, and the menu overrules it", ONLY_ALL, () =>
+test("dropped catalogues and the address set the language for one visit, and the menu overrules it", () =>
   withOwnPage({ fresh: true }, async (page, complaints) => {
     const requested = requestedTexts(page);
     await open(page, { told: true, url: `${site.subPathUrl}?lang=tlh` });
     assert.deepEqual([await shownLanguage(page), requested], ["en", []]);
+
+    const caption = await page.locator(".sentence").innerText();
+    await drop(page, {
+      "es.po": 'msgid "Start the election"\nmsgstr "<b>Iniciar</b>"\n\nmsgid "term {term}"\nmsgstr "mandato {x}"\n',
+    });
+    await button(page, "<b>Iniciar</b>").waitFor();
+    await page.getByText("line 5: the English text has no placeholder {x}").waitFor();
+    await drop(page, { "es.po": `msgctxt "story"\nmsgid "${caption}"\nmsgstr "Cinco servidores."\n` });
+    await page.locator(".sentence", { hasText: "Cinco servidores." }).waitFor();
+    await button(page, "<b>Iniciar</b>").waitFor();
+    // This stores the preferences.
+    await page.keyboard.press("v");
+    await page.reload();
+    await started(page);
+    assert.equal(await shownLanguage(page), "en");
+
     await open(page, { told: true, url: `${site.subPathUrl}?lang=zh`, fragment: "#story=queue-exactly-once" });
     assert.match(await page.locator(".sentence").innerText(), /\p{Script=Han}/u);
     assert.equal(await page.evaluate(() => localStorage["lockstep/language"]), undefined);
@@ -76,27 +91,8 @@ test("a language whose files do not come falls back to English, and the page off
     complaints.length = 0;
   }));
 
-test("dropped catalogues are shown as text, in their tab only", ONLY_ALL, () =>
-  withOwnPage({ fresh: true }, async (page, complaints) => {
-    await open(page, { told: true });
-    const caption = await page.locator(".sentence").innerText();
-    await drop(page, {
-      "es.po": 'msgid "Start the election"\nmsgstr "<b>Iniciar</b>"\n\nmsgid "term {term}"\nmsgstr "mandato {x}"\n',
-    });
-    await button(page, "<b>Iniciar</b>").waitFor();
-    await page.getByText("line 5: the English text has no placeholder {x}").waitFor();
-    await drop(page, { "es.po": `msgctxt "story"\nmsgid "${caption}"\nmsgstr "Cinco servidores."\n` });
-    await page.locator(".sentence", { hasText: "Cinco servidores." }).waitFor();
-    await button(page, "<b>Iniciar</b>").waitFor();
-    await page.keyboard.press("v");
-    await page.reload();
-    await started(page);
-    assert.equal(await shownLanguage(page), "en");
-    assertNoComplaints(complaints);
-  }));
-
 test("Chinese is searched without spaces, and the keys of an input method are no shortcuts", () =>
-  withOwnPage({ language: "zh", fresh: true }, async (page) => {
+  withPage({ language: "zh", fresh: true }, async (page) => {
     await open(page, { told: true, fragment: "#find" });
     const field = page.locator(".finder [role=search] input");
     await field.fill("领导者崩溃");
@@ -110,7 +106,7 @@ test("Chinese is searched without spaces, and the keys of an input method are no
   }));
 
 test("the web worker answers in the page's language", () =>
-  withOwnPage({ language: "zh" }, async (page) => {
+  withPage({ language: "zh" }, async (page) => {
     await open(page);
     await drop(page, { "run.json": '{ "lockstep": 1, "lab": "raft", "sed": 3 }' });
     await page.locator(".notice", { hasText: /第 1 行/ }).waitFor();

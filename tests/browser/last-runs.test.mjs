@@ -6,7 +6,6 @@ import { test } from "node:test";
 import {
   chooseLab, chooseLanguage, chooseScenario, open, remembered, seek, shoot, show, site, started, state, waitFor, withOwnPage, withPage,
 } from "./harness.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 // Opens the dialog, which lists what is kept when the browser has told.
@@ -47,8 +46,8 @@ async function actTwice(page) {
   return here(page);
 }
 
-test("after a reload everything is as it was @quick", () =>
-  withPage({}, async (page) => {
+test("after a reload everything is as it was, and what was shared stays in the address bar @quick", () =>
+  withPage({ permissions: ["clipboard-write"] }, async (page) => {
     await open(page);
     await chooseScenario(page, "leader-crash");
     const run = await actTwice(page);
@@ -56,12 +55,17 @@ test("after a reload everything is as it was @quick", () =>
     await started(page);
     await shows(page, run);
     await page.getByRole("button", { name: "Lab: Raft › Leader crash" }).waitFor();
+    await page.keyboard.press("s");
+    await waitFor(page, () => location.hash.length > 1);
+    const shared = page.url();
+    for (const key of ["3", "k"]) await page.keyboard.press(key);
     await seek(page, 0.9);
     const moved = await here(page);
     await remembered(page);
     await page.reload();
     await started(page);
     await shows(page, moved);
+    assert.equal(page.url(), shared);
   }));
 
 test("a reload shows the story of a lab that has to be loaded first @quick", () =>
@@ -121,72 +125,7 @@ test("a link that is opened in the address bar does not take the run away", () =
     assert.equal(new URL(page.url()).hash, link);
   }));
 
-test("what was shared stays in the address bar, and a reload shows what came after it", ONLY_ALL, () =>
-  withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
-    await open(page);
-    await seek(page, 0.5);
-    await page.keyboard.press("s");
-    await page.waitForFunction(() => location.hash.length > 1);
-    const shared = page.url();
-    const run = await actTwice(page);
-    assert.equal(page.url(), shared);
-    await page.reload();
-    await started(page);
-    await shows(page, run);
-    assert.equal(page.url(), shared);
-  }));
-
-test("in another window the last runs are offered, the newest first", () =>
-  withPage({}, async (page) => {
-    await open(page);
-    const run = await actTwice(page);
-    await chooseScenario(page, "leader-crash");
-    await seek(page, 0.7);
-    await chooseLab(page, "Cache");
-    await waitFor(page, () => globalThis.lockstep.state().origin === "own");
-    await page.keyboard.press("n");
-    await dialog(page).locator("button.primary").click();
-    await dialog(page).waitFor({ state: "hidden" });
-    const { seed } = await state(page);
-    const other = await page.context().newPage();
-    await page.close();
-    await open(other);
-    await showKept(other);
-    // Stories that were only looked at are found in the gallery.
-    assert.deepEqual(await lastRuns(other).locator("b").allInnerTexts(), ["Your own run", "First election"]);
-    assert.match(await lastRuns(other).nth(0).innerText(), /Cache, at 0\.000 s · interventions: 0/);
-    assert.match(await lastRuns(other).nth(1).innerText(), /\d{4}-\d\d-\d\d \d\d:\d\d · Raft, at 0\.3\d\d s · interventions: 2/);
-    await shoot(other, "last-runs");
-    await lastRuns(other).nth(1).click();
-    await shows(other, run);
-    assert.equal(await dialog(other).count(), 0);
-    // The run that is open is not offered; the others are.
-    await showKept(other);
-    assert.deepEqual(await lastRuns(other).locator("b").allInnerTexts(), ["Your own run"]);
-    await lastRuns(other).click();
-    await waitFor(other, (seed) => globalThis.lockstep.state().seed === seed, seed);
-    await other.goBack();
-    await shows(other, run);
-  }));
-
-test("there are never more than twelve last runs, and a run is one of them however long it is played", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    for (let seed = 1; seed <= 14; seed += 1) {
-      const file = JSON.stringify({ lockstep: 1, lab: "raft", seed });
-      await page.evaluate((text) => globalThis.lockstep.open(text), file);
-      await waitFor(page, (seed) => globalThis.lockstep.state().seed === `${seed}`, seed);
-      await page.evaluate(() => globalThis.lockstep.seek(0.5));
-      await page.keyboard.press("k");
-    }
-    await chooseScenario(page, "leader-crash");
-    await showKept(page);
-    assert.equal(await lastRuns(page).count(), 12);
-    await lastRuns(page).first().click();
-    await waitFor(page, () => globalThis.lockstep.state().seed === "14");
-  }));
-
-test("two windows keep a run each", ONLY_ALL, () =>
+test("two windows keep a run each", () =>
   withPage({}, async (page) => {
     await open(page);
     const one = await actTwice(page);
@@ -214,7 +153,7 @@ const close = () => {
   Object.defineProperty(globalThis, "localStorage", { get: () => { throw new DOMException("no", "SecurityError"); } });
 };
 
-for (const [name, deny] of variants([["is closed", close]], [["is full", fill]])) {
+for (const [name, deny] of [["is closed", close], ["is full", fill]]) {
   test(`where the browser's memory ${name}, it is said once, and Back works`, () =>
     withOwnPage({}, async (page) => {
       await page.addInitScript(deny);
@@ -332,4 +271,38 @@ test("what is asked for after a file is done in that file", () =>
     const bad = await after("{", ["seek", 1]);
     assert.deepEqual([bad.seed, bad.time_us], ["75", time_us]);
     await page.getByRole("alert").getByText("cannot be opened").waitFor();
+  }));
+
+// Last, because it closes the shared page.
+test("in another window the last runs are offered, the newest first", () =>
+  withPage({}, async (page) => {
+    await open(page);
+    const run = await actTwice(page);
+    await chooseScenario(page, "leader-crash");
+    await seek(page, 0.7);
+    await chooseLab(page, "Cache");
+    await waitFor(page, () => globalThis.lockstep.state().origin === "own");
+    await page.keyboard.press("n");
+    await dialog(page).locator("button.primary").click();
+    await dialog(page).waitFor({ state: "hidden" });
+    const { seed } = await state(page);
+    const other = await page.context().newPage();
+    await page.close();
+    await open(other);
+    await showKept(other);
+    // Stories that were only looked at are found in the gallery.
+    assert.deepEqual(await lastRuns(other).locator("b").allInnerTexts(), ["Your own run", "First election"]);
+    assert.match(await lastRuns(other).nth(0).innerText(), /Cache, at 0\.000 s · interventions: 0/);
+    assert.match(await lastRuns(other).nth(1).innerText(), /\d{4}-\d\d-\d\d \d\d:\d\d · Raft, at 0\.3\d\d s · interventions: 2/);
+    await shoot(other, "last-runs");
+    await lastRuns(other).nth(1).click();
+    await shows(other, run);
+    assert.equal(await dialog(other).count(), 0);
+    // The run that is open is not offered; the others are.
+    await showKept(other);
+    assert.deepEqual(await lastRuns(other).locator("b").allInnerTexts(), ["Your own run"]);
+    await lastRuns(other).click();
+    await waitFor(other, (seed) => globalThis.lockstep.state().seed === seed, seed);
+    await other.goBack();
+    await shows(other, run);
   }));

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, site, started, withOwnPage, withPage } from "./harness.mjs";
+import { assertAccessible, open, shoot, site, started, withPage } from "./harness.mjs";
 
 const PHONE = { width: 390, height: 664, fresh: true, hasTouch: true };
 
@@ -29,14 +29,14 @@ async function handOut(page) {
   await page.getByLabel("Your name for it").fill("<b>Watch</b> first");
   await page.reload();
   await button(page, "Copy one link").click();
-  await assertAccessible(page);
+  await assertAccessible(page, ".my-list");
   await shoot(page, "list-panel");
   return page.getByLabel("Link", { exact: true }).inputValue();
 }
 
 /** Watches the story, solves the first exercise, skips the second, and returns the hand-in's link. */
 async function follow(page, link) {
-  await page.goto(link);
+  await open(page, { fragment: new URL(link).hash, told: true });
   await page.getByText("0 of 3 done").waitFor();
   assert.equal(await page.locator(".list-items bdi").first().innerText(), "<b>Watch</b> first");
   await button(page, "Start").click();
@@ -75,7 +75,7 @@ async function follow(page, link) {
 test("a list is handed out, followed on a phone, and marked as on the command line @quick", () =>
   withPage({ fresh: true }, async (page) => {
     const link = await handOut(page);
-    const text = `Ayu ${await withOwnPage(PHONE, (phone) => follow(phone, link))}\n`;
+    const text = `Ayu ${await withPage(PHONE, (phone) => follow(phone, link))}\n`;
     await page.locator(".my-list").getByRole("button", { name: "Mark a class" }).click();
     await page.getByLabel("Choose files").setInputFiles({ name: "standard input", mimeType: "text/plain", buffer: Buffer.from(text) });
     await page.getByRole("heading", { name: "0 of 1 student solved every task." }).waitFor();

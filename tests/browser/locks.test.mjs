@@ -1,10 +1,9 @@
-// The lock lab as people use it: change to it, watch a deadlock arise and be broken, look inside a client, the vault
-// and a table.
+// The lock lab as people use it: watch a deadlock arise and be broken, and give a client a script, which is wrong at first.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, chooseLab, open, seek, settled, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { assertAccessible, open, pressEntry, seek, settled, shoot, showNewRun, state, waitFor, withPage } from "./harness.mjs";
+import { variants } from "./sample.mjs";
 
 // Two clients that lock the same two things in opposite order, and one that reads.
 const opposite = {
@@ -41,27 +40,6 @@ async function until(page, kind) {
 }
 
 const client = (page, name) => page.locator(`.locker[data-node=${name}]`);
-
-test("the lab chooser leads to the lock lab, where four taps make a deadlock, and back", ONLY_ALL, () =>
-  withPage({ autoplay: true }, async (page) => {
-    await open(page);
-    await chooseLab(page, "Locks");
-    await page.waitForSelector(".lock-table");
-    await page.getByRole("button", { name: "Lab: Locks" }).waitFor();
-    for (const hasText of [
-      "c1 gets an exclusive lock on orders",
-      "c2 gets an exclusive lock on stock",
-      "c1 waits for stock",
-      "c1 waits for c2, and c2 waits for c1: a deadlock.",
-    ]) {
-      await page.locator("[data-key=lock]").click();
-      await page.locator("#headline", { hasText }).waitFor();
-    }
-    await page.locator("[data-key=abort]").click();
-    await waitFor(page, () => globalThis.lockstep.state().state.locks.resources[1].holders[0]?.client === "c1");
-    await chooseLab(page, "Raft");
-    await page.waitForSelector(".lock-table", { state: "detached" });
-  }));
 
 test("a deadlock is lit, its victim marked, and then it is broken @quick", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
@@ -108,36 +86,6 @@ test("on a phone, the curve of futures marks both requests and leaves the client
     assert.ok(card.y + card.height <= course.y, "the card ends above the timeline");
   }));
 
-test("three clients stand still, whatever happens to them", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await load(page, opposite);
-    const places = () => page.locator(".locker").evaluateAll((all) => all.map((one) => one.getAttribute("transform")));
-    const before = await places();
-    assert.equal(new Set(before).size, 3);
-    await seek(page, 0.6);
-    assert.deepEqual(await places(), before);
-  }));
-
-test("a client shows its script, the vault its shelves, and a server its table", ONLY_ALL, () =>
-  withPage({ width: 1440, height: 900 }, async (page) => {
-    await load(page, opposite);
-    await seek(page, 0.45);
-    await client(page, "c1").click();
-    const panel = page.getByRole("tabpanel");
-    assert.equal(await panel.locator(".lock-script li").count(), 6);
-    assert.equal(await panel.locator("[aria-current=step]").count(), 1);
-    assert.match(await panel.locator(".lock-held").innerText(), /orders exclusive, token \d+/);
-    await page.keyboard.press("p");
-    await page.waitForSelector(".locker.paused[data-node=c1]");
-    await page.locator(".vault").click();
-    assert.deepEqual(await panel.locator("tbody th").allInnerTexts(), ["orders", "stock", "ledger"]);
-    await page.locator(".server[data-node=n1]").click();
-    assert.match(await panel.locator("table.left").innerText(), /orders\s+c1 exclusive, token \d+/);
-    await showTab(page, "Clients");
-    assert.equal(await panel.locator(".lock-figures table").first().locator("tbody tr").count(), 3);
-    assert.match(await panel.innerText(), /p95/);
-  }));
-
 for (const [theme, width, height] of variants([["light", 1440, 900]], [["dark", 390, 844]])) {
   test(`nothing hinders who reads otherwise (${theme}, ${width} px)`, () =>
     withPage({ width, height, theme, language: theme === "dark" ? "id" : "en" }, async (page) => {
@@ -149,3 +97,79 @@ for (const [theme, width, height] of variants([["light", 1440, 900]], [["dark", 
       await shoot(page, `locks-${theme}`);
     }));
 }
+
+const button = (page, name) => page.getByRole("button", { name });
+const locks = async (page) => (await state(page)).state.locks;
+
+// Three servers and two clients with nothing to do.
+const QUIET = {
+  lockstep: 1,
+  lab: "locks",
+  seed: 3,
+  until: "6s",
+  config: { clients: 2, resources: ["orders", "stock"] },
+};
+
+async function openFile(page, scenario) {
+  await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(scenario));
+  await waitFor(page, () => globalThis.lockstep.state().origin === "file");
+}
+
+test("a script is written with its error marked where it is, and the client does it @quick", () =>
+  withPage({ width: 1440, height: 900 }, async (page) => {
+    await open(page);
+    await openFile(page, QUIET);
+    await seek(page, 1);
+    await page.keyboard.press("0");
+    await page.keyboard.press("o");
+    const script = page.locator(".scripting textarea");
+    // The box has the focus, so these letters are no shortcuts.
+    await script.and(page.locator(":focus")).waitFor();
+    await page.keyboard.type("lock orders y; write");
+    assert.equal(await script.getAttribute("aria-invalid"), "true");
+    await page.locator("#about-script").getByText("s (shared) or x (exclusive)").waitFor();
+    assert.equal(await page.locator(".script-place mark").textContent(), "y");
+    await shoot(page, "lock-script-wrong");
+    await assertAccessible(page, ".scripting");
+    // Enter does nothing while it is wrong.
+    await script.press("Enter");
+    assert.equal(await script.inputValue(), "lock orders y; write");
+    await script.fill("lock cellar x");
+    await page.locator("#about-script").getByText("There is no resource “cellar”").waitFor();
+    await page.locator(".scripting select").selectOption({ label: "two locks" });
+    assert.match(await script.inputValue(), /^lock orders x; write; .* lock stock x; write$/);
+    await script.fill("lock orders x; write; work 2s");
+    await shoot(page, "lock-script");
+    await script.press("Enter");
+    await page.locator(".scripting").waitFor({ state: "detached" });
+    await seek(page, 1.5);
+    const busy = await locks(page);
+    assert.deepEqual(busy.clients[0].script, ["lock orders x", "write", "work 2s"]);
+    assert.equal(busy.resources[0].holders[0].client, "c1");
+    assert.equal(busy.vault.shelves[0].writes, 1);
+    // What is under way is there to be changed, and can be stopped.
+    await page.keyboard.press("o");
+    assert.equal(await script.inputValue(), "lock orders x; write; work 2s");
+    await button(page, "Stop").click();
+    await seek(page, 1.8);
+    const stopped = await locks(page);
+    assert.deepEqual(stopped.clients[0].script, []);
+    assert.deepEqual(stopped.resources[0].holders, []);
+  }));
+
+test("on a phone in the dark, a wrong script is accessible in its client's form and in the settings", () =>
+  withPage({ width: 390, height: 780, theme: "dark" }, async (page) => {
+    await open(page);
+    await openFile(page, QUIET);
+    await page.locator(".stage [data-node=c1]").press("Enter");
+    await pressEntry(page, "Script…");
+    await page.locator(".scripting textarea").fill("lock orders x within; write");
+    await page.locator(".script-place mark").waitFor();
+    await shoot(page, "lock-script-phone");
+    await assertAccessible(page);
+    await page.keyboard.press("Escape");
+    await showNewRun(page);
+    await page.locator("dialog [name=c1]").fill("lock orders q");
+    await page.locator("#about-c1").getByText("s (shared) or x (exclusive)").waitFor();
+    await assertAccessible(page, "dialog");
+  }));

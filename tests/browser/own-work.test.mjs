@@ -23,7 +23,7 @@ test("work that the browser may delete is reported once, and comes back from its
     const [notice, ticks] = [page.locator(".notices"), page.locator("#shelf-raft .entry").getByRole("checkbox")];
     await ticks.nth(0).check();
     await notice.getByText("which may delete it").waitFor();
-    await assertAccessible(page);
+    await assertAccessible(page, ".notices, .my-list");
     await shoot(page, "work-at-risk");
     const overlap = () => {
       const [over, under] = [document.querySelector(".notice"), document.activeElement].map((it) => it.getBoundingClientRect());

@@ -5,9 +5,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import {
-  applySettings,
   assertAccessible,
-  chooseLanguage,
   chooseScenario,
   open,
   RAFT_SECTIONS,
@@ -20,10 +18,9 @@ import {
   site,
   state,
   waitFor,
-  withOwnPage,
   withPage,
 } from "./harness.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 
 const leader = ({ state: { servers } }) => servers.find(({ up, role }) => up && role === "leader");
 const server = (page, name) => page.locator(`.server[data-node=${name}]`);
@@ -34,20 +31,6 @@ async function share(page) {
   await page.waitForFunction(() => location.hash.length > 1);
   return page.url();
 }
-
-test("played, the cluster elects a leader", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    const timeline = page.getByRole("region", { name: "Timeline" });
-    await timeline.getByRole("button", { name: "Play" }).click();
-    await waitFor(page, () => document.querySelector(".server.leader"));
-    await timeline.getByRole("button", { name: "Pause" }).click();
-    const { state: seen, ...now } = await state(page);
-    const { name } = leader({ state: seen });
-    assert.match(await page.locator("#headline").innerText(), new RegExp(`^Term 1 · ${name} leads`));
-    assert.equal((await server(page, name).locator(".role").textContent()).trim(), "leader");
-    assert.equal(now.playing, false);
-  }));
 
 test("when the leader is crashed, another is elected; going back shows the old one", () =>
   withPage({}, async (page) => {
@@ -74,25 +57,6 @@ test("when the leader is crashed, another is elected; going back shows the old o
     assert.equal(leader(before).name, first);
     assert.equal(leader(before).current_term, 1);
     assert.equal(before.edge_us, after.edge_us, "what was seen is still there");
-  }));
-
-test("acting in the past grows a branch, and the other future is kept", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    await seek(page, 1.2);
-    const { digest } = await state(page);
-    await seek(page, 0.5);
-    await page.keyboard.press("x");
-    for (const key of ["1", "2", "Enter"]) await page.keyboard.press(key);
-    await waitFor(page, () => globalThis.lockstep.state().branches === 2);
-    const { branch, state: partitioned } = await state(page);
-    assert.deepEqual([branch, partitioned.cuts.length], [1, 12]);
-    await settled(page);
-    assert.equal(await page.locator(".cut").count(), 6);
-    await page.getByRole("button", { name: "A", exact: true }).click();
-    await waitFor(page, () => globalThis.lockstep.state().branch === 0);
-    await seek(page, 1.2);
-    assert.equal((await state(page)).digest, digest);
   }));
 
 test("a shared moment opens as the same moment elsewhere, and the command line agrees @quick", () =>
@@ -145,12 +109,15 @@ test("a bad link says what is wrong and leaves the run as it was", () =>
     await waitFor(page, () => globalThis.lockstep.state().time_us > 700_000);
   }));
 
-test("where the browser will not copy, the link is shown to be copied", ONLY_ALL, () =>
-  withOwnPage({}, async (page) => {
-    await page.addInitScript(() => {
-      Object.defineProperty(Navigator.prototype, "clipboard", { value: { writeText: () => Promise.reject(new Error()) } });
-    });
+test("where the browser will not copy, the link is shown to be copied", () =>
+  withPage({}, async (page) => {
     await open(page);
+    await page.evaluate(() => {
+      navigator.clipboard.writeText = () => {
+        delete navigator.clipboard.writeText;
+        return Promise.reject(new Error());
+      };
+    });
     await seek(page, 0.3);
     const link = await share(page);
     assert.equal(await page.getByLabel("Link", { exact: true }).inputValue(), link);
@@ -244,54 +211,6 @@ test("after nodes were clicked to be cut off, Enter confirms", () =>
     await waitFor(page, () => globalThis.lockstep.state().state.cuts.length === 12);
   }));
 
-test("on a Russian or a Greek keyboard a letter's place counts, on a French one the letter", () =>
-  withPage({}, async (page) => {
-    await open(page);
-    const client = await page.context().newCDPSession(page);
-    const press = async (key, code) => {
-      await client.send("Input.dispatchKeyEvent", { type: "keyDown", key, code, text: key });
-      await client.send("Input.dispatchKeyEvent", { type: "keyUp", key, code });
-    };
-    await page.keyboard.press("1");
-    await press("л", "KeyK");
-    await page.waitForSelector(".server.down[data-node=n1]");
-    await page.keyboard.press("2");
-    await press("κ", "KeyK");
-    await page.waitForSelector(".server.down[data-node=n2]");
-    // Where Q is on an American keyboard, a French one has A: the dialog in which runs are kept.
-    await press("a", "KeyQ");
-    await page.getByRole("dialog").getByRole("button", { name: "Timeline (SVG)" }).waitFor();
-  }));
-
-test("a key or a button that makes no sense now says why", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    await page.keyboard.press("k");
-    await page.getByRole("status").getByText("Select a server or a client first.").waitFor();
-    // The only client crashes.
-    for (const key of ["0", "k"]) await page.keyboard.press(key);
-    await page.keyboard.press("o");
-    await page.getByRole("status").getByText(/is down/).waitFor();
-    await showSettings(page, "Network");
-    const heal = page.locator("dialog").getByRole("button", { name: /^Heal/, disabled: true });
-    const reason = await heal.getAttribute("title");
-    // Playwright takes such a button for one that cannot be clicked; a person can.
-    await heal.click({ force: true });
-    await page.getByRole("status").getByText(reason).waitFor();
-  }));
-
-test("the language is switched and remembered", ONLY_ALL, () =>
-  withPage({ language: "id-ID" }, async (page) => {
-    await open(page);
-    assert.equal(await page.getAttribute("html", "lang"), "id");
-    await page.getByRole("button", { name: "Bagikan momen ini" }).waitFor();
-    await chooseLanguage(page, "English");
-    await page.getByRole("button", { name: "Share this moment" }).waitFor();
-    await page.reload();
-    await page.getByRole("button", { name: "Share this moment" }).waitFor();
-    assert.equal(await page.getAttribute("html", "lang"), "en");
-  }));
-
 test("the theme follows the system until it is chosen, and is remembered", () =>
   withPage({ theme: "dark" }, async (page) => {
     const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
@@ -369,13 +288,13 @@ for (const [name, options] of variants(
       await seek(page, 1.3);
       for (const name of RAFT_SECTIONS) {
         await showTab(page, name);
-        await assertAccessible(page);
+        await assertAccessible(page, ".panel");
       }
       await seek(page, 0.062);
       await page.evaluate(() => document.querySelector(".server").dispatchEvent(new MouseEvent("click", { bubbles: true })));
       await assertAccessible(page);
       await page.keyboard.press("n");
-      await assertAccessible(page);
+      await assertAccessible(page, "dialog");
     }));
 }
 
@@ -419,56 +338,22 @@ for (const theme of ["light", "dark"]) {
     }));
 }
 
-test("a run is said to lose as many messages as it was set to", ONLY_ALL, () =>
+// Last, because a page with a session of its own cannot be shared.
+test("on a Russian or a Greek keyboard a letter's place counts, on a French one the letter", () =>
   withPage({}, async (page) => {
     await open(page);
-    await showSettings(page);
-    await page.locator("input[name=loss]").fill("15");
-    await applySettings(page, "a new run");
-    await waitFor(page, () => globalThis.lockstep.state().origin === "own");
-    await settled(page);
-    assert.match(await page.locator(".about .facts").innerText(), /messages lost\s+15 %/);
-  }));
-
-// How many steps the page takes at most before it lets the browser draw (web/src/player/playback/update.rs).
-const STEPS_A_FRAME = 20_000;
-
-test("at a hundred times real time, nine servers under load, a frame's work is bounded", ONLY_ALL, (t) =>
-  withPage({ width: 1440, height: 900, reducedMotion: "no-preference" }, async (page) => {
-    await open(page);
-    const config = { servers: 9, clients: 4, load: { every: "50ms" } };
-    const scenario = { lockstep: 1, lab: "raft", seed: 5, until: "600s", config };
-    await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(scenario));
-    await waitFor(page, () => globalThis.lockstep.state().origin === "file");
-    const frames = await page.evaluate(async () => {
-      globalThis.lockstep.speed(100);
-      globalThis.lockstep.play();
-      const frames = [];
-      let last = { at: performance.now(), steps: globalThis.lockstep.state().steps };
-      while (frames.length < 90) {
-        await new Promise(requestAnimationFrame);
-        const now = { at: performance.now(), steps: globalThis.lockstep.state().steps };
-        frames.push({ ms: now.at - last.at, steps: now.steps - last.steps });
-        last = now;
-      }
-      globalThis.lockstep.pause();
-      return frames;
-    });
-    assert.ok((await state(page)).time_us > 5_000_000, "time passes");
-    const most = Math.max(...frames.map(({ steps }) => steps));
-    assert.ok(most > 0 && most <= STEPS_A_FRAME, `${most} steps in a frame`);
-    // Told, not judged: how long a frame takes is the machine's affair, too.
-    const times = frames.map(({ ms }) => ms).sort((one, other) => one - other);
-    t.diagnostic(`half of the frames took less than ${times[45].toFixed(1)} ms`);
-  }));
-
-test("a check that fails stands first among all, and names its message", ONLY_ALL, () =>
-  withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
-    await open(page, { told: true, fragment: "#story=queue-bug-extends-once&step=4" });
-    await page.locator(".dot.now[aria-label='4']").waitFor();
-    await waitFor(page, () => !globalThis.lockstep.state().travelling);
-    await page.locator(".told .bar .lab").last().click();
-    await showTab(page, "Checks");
-    const first = await page.locator(".reports > li").first().innerText();
-    assert.match(first, /^Timeouts are extended[^]*n1, c1 and c2, message 1/);
+    const client = await page.context().newCDPSession(page);
+    const press = async (key, code) => {
+      await client.send("Input.dispatchKeyEvent", { type: "keyDown", key, code, text: key });
+      await client.send("Input.dispatchKeyEvent", { type: "keyUp", key, code });
+    };
+    await page.keyboard.press("1");
+    await press("л", "KeyK");
+    await page.waitForSelector(".server.down[data-node=n1]");
+    await page.keyboard.press("2");
+    await press("κ", "KeyK");
+    await page.waitForSelector(".server.down[data-node=n2]");
+    // Where Q is on an American keyboard, a French one has A: the dialog in which runs are kept.
+    await press("a", "KeyQ");
+    await page.getByRole("dialog").getByRole("button", { name: "Timeline (SVG)" }).waitFor();
   }));

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import jsQR from "jsqr";
 import { assertAccessible, choose, hasPages, open, publishAt, seek, settled, shareAs, shoot, show, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
-import { ONLY_ALL } from "./sample.mjs";
+import { tell } from "./legibility.mjs";
 
 const HOME = "https://a.example/course/";
 
@@ -31,9 +31,13 @@ async function scanned(page, path) {
 async function printed(page, read) {
   // After a long render Yew pauses until its next task, and would draw the handout too late.
   await settled(page);
-  await page.evaluate(`addEventListener("beforeprint", () => (globalThis.onPaper = (${read})()), { once: true })`);
+  const paper = await page.evaluateHandle(`{
+    const paper = {};
+    addEventListener("beforeprint", () => (paper.found = (${read})()), { once: true });
+    paper;
+  }`);
   await page.pdf();
-  return page.evaluate(() => globalThis.onPaper);
+  return paper.evaluate(({ found }) => found);
 }
 
 const handout = () => {
@@ -47,8 +51,14 @@ const handout = () => {
   };
 };
 
-test("a story prints each step with its picture, the answers, and a code that leads back @quick", () =>
-  withOwnPage({ theme: "dark", fresh: true }, async (page) => {
+// Waits until the list of stories has this text for paper, about its address.
+async function listSays(page, hasText) {
+  await page.evaluate(() => (location.hash = "#course"));
+  await page.locator(".own-address", { hasText }).waitFor({ state: "attached" });
+}
+
+test("a story prints each step with its picture, and the handout, the wall and the list of stories lead to the site @quick", () =>
+  withOwnPage({ width: 1280, height: 720, theme: "dark", fresh: true, permissions: ["clipboard-write"] }, async (page) => {
     await publishAt(page, HOME);
     await open(page, { fragment: "#story=minority-leader&step=3", told: true });
     await waitFor(page, () => !globalThis.lockstep.state().travelling);
@@ -58,38 +68,16 @@ test("a story prints each step with its picture, the answers, and a code that le
     assert.equal(await scanned(page, code), HOME + ((await hasPages(page)) ? "stories/minority-leader/#step=1" : "#story=minority-leader"));
     await page.waitForSelector(".strip");
     assert.equal((await state(page)).digest, digest);
-  }));
 
-test("the step that reveals an answer starts a new page", () =>
-  withPage({ fresh: true }, async (page) => {
-    await open(page, { fragment: "#story=minority-leader", told: true });
-    await page.evaluate(`globalThis.print = () => (globalThis.onPaper = [...document.querySelectorAll(".handout .step")]
-      .map((step) => getComputedStyle(step).breakBefore))`);
-    await show(page, "more");
-    await page.emulateMedia({ media: "print" });
-    await page.getByText("Print a handout").dispatchEvent("click");
-    await waitFor(page, () => globalThis.onPaper?.length > 1);
-    // The fourth step asks the question.
-    assert.deepEqual(await page.evaluate(() => globalThis.onPaper), ["auto", "auto", "auto", "auto", "page", "auto"]);
-  }));
-
-test("Print in the bar's menu asks the browser once the handout is drawn", ONLY_ALL, () =>
-  withPage({ fresh: true }, async (page) => {
-    await open(page, { fragment: "#story=split-vote", told: true });
-    await page.evaluate(`globalThis.print = () => (globalThis.onPaper = (${handout})())`);
-    await choose(page, "more", "Print a handout");
-    await waitFor(page, () => globalThis.onPaper?.pictures > 1);
-    await page.waitForSelector(".strip");
-  }));
-
-test("the printer waits until futures have answered what a story asks of them", ONLY_ALL, () =>
-  withPage({ fresh: true }, async (page) => {
-    await open(page, { fragment: "#story=write-in-the-minority", told: true });
-    await page.evaluate(`globalThis.print = () => (globalThis.onPaper = (${handout})())`);
-    await choose(page, "more", "Print a handout");
-    await page.waitForFunction(() => globalThis.onPaper, undefined, { timeout: 60_000 });
-    const { answers } = await page.evaluate(() => globalThis.onPaper);
-    assert.ok(answers.some(([, answer]) => /\d+ of \d+ futures/.test(answer)), JSON.stringify(answers));
+    await page.getByRole("button", { name: "Share" }).click();
+    await shareAs(page, "QR code");
+    const wall = page.locator(".wall .qr");
+    assert.ok((await wall.boundingBox()).height > 400);
+    const step = (await hasPages(page)) ? "stories/minority-leader/#step=3" : "#story=minority-leader&step=3";
+    assert.equal(await scanned(page, await wall.locator("path").getAttribute("d")), HOME + step);
+    await assertAccessible(page, "dialog");
+    await page.keyboard.press("Escape");
+    await listSays(page, `open ${HOME} followed by`);
   }));
 
 test("a run prints its messages before its cursor, where they were sent", () =>
@@ -106,22 +94,8 @@ test("a run prints its messages before its cursor, where they were sent", () =>
     assert.ok(share > 0.45 && share <= 0.51, `they end at ${share} of the width`);
   }));
 
-test("the code for a wall holds the link of the step", () =>
-  withOwnPage({ width: 1280, height: 720, fresh: true, permissions: ["clipboard-write"] }, async (page) => {
-    await publishAt(page, HOME);
-    await open(page, { fragment: "#story=minority-leader&step=3", told: true });
-    await page.getByRole("button", { name: "Share" }).click();
-    await shareAs(page, "QR code");
-    const code = page.locator(".wall .qr");
-    assert.ok((await code.boundingBox()).height > 400);
-    const step = (await hasPages(page)) ? "stories/minority-leader/#step=3" : "#story=minority-leader&step=3";
-    assert.equal(await scanned(page, await code.locator("path").getAttribute("d")), HOME + step);
-    await assertAccessible(page);
-  }));
-
-test("where only this computer can open the page, handout and wall say so instead of showing a code", ONLY_ALL, () =>
-  withOwnPage({ fresh: true, permissions: ["clipboard-write"] }, async (page) => {
-    await publishAt(page, null);
+test("where only this computer can open the page, handout, wall and list of stories say so", () =>
+  withPage({ fresh: true, permissions: ["clipboard-write"] }, async (page) => {
     await open(page, { fragment: "#story=minority-leader", told: true });
     await waitFor(page, () => !globalThis.lockstep.state().travelling);
     const head = await printed(page, () => {
@@ -137,14 +111,30 @@ test("where only this computer can open the page, handout and wall say so instea
     await page.locator(".wall").getByText("No QR code").waitFor();
     assert.equal(await page.locator(".qr").count(), 0);
     await shoot(page, "wall-local");
+    await page.keyboard.press("Escape");
+    await listSays(page, "works only on the computer that serves it");
   }));
 
-test("the printed list of stories sends nobody to an address of this computer", ONLY_ALL, async () => {
-  for (const [home, expected] of [[HOME, `open ${HOME} followed by`], [null, "works only on the computer that serves it"]]) {
-    await withOwnPage({ fresh: true }, async (page) => {
-      await publishAt(page, home);
-      await open(page, { fragment: "#course", told: true });
-      await page.locator(".own-address", { hasText: expected }).waitFor({ state: "attached" });
-    });
-  }
-});
+// Last, because a page with a replaced function cannot be shared.
+test("Print in the bar's menu asks the browser once the handout is drawn, in which an answer starts a new page", () =>
+  withPage({ fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=minority-leader", told: true });
+    await page.evaluate(`globalThis.print = () => (globalThis.onPaper = [...document.querySelectorAll(".handout .step:has(.stage)")]
+      .map((step) => getComputedStyle(step).breakBefore))`);
+    await show(page, "more");
+    await page.emulateMedia({ media: "print" });
+    await page.getByText("Print a handout").dispatchEvent("click");
+    await waitFor(page, () => globalThis.onPaper?.length > 1);
+    // The fourth step asks the question.
+    assert.deepEqual(await page.evaluate(() => globalThis.onPaper), ["auto", "auto", "auto", "auto", "page", "auto"]);
+    await page.emulateMedia({ media: "screen" });
+    await page.waitForSelector(".strip");
+
+    // This story's answers come from the web worker.
+    await page.evaluate(`globalThis.print = () => (globalThis.answers = (${handout})().answers)`);
+    await tell(page, "write-in-the-minority");
+    await choose(page, "more", "Print a handout");
+    await waitFor(page, () => globalThis.answers);
+    const answers = await page.evaluate(() => globalThis.answers);
+    assert.ok(answers.some(([, answer]) => /\d+ of \d+ futures/.test(answer)), JSON.stringify(answers));
+  }));

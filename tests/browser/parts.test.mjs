@@ -1,13 +1,17 @@
-// The program comes in parts: what works before they are there, and what is said where one does not come.
+// The published program comes in parts: their names, what works before they are there, and what is said where they do not come.
 
 import assert from "node:assert/strict";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 import { fromPairs, toPairs } from "../../web/runtime/pairs.js";
 import { fromStreams, toStreams } from "../../web/runtime/streams.js";
 import { chooseLab, hold, open, shoot, site, started, state, waitFor, withOwnPage } from "./harness.mjs";
-import { build, builds, withHost } from "./host.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { assertNoComplaints, build, builds, withHost } from "./host.mjs";
+import { variants } from "./sample.mjs";
 
 // Where the large pieces of the page are, in whole pixels.
 const places = (page) =>
@@ -84,7 +88,7 @@ test("a part that does not come is said, and can be asked for again", () =>
     complaints.length = 0;
   }));
 
-test("exercises are fetched on first use, and asked for again if they do not come", ONLY_ALL, () =>
+test("exercises are fetched on first use, and asked for again if they do not come", () =>
   withOwnPage({ fresh: true }, async (page, complaints) => {
     await page.route(/_split_classroom/, (route) => route.abort());
     await open(page, { told: true });
@@ -165,3 +169,62 @@ for (const [damage, answer] of Object.entries(damages)) {
       complaints.length = 0;
     }));
 }
+
+test("opened as a file, the page says that it needs a server", async () => {
+  const folder = await mkdtemp(join(tmpdir(), "lockstep-"));
+  try {
+    for (const [name, content] of await build("file")) {
+      const path = join(folder, name.replace(/(^|\/)$/, "$1index.html"));
+      await mkdir(dirname(path), { recursive: true });
+      await writeFile(path, content);
+    }
+    for (const [language, words] of [["en", /has to come from a web server/], ["id", /harus dari server web/]]) {
+      await withOwnPage({ language }, async (page, complaints) => {
+        await page.goto(pathToFileURL(join(folder, "index.html")).href);
+        await page.locator("#shell-failed").getByText(words).waitFor();
+        await shoot(page, `file-${language}`);
+        complaints.length = 0;
+      });
+    }
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+});
+
+// Gives `use` a page of another host with a frame that may do nothing but run scripts.
+const withFrame = (address, use) => {
+  const html = `<!doctype html><title>Course</title><link rel="icon" href="data:,"><iframe sandbox="allow-scripts" width="640" height="400" src="${address}?embed"></iframe>`;
+  return withHost(new Map([["", Buffer.from(html)]]), (course) =>
+    withOwnPage({ width: 700, height: 450 }, async (page, complaints) => {
+      await page.goto(course.url);
+      await use(page.frameLocator("iframe"), page, complaints);
+    }),
+  );
+};
+
+test("a sandboxed frame of another page shows the run", () =>
+  withFrame(site.url, async (frame, page, complaints) => {
+    await frame.getByRole("button", { name: "Play" }).click();
+    await frame.locator(".server.leader").waitFor();
+    await shoot(page, "sandboxed");
+    assertNoComplaints(complaints);
+  }));
+
+test("where the host does not let it, such a frame says why", async () => {
+  const files = await build("closed");
+  await withHost(files, (host) =>
+    withFrame(host.url, async (frame, page, complaints) => {
+      await frame.getByText("Access-Control-Allow-Origin: *").waitFor();
+      await shoot(page, "sandboxed-closed");
+      complaints.length = 0;
+    }),
+  );
+});
+
+test("a file's name changes with its content, so that no cache mixes two versions", async () => {
+  const html = await (await fetch(site.url)).text();
+  const files = [...html.matchAll(/(?:href|src)="?\.\/([^"\s>]+)/g)].map((match) => match[1]);
+  assert.equal(files.length, 10, `two style sheets, the scripts for start, address, language, hand-over and a stop, loader, program, and what loads its parts: ${files}`);
+  // A number of 16 digits, less the zeros that it begins with.
+  for (const file of files) assert.match(file, /-[0-9a-f]{8,16}[._]/);
+});

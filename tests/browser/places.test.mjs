@@ -38,7 +38,7 @@ test("an engineer picks three regions and sees what a leader in each costs @quic
     await page.locator("[name=trip-jakarta-singapore]").fill("soon");
     assert.equal(await page.locator(".new-run-form [type=submit]").getAttribute("aria-disabled"), "true");
     await page.locator("[name=trip-jakarta-singapore]").fill("40");
-    await assertAccessible(page);
+    await assertAccessible(page, "dialog");
     await applySettings(page, "a new run");
 
     await page.locator(".stage .map").waitFor();
@@ -109,36 +109,6 @@ test("a place loses power by keyboard and is cut off by touch, in a story on a p
     await shoot(page, "places-phone");
   }));
 
-test("a crowd of messages on a map is drawn without labels, and a few with them", () =>
-  withPage({ width: 390, height: 664, fresh: true }, async (page) => {
-    const counts = () => Promise.all([".message", ".message .says"].map((part) => page.locator(`.stage ${part}`).count()));
-    await openStory(page, "#story=five-continents&step=3");
-    const [messages, labels] = await counts();
-    assert.ok(messages > 12 && labels === 0, `${labels} of ${messages}`);
-    await seek(page, 0.04);
-    assert.ok((await counts())[1] > 0);
-  }));
-
-test("a handout has a map at each step, and gives no cost away before its question", () =>
-  withPage({ fresh: true }, async (page) => {
-    await openStory(page, "#story=far-leader");
-    await page.evaluate(`addEventListener("beforeprint", () => (globalThis.onPaper = [...document.querySelectorAll(".handout .step")]
-      .map((step) => [".land", ".cost .bar-total", ".leg"].map((part) => step.querySelectorAll(part).length))), { once: true })`);
-    await page.pdf();
-    const steps = await page.evaluate(() => globalThis.onPaper);
-    assert.ok(steps.every(([land]) => land === 1) && steps[0][1] <= 1, JSON.stringify(steps));
-    assert.deepEqual(steps.at(-1), [1, 3, 4]);
-  }));
-
-test("an embedded page draws the four legs of a write", () =>
-  withPage({ width: 800, height: 600 }, async (page) => {
-    await openStory(page, "#story=far-leader", `${site.url}?embed`);
-    await seek(page, (await state(page)).until_us / 1e6);
-    assert.deepEqual((await trimmed(page.locator(".leg-name"))).map((text) => text[0]), ["1", "2", "3", "4"]);
-    assert.ok((await page.locator(".room").boundingBox()).height > 250, "the map has no room");
-    await shoot(page, "places-embedded");
-  }));
-
 test("a student moves a server, and the map follows", () =>
   withPage({ fresh: true }, async (page) => {
     await open(page, { fragment: "#exercise=place-five-servers", told: true });
@@ -150,4 +120,29 @@ test("a student moves a server, and the map follows", () =>
     await page.locator(".stage .place-name", { hasText: "Tokyo" }).waitFor();
     assert.equal(await page.locator(".stage [data-place]").count(), 0, "places offer moves that are not allowed");
     await shoot(page, "places-exercise");
+  }));
+
+test("a handout has a map at each step, and gives no cost away before its question", () =>
+  withPage({ fresh: true }, async (page) => {
+    await openStory(page, "#story=far-leader");
+    const paper = await page.evaluateHandle(() => {
+      const steps = [];
+      const counts = (step) => [".land", ".cost .bar-total", ".leg"].map((part) => step.querySelectorAll(part).length);
+      addEventListener("beforeprint", () => steps.push(...[...document.querySelectorAll(".handout .step")].map(counts)), { once: true });
+      return steps;
+    });
+    await page.pdf();
+    const steps = await paper.jsonValue();
+    assert.ok(steps.every(([land]) => land === 1) && steps[0][1] <= 1, JSON.stringify(steps));
+    assert.deepEqual(steps.at(-1), [1, 3, 4]);
+  }));
+
+// Last, because a page at another address cannot be shared.
+test("an embedded page draws the four legs of a write", () =>
+  withPage({ width: 800, height: 600 }, async (page) => {
+    await openStory(page, "#story=far-leader", `${site.url}?embed`);
+    await seek(page, (await state(page)).until_us / 1e6);
+    assert.deepEqual((await trimmed(page.locator(".leg-name"))).map((text) => text[0]), ["1", "2", "3", "4"]);
+    assert.ok((await page.locator(".room").boundingBox()).height > 250, "the map has no room");
+    await shoot(page, "places-embedded");
   }));

@@ -2,8 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, started, waitFor, withOwnPage, withPage } from "./harness.mjs";
-import { ONLY_ALL } from "./sample.mjs";
+import { assertAccessible, open, shoot, started, waitFor, withPage } from "./harness.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true };
 const phone = { ...laptop, width: 390, height: 844, hasTouch: true, isMobile: true };
@@ -74,15 +73,4 @@ test("a question is answered by keyboard, and both ways back from its run lead t
     }
     await button(page, "Next question").press("Enter");
     await page.getByText("Question 2 of 10").waitFor();
-  }));
-
-test("a picture that would give the answer away appears only after the answer", ONLY_ALL, () =>
-  withOwnPage(laptop, async (page) => {
-    await page.addInitScript(() => sessionStorage.setItem("lockstep/round", "0\tPBFT\nstory=pbft-fast-read"));
-    await open(page, { fragment: "#practice", told: true });
-    await page.getByRole("heading", { name: "Would two matching replies be enough here?" }).waitFor();
-    await answers(page).last().waitFor();
-    assert.equal(await page.locator(".practice .stage").count(), 0);
-    await answers(page).last().click();
-    await page.locator(".practice .stage").waitFor();
   }));

@@ -8,7 +8,6 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { assertAccessible, open, withPage } from "./harness.mjs";
-import { ONLY_ALL } from "./sample.mjs";
 
 const path = (name) => fileURLToPath(new URL(`../cases/logs/${name}`, import.meta.url));
 const load = (name) => [basename(name), readFileSync(path(name))];
@@ -30,14 +29,7 @@ async function saved(page, name) {
   return readFileSync(await download.path(), "utf8");
 }
 
-test("the legend names the roles in the page's language", ONLY_ALL, () =>
-  withPage({ language: "zh" }, async (page) => {
-    await open(page);
-    await drop(page, killed);
-    await page.locator(".recorded-legend").getByText("领导者", { exact: true }).waitFor();
-  }));
-
-test("logs that are dropped on the first page show who led when, and a colleague opens the saved file", ONLY_ALL, async () => {
+test("logs that are dropped on the first page show who led when, and a colleague opens the saved file", async () => {
   const file = await withPage({ fresh: true, height: 720 }, async (page) => {
     await open(page, { told: true });
     const methods = new Set();
@@ -72,7 +64,7 @@ test("logs that are dropped on the first page show who led when, and a colleague
   });
 });
 
-test("the overview leads to the example, whose lanes follow the wheel and the keys", () =>
+test("the overview leads to the example, whose lanes follow the wheel and the keys, and on to a story and back", () =>
   withPage({}, async (page) => {
     await open(page, { fragment: "#find", told: true });
     await page.getByRole("link", { name: "Open your own logs" }).click();
@@ -97,14 +89,7 @@ test("the overview leads to the example, whose lanes follow the wheel and the ke
     const cause = await page.locator(".recorded-line .bar.cause").boundingBox();
     await page.mouse.click(cause.x + cause.width - 4, cause.y + cause.height - 6);
     await page.locator(".recorded-pick", { hasText: "serializable=true" }).waitFor();
-    await page.goBack();
-    await page.locator(".shelves").waitFor();
-  }));
 
-test("a change of leader has its cause, and leads to the story about it and back", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page, { fragment: "#logs", told: true });
-    await press(page, "Show an example");
     await says(page, "etcd-b lost its quorum");
     const changes = page.locator(".recorded-changes");
     assert.match(await changes.innerText(), /etcd-b\.log:77: .*quorum is not active[^]*election timeout 1 s, heartbeat 100 ms, pre-vote on/);
@@ -112,6 +97,8 @@ test("a change of leader has its cause, and leads to the story about it and back
     await page.getByText("A partition has just cut n4").first().waitFor();
     await page.goBack();
     await says(page, "etcd-b lost its quorum");
+    await page.goBack();
+    await page.locator(".shelves").waitFor();
   }));
 
 test("a student's trace shows the term with two leaders, and its text stays text @quick", () =>
@@ -132,7 +119,7 @@ test("a student's trace shows the term with two leaders, and its text stays text
     await page.locator(".recording").waitFor({ state: "detached" });
   }));
 
-test("a long log has other hours, and a log without a zone can be given one", ONLY_ALL, () =>
+test("a long log has other hours, and a log without a zone can be given one", () =>
   withPage({}, async (page) => {
     const leads = (hour, term) => `2026-03-04 ${hour}:15:00.000001 I | raft: 5d1a became leader at term ${term}\n`;
     await open(page, { fragment: "#logs", told: true });

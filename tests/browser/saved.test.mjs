@@ -1,4 +1,4 @@
-// Keeping a run and handing it on: saved in the browser, as a link, as a file, inside another page; and heard. (Without a network:
+// Keeping a run and handing it on: saved in the browser, as a link, as a file, inside another page. (Without a network:
 // see offline.test.mjs.)
 
 import assert from "node:assert/strict";
@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { assertAccessible, choose, open, seek, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
+import { variants } from "./sample.mjs";
 
 const dialog = (page) => page.getByRole("dialog");
 const named = (page, name) => dialog(page).getByRole("button", { name, exact: true });
@@ -64,19 +64,22 @@ test("a run is saved, found after a reload, opened, renamed, overwritten and del
   }));
 
 test("where the browser has no room, it is said, and nothing is lost", () =>
-  withOwnPage({}, async (page) => {
+  withPage({}, async (page) => {
     await open(page);
     await showKept(page);
     await save(page, "one");
-    await page.evaluate(() => {
+    const setItem = await page.evaluateHandle(() => {
+      const { setItem } = Storage.prototype;
       Storage.prototype.setItem = () => {
         throw new DOMException("full", "QuotaExceededError");
       };
+      return setItem;
     });
     await dialog(page).getByRole("textbox", { name: "Name" }).fill("two");
     await page.keyboard.press("Enter");
     await dialog(page).getByRole("alert").getByText("storage is full or blocked").waitFor();
     assert.deepEqual(await keptNames(page), ["one"]);
+    await setItem.evaluate((setItem) => void (Storage.prototype.setItem = setItem));
   }));
 
 // What is downloaded by pressing a button: its name and its text.
@@ -183,7 +186,7 @@ test("a link that is too long for some programs is not handed out in silence", (
     await shoot(page, "long-link");
     const [, file] = await downloaded(page, "Save as a file");
     assert.equal(JSON.parse(file).choices.length, 150);
-    await assertAccessible(page);
+    await assertAccessible(page, "dialog");
   }));
 
 for (const [name, options] of variants(
@@ -196,15 +199,15 @@ for (const [name, options] of variants(
       await seek(page, 0.6);
       await page.keyboard.press("a");
       await save(page, "a name that is long enough to need a second line");
-      await assertAccessible(page);
+      await assertAccessible(page, "dialog");
       await shoot(page, `keeping-${name.replaceAll(" ", "-")}`);
       await dialog(page).getByRole("button", { name: /^Rename:/ }).click();
-      await assertAccessible(page);
+      await assertAccessible(page, "dialog");
       const wider = await page.evaluate(() => document.querySelector("dialog").scrollWidth - innerWidth);
       assert.ok(wider <= 0);
       await page.keyboard.press("Escape");
       await page.keyboard.press("?");
-      await assertAccessible(page);
+      await assertAccessible(page, "dialog");
     }));
 }
 
@@ -270,36 +273,4 @@ test("embedded, the shell does not show the whole page first", () =>
     assert.equal(await page.locator("#shell .bar").isVisible(), false);
     release();
     await started(page);
-  }));
-
-// The tests of web/src/app/speech.rs cover the pause between two announcements.
-test("a screen reader hears what happens, but not at a speed that nobody can follow", ONLY_ALL, () =>
-  withPage({}, async (page) => {
-    await open(page);
-    await page.evaluate(() => {
-      globalThis.heard = [];
-      const region = document.querySelector(".spoken");
-      const listen = () => globalThis.heard.push({ text: region.textContent });
-      new MutationObserver(listen).observe(region, { characterData: true, childList: true, subtree: true });
-      globalThis.lockstep.speed(0.2);
-      globalThis.lockstep.play();
-    });
-    await waitFor(page, () => globalThis.heard.some(({ text }) => text.includes("1 entry committed")));
-    await page.evaluate(() => globalThis.lockstep.pause());
-    await page.keyboard.press("1");
-    await page.keyboard.press("k");
-    await waitFor(page, () => document.querySelector(".spoken").textContent.includes("n1"));
-    // At a hundred times real time nobody could listen.
-    const long = JSON.stringify({ lockstep: 1, lab: "raft", until: "3000s", config: { load: { every: "50ms" } } });
-    await page.evaluate((text) => globalThis.lockstep.open(text), long);
-    await waitFor(page, () => globalThis.heard.at(-1).text.startsWith("Term 0"));
-    await page.evaluate(() => {
-      globalThis.heard.length = 0;
-      globalThis.lockstep.speed(100);
-      globalThis.lockstep.play();
-    });
-    await waitFor(page, () => globalThis.lockstep.state().time_us > 20_000_000);
-    assert.deepEqual(await page.evaluate(() => globalThis.heard), []);
-    await page.evaluate(() => globalThis.lockstep.pause());
-    await waitFor(page, () => globalThis.heard.length === 1 && globalThis.heard[0].text.includes("leads"));
   }));

@@ -1,10 +1,26 @@
-// The page around the picture, on every screen: a phone turned sideways, the reader's own text size, and a small laptop.
+// The page around the picture, on every screen: a phone turned sideways, the reader's own text size, and a small laptop. Also the
+// layout of a story's marks, answers and legends, whose texts web/src/app/view/caption_tests.rs tests.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, choose, leaveStory, open, seek, settled, shoot, show, showSettings, showTab, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import {
+  assertAccessible,
+  choose,
+  leaveStory,
+  open,
+  seek,
+  settled,
+  shoot,
+  show,
+  showSettings,
+  showTab,
+  waitFor,
+  withOwnPage,
+  withPage,
+} from "./harness.mjs";
 import { inSampledLabs } from "./labs.mjs";
+import { goToStep, measure, tell } from "./legibility.mjs";
 import { variants } from "./sample.mjs";
 
 const laptop = { width: 1280, height: 720 };
@@ -315,4 +331,59 @@ test("on a laptop the picture of a story keeps its room above a curve of futures
     await settled(page);
     assert.ok((await box(page, ".stage")).height > 0.85 * usual);
     assert.deepEqual(await misplaced(page), []);
+  }));
+
+const onPhone = (use) =>
+  withPage({ width: 390, height: 664, hasTouch: true, fresh: true }, async (page) => {
+    await open(page, { told: true });
+    const visit = async (story, step) => {
+      await tell(page, story);
+      await goToStep(page, step);
+    };
+    await use(page, visit, (selector) => page.locator(selector).first().boundingBox());
+  });
+
+test("the marks of a cut stand at the nodes that it concerns @quick", () =>
+  onPhone(async (page, visit, box) => {
+    const isAbove = (upper, lower) => upper.y + upper.height / 2 < lower.y + lower.height / 2;
+    const isWithin = (inner, outer) => inner.x + inner.width / 2 > outer.x && inner.x + inner.width / 2 < outer.x + outer.width;
+    await visit("system-tour-5", 2);
+    const [shop, cut, store] = await Promise.all(["[data-node=c1]", ".cut .hit", "[data-node=store]"].map(box));
+    assert.ok(isAbove(shop, cut) && cut.y < store.y + store.height && cut.y + cut.height > store.y, "the cut is level with the store");
+    assert.ok(cut.x < store.x && cut.x + cut.width > store.x - 10, "the cut touches the store");
+    await visit("cache-partitioned-sharer", 3);
+    assert.ok(isWithin(await box(".partition .beside-mark"), await box("[data-node=n2]")), "“cut off” is not on n2's neighbour");
+    await visit("applied-twice", 2);
+    const [client, answer, mark] = await Promise.all(["[data-node=c1]", ".message .pill-body", ".cut .hit"].map(box));
+    const away = ({ x, y, width, height }) => Math.hypot(x - client.x + (width - client.width) / 2, y - client.y + (height - client.height) / 2);
+    assert.ok(away(answer) > away(mark), "the answer has not passed the cut");
+  }));
+
+test("on a phone, answers stand below their question, are large enough to tap, and leave the picture legible", () =>
+  onPhone(async (page, visit, box) => {
+    for (const [story, step] of [["system-tour-7", 3], ["system-tour-7", 4], ["paxos-chosen", 2], ["exam-wait-for-graph", 1]]) {
+      await visit(story, step);
+      const [sentence, answer] = [await box(".sentence"), await box("[role=group][aria-label^='Your guess'] .button")];
+      assert.ok(answer.y >= sentence.y + sentence.height && answer.height >= 44, `${story}: ${JSON.stringify(answer)}`);
+      const { px } = (await measure(page)).smallest;
+      assert.ok(px >= 10, `${story}: ${px} px`);
+    }
+  }));
+
+test("on the timeline, a lock's states have other colours than Raft's roles", () =>
+  onPhone(async (page, visit) => {
+    await visit("lock-leader-crash", 4);
+    await show(page, "controls");
+    const fill = (state) => page.locator(`.thin .band.${state}`).first().evaluate((band) => getComputedStyle(band).fill);
+    const fills = await Promise.all(["waiting", "holding", "candidate", "leader"].map(fill));
+    assert.equal(new Set(fills).size, 4);
+  }));
+
+test("in a narrow window, a legend is no column of single words, and a formula stays whole", () =>
+  withPage({ width: 1000, height: 680, fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=commit-not-all-voted&step=3", told: true });
+    await page.locator(".foot .button").first().waitFor();
+    assert.ok((await page.locator(".foot .letters").boundingBox()).height < 50);
+    await tell(page, "write-just-too-late");
+    assert.equal(await page.locator(".sentence .equals").evaluate((sign) => getComputedStyle(sign).whiteSpace), "nowrap");
   }));

@@ -1,5 +1,5 @@
-// Raft in full under the hand: a run is set up with everything on; the same seed is compared with one switch turned;
-// leadership is handed over, members come and go, and one link is slow.
+// Raft in full under the hand: a run is set up with everything on, a setting is changed by keys, leadership is handed over,
+// one link is slow, and timeouts are tuned.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -7,20 +7,17 @@ import {
   applySettings,
   assertAccessible,
   chooseScenario,
-  compareWith,
   open,
   pressEntry,
   pressInSettings,
   seek,
   shoot,
   showNewRun,
-  showSettings,
   showTab,
   state,
   waitFor,
   withPage,
 } from "./harness.mjs";
-import { ONLY_ALL } from "./sample.mjs";
 
 const field = (page, name) => page.locator(`dialog [name=${name}]`);
 const button = (page, name) => page.getByRole("button", { name });
@@ -77,7 +74,13 @@ test("everything is switched on by one button, and a spare server stands apart",
     await field(page, "voters").fill("6");
     await page.locator("#about-voters").getByText("Must be 1–5.").waitFor();
     await field(page, "voters").fill("4");
-    await assertAccessible(page);
+    // The form is checked with an error and then with a warning.
+    for (const [text, about] of [["soon", ".wrong"], ["400", ".unwise"]]) {
+      await field(page, "heartbeat").fill(text);
+      await page.locator(`#about-heartbeat${about}`).waitFor();
+      await assertAccessible(page, about === ".wrong" ? "label:has(#about-heartbeat), .dialog-foot" : "dialog");
+    }
+    await field(page, "heartbeat").fill("50");
     await shoot(page, "everything-on");
     await applySettings(page, "a new run");
     await waitFor(page, () => globalThis.lockstep.state().origin === "own");
@@ -93,37 +96,30 @@ test("everything is switched on by one button, and a spare server stands apart",
     assert.equal(await field(page, "pre_vote").isChecked(), false);
   }));
 
-test("the same seed with one switch turned is compared, and what differs is told", ONLY_ALL, () =>
+test("a setting is changed from now on by keys alone", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
-    await seek(page, 2);
-    await compareWith(page, "No-op on election", "on");
-    const words = page.locator(".difference");
-    await words.waitFor();
-    assert.match(await words.innerText(), /First difference at 0\.2\d\d s\./);
-    assert.match(await words.innerText(), /No-op on election: on\s*No-op on election is now: on\. — .*\s*A\s*This does not happen\./);
-    assert.equal(await page.locator(".lanes .differs").count(), 2, "it is marked on both");
-    const { branch, time_us } = await state(page);
-    assert.deepEqual([branch, time_us], [1, 2_000_000]);
-    // The no-op is one more committed entry.
-    const total = (name) => page.locator(".totals tr", { hasText: name }).locator("td");
-    await total("Commit index").first().waitFor();
-    const [withNoOp, without] = (await total("Commit index").allInnerTexts()).map(Number);
-    assert.equal(withNoOp, without + 1);
-    await total("Failed checks").getByText("0").first().waitFor();
-    assert.deepEqual(await total("Failed checks").allInnerTexts(), ["0", "0"]);
-    await assertAccessible(page);
-    await shoot(page, "one-switch");
-    // By keys alone, a setting is changed from now on. The panel then states the value in force.
     await page.keyboard.press("e");
     await field(page, "pre_vote").press("Space");
     await page.getByLabel("Use in").press("ArrowDown");
     await button(page, "Apply").press("Enter");
-    // While two runs are compared, this line gives its room to the picture.
-    await page.locator("#headline").getByText("PreVote is now: on.").waitFor({ state: "attached" });
-    await showSettings(page, "Compare with…");
-    await page.locator(".switches").getByText("PreVote: on").waitFor();
-    await assertAccessible(page);
+    await page.locator("#headline").getByText("PreVote is now: on.").waitFor();
+  }));
+
+test("the choice of members is accessible, and so are learners and their logs", () =>
+  withPage({ width: 1440, height: 900 }, async (page) => {
+    await open(page);
+    await openFile(page, FULL);
+    await seek(page, 1.2);
+    for (const key of ["'", "4", "5"]) await page.keyboard.press(key);
+    await button(page, "n4: member").waitFor();
+    await assertAccessible(page, ".tools");
+    await page.keyboard.press("Enter");
+    await seek(page, 1.23);
+    await showTab(page, "Replicated log");
+    await page.locator(".entry-legend").getByText("snapshot").waitFor();
+    await shoot(page, "learners");
+    await assertAccessible(page, ".stage, .panel");
   }));
 
 test("leadership is handed over, by click and by keys @quick", () =>
@@ -147,42 +143,6 @@ test("leadership is handed over, by click and by keys @quick", () =>
     assert.equal((await leaderOf(page)).name, first);
   }));
 
-test("servers join and leave, drawn as what they are", ONLY_ALL, () =>
-  withPage({ width: 1440, height: 900 }, async (page) => {
-    await open(page);
-    await openFile(page, FULL);
-    await seek(page, 1.2);
-    assert.equal(await page.locator(".server.outside").count(), 2);
-    await page.keyboard.press("'");
-    const tool = page.getByRole("group", { name: "Members" });
-    for (const key of ["4", "5"]) await page.keyboard.press(key);
-    await tool.getByRole("button", { name: "n4: member" }).waitFor();
-    await assertAccessible(page);
-    await page.keyboard.press("Enter");
-    await seek(page, 1.23);
-    await page.locator(".server[data-node=n4] .role").getByText("learner").waitFor();
-    await showTab(page, "Replicated log");
-    await page.locator(".entry-legend").getByText("snapshot").waitFor();
-    await page.locator(".entry-legend").getByText("members").waitFor();
-    await shoot(page, "learners");
-    await assertAccessible(page);
-    await seek(page, 2);
-    const five = await leaderOf(page);
-    assert.deepEqual(five.members.voters, ["n1", "n2", "n3", "n4", "n5"]);
-    assert.equal(await page.locator(".server.outside").count(), 0);
-    // The leader itself leaves: by clicks.
-    await page.locator(`.server[data-node=${five.name}]`).click();
-    await pressEntry(page, "Members");
-    await tool.getByRole("button", { name: `${five.name}: member` }).click();
-    await tool.getByRole("button", { name: `${five.name}: learner` }).click();
-    await tool.getByRole("button", { name: "Apply" }).click();
-    await seek(page, 4);
-    const left = await leaderOf(page);
-    assert.notEqual(left.name, five.name);
-    assert.ok(!left.members.voters.includes(five.name));
-    assert.equal(await page.locator(`.server.outside[data-node=${five.name}]`).count(), 1);
-  }));
-
 test("one link is slow, one way, and is seen to be", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await open(page);
@@ -198,7 +158,7 @@ test("one link is slow, one way, and is seen to be", () =>
     await waitFor(page, () => globalThis.lockstep.state().state.clogged?.length === 1);
     assert.deepEqual((await state(page)).state.clogged, [["n2", "n4"]]);
     await page.getByRole("img", { name: "n2 → n4 is slower or less reliable than other links" }).waitFor();
-    await assertAccessible(page);
+    await assertAccessible(page, ".stage");
     await shoot(page, "slow-link");
   }));
 
@@ -220,7 +180,7 @@ test("on a phone the tools of a full Raft have room", () =>
       all.map((one) => one.getBoundingClientRect()).filter(({ height }) => height < 43.5).length,
     );
     assert.equal(small, 0, "targets can be touched");
-    await assertAccessible(page);
+    await assertAccessible(page, "dialog");
     await shoot(page, "settings-phone");
   }));
 
@@ -252,4 +212,35 @@ test("the stage stays where it is when a leader is selected, and a branch not se
       ["x1", "x2"].map((name) => line[name].baseVal.value),
     );
     assert.ok(from > 0 && to >= from, `${from} to ${to}`);
+  }));
+
+async function inspect(page, name) {
+  await page.locator(`.server[data-node=${name}]`).focus();
+  await page.keyboard.press("Enter");
+  await page.locator(".inspect-title h3", { hasText: name }).waitFor();
+}
+
+test("each tuned timeout is drawn over its round trips @quick", () =>
+  withPage({ width: 1280, height: 720 }, async (page) => {
+    await open(page, { fragment: "#story=tuned-crash" });
+    await seek(page, 0.3);
+    await inspect(page, "n1");
+    const charts = page.locator(".round-trips svg");
+    await page.locator(".round-trips").getByText("of 10").first().waitFor();
+    assert.deepEqual([await charts.count(), await charts.locator("line").count()], [4, 0]);
+    await page.keyboard.press("Escape");
+
+    await seek(page, 0.99);
+    const timeout = Math.floor((await state(page)).state.servers[1].tuned_timeout_us / 1000);
+    await page.locator(".server[data-node=n2]").getByText(`follower · ${timeout} ms`).waitFor();
+    await inspect(page, "n2");
+    await page.locator(".facts div", { hasText: "tuned timeout" }).getByText(`${timeout} ms–`).waitFor();
+    assert.equal(await charts.count(), 1);
+    const place = (mark, name) => Number.parseFloat(mark.getAttribute(name));
+    const line = await charts.locator("line").evaluate(place, "x1");
+    const dots = await Promise.all((await charts.locator("circle").all()).map((dot) => dot.evaluate(place, "cx")));
+    // By Cantelli's inequality, at most a fifth lie two deviations above the mean.
+    assert.ok(dots.length >= 10 && dots.filter((x) => x > line).length <= dots.length / 5, `${dots} against ${line}`);
+    await assertAccessible(page, ".stage, .panel");
+    await shoot(page, "tuned-timeouts");
   }));

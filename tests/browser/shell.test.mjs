@@ -3,17 +3,25 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { pathToFileURL } from "node:url";
-import { assertAccessible, chooseLab, open, seek, shoot, site, started, state, titled, waitFor, withOwnPage } from "./harness.mjs";
-import { assertNoComplaints, build, withHost } from "./host.mjs";
-import { variants } from "./sample.mjs";
+import {
+  assertAccessible,
+  chooseLab,
+  hasPages,
+  open,
+  seek,
+  shoot,
+  site,
+  started,
+  state,
+  titled,
+  waitFor,
+  withOwnPage,
+  withPage,
+} from "./harness.mjs";
 
 const isProgram = (url) => url.pathname.endsWith(".wasm");
 
-for (const [where, url, theme] of variants([["a folder of a host", site.subPathUrl, "dark"]], [["the root of a host", site.url, "light"]])) {
+for (const [where, url, theme] of [["a folder of a host", site.subPathUrl, "dark"], ["the root of a host", site.url, "light"]]) {
   test(`from ${where}, the program starts without a complaint, fetches each file once, and is accessible in the ${theme} theme`, () =>
     withOwnPage({ theme }, async (page) => {
       const fetched = [];
@@ -22,7 +30,7 @@ for (const [where, url, theme] of variants([["a folder of a host", site.subPathU
       await titled(page, "Raft · Laboratory · Lockstep");
       const links = page.locator("link[rel=modulepreload], link[rel=preload]");
       const preloads = await links.evaluateAll((all) => all.map((link) => new URL(link.href).pathname));
-      assert.equal(preloads.length, 3, "the loader, the program, and what loads its parts");
+      assert.equal(preloads.length, (await hasPages(page)) ? 3 : 2, "the loader, the program, and what loads its parts if it has any");
       assert.deepEqual(preloads.filter((path) => !fetched.includes(path)), []);
       assert.deepEqual(fetched.filter((path, index) => fetched.indexOf(path) !== index), []);
       await shoot(page, `started-${theme}`);
@@ -80,60 +88,9 @@ test("so is a browser that does not understand the first script", () =>
     complaints.length = 0;
   }));
 
-test("opened as a file, the page says that it needs a server", async () => {
-  const folder = await mkdtemp(join(tmpdir(), "lockstep-"));
-  try {
-    for (const [name, content] of await build("file")) {
-      const path = join(folder, name.replace(/(^|\/)$/, "$1index.html"));
-      await mkdir(dirname(path), { recursive: true });
-      await writeFile(path, content);
-    }
-    for (const [language, words] of [["en", /has to come from a web server/], ["id", /harus dari server web/]]) {
-      await withOwnPage({ language }, async (page, complaints) => {
-        await page.goto(pathToFileURL(join(folder, "index.html")).href);
-        await failed(page).getByText(words).waitFor();
-        await shoot(page, `file-${language}`);
-        complaints.length = 0;
-      });
-    }
-  } finally {
-    await rm(folder, { recursive: true });
-  }
-});
-
-// Gives `use` a page of another host with a frame that may do nothing but run scripts.
-const withFrame = (address, use) => {
-  const html = `<!doctype html><title>Course</title><link rel="icon" href="data:,"><iframe sandbox="allow-scripts" width="640" height="400" src="${address}?embed"></iframe>`;
-  return withHost(new Map([["", Buffer.from(html)]]), (course) =>
-    withOwnPage({ width: 700, height: 450 }, async (page, complaints) => {
-      await page.goto(course.url);
-      await use(page.frameLocator("iframe"), page, complaints);
-    }),
-  );
-};
-
-test("a sandboxed frame of another page shows the run", () =>
-  withFrame(site.url, async (frame, page, complaints) => {
-    await frame.getByRole("button", { name: "Play" }).click();
-    await frame.locator(".server.leader").waitFor();
-    await shoot(page, "sandboxed");
-    assertNoComplaints(complaints);
-  }));
-
-test("where the host does not let it, such a frame says why", async () => {
-  const files = await build("closed");
-  await withHost(files, (host) =>
-    withFrame(host.url, async (frame, page, complaints) => {
-      await frame.getByText("Access-Control-Allow-Origin: *").waitFor();
-      await shoot(page, "sandboxed-closed");
-      complaints.length = 0;
-    }),
-  );
-});
-
-for (const lab of variants(["Raft"], ["Locks", "Cache"])) {
+for (const lab of ["Raft", "Locks", "Cache"]) {
   test(`printed, there is all of stage, timeline and checks, in black on white: ${lab}`, () =>
-    withOwnPage({ theme: "dark" }, async (page) => {
+    withPage({ theme: "dark" }, async (page) => {
       await open(page);
       await chooseLab(page, lab);
       await page.getByRole("button", { name: `Lab: ${lab}` }).waitFor();
@@ -168,14 +125,6 @@ for (const lab of variants(["Raft"], ["Locks", "Cache"])) {
       assert.equal(await page.getAttribute("html", "data-theme"), "dark");
     }));
 }
-
-test("a file's name changes with its content, so that no cache mixes two versions", async () => {
-  const html = await (await fetch(site.url)).text();
-  const files = [...html.matchAll(/(?:href|src)="?\.\/([^"\s>]+)/g)].map((match) => match[1]);
-  assert.equal(files.length, 10, `two style sheets, the scripts for start, address, language, hand-over and a stop, loader, program, and what loads its parts: ${files}`);
-  // A number of 16 digits, less the zeros that it begins with.
-  for (const file of files) assert.match(file, /-[0-9a-f]{8,16}[._]/);
-});
 
 test("the security policy is in force @quick", () =>
   withOwnPage({}, async (page, complaints) => {

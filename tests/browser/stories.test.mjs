@@ -2,11 +2,10 @@
 // answer that the run gives, and a crash within the first minute.
 
 import assert from "node:assert/strict";
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, choose, leaveStory, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
-import { ONLY_ALL, variants } from "./sample.mjs";
-import { STORY_FOLDERS } from "./story-folders.mjs";
+import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
 const phone = { width: 390, height: 664, hasTouch: true };
@@ -89,22 +88,6 @@ test("a shared step opens as a story at this step, and the clipboard holds only 
     assert.equal((await state(page)).digest, digest, "the laboratory shows the same moment");
   }));
 
-test("each story has a picture for each step", { skip: !process.env.LOCKSTEP_SHOTS }, () =>
-  withPage({ ...projector, fresh: true }, async (page) => {
-    await open(page, { told: true });
-    for (const folder of STORY_FOLDERS) {
-      for (const file of (await readdir(folder)).filter((file) => file.endsWith(".json"))) {
-        await openStory(page, new URL(file, folder));
-        const steps = Math.max(1, await page.locator(".dot").count());
-        for (let step = 0; step < steps; step += 1) {
-          if (step > 0) await page.locator(".dot").nth(step).click();
-          await waitFor(page, () => !globalThis.lockstep.state().travelling);
-          await shoot(page, `sheet-${file.replace(".json", "")}-${step + 1}`);
-        }
-      }
-    }
-  }));
-
 test("in projector mode, a long question stays within its strip", () =>
   withPage(projector, async (page) => {
     await open(page, { fragment: "#story=commit-replicated&step=3", told: true });
@@ -113,7 +96,7 @@ test("in projector mode, a long question stays within its strip", () =>
     assert.ok(saying.y >= strip.y && saying.height <= strip.height, JSON.stringify({ strip, saying }));
   }));
 
-test("on a projector, a failed check is the caption and its planted bug is named", ONLY_ALL, () =>
+test("on a projector, a failed check is the caption and its planted bug is named", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
     const file = new URL("../../core/src/labs/paxos/stories/paxos-bug-first-vote-adopted.json", import.meta.url);
@@ -129,7 +112,7 @@ test("on a projector, a failed check is the caption and its planted bug is named
     await choose(page, "run", "Show as a story");
     assert.equal(await page.locator(".sentence.failed").innerText(), failure);
     assert.match(await page.locator(".planted-bug").innerText(), /^Planted bug: \w/);
-    await assertAccessible(page);
+    await assertAccessible(page, ".strip, .planted-bug");
     await shoot(page, "projector-failure");
   }));
 
@@ -142,7 +125,7 @@ test("the queue's ring is switched by keyboard, and its buttons change the membe
     await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
     await button("n3: Add").waitFor();
-    await assertAccessible(page);
+    await assertAccessible(page, ".stage");
 
     await button("n2: Remove").click();
     await seek(page, 1.8);
@@ -186,7 +169,7 @@ for (const [form, window] of [["projector", projector], ["phone", { ...phone, ha
       assert.ok(code.y >= 0 && code.y + code.height <= window.height + 1, "the code is in view");
       if (form === "phone") assert.deepEqual(picture, before, "the picture stays in its place");
       else assert.ok(picture.x + picture.width <= code.x && picture.height === before.height, "the code is beside the picture");
-      await assertAccessible(page);
+      await assertAccessible(page, ".code-panel");
       await panel.locator(".brief .folded-bug > summary").click();
       assert.match(await panel.locator(".folded-bug[open] pre").innerText(), /Bug::VoteTwice/);
 

@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { assertAccessible, open, pressEntry, seek, show, showTab, state, withPage } from "./harness.mjs";
-import { ONLY_ALL } from "./sample.mjs";
 
 const load = async (page) => {
   await open(page);
@@ -55,31 +54,6 @@ test("on a phone, an order is edited, sold and shipped @quick", () =>
     await showTab(page, "Shop");
     await page.locator(".books .plain").first().click();
     assert.match(await page.locator(".trail").innerText(), /shipped.*cup.*Parcels\s*1/s);
-  }));
-
-test("the shop goes on while each machine is stopped in turn", ONLY_ALL, () =>
-  withPage({ width: 1280, height: 720 }, async (page) => {
-    await load(page);
-    await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "system", "until": "30s" }'));
-    for (const [turn, machine] of ["n1", "n2", "n3"].entries()) {
-      const start = 1 + 8 * turn;
-      await seek(page, start);
-      await node(page, machine).click();
-      await pressEntry(page, "Crash");
-      // By now c1's copy of the price has expired, if its home was on that machine.
-      await seek(page, start + 1.2);
-      await node(page, "c1").click();
-      await pressEntry(page, "Script…");
-      await page.locator("textarea.script").press("Enter");
-      await seek(page, start + 5);
-      assert.match(await page.locator(".order-status").textContent(), new RegExp(`c1-${turn + 1}: book.*shipped`), machine);
-      await (await layers(page)).getByText("Cache").click();
-      await page.waitForSelector(".stage .coherence");
-      assert.doesNotMatch(await node(page, "c1").textContent(), /lease expired/, "its lines have moved");
-      await (await layers(page)).first().click();
-      await node(page, machine).click();
-      await pressEntry(page, "Restart");
-    }
   }));
 
 test("an order shows where its time went, and what it waits for", () =>

@@ -60,26 +60,6 @@ test("every process has a lane, and messages are lines from send to arrival, by 
     await shoot(page, "timeline");
   }));
 
-test("a duplicate is the same message arriving twice, a lost one breaks on its way", () =>
-  withPage({}, async (page) => {
-    await open(page);
-    const network = { loss: 0.3, duplicate: 0.5 };
-    await openFile(page, { until: "1s", config: { servers: 3, clients: 0, network } });
-    await seek(page, 1);
-    const lines = await ends(page, "vote-request");
-    const starts = lines.map(({ from, to }) => `${from} ${Math.round(to[1])}`);
-    assert.ok(new Set(starts).size < starts.length, "two lines from one point to one lane");
-    const crosses = await page.evaluate(() => {
-      const paths = [...document.querySelectorAll(".lanes .broken")].map((path) => path.getAttribute("d"));
-      return paths.flatMap((path) => [...path.matchAll(/M ?(-?[\d.]+) ?(-?[\d.]+)m/g)].map(([, , y]) => Number(y)));
-    });
-    const middles = await page.evaluate(() =>
-      [...document.querySelectorAll(".lane-names g text")].map((text) => Number(text.getAttribute("y")) - 4),
-    );
-    const between = crosses.filter((y) => middles.every((middle) => Math.abs(y - middle) > 4));
-    assert.ok(between.length > 0, "what chance lost broke between two lanes");
-  }));
-
 test("heartbeats are folded until they are asked for, and kinds can be left out", () =>
   withPage({}, async (page) => {
     await open(page);
