@@ -8,20 +8,22 @@ import { IS_ALL } from "./sample.mjs";
 
 // The stories with the longest captions, questions and answers, and with the most buttons.
 const LONGEST = ["pbft-fast-read", "pbft-checkpoint", "system-tour-7", "queue-hot-node", "removed-server"];
-// The demo's last step with the picture before its metrics, and the first with them. The whole demo is too long for the sample.
-const DEMO_STEPS = [34, 35];
+// The demo's last step before its metrics. The whole demo is too long for the sample.
+const DEMO_STEP = 34;
 
 const ANSWER = "[role=group][aria-label^='Your guess'] .button";
 
-// Calls `visit` at each step of a story. Of the demo, the sample has only `DEMO_STEPS`.
+// Calls `visit` at each step of a story. Of the demo, the sample has only `DEMO_STEP` and the next.
 async function eachSampledStep(page, name, visit) {
   if (IS_ALL || name !== "system-demo") return tell(page, name).then(() => eachStep(page, visit));
-  for (const step of DEMO_STEPS) {
-    await page.evaluate((link) => globalThis.lockstep.open(link), `#story=${name}&step=${step}`);
-    await settled(page);
-    await visit(step);
-  }
+  await page.evaluate((link) => globalThis.lockstep.open(link), `#story=${name}&step=${DEMO_STEP}`);
+  await settled(page);
+  assert.equal(await page.locator(".charts").count(), 0);
+  await visit(DEMO_STEP);
+  await page.locator(".next").dispatchEvent("click");
   await page.locator(".charts").waitFor();
+  await settled(page);
+  await visit(DEMO_STEP + 1);
 }
 
 for (const [width, height, least, sample] of [
