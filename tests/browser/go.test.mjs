@@ -19,7 +19,7 @@ test("@quick a Go program is tested, and its failure is saved with it", () =>
     await page.getByRole("heading", { name: "Test a Go program" }).waitFor();
     await assertAccessible(page);
     const manual = await page.getByRole("link", { name: "Read the manual for Go" }).evaluate(async (link) => (await fetch(link.href)).text());
-    assert.match(manual, /<h2 id="a-raft-for-mit-65840">/);
+    assert.match(manual, /<main class="prose">/);
     await page.locator(".go-drop input").setInputFiles(folder.file("broadcast.wasm"));
     await page.locator(".moments").waitFor({ timeout: PROGRAM_MS });
     assert.equal(await page.locator("#headline").innerText(), failure.finding);

@@ -7,9 +7,6 @@ import { readFileSync } from "node:fs";
 /** Whether the long samples are asked for. */
 export const IS_ALL = Boolean(process.env.LOCKSTEP_ALL);
 
-/** The options of a slow test whose feature has another test that always runs. */
-export const ONLY_ALL = { skip: !IS_ALL && "runs under --all" };
-
 /**
  * Selects the variants of a test that differ only in window, theme or language.
  * @template T

@@ -169,8 +169,8 @@ mod docs {
         assert!(after.ends_with("\ncargo xtask test --full\n"));
     }
 
-    /// Selecting a package changes the features of its dependencies, and so compiles the core again.
-    /// The crates below the core do not need it, and can be selected.
+    /// Selecting a package changes the features of its dependencies, and so compiles the core
+    /// again. The crates below the core do not need it, and can be selected.
     #[test]
     fn no_documented_test_command_selects_the_core_or_a_package_above_it() {
         let mut grep = Command::new("grep");

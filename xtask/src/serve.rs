@@ -32,21 +32,22 @@ const QUALITY: i32 = 9;
 /// compressing them would take longer than the tests that load them.
 const MAX_COMPRESSED_BYTES: u64 = 8_000_000;
 
-/// A cache of each file's plain and compressed bytes.
-type Compressed = Arc<Mutex<BTreeMap<PathBuf, (Vec<u8>, Vec<u8>)>>>;
+/// A file's plain and compressed bytes.
+type Versions = (Vec<u8>, Vec<u8>);
+
+/// The files that have been compressed. All servers share them, as the tests serve a folder twice.
+static COMPRESSED: Mutex<BTreeMap<PathBuf, Versions>> = Mutex::new(BTreeMap::new());
 
 /// A folder of files and the URL path that serves it, which begins and ends with `/`.
 #[derive(Clone)]
 struct Site {
     folder: PathBuf,
     mount: String,
-    compressed: Compressed,
 }
 
 impl Site {
     fn new(folder: &Path, mount: &str) -> Site {
-        let (folder, mount) = (folder.to_path_buf(), mount.to_string());
-        Site { folder, mount, compressed: Compressed::default() }
+        Site { folder: folder.to_path_buf(), mount: mount.to_string() }
     }
 
     fn is_worth_compressing(&self, name: &Path) -> bool {
@@ -60,7 +61,7 @@ impl Site {
         if !compressed {
             return Some(bytes);
         }
-        let mut known = self.compressed.lock().ok()?;
+        let mut known = COMPRESSED.lock().ok()?;
         if known.get(&path).is_none_or(|(then, _)| *then != bytes) {
             let sent = size::compressed(&bytes, QUALITY).ok()?;
             known.insert(path.clone(), (bytes, sent));

@@ -24,8 +24,8 @@ const QUICK: &str = "@quick";
 const SUB_PATH: &str = "/teaching/sync/lockstep/";
 
 /// The files on features of the published page only, and the long one that plays all stories.
-const PUBLISHED_ONLY: [&str; 7] =
-    ["gallery", "hosts", "links", "offline", "parts", "published", "story-pages"];
+const PUBLISHED_ONLY: [&str; 8] =
+    ["chapter-stills", "gallery", "hosts", "links", "offline", "parts", "published", "story-pages"];
 
 /// The files that read the manual. They run in a step of their own.
 const OF_MANUAL: [&str; 2] = ["embedding", "hosts"];
