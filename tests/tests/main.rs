@@ -47,6 +47,7 @@ mod hand_in_readers_archives;
 mod hand_in_readers_office;
 mod hand_in_readers_tables;
 mod landmarks;
+mod layer_bugs;
 mod liars;
 mod liars_random;
 mod limits;

@@ -114,10 +114,11 @@ fn lean_to_logs(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
         Bug::CommitUnmatched => profile.favour(&[Fault::Isolate, Fault::Campaign]),
         Bug::CommitOldTerm => {
             // Figure 8: short-lived leaders that each append an entry and barely replicate it.
+            profile.resize_cluster(rng.pick(&[3, 5, 5]));
             let config = &mut profile.config;
             config.features.blank_entry = false;
             config.features.pipeline = 1;
-            (config.servers, config.voters) = (rng.pick(&[3, 5, 5]), 0);
+            config.voters = 0;
             config.clients = 3;
             config.most_entries = 1;
             config.load_us = Some(rng.scale(1, 4) * MILLISECOND_US);
@@ -182,7 +183,7 @@ fn lean_to_changes(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
     features.catch_up = rng.once_in(4);
     let joint = matches!(bug, Bug::CountNewMajorityOnly | Bug::JointNotLeft);
     features.joint_consensus = joint || rng.once_in(3);
-    profile.config.servers = rng.small(3, 6);
+    profile.resize_cluster(rng.small(3, 6));
     profile.config.voters = rng.small(2, profile.config.servers);
     profile.keep(Setting::JointConsensus);
     let faults = [Fault::Reconfigure, Fault::Isolate, Fault::Partition, Fault::Campaign];
@@ -227,6 +228,12 @@ fn lean_to_snapshots(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
 }
 
 impl FaultProfile {
+    /// Gives the run a single cluster of `servers`.
+    fn resize_cluster(&mut self, servers: u8) {
+        self.config.servers = servers;
+        self.config.lab().fault_model().join_clusters(&mut self.config);
+    }
+
     /// Shortens faults, so that a crashed node restarts while its earlier promises still matter.
     fn be_quick(&mut self, rng: &mut Rng) {
         let election_us = self.config.election_min_us;

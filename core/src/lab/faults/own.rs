@@ -67,6 +67,9 @@ pub(crate) trait FaultModel: Sync {
     /// Adjusts the lab-specific configuration after the number of nodes has changed.
     fn fit(&self, _: &mut LabConfig) {}
 
+    /// Puts all servers into one Raft cluster, in a lab that can have several.
+    fn join_clusters(&self, _: &mut LabConfig) {}
+
     /// Simplifies the lab-specific configuration, as long as the same check still fails.
     fn shrink(&self, _: &mut Shrinker) {}
 

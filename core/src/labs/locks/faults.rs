@@ -160,6 +160,12 @@ impl FaultModel for LockFaults {
         }
     }
 
+    fn join_clusters(&self, config: &mut LabConfig) {
+        if let Some(locks) = config.locks_mut() {
+            locks.groups = 1;
+        }
+    }
+
     /// Tries the default of each setting, then fewer resources.
     fn shrink(&self, shrinker: &mut Shrinker) {
         let defaults = Features::default();
