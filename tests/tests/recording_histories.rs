@@ -315,7 +315,11 @@ proptest! {
     ) {
         let text = register_log(&steps);
         let checked = judge(&jepsen::read::<Register>(&text).unwrap().history, 1_000_000);
-        let expected = if checked == Checked::Linearizable { "holds" } else { "fails" };
+        let expected = match checked {
+            Checked::Linearizable if text.contains(":ok") => "holds",
+            Checked::Linearizable => "no_evidence",
+            _ => "fails",
+        };
         let recording = open(&file(&text));
         prop_assert_eq!(verdicts(&recording)[3], expected);
         assert_saves(&recording);

@@ -292,6 +292,8 @@ pub enum Verdict {
     Rewound(usize),
     /// An operation sees a value that may be older than the log, and no initial value is known.
     BeginsLate,
+    /// The history fits the model only because no operation in it has succeeded.
+    NothingSucceeded,
 }
 
 impl Verdict {
@@ -301,7 +303,9 @@ impl Verdict {
         match self {
             Self::Holds => "holds",
             Self::Fails(_) => "fails",
-            Self::NoEvidence | Self::Unfit(_) | Self::BeginsLate => "no_evidence",
+            Self::NoEvidence | Self::Unfit(_) | Self::BeginsLate | Self::NothingSucceeded => {
+                "no_evidence"
+            }
             Self::Undecided => "undecided",
             Self::DataLost(_) | Self::Rewound(_) => "void",
         }

@@ -67,6 +67,37 @@ fn a_linearizable_history_is_called_so() {
 }
 
 #[test]
+fn a_history_in_which_nothing_succeeded_gets_a_warning() {
+    let warning = "no operation succeeded, so the history proves nothing\n";
+    let register = check("register", "jepsen", "../tests/cases/logs/nothing-succeeded.txt", &[]);
+    assert_eq!(register, (format!("linearizable\n{warning}"), Some(0)));
+    let failed = file("failed.log", "0 :invoke :enqueue 1\n0 :fail :enqueue 1\n");
+    let empty = file("empty-queue.log", "0 :invoke :dequeue nil\n0 :ok :dequeue nil\n");
+    for model in ["queue", "bag", "total-queue"] {
+        let warns = |path| check(model, "jepsen", path, &[]).0.ends_with(warning);
+        assert_eq!([warns(&failed), warns(&empty)], [true, false], "{model}");
+    }
+}
+
+#[test]
+fn a_value_that_was_written_with_another_type_gets_a_hint() {
+    let hint = |path: &str| {
+        let (printed, _) = check("register", "jepsen", path, &[]);
+        printed.lines().find(|line| line.contains("never written")).expect(path).to_owned()
+    };
+    assert_eq!(
+        hint("../tests/cases/logs/text-and-number.txt"),
+        r#""4" was never written; the number 4 was, but a text was read"#
+    );
+    let read = |value| {
+        let write = "0 :invoke :write \"4\"\n0 :ok :write \"4\"\n";
+        hint(&file("typed.log", &format!("{write}1 :invoke :read nil\n1 :ok :read {value}\n")))
+    };
+    assert_eq!(read(4), r#"4 was never written; the text "4" was, but a number was read"#);
+    assert_eq!(read(5), "5 was never written");
+}
+
+#[test]
 fn the_window_shows_what_cannot_be_ordered() {
     let stale = "\
 INFO  jepsen.util - 2\t:invoke\t:cas\t[5 6]

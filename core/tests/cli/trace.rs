@@ -41,6 +41,20 @@ fn the_last_line_lists_the_leaders() {
 }
 
 #[test]
+fn a_history_without_a_success_is_no_evidence_and_a_wrong_type_is_named() {
+    let history = |file| {
+        let (output, _, code) = lockstep(&["trace", file]);
+        let result: Value = serde_json::from_str(output.lines().last().unwrap()).unwrap();
+        (result["checks"].as_array().unwrap().last().unwrap().clone(), code)
+    };
+    let (check, code) = history("nothing-succeeded.txt");
+    assert_eq!((&check["verdict"], code), (&json!("no_evidence"), Some(0)));
+    let (check, code) = history("text-and-number.txt");
+    assert!(check["text"].as_str().unwrap().ends_with("by process 0 wrote a number."));
+    assert_eq!(code, Some(1));
+}
+
+#[test]
 fn the_left_out_lines_are_printed_as_often_as_they_are_counted() {
     let (output, result) = killed(&["--left-out"]);
     let is_listed = |line: &&str| line.starts_with("leader-killed/etcd-b.log:");

@@ -113,3 +113,36 @@ pub fn unwritten<M: Written>(
     };
     found.unorderable.iter().filter_map(explain).collect()
 }
+
+/// A write of a value that differs from an observed one only in its type, as `4` does from `"4"`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Lookalike {
+    /// The index of the write.
+    pub write: usize,
+    /// Whether a text was written, and a number observed. Otherwise it is the reverse.
+    pub is_text: bool,
+}
+
+/// Finds the last write before a violation's end that has stored `value` as a number instead of a
+/// text, or the reverse. That is a common mistake in the client of a test.
+#[must_use]
+pub fn lookalike<M: Written>(
+    history: &[Operation<M>],
+    found: &Violation,
+    value: &str,
+) -> Option<Lookalike> {
+    let unquoted = value.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    let number = unquoted.unwrap_or(value);
+    let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|it| it.is_ascii_digit());
+    if !number.strip_prefix('-').unwrap_or(number).splitn(2, '.').all(is_digits) {
+        return None;
+    }
+    let other = unquoted.map_or_else(|| format!("\"{number}\""), str::to_owned);
+    let write = history.iter().rposition(|operation| {
+        M::key(&operation.action) == found.key.as_ref()
+            && operation.called <= found.to
+            && M::written(&operation.action, operation.answer.as_ref())
+                .is_some_and(|written| **written == *other)
+    })?;
+    Some(Lookalike { write, is_text: unquoted.is_none() })
+}

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_histories::coherence::{self, Memory};
 use lockstep_histories::linearizability::format::{Failed, Times, Told, json};
 use lockstep_histories::linearizability::model::{BagAction, Line, by_element};
-use lockstep_histories::linearizability::origin::{Written, unwritten};
+use lockstep_histories::linearizability::origin::{Lookalike, Written, lookalike, unwritten};
 use lockstep_histories::linearizability::{
     self as checker, Keyed, Kv, Mutex, Queue, Register, default_budget, judge_beginning_with,
 };
@@ -35,7 +35,13 @@ pub(crate) fn check(trace: &Trace, operations: &mut [Operation]) -> Verdict {
     let has_values = matches!(model, Model::Register | Model::Kv);
     let may_begin_late = has_values && trace.scale == Scale::Dates && trace.initial.is_none();
     let mut history = History { calls: &trace.calls, operations, may_begin_late };
-    history.check(model, trace.initial.as_deref()).unwrap_or_else(|it| Verdict::Unfit(Some(it)))
+    match history.check(model, trace.initial.as_deref()) {
+        Ok(Verdict::Holds) if trace.calls.iter().all(|call| call.outcome != Outcome::Ok) => {
+            Verdict::NothingSucceeded
+        }
+        Ok(verdict) => verdict,
+        Err(problem) => Verdict::Unfit(Some(problem)),
+    }
 }
 
 struct History<'a> {
@@ -157,7 +163,15 @@ impl History<'_> {
                 Some(write) => {
                     self.fail(Contradiction::WrittenByFailure, [last, failed_calls[*write]], causes)
                 }
-                None => self.fail(Contradiction::NeverWritten, [last; 2], causes),
+                None => match lookalike(history, &found, &unwritten.value) {
+                    Some(Lookalike { write, is_text: true }) => {
+                        self.fail(Contradiction::ReadAsNumber, [last, calls[write]], causes)
+                    }
+                    Some(Lookalike { write, is_text: false }) => {
+                        self.fail(Contradiction::ReadAsText, [last, calls[write]], causes)
+                    }
+                    None => self.fail(Contradiction::NeverWritten, [last; 2], causes),
+                },
             };
         }
         let last = core.iter().max_by_key(|index| history[**index].returned);

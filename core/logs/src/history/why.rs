@@ -41,6 +41,10 @@ pub enum Contradiction {
     Incoherent,
     /// The operations have no order, for no simpler reason.
     NoOrder,
+    /// `last` has seen a text that nobody had written, but `earlier` wrote it as a number.
+    ReadAsText,
+    /// `last` has seen a number that nobody had written, but `earlier` wrote it as a text.
+    ReadAsNumber,
 }
 
 /// Finds the earlier operation that makes the read `last` stale, among the `causes`.

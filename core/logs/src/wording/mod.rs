@@ -168,6 +168,9 @@ pub fn verdict(
             "An operation sees a value before any write has completed, so the log may begin in \
              the middle of a run. To check it, set the initial value; null means none."
         ),
+        (Verdict::NothingSucceeded, _) => {
+            say!(language, "No operation succeeded, so the history proves nothing.")
+        }
         (Verdict::Undecided, _) => {
             say!(language, "The search ran out of its budget; try `lockstep check --budget`.")
         }
@@ -283,6 +286,18 @@ fn contradiction(
         Contradiction::NeverWritten => {
             say!(language, "{got}, but nobody had written the value that it saw.", got)
         }
+        Contradiction::ReadAsText => say!(
+            language,
+            "{got}, but nobody had written that text: the {other} wrote a number.",
+            got,
+            other
+        ),
+        Contradiction::ReadAsNumber => say!(
+            language,
+            "{got}, but nobody had written that number: the {other} wrote a text.",
+            got,
+            other
+        ),
         Contradiction::WrittenByFailure => say!(
             language,
             "{got}, but only the {other} wrote the value that it saw, and that is logged as \

@@ -3,8 +3,8 @@
 //! The first line is the verdict. If the history is not linearizable, the window of the violation
 //! follows, with one line for each operation in progress. A `*` marks those that cannot be ordered.
 //! Failed writes whose values were read are listed too, and the last line states the assumptions.
-//! If the budget ran out, the second line gives its size. Ignored parts of the file are counted on
-//! standard error.
+//! If the budget ran out, the second line gives its size. If no operation succeeded, the last line
+//! says so. Ignored parts of the file are counted on standard error.
 //!
 //! The model `coherence` only requires one order per address, and ignores real time
 //! ([`coherence`]). On a violation, the contradicting operations are marked with `*`, each with the
@@ -128,8 +128,17 @@ fn queue(options: &Arguments, read: fn(&str) -> Reading<Keyed<Queue>>) -> Printe
 }
 
 fn bag(options: &Arguments, read: fn(&str) -> Reading<Keyed<Queue>>) -> Printed {
-    let told = told(options, read)?.map(by_element);
-    judged(options, told, &0, "element", "assuming the queue starts empty")
+    let told = told(options, read)?;
+    // A dequeue that finds nothing has succeeded, but concerns no element.
+    let warning = text::lack_of_success(&told.history);
+    judged_with(
+        warning,
+        options,
+        told.map(by_element),
+        &0,
+        "element",
+        "assuming the queue starts empty",
+    )
 }
 
 /// Checks that every enqueued element was dequeued at least once.
@@ -138,6 +147,7 @@ fn total_queue(options: &Arguments, read: fn(&str) -> Reading<Keyed<Queue>>) -> 
     // A dequeue that timed out may have taken an element, so list those beside any loss.
     let timeouts =
         text::timeouts(&told, |operation| matches!(operation.action.action, QueueAction::Dequeue));
+    let warning = text::lack_of_success(&told.history);
     let report = total_queue::judge(told)
         .map_err(|problem| Failure::Input(format!("{}: {problem}", options.file)))?;
     let (verdict, code) = if report.is_complete() {
@@ -146,7 +156,7 @@ fn total_queue(options: &Arguments, read: fn(&str) -> Reading<Keyed<Queue>>) -> 
         ("not complete", ExitCode::FAILURE)
     };
     let timeouts = if report.lost.is_empty() { String::new() } else { timeouts };
-    Ok((format!("{verdict}\n{}{timeouts}", text::counted(&report)), code))
+    Ok((format!("{verdict}\n{}{timeouts}{warning}", text::counted(&report)), code))
 }
 
 /// Reads the history, and reports the ignored parts of the file on standard error.
@@ -202,11 +212,23 @@ fn judged<M: Written>(
     key: &str,
     assumed: &str,
 ) -> Printed {
+    judged_with(text::lack_of_success(&told.history), options, told, initial, key, assumed)
+}
+
+/// Does the same as [`judged`], and prints `warning` if the history is linearizable.
+fn judged_with<M: Written>(
+    warning: &str,
+    options: &Arguments,
+    told: Told<M>,
+    initial: &M::State,
+    key: &str,
+    assumed: &str,
+) -> Printed {
     let history = &told.history;
     let budget = budget(options, history);
     let verdict = judge_beginning_with(initial, history, budget);
     let (text, code) = match &verdict {
-        Verdict::Linearizable => (String::new(), ExitCode::SUCCESS),
+        Verdict::Linearizable => (warning.to_owned(), ExitCode::SUCCESS),
         Verdict::NotLinearizable(found) => {
             let object = match &found.key {
                 Some(name) if options.object == Object::Kv => format!("{key} {name:?}, "),
@@ -234,7 +256,9 @@ fn memory(options: &Arguments) -> Printed {
     let budget = budget(options, &history);
     let verdict = coherence::judge(&history, budget);
     let (text, code) = match &verdict {
-        coherence::Verdict::Coherent => (String::new(), ExitCode::SUCCESS),
+        coherence::Verdict::Coherent => {
+            (text::lack_of_success(&history).to_owned(), ExitCode::SUCCESS)
+        }
         coherence::Verdict::NotCoherent(found) => {
             (text::contradiction(&history, found), ExitCode::FAILURE)
         }

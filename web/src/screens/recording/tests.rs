@@ -53,6 +53,20 @@ fn press(model: &mut Model, (x, y): (f64, f64)) {
 }
 
 #[test]
+fn a_history_without_a_success_proves_nothing_and_a_wrong_type_is_named() {
+    let summary = |log| shown(&opened(log)).excerpt.summary.clone();
+    let fruitless = summary(include_str!("../../../../tests/cases/logs/nothing-succeeded.txt"));
+    let headline = Language::ENGLISH.history_headline(&fruitless);
+    assert_eq!(headline.as_deref(), Some("No operation succeeded, so the history proves nothing."));
+    let verdict = &fruitless.checks.last().unwrap().verdict;
+    assert_eq!(Language::ENGLISH.recorded_verdict_name(verdict), "no evidence");
+
+    let mistyped = summary(include_str!("../../../../tests/cases/logs/text-and-number.txt"));
+    let text = wording::failure(Language::ENGLISH, &mistyped, mistyped.failures().next().unwrap());
+    assert!(text.ends_with("“write 4” by process 0 wrote a number."), "{text}");
+}
+
+#[test]
 fn a_scenario_is_never_taken_for_a_log() {
     let model = page();
     let is_log = |name: &str, text: &str| are_logs(&model, &[name.to_owned()], text.as_bytes());

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use lockstep_core::check::coherence::{self, Memory, Shape};
 use lockstep_core::check::linearizability::format::{Failed, Times, Told};
-use lockstep_core::check::linearizability::origin::{Unwritten, Written};
+use lockstep_core::check::linearizability::origin::{Lookalike, Unwritten, Written, lookalike};
 use lockstep_core::check::linearizability::{Model, Operation, Violation};
 use lockstep_core::check::total_queue::Report;
 use lockstep_core::raft::store::Text;
@@ -55,7 +55,16 @@ pub(super) fn window<M: Written>(
         }
         let written = M::WRITTEN;
         if failed.is_empty() {
-            writeln!(text, "{value} was never {written}").expect("text takes everything");
+            let hint = match lookalike(history, found, value) {
+                Some(Lookalike { is_text: true, .. }) => {
+                    format!("; the text \"{value}\" was, but a number was read")
+                }
+                Some(Lookalike { is_text: false, .. }) => {
+                    format!("; the number {} was, but a text was read", value.trim_matches('"'))
+                }
+                None => String::new(),
+            };
+            writeln!(text, "{value} was never {written}{hint}").expect("text takes everything");
         } else {
             let what = "is assumed to have had no effect";
             writeln!(text, "{value} was {written} by a failed operation, which {what}")
@@ -84,6 +93,12 @@ pub(super) fn timeouts<M: Model>(
         more => format!(" and {more} more"),
     };
     format!("timeout logged as :fail: {action}{place}{more}; use :info if the outcome is unknown\n")
+}
+
+/// Returns the line that warns of a history without a successful operation, if it has none.
+pub(super) fn lack_of_success<M: Model>(history: &[Operation<M>]) -> &'static str {
+    let has_succeeded = history.iter().any(|operation| operation.returned.is_some());
+    if has_succeeded { "" } else { "no operation succeeded, so the history proves nothing\n" }
 }
 
 /// An operation on one line.

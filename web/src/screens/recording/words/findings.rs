@@ -53,7 +53,10 @@ impl Language {
         match verdict {
             Verdict::Holds => tr!(self, "holds", context = "verdict of a check"),
             Verdict::Fails(_) => tr!(self, "fails", context = "verdict of a check"),
-            Verdict::NoEvidence | Verdict::Unfit(_) | Verdict::BeginsLate => {
+            Verdict::NoEvidence
+            | Verdict::Unfit(_)
+            | Verdict::BeginsLate
+            | Verdict::NothingSucceeded => {
                 tr!(self, "no evidence")
             }
             Verdict::Undecided => tr!(self, "undecided"),
