@@ -242,7 +242,7 @@ fn padding_removes_the_misses_of_false_sharing() {
     let [shared, padded] = [CacheStory::FalseSharing, CacheStory::Padding].map(played);
     let of = |session| cache(session).metrics;
     let (before, after) = (of(&shared), of(&padded));
-    assert!(before.misses.false_sharing > 50, "{before:?}");
+    assert!(before.misses.false_sharing > 50 && before.misses.coherence == 0, "{before:?}");
     assert_eq!((after.misses.false_sharing, after.misses.coherence), (0, 0), "{after:?}");
     assert!(after.accesses - after.hits <= 8, "one miss for each node, or two: {after:?}");
     assert!(hit_percent(&padded) > 95 && hit_percent(&shared) < 70, "{before:?} {after:?}");

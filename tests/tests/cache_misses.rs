@@ -5,6 +5,9 @@ use lockstep_core::labs::cache::metrics::Misses;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
+use crate::progress;
+use crate::reported_runs::file;
+
 /// Where a run ends: what is asked at these times, in milliseconds, by whom.
 fn played(config: &str, choices: &[(u64, &str, &str)]) -> CacheView {
     let choice = |(at, node, asked): &(u64, &str, &str)| {
@@ -56,6 +59,34 @@ fn what_somebody_else_wrote_is_a_miss_of_coherence_and_its_neighbour_one_of_fals
             [(10, "n1", &*read), (100, "n2", r#""write": ["x", 7]"#), (200, "n1", &*read)];
         assert_eq!(misses(config, &choices), expected, "{word}");
     }
+}
+
+#[test]
+fn a_write_to_a_shared_copy_is_true_sharing_only_if_another_sharer_has_used_its_word() {
+    let config = r#""lines": 1, "words": 2"#;
+    for (word, expected) in [
+        ("x", Misses { cold: 2, coherence: 1, ..Misses::default() }),
+        ("x.1", Misses { cold: 2, false_sharing: 1, ..Misses::default() }),
+    ] {
+        let read = format!(r#""read": "{word}""#);
+        let choices = [
+            (10, "n1", r#""read": "x""#),
+            (100, "n2", &*read),
+            (200, "n1", r#""write": ["x", 7]"#),
+        ];
+        assert_eq!(misses(config, &choices), expected, "{word}");
+    }
+    let session = progress::played(&file("own-words-count-as-coherence"));
+    let misses = session.view(8).cache().expect("it is a cache lab").metrics.misses;
+    assert_eq!(misses, Misses { cold: 3, false_sharing: 14, ..Misses::default() });
+}
+
+#[test]
+fn a_flush_drops_a_modified_copy() {
+    let session = progress::played(&file("flush-drops-the-copy"));
+    let misses = session.view(8).cache().expect("it is a cache lab").metrics.misses;
+    assert_eq!(misses, Misses { cold: 1, dropped: 1, ..Misses::default() });
+    assert_eq!(session.answer("memory z"), "4");
 }
 
 #[test]

@@ -22,13 +22,15 @@ pub struct Clock {
     shown_us: u64,
     /// The sum of all jumps, in microseconds.
     ahead_us: i64,
+    /// The highest reading before any jump, in microseconds.
+    latest_us: u64,
     jumped: bool,
 }
 
 impl Default for Clock {
     fn default() -> Self {
         let rate_ppm = TRUE_RATE_PPM;
-        Self { rate_ppm, touched_us: 0, shown_us: 0, ahead_us: 0, jumped: false }
+        Self { rate_ppm, touched_us: 0, shown_us: 0, ahead_us: 0, latest_us: 0, jumped: false }
     }
 }
 
@@ -84,8 +86,16 @@ impl Clock {
         let shown_us = before_us.saturating_add_signed(jump_us);
         let jumped_us = shown_us.cast_signed().wrapping_sub(before_us.cast_signed());
         let ahead_us = self.ahead_us + jumped_us;
-        *self = Self { touched_us: now_us, shown_us, ahead_us, jumped: true, ..*self };
+        let latest_us = if before_us > self.latest_us { before_us } else { self.latest_us };
+        *self = Self { touched_us: now_us, shown_us, ahead_us, latest_us, jumped: true, ..*self };
         jumped_us
+    }
+
+    /// Returns the earliest true time, not before `now_us`, at which the clock has made up for its
+    /// jumps back. From then on, none of its earlier readings lies in its future.
+    #[must_use]
+    pub fn recovers_us(&self, now_us: u64) -> u64 {
+        self.reaches_us(self.latest_us, now_us)
     }
 
     /// Tells whether the clock has ever jumped, or drifts by more than `most_ppm` parts per
@@ -116,6 +126,16 @@ mod tests {
         let clock = Clock::default();
         assert_eq!(clock.shows_us(123), 123);
         assert_eq!(clock.reaches_us(500, 123), 500);
+    }
+
+    #[test]
+    fn a_clock_recovers_when_it_shows_its_highest_reading_again() {
+        let mut clock = Clock::default();
+        clock.jump(500, 1_000);
+        assert_eq!(clock.recovers_us(1_000), 1_000);
+        clock.jump(-700, 1_100);
+        clock.jump(-100, 1_200);
+        assert_eq!([1_200, 5_000].map(|now_us| clock.recovers_us(now_us)), [1_900, 5_000]);
     }
 
     #[test]

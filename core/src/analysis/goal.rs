@@ -15,6 +15,7 @@ use super::condition::Occasion;
 use super::condition::scope::Scope;
 use super::condition::watch::Watch;
 use super::futures::Outcome;
+use super::released_goals::Leniency;
 use super::walk::{Glance, Roles};
 use crate::format::word::{instead, meant, shortened};
 use crate::format::{Must, Problem, Wrong};
@@ -183,11 +184,19 @@ pub(crate) fn evaluate_counting(
     let mut run = config.begin(seed, false);
     run.world.narrate(lines.iter().any(is_event));
     let (mut roles, mut events) = (Roles::of(&run), Vec::new());
+    let mut leniency = Leniency::of(config, choices);
+    let is_of_check = |line: &&GoalLine| match &line.outcome {
+        Outcome::Ends(fact) => fact.query.starts_with("check "),
+        _ => false,
+    };
+    let ends_with_check = lines.iter().any(is_of_check);
     loop {
-        if watches.iter().any(Option::is_some) {
+        if ends_with_check || watches.iter().any(Option::is_some) {
             let glance = Glance::after(config, &run, &events, &mut roles);
-            for (watch, seen) in watches.iter_mut().zip(&mut seen) {
-                if let Some(sight) = watch.as_mut().and_then(|watch| watch.see(&glance)) {
+            let lenient = leniency.without_excused(&glance, &run);
+            for ((line, watch), seen) in lines.iter().zip(&mut watches).zip(&mut seen) {
+                let glance = lenient.as_ref().filter(|_| line.is_never).unwrap_or(&glance);
+                if let Some(sight) = watch.as_mut().and_then(|watch| watch.see(glance)) {
                     (*watch, *seen) = (None, Some(sight.moment));
                 }
             }
@@ -203,8 +212,8 @@ pub(crate) fn evaluate_counting(
     let witness = Witness::new(config, &run);
     let finding = |((line, watch), seen): ((&&GoalLine, Option<Watch>), Option<Moment>)| {
         if let Outcome::Ends(fact) = &line.outcome {
-            let (is_met, answer) = (witness.satisfies(fact), witness.answer(&fact.query));
-            return Finding { is_met, seen_at: None, answer: Some(answer) };
+            let is_met = witness.satisfies(fact) || leniency.grants(fact, &run);
+            return Finding { is_met, seen_at: None, answer: Some(witness.answer(&fact.query)) };
         }
         // A fact may complete its duration after the last step, and the clients' history is judged
         // as a whole.

@@ -25,6 +25,7 @@ pub mod landmark;
 pub mod leader_costs;
 pub mod message_clocks;
 mod queries;
+mod released_goals;
 pub mod silence;
 pub mod switch;
 pub mod timeline_data;

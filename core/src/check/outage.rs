@@ -2,8 +2,10 @@
 //! blocks the work.
 
 use super::{Assumption, MAX_DRIFT_PPM};
+use crate::sim::clock::Clock;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::node_set::NodeSet;
+use crate::sim::old::OldRule;
 use crate::sim::process::{NodeId, Process};
 use crate::sim::random::Probability;
 use crate::sim::time::{LONGEST_RUN_US, SECOND_US};
@@ -11,7 +13,8 @@ use crate::sim::world::World;
 
 /// Unfinished work is overdue after this many times the protocol's longest timeout.
 pub const OVERDUE_TIMEOUTS: u64 = 10;
-/// Work is overdue after this time at the latest, however long the timeouts are.
+/// Work is overdue after this time at the latest, however long the timeouts are. A fault that ended
+/// longer ago explains no wait.
 pub(crate) const MAX_WAIT_US: u64 = 15 * SECOND_US;
 
 /// Work that a progress check requires, and that has waited for too long.
@@ -160,6 +163,17 @@ pub(crate) fn max_sync_us<P: Process>(world: &World<P>, servers: NodeSet) -> u64
     };
     let up = all_nodes(world).iter().filter(|id| world.node(*id).up);
     up.map(sync_us).fold(world.surroundings().sync_max_us, u64::max)
+}
+
+/// Returns the time from which the clocks' past faults delay no work. Returns `None` while a clock
+/// drifts, or is so far set back that work can become overdue before it has recovered.
+pub(crate) fn clocks_recover_us<P: Process>(world: &World<P>) -> Option<u64> {
+    let (now_us, clocks) = (world.now_us(), || world.nodes().iter().map(|node| &node.clock));
+    let is_old = world.surroundings().rules.has(OldRule::ClocksStretchTimers);
+    let strays = if is_old { Clock::strays } else { Clock::drifts };
+    let recover_us = clocks().map(|clock| clock.recovers_us(now_us)).fold(now_us, u64::max);
+    let is_right = !clocks().any(|clock| strays(clock, MAX_DRIFT_PPM));
+    (is_right && recover_us <= now_us + MAX_WAIT_US).then_some(recover_us)
 }
 
 /// Returns an active fault that blocks messages. It is the preferred explanation of overdue work.

@@ -5,6 +5,9 @@
 //! names what is [overdue](Overdue) at the moment of a verdict: work that has waited for long, or
 //! a long [outage](crate::check::outage::Outage), in which nobody needs to wait. The verdict then
 //! names the fault that explains it. This rule never makes a check fail.
+//!
+//! Some properties show only in a check's own inspections, which faults, overload or frequent
+//! interventions can prevent. Such a check does not hold after a long time without one.
 
 use super::{Lab, Node};
 use crate::check::outage::{MAX_WAIT_US, any_fault, blocking_fault};
@@ -42,9 +45,11 @@ impl Faults {
         }
     }
 
-    /// Returns the fault that explains `overdue` work best, if any does.
+    /// Returns the fault that explains `overdue` work best, if any does. A fault that is over
+    /// counts only if it lasted into the wait, and has ended lately.
     pub(super) fn cause(&self, overdue: Overdue, world: &World<Node>) -> Option<Assumption> {
-        let past = self.past.filter(|(_, ended_us)| *ended_us > overdue.since_us);
+        let from_us = overdue.since_us.max(world.now_us().saturating_sub(MAX_WAIT_US));
+        let past = self.past.filter(|(_, ended_us)| *ended_us > from_us);
         blocking_fault(world).or(overdue.cause).or(past.map(|(fault, _)| fault)).or(self.present)
     }
 

@@ -5,18 +5,22 @@
 //! here, because their lists only grow. A change to an existing check needs a line in the `changed`
 //! list of the latest release, and a new setting, choice or field of files one in its `added` list.
 
-use self::Change::{Relaxed, Stricter, VoidBy, VoidMoreOften, Widened};
-use self::Gap::{Bug, Detour, NoBug, ShopSettings, StoppedServer};
+use self::Change::{NeedsEvidence, Relaxed, Stricter, VoidBy, VoidMoreOften, Widened};
+use self::Gap::{
+    Bug, DeadLetter, Detour, LaterInspection, NoBug, Overload, PastFault, PastNetwork,
+    ShopSettings, StoppedBroker, StoppedServer, StrayedClock,
+};
 use super::Lab;
 use super::numbered::AnyBug;
-use crate::check::outage::{all_nodes, hung, working};
+use crate::check::outage::{MAX_WAIT_US, all_nodes, hung, working};
 use crate::check::raft::RaftCheck;
 use crate::check::{Assumption, Check, First};
-use crate::lab::Session;
-use crate::labs::brokers::checks::BrokerCheck;
+use crate::lab::faults::LabRun;
+use crate::lab::{Choice, LabConfig, Timed};
+use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::CacheCheck;
-use crate::labs::detectors::checks::DetectorCheck;
-use crate::labs::locks::checks::LockCheck;
+use crate::labs::detectors::checks::{DetectorCheck, DetectorMonitor};
+use crate::labs::locks::checks::{LockCheck, LockMonitor};
 use crate::labs::system::checks::ShopCheck;
 use crate::labs::system::conditions::has_default_settings;
 use crate::sim::node_set::NodeSet;
@@ -36,6 +40,8 @@ pub(crate) enum Change {
     VoidBy(Assumption),
     /// It holds where it failed, or is not reached where it had another verdict.
     Relaxed,
+    /// It is not reached where it held without evidence.
+    NeedsEvidence,
 }
 
 /// A state of a run in which an old check could not fail.
@@ -51,12 +57,64 @@ pub(crate) enum Gap {
     NoBug,
     /// The bug of this name is the only one planted.
     Bug(&'static str),
+    /// The brokers, or the leader of a lock table, are overloaded.
+    Overload,
+    /// A broker is down.
+    StoppedBroker,
+    /// Some message has become a dead letter.
+    DeadLetter,
+    /// The detectors' fault-free period has been checked before.
+    LaterInspection,
+    /// A clock has jumped or changed its rate.
+    StrayedClock,
+    /// The network's delays may have changed long ago.
+    PastNetwork,
+    /// There was an intervention other than a request long ago.
+    PastFault,
+}
+
+/// A run at the moment of a failure.
+#[derive(Clone, Copy)]
+pub(crate) struct Failing<'a> {
+    pub(crate) config: &'a LabConfig,
+    pub(crate) run: &'a LabRun,
+    /// The choices of the run's branch.
+    pub(crate) choices: &'a [Timed],
+    /// All bugs that the run ever plants.
+    pub(crate) bugs: &'a [AnyBug],
+}
+
+impl Failing<'_> {
+    /// Tells whether `check` could not fail here in one of `releases`.
+    pub(crate) fn is_in_gap(self, check: Check, releases: &[Release]) -> bool {
+        let mut changes = releases.iter().flat_map(|it| it.changes(check, self.config.lab()));
+        changes.any(|change| matches!(change, Widened(gap) if gap.covers(self)))
+    }
+
+    /// Tells whether a choice of some kind was made at least `ago_us` earlier.
+    fn has_made(self, ago_us: u64, is_of_kind: impl Fn(&Choice) -> bool) -> bool {
+        let is_past = |(at, _): &&Timed| at.time_us + ago_us <= self.run.world.now_us();
+        self.choices.iter().filter(is_past).any(|(_, choice)| is_of_kind(choice))
+    }
+}
+
+/// Lists the bugs that a configuration or some of `choices` plant.
+pub(crate) fn planted_bugs<'a>(
+    config: &LabConfig,
+    choices: impl Iterator<Item = &'a Timed>,
+) -> Vec<AnyBug> {
+    let planted = choices.filter_map(|timed| match timed {
+        (_, Choice::Plant { bug, .. }) => AnyBug::numbered(*bug),
+        _ => None,
+    });
+    config.all_bugs().chain(planted).collect()
 }
 
 impl Gap {
-    /// Tells whether the run is in this gap at its cursor. `bugs` are all that it ever plants.
-    pub(crate) fn covers(self, session: &Session, bugs: &[AnyBug]) -> bool {
-        let (config, world) = (session.config(), &session.history().run().world);
+    /// Tells whether a run is in this gap.
+    fn covers(self, failing: Failing<'_>) -> bool {
+        let Failing { config, run: LabRun { world, monitor, .. }, bugs, .. } = failing;
+        let queue = monitor.own_as::<BrokerMonitor>();
         match self {
             StoppedServer => {
                 let servers = NodeSet::first(config.servers).iter();
@@ -71,6 +129,27 @@ impl Gap {
             ShopSettings => !has_default_settings(config),
             NoBug => bugs.is_empty(),
             Bug(name) => !bugs.is_empty() && bugs.iter().all(|bug| bug.name() == name),
+            Overload => {
+                queue.is_some_and(|queue| queue.was_overloaded)
+                    || monitor.locks().is_some_and(LockMonitor::was_overloaded)
+            }
+            StoppedBroker => {
+                let brokers = NodeSet::first(config.brokers().map_or(0, |queue| queue.brokers));
+                brokers.iter().any(|id| !world.node(id).up)
+            }
+            DeadLetter => queue.is_some_and(|queue| queue.totals().dead > 0),
+            LaterInspection => {
+                monitor.own_as::<DetectorMonitor>().is_some_and(|it| it.inspections() > 1)
+            }
+            StrayedClock => failing.has_made(0, |choice| {
+                matches!(choice, Choice::ClockJump { .. } | Choice::ClockRate { .. })
+            }),
+            PastNetwork => failing.has_made(MAX_WAIT_US, |choice| {
+                matches!(choice, Choice::Network(_) | Choice::Link { .. } | Choice::Locate { .. })
+            }),
+            PastFault => {
+                failing.has_made(MAX_WAIT_US, |choice| !matches!(choice, Choice::Operate { .. }))
+            }
         }
     }
 }
@@ -394,9 +473,57 @@ pub(crate) static RELEASES: [Release; 8] = [
             (Lab::Code.first(), 9, 0),
             (Lab::Quorums.first(), 6, 6),
         ],
-        changed: &[],
-        changed_declared: &[],
-        has_more_overdue: false,
+        changed: &[
+            // They go on under overload, which excuses only the work that waits behind it.
+            (Check::Broker(BrokerCheck::DeliveredAgain), Widened(Overload), None),
+            (Check::Broker(BrokerCheck::InPlace), Widened(Overload), None),
+            (Check::Broker(BrokerCheck::ClientsAnswered), Widened(Overload), None),
+            (Check::Lock(LockCheck::ClientsAgree), Widened(Overload), None),
+            (Check::Lock(LockCheck::DeadFreed), Widened(Overload), None),
+            (Check::Lock(LockCheck::DeadlockBroken), Widened(Overload), None),
+            // It goes on while a broker that is off the ring is down.
+            (Check::Broker(BrokerCheck::DeliveredAgain), Widened(StoppedBroker), None),
+            // They apply again once the clocks have recovered.
+            (Check::Raft(RaftCheck::Liveness), Widened(StrayedClock), None),
+            (Check::Raft(RaftCheck::MajoritySuffices), Widened(StrayedClock), None),
+            (Check::Raft(RaftCheck::LeaderStays), Widened(StrayedClock), None),
+            (Check::Raft(RaftCheck::ChangeFinished), Widened(StrayedClock), None),
+            (Check::Raft(RaftCheck::AllApply), Widened(StrayedClock), None),
+            (Check::Raft(RaftCheck::RequestsAnswered), Widened(StrayedClock), None),
+            (Check::Lock(LockCheck::ClientsAgree), Widened(StrayedClock), None),
+            (Check::Lock(LockCheck::DeadFreed), Widened(StrayedClock), None),
+            (Check::Lock(LockCheck::SessionKept), Widened(StrayedClock), None),
+            (Check::Lock(LockCheck::DeadlockBroken), Widened(StrayedClock), None),
+            // They are repeated throughout a fault-free period.
+            (Check::Detector(DetectorCheck::DownFound), Widened(LaterInspection), None),
+            (Check::Detector(DetectorCheck::LivingTrusted), Widened(LaterInspection), None),
+            (Check::Detector(DetectorCheck::OneView), Widened(LaterInspection), None),
+            (Check::Detector(DetectorCheck::DownFound), VoidMoreOften, None),
+            (Check::Detector(DetectorCheck::LivingTrusted), VoidMoreOften, None),
+            (Check::Detector(DetectorCheck::OneView), VoidMoreOften, None),
+            // Only an order's own dead letter excuses it.
+            (Check::Shop(ShopCheck::SoldIsShipped), Widened(DeadLetter), None),
+            // A false alarm was removed: the followers that a commit needs were catching up.
+            (Check::Raft(RaftCheck::RequestsAnswered), Relaxed, None),
+            (Check::Raft(RaftCheck::MajoritySuffices), Relaxed, None),
+            (Check::Raft(RaftCheck::ChangeFinished), Relaxed, None),
+            // A history in which no operation has succeeded proves nothing.
+            (Check::Raft(RaftCheck::LinearizableHistory), NeedsEvidence, None),
+            (Check::Lock(LockCheck::LockHistory), NeedsEvidence, None),
+            (Check::Cache(CacheCheck::CacheHistory), NeedsEvidence, None),
+        ],
+        changed_declared: &[
+            // A network that was slow long ago excuses nothing.
+            ("progress", Widened(PastNetwork)),
+            ("requests_served", Widened(PastNetwork)),
+            ("quorum_answers", Widened(PastNetwork)),
+            ("replicas_converge", Widened(PastNetwork)),
+            ("doubt_resolved", Widened(PastNetwork)),
+            // It applies again once all faults are long over.
+            ("commits_unhindered", Widened(PastFault)),
+        ],
+        // A check that has stopped inspecting the run does not hold, and names no old fault.
+        has_more_overdue: true,
         added: &[],
     },
 ];

@@ -13,8 +13,8 @@ use crate::check::{Check, Kind, Verdict};
 use crate::lab::linearizability::BUDGET;
 use crate::lab::numbered::AnyBug;
 use crate::lab::session::CheckReport;
-use crate::lab::{Choice, Lab, Session};
-use crate::registry::releases::{Change, RELEASES, Release};
+use crate::lab::{Lab, Session};
+use crate::registry::releases::{Change, Failing, RELEASES, Release, planted_bugs};
 use crate::sim::rules::Rules;
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
@@ -153,12 +153,13 @@ impl Expectations {
     fn is_in_gap(&self, report: &CheckReport, session: &Session) -> bool {
         let Verdict::Fails(failure) = &report.verdict else { return false };
         let mut changes = self.releases.iter().flat_map(|it| it.changes(report.check, self.lab));
-        changes.any(|change| {
-            let Change::Widened(gap) = change else { return false };
-            let mut then = session.clone();
-            then.go(Goal::Moment(failure.moment));
-            gap.covers(&then, &bugs_of(&Scenario::capture(session, 0)))
-        })
+        if !changes.any(|change| matches!(change, Change::Widened(_))) {
+            return false;
+        }
+        let (mut then, bugs) = (session.clone(), bugs_of(&Scenario::capture(session, 0)));
+        then.go(Goal::Moment(failure.moment));
+        let (config, run, choices) = (then.config(), then.history().run(), then.choices());
+        Failing { config, run, choices, bugs: &bugs }.is_in_gap(report.check, self.releases)
     }
 
     /// Tells whether some release of the scenario's engine had a check.
@@ -221,11 +222,7 @@ impl Expectations {
 /// Lists the bugs that a scenario plants, on any branch.
 fn bugs_of(scenario: &Scenario) -> Vec<AnyBug> {
     let of_branches = scenario.branches.iter().flat_map(|branch| &branch.choices);
-    let planted = scenario.choices.iter().chain(of_branches).filter_map(|timed| match timed {
-        (_, Choice::Plant { bug, .. }) => AnyBug::numbered(*bug),
-        _ => None,
-    });
-    scenario.config.all_bugs().chain(planted).collect()
+    planted_bugs(&scenario.config, scenario.choices.iter().chain(of_branches))
 }
 
 /// Tells whether `change` can turn the expected verdict into `verdict`, if that is no failure.
@@ -237,6 +234,9 @@ fn explains(change: Change, expected: Option<Expected>, verdict: &Verdict) -> bo
         Verdict::AssumptionVoid(void) => {
             [Change::VoidMoreOften, Change::VoidBy(void.assumption)].contains(&change)
         }
-        Verdict::NotReached => change == Change::Relaxed,
+        Verdict::NotReached => {
+            change == Change::Relaxed
+                || change == Change::NeedsEvidence && expected != Some(Expected::Fails)
+        }
     }
 }

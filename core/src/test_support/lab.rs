@@ -1,9 +1,10 @@
 //! Private parts of sessions and of fault injection.
 
+use crate::lab::faults::{Demand, FaultProfile};
 use crate::lab::machine::Machine;
 use crate::lab::reader::EventReader;
 use crate::lab::view::EntryView;
-use crate::lab::{Lab, LabMonitor, LabView, Session};
+use crate::lab::{Lab, LabConfig, LabMonitor, LabView, Session};
 use crate::raft::Participant;
 use crate::sim::process::NodeId;
 use crate::sim::run::Run;
@@ -14,6 +15,11 @@ pub use crate::lab::faults::rng::{Apart, Rng};
 /// Returns the branches that a lab's fault injection should reach, as the lab lists them.
 pub fn branches(lab: Lab) -> &'static [&'static str] {
     lab.fault_model().branches()
+}
+
+/// Returns the configuration of a random run, without playing it.
+pub fn drawn_config(seed: u64, demand: Demand) -> LabConfig {
+    FaultProfile::draw(&mut Rng::new(seed), demand).config
 }
 
 /// Returns the run at a session's cursor.

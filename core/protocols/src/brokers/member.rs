@@ -239,6 +239,12 @@ impl Broker {
         self.replication.count()
     }
 
+    /// Tells whether another broker has yet to confirm a copy of a message.
+    #[must_use]
+    pub fn is_copying(&self, id: Id) -> bool {
+        !self.replication.missing_on(id).is_empty()
+    }
+
     /// Returns the nodes that this broker waits for before it can deliver all its messages. An
     /// inactive broker waits for the keeper. An active one waits for the brokers that have not
     /// finished their handover to it.

@@ -17,7 +17,7 @@ use lockstep_kernel::shared::SharedList;
 use super::kernel::{Kernel, Timer, set_timer};
 use super::member::Broker;
 use super::message::{Packet, Replica};
-use super::record::{Record, State};
+use super::record::{Id, Record, State};
 
 /// A packet, after its sender.
 type Arrival = (NodeId, Packet);
@@ -50,6 +50,15 @@ impl Broker {
     #[must_use]
     pub fn unserved_puts(&self) -> usize {
         self.inbox.puts.len()
+    }
+
+    /// Tells whether a put of a message waits for the broker's service, or is being served.
+    #[must_use]
+    pub fn has_unserved_put(&self, id: Id) -> bool {
+        self.inbox.serving.iter().chain(&self.inbox.puts).any(|(_, packet)| {
+            matches!(packet, Packet::Put { content, .. }
+                if (content.producer, content.number) == (id.producer(), id.number()))
+        })
     }
 
     /// Returns the time for which the broker has been busy up to `time_us`, which must not lie in

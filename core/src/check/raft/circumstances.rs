@@ -4,8 +4,9 @@
 //! inspected only after a choice.
 //!
 //! A clock that jumped or drifted too far can cause a failure much later. So the checks that depend
-//! on clocks are *void* (not applicable) for the rest of the run. A feature that is switched back
-//! on counts only after a delay, because operations that began without it must end first.
+//! on clocks for their safety are *void* (not applicable) for the rest of the run. A feature that
+//! is switched back on counts only after a delay, because operations that began without it must end
+//! first.
 //!
 //! A lease assumes that a server does not campaign while it hears from a leader (dissertation
 //! §6.4.1). An election timer that is fired early breaks this assumption, so for leases it counts

@@ -29,7 +29,8 @@
 //! [`RaftCheck::MajoritySuffices`]. It does not apply during a membership change.
 //!
 //! The guarantee assumes accurate clocks, and a network, disks and timeouts that let elections
-//! succeed. For the slowest link between members or joining voters, and the slowest write:
+//! succeed. A clock that was set back must first have made up for that. For the slowest link
+//! between members or joining voters, and the slowest write:
 //!
 //! - a round of voting, including its disk writes, takes at most two thirds of the shortest
 //!   timeout;
@@ -40,8 +41,8 @@
 use super::Findings;
 use super::RaftCheck;
 use super::circumstances::Circumstances;
-use super::settled::{Course, Kept, Network, Settled, Silences};
-use crate::check::{Assumption, outage};
+use super::settled::{Course, Inspections, Kept, Network, Settled, Silences};
+use crate::check::{Assumption, Overdue, outage};
 use crate::raft::Participant;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Index, Log, Term};
@@ -91,6 +92,7 @@ pub(super) struct Liveness {
     /// A fault-free period in which the cluster has settled, and the requirements that follow.
     settled: Option<(FaultFree, Settled)>,
     kept: Kept,
+    inspections: Inspections,
     /// Whether the cluster has settled while members were absent.
     suffices: bool,
     silences: Silences,
@@ -111,6 +113,7 @@ impl Liveness {
             reached: false,
             settled: None,
             kept: Kept::default(),
+            inspections: Inspections::default(),
             suffices: false,
             silences: Silences::default(),
             about_to_stall: NodeSet::EMPTY,
@@ -148,6 +151,12 @@ impl Liveness {
         &self.kept
     }
 
+    /// Returns the time since which `check` has not inspected the cluster, if that is long ago.
+    pub(super) fn uninspected(&self, check: RaftCheck, now_us: u64) -> Option<Overdue> {
+        let overdue = self.inspections.overdue(check, now_us)?;
+        Some(Overdue { cause: self.obstacle(), ..overdue })
+    }
+
     /// Tells whether a step of `node` needs checking. In a settled cluster, usually only the
     /// leader's steps do.
     pub(super) fn concerns(&self, node: NodeId, now_us: u64) -> bool {
@@ -179,7 +188,9 @@ impl Liveness {
         let settings = settings(world);
         // Timed heartbeats do not wait for the disk, so a stalled leader can keep its followers.
         let is_heard = circumstances.features.tuned_timeouts && !stalled.is_empty();
-        self.obstacle = (circumstances.stray())
+        let clocks_us = outage::clocks_recover_us(world);
+        self.inspections.timeout_us = settings.map_or(0, |settings| settings.election_max_us);
+        self.obstacle = (clocks_us.is_none().then_some(Assumption::ClocksStray))
             .or(is_heard.then_some(Assumption::DisksSlow))
             .or_else(|| obstacle(world, (members, absent), settings?));
         self.settled = None;
@@ -193,7 +204,8 @@ impl Liveness {
             let flights = world.flights().filter(|flight| flight.held_us.is_none());
             let since_us = flights.map(|flight| flight.due_us).max().unwrap_or(0);
             let missing = self.obstacle;
-            let quiet_us = since_us.max(world.now_us()).max(world.settles_us());
+            let quiet_us =
+                since_us.max(clocks_us.unwrap_or(world.now_us())).max(world.settles_us());
             let network = settings.map(|settings| Network::of(world, (members, absent), settings));
             let (until_us, network) = (quiet_us + bound_us, network.unwrap_or_default());
             FaultFree { until_us, missing, target: None, quiet_us, network, absent }
@@ -222,10 +234,10 @@ impl Liveness {
             self.fault_free = None;
             let goes_on = fault_free.missing.is_none() && fault_free.network.is_regular;
             self.settled = leader_of(world, present).filter(|_| goes_on).map(|leader| {
-                let times = (world.now_us(), fault_free.quiet_us);
+                let FaultFree { network, quiet_us, .. } = fault_free;
                 (
                     fault_free,
-                    Settled::under(leader, configuration, (fault_free.network, absent), times),
+                    Settled::under(leader, configuration, (network, absent), quiet_us, world),
                 )
             });
         } else if world.now_us() <= fault_free.until_us {
@@ -273,7 +285,8 @@ impl Liveness {
         } else {
             &mut Kept { leader_stays: true, ..Kept::default() }
         };
-        match settled.observe(world, whom, is_undisturbed, kept, findings) {
+        match settled.observe(world, whom, is_undisturbed, (kept, &mut self.inspections), findings)
+        {
             Course::GoesOn => return,
             Course::Unsettled => {
                 // Allow the full bound again, once the messages sent before the fault-free period
@@ -498,7 +511,7 @@ fn has_settled<S: StateMachine>(
 /// Returns the time allowed for all members to store the leader's log up to `index`, in
 /// microseconds. Entries that a member has committed need not be sent. The rest go in batches, each
 /// of which may be lost once and resent with a heartbeat.
-fn catching_up_us<S: StateMachine>(
+pub(super) fn catching_up_us<S: StateMachine>(
     world: &World<Participant<S>>,
     members: NodeSet,
     leader: &Server<S>,

@@ -14,6 +14,10 @@
 //! - every client is answered, if it waits long enough to find the leader and to have an entry
 //!   stored.
 //!
+//! A leader can have a long log that its followers lack, and no entry of its own term that would
+//! keep the cluster from settling. It commits nothing new until a quorum has caught up. During that
+//! *repair*, whose time is bounded too, neither a request nor a change is late.
+//!
 //! A member is *absent* if it is down, paused, stalled on a hung disk or partitioned off. A client
 //! may try each absent member in vain before it reaches a working one. While members are absent, a
 //! failure of any check above counts against [`RaftCheck::MajoritySuffices`].
@@ -27,8 +31,9 @@
 
 use super::Findings;
 use super::RaftCheck;
-use super::liveness::{BOUND, agree, leader_of};
-use crate::check::{Assumption, outage};
+use super::liveness::{BOUND, agree, catching_up_us, leader_of};
+use crate::check::outage::MAX_WAIT_US;
+use crate::check::{Assumption, Overdue, outage};
 use crate::raft::Participant;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Index, Term};
@@ -51,6 +56,8 @@ pub(super) struct Network {
     pub is_regular: bool,
     /// The longest that a client may have to wait, in microseconds; `None` if there is no bound.
     answer_us: Option<u64>,
+    /// The number of clients. Each can have one entry under way.
+    clients: u64,
     /// The broken assumption that lets the leader's heartbeats arrive too late, if any.
     missing: Option<Assumption>,
 }
@@ -98,9 +105,11 @@ impl Network {
         // The client may first be redirected to the leader. Its entry may then wait for those of
         // the other clients, and a read for a heartbeat.
         let clients = world.nodes().iter().filter(|node| node.process.party().is_some()).count();
-        let answer_us = 6 * there_us + (clients as u64 + 1) * round_us + 2 * heartbeat_us;
+        let clients = clients as u64;
+        let answer_us = 6 * there_us + (clients + 1) * round_us + 2 * heartbeat_us;
         let missing = settings.features.tuned_timeouts.then_some(Assumption::TimeoutsTuned);
-        Self { is_regular, answer_us: (is_regular && is_open).then_some(answer_us), missing }
+        let answer_us = (is_regular && is_open).then_some(answer_us);
+        Self { is_regular, answer_us, clients, missing }
     }
 }
 
@@ -129,6 +138,10 @@ pub(super) struct Settled {
     absent: NodeSet,
     /// The time after which earlier faults can no longer explain a failure, in microseconds.
     firm_us: u64,
+    /// Whether the followers that a commit needs are still catching up.
+    is_repairing: bool,
+    /// The time from which no repair delays a new request, in microseconds.
+    repaired_us: u64,
     /// The deadline for a pending membership change, in microseconds.
     until_us: u64,
     is_finished: bool,
@@ -149,6 +162,32 @@ pub(super) struct Kept {
     pub is_finished: bool,
     pub all_apply: bool,
     pub is_answered: bool,
+}
+
+/// The last times at which the checks of a settled cluster could inspect it, in microseconds. No
+/// overdue work shows a violation of these checks.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Inspections {
+    /// The maximum election timeout, in microseconds.
+    pub timeout_us: u64,
+    leader_stays_us: u64,
+    change_finished_us: u64,
+    all_apply_us: u64,
+}
+
+impl Inspections {
+    /// Returns the time since which `check` has not inspected the cluster, if that is long ago.
+    pub(super) fn overdue(&self, check: RaftCheck, now_us: u64) -> Option<Overdue> {
+        let inspected_us = match check {
+            RaftCheck::LeaderStays => self.leader_stays_us,
+            RaftCheck::ChangeFinished => self.change_finished_us,
+            RaftCheck::AllApply => self.all_apply_us,
+            _ => return None,
+        };
+        // After an intervention, `AllApply` needs two intervals for its first inspection.
+        let bound_us = MAX_WAIT_US.max(4 * APPLIED_WITHIN * self.timeout_us);
+        Overdue::after(inspected_us, bound_us, now_us)
+    }
 }
 
 /// For each client, by node: the start of its last finished operation, in microseconds, and its
@@ -179,9 +218,16 @@ impl Settled {
         leader: &Server<S>,
         configuration: &Configuration,
         (network, absent): (Network, NodeSet),
-        (now_us, quiet_us): (u64, u64),
+        quiet_us: u64,
+        world: &World<Participant<S>>,
     ) -> Self {
-        let timeout_us = leader.settings().election_max_us;
+        let (timeout_us, now_us) = (leader.settings().election_max_us, world.now_us());
+        let members = configuration.members().minus(absent);
+        let is_repairing = lacks_backlog(leader, members, network.clients, world);
+        // Meanwhile, each client adds to the backlog with every request that it gives up.
+        let repair_us = || catching_up_us(world, members, leader, leader.log().last_index());
+        let repaired_us =
+            if is_repairing { now_us + (network.clients + 1) * repair_us() } else { 0 };
         Self {
             leader: leader.id(),
             term: leader.current_term(),
@@ -191,7 +237,9 @@ impl Settled {
             network,
             absent,
             firm_us: now_us.max(quiet_us + 2 * timeout_us),
-            until_us: now_us.max(quiet_us) + BOUND * timeout_us,
+            is_repairing,
+            repaired_us,
+            until_us: now_us.max(quiet_us).max(repaired_us) + BOUND * timeout_us,
             is_finished: false,
             coming: None,
             is_voter: configuration.is_voter(leader.id()),
@@ -215,7 +263,7 @@ impl Settled {
         world: &World<Participant<S>>,
         (watched, members): (NodeSet, NodeSet),
         is_undisturbed: impl FnOnce() -> bool,
-        kept: &mut Kept,
+        (kept, inspections): (&mut Kept, &mut Inspections),
         findings: &mut Findings,
     ) -> Course {
         let now_us = world.now_us();
@@ -240,7 +288,11 @@ impl Settled {
             );
             return Course::Broken;
         };
+        if self.is_repairing {
+            self.follow_repair(leader, members, world);
+        }
         if is_firm {
+            inspections.leader_stays_us = now_us;
             kept.leader_stays |= now_us >= self.firm_us + leader.settings().election_max_us;
         }
         // Members must apply the committed entries that they store (Raft, figure 2).
@@ -258,7 +310,9 @@ impl Settled {
             if self.stored.is_empty() {
                 compare_machines(leader, members, world, findings);
             }
-            kept.all_apply |= !self.stored.is_empty();
+            if !self.stored.is_empty() {
+                (kept.all_apply, inspections.all_apply_us) = (true, now_us);
+            }
             self.committed = leader.commit_index();
             let stores = |member: &NodeId| {
                 let server = world.node(*member).process.server();
@@ -273,6 +327,7 @@ impl Settled {
             return Course::Broken;
         }
         if self.is_finished {
+            inspections.change_finished_us = now_us;
             self.quiet_until_us = self.next_due_us(kept, leader.settings().election_max_us);
             return Course::GoesOn;
         }
@@ -285,6 +340,7 @@ impl Settled {
         if !changing || !has_own {
             self.is_finished = true;
             kept.is_finished |= !changing;
+            inspections.change_finished_us = now_us;
         } else if now_us > self.until_us {
             // The change may have begun after the cluster settled, and may need a server that is
             // not running. Then the missed deadline is no violation.
@@ -296,6 +352,24 @@ impl Settled {
             return Course::Broken;
         }
         Course::GoesOn
+    }
+
+    /// Ends the repair once a quorum has caught up, and brings the deadlines forward.
+    #[cold]
+    fn follow_repair<S: StateMachine>(
+        &mut self,
+        leader: &Server<S>,
+        members: NodeSet,
+        world: &World<Participant<S>>,
+    ) {
+        self.is_repairing = lacks_backlog(leader, members, self.network.clients, world);
+        if !self.is_repairing {
+            // The last entries of the backlog take no longer than a request.
+            let repaired_us = world.now_us() + self.network.answer_us.unwrap_or(0);
+            self.repaired_us = self.repaired_us.min(repaired_us);
+            self.until_us =
+                self.firm_us.max(self.repaired_us) + BOUND * leader.settings().election_max_us;
+        }
     }
 
     /// Returns the next time at which a check is due even if the leader takes no step. While new
@@ -350,7 +424,8 @@ impl Settled {
         if !self.is_finished || ended.begun_us < self.firm_us {
             return;
         }
-        let is_silent = !ended.is_answered && ended.ended_us - ended.begun_us > answer_us;
+        let waited_us = ended.ended_us.saturating_sub(ended.begun_us.max(self.repaired_us));
+        let is_silent = !ended.is_answered && waited_us > answer_us;
         let is_broken = if self.absent.is_empty() {
             kept.is_answered |= ended.is_answered;
             is_silent
@@ -368,6 +443,21 @@ impl Settled {
             );
         }
     }
+}
+
+/// Tells whether no quorum of `members` stores the leader's log but for its last `recent` entries.
+fn lacks_backlog<S: StateMachine>(
+    leader: &Server<S>,
+    members: NodeSet,
+    recent: u64,
+    world: &World<Participant<S>>,
+) -> bool {
+    let index = leader.log().last_index().saturating_sub(recent);
+    let stores = |member: &NodeId| {
+        let server = world.node(*member).process.server();
+        server.is_some_and(|server| agree(server.log(), leader.log(), index))
+    };
+    !leader.configuration().reached(members.iter().filter(stores).collect())
 }
 
 /// Checks that members which have applied as many entries as the leader have the same state, even

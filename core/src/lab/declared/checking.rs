@@ -217,6 +217,13 @@ impl<'a, P: Protocol> Observed<'a, P> {
         self.timing.max_delay_us
     }
 
+    /// Returns [`Self::max_delay_us`] without the settings that are long over. Progress checks use
+    /// it, because a network that was slow long ago delays no work now.
+    #[must_use]
+    pub const fn recent_delay_us(&self) -> u64 {
+        self.timing.recent_delay_us
+    }
+
     /// Returns the longest that a message can wait for its sender's disk. A write can queue behind
     /// one other.
     #[must_use]
@@ -238,6 +245,14 @@ impl<'a, P: Protocol> Observed<'a, P> {
     #[must_use]
     pub const fn asynchrony(&self) -> Option<Assumption> {
         self.timing.asynchrony
+    }
+
+    /// Tells whether the synchronous model applies to new work: it was never
+    /// [broken](Self::asynchrony), or all faults are long over.
+    #[must_use]
+    pub fn is_synchronous_now(&self) -> bool {
+        let Timing { asynchrony, synchronous_us, .. } = *self.timing;
+        asynchrony.is_none() || synchronous_us.is_some_and(|since_us| self.now_us() > since_us)
     }
 
     /// Returns [`Assumption::DisksDestroyed`] if any disk has been destroyed.

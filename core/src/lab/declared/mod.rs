@@ -200,6 +200,16 @@ pub trait Checker<P: Protocol>: Clone + 'static {
         None
     }
 
+    /// Returns the time since which the progress check with this index has left work unjudged, if
+    /// it has, and the broken assumption that is the reason. After a long time it stops holding.
+    fn unjudged_since_us(
+        &self,
+        _check: usize,
+        _world: &Observed<'_, P>,
+    ) -> Option<(u64, Option<Assumption>)> {
+        None
+    }
+
     /// Returns the reason why the run does not promise a linearizable history, if there is one. A
     /// violation is then still shown, but fails no check.
     fn history_excuse(&self, _world: &Observed<'_, P>) -> Option<Assumption> {

@@ -58,7 +58,7 @@ impl<P: Protocol> Monitor<P> {
     /// Records whether the checks judge the run under its present faults.
     #[cold]
     fn survey(&mut self, world: &World<Node>) {
-        let is_slow = OVERDUE_TIMEOUTS * self.timing.max_delay_us > self.patience_us;
+        let is_slow = OVERDUE_TIMEOUTS * self.timing.recent_delay_us > self.patience_us;
         let cause = self.checker.obstacle(&self.observed(world));
         let cause = cause.or(is_slow.then_some(Assumption::NetworkSlow));
         // A disk that hangs stops its server only at the next write.
@@ -166,6 +166,12 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
             .or_else(|| self.overdue_outage(world))?;
         let cause = self.checker.cause_of_wait(index, &observed).or(cause).or(overdue.cause);
         Some(Overdue { cause, ..overdue })
+    }
+
+    fn uninspected(&self, check: Check, world: &World<Node>) -> Option<Overdue> {
+        let index = P::MANIFEST.all_checks().position(|own| own == check)?;
+        let (since_us, cause) = self.checker.unjudged_since_us(index, &self.observed(world))?;
+        Some(Overdue { cause, ..Overdue::after(since_us, MAX_WAIT_US, world.now_us())? })
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

@@ -1,9 +1,11 @@
 //! Tracks whether a run keeps the timing assumptions that checks commonly need.
 
+use crate::check::outage::MAX_WAIT_US;
 use crate::check::{Assumption, MAX_DRIFT_PPM, outage};
 use crate::lab::{Choice, Node};
 use crate::raft::client::Client;
 use crate::raft::participant::Timer;
+use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::node_set::NodeSet;
@@ -23,6 +25,14 @@ pub(super) struct Timing {
     pub(super) fault_free_since_us: Option<u64>,
     /// The longest that any link has delayed messages, by its settings.
     pub(super) max_delay_us: u64,
+    /// The same for the present settings.
+    delay_us: u64,
+    /// The same for all settings that are not long over.
+    pub(super) recent_delay_us: u64,
+    /// The time at which the recent delay falls to the present one, while it is longer.
+    forget_us: Option<u64>,
+    /// The time from which the faults that broke synchrony are long over, unless one lasts.
+    pub(super) synchronous_us: Option<u64>,
     /// The time of the last intervention other than a request.
     pub(super) changed_us: u64,
     /// The servers that the protocol can do without: all or none, by [`Manifest::is_replicated`].
@@ -69,15 +79,31 @@ impl Timing {
         self.asynchrony.get_or_insert(broken);
     }
 
-    /// Surveys the world at the start of the run, after an intervention, and when a replica stalls.
-    /// Tells whether it has done so.
+    /// Surveys the world at the start of the run, after an intervention, when a replica stalls, and
+    /// when a slow network is long over. Tells whether it has done so.
     pub(super) fn observe(&mut self, world: &World<Node>) -> bool {
         let has_stalled = || self.about_to_stall.iter().any(|id| world.node(id).disk.is_behind());
-        let is_due = !self.is_surveyed || has_stalled();
+        let is_due = !self.is_surveyed || has_stalled() || self.forgets(world.now_us());
         if is_due {
             self.survey(world);
         }
         is_due
+    }
+
+    /// Tells whether a slower network than the present one has ceased to count.
+    fn forgets(&self, now_us: u64) -> bool {
+        self.forget_us.is_some_and(|forget_us| now_us > forget_us)
+    }
+
+    /// Follows the longest delay that the network's settings allow.
+    fn observe_delay(&mut self, delay_us: u64, now_us: u64) {
+        self.max_delay_us = self.max_delay_us.max(delay_us);
+        if delay_us >= self.recent_delay_us || self.forgets(now_us) {
+            (self.recent_delay_us, self.forget_us) = (delay_us, None);
+        } else if delay_us < self.delay_us {
+            self.forget_us = Some(now_us + self.recent_delay_us + MAX_WAIT_US);
+        }
+        self.delay_us = delay_us;
     }
 
     #[cold]
@@ -87,7 +113,7 @@ impl Timing {
         let pairs = || ids().flat_map(|from| ids().map(move |to| (from, to)));
         let links = || pairs().map(|(from, to)| world.link(from, to));
         let delay_us = links().map(|link| longest_delay_us(&link.settings)).max().unwrap_or(0);
-        self.max_delay_us = self.max_delay_us.max(delay_us);
+        self.observe_delay(delay_us, world.now_us());
         let is_lossy = links().any(|link| link.settings.loss != Probability::NEVER);
         let has_copies = world.surroundings().transport == Transport::Datagrams
             && links().any(|link| link.settings.duplicate != Probability::NEVER);
@@ -115,6 +141,11 @@ impl Timing {
         let pending = arrivals.chain(expiries_us(world));
         let since_us = pending.fold(world.now_us().max(world.settles_us()), u64::max);
         self.fault_free_since_us = is_fault_free.then_some(since_us);
+        let keeps_time = world.nodes().iter().all(|node| node.clock.rate_ppm() == TRUE_RATE_PPM);
+        // A request is no fault, so it postpones nothing.
+        let known_us = self.synchronous_us.filter(|_| self.changed_us < world.now_us());
+        self.synchronous_us = (is_fault_free && !has_copies && keeps_time)
+            .then(|| known_us.unwrap_or(since_us + MAX_WAIT_US));
     }
 }
 

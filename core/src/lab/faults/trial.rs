@@ -146,6 +146,7 @@ pub(super) fn history_outcome(
         return Some((check, Outcome::Void));
     }
     let outcome = match HistoryJudge::of(histories, seen, BUDGET).finished() {
+        Verdict::Linearizable if seen.is_fruitless() => Outcome::NotReached,
         Verdict::Linearizable => Outcome::Holds,
         Verdict::Undecided => Outcome::NotReached,
         Verdict::NotLinearizable(violation) => match histories.charge(seen, &violation) {

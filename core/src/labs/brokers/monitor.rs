@@ -58,6 +58,11 @@ impl OwnMonitor for BrokerMonitor {
         Self::overdue(self, check, world, Participant::own::<Node>)
     }
 
+    fn uninspected(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+        let Check::Broker(check) = check else { return None };
+        Self::uninspected(self, check, world.now_us())
+    }
+
     fn failures(&self) -> Vec<(Check, &Failure)> {
         Self::failures(self).map(|(check, failure)| (check.into(), failure)).collect()
     }

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use crate::check::Assumption;
 use crate::check::coherence::{self, Memory, MemoryAction, MemoryAnswer};
 use crate::check::linearizability::{Operation, Verdict, Violation};
-use crate::lab::linearizability::{BUDGET, Charge, Histories, Judging, Seen};
+use crate::lab::linearizability::{BUDGET, Charge, Histories, Judging, Seen, first_in_vain_us};
 use crate::lab::machine::Machine;
 use crate::lab::{Lab, Names, NodeName, Session};
 use crate::labs::cache::checks::CacheCheck;
@@ -170,6 +170,14 @@ impl Histories for MemoryHistories {
     /// data-value check tracks it.
     fn excuse(&self, seen: Seen<'_>) -> Option<Assumption> {
         seen.monitor.verdict(CacheCheck::DataValue.into()).assumption()
+    }
+
+    fn fruitless_since_us(&self, seen: Seen<'_>) -> Option<u64> {
+        let caches = seen.world.nodes().iter().filter_map(|it| it.process.cache_node()?.cache());
+        let operations = caches.flat_map(|cache| cache.processor().record().iter());
+        let accesses = operations.filter(|it| it.operation.address().is_some());
+        let is_done = |it: &Operated| !matches!(it.outcome, Outcome::Pending | Outcome::Unknown);
+        first_in_vain_us(accesses.map(|it| (it.invoked_us, is_done(it))))
     }
 
     /// Attributes a violation to nodes. Excuses lines whose writes a home has reported as possibly

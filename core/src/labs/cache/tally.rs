@@ -4,9 +4,11 @@
 //! - *Capacity*: the node evicted the line to make room.
 //! - *Coherence*: another node's request invalidated the copy, and the wanted word has been written
 //!   since, so data had to move under any layout. An invalidated line that no node has written yet
-//!   also counts, as does a write to a read-only copy.
+//!   also counts, as does a write to a read-only copy if another sharer has used the word, or if
+//!   there is no other sharer.
 //! - *False sharing*: the copy was invalidated, but only other words of the line have been written
-//!   since. With each word in its own line, the access would have hit.
+//!   since; or it is read-only, and the other sharers have used only other words. With each word in
+//!   its own line, the access would have hit.
 //! - *Dropped*: the node gave up the copy on request (evict, flush, invalidate), to meet a
 //!   write-back deadline, or because its lease expired.
 //!
@@ -49,6 +51,8 @@ enum Standing {
 struct Known {
     state: CacheState,
     standing: Standing,
+    /// A mask of the words that the node has accessed since its last miss that fetched the line.
+    used: u8,
 }
 
 /// The tally's record of one cache.
@@ -161,22 +165,29 @@ impl Tally {
     /// Counts each newly begun access as a hit, or as a miss with its cause.
     fn begin(&mut self, id: NodeId, cache: &CacheNode) {
         let record = cache.processor().record();
-        let watched = &mut self.nodes[id.index()];
-        for place in watched.begun..record.len() {
+        for place in self.nodes[id.index()].begun..record.len() {
             let Some(operated) = record.get(place) else { continue };
+            let watched = &mut self.nodes[id.index()];
             watched.last = Some(operated.operation);
             let Some(address) = operated.operation.address() else { continue };
             self.accesses += 1;
+            let known = &mut watched.lines[address.line.index()];
+            let standing = known.standing;
+            known.used =
+                1 << address.word | if standing == Standing::Present { known.used } else { 0 };
             if operated.hit {
                 self.hits += 1;
                 watched.hits += 1;
                 continue;
             }
             watched.misses += 1;
-            match watched.lines[address.line.index()].standing {
+            match standing {
                 Standing::Never => self.misses.cold += 1,
                 Standing::GivenUp => self.misses.capacity += 1,
                 Standing::Dropped => self.misses.dropped += 1,
+                Standing::Present if self.shares_falsely(id, address) => {
+                    self.misses.false_sharing += 1;
+                }
                 Standing::Present | Standing::Taken(0) => self.misses.coherence += 1,
                 Standing::Taken(written) if written & 1 << address.word != 0 => {
                     self.misses.coherence += 1;
@@ -184,7 +195,16 @@ impl Tally {
                 Standing::Taken(_) => self.misses.false_sharing += 1,
             }
         }
-        watched.begun = record.len();
+        self.nodes[id.index()].begun = record.len();
+    }
+
+    /// Tells whether other nodes have the line of `address`, or fetch it, only for other words.
+    fn shares_falsely(&self, id: NodeId, address: Address) -> bool {
+        let others = self.nodes.iter().enumerate().filter(|(other, _)| *other != id.index());
+        let copies = others.map(|(_, watched)| watched.lines[address.line.index()]);
+        let copies = copies.filter(|known| known.state != CacheState::I);
+        let used = copies.fold(0, |all, known| all | known.used);
+        used != 0 && used & 1 << address.word == 0
     }
 
     /// Records a line's change of state. `renewed` says that the node has begun a new session, so a

@@ -1,11 +1,12 @@
 //! The history of lock operations as the clients observed them, for the history checker.
 
 use crate::check::linearizability::{Judge, Operation, Violation};
-use crate::lab::linearizability::{Charge, Histories, Judging, Seen};
+use crate::lab::linearizability::{Charge, Histories, Judging, Seen, first_in_vain_us};
 use crate::lab::{Lab, Session};
 use crate::labs::locks::checks::history;
 use crate::labs::locks::checks::history::{FencedLock, Known};
 use crate::labs::locks::protocol::Owner;
+use crate::labs::locks::protocol::client::record::Outcome;
 
 /// Returns the lock history of a run, or `None` if the lab has no lock manager.
 fn lock_history(seen: Seen<'_>) -> Option<Vec<Operation<FencedLock>>> {
@@ -49,6 +50,14 @@ impl Histories for LockHistories {
     fn judge(&self, seen: Seen<'_>, budget: u64) -> Box<dyn Judging> {
         let history = lock_history(seen).unwrap_or_default();
         Box::new(Judge::new(&history, budget))
+    }
+
+    fn fruitless_since_us(&self, seen: Seen<'_>) -> Option<u64> {
+        let clients = seen.world.nodes().iter().filter_map(|it| it.process.lock_party()?.client());
+        let operations = clients.flat_map(|client| client.record().iter());
+        first_in_vain_us(
+            operations.map(|it| (it.invoked_us, matches!(it.outcome, Outcome::Answered(_)))),
+        )
     }
 
     fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {

@@ -2,7 +2,7 @@
 
 use super::leases::LeaseRecorder;
 use super::view::{LocksView, locks_view};
-use crate::check::outage::MAX_WAIT_US;
+use crate::check::outage::{MAX_WAIT_US, clocks_recover_us};
 use crate::check::{Check, Failure, MAX_DRIFT_PPM, Now, OVERDUE_TIMEOUTS, Overdue, Verdict};
 use crate::lab::LabView;
 use crate::lab::machine::{Answer, Ask, Command, Machine, Payload};
@@ -139,6 +139,11 @@ impl OwnMonitor for LockMonitor {
             .or_else(|| Overdue::longest(self.waits.for_locks(runs), MAX_WAIT_US, world.now_us()))
     }
 
+    fn uninspected(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+        let Check::Lock(check) = check else { return None };
+        Self::uninspected(self, check, world.now_us())
+    }
+
     fn failures(&self) -> Vec<(Check, &Failure)> {
         Self::failures(self).map(|(check, failure)| (Check::Lock(check), failure)).collect()
     }
@@ -273,7 +278,8 @@ fn askers(world: &World<Participant<Machine>>) -> Vec<Asker<'_>> {
 
 /// Returns the liveness bounds that hold while conditions stay as they are. Returns `None` unless
 /// the period is fault-free: all nodes run, except perhaps clients and a minority of each table's
-/// servers, no link is cut, and no message is lost. `able` holds the servers that reach a majority.
+/// servers, no link is cut, no message is lost, and the clocks are right. `able` holds the servers
+/// that reach a majority.
 fn fault_free_period(
     world: &World<Participant<Machine>>,
     features: &Features,
@@ -323,6 +329,7 @@ fn fault_free_period(
     let flights = world.flights().filter(|flight| flight.held_us.is_none());
     let arrived_us = flights.map(|flight| flight.due_us).max().unwrap_or(0);
     let since_us = arrived_us.max(attended_us(world)?).max(world.settles_us());
+    let since_us = since_us.max(clocks_recover_us(world)?);
     let collector = nodes().find_map(|(_, node)| node.process.lock_party()?.collector());
     let gathered_us = collector.map_or(0, |collector| (6 + 2 * absent) * collector.every_us());
     Some(Peace {

@@ -9,8 +9,11 @@ use crate::lab::Lab;
 use crate::lab::LabConfig;
 use crate::lab::cluster::clients::{merged_records, operations};
 use crate::lab::declared::Manifest;
-use crate::lab::linearizability::{Charge, Histories, HistoryJudge, Judging, Seen};
+use crate::lab::linearizability::{
+    Charge, Histories, HistoryJudge, Judging, Seen, first_in_vain_us,
+};
 use crate::lab::view::{OperationView, OutcomeView};
+use crate::raft::client::Outcome;
 use crate::raft::store;
 
 /// The linearizability checker for a store's history.
@@ -128,6 +131,12 @@ impl Histories for StoreHistories {
         unpromised.or_else(|| {
             verdicts.filter(|verdict| verdict.failure().is_some()).find_map(|it| it.assumption())
         })
+    }
+
+    fn fruitless_since_us(&self, seen: Seen<'_>) -> Option<u64> {
+        let clients = seen.world.nodes().iter().filter_map(|node| node.process.client());
+        let operations = clients.flat_map(|client| client.record().iter());
+        first_in_vain_us(operations.map(|it| (it.invoked_us, matches!(it.outcome, Outcome::Ok(_)))))
     }
 
     fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {

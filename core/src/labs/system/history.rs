@@ -21,6 +21,10 @@ impl Histories for SystemHistories {
         locks::HISTORIES.judge(seen, budget)
     }
 
+    fn fruitless_since_us(&self, seen: Seen<'_>) -> Option<u64> {
+        locks::HISTORIES.fruitless_since_us(seen)
+    }
+
     fn charge(&self, seen: Seen<'_>, violation: &Violation) -> Charge {
         locks::HISTORIES.charge(seen, violation)
     }

@@ -11,7 +11,7 @@ use super::promises::{Promises, is_request};
 use super::routes::{Places, Routes};
 use super::timing::Timings;
 use super::view::{SystemView, shop_view};
-use crate::check::{Assumption, Check, Failure, Verdict, Void};
+use crate::check::{Assumption, Check, Failure, Overdue, Verdict, Void};
 use crate::lab::LabConfig;
 use crate::lab::LabView;
 use crate::lab::machine::{Ask, Payload};
@@ -307,13 +307,17 @@ impl OwnMonitor for SystemMonitor {
         verdict
     }
 
-    fn overdue(&self, check: Check, world: &World<Node>) -> Option<crate::check::Overdue> {
+    fn overdue(&self, check: Check, world: &World<Node>) -> Option<Overdue> {
         if matches!(check, Check::Shop(_)) {
             let running = self.names.nodes().filter(|(node, _)| world.node(*node).runs());
             let tills = running.filter_map(|(node, _)| Some((node, layers(world, node).till()?)));
             return self.shop.overdue(&self.queue, tills, world.now_us());
         }
         self.all().into_iter().find_map(|layer| layer.overdue(check, world))
+    }
+
+    fn uninspected(&self, check: Check, world: &World<Node>) -> Option<Overdue> {
+        self.all().into_iter().find_map(|layer| layer.uninspected(check, world))
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {

@@ -338,6 +338,10 @@ impl Language {
                 self,
                 "Anti-entropy was off, so a replica may never get a write that it has missed.",
             ),
+            Assumption::Overloaded => tr!(
+                self,
+                "The servers got more work than they could do, and the late work waited behind it.",
+            ),
             Assumption::Manual => tr!(
                 self,
                 "The run is led by hand, so messages and timers can wait for any length of time.",

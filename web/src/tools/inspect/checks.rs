@@ -155,7 +155,7 @@ fn linearizability(run: &Run, page: &Page<Action>) -> Option<(&'static str, Html
     }
     let mut like = Verdict::NotReached;
     let mut word = tr!(page.language, "not reached");
-    if run.session.completed_operations() > 0 {
+    if run.session.completed_operations() > 0 && !run.session.is_history_fruitless() {
         let judged = run.watch.last_judged(&run.session).map(|judged| &judged.verdict);
         word = page.language.linearizability_verdict(judged);
         like = match judged {

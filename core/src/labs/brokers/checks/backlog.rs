@@ -17,6 +17,8 @@ pub(super) struct Free {
     pub turn: Turn,
     /// The number of deliveries so far.
     pub deliveries: u32,
+    /// Whether the owner has the message.
+    pub is_at_owner: bool,
 }
 
 /// The waiting messages that a check may object to. Copies share what has not changed.
@@ -52,23 +54,19 @@ impl Backlog {
         }
     }
 
-    /// Forgets the free messages, so that none counts as passed over.
-    pub(super) fn clear_free(&mut self) {
-        (self.free, self.by_turn) = Default::default();
-    }
-
     /// Finds the lowest message that has been free since `before` although it could have been
     /// delivered: a consumer `idled`, or its owner has `delivered` a later one. Returns its owner
-    /// too.
+    /// too. `was_due` tells whether a message of `before` was to be delivered then.
     pub(super) fn passed_over(
         &self,
         before: &Self,
+        was_due: impl Fn(&Free) -> bool,
         idled: bool,
         delivered: &[Option<Turn>; MAX_BROKERS],
     ) -> Option<(Id, NodeId)> {
         let still_free = |id: &Id| {
             let (now, then) = (self.free.get(id)?, before.free.get(id)?);
-            (now.deliveries == then.deliveries).then_some((*id, now.owner))
+            (now.deliveries == then.deliveries && was_due(then)).then_some((*id, now.owner))
         };
         if idled {
             return self.free.keys().find_map(still_free);
@@ -88,9 +86,9 @@ impl Backlog {
         before.misplaced.iter().any(|id| !self.misplaced.contains(id))
     }
 
-    /// Finds the lowest message that was misplaced in `before`, and still is.
-    pub(super) fn still_misplaced(&self, before: &Self) -> Option<Id> {
-        self.misplaced.iter().find(|id| before.misplaced.contains(id)).copied()
+    /// Lists the messages that were misplaced in `before`, and still are.
+    pub(super) fn still_misplaced(&self, before: &Self) -> impl Iterator<Item = Id> {
+        self.misplaced().filter(|id| before.misplaced.contains(id))
     }
 }
 

@@ -5,10 +5,12 @@
 //! setting changes. The checks inspect the run once the period has lasted for a *span*, and again
 //! after each further span. A node that waits at two consecutive inspections and received nothing
 //! in between has waited too long. The length of a span depends on the run's settings and on the
-//! latency of its disks.
+//! latency of its disks. Inspections go on under any load: see [`overload`](super::overload).
 
 use super::backlog::Backlog;
-use crate::check::{Assumption, MAX_DRIFT_PPM};
+use super::overload::{Load, Stage};
+use crate::check::outage::MAX_WAIT_US;
+use crate::check::{Assumption, MAX_DRIFT_PPM, Overdue};
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::record::Id;
 use crate::labs::brokers::protocol::replication::MAX_BATCH;
@@ -27,8 +29,6 @@ const MAX_DELAY_US: u64 = 50 * MILLISECOND_US;
 /// The maximum number of consecutive disk writes before a decision of the keeper takes effect. The
 /// keeper, the new owner and a replica each write, and each disk may be busy with an earlier write.
 const WRITES: u64 = 8;
-/// The number of unconfirmed copies above which replication takes noticeable time.
-const MANY: usize = 64;
 
 /// The findings of one inspection. A finding that recurs at the next one may be a violation.
 #[derive(Clone, Debug, Default)]
@@ -37,12 +37,23 @@ pub(super) struct Look {
     pub idle: Vec<(NodeId, usize)>,
     /// The free and the misplaced messages.
     pub backlog: Backlog,
-    /// The unanswered acknowledgements, as consumer, message and delivery number.
-    pub asking: Vec<(NodeId, Id, u32)>,
+    /// The unanswered acknowledgements, as consumer, message and delivery number, with their stage.
+    pub asking: Vec<((NodeId, Id, u32), Stage)>,
     /// The unanswered puts.
     pub putting: Vec<Putting>,
     /// Whether the ring has changed since the inspection.
     pub has_new_ring: bool,
+    /// The brokers' load.
+    pub load: Load,
+    /// The brokers that wait for a handover.
+    pub unsettled: NodeSet,
+}
+
+impl Look {
+    /// Tells whether the brokers were overloaded at this inspection or at the one `before`.
+    pub(super) const fn is_heavy_since(&self, before: &Self) -> bool {
+        self.load.is_heavy() || before.load.is_heavy()
+    }
 }
 
 /// A producer that waits to hear that its message is stored.
@@ -58,6 +69,9 @@ pub(super) struct Putting {
     pub has_asked_all: bool,
     /// Whether the producer had already asked every member at the previous inspection.
     pub is_overdue: bool,
+    /// Whether the put waits for the brokers, and whether it did so at the previous inspection.
+    pub is_queued: bool,
+    pub was_queued: bool,
 }
 
 impl Putting {
@@ -65,6 +79,7 @@ impl Putting {
     pub(super) fn new(
         (node, id, now): (NodeId, Id, u32),
         members: u32,
+        stage: impl FnOnce() -> Stage,
         before: Option<&Look>,
     ) -> Self {
         let is_it = |one: &&Self| (one.node, one.id) == (node, id);
@@ -78,6 +93,8 @@ impl Putting {
             now,
             has_asked_all,
             is_overdue: before.is_some_and(|one| one.has_asked_all),
+            is_queued: has_asked_all && stage() == Stage::Queued,
+            was_queued: before.is_some_and(|one| one.is_queued),
         }
     }
 
@@ -124,14 +141,16 @@ pub(super) struct FaultFree {
     /// The time of the last intervention.
     pub changed_us: u64,
     span_us: u64,
+    /// The last time at which no message had stayed misplaced for a whole span, in microseconds.
+    pub placed_us: u64,
+    /// Whether overload has excused a misplaced message at the last inspection.
+    pub is_behind: bool,
     /// The maximum duration of a disk sync since the last intervention, in microseconds.
     pub sync_us: u64,
     /// The longest time that a request waits for the brokers' service, in microseconds.
     pub service_us: u64,
     /// The longest time for which a free message may still be hidden, in microseconds.
     rest_us: u64,
-    /// The number of messages with unconfirmed copies at the last inspection.
-    uncopied: usize,
     /// The findings of the previous inspection, if any.
     pub before: Option<Look>,
     /// Whether a fault-free period has lasted long enough to be checked.
@@ -156,24 +175,18 @@ impl FaultFree {
         self.service_us = setup.map_or(0, longest_service_us);
         let others_us = SECOND_US.max(2 * WRITES * sync_us) + self.service_us;
         let default_us = |features: &Features| default_span_us(features) + others_us;
-        (self.changed_us, self.sync_us) = (now_us, sync_us);
+        (self.changed_us, self.sync_us, self.is_behind) = (now_us, sync_us, false);
         self.span_us = features.map_or(0, default_us);
         self.rest_us = features.map_or(0, |features| features.rest_us + features.visibility_us);
         self.next_us = is_fault_free.then_some(now_us + self.span_us);
         self.before = None;
-        self.uncopied = 0;
     }
 
-    /// Tells whether brokers are still catching up on replication: many copies are unconfirmed, and
-    /// their number is newly nonzero or has fallen since the last inspection.
-    pub(super) const fn is_copying(&mut self, uncopied: usize) -> bool {
-        let before = std::mem::replace(&mut self.uncopied, uncopied);
-        uncopied > MANY && (before == 0 || uncopied < before)
-    }
-
-    /// Tells whether many copies were unconfirmed at the last inspection.
-    pub(super) const fn has_many_uncopied(&self) -> bool {
-        self.uncopied > MANY
+    /// Returns the time since which no inspection has found the messages in place, if that is long
+    /// ago. After an intervention and a ring change, that takes up to four spans.
+    pub(super) fn unplaced(&self, now_us: u64) -> Option<Overdue> {
+        let overdue = Overdue::after(self.placed_us, MAX_WAIT_US.max(4 * self.span_us), now_us)?;
+        Some(Overdue { cause: self.is_behind.then_some(Assumption::Overloaded), ..overdue })
     }
 
     /// Tells whether an inspection is due, and if so schedules the next.

@@ -14,6 +14,7 @@ mod disks;
 mod fault_free;
 mod message;
 mod monitor;
+mod overload;
 mod rebalance;
 
 use strum::VariantArray;

@@ -208,6 +208,8 @@ pub struct BrokerMonitor {
     outage: Outage,
     /// The backlog at the last inspection. An intervention or a ring change discards it.
     tracked: Option<Tracked>,
+    /// Whether the brokers were overloaded at one of the last two inspections that were compared.
+    pub(crate) was_overloaded: bool,
     reviews: u64,
     /// The newest epoch that `observe` has reacted to.
     surveyed: Option<u32>,
@@ -271,6 +273,7 @@ impl Default for BrokerMonitor {
             fault_free: FaultFree::default(),
             outage: Outage::default(),
             tracked: None,
+            was_overloaded: false,
             reviews: 0,
             surveyed: None,
             delivered: [None; MAX_BROKERS],

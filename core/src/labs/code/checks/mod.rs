@@ -483,7 +483,7 @@ impl Checker<Node> for Checks {
         let needs_majority = !matches!(self.challenge, Challenge::Blank | Challenge::Broadcast);
         if needs_majority && 2 * up <= self.names.servers.into() {
             Some(Assumption::TooManyFaults)
-        } else if world.max_delay_us() > MAX_DELAY_US {
+        } else if world.recent_delay_us() > MAX_DELAY_US {
             Some(Assumption::NetworkSlow)
         } else {
             (world.max_write_us() > MAX_DELAY_US).then_some(Assumption::DisksSlow)

@@ -53,8 +53,12 @@ impl Checks {
         judge.require(is_new, Check::ToldTruth, transaction.client);
         let sum: i64 = transaction.participants().iter().map(|it| transaction.change(it)).sum();
         judge.require(sum == 0, Check::MoneyConserved, transaction.payer);
-        if judge.is_synchronous() && judge.world.nodes().all(|node| node.up) {
+        self.begun_us = judge.world.now_us();
+        if judge.is_synchronous_now() && judge.world.nodes().all(|node| node.up) {
             self.undisturbed.insert(transaction.id, true);
+            self.disturbed_us = None;
+        } else {
+            self.disturbed_us.get_or_insert(self.begun_us);
         }
     }
 

@@ -18,6 +18,7 @@ use super::protocol::{
     Disk, Message, Node, Outcome, Role, Setup, Transaction, TransactionId, Variant,
 };
 use super::{BALANCES, Check, setup};
+use crate::check::outage::MAX_WAIT_US;
 use crate::lab::declared::{Assumption, Checker, Config, Names, Observed, Report};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -58,10 +59,20 @@ pub struct Checks {
     /// The unanswered transactions that have met no fault, and so must be answered. Each comes with
     /// `true` until it meets another reason to fail.
     undisturbed: BTreeMap<TransactionId, bool>,
+    /// The start of the first transaction that has met a fault, unless a later one has met none.
+    disturbed_us: Option<u64>,
+    /// The start of the last transaction.
+    begun_us: u64,
     /// The acceptors whose disks may be about to change, each with the transaction.
     voting: Vec<(NodeId, TransactionId)>,
     /// Each client's oldest transaction without an answer, and the time since it is the oldest.
     unanswered: BTreeMap<NodeId, (TransactionId, u64)>,
+}
+
+/// Tells whether a transaction ends before any timeout if its messages take up to `delay_us`.
+fn has_time(setup: Setup, delay_us: u64, world: &Observed<'_, Node>) -> bool {
+    let timeout_us = setup.vote_timeout_us.min(setup.decision_timeout_us);
+    timeout_us > COMMIT_DELAYS * (delay_us + world.max_write_us())
 }
 
 /// The run after a step, and the place to report violations.
@@ -74,13 +85,19 @@ struct Judge<'a, 'b> {
 impl Judge<'_, '_> {
     /// Returns the longest time from one node's step to the next that it causes.
     const fn hop_us(&self) -> u64 {
-        self.world.max_delay_us() + self.world.max_write_us()
+        self.world.recent_delay_us() + self.world.max_write_us()
     }
 
     /// Tells whether every message so far has arrived once, and well before any timeout.
     fn is_synchronous(&self) -> bool {
-        let timeout_us = self.setup.vote_timeout_us.min(self.setup.decision_timeout_us);
-        self.world.asynchrony().is_none() && timeout_us > COMMIT_DELAYS * self.hop_us()
+        self.world.asynchrony().is_none()
+            && has_time(self.setup, self.world.max_delay_us(), self.world)
+    }
+
+    /// Tells whether the same is true of the messages of a new transaction.
+    fn is_synchronous_now(&self) -> bool {
+        self.world.is_synchronous_now()
+            && has_time(self.setup, self.world.recent_delay_us(), self.world)
     }
 
     /// Returns the excuse of a destroyed disk. The coordinator of a replicated decision needs none.
@@ -189,6 +206,8 @@ impl Checker<Node> for Checks {
             logged: Vec::new(),
             highest: SharedMap::default(),
             undisturbed: BTreeMap::new(),
+            disturbed_us: None,
+            begun_us: 0,
             voting: Vec::new(),
             unanswered: BTreeMap::new(),
         }
@@ -237,6 +256,19 @@ impl Checker<Node> for Checks {
         let is_blocked =
             check != usize::from(Check::Resolved) && !world.node(self.setup.coordinator).up;
         is_blocked.then_some(Assumption::CoordinatorDown)
+    }
+
+    fn unjudged_since_us(
+        &self,
+        check: usize,
+        world: &Observed<'_, Node>,
+    ) -> Option<(u64, Option<Assumption>)> {
+        // Only a run that goes on with its transactions has something to miss.
+        let is_busy = |since_us: &u64| self.begun_us > since_us + MAX_WAIT_US;
+        let since_us = self.disturbed_us.filter(is_busy)?;
+        let is_tight = !has_time(self.setup, world.recent_delay_us(), world);
+        let cause = is_tight.then(|| progress::slower_part(world));
+        (check == usize::from(Check::CommitsUnhindered)).then_some((since_us, cause))
     }
 
     fn waiting_since_us(&self, check: usize, world: &Observed<'_, Node>) -> Option<u64> {

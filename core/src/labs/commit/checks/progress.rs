@@ -1,14 +1,20 @@
 //! The liveness checks.
 
 use super::{COMMIT_DELAYS, Checks, Judge, Ledger};
-use crate::lab::declared::Assumption;
+use crate::lab::declared::{Assumption, Observed};
 use crate::labs::commit::Check;
-use crate::labs::commit::protocol::{Answer, Outcome, Transaction, Variant};
+use crate::labs::commit::protocol::{Answer, Node, Outcome, Transaction, Variant};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
 /// The message delays of one ballot of Paxos.
 const BALLOT_DELAYS: u64 = 4;
+
+/// Names the disks or the network, whichever delays a message more.
+pub(super) const fn slower_part(world: &Observed<'_, Node>) -> Assumption {
+    let is_disk_slower = world.max_write_us() > world.recent_delay_us();
+    if is_disk_slower { Assumption::DisksSlow } else { Assumption::NetworkSlow }
+}
 
 impl Checks {
     /// Checks the answer to a transaction that nothing has hindered.
@@ -23,14 +29,14 @@ impl Checks {
         }
         if matches!(answer, Answer::Transfer(Outcome::Committed) | Answer::Balance(_)) {
             judge.report.reach(Check::CommitsUnhindered);
-        } else if judge.is_synchronous() {
+        } else if judge.is_synchronous_now() {
             judge.blame(Check::CommitsUnhindered, transaction.participants());
         }
     }
 
     /// Checks that nothing is left open once the run has been free of faults for long enough.
     pub(super) fn check_progress(&mut self, judge: &mut Judge<'_, '_>) {
-        if !judge.is_synchronous() {
+        if !judge.is_synchronous_now() {
             self.undisturbed.clear();
         }
         let world = judge.world;
@@ -70,8 +76,7 @@ impl Checks {
         let members = transaction.participants();
         let ledgers = || members.intersection(up).iter().map(|peer| &self.ledgers[peer.index()]);
         let is_slow = |delays: u64| self.setup.decision_timeout_us <= delays * judge.hop_us();
-        let is_disk_slower = judge.world.max_write_us() > judge.world.max_delay_us();
-        let slow = if is_disk_slower { Assumption::DisksSlow } else { Assumption::NetworkSlow };
+        let slow = slower_part(judge.world);
         let excuse = match self.setup.variant {
             Variant::TwoPhase => {
                 (!up.contains(self.setup.coordinator)).then_some(Assumption::CoordinatorDown)

@@ -3,7 +3,8 @@
 //! In a fault-free period every node runs or stays down, no link is cut, no message is lost or
 //! held, clocks are nearly accurate, and no setting changes. It begins once every message that was
 //! in flight or waiting for a disk has arrived. By its end every node has probed every other,
-//! suspicions have timed out, and news of the nodes across a former partition has spread.
+//! suspicions have timed out, and news of the nodes across a former partition has spread. The
+//! opinions are then checked, and again after each further span.
 
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::old::OldRule;
@@ -34,8 +35,10 @@ pub(super) struct FaultFree {
     pub(super) is_fault_free: bool,
     /// Whether all running nodes can reach each other directly, or in time through one helper.
     pub(super) is_passable: bool,
-    /// The time at which the fault-free period is long enough to be checked.
+    /// The time at which the fault-free period is to be checked next.
     pub(super) due_us: u64,
+    /// The number of times that it has been checked.
+    pub(super) inspections: u32,
     /// The time of the first intervention since the last check.
     changed_us: u64,
     /// The time that the detectors would need to agree with the facts, if there were no fault.
@@ -116,7 +119,8 @@ impl FaultFree {
             is_fault_free,
             is_passable,
             due_us,
-            changed_us: if last.due_us == u64::MAX { world.now_us() } else { last.changed_us },
+            inspections: 0,
+            changed_us: if last.inspections > 0 { world.now_us() } else { last.changed_us },
             // A slow network is a fault, and earns no more time.
             span_us: if is_slow { span_us - SPAN_DELAYS * delay_us } else { span_us },
             is_slow,
@@ -126,11 +130,17 @@ impl FaultFree {
         }
     }
 
+    /// Records that the opinions have been checked, and schedules the next check.
+    pub(super) const fn record_inspection(&mut self, now_us: u64) {
+        (self.due_us, self.inspections) =
+            (now_us + self.span_us, self.inspections.saturating_add(1));
+    }
+
     /// Returns the time for which no opinion has been checked, if that is longer than a span.
     pub(super) fn overdue(&self, now_us: u64) -> Option<Overdue> {
         let overdue = Overdue::after(self.changed_us, self.span_us, now_us)?;
         let cause = self.is_slow.then_some(Assumption::NetworkSlow);
-        (self.due_us != u64::MAX).then_some(Overdue { cause, ..overdue })
+        (self.inspections == 0).then_some(Overdue { cause, ..overdue })
     }
 }
 

@@ -132,6 +132,11 @@ impl DetectorMonitor {
         self.fault_free.is_fault_free && !self.was_checked
     }
 
+    /// Counts how often the current fault-free period has been checked.
+    pub(crate) const fn inspections(&self) -> u32 {
+        self.fault_free.inspections
+    }
+
     /// Records that the next step changes a setting.
     pub fn foresee_setting(&mut self) {
         self.was_set = true;
@@ -174,8 +179,8 @@ impl DetectorMonitor {
         }
         if self.fault_free.is_fault_free && world.now_us() >= self.fault_free.due_us {
             self.check_fault_free(world, &of);
-            // One check is enough until the next intervention.
-            (self.fault_free.due_us, self.was_checked) = (u64::MAX, true);
+            self.fault_free.record_inspection(world.now_us());
+            self.was_checked = true;
         }
     }
 

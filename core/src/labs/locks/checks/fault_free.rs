@@ -12,8 +12,9 @@
 //! - a lock or queued request of a crashed or paused client, whose lease must have expired;
 //! - a deadlock that spans several tables.
 //!
-//! An overloaded leader gets no verdict: one that has not applied by the second inspection what its
-//! log held at the first, or that has many other entries to apply.
+//! A leader with many entries to apply is *overloaded*, and gets two more inspections: a renewal
+//! may wait in its log, and then the expiry too. Inspections are compared only if the leader has
+//! applied what its log held at the earlier one. The checks stop holding if that goes on for long.
 //!
 //! While all servers run, a client that was not restarted must also keep its session.
 
@@ -22,10 +23,14 @@ use std::collections::BTreeSet;
 use super::cycles::{do_span, on_cycles};
 use super::shadow::Shadow;
 use super::{Findings, LockCheck};
-use crate::check::Now;
+use crate::check::outage::MAX_WAIT_US;
+use crate::check::{Assumption, Now, Overdue};
 use crate::labs::locks::protocol::client::{Client, Question};
 use crate::labs::locks::protocol::{Owner, Token};
 use crate::sim::process::NodeId;
+
+/// The number of consecutive inspections that make a violation under an overloaded leader.
+const OVERLOADED_LOOKS: u32 = 4;
 
 /// A fault-free period, with the time bounds that hold during it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -91,12 +96,15 @@ enum Pending {
 #[derive(Clone, Debug, Default)]
 struct Found {
     leaders: Vec<Leader>,
-    pending: Vec<(NodeId, Pending)>,
+    /// The pending conditions, each with the number of consecutive inspections that have found it.
+    pending: Vec<((NodeId, Pending), u32)>,
     /// The open sessions of the running clients: the node, the table and the session number.
     sessions: Vec<(NodeId, usize, u64)>,
     /// Whether the fault-free period had already lasted as long before, so that earlier losses can
     /// no longer end a session.
     is_late: bool,
+    /// Whether a leader had many entries to apply.
+    is_overloaded: bool,
 }
 
 /// The state of the checks for fault-free periods.
@@ -105,7 +113,12 @@ pub(super) struct FaultFree {
     period: Option<Peace>,
     look_us: u64,
     before: Option<Found>,
-    was_checked: bool,
+    /// The last time at which two inspections were compared, in microseconds.
+    compared_us: Option<u64>,
+    /// The time between two inspections in the last fault-free period, in microseconds.
+    interval_us: u64,
+    /// Whether a leader's backlog has kept the last inspection from being compared.
+    is_swamped: bool,
 }
 
 impl FaultFree {
@@ -113,7 +126,8 @@ impl FaultFree {
     pub(super) fn survey(&mut self, period: Option<Peace>) {
         self.period = period;
         self.look_us = period.map_or(u64::MAX, |period| period.since_us);
-        self.before = None;
+        self.interval_us = period.map_or(self.interval_us, |period| period.bound_us);
+        (self.before, self.is_swamped) = (None, false);
     }
 
     /// Tells whether an inspection is due.
@@ -123,7 +137,19 @@ impl FaultFree {
 
     /// Tells whether any fault-free period has been checked.
     pub(super) const fn was_checked(&self) -> bool {
-        self.was_checked
+        self.compared_us.is_some()
+    }
+
+    /// Tells whether a leader was overloaded at the last inspection.
+    pub(super) fn was_overloaded(&self) -> bool {
+        self.before.as_ref().is_some_and(|found| found.is_overloaded)
+    }
+
+    /// Returns the time since which no inspections were compared, if that is long ago.
+    pub(super) fn uninspected(&self, now_us: u64) -> Option<Overdue> {
+        let bound_us = MAX_WAIT_US.max(3 * self.interval_us);
+        let cause = self.is_swamped.then_some(Assumption::Overloaded);
+        Some(Overdue { cause, ..Overdue::after(self.compared_us?, bound_us, now_us)? })
     }
 
     /// Inspects all clients and tables. `leaders` has each table's leader, or is `None` if a table
@@ -142,25 +168,35 @@ impl FaultFree {
             self.before = None;
             return;
         };
-        let found = Found::of(tables, leaders, askers);
-        let before = self.before.replace(found.clone());
-        let keeps_up = |(leader, (_, applied)): (&Leader, &(&Shadow, u64))| {
-            leader.last_index <= applied + askers.len() as u64 && leader.applied >= *applied
-        };
-        if !found.leaders.iter().zip(tables).all(keeps_up) {
-            return;
-        }
+        let mut found = Found::of(tables, leaders, askers);
         let is_same = |before: &Found| {
             let mut pairs = before.leaders.iter().zip(&found.leaders).zip(tables);
             pairs.all(|((one, other), (_, applied))| {
-                (one.node, one.term) == (other.node, other.term) && *applied >= one.last_index
+                (one.node, one.term) == (other.node, other.term) && other.applied >= *applied
             })
         };
-        let Some(before) = before.filter(is_same) else { return };
-        self.before.iter_mut().for_each(|found| found.is_late = true);
-        self.was_checked = true;
-        for pending in found.pending.iter().filter(|one| before.pending.contains(one)) {
-            let (node, what) = *pending;
+        let before = self.before.take().filter(is_same);
+        let is_applied =
+            |(leader, (_, applied)): (&Leader, &(&Shadow, u64))| leader.last_index <= *applied;
+        self.is_swamped = before
+            .as_ref()
+            .is_some_and(|before| !before.leaders.iter().zip(tables).all(is_applied));
+        let Some(before) = before.filter(|_| !self.is_swamped) else {
+            self.before = Some(found);
+            return;
+        };
+        self.compared_us = Some(now.moment.time_us);
+        for (pending, looks) in &mut found.pending {
+            let earlier = before.pending.iter().find(|(other, _)| other == pending);
+            *looks += earlier.map_or(0, |(_, looks)| *looks);
+        }
+        let keeps_up = found
+            .leaders
+            .iter()
+            .zip(tables)
+            .all(|(leader, (_, applied))| leader.last_index <= applied + askers.len() as u64);
+        let max_looks = if keeps_up { 2 } else { OVERLOADED_LOOKS };
+        for &((node, what), _) in found.pending.iter().filter(|(_, looks)| *looks >= max_looks) {
             let (check, table) = match what {
                 Pending::Question(Question { group, .. }) => (LockCheck::ClientsAgree, group),
                 // A lock that a restarted client has forgotten is also freed by its lease.
@@ -193,8 +229,11 @@ impl FaultFree {
         {
             let leader = found.leaders.get(*table);
             let nodes = [*node].into_iter().chain(leader.map(|leader| leader.node)).collect();
-            findings.fail(LockCheck::SessionKept, nodes, (None, None), now);
+            // Renewals wait in the leader's log like all other calls.
+            let missing = (!keeps_up || before.is_overloaded).then_some(Assumption::Overloaded);
+            findings.fail_unless(missing, LockCheck::SessionKept, nodes, (None, None), now);
         }
+        self.before = Some(Found { is_late: true, is_overloaded: !keeps_up, ..found });
     }
 }
 
@@ -206,7 +245,7 @@ impl Found {
         let locked = if spans { on_cycles(shadows) } else { BTreeSet::new() };
         for Asker { node, is_awake, client } in askers {
             let owner = Owner::from(*node);
-            let mut note = |what| found.pending.push((*node, what));
+            let mut note = |what| found.pending.push(((*node, what), 1));
             for (place, (table, _)) in tables.iter().enumerate() {
                 for (_, token) in table.held_by(owner) {
                     if !is_awake {

@@ -18,7 +18,7 @@ use super::fault_free::{Asker, FaultFree, Leader, Peace};
 use super::shadow::Shadow;
 use super::vault::Guard;
 use super::{Findings, LockCheck};
-use crate::check::{Assumption, Failure, Now, Verdict, Void};
+use crate::check::{Assumption, Failure, Now, Overdue, Verdict, Void};
 use crate::labs::locks::leases::LeaseRecorder;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::command::{Action, Answer, Command};
@@ -277,6 +277,16 @@ impl LockMonitor {
         }
     }
 
+    /// Returns the time since which `check` has not inspected the run, if that is long ago.
+    pub(crate) fn uninspected(&self, check: LockCheck, now_us: u64) -> Option<Overdue> {
+        self.fault_free.uninspected(now_us).filter(|_| check != LockCheck::DeadlockBroken)
+    }
+
+    /// Tells whether a leader was overloaded at the last inspection.
+    pub(crate) fn was_overloaded(&self) -> bool {
+        self.fault_free.was_overloaded()
+    }
+
     /// Tells whether entry `index` of cluster `group` aborted that cluster's latest victim that was
     /// on no cycle.
     #[must_use]
@@ -342,7 +352,7 @@ impl LockMonitor {
         self.guard.excuse();
         self.strayed |= circumstances.strays;
         self.ignored_age |= circumstances.ignores_age;
-        self.fault_free.survey(circumstances.peace.filter(|_| !self.strayed));
+        self.fault_free.survey(circumstances.peace);
         if circumstances.disks_destroyed {
             self.findings.lose_ground(Assumption::DisksDestroyed);
         }

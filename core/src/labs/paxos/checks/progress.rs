@@ -185,7 +185,7 @@ pub(super) fn excuse(
     let up = || world.nodes().filter(|node| world.takes_part(node.id));
     let voters: NodeSet = up().filter(|it| it.disks_destroyed() == 0).map(|it| it.id).collect();
     let is_slow = |delay_us| DELAYS_PER_TIMEOUT * delay_us > cluster.timeout_us;
-    let (delay_us, write_us) = (world.max_delay_us(), world.max_working_write_us());
+    let (delay_us, write_us) = (world.recent_delay_us(), world.max_working_write_us());
     let broken = [
         (voters.len() < cluster.quorums.phase1, Assumption::TooManyFaults),
         (voters.len() < cluster.quorums.phase2, Assumption::TooManyFaults),

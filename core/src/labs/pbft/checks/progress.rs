@@ -33,7 +33,7 @@ pub(super) struct Wait {
 /// Returns the time that one view takes besides its timeout. Delays are cut off where they would
 /// make the check void.
 fn overhead_us(cluster: &Cluster, world: &Observed<'_, Replica>) -> u64 {
-    let delay_us = world.max_delay_us() + world.max_working_write_us();
+    let delay_us = world.recent_delay_us() + world.max_working_write_us();
     let delay_us = delay_us.min(cluster.view_timeout_us / DELAYS_PER_TIMEOUT);
     2 * cluster.resend_us + DELAYS_PER_VIEW * delay_us
 }
@@ -124,7 +124,7 @@ impl Checks {
             .nodes()
             .filter(|node| world.takes_part(node.id) && !self.faulty.contains(node.id));
         let is_slow = |delay_us| resend_us + DELAYS_PER_TIMEOUT * delay_us > view_timeout_us;
-        let (delay_us, write_us) = (world.max_delay_us(), world.max_working_write_us());
+        let (delay_us, write_us) = (world.recent_delay_us(), world.max_working_write_us());
         let broken = [
             (sound.count() < quorum as usize, Assumption::TooManyFaults),
             (is_slow(0), Assumption::TimeoutsTight),

@@ -21,7 +21,7 @@ pub(super) struct Probe {
 
 /// Returns the longest time that a message takes, including the wait for its sender's disk.
 fn hop_us(world: &Observed<'_, Server>) -> u64 {
-    world.max_delay_us() + world.max_working_write_us()
+    world.recent_delay_us() + world.max_working_write_us()
 }
 
 impl Checks {
@@ -58,7 +58,7 @@ impl Checks {
             let excuse = (!self.has_quorum(oldest, world)).then_some(Assumption::TooManyFaults);
             // With such delays a client's repeats can arrive so far apart that its request is
             // given up.
-            let gap_us = self.cluster.client_retry_us() + world.max_delay_us();
+            let gap_us = self.cluster.client_retry_us() + world.recent_delay_us();
             let is_slow = gap_us >= self.cluster.give_up_us();
             let excuse = excuse.or_else(|| is_slow.then_some(Assumption::NetworkSlow));
             report.fail_unless(excuse, Check::QuorumAnswers, vec![oldest.coordinator]);

@@ -15,6 +15,7 @@ use crate::labs::cache::protocol::address::{Line, Word};
 use crate::labs::cache::protocol::processor::Processor;
 use crate::labs::locks::protocol::payload;
 use crate::labs::locks::protocol::vault::Vault;
+use crate::labs::system::excuses::is_dead_letter;
 use crate::labs::system::protocol::order::OrderId;
 use crate::labs::system::protocol::post::Post;
 use crate::labs::system::protocol::till::Till;
@@ -241,7 +242,8 @@ impl ShopMonitor {
         let Some(order) = Overdue::longest(at_shops.chain(sold), bound_us, now_us) else {
             return self.outage.overdue(bound_us, now_us);
         };
-        let is_dead = !self.owed.is_empty() && queue.totals().dead > 0;
+        let mut late = self.owed.iter().filter(|(_, sold_us)| **sold_us == order.since_us);
+        let is_dead = late.any(|(id, _)| is_dead_letter(*id, queue));
         let cause = is_dead.then_some(Assumption::DeadLetter).or(self.deadlines.hindrance());
         let backlog = (self.owed.len() > MAX_BACKLOG).then_some(Assumption::OtherWork);
         Some(Overdue { cause: cause.or(backlog), ..order })
@@ -258,9 +260,8 @@ impl ShopMonitor {
         self.was_fault_free = true;
         let waiting = queued_orders(queue);
         let check = ShopCheck::SoldIsShipped;
-        let of_queue = self.missing[check as usize]
-            .or_else(|| queue.verdict(BrokerCheck::Kept).assumption())
-            .or((queue.totals().dead > 0).then_some(Assumption::DeadLetter));
+        let of_queue =
+            self.missing[check as usize].or_else(|| queue.verdict(BrokerCheck::Kept).assumption());
         for (id, sold_us) in self.owed.clone().iter() {
             if *sold_us > self.fault_free_since_us || waiting.contains(&Some(*id)) {
                 continue;
@@ -269,7 +270,8 @@ impl ShopMonitor {
             let order = till(shop).orders().find(|order| order.id == *id);
             let order = order.expect("a till has each order of its shop");
             let missing = match order.sent_us {
-                Some(sent_us) if sent_us <= self.fault_free_since_us => of_queue,
+                Some(sent_us) if sent_us <= self.fault_free_since_us => of_queue
+                    .or_else(|| is_dead_letter(*id, queue).then_some(Assumption::DeadLetter)),
                 None if order.end.is_some() => Some(Assumption::OrderAbandoned),
                 _ => continue,
             };

@@ -115,10 +115,11 @@ impl BrokerMonitor {
         };
         let is_free = !held.contains(&id) && first.is_none_or(is_first);
         // If two brokers have accepted the put, the owner may go by the later of its turns.
-        let own =
-            owner.and_then(|(_, owner)| owner.store().get(id)).filter(|it| it.by != message.by);
+        let at_owner = owner.and_then(|(_, owner)| owner.store().get(id));
+        let own = at_owner.filter(|it| it.by != message.by);
         let turn = own.map_or(message.turn, |record| record.turn.max(message.turn));
-        let free = Free { owner: places.owner, turn, deliveries: message.deliveries };
+        let (deliveries, is_at_owner) = (message.deliveries, at_owner.is_some());
+        let free = Free { owner: places.owner, turn, deliveries, is_at_owner };
         let has: NodeSet = records().map(|(node, _)| node).collect();
         backlog.set(id, is_free.then_some(free), has != places.all);
     }

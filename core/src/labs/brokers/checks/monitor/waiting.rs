@@ -5,12 +5,14 @@ use super::reviewing::Nodes;
 use crate::check::outage::MAX_WAIT_US;
 use crate::check::{Assumption, Now, Overdue, Work};
 use crate::labs::brokers::checks::BrokerCheck;
+use crate::labs::brokers::checks::backlog::Free;
 use crate::labs::brokers::checks::fault_free::{Look, Putting, default_span_us, is_connected};
 use crate::labs::brokers::checks::message::Message;
+use crate::labs::brokers::checks::overload::{Brokers, Load, Stage, brokers_up, is_being_copied};
 use crate::labs::brokers::protocol::member::Broker;
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::record::{Id, State};
-use crate::labs::brokers::protocol::ring::MAX_BROKERS;
+use crate::labs::brokers::protocol::ring::{MAX_BROKERS, Table};
 use crate::labs::brokers::protocol::setup::HEARTBEAT_US;
 use crate::sim::process::{NodeId, Process};
 use crate::sim::shared_map::SharedSet;
@@ -20,15 +22,16 @@ use crate::sim::world::World;
 /// The number of the oldest messages that can be found overdue.
 const MAX_WATCHED: usize = 64;
 
-/// Returns the start of a client's oldest put or acknowledgement that has no answer.
-fn unanswered_us(client: &Node) -> Option<u64> {
+/// Returns the message and the start of a client's oldest put or acknowledgement without an answer.
+fn unanswered(client: &Node) -> Option<(Id, u64)> {
     if let Some(producer) = client.producer() {
-        return producer.put(producer.pending()?).map(|put| put.began_us);
+        let id = producer.pending()?;
+        return Some((id, producer.put(id)?.began_us));
     }
     let consumer = client.consumer()?;
     let (oldest, runs) = (consumer.pending_acks().next()?, consumer.runs());
     let mut latest = (0..runs.len()).rev().filter_map(|index| runs.get(index));
-    latest.find(|run| (run.id, run.delivery) == oldest)?.ended_us
+    Some((oldest.0, latest.find(|run| (run.id, run.delivery) == oldest)?.ended_us?))
 }
 
 impl BrokerMonitor {
@@ -57,6 +60,12 @@ impl BrokerMonitor {
         write_us > self.features.grace_us + HEARTBEAT_US
     }
 
+    /// Returns the time since which `check` could not judge the run, if that is long ago. The other
+    /// progress checks need no inspection to find their overdue work.
+    pub(crate) fn uninspected(&self, check: BrokerCheck, now_us: u64) -> Option<Overdue> {
+        self.fault_free.unplaced(now_us).filter(|_| check == BrokerCheck::InPlace)
+    }
+
     /// Returns the work of a progress check, or else the outage, if it is overdue.
     pub(crate) fn overdue<P: Process>(
         &self,
@@ -70,15 +79,15 @@ impl BrokerMonitor {
         }
         let span_us = default_span_us(&self.features) + SECOND_US + self.fault_free.service_us;
         let bound_us = MAX_WAIT_US.min(2 * span_us);
-        let work = if check == BrokerCheck::ClientsAnswered {
-            let running = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.runs());
-            let waits = running.filter_map(|(id, node)| {
-                Some((Work::Request(id), unanswered_us(of(&node.process)?)?))
-            });
-            Overdue::longest(waits, bound_us, world.now_us())
-        } else {
-            let oldest_us = self.oldest_work_us(check, world, of);
-            oldest_us.and_then(|us| Overdue::after(us, bound_us, world.now_us()))
+        let after = |since_us| Overdue::after(since_us, bound_us, world.now_us());
+        let work = match check {
+            BrokerCheck::ClientsAnswered => overdue_request(bound_us, world, of),
+            BrokerCheck::DeliveredAgain => self.oldest_undelivered_us(world, of).and_then(after),
+            BrokerCheck::InPlace if !self.fault_free.is_fault_free() => {
+                let oldest_us = self.oldest_misplaced_us(&brokers_up(world, of));
+                oldest_us.and_then(|since_us| after(since_us.max(self.fault_free.changed_us)))
+            }
+            _ => None,
         };
         work.or_else(|| self.outage.overdue(bound_us, world.now_us())).or_else(|| {
             (check == BrokerCheck::DeliveredAgain).then(|| self.unfinished(world.now_us()))?
@@ -97,141 +106,172 @@ impl BrokerMonitor {
             .or_else(|| Overdue::longest(repeated, MAX_WAIT_US, now_us))
     }
 
-    /// Returns the start of a progress check's oldest work: a message that is not delivered, or one
-    /// that a fault keeps from its brokers.
-    fn oldest_work_us<P: Process>(
+    /// Returns the start of the longest wait of a message that should have been delivered.
+    fn oldest_undelivered_us<P: Process>(
         &self,
-        check: BrokerCheck,
         world: &World<P>,
         of: impl Fn(&P) -> Option<&Node>,
     ) -> Option<u64> {
         let running = world.nodes().iter().filter(|node| node.runs());
-        let nodes = running.filter_map(|node| of(&node.process));
-        let since_us = match check {
-            BrokerCheck::DeliveredAgain => {
-                let consumers: Vec<_> = nodes.filter_map(Node::consumer).collect();
-                // Without faults, the check itself tells a backlog from a message passed over.
-                let has_work = consumers.iter().any(|it| it.prefetched().len() > 0);
-                if has_work && self.fault_free.is_fault_free()
-                    || !consumers.iter().any(|it| it.is_subscribed())
-                {
-                    return None;
-                }
-                let is_due = |it: &&Message| it.is_promised && it.state == State::Waiting;
-                let due =
-                    self.undone().map(|(_, message)| message).filter(is_due).take(MAX_WATCHED);
-                due.map(|it| it.lent.map_or(it.since_us, |lent| lent.delivered_us)).min()?
-            }
-            BrokerCheck::InPlace if !self.fault_free.is_fault_free() => {
-                let up = world.nodes().iter().zip((0..).map(NodeId)).filter(|(node, _)| node.up);
-                let brokers = up.filter_map(|(node, id)| Some((id, of(&node.process)?.broker()?)));
-                let brokers: Vec<_> = brokers.collect();
-                self.oldest_misplaced_us(&brokers)?.max(self.fault_free.changed_us)
-            }
-            _ => return None,
-        };
-        Some(since_us)
+        let consumers: Vec<_> = running.filter_map(|node| of(&node.process)?.consumer()).collect();
+        // Without faults, the check itself tells a backlog from a message passed over.
+        let has_work = consumers.iter().any(|it| it.prefetched().len() > 0);
+        if has_work && self.fault_free.is_fault_free()
+            || !consumers.iter().any(|it| it.is_subscribed())
+        {
+            return None;
+        }
+        let is_due = |it: &&Message| it.is_promised && it.state == State::Waiting;
+        let due = self.undone().map(|(_, message)| message).filter(is_due).take(MAX_WATCHED);
+        due.map(|it| it.lent.map_or(it.since_us, |lent| lent.delivered_us)).min()
     }
 
     /// Runs the checks that are due after a span of a fault-free period.
     pub(super) fn check_fault_free<P: Process>(
         &mut self,
         world: &World<P>,
-        of: impl Fn(&P) -> Option<&Node>,
+        of: impl Fn(&P) -> Option<&Node> + Copy,
     ) {
         let Some(table) = self.rings.last().cloned() else { return };
-        let now = Now::from(world);
-        let mut look = Look::default();
-        let mut held: SharedSet<Id> = SharedSet::default();
-        for (id, node) in (0..).map(NodeId).zip(world.nodes()) {
-            let Some(one) = of(&node.process).filter(|_| node.up) else { continue };
+        // In a fault-free period, disks catch up with memory, so read memory, which is ahead.
+        let brokers = brokers_up(world, of);
+        let (mut look, held) = self.look_at_clients(&table, &brokers, world, of);
+        look.load = Load::of(&brokers, world.now_us());
+        look.unsettled = brokers.iter().filter(|it| !it.1.is_settled()).map(|it| it.0).collect();
+        look.backlog = self.review_backlog(Nodes { table: &table, brokers: &brokers, held: &held });
+        // A broker that is down may be the only one with messages that belong to the others.
+        let is_broker = |process: &P| of(process).is_some_and(|one| one.broker().is_some());
+        let is_missed = world.nodes().iter().any(|node| !node.up && is_broker(&node.process))
+            && !look.unsettled.intersection(table.ring().members).is_empty();
+        // Losses before the fault-free period may delay a stream or a new connection for long.
+        let is_late = |due_us: u64| due_us > world.now_us() + SECOND_US / 2;
+        // In these cases no check can fail. If that goes on for long, they stop holding.
+        if is_missed || world.flights().any(|it| is_late(it.due_us)) || !is_connected(world) {
+            (self.fault_free.before, self.fault_free.is_behind) = (None, false);
+            return;
+        }
+        if let Some(before) = self.fault_free.before.take() {
+            (self.fault_free.was_checked, self.was_overloaded) =
+                (true, look.is_heavy_since(&before));
+            self.check_deliveries(&before, &look, Now::from(world));
+            self.check_answers(&before, &look, world);
+            self.check_places(&before, &look, &brokers, Now::from(world));
+        }
+        self.fault_free.before = Some(look);
+        self.delivered = [None; MAX_BROKERS];
+    }
+
+    /// Begins an inspection with the clients. Also returns the messages that consumers have.
+    fn look_at_clients<P: Process>(
+        &self,
+        table: &Table,
+        brokers: &Brokers<'_>,
+        world: &World<P>,
+        of: impl Fn(&P) -> Option<&Node>,
+    ) -> (Look, SharedSet<Id>) {
+        let (mut look, mut held) = (Look::default(), SharedSet::default());
+        for (node, seat) in (0..).map(NodeId).zip(world.nodes()) {
+            let Some(one) = of(&seat.process).filter(|_| seat.up) else { continue };
             // The producer asks only the members of the ring that it knows, which may all be down.
             if let Some(producer) = one.producer()
                 && producer.members().iter().any(|member| world.node(member).up)
             {
                 let (members, before) = (producer.members().len(), self.fault_free.before.as_ref());
-                let putting = |(put, attempts)| Putting::new((id, put, attempts), members, before);
-                look.putting.extend(producer.in_flight().map(putting));
+                look.putting.extend(producer.in_flight().map(|(id, attempts)| {
+                    Putting::new(
+                        (node, id, attempts),
+                        members,
+                        || Stage::of_put(id, brokers),
+                        before,
+                    )
+                }));
             }
             let Some(consumer) = one.consumer() else { continue };
-            look.asking.extend(consumer.pending_acks().map(|(one, delivery)| (id, one, delivery)));
+            for (id, delivery) in consumer.pending_acks() {
+                held.insert(id);
+                let stage = Stage::of_ack(id, brokers);
+                // No broker can confirm an acknowledgement of a message that none has.
+                look.asking.extend(
+                    (stage != Stage::Served(None)).then_some(((node, id, delivery), stage)),
+                );
+            }
             consumer.prefetched().for_each(|one| held.insert(one.id));
-            consumer.pending_acks().for_each(|(one, _)| held.insert(one));
             // A manual consumer waits for any message only if it has asked the ring's only broker.
             let asks_all = !consumer.is_manual()
                 || table.ring().members.iter().all(|broker| consumer.asked() == Some(broker));
             if asks_all && consumer.is_subscribed() && consumer.prefetched().len() == 0 {
-                look.idle.push((id, consumer.runs().len()));
+                look.idle.push((node, consumer.runs().len()));
             }
         }
-        // In a fault-free period, disks catch up with memory, so read memory, which is ahead.
-        let nodes = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.up);
-        let brokers = nodes.filter_map(|(id, node)| Some((id, of(&node.process)?.broker()?)));
-        let brokers: Vec<(NodeId, &Broker)> = brokers.collect();
-        // A broker that is down may be the only one with messages that belong to the others.
-        let members = table.ring().members;
-        let waits =
-            |(id, broker): &(NodeId, &Broker)| members.contains(*id) && !broker.is_settled();
-        let is_whole = world
-            .nodes()
-            .iter()
-            .all(|node| node.up || of(&node.process).is_none_or(|one| one.broker().is_none()));
-        if !is_whole && brokers.iter().any(waits) {
-            (self.fault_free.before, self.tracked) = (None, None);
-            return;
-        }
-        // No broker can confirm an acknowledgement of a message that none has.
-        let is_known = |id: Id| brokers.iter().any(|(_, broker)| broker.store().get(id).is_some());
-        look.asking.retain(|(_, id, _)| is_known(*id));
-        look.backlog = self.review_backlog(Nodes { table: &table, brokers: &brokers, held: &held });
-        // With a broker down, the others may be overloaded.
-        if !is_whole {
-            look.backlog.clear_free();
-        }
-        let missing = self.loss_excuse();
-        if self.fault_free.is_copying(brokers.iter().map(|(_, broker)| broker.uncopied()).sum()) {
-            self.fault_free.before = None;
-            return;
-        }
-        // A saturated broker keeps no deadline, and retries can keep it saturated for good.
-        let (now_us, since_us) = (now.moment.time_us, now.moment.time_us.saturating_sub(SECOND_US));
-        let busy_us = |it: &Broker| it.busy_until_us(now_us) - it.busy_until_us(since_us);
-        if brokers.iter().any(|(_, broker)| busy_us(broker) >= SECOND_US) {
-            self.fault_free.before = None;
-            return;
-        }
-        // Losses before the fault-free period may delay a stream or a new connection for long.
-        let is_late = |due_us: u64| due_us > now.moment.time_us + SECOND_US / 2;
-        if world.flights().any(|flight| is_late(flight.due_us)) || !is_connected(world) {
-            self.fault_free.before = None;
-            return;
-        }
-        if let Some(before) = self.fault_free.before.take() {
-            self.fault_free.was_checked = true;
-            let idles = look.idle.iter().any(|one| before.idle.contains(one));
-            let passed_over = look.backlog.passed_over(&before.backlog, idles, &self.delivered);
-            if let Some((id, owner)) = passed_over {
-                self.fail(missing, BrokerCheck::DeliveredAgain, vec![owner], id, now);
-            }
-            let reports = look.asking.iter().find(|one| before.asking.contains(one));
-            let asks_on = || look.putting.iter().find(|one| one.is_overdue);
-            let unanswered = reports.map(|(node, id, _)| (*node, *id));
-            let unanswered = unanswered.or_else(|| asks_on().map(|one| (one.node, one.id)));
-            if let Some((node, id)) = unanswered {
-                // Each new ring is a new write, so on slow disks the ring may never settle.
-                let write_us = 2 * world.max_sync_us();
-                let flaps = before.has_new_ring && self.outlasts_grace(write_us);
-                let missing = missing.or(flaps.then_some(Assumption::DisksSlow));
-                self.fail(missing, BrokerCheck::ClientsAnswered, vec![node], id, now);
-            }
-            // Retries can add copies faster than slow disks store them. That is no standstill.
-            let is_behind =
-                self.fault_free.has_many_uncopied() && look.backlog.has_placed_any(&before.backlog);
-            if let Some(id) = look.backlog.still_misplaced(&before.backlog).filter(|_| !is_behind) {
-                self.fail(missing, BrokerCheck::InPlace, Vec::new(), id, now);
-            }
-        }
-        self.fault_free.before = Some(look);
-        self.delivered = [None; MAX_BROKERS];
+        (look, held)
     }
+
+    /// Checks that no message was passed over between two inspections.
+    fn check_deliveries(&mut self, before: &Look, look: &Look, now: Now) {
+        // Overload can delay a message's copy to its owner, or the end of that owner's handover.
+        let is_heavy = look.is_heavy_since(before);
+        let was_due =
+            |free: &Free| !is_heavy || free.is_at_owner && !before.unsettled.contains(free.owner);
+        let idles = look.idle.iter().any(|one| before.idle.contains(one));
+        let found = look.backlog.passed_over(&before.backlog, was_due, idles, &self.delivered);
+        if let Some((id, owner)) = found {
+            self.fail(self.loss_excuse(), BrokerCheck::DeliveredAgain, vec![owner], id, now);
+        }
+    }
+
+    /// Checks that no put or acknowledgement stayed unanswered between two inspections.
+    fn check_answers<P: Process>(&mut self, before: &Look, look: &Look, world: &World<P>) {
+        // After a ring change, any message may have been among the copies of a handover.
+        let is_heavy = look.is_heavy_since(before);
+        let is_excused = |was_queued: bool| is_heavy && (was_queued || before.has_new_ring);
+        let ack = look.asking.iter().find_map(|(ack @ (node, id, _), stage)| {
+            let (_, earlier) = before.asking.iter().find(|(other, _)| other == ack)?;
+            (!is_excused(stage.was_queued_since(*earlier))).then_some((*node, *id))
+        });
+        let is_late = |it: &&Putting| it.is_overdue && !is_excused(it.is_queued || it.was_queued);
+        let put = || look.putting.iter().find(is_late).map(|it| (it.node, it.id));
+        if let Some((node, id)) = ack.or_else(put) {
+            // Each new ring is a new write, so on slow disks the ring may never settle.
+            let flaps = before.has_new_ring && self.outlasts_grace(2 * world.max_sync_us());
+            let missing = self.loss_excuse().or(flaps.then_some(Assumption::DisksSlow));
+            self.fail(missing, BrokerCheck::ClientsAnswered, vec![node], id, Now::from(world));
+        }
+    }
+
+    /// Checks that no message stayed misplaced between two inspections, except in a backlog of
+    /// copies that moves. If that goes on for long, the check stops holding.
+    fn check_places(&mut self, before: &Look, look: &Look, brokers: &Brokers<'_>, now: Now) {
+        let moves = look.is_heavy_since(before)
+            && (before.load.is_saturated
+                || look.load.is_saturated
+                || look.load.uncopied < before.load.uncopied
+                || look.backlog.has_placed_any(&before.backlog));
+        let mut misplaced = look.backlog.still_misplaced(&before.backlog);
+        if let Some(id) = misplaced.find(|id| !(moves && is_being_copied(*id, brokers))) {
+            self.fail(self.loss_excuse(), BrokerCheck::InPlace, Vec::new(), id, now);
+        }
+        self.fault_free.is_behind = look.backlog.still_misplaced(&before.backlog).next().is_some();
+        // A new ring has cleared the earlier findings.
+        if !self.fault_free.is_behind && !before.has_new_ring {
+            self.fault_free.placed_us = now.moment.time_us;
+        }
+    }
+}
+
+/// Finds the running client that has waited longest for an answer, if that is over `bound_us`.
+fn overdue_request<P: Process>(
+    bound_us: u64,
+    world: &World<P>,
+    of: impl Fn(&P) -> Option<&Node>,
+) -> Option<Overdue> {
+    let running = (0..).map(NodeId).zip(world.nodes()).filter(|(_, node)| node.runs());
+    let waits = running.filter_map(|(node, seat)| Some((node, unanswered(of(&seat.process)?)?)));
+    let (node, (id, since_us)) = waits.min_by_key(|(_, (_, since_us))| *since_us)?;
+    let overdue = Overdue::after(since_us, bound_us, world.now_us())?;
+    let brokers = brokers_up(world, of);
+    let stage = if node == id.producer() { Stage::of_put } else { Stage::of_ack };
+    let is_overloaded =
+        stage(id, &brokers) == Stage::Queued && Load::of(&brokers, world.now_us()).is_heavy();
+    let cause = is_overloaded.then_some(Assumption::Overloaded);
+    Some(Overdue { cause, work: Work::Request(node), ..overdue })
 }

@@ -1,0 +1,61 @@
+//! Keeps the marks of hand-ins from released versions, although checks have become stricter.
+//!
+//! A goal may ask that no check fails, or that one holds. A student who reached it in a release
+//! still does: a failure in a [gap](crate::registry::releases::Gap) of the old check does not count
+//! against the goal, and nor does a check that no longer holds for lack of inspections.
+
+use super::condition::{Fact, Relation};
+use super::walk::Glance;
+use crate::check::{Check, Verdict};
+use crate::lab::faults::LabRun;
+use crate::lab::session::watched;
+use crate::lab::{LabConfig, Timed};
+use crate::registry::releases::{Failing, RELEASES, Release, planted_bugs};
+
+/// The failures of a run that its release could not have reported.
+pub(super) struct Leniency<'a> {
+    config: &'a LabConfig,
+    choices: &'a [Timed],
+    /// The releases of the run's engine and all later ones; empty for today's engine.
+    releases: &'static [Release],
+    excused: Vec<Check>,
+}
+
+impl<'a> Leniency<'a> {
+    /// Dates a run by its engine.
+    pub(super) fn of(config: &'a LabConfig, choices: &'a [Timed]) -> Self {
+        let older = RELEASES.partition_point(|release| release.engine < config.rules.engine());
+        Self { config, choices, releases: &RELEASES[older..], excused: Vec::new() }
+    }
+
+    /// Returns the last step of `run` without the failures that are excused, if it has any.
+    pub(super) fn without_excused<'b>(
+        &mut self,
+        glance: &Glance<'b>,
+        run: &LabRun,
+    ) -> Option<Glance<'b>> {
+        let Self { config, choices, releases, .. } = *self;
+        let is_in_gap = |check: &Check| {
+            let bugs = planted_bugs(config, choices.iter());
+            Failing { config, run, choices, bugs: &bugs }.is_in_gap(*check, releases)
+        };
+        if !glance.failed.iter().any(is_in_gap) {
+            return None;
+        }
+        let mut lenient = glance.clone();
+        self.excused.extend(lenient.failed.extract_if(.., |check| is_in_gap(check)));
+        Some(lenient)
+    }
+
+    /// Tells whether `fact` says that a check holds, and it did so for the run's release.
+    pub(super) fn grants(&self, fact: &Fact, run: &LabRun) -> bool {
+        let asks_to_hold = fact.relation == Relation::Is && fact.answer == Verdict::Holds.name();
+        let name = fact.query.strip_prefix("check ").filter(|_| asks_to_hold);
+        let mut checks = watched(self.config.lab());
+        let check = name.and_then(|name| checks.find(|check| check.name() == name));
+        check.filter(|_| !self.releases.is_empty()).is_some_and(|check| {
+            self.excused.contains(&check)
+                || run.monitor.verdict_on_work(check, &run.world) == Verdict::Holds
+        })
+    }
+}
