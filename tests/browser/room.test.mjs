@@ -8,27 +8,29 @@ import { IS_ALL } from "./sample.mjs";
 
 // The stories with the longest captions, questions and answers, and with the most buttons.
 const LONGEST = ["pbft-fast-read", "pbft-checkpoint", "system-tour-7", "queue-hot-node", "removed-server"];
-// The demo's last step before its metrics. The whole demo is too long for the sample.
-const DEMO_STEP = 34;
+// The whole demo is too long for the sample. It has a step with the longest link to a chapter, and the two round the first metrics.
+const [DEMO_LINK, DEMO_METRICS] = [17, 35];
 
 const ANSWER = "[role=group][aria-label^='Your guess'] .button";
 
-// Calls `visit` at each step of a story. Of the demo, the sample has only `DEMO_STEP` and the next.
+// Calls `visit` at each step of a story.
 async function eachSampledStep(page, name, visit) {
   if (IS_ALL || name !== "system-demo") return tell(page, name).then(() => eachStep(page, visit));
-  await page.evaluate((link) => globalThis.lockstep.open(link), `#story=${name}&step=${DEMO_STEP}`);
-  await settled(page);
-  assert.equal(await page.locator(".charts").count(), 0);
-  await visit(DEMO_STEP);
+  for (const step of [DEMO_LINK, DEMO_METRICS - 1]) {
+    await page.evaluate((link) => globalThis.lockstep.open(link), `#story=${name}&step=${step}`);
+    await settled(page);
+    assert.equal(await page.locator(".charts").count(), 0);
+    await visit(step);
+  }
   await page.locator(".next").dispatchEvent("click");
   await page.locator(".charts").waitFor();
   await settled(page);
-  await visit(DEMO_STEP + 1);
+  await visit(DEMO_METRICS);
 }
 
 for (const [width, height, least, sample] of [
   [360, 640, [360, 340], [...LONGEST, "commit-three-phase-split"]],
-  [1280, 720, [1248, 436], [...LONGEST, "commit-blocks", "generals-last-lost"]],
+  [1280, 720, [1248, 436], [...LONGEST, "commit-blocks", "generals-last-lost", "paxos-duel", "quorums-bug-equal-value-skipped", "who-can-be-elected"]],
   [390, 664, [390, 340], []],
   [750, 340, [360, 340], []],
 ]) {
