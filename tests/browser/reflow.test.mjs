@@ -430,7 +430,10 @@ test("at 400 % zoom an exercise can be read and checked", () => assertNoFaults(t
 // A map with bars, a marked server that is down, a marked index of the log, and a bus.
 const COLOURED = ["far-leader", "empty-disk", "one-write", "cache-bus"];
 
+// A question about one layer of the whole system, whose picture is the highest.
+const HIGHEST = "system-tour-6c";
+
 test("at 400 % zoom a story can be read", () =>
-  assertNoFaults(tiny, [throughStories(...COLOURED)], async (page) => [...(await tinyFaults(page)), ...(await paleParts(page))]));
+  assertNoFaults(tiny, [throughStories(...COLOURED, HIGHEST)], async (page) => [...(await tinyFaults(page)), ...(await paleParts(page))]));
 
 test("a story has enough contrast on a laptop", () => assertNoFaults(laptop, [throughStories(...COLOURED)], paleParts));
