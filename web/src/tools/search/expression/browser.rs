@@ -20,8 +20,7 @@ extern "C" {
 /// Compiles an expression, and runs it. Chromium refuses one that is too large only then, and
 /// separately for texts within and beyond Latin-1.
 pub(crate) fn compile(text: &str) -> Result<Engine, String> {
-    let run =
-        |engine| ["a", "ā"].iter().try_for_each(|it| try_replace(engine, it, "").map(drop));
+    let run = |engine| ["a", "ā"].iter().try_for_each(|it| try_replace(engine, it, "").map(drop));
     let engine = regexp(text, "gi").map_err(|error| String::from(error.message()))?;
     run(&engine).map_err(|error| String::from(error.message()))?;
     Ok(engine)
