@@ -44,8 +44,8 @@ impl Group {
     /// The tests of a file share one loaded page: see `withPage` in harness.mjs.
     const fn max_page_loads(self) -> u64 {
         match self {
-            Self::Manual => 35,
-            Self::Others => 280,
+            Self::Manual => 46,
+            Self::Others => 269,
         }
     }
 
