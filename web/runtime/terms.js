@@ -10,7 +10,7 @@
 
   /** @typedef {Record<string, { name: string, definition: string }>} Glossary */
 
-  /** @type {HTMLDialogElement | undefined} */
+  /** @type {HTMLDialogElement | undefined} The latest definition. The browser may report its closing only after further input. */
   let shown;
 
   /** @type {(english: string) => string} Translates a text. `cargo xtask translations` finds its argument, which must be one string. */
@@ -48,7 +48,7 @@
   const show = async (term) => {
     const { name, definition } = await lookUp(term);
     // The reader may have gone on while the file was on its way.
-    if (shown || term.getClientRects().length === 0) return;
+    if (shown?.open || term.getClientRects().length === 0) return;
     const dialog = Object.assign(document.createElement("dialog"), { className: "definition", innerHTML: MARKUP });
     const [title, text, link, close] = dialog.querySelectorAll("div > *");
     [title.textContent, text.textContent, close.textContent] = [name, definition, translated("Close")];
@@ -58,10 +58,8 @@
     dialog.setAttribute("aria-describedby", "term-definition");
     // A tap on the backdrop has the dialog as its target.
     dialog.onclick = ({ target }) => [dialog, link, close].some((it) => it === target) && dialog.close();
-    dialog.onclose = () => {
-      dialog.remove();
-      shown = undefined;
-    };
+    dialog.onclose = () => dialog.remove();
+    shown?.remove();
     shown = document.body.appendChild(dialog);
     dialog.showModal();
     place(dialog, term);
@@ -77,7 +75,7 @@
 
   addEventListener("click", clicked, { capture: true });
   // No key turns a story's page behind the definition.
-  addEventListener("keydown", (event) => shown && event.stopImmediatePropagation(), { capture: true });
+  addEventListener("keydown", (event) => shown?.open && event.stopImmediatePropagation(), { capture: true });
   // A static page sends popstate events of its own, to lead the program.
   for (const name of ["resize", "popstate"]) addEventListener(name, (event) => event.isTrusted && shown?.close());
 })();
