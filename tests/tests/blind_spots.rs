@@ -235,6 +235,57 @@ fn a_fault_that_is_long_over_explains_no_wait() {
     assert_eq!([1, 35].map(delivered), ["not reached", "nodes_failed"]);
 }
 
+/// The consumer c1 waits for an answer that a bug withholds, while `faults` last.
+fn unanswered_acknowledgement(faults: &[&str]) -> String {
+    let config = "brokers: 1, consumers: 2, work: '150ms', bugs: ['done_said_once']";
+    let first = [
+        "'0s', client: 'c2', leave: true",
+        "'100ms', client: 'p1', put: 'a'",
+        "'200ms', cut: ['n1', 'c1'], one_way: true",
+        "'700ms', heal: 'all'",
+    ];
+    let faults = faults.iter().map(|fault| format!("'1s', {fault}"));
+    let choices = Vec::from_iter(first.map(String::from).into_iter().chain(faults));
+    scenario("queue", "30s", config, &choices)
+}
+
+#[test]
+fn the_fault_of_another_client_excuses_no_request() {
+    let cause = |faults: &[&str]| {
+        let session = played(&unanswered_acknowledgement(faults));
+        verdict(&session, "clients_answered")
+    };
+    assert_eq!(cause(&[]), "fails");
+    for bystander in ["pause: 'c2'", "cut: ['c2', 'n1']", "cut: ['c1', 'c2']", "pause: 'p1'"] {
+        assert_eq!(cause(&[bystander]), "not reached", "{bystander}");
+    }
+    assert_eq!(cause(&["cut: ['c1', 'n1']"]), "nodes_failed");
+}
+
+#[test]
+fn a_paused_client_does_not_displace_the_true_excuse() {
+    let down = ["'1s', crash: 'n1'", "'1s', crash: 'n2'"];
+    for (lab, config, request, check) in [
+        ("raft", "servers: 3", "client: 'c1', put: ['x', '1']", "liveness"),
+        ("paxos", "servers: 3, log: true", "client: 'c1', put: ['x', '1']", "progress"),
+        ("pbft", "servers: 4", "client: 'c1', put: ['x', '1']", "requests_served"),
+        ("quorums", "servers: 3", "client: 'c1', put: ['x', '1']", "quorum_answers"),
+    ] {
+        let rest = ["'1s', pause: 'c2'".to_owned(), format!("'2s', {request}")];
+        let choices = Vec::from_iter(down.map(String::from).into_iter().chain(rest));
+        let session = played(&scenario(lab, "20s", &format!("{config}, clients: 2"), &choices));
+        assert_eq!(verdict(&session, check), "too_many_faults", "{lab}");
+    }
+}
+
+#[test]
+fn a_released_hand_in_keeps_the_excuse_of_another_client() {
+    let today = Scenario::from_json(&unanswered_acknowledgement(&["pause: 'c2'"])).unwrap();
+    let line = "check clients_answered is assumption void";
+    assert!(!meets(&today, line));
+    assert!(meets(&today.by_rules(Rules::of(7)), line));
+}
+
 #[test]
 fn no_check_fails_while_the_followers_that_a_commit_needs_catch_up() {
     let has_failed =

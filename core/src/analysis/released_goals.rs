@@ -2,7 +2,8 @@
 //!
 //! A goal may ask that no check fails, or that one holds. A student who reached it in a release
 //! still does: a failure in a [gap](crate::registry::releases::Gap) of the old check does not count
-//! against the goal, and nor does a check that no longer holds for lack of inspections.
+//! against the goal, and nor does a check that no longer holds for lack of inspections. A goal may
+//! also ask that a check is void, which a release granted for any fault during overdue work.
 
 use super::condition::{Fact, Relation};
 use super::walk::Glance;
@@ -47,15 +48,21 @@ impl<'a> Leniency<'a> {
         Some(lenient)
     }
 
-    /// Tells whether `fact` says that a check holds, and it did so for the run's release.
+    /// Tells whether `fact` gives a check's verdict, and the run's release has given that one.
     pub(super) fn grants(&self, fact: &Fact, run: &LabRun) -> bool {
-        let asks_to_hold = fact.relation == Relation::Is && fact.answer == Verdict::Holds.name();
-        let name = fact.query.strip_prefix("check ").filter(|_| asks_to_hold);
+        let LabRun { monitor, world, .. } = run;
+        let name = fact.query.strip_prefix("check ").filter(|_| fact.relation == Relation::Is);
         let mut checks = watched(self.config.lab());
         let check = name.and_then(|name| checks.find(|check| check.name() == name));
         check.filter(|_| !self.releases.is_empty()).is_some_and(|check| {
-            self.excused.contains(&check)
-                || run.monitor.verdict_on_work(check, &run.world) == Verdict::Holds
+            match fact.answer.as_str() {
+                "holds" => {
+                    self.excused.contains(&check)
+                        || monitor.verdict_on_work(check, world) == Verdict::Holds
+                }
+                "assumption void" => monitor.waits_during_fault(check, world),
+                _ => false,
+            }
         })
     }
 }

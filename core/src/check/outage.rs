@@ -176,34 +176,35 @@ pub(crate) fn clocks_recover_us<P: Process>(world: &World<P>) -> Option<u64> {
     (is_right && recover_us <= now_us + MAX_WAIT_US).then_some(recover_us)
 }
 
-/// Returns an active fault that blocks messages. It is the preferred explanation of overdue work.
-pub(crate) fn blocking_fault<P: Process>(world: &World<P>) -> Option<Assumption> {
-    let all = all_nodes(world);
-    let is_paused = world.nodes().iter().any(|node| node.paused);
+/// Returns an active fault that blocks messages among `nodes`. It is the preferred explanation of
+/// overdue work.
+pub(crate) fn blocking_fault<P: Process>(world: &World<P>, nodes: NodeSet) -> Option<Assumption> {
+    let is_paused = nodes.iter().any(|id| world.node(id).paused);
     let loses =
-        |from| all.iter().any(|to| world.link(from, to).settings.loss != Probability::NEVER);
+        |from| nodes.iter().any(|to| world.link(from, to).settings.loss != Probability::NEVER);
+    let mut held = world.flights().filter(|flight| flight.held_us.is_some());
     if world.is_manual() {
         Some(Assumption::Manual)
-    } else if !stalled(world, all).is_empty() {
+    } else if !stalled(world, nodes).is_empty() {
         Some(Assumption::DisksSlow)
-    } else if is_paused || !are_connected(world, all) {
+    } else if is_paused || !are_connected(world, nodes) {
         Some(Assumption::NodesFailed)
-    } else if world.is_held() {
+    } else if held.any(|flight| nodes.contains(flight.id.from) && nodes.contains(flight.id.to)) {
         Some(Assumption::NetworkSlow)
     } else {
-        all.iter().any(loses).then_some(Assumption::NetworkLossy)
+        nodes.iter().any(loses).then_some(Assumption::NetworkLossy)
     }
 }
 
-/// Returns the most severe active fault, if any.
-pub(crate) fn any_fault<P: Process>(world: &World<P>) -> Option<Assumption> {
-    let nodes = || world.nodes().iter();
+/// Returns the most severe active fault of `nodes` and of the links among them, if any.
+pub(crate) fn any_fault<P: Process>(world: &World<P>, nodes: NodeSet) -> Option<Assumption> {
+    let each = || nodes.iter().map(|id| world.node(id));
     let others = [
-        (nodes().any(|node| !node.up), Assumption::NodesFailed),
-        (nodes().any(|node| node.disk.speed() != DiskSpeed::Normal), Assumption::DisksSlow),
-        (nodes().any(|node| node.clock.drifts(MAX_DRIFT_PPM)), Assumption::ClocksStray),
+        (each().any(|node| !node.up), Assumption::NodesFailed),
+        (each().any(|node| node.disk.speed() != DiskSpeed::Normal), Assumption::DisksSlow),
+        (each().any(|node| node.clock.drifts(MAX_DRIFT_PPM)), Assumption::ClocksStray),
     ];
-    blocking_fault(world).or_else(|| first_broken(&others))
+    blocking_fault(world, nodes).or_else(|| first_broken(&others))
 }
 
 /// Returns the first assumption that is marked as broken.

@@ -4,14 +4,14 @@
 //! through a fault that never ends, on the strength of an earlier period. So each monitor also
 //! names what is [overdue](Overdue) at the moment of a verdict: work that has waited for long, or
 //! a long [outage](crate::check::outage::Outage), in which nobody needs to wait. The verdict then
-//! names the fault that explains it. This rule never makes a check fail.
+//! names the [fault that explains it](super::excuse). This rule never makes a check fail.
 //!
 //! Some properties show only in a check's own inspections, which faults, overload or frequent
 //! interventions can prevent. Such a check does not hold after a long time without one.
 
 use super::{Lab, Node};
-use crate::check::outage::{MAX_WAIT_US, any_fault, blocking_fault};
-use crate::check::{Assumption, Check, Kind, Overdue, Verdict, Void, Work};
+use crate::check::outage::MAX_WAIT_US;
+use crate::check::{Check, Kind, Overdue, Work};
 use crate::raft::client::Outcome;
 use crate::sim::process::NodeId;
 use crate::sim::world::World;
@@ -24,43 +24,6 @@ use crate::sim::world::World;
 pub(super) fn depends_on(check: Check, other: Check, lab: Lab) -> bool {
     other.kind() == Kind::Within
         && (matches!(other, Check::Raft(_)) || other.lab() == lab || other.lab() == check.lab())
-}
-
-/// The faults of a run, as far as they can explain overdue work.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Faults {
-    /// The gravest fault in force.
-    present: Option<Assumption>,
-    /// The last fault that has ended, and the time of its end.
-    past: Option<(Assumption, u64)>,
-}
-
-impl Faults {
-    /// Surveys the world after an intervention.
-    #[cold]
-    pub(super) fn survey(&mut self, world: &World<Node>) {
-        let before = std::mem::replace(&mut self.present, any_fault(world));
-        if let Some(fault) = before.filter(|_| self.present != before) {
-            self.past = Some((fault, world.now_us()));
-        }
-    }
-
-    /// Returns the fault that explains `overdue` work best, if any does. A fault that is over
-    /// counts only if it lasted into the wait, and has ended lately.
-    pub(super) fn cause(&self, overdue: Overdue, world: &World<Node>) -> Option<Assumption> {
-        let from_us = overdue.since_us.max(world.now_us().saturating_sub(MAX_WAIT_US));
-        let past = self.past.filter(|(_, ended_us)| *ended_us > from_us);
-        blocking_fault(world).or(overdue.cause).or(past.map(|(fault, _)| fault)).or(self.present)
-    }
-
-    /// Returns the verdict of a check that has not failed, but has `overdue` work.
-    pub(super) fn verdict(&self, overdue: Overdue, world: &World<Node>) -> Verdict {
-        match self.cause(overdue, world) {
-            Some(assumption) => Verdict::AssumptionVoid(Void { assumption, failure: None }),
-            // No fault explains the wait, and the check's own bound has not passed yet.
-            None => Verdict::NotReached,
-        }
-    }
 }
 
 /// Finds a client of the store that has waited for longer than `bound_us` without an answer. The

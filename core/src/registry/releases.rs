@@ -522,7 +522,8 @@ pub(crate) static RELEASES: [Release; 8] = [
             // It applies again once all faults are long over.
             ("commits_unhindered", Widened(PastFault)),
         ],
-        // A check that has stopped inspecting the run does not hold, and names no old fault.
+        // A check that has stopped inspecting the run does not hold. An excuse names neither an
+        // old fault nor that of a client which the work does not need.
         has_more_overdue: true,
         added: &[],
     },

@@ -51,6 +51,7 @@ pub use crate::sim::liar::Edit;
 pub use crate::sim::monitor::Load;
 
 use crate::raft::exchange::Exchange;
+use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, Process};
 
 /// The node of a declared lab: how it is created, and how it and its messages are shown.
@@ -171,6 +172,11 @@ pub trait Checker<P: Protocol>: Clone + 'static {
     /// promises. The check does not hold while that work is [overdue](crate::check::Overdue). The
     /// framework itself watches the requests of the store's clients.
     fn waiting_since_us(&self, _check: usize, _world: &Observed<'_, P>) -> Option<u64> {
+        None
+    }
+
+    /// Lists the clients whose faults can delay that work. `None` stands for all clients.
+    fn needed_clients(&self, _check: usize, _world: &Observed<'_, P>) -> Option<NodeSet> {
         None
     }
 

@@ -168,6 +168,11 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         Some(Overdue { cause, ..overdue })
     }
 
+    fn needed_clients(&self, check: Check, world: &World<Node>) -> Option<NodeSet> {
+        let index = P::MANIFEST.all_checks().position(|own| own == check)?;
+        self.checker.needed_clients(index, &self.observed(world))
+    }
+
     fn uninspected(&self, check: Check, world: &World<Node>) -> Option<Overdue> {
         let index = P::MANIFEST.all_checks().position(|own| own == check)?;
         let (since_us, cause) = self.checker.unjudged_since_us(index, &self.observed(world))?;

@@ -2,17 +2,20 @@
 
 use super::party::file;
 use super::view::{QueueView, queue_view};
+use crate::check::outage::all_nodes;
 use crate::check::{Check, Failure, Overdue, Verdict};
 use crate::lab::LabView;
 use crate::lab::Names;
 use crate::lab::machine::{Machine, Payload};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::view::OwnView;
-use crate::labs::brokers::checks::BrokerMonitor;
+use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::brokers::protocol::node::Node;
 use crate::raft::Participant;
 use crate::raft::message::Message;
 use crate::sim::monitor::Coming;
+use crate::sim::node_set::NodeSet;
+use crate::sim::process::NodeId;
 use crate::sim::world::{Stepped, World};
 
 impl LabView {
@@ -56,6 +59,16 @@ impl OwnMonitor for BrokerMonitor {
     fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
         let Check::Broker(check) = check else { return None };
         Self::overdue(self, check, world, Participant::own::<Node>)
+    }
+
+    fn needed_clients(&self, check: Check, world: &World<Participant<Machine>>) -> Option<NodeSet> {
+        // A stored message needs no producer, and only its delivery needs a consumer.
+        let is_needed = |id: &NodeId| {
+            let node = world.node(*id).process.own::<Node>();
+            check == Check::Broker(BrokerCheck::DeliveredAgain)
+                && node.and_then(Node::consumer).is_some()
+        };
+        Some(all_nodes(world).iter().filter(is_needed).collect())
     }
 
     fn uninspected(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {

@@ -118,7 +118,7 @@ impl Promises {
 
     /// Returns the promise of `shop_recovers`.
     pub(super) fn of_recovery(&self, world: &World<Node>) -> Promise {
-        if let hindrance @ Some(_) = any_fault(world) {
+        if let hindrance @ Some(_) = any_fault(world, all_nodes(world)) {
             return Promise { from_us: 0, within_us: 0, hindrance };
         }
         let (config, SystemConfig { locks, cache, queue, .. }) = (&self.config, own(&self.config));

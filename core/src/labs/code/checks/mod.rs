@@ -478,6 +478,11 @@ impl Checker<Node> for Checks {
         self.oldest_work(world).map(|(since_us, _)| since_us)
     }
 
+    fn needed_clients(&self, _: usize, world: &World<'_>) -> Option<NodeSet> {
+        let (_, Finding::Unserved { client, .. }) = self.oldest_work(world)? else { return None };
+        Some(NodeSet::of(client))
+    }
+
     fn obstacle(&self, world: &World<'_>) -> Option<Assumption> {
         let up = self.servers().iter().filter(|id| world.takes_part(*id)).count();
         let needs_majority = !matches!(self.challenge, Challenge::Blank | Challenge::Broadcast);

@@ -279,4 +279,10 @@ impl Checker<Node> for Checks {
         let ledgers = running.map(|id| &self.ledgers[id.index()]);
         ledgers.filter(|it| it.lock.is_some()).map(|it| it.in_doubt_since_us).min()
     }
+
+    fn needed_clients(&self, check: usize, _: &Observed<'_, Node>) -> Option<NodeSet> {
+        let oldest = self.unanswered.iter().min_by_key(|(_, (_, since_us))| *since_us);
+        let oldest = oldest.filter(|_| check != usize::from(Check::Resolved));
+        Some(oldest.map_or(NodeSet::EMPTY, |(client, _)| NodeSet::of(*client)))
+    }
 }

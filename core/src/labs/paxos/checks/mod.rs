@@ -396,6 +396,10 @@ impl Checker<Server> for Checks {
         self.progress.asked_us
     }
 
+    fn needed_clients(&self, _: usize, _: &Observed<'_, Server>) -> Option<NodeSet> {
+        Some(NodeSet::EMPTY)
+    }
+
     fn obstacle(&self, world: &Observed<'_, Server>) -> Option<Assumption> {
         progress::excuse(&self.cluster, true, world)
     }

@@ -328,6 +328,11 @@ impl Checker<Server> for Checks {
         self.unanswered_since_us(world).into_iter().chain(self.no_quorum_since_us()).min()
     }
 
+    fn needed_clients(&self, check: usize, _: &Observed<'_, Server>) -> Option<NodeSet> {
+        let last = self.operations.last().filter(|_| check != usize::from(Check::ReplicasConverge));
+        Some(last.map_or(NodeSet::EMPTY, |last| NodeSet::of(last.request.client)))
+    }
+
     fn cause_of_wait(&self, check: usize, _: &Observed<'_, Server>) -> Option<Assumption> {
         if check == usize::from(Check::ReplicasConverge) {
             let is_off = self.settings.anti_entropy_us == 0 && self.diverged_since_us().is_some();
