@@ -182,6 +182,26 @@ fn a_check_that_a_lasting_fault_keeps_from_looking_stops_holding() {
 }
 
 #[test]
+fn no_check_of_the_lock_table_holds_once_the_tables_disagree() {
+    let file = |until| {
+        let config = "servers: 3, features: { lease: 300 }, bugs: ['lease_by_own_clock']";
+        let choices = [
+            "'0s', timeout: 'n1'",
+            "'100ms', client: 'c1', run: 'lock stock x; write; work 700ms'",
+            "'200ms', cut: ['n1', 'n3']",
+            "'200ms', cut: ['n2', 'n3']",
+        ];
+        scenario("locks", until, config, &choices)
+    };
+    let checks = ["tables_agree", "lock_compatibility", "mutual_exclusion"];
+    let verdicts = |until| checks.map(|check| verdict(&played(&file(until)), check));
+    assert_eq!(verdicts("190ms"), ["holds"; 3]);
+    assert_eq!(verdicts("1s"), ["fails", "not reached", "holds"]);
+    let released = Scenario::from_json(&file("1s")).unwrap().by_rules(Rules::of(7));
+    assert!(meets(&released, "check lock_compatibility is holds"));
+}
+
+#[test]
 fn frequent_interventions_do_not_hide_misplaced_messages() {
     let config = "brokers: 3, members: 2, consumers: 0, bugs: ['never_given_back']";
     let first = ["'0s', client: 'p1', put: 'a', times: 20", "'11s', client: 'keeper', add: 'n3'"];

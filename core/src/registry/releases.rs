@@ -511,6 +511,21 @@ pub(crate) static RELEASES: [Release; 8] = [
             (Check::Raft(RaftCheck::LinearizableHistory), NeedsEvidence, None),
             (Check::Lock(LockCheck::LockHistory), NeedsEvidence, None),
             (Check::Cache(CacheCheck::CacheHistory), NeedsEvidence, None),
+            // They audit no table once the tables disagree.
+            (Check::Lock(LockCheck::Compatibility), NeedsEvidence, None),
+            (Check::Lock(LockCheck::TokensGrow), NeedsEvidence, None),
+            (Check::Lock(LockCheck::GrantsStand), NeedsEvidence, None),
+            (Check::Lock(LockCheck::NothingLeftBehind), NeedsEvidence, None),
+            (Check::Lock(LockCheck::NoLostWakeUp), NeedsEvidence, None),
+            (Check::Lock(LockCheck::Fairness), NeedsEvidence, None),
+            (Check::Lock(LockCheck::AgeKept), NeedsEvidence, None),
+            (Check::Lock(LockCheck::NoNeedlessVictim), NeedsEvidence, None),
+            (Check::Lock(LockCheck::LeaseRespected), NeedsEvidence, None),
+            (Check::Lock(LockCheck::RefusalJustified), NeedsEvidence, None),
+            (Check::Lock(LockCheck::OldestGetsThrough), NeedsEvidence, None),
+            (Check::Lock(LockCheck::WaitsAsAsked), NeedsEvidence, None),
+            (Check::Lock(LockCheck::PolicyKept), NeedsEvidence, None),
+            (Check::Lock(LockCheck::LateCallsVoid), NeedsEvidence, None),
         ],
         changed_declared: &[
             // A network that was slow long ago excuses nothing.

@@ -144,6 +144,10 @@ impl OwnMonitor for LockMonitor {
         Self::uninspected(self, check, world.now_us())
     }
 
+    fn has_stopped(&self, check: Check) -> bool {
+        matches!(check, Check::Lock(check) if Self::has_stopped(self, check))
+    }
+
     fn failures(&self) -> Vec<(Check, &Failure)> {
         Self::failures(self).map(|(check, failure)| (Check::Lock(check), failure)).collect()
     }

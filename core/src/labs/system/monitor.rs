@@ -316,6 +316,10 @@ impl OwnMonitor for SystemMonitor {
         self.all().into_iter().find_map(|layer| layer.overdue(check, world))
     }
 
+    fn has_stopped(&self, check: Check) -> bool {
+        self.all().into_iter().any(|layer| layer.has_stopped(check))
+    }
+
     fn uninspected(&self, check: Check, world: &World<Node>) -> Option<Overdue> {
         self.all().into_iter().find_map(|layer| layer.uninspected(check, world))
     }

@@ -282,6 +282,14 @@ impl LockMonitor {
         self.fault_free.uninspected(now_us).filter(|_| check != LockCheck::DeadlockBroken)
     }
 
+    /// Tells whether `check` has ended its audit, because tables that disagree have no common record.
+    pub(crate) fn has_stopped(&self, check: LockCheck) -> bool {
+        use LockCheck::{ClientHeeds, HolderServed, MutualExclusion, UpdatesKept};
+        let needs_table =
+            !matches!(check, MutualExclusion | UpdatesKept | HolderServed | ClientHeeds);
+        needs_table && self.groups.iter().any(|group| group.diverged_us.is_some())
+    }
+
     /// Tells whether a leader was overloaded at the last inspection.
     pub(crate) fn was_overloaded(&self) -> bool {
         self.fault_free.was_overloaded()
