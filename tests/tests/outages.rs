@@ -125,7 +125,7 @@ fn faults(subject: &Subject, seed: u64) -> Vec<String> {
     let can_stop = subject.lab != Lab::Detectors;
     let mut faults = Vec::new();
     match seed % 7 {
-        0 => faults.push(format!("network: {{ delay: ['{0}s', '{0}s'] }}", 2 + below(60))),
+        0 => faults.push(format!("network: {{ delay: ['{0}s', '{0}s'] }}", 2 + below(59))),
         1 => faults.push(format!("network: {{ loss: {} }}", ["1", "0.95", "0.8"][below(3)])),
         kind => {
             let spared = below(subject.servers.len() + 1);
@@ -211,7 +211,8 @@ mod long {
         let mut wrong = Vec::new();
         for subject in &SUBJECTS {
             let (lab, mut outages) = (subject.lab, 0);
-            for seed in 0..if is_long_sample() { 140 } else { 14 } {
+            // Seed 35 draws the longest delay that a file allows.
+            for seed in (0..140).filter(|seed| is_long_sample() || *seed < 14 || *seed == 35) {
                 let is_restless = seed / 7 % 2 == 1;
                 let mut idle = open(subject, seed, None, is_restless);
                 go(&mut idle, (CALM_S - 1) * SECOND_US);
