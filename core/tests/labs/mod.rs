@@ -4,4 +4,5 @@ mod code_entries;
 mod code_names;
 mod detector_sweep;
 mod generals;
+mod members;
 mod raft_bug_areas;

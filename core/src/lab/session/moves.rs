@@ -38,7 +38,7 @@ struct Recorded {
 }
 
 impl Session {
-    const fn world(&self) -> &World<Node> {
+    pub(crate) const fn world(&self) -> &World<Node> {
         &self.history.run().world
     }
 

@@ -73,9 +73,12 @@ impl LatestTerm {
     }
 }
 
-fn is_removed(world: &World<Node>, node: NodeId) -> bool {
-    let mut servers = world.nodes().iter().filter_map(|node| node.process.server());
-    servers.any(|it| !it.configuration().members().contains(node))
+/// Tells whether the newest configuration lacks a server. That is the one in the most up-to-date
+/// log (Raft §5.4.1): a server that lags may know nothing of a change.
+pub(crate) fn is_removed(world: &World<Node>, node: NodeId) -> bool {
+    let servers = world.nodes().iter().filter_map(|node| node.process.server());
+    let newest = servers.max_by_key(|it| (it.log().last_term(), it.log().last_index()));
+    newest.is_some_and(|it| !it.configuration().members().contains(node))
 }
 
 /// The records from which an excuse is sought.

@@ -20,7 +20,7 @@ pub mod checks;
 mod closing;
 pub(crate) mod conditions;
 pub mod config;
-mod excuses;
+pub(crate) mod excuses;
 mod faults;
 mod history;
 mod json_codec;
