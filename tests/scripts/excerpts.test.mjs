@@ -59,7 +59,7 @@ test("each form of a switch leaves the code that runs without the bug, and a mar
 });
 
 test("any other form fails the build", () => {
-  const bodies = ["let n = u32::from(x.has(Bug::B));", "let ok = a || x.has(Bug::B) && b;", "let ok = a\n    || x.has(Bug::B)\n        && b;", "if !(a && x.has(Bug::B)) {\n    right();\n}"];
+  const bodies = ["let n = u32::from(x.has(Bug::B));", "let ok = a || x.has(Bug::B) && b;", "let ok = a\n    || x.has(Bug::B)\n        && b;", "if !(a && x.has(Bug::B)) {\n    right();\n}", "if !(a && x.has(Bug::B) && b) {\n    right();\n}"];
   for (const body of bodies) assert.throws(() => shown(body), /0\.rs:\d+: act: line \d has a planted bug/, body);
 });
 

@@ -11,7 +11,9 @@ import { INDENT, isComment, pieces, statements, withParts } from "./rows.mjs";
 /** @typedef {import("./rows.mjs").Row} Row */
 
 const BUG = String.raw`(?:\w+(?:\(\))?\.)+has\(Bug::\w+\)`;
-const NEVER = new RegExp(`^if (?:[^|]* && )?${BUG}(?: && [^|]*)? \\{$`);
+// Whole operands only: a switch within parentheses may be negated with them.
+const OTHERS = String.raw`(?:[^|()]|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\))*`;
+const NEVER = new RegExp(`^if (?:${OTHERS} && )?${BUG}(?: && ${OTHERS})? \\{$`);
 const ALWAYS = new RegExp(`^if (?:.* \\|\\| )?!${BUG} \\{$`);
 const OPERAND = new RegExp(`(?:^| )(?:&& !${BUG}|\\|\\| ${BUG}(?! &&))(?=$|[ ;),])`);
 
