@@ -134,6 +134,9 @@ pub(crate) enum Fact {
     Screen(Vec<ShowFact>),
     /// The number of groups in the queue's load, and the time at which it ends, in microseconds.
     LoadShape(u8, Option<u64>),
+    /// The run before a change: its seed, its choices, and those of them that are made by hand and
+    /// joined, as in those facts. The facts of its configuration follow.
+    Before(u64, Vec<Deed>, Vec<u16>, Vec<u16>),
 }
 
 /// A part of a picture or a screen. **Never reordered, never removed: new ones come last.**

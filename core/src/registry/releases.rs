@@ -503,6 +503,9 @@ pub(crate) static RELEASES: [Release; 8] = [
             (Check::Detector(DetectorCheck::OneView), VoidMoreOften, None),
             // Only an order's own dead letter excuses it.
             (Check::Shop(ShopCheck::SoldIsShipped), Widened(DeadLetter), None),
+            // A server that was added counts as a member, whatever a lagging server knows.
+            (Check::Shop(ShopCheck::ShopRecovers), Stricter, None),
+            (Check::Shop(ShopCheck::ShopRecovers), VoidMoreOften, None),
             // A false alarm was removed: the followers that a commit needs were catching up.
             (Check::Raft(RaftCheck::RequestsAnswered), Relaxed, None),
             (Check::Raft(RaftCheck::MajoritySuffices), Relaxed, None),
@@ -540,7 +543,7 @@ pub(crate) static RELEASES: [Release; 8] = [
         // A check that has stopped inspecting the run does not hold. An excuse names neither an
         // old fault nor that of a client which the work does not need.
         has_more_overdue: true,
-        added: &[],
+        added: &["before"],
     },
 ];
 

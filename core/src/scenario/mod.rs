@@ -9,6 +9,7 @@
 //! The [`gallery`] holds scenarios on questions that are worth asking.
 
 mod asking;
+mod before;
 mod bookmark;
 pub mod breakpoint;
 pub mod exercise;
@@ -32,6 +33,7 @@ mod warnings;
 use strum::VariantArray;
 
 pub use asking::{Untrue, caption_answer, contradiction};
+pub use before::Before;
 pub use bookmark::{Bookmark, rehomed};
 pub use expectations::{Expectations, Mismatches, Origin};
 pub use log::{LogLine, LogText, log_line};
@@ -108,6 +110,8 @@ pub struct Scenario {
     /// Other configurations of the same lab, which the page runs side by side with this one. They
     /// get its seed, choices and rules; their own `rules` are not stored.
     pub beside: Vec<LabConfig>,
+    /// The run that the last change of the settings has replaced, with which the page compares it.
+    pub before: Option<Box<Before>>,
     /// Whether the page opens it with the metrics in place of the picture.
     pub metrics: bool,
     /// The layer that the page shows alone, in a lab that is made of other labs.
@@ -261,6 +265,7 @@ impl Default for Scenario {
             cursor: None,
             compare: None,
             beside: Vec::new(),
+            before: None,
             metrics: false,
             layer: None,
             screen: None,
@@ -303,6 +308,7 @@ impl Scenario {
         }
         self.check_compared()?;
         self.check_beside()?;
+        self.check_before()?;
         self.check_layer()?;
         self.check_screen()?;
         self.check_captions()?;

@@ -298,3 +298,29 @@ fn up_to_two_other_configurations_survive_links_and_files() {
     let of_raft = Scenario { beside: vec![LabConfig::default()], ..scenario };
     assert!(Scenario::decode(&of_raft.encode()).is_err());
 }
+
+#[test]
+fn the_run_before_a_change_survives_links_and_files() {
+    let file = |choice: &str| {
+        Scenario::from_json(&format!(
+            "{{ lockstep: 1, lab: 'cache', engine: 7, config: {{ caches: 2 }}, beside: [{{}}],
+                before: {{ seed: 5, config: {{ caches: 4 }}, choices: [
+                    {{ at: '1ms', pause: 'n1' }},
+                    {{ at: '2ms', crash: 'n4', by_hand: true }},
+                    {{ at: '2ms', {choice} }}] }} }}"
+        ))
+    };
+    let scenario = file("crash: 'n3', by_hand: true, same_move: true").unwrap();
+    assert_eq!(Scenario::decode(&scenario.encode()).as_ref(), Ok(&scenario));
+    assert_eq!(Scenario::from_json(&scenario.to_json()).as_ref(), Ok(&scenario));
+    let before = scenario.before.as_deref().unwrap();
+    let session = before.scenario(scenario.config.rules).open();
+    assert_eq!((session.moves().len(), session.config().rules.engine()), (1, 7));
+    assert_eq!(&lockstep_core::scenario::Before::capture(&session), before);
+
+    for wrong in ["crash: 'n5'", "say: { en: 'A caption.' }"] {
+        assert!(file(wrong).unwrap_err().to_string().contains("before.choices"), "{wrong}");
+    }
+    let of_raft = Scenario { before: scenario.before, ..Scenario::default() };
+    assert!(Scenario::decode(&of_raft.encode()).unwrap_err().to_string().starts_with("before: "));
+}
