@@ -12,7 +12,7 @@ use crate::app::parts::{lazy_ui, viewer};
 use crate::app::update::update;
 use crate::app::view::story_frame::{self, Parts};
 use crate::app::view::{Context, stage_card};
-use crate::labs;
+use crate::labs::report::{Report, Topic};
 use crate::player::interventions::{self, Tool, condition};
 use crate::screens::demo::{self, Command, Mode};
 use crate::screens::list;
@@ -21,7 +21,7 @@ use crate::screens::story::{self, Telling};
 use crate::screens::tour;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{Origin, Play, Run, Selection, stories};
-use crate::shared::words::{Language, sentences};
+use crate::shared::words::Language;
 use crate::tools::metrics::InStory;
 
 /// The interface through which earlier chunks call the demo. Each method does nothing unless the
@@ -136,7 +136,7 @@ impl Demo for WholeDemo {
         let (telling, run, show) = (shown(model)?, &model.run, &model.per_run.demo);
         let (own, language) = (page.of(Action::Story), page.language);
         let texts = match telling.is_left(run) {
-            true => outcome(run, telling, language),
+            true => outcome(run, language),
             false => demo::view::texts(show, telling, run, language),
         };
         let marked = viewer().and_then(|viewer| viewer.terms(model, page, &texts[1]));
@@ -161,15 +161,13 @@ impl Demo for WholeDemo {
     }
 }
 
-/// Says what the reader has done, and how the system fares. A failed check comes first.
-fn outcome(run: &Run, telling: &Telling, language: Language) -> [String; 2] {
-    let moves = lazy_ui().and_then(|lazy_ui| lazy_ui.after_move(run, language, ""));
-    let state = || {
-        let (_, trade) = labs::head(run.scene.lab, language, &run.scene);
-        sentences([&language.demo_leader(run.scene.view.situation.leader), &trade])
-    };
-    let failure = viewer().and_then(|viewer| viewer.trouble(run, telling, language));
-    [moves.unwrap_or_default(), failure.unwrap_or_else(state)]
+/// Returns the reader's last move as a title, and the report's sentence.
+fn outcome(run: &Run, language: Language) -> [String; 2] {
+    let sentence = Report::of(run, language).sentence();
+    match sentence.topic {
+        Topic::Move => [sentence.headline, sentence.remark],
+        _ => [run.moves_in_words(language).unwrap_or_default(), sentence.line(language)],
+    }
 }
 
 fn carry_out(model: &mut Model, command: Command) {

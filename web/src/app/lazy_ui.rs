@@ -22,10 +22,10 @@ use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
 use crate::app::update::Before;
 use crate::app::view::Context;
-use crate::app::view::sentence::Sentence;
 use crate::app::{features, screen, update, view};
 use crate::labs::Shown;
 use crate::labs::play;
+use crate::labs::report::Sentence;
 use crate::player::interventions;
 use crate::player::map;
 use crate::player::stage::log_table;
@@ -37,9 +37,8 @@ use crate::screens::story::Telling;
 use crate::screens::story_editor;
 use crate::shared::picture::{self, Item, raw};
 use crate::shared::run::Run;
-use crate::shared::words::{Language, sentences};
+use crate::shared::words::Language;
 use crate::tools::by_hand::{self, Layers};
-use crate::tools::log_editor;
 use crate::tools::new_run;
 use crate::tools::saved;
 use crate::tools::saved::trail::Held;
@@ -119,12 +118,6 @@ pub trait LazyUi: Debug + Sync {
 
     /// Marks the right answer in the picture, for the story's author.
     fn right(&self, model: &Model, page: &Context) -> Option<Item>;
-
-    /// Tells a reader who has acted in a story what they did, and what has followed.
-    fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String>;
-
-    /// Returns a headline and a remark for initial logs that Raft cannot produce.
-    fn impossible_start(&self, run: &Run, language: Language) -> Option<(String, String)>;
 
     /// Says how to begin, in a run in which nothing has been asked for yet.
     fn invitation(&self, model: &Model, language: Language) -> Option<String>;
@@ -261,9 +254,13 @@ impl LazyUi for WholeLazyUi {
         {
             return Some(Part::Go).filter(missing);
         }
-        // A goal can be about the clients' history.
-        let judge =
-            matches!(action, Action::Exercise(exercise::Action::Check)).then_some(Part::Judge);
+        // A goal can be about the clients' history, and so can the sentence of a step.
+        let judge = matches!(
+            action,
+            Action::Exercise(exercise::Action::Check)
+                | Action::Author(story_editor::Action::Write(true))
+        )
+        .then_some(Part::Judge);
         screen::lazy::part_of_action(action).filter(missing).or(judge.filter(missing)).or_else(
             || {
                 let lab = opened_lab(model, action)?;
@@ -413,21 +410,8 @@ impl LazyUi for WholeLazyUi {
         story_editor::panel::mark(&model.per_run.author, &model.run, &page.of(Action::Author))
     }
 
-    fn after_move(&self, run: &Run, language: Language, situation: &str) -> Option<String> {
-        if let Some(answer) = play::answer(run, language) {
-            return Some(sentences([run.script_since_move(language), answer]));
-        }
-        let moves = run.moves_in_words(language)?;
-        let answer = run.answer_since_move(language).unwrap_or_default();
-        Some(sentences([&moves, situation, &answer]))
-    }
-
     fn invitation(&self, model: &Model, language: Language) -> Option<String> {
         view::node_menu::invitation(model, language)
-    }
-
-    fn impossible_start(&self, run: &Run, language: Language) -> Option<(String, String)> {
-        log_editor::words::impossible_start(run, language)
     }
 
     fn tool(&self, model: &Model, page: &Context) -> Option<Html> {

@@ -9,10 +9,11 @@ use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::show::SavedScreen;
 use lockstep_core::scenario::{Cursor, Problem, Scenario, Wrong};
 use lockstep_core::sim::choice::Ignored;
+use lockstep_core::sim::process::NodeId;
 
 use crate::app::features::drafts::Drafting;
 use crate::app::features::figure::Figures;
-use crate::app::features::steps::what_if::WhatIf;
+use crate::app::features::steps::Steps;
 use crate::app::features::{operation, saved_screen};
 use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
@@ -146,10 +147,9 @@ pub struct PerRun {
     pub moves: Moves,
     /// The runs that changes of the configuration have replaced.
     pub versions: Option<Box<Versions>>,
-    /// The comparison with the run that the last such change has replaced.
-    pub what_if: Option<Box<WhatIf>>,
-    /// Whether the run is a link's lesson, whose comparison has yet to begin.
-    pub is_uncompared: bool,
+    pub steps: Steps,
+    /// The server that joins the cluster once a replay has reached the cursor.
+    pub joining: Option<NodeId>,
     pub metrics: Metrics,
     pub futures: Futures,
     pub interventions: Interventions,
@@ -181,8 +181,8 @@ impl PerRun {
             typed_log: None,
             moves: Moves::default(),
             versions: None,
-            what_if: None,
-            is_uncompared: false,
+            steps: Steps::default(),
+            joining: None,
             metrics: Metrics::default(),
             futures: Futures::default(),
             interventions: Interventions::default(),
@@ -408,6 +408,7 @@ impl Model {
                 is_outdated: false,
                 replay: Replay::Unclaimed,
                 player: Player::default(),
+                answers_moves: false,
                 last_move: None,
                 selection: None,
                 focus: Focus::default(),
@@ -469,6 +470,7 @@ impl Model {
         let scenario = Scenario {
             compare: compared.map(|compared| compared.other),
             beside: self.per_run.side_by_side.configs.clone(),
+            before: self.per_run.steps.before.clone(),
             metrics: is_laboratory && self.per_run.metrics.is_open,
             layer: (is_laboratory && shown != self.run.scene.lab).then_some(shown),
             captions: self.run.captions.to_vec(),

@@ -41,6 +41,7 @@ use crate::app::laboratory::Laboratory;
 use crate::app::lazy_ui::LazyUi;
 use crate::app::screen::lazy::LazyScreen;
 use crate::app::viewer::Viewer;
+use crate::labs::report::{IMPOSSIBLE_LOGS, ImpossibleLogs};
 use crate::labs::side_panel::{self, SidePanel};
 use crate::labs::{LabPage, PAGES};
 use crate::shared::geometry::STAGES;
@@ -142,6 +143,7 @@ pub struct LazyUiParts {
     pub forms: &'static [&'static dyn LabForm],
     pub side_panels: &'static [&'static dyn SidePanel],
     pub rule_texts: RuleTexts,
+    pub impossible_logs: ImpossibleLogs,
 }
 
 /// The checkers of the labs' client histories.
@@ -181,6 +183,7 @@ pub fn install_lazy_ui(parts: &'static LazyUiParts) {
     for panel in parts.side_panels {
         side_panel::LABS.put(panel.lab(), *panel);
     }
+    let _ = IMPOSSIBLE_LOGS.set(parts.impossible_logs);
     let _ = TYPED_TEXTS.set(parts.rule_texts);
     let _ = LAZY_UI.set(parts.lazy_ui);
 }

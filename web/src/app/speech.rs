@@ -1,17 +1,19 @@
 //! Announcements of the run for screen readers, through one live region.
 //!
 //! An announcement is the difference between the last announced state and the current one. One
-//! sentence gives the term, its leader and the commits. A few words follow for each server, link
-//! and check that has changed. While the run plays there is at most one announcement in two
+//! sentence gives the answer to the last move or the situation, and one the report's trouble. A few
+//! words follow for each server, link and further check that has changed. While the run plays there is at most one announcement in two
 //! seconds, and none at speeds above real time. A user who steps hears what each step did.
 
 use lockstep_core::check::{Check, LaneState, Verdict};
+use lockstep_core::lab::session::CheckReport;
 use lockstep_core::lab::view::{RoleView, ServerView};
 use lockstep_core::lab::{Names, NodeName};
 
-use crate::app::words::stated;
 use crate::labs::head;
-use crate::shared::run::Scene;
+use crate::labs::report::Report;
+use crate::shared::run::{Run, Scene};
+use crate::shared::words::joining::stated;
 use crate::shared::words::{Language, say, sentences};
 
 /// The least time between two announcements while the run is played, in milliseconds.
@@ -22,8 +24,6 @@ const PAUSE_MS: f64 = 2_000.0;
 pub struct Speech {
     /// The text of the live region.
     pub text: String,
-    /// The answer to the user's last move, which is announced in place of the situation.
-    pub answer: Option<String>,
     told: Option<Told>,
     spoken_ms: Option<f64>,
 }
@@ -48,40 +48,32 @@ struct Told {
     cuts: usize,
     /// The sentences about the disks that are slow or hung.
     disks: String,
-    /// The sentences about the servers that lie, and about the harm that liars have done.
+    /// The sentences about the servers that lie.
     lies: String,
-    harm: Option<String>,
+    trouble: Option<String>,
     /// The failing checks, each with its sentence.
     failing: Vec<(Check, String)>,
 }
 
 impl Told {
-    fn of(scene: &Scene, names: Names, language: Language) -> Self {
-        let failing = scene.checks.iter().filter_map(|report| match &report.verdict {
-            Verdict::Fails(failure) => {
-                let check = report.check;
-                let found = crate::shared::words::words(scene.lab).finding(
-                    language,
-                    names,
-                    &scene.view,
-                    check,
-                );
-                let failed = || language.failed(check, failure, names);
-                Some((
-                    check,
-                    found.map_or_else(failed, |it| it.trim_end_matches(['.', '。']).to_owned()),
-                ))
-            }
-            _ => None,
+    fn of(run: &Run, language: Language) -> Self {
+        let (scene, names, report) = (&run.scene, run.session.names(), Report::of(run, language));
+        let failing = scene.checks.iter().filter_map(|CheckReport { check, verdict }| {
+            let Verdict::Fails(failure) = verdict else { return None };
+            let failed = || language.failed(*check, failure, names);
+            Some((
+                *check,
+                stated(language, &run.finding(language, *check).unwrap_or_else(failed), ""),
+            ))
         });
         Self {
             steps: scene.steps(),
-            headline: head(scene.lab, language, scene).0,
+            headline: report.answer.unwrap_or_else(|| head(scene.lab, language, scene).0),
             servers: scene.view.servers.iter().map(|server| (server.name, state(server))).collect(),
             cuts: scene.view.cuts.len(),
             disks: language.disk_faults(&scene.view, names),
             lies: language.lies(&scene.view.liars),
-            harm: language.main_harm_by_liars(&scene.checks, names),
+            trouble: report.trouble.map(|it| stated(language, &it.headline, "")),
             failing: failing.collect(),
         }
     }
@@ -109,16 +101,15 @@ impl Speech {
     }
 
     /// Announces what has changed in the scene.
-    pub fn look(&mut self, scene: &Scene, names: Names, language: Language, pace: Pace) {
+    pub fn look(&mut self, run: &Run, language: Language, pace: Pace) {
         match pace {
             Pace::Rushed => return,
             Pace::Played(now_ms) if self.is_too_soon(now_ms) => return,
             Pace::Played(_) | Pace::Still => {}
         }
-        let mut now = Told::of(scene, names, language);
-        now.headline = self.answer.take().unwrap_or(now.headline);
+        let (now, scene, names) = (Told::of(run, language), &run.scene, run.session.names());
         let said = match &self.told {
-            None => now.headline.clone(),
+            None => now.trouble.as_ref().unwrap_or(&now.headline).clone(),
             Some(told) => {
                 let stepped = pace == Pace::Still && now.steps == told.steps + 1;
                 let happened = if stepped { last_step(scene, names, language) } else { Vec::new() };
@@ -174,10 +165,10 @@ fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec
             });
         }
     }
-    said.extend(now.harm.clone().filter(|_| told.harm.is_none()));
+    said.extend(now.trouble.clone().filter(|_| told.trouble != now.trouble));
     for (check, text) in &now.failing {
-        if !told.failing.iter().any(|(other, _)| other == check) {
-            said.push(stated(language, text, ""));
+        if told.failing.iter().all(|(other, _)| other != check) && !said.contains(text) {
+            said.push(text.clone());
         }
     }
     said
@@ -186,6 +177,7 @@ fn difference(told: &Told, now: &Told, language: Language, stepped: bool) -> Vec
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::update::tests::page;
     use crate::shared::geometry::Form;
     use lockstep_core::lab::{Choice, Session};
     use lockstep_core::scenario::gallery::Story;
@@ -193,27 +185,21 @@ mod tests {
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
 
-    fn at(session: &mut Session, time_us: u64) -> Scene {
-        session.go(Goal::Moment(Moment::after(time_us)));
-        Scene::of(session, Form::Wide.into(), false, false)
-    }
-
     fn look(speech: &mut Speech, session: &Session, pace: Pace) -> String {
-        let scene = Scene::of(session, Form::Wide.into(), false, false);
-        speech.look(&scene, session.names(), Language::ENGLISH, pace);
+        speech.look(&page().run.with_session(session.clone(), Form::Wide), Language::ENGLISH, pace);
         std::mem::take(&mut speech.text)
     }
 
     #[test]
     fn while_it_is_played_there_is_one_announcement_in_two_seconds() {
-        let mut session = Story::OldTermCounted.scenario().open();
-        let names = session.names();
+        let mut run = page().run.with_session(Story::OldTermCounted.scenario().open(), Form::Wide);
         let mut speech = Speech::default();
         let mut announced = Vec::new();
         for frame in 0..1_200_u32 {
             let now_ms = f64::from(frame) * 16.0;
-            let scene = at(&mut session, u64::from(frame) * 1_600);
-            speech.look(&scene, names, Language::ENGLISH, Pace::Played(now_ms));
+            run.session.go(Goal::Moment(Moment::after(u64::from(frame) * 1_600)));
+            run.refresh();
+            speech.look(&run, Language::ENGLISH, Pace::Played(now_ms));
             if !std::mem::take(&mut speech.text).is_empty() {
                 announced.push(now_ms);
             }

@@ -6,16 +6,7 @@ use lockstep_core::scenario::gallery::Unknown;
 
 use crate::app::keys::{Group, Shortcut};
 use crate::app::model::{Notice, SAFE_LINK};
-use crate::shared::words::{Language, append_sentence, plural, say, sentences, text, tr};
-
-/// Ends a headline with a full stop, and appends the sentences of `remark`, which may be empty.
-pub(super) fn stated(language: Language, headline: &str, remark: &str) -> String {
-    let headline = headline.trim_end_matches(['.', '。']);
-    // Translators: This makes a sentence of a headline. Only the full stop needs translating.
-    let mut text = say!(language, "{headline}.");
-    append_sentence(&mut text, remark);
-    text
-}
+use crate::shared::words::{Language, plural, say, sentences, text, tr};
 
 impl Language {
     #[must_use]

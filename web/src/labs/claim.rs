@@ -1,7 +1,8 @@
 //! An answer, and the claims that its sentences make about the run.
 //!
-//! The page shows only the text. The claims are for the oracle in `app/features/operation`, which
-//! checks each by replay.
+//! The page shows only the text. The oracle in `app/features/operation` checks each claim by
+//! replay. What if and the code viewer also read them, but most answers have none, so a new
+//! decision should rest on the lab's [facts](crate::labs::LabPage::facts).
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::sim::event::EventId;

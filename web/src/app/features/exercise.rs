@@ -7,7 +7,7 @@ use lockstep_core::sim::time::Moment;
 
 use crate::app::action::{Action as Any, Open};
 use crate::app::effect::{Effect, Slot};
-use crate::app::features::steps::result::StepResult;
+use crate::app::features::steps::walk::Walk;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update;
@@ -40,13 +40,17 @@ pub(crate) fn open(model: &mut Model, scenario: &Scenario, before: Option<&Solvi
     }
 }
 
-/// Gives a failed attempt the sentence of its last move.
+/// Gives a failed attempt the sentence of its last move. A verdict has needed the history checkers.
 fn explain_failure(model: &mut Model) {
     let (run, language) = (&model.run, model.preferences.language);
     let Some(solving) = &mut model.per_run.exercise else { return };
     if solving.lacks_instead(language) && !run.session.is_travelling() {
         let last = run.session.moves().len().checked_sub(1);
-        let sentence = last.map(|it| StepResult::of(run, &run.session, it).sentence(language));
+        let sentence = last.map(|index| {
+            let mut walk = Walk::through(run, index);
+            while walk.check_history() {}
+            walk.sentence(language)
+        });
         solving.instead = Some((language, sentence.unwrap_or_default()));
     }
 }

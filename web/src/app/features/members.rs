@@ -9,7 +9,6 @@ use crate::app::effect::Effect;
 use crate::app::features::{script, settings};
 use crate::app::model::{Model, Notice};
 use crate::app::update::say;
-use crate::player::playback::update as playback;
 use crate::shared::geometry::stepper::Counted;
 use crate::shared::run::{Reason, Run};
 use crate::tools::settings::count;
@@ -36,26 +35,29 @@ pub(crate) fn offered(run: &Run) -> Vec<(NodeId, NodeName, bool)> {
 /// Asks the leader to add a server to the voters, or to remove it. A server that the run lacks is
 /// first made to have waited outside the cluster from the start.
 pub(crate) fn toggle(model: &mut Model, node: NodeId) -> Vec<Effect> {
-    if leader(&model.run).is_none() {
+    let Some(leader) = leader(&model.run) else {
         return say(model, Notice::CannotDo(Reason::NobodyLeads));
-    }
-    let mut effects = Vec::new();
+    };
     if node.0 >= model.run.session.config().servers {
-        let Some(config) = with_spare(model.run.session.config()) else { return effects };
-        effects = settings::replay_with(model, config);
-        while model.run.session.is_travelling() {
-            playback::travel(&mut model.run);
-        }
+        let Some(config) = with_spare(model.run.session.config()) else { return Vec::new() };
+        let effects = settings::replay_with(model, config);
+        model.per_run.joining = Some(node).filter(|it| it.0 < model.run.session.config().servers);
+        return effects;
     }
-    let Some(leader) = leader(&model.run) else { return effects };
     let old = model.run.session.configuration(leader);
     let voters =
         if old.voters.contains(node) { old.voters.without(node) } else { old.voters.with(node) };
     let change = Instruction::Reconfigure { voters, learners: old.learners.without(node) };
     let (instruction, operand) = change.numbers();
     let choice = Choice::Instruct { node: leader, instruction, operand };
-    effects.extend(script::make_move(model, vec![choice]));
-    effects
+    script::make_move(model, vec![choice])
+}
+
+/// Adds such a server once the replay has reached the cursor, after every action.
+pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
+    let has_arrived = !model.run.session.is_travelling();
+    let joining = model.per_run.joining.take_if(|_| has_arrived);
+    joining.map(|node| toggle(model, node)).unwrap_or_default()
 }
 
 fn leader(run: &Run) -> Option<NodeId> {

@@ -3,6 +3,7 @@
 use lockstep_core::scenario::Scenario;
 
 use crate::app::effect::Effect;
+use crate::app::features::steps::what_if::Source;
 use crate::app::features::{drafts, steps, timeline};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{linkable, open, say, share};
@@ -11,6 +12,9 @@ use crate::player::timeline::picture;
 use crate::screens::story_editor::Answers;
 use crate::tools::saved;
 use crate::tools::saved::{Action, Memory, Request, Said, export, received};
+
+/// The first engine whose links carry the run before a change.
+const FIRST_ENGINE_WITH_BEFORE: u32 = 8;
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let here = model.trail.here.as_ref();
@@ -45,7 +49,9 @@ pub(crate) fn receive(model: &mut Model, scenario: &Scenario) {
             false if steps::apply(model) => Some(Notice::Lesson(count)),
             false => Some(Notice::Received(changes)),
         };
-        model.per_run.is_uncompared = matches!(model.notice, Some(Notice::Lesson(_)));
+    }
+    if scenario.config.rules.engine() < FIRST_ENGINE_WITH_BEFORE && steps::apply(model) {
+        model.per_run.steps.uncompared.get_or_insert(Source::Guessed);
     }
 }
 

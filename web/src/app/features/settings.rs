@@ -3,6 +3,7 @@
 use lockstep_core::lab::{LabConfig, Session};
 
 use crate::app::effect::Effect;
+use crate::app::features::steps::what_if::Source;
 use crate::app::features::{
     exercise_editor, members, operation, saved, script, side_by_side, steps, story,
 };
@@ -125,7 +126,7 @@ fn change_and_compare(model: &mut Model, wanted: Wanted) -> Vec<Effect> {
     let effects = change(model, wanted);
     let after = &model.run.session;
     let is_other = (before.config(), before.seed()) != (after.config(), after.seed());
-    if is_other && steps::what_if::begin(model, before, true) {
+    if is_other && steps::what_if::begin(model, before, Source::Own) {
         // The comparison names the moves that are left out.
         model.notice.take_if(|it| matches!(it, Notice::LeftOut(_)));
     }

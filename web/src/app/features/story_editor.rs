@@ -16,11 +16,22 @@ use crate::screens::story_editor::{Action, Request, SENTENCE_FIELD, Stage};
 use crate::shared::run::Origin;
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    if action == Action::Write(true)
-        && let Some(story) = steps::as_story(model).filter(|it| it.check().is_ok())
-    {
-        return carry_out(model, Request::Open(Box::new(story)));
+    if action == Action::Write(true) && steps::story::ask_for(model) {
+        return Vec::new();
     }
+    apply(model, action)
+}
+
+/// Opens the editor with a story that was made of the run's steps, or with the run itself if that
+/// story exceeds a limit.
+pub(crate) fn begin_with(model: &mut Model, story: Scenario) -> Vec<Effect> {
+    match story.check() {
+        Ok(()) => carry_out(model, Request::Open(Box::new(story))),
+        Err(_) => apply(model, Action::Write(true)),
+    }
+}
+
+fn apply(model: &mut Model, action: Action) -> Vec<Effect> {
     model.per_run.drafting.is_kept = false;
     let language = model.preferences.language;
     let asked =

@@ -38,7 +38,7 @@ use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::features::trail;
 use crate::app::model::{Model, Notice};
-use crate::app::parts::{demo, is_here, lazy_ui, viewer};
+use crate::app::parts::{Part, demo, is_here, lazy_ui, viewer};
 use crate::app::screen;
 use crate::app::speech::Pace;
 use crate::player::playback::update as playback;
@@ -127,6 +127,9 @@ fn settle_loaded(model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec
 pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
     screen::keep_up(model);
     features::operation::keep_up(model);
+    effects.extend(features::members::keep_up(model));
+    let (mut goes_on, opened) = features::steps::keep_up(model);
+    effects.extend(opened);
     effects.extend(features::exercise::keep_up(model));
     model.run.window.has_columns = !model.per_run.side_by_side.configs.is_empty();
     features::by_hand::follow_mode(model);
@@ -134,7 +137,6 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     log_table::rows::arrange(&mut model.run);
     features::by_hand::keep_up(model);
     features::figure::task::keep_up(model);
-    let mut goes_on = features::steps::what_if::keep_up(model);
     goes_on |= features::search::keep_up(model);
     goes_on |= features::log_lines::keep_up(model);
     features::code::keep_up(model);
@@ -150,6 +152,8 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
         model.per_run.branches.other(),
     );
     goes_on |= side_by_side::update::keep_up(&mut model.per_run.side_by_side, &model.run);
+    goes_on |= is_here(Part::Judge)
+        && side_by_side::update::check_histories(&mut model.per_run.side_by_side, &model.run);
     model.is_reading = goes_on;
     ask_for_frame(goes_on, &mut effects);
     effects.extend(features::branches::reveal(model));
@@ -445,9 +449,7 @@ fn speak(model: &mut Model, frame_ms: Option<f64>) {
         Some(now_ms) if model.run.player.speed.can_be_heard() => Pace::Played(now_ms),
         _ => Pace::Rushed,
     };
-    let (names, language) = (model.run.session.names(), model.preferences.language);
-    model.speech.answer = crate::labs::play::answer(&model.run, language);
-    model.speech.look(&model.run.scene, names, language, pace);
+    model.speech.look(&model.run, model.preferences.language, pace);
 }
 
 /// Shows a notice.

@@ -11,6 +11,7 @@ use web_sys::File;
 use crate::app::action::Open;
 use crate::app::effect::Effect;
 use crate::app::features;
+use crate::app::features::steps::what_if::Source;
 use crate::app::features::trail;
 use crate::app::languages;
 use crate::app::model::{Dialog, Model, Notice, PerRun};
@@ -144,6 +145,8 @@ pub(super) fn show(
             let effects = install(model, &scenario, origin);
             features::saved::restore_view(model, &scenario);
             model.per_run.saved_screen.clone_from(&scenario.screen);
+            model.per_run.steps.before.clone_from(&scenario.before);
+            model.per_run.steps.uncompared = scenario.before.is_some().then_some(Source::Sent);
             if let Some(problem) = scenario.warnings().into_iter().next() {
                 let is_older = matches!(model.notice, Some(Notice::OlderRules));
                 model.notice = Some(Notice::Warning { problem, is_older });
@@ -351,6 +354,7 @@ pub(crate) fn replace_run(model: &mut Model, scenario: &Scenario, origin: Origin
         is_outdated: false,
         replay: scenario.digest.map_or(Replay::Unclaimed, underway),
         player: Player { speed, tempo, ..Player::default() },
+        answers_moves: false,
         last_move: None,
         selection: None,
         focus: Focus::default(),

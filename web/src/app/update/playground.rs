@@ -5,8 +5,8 @@ use lockstep_core::lab::Lab;
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page};
-use crate::app::view::sentence::Sentence;
 use crate::labs::play::{self, Key};
+use crate::labs::report::Report;
 use crate::shared::run::speed::Speed;
 
 /// Opens an address, with a new visitor's preferences.
@@ -27,7 +27,7 @@ pub(crate) fn keys(model: &Model) -> Vec<Key> {
 }
 
 pub(crate) fn headline(model: &Model) -> String {
-    Sentence::of(model, model.preferences.language).headline
+    Report::of(&model.run, model.preferences.language).sentence().headline
 }
 
 /// Taps a key, and watches its move up to the result.

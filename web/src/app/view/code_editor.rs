@@ -9,11 +9,11 @@ use crate::app::parts::lazy_ui;
 use crate::app::view::{
     Context, exercise, header, notice, panel, spoken, stage_card, timeline_card,
 };
-use crate::app::words::stated;
 use crate::screens::code_editor::hand_in;
 use crate::screens::code_editor::view::banner::Banner;
 use crate::screens::code_editor::view::{Additions, Pane, instead_of_run, switch};
 use crate::screens::list;
+use crate::shared::words::joining::stated;
 
 /// Draws the page, if the open run is one of the user's code. A phone shows either the code or the
 /// run. The hidden editor stays in the page, and so keeps its history of edits.

@@ -5,9 +5,9 @@ use yew::prelude::*;
 use crate::app::action::Action;
 use crate::app::features;
 use crate::app::model::Model;
-use crate::app::view::sentence::Sentence;
 use crate::app::view::{Context, stage_card};
 use crate::labs::register::metrics::{GROUPING, figures};
+use crate::labs::report::Sentence;
 use crate::tools::metrics::view::{self, Contents};
 
 /// Draws the metrics. Their verdict becomes the `sentence`, unless that reports a failed check.

@@ -37,6 +37,8 @@ mod picture_tests;
 pub(crate) mod practice;
 #[cfg(test)]
 pub(crate) mod rendered;
+#[cfg(test)]
+mod report_tests;
 pub(crate) mod run_bar;
 pub(crate) mod sentence;
 pub(crate) mod settings;
@@ -61,6 +63,7 @@ use crate::app::features::steps::what_if::shown as what_if_shown;
 use crate::app::model::Model;
 use crate::app::parts::{self, lazy_ui, viewer};
 use crate::app::screen::lazy;
+use crate::labs::report::Report;
 use crate::labs::{LabPage, page as page_of};
 use crate::player::stage::space_time::Diagram;
 use crate::screens::screen::Screen;
@@ -85,15 +88,19 @@ pub(crate) fn signs(run: &Run, lab: &dyn LabPage, language: Language) -> &'stati
     }
 }
 
-/// Returns the text for this moment: the story's sentence, a caption, or the situation.
+/// Returns the one text for this moment: a caption, or the report's headline.
 pub(crate) fn said(model: &Model, language: Language) -> String {
+    let run = &model.run;
     if let Some(telling) = &model.story {
-        return story::sentence(&model.run, telling, language);
+        return story::sentence(run, telling, language);
     }
-    let caption = model.run.said(language).map(str::to_owned);
-    caption.or_else(|| crate::labs::play::answer(&model.run, language)).unwrap_or_else(|| {
-        crate::labs::head(model.run.scene.layout.lab, language, &model.run.scene).0
-    })
+    let report = Report::of(run, language);
+    match run.caption().zip(run.said(language)) {
+        Some((caption, text)) => report
+            .under_caption(caption.at.time_us)
+            .map_or_else(|| text.to_owned(), |it| it.headline),
+        None => report.sentence().headline,
+    }
 }
 
 /// Returns the page's context within a component.

@@ -1,127 +1,19 @@
-//! The laboratory's sentence: a violated check, impossible logs or a wrong read, else the answer to
-//! the last move, else the lab's latest outcome, else the step at which the run rests, else the
-//! situation. A failure from before the last move follows that move's answer.
+//! Draws the laboratory's sentence, which the [report](crate::labs::report) has chosen.
 
-use lockstep_core::check::Assumption;
-use lockstep_core::lab::Lab;
 use yew::prelude::*;
 
 use crate::app::features::operation;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
-use crate::app::view::{Context, lab_page};
-use crate::app::words::stated;
-use crate::labs::play;
-use crate::player::interventions::lie;
+use crate::app::view::Context;
+use crate::labs::report::Sentence;
 use crate::player::stage;
-use crate::shared::run::history::Judged;
-use crate::shared::run::narration::Narrated;
-use crate::shared::run::{Origin, Run};
-use crate::shared::words::joining::without_reason;
-use crate::shared::words::{Language, columns, sentences, tr};
+use crate::shared::words::{columns, tr};
 
 /// The most characters of a headline that fit one line on a projector.
 const LONG_HEADLINE: usize = 74;
 
-/// The texts above and below the picture.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sentence {
-    /// The sentence in large type.
-    pub(crate) headline: String,
-    /// Whether it reports a failed check or a wrong read.
-    pub(crate) is_failure: bool,
-    /// The remark after it.
-    pub(crate) remark: String,
-    /// The rule that the step in the headline has followed.
-    pub(crate) rule: Option<&'static str>,
-    /// The line below the picture: the last step, or the situation if the headline has that step.
-    pub(crate) below: String,
-}
-
 impl Sentence {
-    /// Chooses the texts for the run as it stands.
-    pub(crate) fn of(model: &Model, language: Language) -> Self {
-        let (sentence, run) = (Self::by_rank(model, language), &model.run);
-        let is_old = sentence.is_failure && !run.player.has_stepped && run.has_only_old_failures();
-        match is_old.then(|| play::answer(run, language)).flatten() {
-            Some(headline) => Self { headline, remark: sentence.headline, ..Self::default() },
-            None => sentence,
-        }
-    }
-
-    fn by_rank(model: &Model, language: Language) -> Self {
-        let (run, view) = (&model.run, &model.run.scene.view);
-        let outcome = lab_page(model).outcome(language, &run.scene);
-        let has_outcome = outcome.is_some();
-        let (headline, remark) = outcome.unwrap_or_else(|| lab_page(model).head(language, view));
-        let (checks, names) = (&run.scene.checks, run.session.names());
-        let harm = language.main_harm_by_liars(checks, names);
-        let lies = match &harm {
-            None => lie::view::remark(run, language),
-            Some(_) => (!view.liars.is_empty()).then(|| language.lies(&view.liars)),
-        };
-        let step = run.last_step(language);
-        let below = step.as_ref().map(|step| step.sentence.clone()).unwrap_or_default();
-        // A failed check matters more than what is going on, and stays failed.
-        let excuse = run.violation().and_then(Judged::excuse);
-        // Where wrong reads are to be expected, the lab tells the latest one as its outcome.
-        let is_expected = excuse.is_some_and(|reason| reason != Assumption::LocalReads);
-        let wrong = || run.wrong_history(language).filter(|_| !is_expected);
-        let verdict = excuse.map(|reason| language.unpromised(reason).to_owned());
-        if let Some(failure) = run.first_failure(language).or(harm) {
-            // Raft's rules promise nothing once a check has failed, as with impossible logs.
-            let remark = if run.scene.lab == Lab::Raft { without_reason(remark) } else { remark };
-            let remark = stated(language, &headline, &lies.unwrap_or(remark));
-            return Self { headline: failure, is_failure: true, remark, rule: None, below };
-        }
-        let of_quorums = run.harm_by_quorums(language).map(|harm| {
-            let why = language.assumption(Assumption::QuorumsDisjoint).to_owned();
-            (harm, sentences([stated(language, &headline, ""), why]))
-        });
-        let of_logs = || lazy_ui()?.impossible_start(run, language);
-        if let Some((headline, remark)) = of_quorums.or_else(of_logs) {
-            return Self { headline, is_failure: true, remark, rule: None, below };
-        }
-        if let Some(wrong) = wrong() {
-            let remark = verdict.unwrap_or_else(|| stated(language, &headline, &remark));
-            return Self { headline: wrong, is_failure: true, remark, rule: None, below };
-        }
-        if operation::is_on(model) && !(run.player.has_stepped && run.rests_at_step()) {
-            let is_empty = run.applied().is_empty() && is_unscripted(run);
-            let opening = || is_empty.then(|| lab_page(model).opening(language, view))?;
-            if let Some(headline) = play::answer(run, language).or_else(opening) {
-                return Self {
-                    headline,
-                    remark: verdict.or(lies).unwrap_or_default(),
-                    ..Self::default()
-                };
-            }
-            let is_unanswered = run.last_move.is_some() && !has_outcome;
-            if let Some(moved) = is_unanswered.then(|| run.moves_in_words(language)).flatten() {
-                let remark = stated(language, &headline, &lies.unwrap_or(remark));
-                return Self { headline: moved, remark, ..Self::default() };
-            }
-        }
-        if has_outcome {
-            let headline = stated(language, &headline, "");
-            let (is_failure, remark) = (is_expected, verdict.unwrap_or(remark));
-            return Self { headline, is_failure, remark, rule: None, below };
-        }
-        // By hand, the situation is the result of a round that has left nothing to deliver.
-        let is_settled = view.manual && view.messages.is_empty();
-        let tells_step = run.rests_at_step() && !lab_page(model).is_head_urgent(run);
-        match step.filter(|step| tells_step && !(step.is_bare && is_settled)) {
-            Some(Narrated { sentence, rule, .. }) => Self {
-                headline: sentence,
-                is_failure: false,
-                remark: lies.unwrap_or_default(),
-                rule,
-                below: stated(language, &headline, &remark),
-            },
-            None => Self { headline, remark: lies.unwrap_or(remark), below, ..Self::default() },
-        }
-    }
-
     /// Draws the sentence. The second line is the author's note, or the rule, or says how to begin.
     /// `last` follows it. Text that has no room scrolls, so the keyboard must reach it.
     pub(crate) fn draw(&self, model: &Model, page: &Context, last: Html) -> Html {
@@ -156,16 +48,10 @@ impl Sentence {
     }
 }
 
-/// Tells whether nothing happens in a run unless the user acts.
-fn is_unscripted(run: &Run) -> bool {
-    let is_whole = run.scene.layout.lab == run.scene.lab;
-    let is_quiet = run.session.config().load_us.is_none() && run.captions.is_empty();
-    is_whole && is_quiet && run.origin == Origin::Own
-}
-
 #[cfg(test)]
 mod tests {
     use lockstep_core::lab::Choice;
+    use lockstep_core::lab::Lab;
     use lockstep_core::raft::participant::Timer;
     use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::process::{NodeId, TimerKind};
@@ -176,7 +62,9 @@ mod tests {
     use crate::app::update::tests::{act, open_file, page, seek};
     use crate::app::view::node_menu::invitation;
     use crate::app::view::rendered::Rendered;
+    use crate::labs::report::Report;
     use crate::player::interventions;
+    use crate::shared::words::Language;
     use crate::tools::by_hand;
     use crate::tools::by_hand::Action::{DeliverAll, Tap};
     use crate::tools::inspect::Tab;
@@ -187,7 +75,7 @@ mod tests {
         seek(&mut model, 0);
         act(&mut model, [Action::ByHand(by_hand::Action::Switch)]);
         act(&mut model, taps.iter().cloned().map(Action::ByHand));
-        Sentence::of(&model, Language::ENGLISH)
+        Report::of(&model.run, Language::ENGLISH).sentence()
     }
 
     #[test]
@@ -213,7 +101,7 @@ mod tests {
             act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
             act(&mut model, (0..rounds).map(|_| Action::ByHand(DeliverAll)));
         }
-        let headline = Sentence::of(&model, language).headline;
+        let headline = Report::of(&model.run, language).sentence().headline;
         assert!(headline.starts_with("n2"), "{headline}");
     }
 
@@ -234,7 +122,7 @@ mod tests {
     fn a_wrong_read_outranks_the_event_and_the_checks_give_the_same_verdict() {
         let verdict = "Not linearizable, which these settings do not promise.";
         let mut model = judged("quorums-back-in-time", Some(580_000));
-        let sentence = Sentence::of(&model, Language::ENGLISH);
+        let sentence = Report::of(&model.run, Language::ENGLISH).sentence();
         assert_eq!(sentence.headline, "c2 reads A, although an earlier read returned B.");
         assert_eq!((&*sentence.remark, sentence.is_failure), (verdict, true));
         act(&mut model, [Action::Page(Page::Tab(Tab::Checks))]);
@@ -249,7 +137,8 @@ mod tests {
     #[test]
     fn two_chosen_values_outrank_the_event_and_the_checks_give_the_reason() {
         let mut model = judged("paxos-disjoint-quorums", None);
-        let Sentence { headline, remark, is_failure, .. } = Sentence::of(&model, Language::ENGLISH);
+        let Sentence { headline, remark, is_failure, .. } =
+            Report::of(&model.run, Language::ENGLISH).sentence();
         assert!(is_failure && headline.contains("” is violated"), "{headline}");
         assert!(remark.starts_with("X and Y are chosen. The quorums"), "{remark}");
         act(&mut model, [Action::Page(Page::Tab(Tab::Checks))]);
@@ -260,7 +149,7 @@ mod tests {
 
     #[test]
     fn a_stale_local_read_is_the_headline() {
-        let sentence = Sentence::of(&judged("local-read", None), Language::ENGLISH);
+        let sentence = Report::of(&judged("local-read", None).run, Language::ENGLISH).sentence();
         assert!(sentence.headline.contains(", although "), "{}", sentence.headline);
         assert!(sentence.remark.ends_with("do not promise."), "{}", sentence.remark);
     }
@@ -285,13 +174,17 @@ mod tests {
 
         let call = verbs(&model.run, language, NodeId(0)).remove(0).call;
         act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
-        let Sentence { headline, rule, .. } = Sentence::of(&model, language);
+        let Sentence { headline, rule, .. } = Report::of(&model.run, language).sentence();
         let begun = "You asked n1 to propose X. n1 begins ballot 1.1 and asks for promises.";
         assert_eq!(headline, begun);
         assert_eq!(rule, Some("A proposer begins a ballot above all that it has heard of."));
 
         seek(&mut model, 1_000_000);
         assert_eq!(invitation(&model, language), None);
-        assert_eq!(Sentence::of(&model, language).rule, None, "the run rests at no step");
+        assert_eq!(
+            Report::of(&model.run, language).sentence().rule,
+            None,
+            "the run rests at no step"
+        );
     }
 }

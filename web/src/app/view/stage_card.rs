@@ -6,10 +6,10 @@ use crate::app::action::{Action, Page, Window};
 use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::{lazy_ui, viewer};
-use crate::app::view::sentence::Sentence;
 use crate::app::view::{Context, has_lab_sheet, move_keys, notice, run_bar};
 use crate::labs;
 use crate::labs::Shown;
+use crate::labs::report::Report;
 use crate::player::interventions::{self, Tool};
 use crate::player::stage;
 use crate::player::stage::view::Additions;
@@ -39,7 +39,7 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     // A class is used instead of `:has`, which would make the browser restyle the card in every
     // frame.
     let asks = interventions.tool != Tool::None || interventions.is_dragging();
-    let mut sentence = Sentence::of(model, page.language);
+    let mut sentence = Report::of(&model.run, page.language).sentence();
     if let Some(step) = banner.as_ref().and_then(|_| run.last_step(page.language)) {
         sentence.below = step.sentence;
     }

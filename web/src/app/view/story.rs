@@ -11,13 +11,13 @@ use crate::app::parts::{demo, lazy_ui, viewer};
 use crate::app::view::main_doors::main_doors;
 use crate::app::view::story_frame::{self, Parts};
 use crate::app::view::{Context, header, stage_card};
-use crate::app::words::stated;
 use crate::labs;
 use crate::screens::screen::Screen;
 use crate::screens::story::course::Drawn;
 use crate::screens::story::strip::Texts;
 use crate::screens::story::{Telling, answers, course, strip};
 use crate::shared::run::{Origin, Run};
+use crate::shared::words::joining::stated;
 use crate::shared::words::{Language, tr};
 
 /// Draws a story, its editor, the demo, or the screen that covers them.
@@ -130,18 +130,14 @@ fn at_its_time(telling: &Telling, run: &Run, language: Language, question: Strin
     }
 }
 
-/// Returns the story's sentence at this step. A run without captions gets its situation.
+/// Returns the story's caption at this step, or else the report's sentence. Until the viewer has
+/// loaded, the report has only the situation.
 pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> String {
-    if let Some(trouble) = viewer().and_then(|viewer| viewer.trouble(run, telling, language)) {
-        return trouble;
-    }
-    if let Some(sentence) = telling.sentence(run, language) {
-        return sentence.to_owned();
-    }
-    let (headline, remark) = labs::head(run.scene.layout.lab, language, &run.scene);
-    let situation = stated(language, &headline, &remark);
-    let lazy_ui = lazy_ui().filter(|_| telling.is_left(run));
-    lazy_ui.and_then(|it| it.after_move(run, language, &situation)).unwrap_or(situation)
+    let reported = viewer().and_then(|viewer| viewer.report(run, telling, language));
+    reported.or_else(|| telling.sentence(run, language).map(str::to_owned)).unwrap_or_else(|| {
+        let (headline, remark) = labs::head(run.scene.layout.lab, language, &run.scene);
+        stated(language, &headline, &remark)
+    })
 }
 
 /// Returns the sentence and the question at the cursor.

@@ -1,54 +1,28 @@
-//! A failed check or a lie as the sentence of a story's page.
+//! The report's sentence on a story's page, where the author's caption comes first.
 
-use lockstep_core::check::Verdict;
-use lockstep_core::lab::Choice;
 use yew::prelude::*;
 
 use crate::app::model::Model;
 use crate::app::view::{header, named_bugs};
-use crate::labs::play;
-use crate::player::interventions::lie;
+use crate::labs::report::{Report, Sentence};
 use crate::screens::story::Telling;
 use crate::shared::run::Run;
 use crate::shared::words::Language;
 
-/// Tells whether a check has failed, and the story has no sentence from that moment or later.
-fn has_untold_failure(run: &Run, telling: &Telling, language: Language) -> bool {
-    let failures = run.scene.checks.iter().filter_map(|report| match &report.verdict {
-        Verdict::Fails(failure) => Some(failure.moment.time_us),
-        _ => None,
-    });
-    let Some(failed_us) = failures.min() else { return false };
-    if telling.is_left(run) && run.has_only_old_failures() && play::answer(run, language).is_some()
-    {
-        return false;
-    }
+/// Returns the report's sentence, unless the story's caption takes its place.
+pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> Option<Sentence> {
     match telling.sentence(run, language).and(telling.step(run)) {
         // On its way to the next step, the story is about to speak.
-        Some(step) => telling.steps(run)[step].at.time_us < failed_us && !telling.is_on_its_way(),
-        None => true,
+        Some(_) if telling.is_on_its_way() => None,
+        Some(step) => Report::of(run, language).under_caption(telling.steps(run)[step].at.time_us),
+        None => Some(Report::of(run, language).sentence()),
     }
 }
 
-/// Describes the first failed check, or else a lie, unless the story's own sentence comes first.
-pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> Option<String> {
-    let (checks, names) = (&run.scene.checks, run.session.names());
-    if has_untold_failure(run, telling, language) {
-        return language.first_failure(checks, names);
-    }
-    if telling.sentence(run, language).is_some() {
-        return None;
-    }
-    // A reader who has made another move wants to know what follows from it, not the story's lie.
-    let is_lie = |choice: &Choice| matches!(choice, Choice::Twin { .. } | Choice::Tamper { .. });
-    let is_about_lie = run.own_moves().next().is_none() || run.own_moves().any(is_lie);
-    let lie = || lie::view::remark(run, language).filter(|_| is_about_lie);
-    language.main_harm_by_liars(checks, names).or_else(lie)
-}
-
-/// Names the planted bugs, if the sentence reports a failed check.
+/// Names the planted bugs, if the sentence reports a broken property.
 pub(crate) fn note(model: &Model, telling: &Telling, language: Language) -> Option<Html> {
-    has_untold_failure(&model.run, telling, language).then(|| match &named_bugs(model)[..] {
+    sentence(&model.run, telling, language).filter(|it| it.is_failure)?;
+    Some(match &named_bugs(model)[..] {
         [] => Html::default(),
         bugs => header::planted("planted-bug", language, bugs),
     })
@@ -56,6 +30,7 @@ pub(crate) fn note(model: &Model, telling: &Telling, language: Language) -> Opti
 
 #[cfg(test)]
 mod tests {
+    use lockstep_core::check::Verdict;
     use lockstep_core::lab::Lab;
     use lockstep_core::scenario::gallery::Story;
     use lockstep_core::scenario::{Caption, Scenario};
@@ -67,6 +42,7 @@ mod tests {
     use crate::app::update::tests::{act, page, seek, settle};
     use crate::app::view::said;
     use crate::screens::story;
+    use crate::shared::words::joining::stated;
 
     fn fails(scenario: &Scenario) -> bool {
         let mut session = scenario.open();
@@ -83,7 +59,7 @@ mod tests {
         settle(&mut model);
         assert!(model.is_told());
         let failure =
-            Language::ENGLISH.first_failure(&model.run.scene.checks, model.run.session.names());
+            model.run.first_failure(Language::ENGLISH).map(|it| stated(Language::ENGLISH, &it, ""));
         (said(&model, Language::ENGLISH), failure)
     }
 

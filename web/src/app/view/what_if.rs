@@ -10,7 +10,7 @@ use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::app::action::{Action as Any, Open};
-use crate::app::features::steps::what_if::{Finding, WhatIf};
+use crate::app::features::steps::what_if::{Finding, Source, WhatIf};
 use crate::app::features::{self, members};
 use crate::app::model::Model;
 use crate::app::view::{Context, steps};
@@ -171,14 +171,10 @@ fn list(
 pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
     let what_if = features::steps::what_if::shown(model)?;
     let (language, session) = (page.language, &model.run.session);
-    let change = Change::between(&what_if.before, session);
-    let (text, story) = match (&what_if.finding, change) {
-        (Finding::Differs(_, before), _) => {
-            let label = change.and_then(|it| it.old_value_label(language, &what_if.before));
-            let label = label.unwrap_or_else(|| say!(language, "Before the change"));
-            (language.with_label(&label, &before.sentence(language)), None)
-        }
-        (_, change) => (same_run(language, session, change), change.and_then(Change::story)),
+    let change = Change::between(what_if.before.session(), session);
+    let (text, story) = match what_if.finding {
+        Finding::Differs(_) => (earlier_result(what_if, session, language), None),
+        _ => (same_run(language, what_if, session, change), change.and_then(Change::story)),
     };
     let open = |story| Any::Open(Open::Link(ShortLink::to(story).to_string()));
     let back = page.on::<MouseEvent>(Any::Moves(moves::Action::Undo));
@@ -190,11 +186,19 @@ pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
                     { tr!(language, "See where it matters") }
                 </button>
             }
-            if what_if.is_own {
+            if what_if.source == Source::Own {
                 <button onclick={back}>{ tr!(language, "Switch back") }</button>
             }
         </p>
     })
+}
+
+/// Says how the step that differs has ended before the change.
+pub(crate) fn earlier_result(what_if: &WhatIf, now: &Session, language: Language) -> String {
+    let before = what_if.before.session();
+    let label = Change::between(before, now).and_then(|it| it.old_value_label(language, before));
+    let label = label.unwrap_or_else(|| say!(language, "Before the change"));
+    language.with_label(&label, &what_if.before.sentence(language))
 }
 
 /// The first thing in which two runs differ, of those that "What if" offers.
@@ -247,9 +251,25 @@ impl Change {
 }
 
 /// Says that the moves have been replayed, and that no step ends differently.
-fn same_run(language: Language, session: &Session, change: Option<Change>) -> String {
+fn same_run(
+    language: Language,
+    what_if: &WhatIf,
+    session: &Session,
+    change: Option<Change>,
+) -> String {
     let servers = session.config().servers;
     match change {
+        _ if let Some(first) = what_if.cut_short.first() => {
+            let (number, count) = (first + 1, what_if.cut_short.len());
+            let first = say!(
+                language,
+                "Step {number} was not compared, because the next move cuts it short."
+            );
+            let more = (count > 1).then(|| say!(language, "In all, {count} were not."));
+            let rest = (count < session.moves().len())
+                .then(|| say!(language, "The others end as before."));
+            sentences([Some(first), more, rest].into_iter().flatten())
+        }
         Some(Change::Variable(Variable { values: Values::Neighbours, .. })) => {
             say!(
                 language,
@@ -263,7 +283,8 @@ fn same_run(language: Language, session: &Session, change: Option<Change>) -> St
 /// Names the moves that no longer apply.
 fn left_out(language: Language, what_if: &WhatIf) -> String {
     let named = what_if.left_out.iter().take(MAX_NAMED).map(|(index, made)| {
-        let (number, name) = (index + 1, steps::name(language, what_if.before.names(), made));
+        let (number, name) =
+            (index + 1, steps::name(language, what_if.before.session().names(), made));
         say!(language, "Step {number}, “{name}”, no longer applies.")
     });
     let count = what_if.left_out.len();

@@ -15,10 +15,10 @@ use crate::app::model::Model;
 use crate::app::parts::{Part, laboratory, lazy_ui};
 use crate::app::update::{self, Before, visit};
 use crate::app::view::Context;
-use crate::app::view::sentence::Sentence;
 use crate::app::view::story_frame::Parts;
 use crate::app::{features, screen, view};
 use crate::labs::Shown;
+use crate::labs::report::Sentence;
 use crate::player::interventions::lie;
 use crate::player::map;
 use crate::player::stage::space_time::Diagram;
@@ -56,8 +56,8 @@ pub trait Viewer: Sync {
     /// Draws a story's sentence with the glossary's terms marked, if it is a built-in caption.
     fn terms(&self, model: &Model, page: &Context, sentence: &str) -> Option<Html>;
 
-    /// Describes a failed check or a lie that the story does not speak of.
-    fn trouble(&self, run: &Run, telling: &Telling, language: Language) -> Option<String>;
+    /// Returns the report's sentence, unless the story's caption takes its place.
+    fn report(&self, run: &Run, telling: &Telling, language: Language) -> Option<String>;
 
     /// Draws the stage's faults, log table, map and detailed labels.
     fn details(&self, shown: &Shown<'_>, page: &Context) -> Details;
@@ -187,8 +187,8 @@ impl Viewer for WholeViewer {
         story::terms::marked(model.story.as_ref()?, &model.run, &pages, &own, sentence)
     }
 
-    fn trouble(&self, run: &Run, telling: &Telling, language: Language) -> Option<String> {
-        view::story_trouble::sentence(run, telling, language)
+    fn report(&self, run: &Run, telling: &Telling, language: Language) -> Option<String> {
+        Some(view::story_trouble::sentence(run, telling, language)?.line(language))
     }
 
     fn details(&self, shown: &Shown<'_>, page: &Context) -> Details {

@@ -13,14 +13,15 @@ use lockstep_core::sim::random::Luck;
 
 use crate::app::action::{Action, Open, Page, Window};
 use crate::app::features::interventions::verbs;
+use crate::app::features::operation;
 use crate::app::model::{Dialog, Model};
 use crate::app::update::playground::{play, press};
 use crate::app::update::tests::{act, fragment, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
-use crate::app::view::sentence::Sentence;
 use crate::labs::locks::buttons::{self, Button};
 use crate::labs::locks::steps::Claim;
 use crate::labs::locks::{own, playing};
+use crate::labs::report::Report;
 use crate::player::interventions::{self, Call, Command};
 use crate::shared::run::{Play, Selection};
 use crate::shared::words::Language;
@@ -69,10 +70,11 @@ fn watch(model: &mut Model, action: impl Into<Action>) {
     model.preferences.autoplay = true;
     play(model, action);
     model.preferences.autoplay = false;
+    operation::find_last_move(model);
 }
 
 fn headline(model: &Model) -> String {
-    Sentence::of(model, Language::ENGLISH).headline
+    Report::of(&model.run, Language::ENGLISH).sentence().headline
 }
 
 fn holders(model: &Model) -> [String; 2] {
@@ -96,7 +98,7 @@ fn four_taps_stop_at_the_deadlock_and_abort_lets_the_protocol_break_it() {
         assert_eq!(button(&model, "c1 ledger"), Button { state: Claim::Free, action: None });
         assert_eq!(playing::victim(view(&model)), None);
         tap(&mut model, &DEADLOCK[3..]);
-        let sentence = Sentence::of(&model, Language::ENGLISH);
+        let sentence = Report::of(&model.run, Language::ENGLISH).sentence();
         assert_eq!(sentence.headline, HEADLINE);
         assert!(sentence.remark.starts_with("c2, the youngest, will be"), "{}", sentence.remark);
         assert_eq!(playing::victim(view(&model)), Some((NodeName::Client(2), true)));

@@ -216,11 +216,22 @@ fn each_sentence_about_a_figure_agrees_with_its_card() {
 }
 
 #[test]
+fn the_answer_to_a_tap_is_the_sentence() {
+    let mut model = opened("demo&step=3");
+    model.preferences.autoplay = true;
+    watch(&mut model, 1);
+    act(&mut model, [Action::Touch(NodeId(0))]);
+    let answer = crate::labs::play::answer(&model.run, Language::ENGLISH);
+    assert_eq!(Some(sentence(&model)), answer);
+    assert!(Rendered::of(&model).text(".asked").starts_with("You crashed n1."));
+}
+
+#[test]
 fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
     let mut model = opened("demo&step=5");
     watch(&mut model, 1);
     act(&mut model, [Action::Touch(N3)]);
-    assert!(sentence(&model).starts_with("Nobody leads"), "{}", sentence(&model));
+    assert!(sentence(&model).starts_with("Term 1 has no leader"), "{}", sentence(&model));
     watch(&mut model, 30);
     let shown = Rendered::of(&model);
     assert!(shown.text(".asked").starts_with("You crashed n3."));

@@ -1,6 +1,5 @@
 //! The texts of the demo. Its sentences are the captions of its story.
 
-use lockstep_core::lab::NodeName;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::screens::demo::scenes::Scene;
@@ -18,14 +17,6 @@ impl Language {
             Scene::Crash => tr!(self, "A crash", context = "scene of the demo"),
             Scene::Figures => tr!(self, "The rush", context = "scene of the demo"),
             Scene::Survived => tr!(self, "Survived", context = "scene of the demo"),
-        }
-    }
-
-    /// Says whether the machines can grant locks. `leader` is the machine that leads, if any.
-    pub(crate) fn demo_leader(self, leader: Option<NodeName>) -> String {
-        match leader {
-            Some(leader) => say!(self, "{leader} leads."),
-            None => tr!(self, "Nobody leads, so no lock is granted.").to_owned(),
         }
     }
 

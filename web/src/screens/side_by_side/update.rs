@@ -58,6 +58,14 @@ pub(crate) fn keep_up(state: &mut SideBySide, run: &Run) -> bool {
     runs.lags
 }
 
+/// Checks a slice of each variant's history, once the run stands still. The checkers are loaded.
+/// Returns `true` if there is more to check.
+pub(crate) fn check_histories(state: &mut SideBySide, run: &Run) -> bool {
+    let variants = state.runs.iter_mut().flat_map(|runs| &mut runs.variants);
+    let resting = variants.filter(|_| !run.player.playing);
+    resting.fold(false, |goes_on, variant| variant.run.check_history() | goes_on)
+}
+
 impl Variant {
     /// Starts a configuration with the seed and rules of `shown`, and those of its choices that
     /// apply.

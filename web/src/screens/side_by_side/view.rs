@@ -4,7 +4,7 @@ use lockstep_core::lab::LabConfig;
 use lockstep_core::scenario::MAX_BESIDE;
 use yew::prelude::*;
 
-use crate::labs;
+use crate::labs::report::{Report, Sentence};
 use crate::screens::side_by_side::offers::offers;
 use crate::screens::side_by_side::values::{differing, titles};
 use crate::screens::side_by_side::{Action, SideBySide};
@@ -22,7 +22,7 @@ const METRICS: usize = 3;
 #[derive(Debug)]
 pub(super) struct Column {
     pub(super) title: String,
-    /// The first failed check, or else the run's situation.
+    /// The run's trouble, or else its situation.
     pub(super) headline: String,
     has_failed: bool,
     /// The main metrics in which the runs differ so far.
@@ -39,15 +39,14 @@ pub(super) fn describe(state: &SideBySide, run: &Run, language: Language) -> Vec
     let measured: Option<Vec<_>> = measured.collect();
     let rows = measured.and_then(|all| totals::differing(&all, run, language)).unwrap_or_default();
     let column = |(index, title): (usize, String)| {
-        let run = all[index].0;
-        let failure = run.first_failure(language);
-        let situation = || labs::page(run.scene.layout.lab).head(language, &run.scene.view).0;
+        let Sentence { headline, is_failure, .. } =
+            Report::of(all[index].0, language).without_moves();
         let metric =
             |(name, values): &(String, Vec<String>)| (capitalised(name), values[index].clone());
         Column {
             title,
-            has_failed: failure.is_some(),
-            headline: failure.unwrap_or_else(situation),
+            has_failed: is_failure,
+            headline,
             metrics: rows.iter().take(METRICS).map(metric).collect(),
         }
     };

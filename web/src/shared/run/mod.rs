@@ -63,6 +63,8 @@ pub struct Run {
     pub replay: Replay,
     pub scene: Scene,
     pub player: Player,
+    /// Whether the lab answers moves here, and invites to the first.
+    pub answers_moves: bool,
     /// The move that the headline answers.
     pub last_move: Option<Box<LastMove>>,
     pub selection: Option<Selection>,
@@ -88,6 +90,16 @@ impl Run {
         let hurried_ms = is_hurried.then_some(self.player.drawn_ms);
         self.scene.operations.update(&self.session, listed, hurried_ms);
         self.judge();
+    }
+
+    /// Checks one slice of the clients' history, in a copy that no timer of the page serves. The
+    /// checkers are loaded. Returns `false` once the verdict is known.
+    pub(crate) fn check_history(&mut self) -> bool {
+        let goes_on = self.watch.asks(&self.session);
+        if goes_on {
+            self.watch.work(&self.session);
+        }
+        goes_on
     }
 
     /// Builds the scene with a new layout, for a story if `is_told`.

@@ -19,11 +19,16 @@ impl Run {
     /// Describes the failure that came first, if a check has failed.
     #[must_use]
     pub fn first_failure(&self, language: Language) -> Option<String> {
+        self.failed_check(language).map(|(text, _)| text)
+    }
+
+    /// Returns that description, with the time of the failure.
+    pub(crate) fn failed_check(&self, language: Language) -> Option<(String, u64)> {
         let checks = &self.scene.checks;
-        let failed = checks.iter().filter_map(|it| Some((it.verdict.failure()?.step, it.check)));
-        let (_, check) = failed.min_by_key(|(step, _)| *step)?;
-        self.finding(language, check)
-            .or_else(|| language.first_failure(checks, self.session.names()))
+        let failed = checks.iter().filter_map(|it| Some((it.verdict.failure()?, it.check)));
+        let (failure, check) = failed.min_by_key(|(failure, _)| failure.step)?;
+        let named = || language.first_failure(checks, self.session.names());
+        Some((self.finding(language, check).or_else(named)?, failure.moment.time_us))
     }
 }
 

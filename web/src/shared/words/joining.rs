@@ -4,7 +4,7 @@ use std::fmt::{Display, Write};
 
 use lockstep_core::lab::NodeName;
 
-use crate::shared::words::{Language, say};
+use crate::shared::words::{Language, append_sentence, say};
 
 impl Language {
     /// Lists names: "n1, n2 and n3".
@@ -97,6 +97,15 @@ impl Language {
     pub(crate) fn with_full_stop(self, clause: &str) -> String {
         say!(self, "{clause}.")
     }
+}
+
+/// Ends a headline with a full stop, and appends the sentences of `remark`, which may be empty.
+pub(crate) fn stated(language: Language, headline: &str, remark: &str) -> String {
+    let headline = headline.trim_end_matches(['.', '。']);
+    // Translators: This makes a sentence of a headline. Only the full stop needs translating.
+    let mut text = say!(language, "{headline}.");
+    append_sentence(&mut text, remark);
+    text
 }
 
 /// Joins items with a separator, in linear time.

@@ -7,7 +7,7 @@ mod terms;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
-pub(crate) mod words;
+pub mod words;
 
 use lockstep_core::lab::LabConfig;
 use lockstep_core::sim::process::NodeId;

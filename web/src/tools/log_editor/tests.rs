@@ -9,7 +9,7 @@ use crate::app::action::{Action as Any, Open, Page};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
-use crate::app::view::sentence::Sentence;
+use crate::labs::report::{Report, Sentence};
 use crate::shared::words::Language;
 use crate::tools::{by_hand, moves};
 
@@ -88,7 +88,7 @@ fn logs_that_raft_cannot_produce_open_and_the_broken_rule_is_named() {
     enter(&mut model, 1, "1 3 3");
     assert!(Rendered::of(&model).text("#headline.failed").to_lowercase().contains("log"));
     enter(&mut model, 1, "2");
-    let Sentence { headline, remark, .. } = Sentence::of(&model, Language::ENGLISH);
+    let Sentence { headline, remark, .. } = Report::of(&model.run, Language::ENGLISH).sentence();
     assert_eq!(headline, "Raft cannot produce these logs: a term has only one leader.");
     assert_eq!(remark, "Term 2 starts at entry 2 on n1, but at entry 1 on n2.");
     for story in Story::ALL.into_iter().filter(|story| story.section().lab() == Lab::Raft) {

@@ -27,7 +27,8 @@ pub(super) fn mistake(language: Language, mistake: &Mistake) -> String {
 
 /// Names a rule that the initial logs break and that no check watches, until the first move.
 /// Returns the rule, and the place at which it is broken.
-pub(crate) fn impossible_start(run: &Run, language: Language) -> Option<(String, String)> {
+#[must_use]
+pub fn impossible_start(run: &Run, language: Language) -> Option<(String, String)> {
     let config = run.session.config();
     let has_moved = run.applied().iter().any(|(_, choice)| !matches!(choice, Choice::Manual(_)));
     if config.presets.is_empty() || has_moved {

@@ -13,7 +13,7 @@ mod case_tests;
 #[cfg(test)]
 mod oracle;
 pub(crate) mod plan;
-mod scout;
+pub(crate) mod scout;
 pub(crate) mod telling;
 #[cfg(test)]
 mod tests;
@@ -94,14 +94,19 @@ fn cursor(run: &Run) -> Cursor {
     (run.session.current_branch(), run.session.moment())
 }
 
-/// Tells whether moves are played and answered. By hand, each step needs a tap, and an embedded
-/// page plays only if its controls allow that. A chapter's task cannot be played in another way.
-pub(crate) fn is_on(model: &Model) -> bool {
+/// Tells whether moves are answered. By hand, each step needs a tap, and an embedded page plays
+/// only if its controls allow that. A chapter's task cannot be played in another way.
+fn answers(model: &Model) -> bool {
     (model.preferences.autoplay || model.run.window.is_task)
         && shows(model.run.window.embed, Control::Play)
-        && matches!(model.screen, Screen::Laboratory | Screen::Story)
+        && model.screen.shows_run()
         && !model.run.session.is_manual()
         && !model.run.scene.lab.has_program()
+}
+
+/// Tells whether moves are also played to their results.
+pub(crate) fn is_on(model: &Model) -> bool {
+    answers(model) && matches!(model.screen, Screen::Laboratory | Screen::Story)
 }
 
 /// Tells whether the run plays, and would go on after the result of a move.
@@ -119,10 +124,11 @@ pub(crate) fn bring_to_life(model: &mut Model) {
 
 /// Keeps the move that the headline answers in step with the cursor.
 pub(crate) fn find_last_move(model: &mut Model) {
-    if !is_on(model) {
+    model.run.answers_moves = answers(model);
+    if !model.run.answers_moves {
         model.run.last_move = None;
     } else if !model.run.session.is_travelling() {
-        model.run.find_last_move(model.story.is_some());
+        model.run.find_last_move(model.is_told());
     }
 }
 
@@ -164,30 +170,13 @@ fn end_of_move(model: &mut Model) -> End {
     find_result(&model.run, Search::new(&model.run.session))
 }
 
-/// Returns a run of `session` just after one of its moves, and the moment of that move's result, or
-/// that of the next move if it comes first. The run takes its title and window from `open`.
-pub(crate) fn end_of_step(open: &Run, session: &Session, index: usize) -> (Run, Moment) {
-    let (mut copy, next) = (session.clone(), session.moves().get(index + 1).map(|it| it.at));
-    copy.go(Goal::Moment(session.end_of_move(index)));
-    let mut run = open.with_session(copy, open.window.form);
-    run.find_last_move(true);
-    let start = run.session.clone();
-    let mut end = find_result_before(&run, Search::new(&start), next);
-    while let Some(rest) = end.rest {
-        run.session.go(Goal::Moment(end.at));
-        end = find_result_before(&run, rest, next);
-    }
-    run.session = start;
-    (run, next.map_or(end.at, |next| end.at.min(next)))
-}
-
 /// Searches ahead of the cursor for the result of the last move.
 fn find_result(run: &Run, search: Search) -> End {
     find_result_before(run, search, None)
 }
 
 /// Does the same, but gives up at the `next` move.
-fn find_result_before(run: &Run, search: Search, next: Option<Moment>) -> End {
+pub(crate) fn find_result_before(run: &Run, search: Search, next: Option<Moment>) -> End {
     let made_us =
         run.last_move.as_ref().map_or(run.session.moment().time_us, |it| it.before.time_us);
     let has_ended = |session: &Session, view: &LabView| {

@@ -9,7 +9,7 @@ use crate::shared::run::last_move::MAX_MOVE_US;
 use crate::shared::run::scene::LISTED_ENTRIES;
 
 /// The most steps that one frame examines, for a move's end or for a stop.
-pub(super) const MAX_STEPS: u64 = 6_000;
+pub(crate) const MAX_STEPS: u64 = 6_000;
 /// The most steps of a move. The load test takes a third of them in a second.
 const MAX_MOVE_STEPS: u64 = 20 * MAX_STEPS;
 /// A view is costly, so it is examined at growing intervals. The end is late by at most one step
@@ -20,30 +20,30 @@ const QUIET_US: u64 = 50_000;
 
 /// The end of a move's playback.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct End {
-    pub(super) at: Moment,
+pub(crate) struct End {
+    pub(crate) at: Moment,
     /// Whether the lab makes time wait there.
-    pub(super) waits: bool,
+    pub(crate) waits: bool,
     /// The rest of the search, if this is only the end of one frame's steps.
-    pub(super) rest: Option<Search>,
+    pub(crate) rest: Option<Search>,
 }
 
 /// The progress of the search for a move's end.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Search {
+pub(crate) struct Search {
     until_us: u64,
     taken: u64,
 }
 
 impl Search {
     /// Begins a search at the session's cursor.
-    pub(super) fn new(session: &Session) -> Self {
+    pub(crate) fn new(session: &Session) -> Self {
         Self { until_us: (session.moment().time_us + MAX_MOVE_US).min(LONGEST_RUN_US), taken: 0 }
     }
 }
 
 /// Finds the first moment at which `has_ended` holds, or the lab makes time wait.
-pub(super) fn find_end(
+pub(crate) fn find_end(
     session: &Session,
     Search { until_us, taken: first }: Search,
     has_ended: &dyn Fn(&Session, &LabView) -> bool,
@@ -75,7 +75,7 @@ pub(super) fn find_end(
 }
 
 /// Takes the next step if it is due by `until_us`. Returns whether it has.
-pub(super) fn step(session: &mut Session, until_us: u64) -> bool {
+pub(crate) fn step(session: &mut Session, until_us: u64) -> bool {
     let steps = session.steps();
     if session.next_time_us().is_some_and(|next_us| next_us <= until_us) {
         session.go(Goal::Steps(steps + 1));
@@ -84,7 +84,7 @@ pub(super) fn step(session: &mut Session, until_us: u64) -> bool {
 }
 
 /// Tells whether the last step has an event at which the lab stops.
-pub(super) fn stops_here(session: &Session, lab: &dyn LabPage) -> bool {
+pub(crate) fn stops_here(session: &Session, lab: &dyn LabPage) -> bool {
     let steps = session.steps();
     lab.stop().is_some_and(|stops_at| session.events(steps, steps).iter().any(stops_at))
 }

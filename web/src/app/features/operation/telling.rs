@@ -3,10 +3,10 @@
 use lockstep_core::sim::run::Goal;
 
 use super::scout::End;
-use super::{Cursor, cursor, end_of_step, find_last_move, play_to};
-use crate::app::features::steps::what_if;
+use super::{Cursor, cursor, find_last_move, play_to};
+use crate::app::features::steps::{self, what_if};
 use crate::app::model::Model;
-use crate::app::view::sentence::Sentence;
+use crate::labs::report::Report;
 use crate::player::playback::update as playback;
 use crate::shared::words::columns;
 use crate::shared::words::number::real;
@@ -41,8 +41,8 @@ pub(crate) fn begin(model: &mut Model) {
 
 /// Plays a move to its result. If the telling `goes_on`, the next move follows after a rest.
 pub(crate) fn play(model: &mut Model, index: usize, goes_on: bool) {
-    let (start, at) = end_of_step(&model.run, &model.run.session, index);
-    model.run.session.go(Goal::Moment(start.session.moment()));
+    let (start, at) = (model.run.session.end_of_move(index), steps::end_of(model, index));
+    model.run.session.go(Goal::Moment(start));
     model.run.player.has_stepped = false;
     model.run.refresh();
     play_to(model, End { at, waits: false, rest: None });
@@ -55,7 +55,7 @@ pub(crate) fn play(model: &mut Model, index: usize, goes_on: bool) {
 /// Rests at a result for as long as its sentence takes to read.
 pub(super) fn read(model: &mut Model, next: usize) {
     find_last_move(model);
-    let letters = columns(&Sentence::of(model, model.preferences.language).headline);
+    let letters = columns(&Report::of(&model.run, model.preferences.language).sentence().headline);
     // A step that ends differently has a second sentence.
     let letters = if what_if::shown(model).is_some() { 2 * letters } else { letters };
     rest(model, next, LOOKING_MS + LETTER_MS * real(letters as u64));

@@ -8,7 +8,7 @@ use crate::app::features::{script, trail};
 use crate::app::model::Dialog;
 use crate::app::update::playground::{headline, idle, keys, opened, play, press, visited};
 use crate::app::update::tests::{Random, act, fragment, seeds, seek, settle};
-use crate::app::view::sentence::Sentence;
+use crate::labs::report::Report;
 use crate::shared::run::embed::Embed;
 use crate::shared::run::{Play, Replay};
 use crate::tools::settings::Pane;
@@ -90,11 +90,11 @@ fn a_paused_run_rests_at_the_result_and_a_step_is_told_with_its_rule() {
     assert!(!has_result(&model));
     settle(&mut model);
     assert!(has_result(&model));
-    assert_eq!(Sentence::of(&model, Language::ENGLISH).rule, None);
+    assert_eq!(Report::of(&model.run, Language::ENGLISH).sentence().rule, None);
     assert!(model.speech.text.contains(&headline(&model)), "{}", model.speech.text);
     let has_rule = |_| {
         act(&mut model, [Action::Play(Play::Step(-1))]);
-        Sentence::of(&model, Language::ENGLISH).rule.is_some()
+        Report::of(&model.run, Language::ENGLISH).sentence().rule.is_some()
     };
     assert!((0..4).any(has_rule));
 }

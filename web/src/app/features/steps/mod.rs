@@ -3,16 +3,21 @@
 //! Steps are derived from the run, so a link holds nothing for them, and each reader gets their own
 //! language. A step's result is computed only when it is asked for.
 //!
-//! - `result`: a step's result, with its sentence and its outcome;
-//! - `what_if`: the first step that ends differently under another configuration.
+//! - `walk`: the search for the steps' results;
+//! - `outcome`: a result as a value;
+//! - `what_if`: the first step that ends differently under another configuration;
+//! - `story`: the steps as a story.
 
-pub(crate) mod result;
+mod outcome;
+pub(crate) mod story;
 #[cfg(test)]
 mod tests;
+pub(crate) mod walk;
 pub(crate) mod what_if;
 
-use lockstep_core::scenario::{Caption, Cursor, Scenario};
+use lockstep_core::scenario::Before;
 use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
 
 use crate::app::effect::Effect;
 use crate::app::features::operation;
@@ -20,10 +25,27 @@ use crate::app::model::{Model, Notice};
 use crate::app::update::say;
 use crate::player::playback::update as playback;
 use crate::screens::screen::Screen;
-use crate::screens::story_editor::notes::worded;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{Reason, Run};
-use result::StepResult;
+use crate::shared::words::Language;
+use walk::Walk;
+use what_if::{Source, WhatIf};
+
+/// All that is known about the steps of the open run. A move or another branch ends it.
+#[derive(Debug, Default)]
+pub struct Steps {
+    /// The run's revision and branch, and the language, for which the rest holds.
+    valid: (u64, usize, Language),
+    walk: Option<Box<Walk>>,
+    /// The run that the last change of the configuration has replaced, as a link carries it.
+    pub(crate) before: Option<Box<Before>>,
+    /// The comparison with that run.
+    what_if: Option<Box<WhatIf>>,
+    /// The source of a comparison that has yet to begin.
+    pub(crate) uncompared: Option<Source>,
+    /// Whether the story editor waits for the steps' sentences.
+    awaits_story: bool,
+}
 
 /// An input to the steps. A step is named by its index among the moves of the current branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,34 +105,46 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 
 /// Pauses the run at a step's result.
 fn show(model: &mut Model, index: usize) {
-    let (_, end) = operation::end_of_step(&model.run, &model.run.session, index);
+    let end = end_of(model, index);
     operation::extend(model, end.time_us);
     model.run.player.playing = false;
     playback::set_out(&mut model.run, Goal::Moment(end));
 }
 
-/// Returns the current branch as a story, whose script is the moves and whose captions are their
-/// sentences. Returns `None` if the run has no steps, or has captions of its own.
-pub(crate) fn as_story(model: &Model) -> Option<Scenario> {
-    let (run, language) = (&model.run, model.preferences.language);
-    if !apply(model) || !run.captions.is_empty() || run.session.is_travelling() {
-        return None;
+/// Returns the moment of a step's result, or that of the next move if it comes first.
+pub(crate) fn end_of(model: &Model, index: usize) -> Moment {
+    let steps = &model.per_run.steps;
+    let walk = steps.walk.as_ref().filter(|_| steps.valid == validity(model));
+    let known = walk.and_then(|walk| Some(walk.ends.get(index)?.at));
+    known.unwrap_or_else(|| Walk::through(&model.run, index).moment())
+}
+
+const fn validity(model: &Model) -> (u64, usize, Language) {
+    let session = &model.run.session;
+    (session.revision(), session.current_branch(), model.preferences.language)
+}
+
+/// Forgets what no longer holds, and works on for one frame, after every action. Returns whether
+/// there is more to do, and the effects of an editor that has opened.
+pub(crate) fn keep_up(model: &mut Model) -> (bool, Vec<Effect>) {
+    let (now, steps) = (validity(model), &mut model.per_run.steps);
+    let (revision, branch, language) = std::mem::replace(&mut steps.valid, now);
+    if (revision, branch) != (now.0, now.1) && steps.uncompared.is_none() {
+        *steps = Steps { valid: now, ..Steps::default() };
+    } else if language != now.2 {
+        steps.walk = None;
     }
-    let caption = |index| {
-        let result = StepResult::of(run, &run.session, index);
-        let text = worded(language, |language| result.sentence(language));
-        Caption::new(result.moment(), text.english, text.indonesian)
-    };
-    let captions: Vec<_> = (0..run.session.moves().len()).map(caption).collect();
-    let (first, last) = (captions.first()?.at, captions.last()?.at);
-    Some(Scenario {
-        config: run.session.config().clone(),
-        seed: run.session.seed(),
-        choices: run.session.choices().to_vec(),
-        until_us: run.until_us.max(last.time_us + 1),
-        cursor: Some(Cursor { branch: 0, at: first }),
-        title: run.title.clone(),
-        captions,
-        ..Scenario::default()
-    })
+    let mut budget = walk::FRAME_STEPS;
+    if what_if::keep_up(model, &mut budget) {
+        return (true, Vec::new());
+    }
+    let effects = story::keep_up(model, &mut budget);
+    (model.per_run.steps.awaits_story, effects)
+}
+
+impl Steps {
+    /// Returns the walk through the steps of the open run, and begins it if there is none.
+    fn walk<'a>(walk: &'a mut Option<Box<Walk>>, run: &Run) -> &'a mut Walk {
+        walk.get_or_insert_with(|| Box::new(Walk::new(run, run.session.clone())))
+    }
 }

@@ -1,11 +1,13 @@
 //! Steps, links that tell them, and "What if".
 
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::rules::Rules;
 
 use super::Action::{Play, Show, Start, Tell};
-use super::result::StepResult;
+use super::walk::Walk;
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::update::playground::{frame, headline, idle, opened, play, press, visited};
@@ -85,7 +87,7 @@ fn a_step_has_the_sentence_of_its_move_in_every_lab() {
             said = tap(model, &[key]);
         }
         let last = model.run.session.moves().len() - 1;
-        let result = StepResult::of(&model.run, &model.run.session, last);
+        let result = Walk::through(&model.run, last);
         assert_eq!(result.sentence(Language::ENGLISH), said[0], "{lab:?}");
     }
 }
@@ -204,7 +206,10 @@ fn a_change_that_alters_no_step_still_ends_at_a_result() {
     let model = &mut opened(Lab::Raft);
     model.run.player.playing = false;
     tap(model, &PARTITION);
-    assert_says(&set(model, "pre_vote", 1), "each step ends as before");
+    // The election now takes longer than the pause before the second move.
+    let line =
+        "Step 1 was not compared, because the next move cuts it short. The others end as before.";
+    assert_eq!(set(model, "pre_vote", 1), line);
     assert_says(&headline(model), "steps down");
 }
 
@@ -232,6 +237,20 @@ fn a_new_server_joins_by_the_protocol() {
 }
 
 #[test]
+fn a_server_joins_a_long_run_once_the_replay_has_caught_up() {
+    let model = &mut opened(Lab::Raft);
+    tap(model, &["write"]);
+    model.run.player.playing = false;
+    crate::app::update::tests::seek(model, 300_000_000);
+    act(model, [Action::Settings(settings::Action::Member(NodeId(5)))]);
+    assert!(model.run.session.is_travelling(), "one frame does not replay it all");
+    while model.run.session.is_travelling() {
+        frame(model);
+    }
+    assert_eq!(Rendered::of(model).text("[aria-current=step]"), "2 Change to 6 voters");
+}
+
+#[test]
 fn three_phase_commit_does_not_block() {
     let model = &mut opened(Lab::Commit);
     tap(model, &["crash"]);
@@ -239,21 +258,79 @@ fn three_phase_commit_does_not_block() {
     assert_says(&headline(model), "T1 aborts. Three-phase commit allows that, because");
 }
 
+/// Opens a link, and returns the comparison once all steps are compared.
+fn received(link: &Scenario) -> String {
+    let mut model = visited(&link.encode());
+    while model.is_reading {
+        frame(&mut model);
+    }
+    assert!(matches!(model.run.replay, Replay::Verified(_) | Replay::Unclaimed));
+    Rendered::of(&model).texts(".difference span").concat()
+}
+
 #[test]
-fn a_link_compares_its_steps_with_the_value_that_the_lab_opens_with() {
+fn the_reader_of_a_link_sees_the_senders_comparison() {
     let sender = &mut opened(Lab::Commit);
-    let read = |sender: &mut Model| {
-        let mut model = visited(&fragment(&act(sender, [Action::Share])));
+    set(sender, "protocol", 1);
+    tap(sender, &["crash"]);
+    assert_eq!(received(&sender.scenario()), "", "the sender has no comparison");
+    let line = set(sender, "protocol", 0);
+    assert_says(&line, "With “Protocol: Three-phase commit”");
+    assert_eq!(received(&sender.scenario()), line, "after a change back to the default");
+
+    let sender = &mut opened(Lab::Raft);
+    tap(sender, &["write"]);
+    make(sender, Make(vec![Choice::Crash(NodeId(4))]));
+    set(sender, "pre_vote", 1);
+    let line = change(sender, settings::Action::Step(Counted::Servers, 4));
+    assert_says(&line, "“Crash n5”, no longer applies.");
+    assert_eq!(received(&sender.scenario()), line, "after two changes");
+    tap(sender, &["read"]);
+    assert_eq!(sender.scenario().before, None);
+}
+
+#[test]
+fn a_released_link_is_compared_with_the_value_that_the_lab_opens_with() {
+    let sender = &mut opened(Lab::Commit);
+    tap(sender, &["crash"]);
+    let line = set(sender, "protocol", 1);
+    let model = &mut visited(
+        &Scenario { before: None, ..sender.scenario() }.by_rules(Rules::of(7)).encode(),
+    );
+    while model.is_reading {
+        frame(model);
+    }
+    assert_eq!(Rendered::of(model).texts(".difference").concat(), line);
+}
+
+#[test]
+fn a_story_keeps_both_sentences_of_the_step_that_differs() {
+    let model = &mut opened(Lab::Commit);
+    tap(model, &["crash"]);
+    let (line, now) = (set(model, "protocol", 1), headline(model));
+    act(model, [Action::Author(story_editor::Action::Write(true))]);
+    assert_eq!(model.run.captions.last().unwrap().english, format!("{now} {line}"));
+}
+
+#[test]
+fn the_frames_of_a_comparison_grow_with_the_number_of_steps_and_no_faster() {
+    let frames = |count: u64| {
+        let write = |nth| {
+            format!("{{ at: '{}s', client: 'c1', put: ['x', '{nth}'], by_hand: true }},", 10 * nth)
+        };
+        let moves = String::from_iter((1..=count).map(write));
+        let run = format!("config: {{ clients: 4 }}, choices: [{moves}]");
+        let file = format!("{{ lockstep: 1, lab: 'raft', {run}, before: {{ {run} }} }}");
+        let (mut model, mut frames) = (visited(&Scenario::from_json(&file).unwrap().encode()), 0);
         while model.is_reading {
             frame(&mut model);
+            frames += 1;
         }
-        assert_eq!(model.run.session.digest(), sender.run.session.digest());
-        Rendered::of(&model).texts(".difference").concat()
+        assert_says(&Rendered::of(&model).text(".difference"), "each step ends as before");
+        frames
     };
-    tap(sender, &["crash"]);
-    assert_eq!(read(sender), "");
-    let line = set(sender, "protocol", 1);
-    assert_eq!(read(sender), line);
+    let (few, many) = (frames(10), frames(40));
+    assert!(few > 1 && many <= 5 * few, "{few}, {many}");
 }
 
 #[test]

@@ -1,54 +1,64 @@
 //! The first step that ends differently after a change of the configuration.
 //!
-//! A replay keeps the moments of the moves, so those identify a step in both runs. A link holds
-//! only one run, so its reader's comparison is with the value that the lab opens with.
+//! A replay keeps the moments of the moves, so those identify a step in both runs. A link carries
+//! the replaced run. A released link does not, so its reader's comparison is with a guess: the
+//! value that the lab opens with.
 //!
 //! Two results are compared by their outcomes, which are values: failed checks, claims, replies and
 //! the lab's `facts`. Sentences are never compared.
 
 use lockstep_core::lab::Session;
 use lockstep_core::lab::session::Move;
-use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::{Before, Scenario};
 
-use super::result::StepResult;
-use super::{apply, begun, show};
+use super::walk::Walk;
+use super::{Steps, apply, begun, end_of, show, validity};
 use crate::app::features::operation;
 use crate::app::model::Model;
+use crate::app::parts::{Part, is_here};
 use crate::labs::first_run;
 use crate::labs::register::what_if::{Variable, variables};
 use crate::shared::geometry::stepper::Counted;
 use crate::tools::settings::count;
 use crate::tools::settings::replay::{Wanted, replay};
 
-/// The most steps that one frame compares.
-const STEPS_PER_FRAME: usize = 6;
-
 /// The comparison of the open run with the run that it has replaced.
 #[derive(Debug)]
-pub struct WhatIf {
-    /// The replaced run.
-    pub(crate) before: Session,
-    /// Its moves that no longer apply, with their indexes.
+pub(crate) struct WhatIf {
+    /// The walk through the replaced run. It stops at the step that ends differently.
+    pub(crate) before: Walk,
+    /// That run's moves that no longer apply, with their indexes.
     pub(crate) left_out: Vec<(usize, Move)>,
+    /// The steps that have no outcome in one of the runs, because the next move has come first.
+    pub(crate) cut_short: Vec<usize>,
     pub(crate) finding: Finding,
-    /// Whether the user has made the change. Otherwise a link has, and the cursor stays.
-    pub(crate) is_own: bool,
-    /// The open run's revision and branch for which all this holds.
-    valid: (u64, usize),
+    pub(crate) source: Source,
 }
 
-#[derive(Debug)]
+/// The origin of the replaced run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Source {
+    /// The user has made the change. Only then does the cursor go to the difference.
+    Own,
+    /// A link or a file has carried it.
+    Sent,
+    /// It is guessed, for a released link.
+    Guessed,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Finding {
-    /// The steps before this index end alike.
+    /// No step before this index ends differently.
     Comparing(usize),
-    /// The step with this index ends differently, and had this result before.
-    Differs(usize, Box<StepResult>),
+    /// The step with this index ends differently.
+    Differs(usize),
+    /// No step that could be compared does.
     Same,
 }
 
 /// Begins to compare the open run with the one that it has just replaced. Returns `false` if there
 /// are no steps to compare.
-pub(crate) fn begin(model: &mut Model, before: Session, is_own: bool) -> bool {
+pub(crate) fn begin(model: &mut Model, before: Session, source: Source) -> bool {
     let (old, new) = (before.moves(), model.run.session.moves());
     let is_same_lab = before.config().lab() == model.run.scene.lab;
     if old.is_empty() || !is_same_lab || before.was_manual() || !operation::is_on(model) {
@@ -57,8 +67,13 @@ pub(crate) fn begin(model: &mut Model, before: Session, is_own: bool) -> bool {
     let is_gone =
         |(_, made): &(usize, Move)| new.binary_search_by_key(&made.at, |it| it.at).is_err();
     let left_out = old.into_iter().enumerate().filter(is_gone).collect();
-    let (finding, valid) = (Finding::Comparing(0), revision(model));
-    model.per_run.what_if = Some(Box::new(WhatIf { before, left_out, finding, is_own, valid }));
+    // The replaced run of a bug hunt would give the bug away.
+    let is_sent = source != Source::Guessed && model.per_run.quiz.is_none();
+    let sent = is_sent.then(|| Box::new(Before::capture(&before)));
+    let (before, finding) = (Walk::new(&model.run, before), Finding::Comparing(0));
+    let what_if = WhatIf { before, left_out, cut_short: Vec::new(), finding, source };
+    let (valid, what_if) = (validity(model), Some(Box::new(what_if)));
+    model.per_run.steps = Steps { valid, before: sent, what_if, ..Steps::default() };
     true
 }
 
@@ -80,64 +95,80 @@ fn baseline(model: &Model) -> Option<Wanted> {
     Some(Wanted { config, seed, pinned: Vec::new() })
 }
 
-const fn revision(model: &Model) -> (u64, usize) {
-    (model.run.session.revision(), model.run.session.current_branch())
+/// Begins the comparison of a run that has been opened, once it has reached its cursor.
+fn begin_opened(model: &mut Model) {
+    let has_arrived = !model.run.session.is_travelling();
+    let Some(source) = model.per_run.steps.uncompared.take_if(|_| has_arrived) else { return };
+    let session = &model.run.session;
+    let before = match &model.per_run.steps.before {
+        _ if model.per_run.quiz.is_some() => None,
+        Some(before) => Some(before.scenario(session.config().rules)),
+        None => baseline(model).map(|wanted| replay(session, &wanted).scenario),
+    };
+    if let Some(before) = before {
+        begin(model, before.open(), source);
+    }
 }
 
-/// Compares some more steps, after every action. Returns `true` if there are more.
-pub(crate) fn keep_up(model: &mut Model) -> bool {
-    if !model.run.session.is_travelling()
-        && std::mem::take(&mut model.per_run.is_uncompared)
-        && model.per_run.quiz.is_none()
-        && let Some(wanted) = baseline(model)
-    {
-        begin(model, replay(&model.run.session, &wanted).scenario.open(), false);
-    }
-    let now = revision(model);
-    model.per_run.what_if.take_if(|it| it.valid != now);
-    let (run, Some(what_if)) = (&model.run, &mut model.per_run.what_if) else { return false };
-    let Finding::Comparing(first) = what_if.finding else { return false };
-    if run.session.is_travelling() {
-        return true;
-    }
-    let (old, new) = (what_if.before.moves(), run.session.moves());
-    let end = new.len().min(first + STEPS_PER_FRAME);
-    let difference = (first..end).find_map(|index| {
-        let old_index = old.binary_search_by_key(&new[index].at, |it| it.at).ok()?;
-        let was = StepResult::of(run, &what_if.before, old_index);
-        let is = StepResult::of(run, &run.session, index);
-        (was.outcome()? != is.outcome()?).then(|| Finding::Differs(index, Box::new(was)))
-    });
-    let rest = if end < new.len() { Finding::Comparing(end) } else { Finding::Same };
-    what_if.finding = difference.unwrap_or(rest);
-    match what_if.finding {
-        Finding::Comparing(_) => return true,
-        _ if !what_if.is_own => {}
-        Finding::Differs(index, _) => show(model, index),
-        // The step at the cursor may take longer than it did.
-        Finding::Same if !run.player.playing => {
-            let last = begun(run).checked_sub(1);
-            let is_early = |it: &usize| {
-                run.session.moment() < operation::end_of_step(run, &run.session, *it).1
+impl WhatIf {
+    /// Compares the steps from `first` on, as far as `budget` allows.
+    fn compare(&mut self, now: &mut Walk, first: usize, budget: &mut u64) -> Finding {
+        for index in first..now.moves.len() {
+            let Ok(old_index) = self.before.moves.binary_search(&now.moves[index]) else {
+                continue;
             };
-            if let Some(index) = last.filter(is_early) {
+            if !(self.before.reach(old_index, budget) && now.reach(index, budget)) {
+                return Finding::Comparing(index);
+            }
+            match (&self.before.ends[old_index].outcome, &now.ends[index].outcome) {
+                (Some(was), Some(is)) if was != is => return Finding::Differs(index),
+                (Some(_), Some(_)) => {}
+                _ => self.cut_short.push(index),
+            }
+        }
+        Finding::Same
+    }
+}
+
+/// Compares some more steps. Returns `true` if there is more to do.
+pub(super) fn keep_up(model: &mut Model, budget: &mut u64) -> bool {
+    begin_opened(model);
+    let (run, Steps { what_if: Some(what_if), walk, .. }) = (&model.run, &mut model.per_run.steps)
+    else {
+        return false;
+    };
+    let first = match what_if.finding {
+        Finding::Comparing(_) if run.session.is_travelling() => return true,
+        Finding::Comparing(first) => first,
+        // The earlier result may be a wrong read.
+        Finding::Differs(_) => return is_here(Part::Judge) && what_if.before.check_history(),
+        Finding::Same => return false,
+    };
+    what_if.finding = what_if.compare(Steps::walk(walk, run), first, budget);
+    let (finding, is_own) = (what_if.finding, what_if.source == Source::Own);
+    match finding {
+        Finding::Differs(index) if is_own => show(model, index),
+        // The step at the cursor may take longer than it did.
+        Finding::Same if is_own && !run.player.playing => {
+            let is_early = |it: &usize| model.run.session.moment() < end_of(model, *it);
+            if let Some(index) = begun(&model.run).checked_sub(1).filter(is_early) {
                 show(model, index);
             }
         }
-        Finding::Same => {}
+        _ => {}
     }
-    false
+    finding != Finding::Same
 }
 
 /// Returns the comparison, if it has a finding about the step at the cursor.
 pub(crate) fn shown(model: &Model) -> Option<&WhatIf> {
-    let what_if = model.per_run.what_if.as_deref()?;
+    let what_if = model.per_run.steps.what_if.as_deref()?;
     let is_shown = match what_if.finding {
         Finding::Comparing(_) => false,
-        Finding::Differs(index, _) => {
+        Finding::Differs(index) => {
             begun(&model.run) == index + 1 && !model.per_run.autoplay.plays_move()
         }
-        Finding::Same => what_if.is_own,
+        Finding::Same => what_if.source != Source::Guessed,
     };
     (is_shown && apply(model)).then_some(what_if)
 }

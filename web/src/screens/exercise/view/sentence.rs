@@ -1,8 +1,9 @@
-//! The line below the picture: the verdict, else news of the stored attempts, else the last step.
+//! The line below the picture: the verdict, else news of the stored attempts, else the report.
 
 use yew::prelude::*;
 
 use super::{attempts, button};
+use crate::labs::report::Report;
 use crate::screens::exercise::verdict::Checked;
 use crate::screens::exercise::{Action, Note, Solving, words};
 use crate::shared::run::Run;
@@ -41,17 +42,23 @@ pub(super) fn line(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Describes the last step or tap. Before the first tap, it says how to begin.
+/// Returns the report's sentence. By hand, it tells the tap that is shown, or how to make the first.
 fn step(solving: &Solving, run: &Run, language: Language) -> String {
     let is_first = solving.moves.is_empty() && solving.takes_taps(run.scene.moment);
     if is_first && solving.may_drop() && !run.session.waiting().is_empty() {
         return by_hand::words::hint(language).to_owned();
     }
-    let step = match solving.shown_tap(run.scene.moment) {
-        Some(at) => run.step_of_tap(language, at),
-        None => run.last_step(language),
-    };
-    step.map(|step| step.sentence).unwrap_or_default()
+    let sentence = Report::of(run, language).sentence();
+    let tap = solving.shown_tap(run.scene.moment).filter(|_| !sentence.is_failure);
+    if let Some(step) = tap.and_then(|at| run.step_of_tap(language, at)) {
+        return step.sentence;
+    }
+    // A second move may have to follow at once, so a move does not play to its result here.
+    let is_fresh =
+        run.last_move.as_ref().is_some_and(|it| it.before.time_us == run.scene.view.time_us);
+    let waits = is_fresh && !run.player.playing && !solving.is_reading();
+    let reason = waits.then(|| tr!(language, "Time stands still until you press Play."));
+    sentences([&sentence.line(language), reason.unwrap_or_default()])
 }
 
 /// Says what has become of the stored attempts.

@@ -1,0 +1,156 @@
+//! The one walk through a run's steps, which finds the end, outcome and sentence of each.
+//!
+//! A copy of the run goes forward from move to move, so the cost is linear in the run's length. It
+//! works in slices of simulation steps, and remembers only values, never a session.
+
+use lockstep_core::lab::Session;
+use lockstep_core::scenario::Wording;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
+
+use super::outcome::Outcome;
+use crate::app::features::operation::find_result_before;
+use crate::app::features::operation::scout::{MAX_STEPS, Search};
+use crate::labs::report::Report;
+use crate::screens::story_editor::notes::worded;
+use crate::shared::run::Run;
+use crate::shared::words::Language;
+
+/// The work of one frame, in simulation steps.
+pub(super) const FRAME_STEPS: u64 = 20_000;
+/// The least cost of a slice in the same unit, for the views that it builds.
+const SLICE_STEPS: u64 = 1_000;
+
+/// The end of a step: its result, or the next move if that has come first.
+#[derive(Debug)]
+pub(super) struct StepEnd {
+    pub(super) at: Moment,
+    /// It is `None` if the next move has come first.
+    pub(super) outcome: Option<Outcome>,
+}
+
+/// A walk through the moves of one branch.
+#[derive(Debug)]
+pub(crate) struct Walk {
+    /// The copy, whose cursor shows how far the walk has come.
+    run: Run,
+    /// The moment of each move.
+    pub(super) moves: Vec<Moment>,
+    /// The index of the move at which the walk began.
+    first: usize,
+    /// The ends of the steps from that one on.
+    pub(super) ends: Vec<StepEnd>,
+    /// The search for the next end, once the copy has made that move.
+    search: Option<Search>,
+    /// The sentences of the steps, once the whole history has been checked.
+    sentences: Option<Vec<Wording>>,
+}
+
+impl Walk {
+    /// Begins a walk through all moves of `session`, in the window of the `open` run.
+    pub(super) fn new(open: &Run, session: Session) -> Self {
+        let moves = session.moves().iter().map(|it| it.at).collect();
+        let run = open.with_session(session, open.window.form);
+        Self { run, moves, first: 0, ends: Vec::new(), search: None, sentences: None }
+    }
+
+    /// Walks through a single step of the `open` run at once.
+    pub(crate) fn through(open: &Run, index: usize) -> Self {
+        let mut walk = Self { first: index, ..Self::new(open, open.session.clone()) };
+        while walk.ends.is_empty() {
+            walk.advance();
+        }
+        walk
+    }
+
+    /// Returns the copy's cursor.
+    pub(super) const fn moment(&self) -> Moment {
+        self.run.scene.moment
+    }
+
+    /// Walks on until a step's end is known, or the `budget` is used up. Tells whether it is known.
+    pub(super) fn reach(&mut self, index: usize, budget: &mut u64) -> bool {
+        while self.ends.len() <= index && *budget > 0 {
+            *budget = budget.saturating_sub(self.measured(Self::advance));
+        }
+        self.ends.len() > index
+    }
+
+    /// Finds the sentences of all steps, as far as `budget` allows. Returns them once they are
+    /// complete. The history checkers are loaded.
+    pub(super) fn sentences(&mut self, language: Language, budget: &mut u64) -> Option<&[Wording]> {
+        let count = self.moves.len();
+        self.reach(count.checked_sub(1)?, budget).then_some(())?;
+        while self.sentences.as_ref().is_none_or(|it| it.len() < count) && *budget > 0 {
+            *budget = budget.saturating_sub(self.measured(|walk| walk.tell(language)));
+        }
+        self.sentences.as_deref().filter(|it| it.len() == count)
+    }
+
+    /// Checks a slice of the history at the copy's cursor. Returns `false` once its verdict is known.
+    pub(crate) fn check_history(&mut self) -> bool {
+        self.run.check_history()
+    }
+
+    /// Returns the report's sentence at the copy's cursor.
+    pub(crate) fn sentence(&self, language: Language) -> String {
+        Report::of(&self.run, language).sentence().line(language)
+    }
+
+    /// Returns the session of the copy.
+    pub(crate) const fn session(&self) -> &Session {
+        &self.run.session
+    }
+
+    /// Does one slice of work, and returns its cost.
+    fn measured(&mut self, work: impl FnOnce(&mut Self)) -> u64 {
+        let before = self.run.session.steps();
+        work(self);
+        self.run.session.steps().saturating_sub(before).max(SLICE_STEPS)
+    }
+
+    /// Does one slice of the search for the next end.
+    fn advance(&mut self) {
+        let index = self.first + self.ends.len();
+        let Some(search) = self.search else {
+            let has_arrived = self.travel(self.run.session.end_of_move(index));
+            self.search = has_arrived.then(|| Search::new(&self.run.session));
+            return;
+        };
+        let next = self.moves.get(index + 1).copied();
+        let end = find_result_before(&self.run, search, next);
+        let at = next.map_or(end.at, |next| end.at.min(next));
+        self.run.session.go(Goal::Moment(at));
+        self.search = end.rest;
+        if end.rest.is_none() {
+            self.run.refresh();
+            self.ends.push(StepEnd { at, outcome: Outcome::of(&self.run, Some(at) == next) });
+        }
+    }
+
+    /// Does one slice of the search for the next sentence. The last step's history is checked
+    /// first: if it is linearizable, so is each earlier one.
+    fn tell(&mut self, language: Language) {
+        let Some(index) = self.sentences.as_ref().map(Vec::len) else {
+            self.sentences = (!self.check_history()).then(Vec::new);
+            return;
+        };
+        if self.travel(self.ends[index].at) && !self.check_history() {
+            let sentence = worded(language, |language| self.sentence(language));
+            self.sentences.get_or_insert_default().push(sentence);
+        }
+    }
+
+    /// Moves the copy one slice towards a moment. Tells whether it has arrived.
+    fn travel(&mut self, to: Moment) -> bool {
+        if !self.run.session.is_travelling() {
+            self.run.session.seek(Goal::Moment(to));
+        }
+        let has_arrived = self.run.session.work(MAX_STEPS);
+        if has_arrived {
+            self.run.refresh();
+            self.run.find_last_move(true);
+        }
+        has_arrived
+    }
+}
