@@ -71,7 +71,7 @@ impl Demo for WholeDemo {
                 return self.route(model, &Action::Story(swipe));
             }
             Action::Story(story::Action::Halt) | Action::Play(Play::Toggle) => {
-                match model.per_run.demo.is_playing(telling) {
+                match model.per_run.demo.is_playing(run) {
                     _ if run.window.reduced_motion => Command::Next,
                     true => Command::Pause,
                     false => Command::Play,
@@ -81,7 +81,7 @@ impl Demo for WholeDemo {
             Action::Play(Play::Stop) => Command::Pause,
             Action::Touch(node) => return stop_or_start(model, *node),
             Action::Play(Play::Seek(_) | Play::SeekBy(_) | Play::SeekEdge | Play::Step(_)) => {
-                model.story.as_mut()?.way = None;
+                model.run.player.leave_way();
                 carry_out(model, Command::Pause);
                 return None;
             }
@@ -113,13 +113,14 @@ impl Demo for WholeDemo {
         }
         let is_shown = shown(model).is_some();
         let is_covered = !is_shown || model.dialog.is_some() || model.run.window.prints;
-        let is_playing = |telling| model.per_run.demo.is_playing(telling);
-        if is_covered && !is_new && model.story.as_ref().is_some_and(is_playing) {
+        if is_covered && !is_new && model.per_run.demo.is_playing(&model.run) {
             carry_out(model, Command::Pause);
         }
         if let Some(telling) = model.story.as_mut().filter(|_| is_shown) {
             // The export of a video moves the run itself.
-            telling.way.take_if(|_| model.per_run.film.taking.is_some());
+            if model.per_run.film.taking.is_some() {
+                model.run.player.leave_way();
+            }
             // A reader who comes back with the browser's Back button has tapped before.
             let is_chosen = model.trail.opened.as_ref().is_some_and(|opened| !opened.by_browser);
             let may_play = (is_chosen || !model.trail.has_come_back) && !telling.was_tapped;

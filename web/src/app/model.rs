@@ -13,8 +13,8 @@ use lockstep_core::sim::process::NodeId;
 
 use crate::app::features::drafts::Drafting;
 use crate::app::features::figure::Figures;
+use crate::app::features::saved_screen;
 use crate::app::features::steps::Steps;
-use crate::app::features::{operation, saved_screen};
 use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
@@ -153,7 +153,6 @@ pub struct PerRun {
     pub metrics: Metrics,
     pub futures: Futures,
     pub interventions: Interventions,
-    pub autoplay: operation::Autoplay,
     pub film: Film,
     pub search: Search,
     /// The log lines, while they are open.
@@ -186,7 +185,6 @@ impl PerRun {
             metrics: Metrics::default(),
             futures: Futures::default(),
             interventions: Interventions::default(),
-            autoplay: operation::Autoplay::default(),
             film: Film::default(),
             search: Search::default(),
             log_lines: None,
@@ -408,6 +406,7 @@ impl Model {
                 is_outdated: false,
                 replay: Replay::Unclaimed,
                 player: Player::default(),
+                warned: 0,
                 answers_moves: false,
                 last_move: None,
                 selection: None,
@@ -558,15 +557,14 @@ impl Model {
             || self.per_run.branches.is_comparing()
             || is_looking(self);
         let loads = self.arrivals.is_loading() || matches!(self.excerpts, Excerpts::Loading);
-        self.is_travelling() || loads || catches_up && !self.run.player.playing
+        self.is_travelling() || loads || catches_up && !self.run.player.is_playing()
     }
 
     /// Tells whether the page needs another animation frame.
     #[must_use]
     pub fn is_moving(&self) -> bool {
-        let told = self.story.as_ref().is_some_and(Telling::is_moving);
-        let waits = told || self.run.player.playing || self.run.session.is_travelling();
-        waits
+        self.run.player.is_moving()
+            || self.run.session.is_travelling()
             || self.per_run.branches.is_comparing()
             || lazy_ui().is_some_and(|lazy_ui| lazy_ui.is_looking(self))
     }

@@ -113,9 +113,9 @@ impl<'a> State<'a> {
             until_us: model.run.until_us,
             branch: scene.branch,
             branches: scene.branches.len(),
-            playing: model.run.player.playing,
+            playing: model.run.player.is_playing(),
             travelling: model.is_travelling(),
-            speed: model.run.player.speed.text(),
+            speed: model.run.player.speed().text(),
             origin: model.run.origin.name(),
             replay: match model.run.replay {
                 Replay::Unclaimed => "unclaimed",

@@ -10,7 +10,6 @@ use crate::app::action::{Action, Open};
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::browser::address;
-use crate::screens::story::Telling;
 use crate::shared::run::Origin;
 
 #[wasm_bindgen]
@@ -52,7 +51,7 @@ impl Place {
             origin: model.run.origin,
             screen: model.screen.name(),
             step: telling.and_then(|it| it.step(&model.run)),
-            is_on_its_way: telling.is_some_and(Telling::is_on_its_way),
+            is_on_its_way: model.run.player.is_on_its_way(),
         }
     }
 }

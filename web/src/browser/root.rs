@@ -129,7 +129,7 @@ impl Component for App {
         if is_frame {
             self.runner.frame_came();
         }
-        let was_led = is_frame && self.model.borrow().run.player.is_led;
+        let was_led = is_frame && self.model.borrow().run.player.is_led();
         // Use patterns, because `==` would add much code to the first chunk.
         let slice = matches!(action, Action::Judge);
         let woken = matches!(action, Action::Trail(trail::Action::Wake));
@@ -152,7 +152,7 @@ impl Component for App {
         // An unfinished linearizability check has nothing to show.
         let is_new = !slice || !self.model.borrow().run.watch.is_judging();
         // Nor has a frame during scrubbing, which has just redrawn the page.
-        let is_new = is_new && (!was_led || self.model.borrow().run.player.is_led);
+        let is_new = is_new && (!was_led || self.model.borrow().run.player.is_led());
         self.model.borrow_mut().changes += u64::from(is_new);
         is_new
     }

@@ -132,7 +132,7 @@ impl Report {
         let is_settled = view.manual && view.messages.is_empty();
         let mut report = Self {
             trouble: None,
-            is_trouble_old: !run.player.has_stepped && run.has_only_old_failures(),
+            is_trouble_old: !run.player.has_stepped() && run.has_only_old_failures(),
             answer: None,
             moved: None,
             is_outcome: outcome.is_some(),
@@ -152,7 +152,7 @@ impl Report {
         report.trouble = report.find_trouble(run);
         let is_outranked = report.trouble.is_some() && !report.is_trouble_old;
         // A user who has gone to this very step wants to hear of the step.
-        if !is_outranked && !(run.player.has_stepped && run.rests_at_step()) {
+        if !is_outranked && !(run.player.has_stepped() && run.rests_at_step()) {
             report.add_last_move(run);
         }
         report

@@ -23,7 +23,7 @@ use crate::tools::by_hand::{self, Action};
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let is_switch = action == Action::Switch;
     if is_switch && exercise_editor::shown(model).is_some() {
-        model.run.player.playing = false;
+        model.run.player.pause();
         return exercise_editor::update(model, SwitchByHand(model.run.session.moment()));
     }
     if is_switch && script::is_owned(model) {
@@ -42,7 +42,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let mut effects = Vec::new();
     if is_switch {
         effects = story::visit_laboratory(model);
-        model.run.player.playing = false;
+        model.run.player.pause();
     }
     (model.run.focus.lit, model.per_run.interventions.node_menu) = (None, None);
     effects.extend(script::make_move(model, choices));

@@ -35,7 +35,7 @@ pub(crate) fn of_story(model: &Model, telling: &Telling) -> Option<Chapter> {
 /// Draws the link to the first chapter, at the end of the first page's story.
 pub(crate) fn after_welcome(model: &Model, telling: &Telling, language: Language) -> Option<Html> {
     let run = &model.run;
-    let is_over = telling.is_at_end(run) && !telling.is_left(run) && !telling.is_on_its_way();
+    let is_over = telling.is_at_end(run) && !telling.is_left(run) && !run.player.is_on_its_way();
     let first = Chapter::all().next().filter(|_| telling.is_welcome && is_over)?;
     let href = site::address_of(&pages(model).chapter(first));
     Some(html! { <a class="primary next" {href}>{ tr!(language, "Read chapter 1") }</a> })

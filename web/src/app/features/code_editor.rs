@@ -47,7 +47,7 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     };
     // A test makes some choices in vain, which is nothing that its user needs to know.
     if shown(model).is_some() && model.writing.as_ref().is_some_and(|it| it.shows_tested_run()) {
-        model.run.player.warned = model.run.session.ignored().len();
+        model.run.warned = model.run.session.ignored().len();
         model.notice.take_if(|notice| matches!(notice, Notice::Ignored(_)));
     }
     carry_out_all(model, requests)

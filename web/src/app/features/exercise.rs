@@ -2,7 +2,6 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::{Cursor, Scenario};
-use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::app::action::{Action as Any, Open};
@@ -11,7 +10,6 @@ use crate::app::features::steps::walk::Walk;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update;
-use crate::player::playback::update as playback;
 use crate::screens::backup::Task;
 use crate::screens::exercise::{self, Action, Request, Solving};
 use crate::screens::list;
@@ -94,21 +92,14 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     Vec::from_iter(effect)
 }
 
-/// Plays on after a check, follows the goal, and asks for the stored attempts when they are due,
-/// after every action. `frame_ms` is the browser's clock if that action was a frame.
-pub(crate) fn keep_work(model: &mut Model, frame_ms: Option<f64>) -> Vec<Effect> {
+/// Follows the goal, and asks for the stored attempts when they are due, after every action.
+pub(crate) fn keep_work(model: &mut Model) -> Vec<Effect> {
     let Some(solving) = &mut model.per_run.exercise else { return Vec::new() };
-    let mut effects = Vec::new();
-    if let Some(cursor) = frame_ms.and_then(|now_ms| solving.play_on(now_ms)) {
-        playback::set_out(&mut model.run, Goal::Moment(cursor));
-    }
-    update::ask_for_frame(solving.is_playing_on(), &mut effects);
     solving.follow_cursor(&model.run);
     if is_here(Part::Judge) {
         solving.follow(&model.run);
     }
-    effects.extend(solving.take_due_record().map(|name| Effect::Recall(Slot::Attempts(name))));
-    effects
+    Vec::from_iter(solving.take_due_record().map(|name| Effect::Recall(Slot::Attempts(name))))
 }
 
 /// Shows the attempt's run at a moment.
@@ -132,7 +123,7 @@ pub(crate) fn find_bug(model: &mut Model, lab: Lab) -> Vec<Effect> {
 /// a move that this student has not made.
 fn pass_over_script(model: &mut Model) {
     let Some(solving) = &model.per_run.exercise else { return };
-    let (ignored, warned) = (model.run.session.ignored(), &mut model.run.player.warned);
+    let (ignored, warned) = (model.run.session.ignored(), &mut model.run.warned);
     while ignored.get(*warned).is_some_and(|it| !solving.has_move(it.time_us, &it.choice)) {
         *warned += 1;
     }

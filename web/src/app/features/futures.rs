@@ -37,7 +37,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 pub(crate) fn here(model: &Model) -> Option<(&Asked, bool)> {
     let asked = model.per_run.futures.asked.as_ref().filter(|asked| asked.is_here(&model.run))?;
     match &model.story {
-        Some(telling) if telling.is_on_its_way() || model.per_run.author.writes() => None,
+        Some(_) if model.run.player.is_on_its_way() || model.per_run.author.writes() => None,
         Some(telling) => Some((asked, !telling.asks_futures(&model.run))),
         None => Some((asked, true)),
     }
@@ -142,10 +142,11 @@ fn come_back(model: &mut Model) -> Option<()> {
     let asked = futures.asked.as_ref()?;
     playback::switch(run, asked.branch(&run.session)?);
     run.session.go(Goal::Moment(asked.at));
-    run.player.playing = false;
+    run.player.pause();
     run.refresh();
     if let Some(telling) = story {
-        (telling.way, telling.detour) = (None, Detour::None);
+        run.player.leave_way();
+        telling.detour = Detour::None;
     }
     model.uncover();
     reveal(model);
@@ -189,7 +190,7 @@ fn show(model: &mut Model, future: Future, name: &str) {
         model.per_run.futures.left = Some(left);
     }
     match &mut model.story {
-        Some(telling) => story::update::play_through(telling, &mut model.run, at, end.time_us),
+        Some(_) => story::update::play_through(&mut model.run, at, end.time_us),
         None => {
             model.run.session.go(Goal::Moment(end));
             model.run.refresh();

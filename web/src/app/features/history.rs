@@ -18,7 +18,7 @@ pub(crate) fn ask(model: &mut Model) -> Vec<Effect> {
     if model.per_run.timeline.press.is_some() || !is_here(Part::Judge) {
         return Vec::new();
     }
-    let begins_in_play = model.run.player.playing && !model.run.watch.is_judging();
+    let begins_in_play = model.run.player.is_playing() && !model.run.watch.is_judging();
     let is_long = model.run.session.completed_operations() > MAX_IN_PLAY;
     if begins_in_play && is_long || !model.run.watch.asks(&model.run.session) {
         return Vec::new();
@@ -43,7 +43,10 @@ mod tests {
             while session.completed_operations() < operations {
                 session.go(Goal::Steps(session.steps() + 500));
             }
-            (model.run.session, model.run.player.playing) = (session, playing);
+            model.run.session = session;
+            if playing {
+                model.run.player.play();
+            }
             !ask(&mut model).is_empty()
         };
         assert!(asks(10, true) && asks(MAX_IN_PLAY + 1, false));

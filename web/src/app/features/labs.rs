@@ -10,7 +10,7 @@ use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{open, say};
 use crate::labs;
 use crate::labs::{Action, Changed, Request, Shown, page};
-use crate::screens::story::Telling;
+use crate::shared::run::player::way::Way;
 use crate::shared::run::{Origin, Selection};
 use crate::shared::worker::Errand;
 use crate::tools::inspect::Tab;
@@ -36,8 +36,8 @@ impl Model {
             run: &self.run,
             language: self.preferences.language,
             step: telling.and_then(|one| one.steps(&self.run).get(one.step(&self.run)?).copied()),
-            is_still: !(player.playing || player.is_led || telling.is_some_and(Telling::is_moving)),
-            is_announced: telling.and_then(|it| it.way.as_ref()).is_some_and(|it| it.is_announced),
+            is_still: !(player.is_moving() || player.is_led()),
+            is_announced: player.way().is_some_and(Way::is_announced),
             interventions: &self.per_run.interventions,
             timeline_data: self.per_run.timeline.reading.timeline_data(),
             labs: &self.labs,

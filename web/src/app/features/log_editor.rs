@@ -39,7 +39,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let before = model.per_run.typed_log.take();
     let server = before.as_ref().map(TypedLog::server);
     let Outcome { typed, config } = log_editor::update(before, &model.run, action);
-    model.run.player.playing = false;
+    model.run.player.pause();
     model.per_run.interventions.node_menu = None;
     let mut effects = Vec::new();
     if let Some(config) = config {

@@ -20,7 +20,8 @@ pub(crate) fn show_code(model: &mut Model) -> Vec<Effect> {
         (None, Ok(scenario)) => from_its_beginning(model, scenario).encode(),
         (None, Err(notice)) => return say(model, notice),
     };
-    (model.run.player.playing, model.notice) = (false, None);
+    model.run.player.pause();
+    model.notice = None;
     model.dialog = Some(Dialog::Code(features::story_page::link(model, &fragment)));
     Vec::new()
 }
@@ -55,7 +56,8 @@ pub(crate) fn print(model: &mut Model) -> Vec<Effect> {
         (model.dialog, model.notice) = (None, Some(Notice::Counting));
         return features::futures::carry_out(model, count);
     }
-    (model.run.window.prints, model.run.player.playing) = (true, false);
+    model.run.player.pause();
+    model.run.window.prints = true;
     (model.dialog, model.notice) = (None, None);
     vec![Effect::Dress(model.preferences, model.theme()), Effect::Print]
 }

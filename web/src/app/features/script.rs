@@ -61,10 +61,9 @@ fn make_in_session(model: &mut Model, choices: &[Choice]) -> Vec<Effect> {
     }
     let branched = interventions::update::make(run, choices);
     if story.is_some() {
-        let result_us = features::operation::result_us(model);
-        let result_us = result_us.map(|time_us| features::figure::task::end_us(model, time_us));
+        let end = features::operation::end_of_move(model);
         if let Some(telling) = &mut model.story {
-            story::update::follow(telling, &mut model.run, result_us);
+            story::update::follow(telling, &mut model.run, end.at.time_us);
         }
         return Vec::new();
     }
@@ -121,8 +120,8 @@ fn update_session(model: &mut Model, action: Action) -> Vec<Effect> {
         });
     }
     let done = moves::update::update(&mut model.per_run.moves, &mut model.run, action);
-    if let Some(telling) = model.story.as_mut().filter(|_| done.is_ok()) {
-        telling.way = None;
+    if done.is_ok() {
+        model.run.player.leave_way();
     }
     match done {
         Ok(Some(Request::SayLeftOut(count))) => return say(model, Notice::LeftOut(count)),
@@ -162,9 +161,11 @@ pub(crate) fn reopen(model: &mut Model, script: &Scenario) -> Vec<Effect> {
     work.drafting.kind = kept.drafting.kind;
     work.by_hand = kept.by_hand.reopened();
     (run.player, run.focus.line, run.map) = (before.player, before.focus.line, before.map);
-    run.focus.picture = before.focus.picture;
+    (run.focus.picture, run.warned) = (before.focus.picture, before.warned);
     // A lecturer may add moves while the run plays.
-    run.player.playing &= matches!(model.screen, Screen::ExerciseEditor);
+    if model.screen != Screen::ExerciseEditor {
+        run.player.pause();
+    }
     run.replay = Replay::Unclaimed;
     map::update::forget_write(run);
     model.trail.is_behind = true;

@@ -89,7 +89,7 @@ pub(crate) fn show(model: &mut Model, pane: Pane) -> Vec<Effect> {
     if !matches!(model.dialog, Some(Dialog::Settings(_))) {
         model.resumes_after_settings = operation::plays_on(model);
     }
-    model.run.player.playing = false;
+    model.run.player.pause();
     if !matches!(model.dialog, Some(Dialog::Settings(open)) if open != Pane::Search) {
         (model.new_run, model.notice) = (form_of(&model.run.session, conceals(model)), None);
     }

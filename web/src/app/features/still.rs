@@ -17,7 +17,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             show(model, Still { subject: Subject::Protocols, ..Still::default() });
         }
         Action::Show => {
-            model.run.player.playing = false;
+            model.run.player.pause();
             let comparison = comparison(model);
             // The sentence is about one run, so a comparison starts without a title.
             let title = comparison.is_none().then(|| said(model, model.preferences.language));

@@ -219,7 +219,7 @@ fn refresh(model: &mut Model, view: View) -> Vec<Effect> {
     (trail.changed, trail.rests, trail.revision) = (false, true, revision);
     let is_behind = std::mem::take(&mut trail.is_behind);
     let mut effects =
-        vec![Effect::Wake(if model.run.player.playing { PLAYED_REST_MS } else { REST_MS })];
+        vec![Effect::Wake(if model.run.player.is_playing() { PLAYED_REST_MS } else { REST_MS })];
     let here = here(model);
     model.trail.is_outgrown = here.is_err();
     match here {

@@ -123,8 +123,8 @@ impl LazyScreen for Classroom {
         }
     }
 
-    fn settle(&self, model: &mut Model, frame_ms: Option<f64>) -> Vec<Effect> {
-        let mut effects = features::exercise::keep_work(model, frame_ms);
+    fn settle(&self, model: &mut Model, _: Option<f64>) -> Vec<Effect> {
+        let mut effects = features::exercise::keep_work(model);
         effects.extend(features::exercise_editor::keep_up(model));
         effects.extend(features::marking::keep_up(model));
         effects.extend(features::list::gather(model));

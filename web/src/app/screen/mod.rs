@@ -194,7 +194,7 @@ pub(crate) fn route(model: &mut Model, action: &Action) -> Option<Vec<Effect>> {
             Action::Exercise(exercise::Action::Copied(link.clone(), *copied))
         }
         (Screen::Exercise, Action::Interventions(Menu(message))) => {
-            model.run.player.playing = false;
+            model.run.player.pause();
             return Some(select(model, Some(Selection::Message(*message))));
         }
         (Screen::Exercise, Action::Interventions(Press(_))) if !has_form => {

@@ -58,7 +58,7 @@ fn on(screen: &Screen) -> Model {
 fn state(model: &Model) -> String {
     let Model { screen, dialog, tab, shows_details, notice, run, per_run, .. } = model;
     let open = (per_run.metrics.is_open, &per_run.interventions.tool, run.window.projector);
-    let run = (model.scenario().encode(), run.selection, run.player.playing);
+    let run = (model.scenario().encode(), run.selection, run.player.is_playing());
     format!("{:?}", (screen, dialog, tab, shows_details, notice, open, run))
 }
 

@@ -251,7 +251,10 @@ mod tests {
         assert_eq!((model.arrivals.missed, model.arrivals.is_awaited()), (locks, false));
         assert_eq!(crate::app::update::arrival::fetch(&mut model, Part::Lab(Lab::Locks)), fetch);
         arrived(&mut model, Part::Lab(Lab::Locks));
-        assert_eq!((model.run.origin, model.run.player.playing), (Origin::Gallery(story), true));
+        assert_eq!(
+            (model.run.origin, model.run.player.is_playing()),
+            (Origin::Gallery(story), true)
+        );
     }
 
     #[test]

@@ -75,7 +75,7 @@ impl Before {
         let step = model.story.as_ref().and_then(|telling| telling.step(&model.run));
         let branch = (model.run.session.seed(), model.run.scene.branch);
         let screen = model.screen.name();
-        Self { frame_ms, branch, step, screen, playing: model.run.player.playing }
+        Self { frame_ms, branch, step, screen, playing: model.run.player.is_playing() }
     }
 }
 
@@ -105,8 +105,11 @@ fn carry_out(model: &mut Model, action: Action) -> Vec<Effect> {
     let routed = demo().and_then(|demo| demo.route(model, &action));
     let routed = routed.or_else(|| lazy_ui()?.route(model, &action));
     let mut effects = routed.unwrap_or_else(|| act(model, action));
-    if let Some(telling) = &mut model.story {
-        story::update::judge_guess(telling, &model.run);
+    match &mut model.story {
+        Some(telling) => story::update::judge_guess(telling, &model.run),
+        // A story's way ends with the story.
+        None if !model.run.player.plays_to_verdict() => model.run.player.leave_way(),
+        None => {}
     }
     effects = settle_loaded(model, before, effects);
     playing::keep_going(model, &mut effects);
@@ -166,7 +169,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(features::labs::remember(model));
     screen::keep_up(model);
     effects.extend(features::catalogue::keep_up(model));
-    if model.run.player.playing && !before.playing {
+    if model.run.player.is_playing() && !before.playing {
         // The menu would hide part of what the user wants to watch.
         model.per_run.interventions.node_menu = None;
     }
@@ -229,7 +232,7 @@ pub(crate) fn act(model: &mut Model, action: Action) -> Vec<Effect> {
             lazy_ui().map(|lazy_ui| lazy_ui.work(model)).unwrap_or_default()
         }
         // Playing would show nothing.
-        Action::Play(Play::Toggle) if model.takes_taps() && !model.run.player.playing => {
+        Action::Play(Play::Toggle) if model.takes_taps() && !model.run.player.is_playing() => {
             update(model, Action::ByHand(by_hand::Action::DeliverAll))
         }
         Action::Play(play) => match told(model, &play) {
@@ -253,10 +256,10 @@ pub(crate) fn act(model: &mut Model, action: Action) -> Vec<Effect> {
 fn told(model: &Model, play: &Play) -> Option<story::Action> {
     // The story editor plays as the laboratory does.
     let story = model.story.as_ref().filter(|_| !matches!(model.screen, Screen::StoryEditor));
-    let (telling, tempo) = (story?, model.run.player.tempo);
+    let (player, tempo) = story.map(|_| (&model.run.player, model.run.player.tempo()))?;
     match play {
         // An accidental second press does not stop a step that has just begun.
-        Play::Toggle if telling.is_on_its_way() && !telling.has_just_set_out(&model.run) => {
+        Play::Toggle if player.is_on_its_way() && !player.has_just_set_out() => {
             Some(story::Action::Halt)
         }
         Play::Toggle | Play::Step(1) => Some(story::Action::Next),
@@ -402,7 +405,8 @@ pub(crate) fn short_link(model: &Model) -> Option<ShortLink> {
         return None;
     }
     let step = telling.step(run)?;
-    let is_at_step = telling.is_moving() || telling.moment_of(run, step) == Some(run.scene.moment);
+    let is_at_step =
+        run.player.is_moving() || telling.moment_of(run, step) == Some(run.scene.moment);
     is_at_step.then_some(ShortLink { story, step })
 }
 
@@ -445,8 +449,8 @@ fn speak(model: &mut Model, frame_ms: Option<f64>) {
         _ if model.run.session.is_travelling() || model.per_run.film.taking.is_some() => {
             Pace::Rushed
         }
-        _ if !model.run.player.playing => Pace::Still,
-        Some(now_ms) if model.run.player.speed.can_be_heard() => Pace::Played(now_ms),
+        _ if !model.run.player.is_playing() => Pace::Still,
+        Some(now_ms) if model.run.player.speed().can_be_heard() => Pace::Played(now_ms),
         _ => Pace::Rushed,
     };
     model.speech.look(&model.run, model.preferences.language, pace);

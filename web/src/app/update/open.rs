@@ -31,7 +31,7 @@ use crate::screens::side_by_side::SideBySide;
 use crate::screens::story::{self, Telling};
 use crate::shared::run::focus::Focus;
 use crate::shared::run::history::Watch;
-use crate::shared::run::{Origin, Play, Player, Replay, Run, Scene, stories};
+use crate::shared::run::{Origin, Play, Replay, Run, Scene, stories};
 use crate::shared::worker::{Answer, Errand};
 use crate::tools::inspect::Tab;
 use crate::tools::quiz::Quiz;
@@ -339,7 +339,6 @@ pub(crate) fn replace_run(model: &mut Model, scenario: &Scenario, origin: Origin
         search: before.search.of_another(&session, &scenario.breakpoints),
         ..PerRun::of(scenario)
     };
-    let Player { speed, tempo, .. } = model.run.player;
     let same_engine = scenario.config.rules <= Rules::TODAY;
     let underway = |expected| Replay::Underway { expected, same_engine };
     let mut run = Run {
@@ -353,7 +352,8 @@ pub(crate) fn replace_run(model: &mut Model, scenario: &Scenario, origin: Origin
         source: scenario.source.clone(),
         is_outdated: false,
         replay: scenario.digest.map_or(Replay::Unclaimed, underway),
-        player: Player { speed, tempo, ..Player::default() },
+        player: model.run.player.for_another_run(),
+        warned: 0,
         answers_moves: false,
         last_move: None,
         selection: None,

@@ -34,7 +34,9 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
         }
         Page::ToggleAutoplay => {
             model.preferences.autoplay ^= true;
-            model.run.player.playing &= model.preferences.autoplay;
+            if !model.preferences.autoplay {
+                model.run.player.pause();
+            }
             return prefer(model);
         }
         Page::Laboratory => return enter_laboratory(model),
@@ -137,7 +139,8 @@ fn open_dialog(model: &mut Model, dialog: Dialog) -> Vec<Effect> {
     if let Dialog::Settings(pane) = dialog {
         return features::settings::show(model, pane);
     }
-    (model.run.player.playing, model.dialog) = (false, Some(dialog));
+    model.run.player.pause();
+    model.dialog = Some(dialog);
     Vec::new()
 }
 
@@ -181,7 +184,7 @@ fn escape(model: &mut Model) -> Vec<Effect> {
 pub(crate) fn copied(model: &mut Model, link: String, copied: bool) -> Vec<Effect> {
     let wanted = std::mem::take(&mut model.saved.wants_details);
     if wanted || !copied || link.chars().count() > LONGEST_LINK {
-        model.run.player.playing = false;
+        model.run.player.pause();
         model.dialog = Some(Dialog::Link { link, copied });
         return Vec::new();
     }

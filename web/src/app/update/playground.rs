@@ -42,7 +42,7 @@ pub(crate) fn press(model: &mut Model, name: &str) {
 /// Applies an action, and watches its move up to the result.
 pub(crate) fn play(model: &mut Model, action: impl Into<Action>) {
     act(model, [action.into()]);
-    while model.per_run.autoplay.plays_move() || model.run.session.is_travelling() {
+    while model.run.player.plays_move() || model.run.session.is_travelling() {
         frame(model);
     }
 }
@@ -50,11 +50,12 @@ pub(crate) fn play(model: &mut Model, action: impl Into<Action>) {
 /// Lets a living run go on for at least `time_us`, or until it waits.
 pub(crate) fn idle(model: &mut Model, time_us: u64) {
     let until_us = model.run.session.moment().time_us + time_us;
-    let speed = std::mem::replace(&mut model.run.player.speed, Speed::near(1.0));
-    while model.run.player.playing && model.run.session.moment().time_us < until_us {
+    let speed = model.run.player.speed();
+    model.run.player.set_speed(Speed::near(1.0));
+    while model.run.player.is_playing() && model.run.session.moment().time_us < until_us {
         frame(model);
     }
-    model.run.player.speed = speed;
+    model.run.player.set_speed(speed);
     model.run.refresh();
 }
 
@@ -72,6 +73,6 @@ pub(crate) fn assert_lesson(lab: Lab, taps: &[(&str, &str)]) {
 }
 
 pub(crate) fn frame(model: &mut Model) {
-    let now_ms = model.run.player.last_frame_ms.unwrap_or(model.run.player.drawn_ms) + 100.0;
+    let now_ms = model.run.player.last_frame_ms().unwrap_or(model.run.player.drawn_ms()) + 100.0;
     act(model, [Action::Frame(now_ms)]);
 }

@@ -9,19 +9,21 @@ use crate::app::model::{Model, Notice};
 use crate::app::parts::lazy_ui;
 use crate::app::update::say;
 use crate::player::playback::update as playback;
-use crate::screens::story::{Telling, update as story};
+use crate::screens::story::update as story;
 use crate::shared::run::Play;
+use crate::shared::run::player::TIMERS_FRAME_MS;
 use crate::tools::search::Finding;
 
 /// Advances the run by one animation frame.
 pub(crate) fn frame(model: &mut Model, now_ms: f64) {
     if model.run.session.is_travelling() {
         playback::go_on(&mut model.run, now_ms);
-    } else if let Some(telling) = &mut model.story
-        && telling.way.is_some()
-    {
-        story::advance(telling, &mut model.run, now_ms);
-    } else if model.run.player.playing {
+    } else if model.run.player.way().is_some() {
+        let step = playback::advance_on_way(&mut model.run, now_ms);
+        if let Some((telling, step)) = model.story.as_ref().zip(step) {
+            story::set_out(telling, &mut model.run, step);
+        }
+    } else if model.run.player.is_playing() {
         match lazy_ui() {
             Some(lazy_ui) => lazy_ui.advance(model, now_ms),
             None => playback::advance(&mut model.run, now_ms, |_, to_us| {
@@ -48,7 +50,7 @@ pub(crate) fn play(model: &mut Model, play: Play) -> Vec<Effect> {
 
 /// Requests the next frame for a moving run, and reports a run that has reached a limit.
 pub(crate) fn keep_going(model: &mut Model, effects: &mut Vec<Effect>) {
-    if let Some(problem) = model.run.player.limit.take() {
+    if let Some(problem) = model.run.player.take_limit() {
         model.notice = Some(Notice::AtLimit(problem));
     }
     warn_of_ignored(model);
@@ -57,9 +59,9 @@ pub(crate) fn keep_going(model: &mut Model, effects: &mut Vec<Effect>) {
         return;
     }
     // While only timers run, CSS animates them between frames, once the first has been drawn.
-    let runs_timers = model.story.as_ref().is_some_and(Telling::runs_timers);
-    effects.push(match runs_timers && model.run.player.last_frame_ms.is_some() {
-        true => Effect::LaterFrame(story::TIMERS_FRAME_MS),
+    let player = &model.run.player;
+    effects.push(match player.runs_timers() && player.last_frame_ms().is_some() {
+        true => Effect::LaterFrame(TIMERS_FRAME_MS),
         false => Effect::NextFrame,
     });
 }
@@ -67,7 +69,7 @@ pub(crate) fn keep_going(model: &mut Model, effects: &mut Vec<Effect>) {
 /// Shows the first choice without effect that the run has passed since the last warning. A story
 /// explains such a choice in its caption.
 fn warn_of_ignored(model: &mut Model) {
-    let (ignored, warned) = (model.run.session.ignored(), &mut model.run.player.warned);
+    let (ignored, warned) = (model.run.session.ignored(), &mut model.run.warned);
     if model.notice.is_none()
         && model.story.is_none()
         && let Some(first) = ignored.get(*warned)

@@ -154,9 +154,9 @@ fn playing_stops_once_at_the_end_and_then_goes_beyond() {
     seek(&mut model, until_us - 10_000);
     act(&mut model, [Action::Play(Play::Speed(Speed::near(1.0))), Action::Play(Play::Start)]);
     act(&mut model, [Action::Frame(0.0), Action::Frame(100.0)]);
-    assert_eq!((model.run.player.playing, model.run.scene.moment.time_us), (false, until_us));
+    assert_eq!((model.run.player.is_playing(), model.run.scene.moment.time_us), (false, until_us));
     act(&mut model, [Action::Play(Play::Start), Action::Frame(0.0), Action::Frame(50.0)]);
-    assert!(model.run.player.playing && model.run.scene.moment.time_us > until_us);
+    assert!(model.run.player.is_playing() && model.run.scene.moment.time_us > until_us);
     assert!(horizon_us(&model.run) > model.run.scene.moment.time_us);
 }
 
@@ -440,7 +440,7 @@ fn a_run_that_reaches_a_limit_stops_there_and_says_why() {
     assert!(model.run.scene.moment.time_us < 3_000_000_000);
     act(&mut model, [Action::Page(Page::Dismiss), Action::Play(Play::Start)]);
     settle(&mut model);
-    assert!(!model.run.player.playing);
+    assert!(!model.run.player.is_playing());
     assert!(matches!(model.notice, Some(Notice::AtLimit(_))), "{:?}", model.notice);
 }
 

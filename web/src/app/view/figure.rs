@@ -47,7 +47,7 @@ fn play(model: &Model, telling: &Telling, page: &Context) -> Html {
     let keys = lazy_ui().and_then(|it| it.story_keys(model, page));
     html! {
         <>
-            <div class="saying" aria-live="polite" aria-busy={telling.is_moving().to_string()}>
+            <div class="saying" aria-live="polite" aria-busy={run.player.is_moving().to_string()}>
                 <p id="sentence" class="sentence">{ sentence }</p>
             </div>
             <div class="foot">

@@ -79,7 +79,11 @@ fn each_offered_number_of_servers_applies_and_the_run_stays_alive() {
             let mut model = opened(lab);
             play(&mut model, action);
             let shown = Rendered::of(&model).text("[data-counts=servers] .count");
-            assert_eq!((shown, model.run.player.playing), (servers.to_string(), true), "{lab:?}");
+            assert_eq!(
+                (shown, model.run.player.is_playing()),
+                (servers.to_string(), true),
+                "{lab:?}"
+            );
         }
     }
 }
@@ -122,7 +126,7 @@ fn play_runs_until_pause_and_the_page_names_the_leader() {
     assert_eq!(count(&model, ".play[aria-label=Pause]"), 1);
     idle(&mut model, 300_000);
     click(&mut model, Action::Play(Play::Toggle));
-    assert!(!model.run.player.playing);
+    assert!(!model.run.player.is_playing());
     assert_says(&model, "#headline", "Term 1 · n5 leads");
     assert_eq!(words(&model, ".server.leader[data-node=n5] .role"), "leader");
 }
@@ -180,7 +184,7 @@ fn a_screen_reader_hears_what_happens_but_not_at_a_speed_that_nobody_can_follow(
     let start = |speed| [Play::Speed(Speed::near(speed)), Play::Start].map(Action::Play);
     act(&mut model, start(0.2));
     while !model.speech.text.contains("1 entry committed") {
-        assert!(model.run.player.playing, "{}", model.speech.text);
+        assert!(model.run.player.is_playing(), "{}", model.speech.text);
         frame(&mut model);
     }
     assert_says(&model, ".spoken", "1 entry committed");

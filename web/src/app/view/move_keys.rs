@@ -58,7 +58,7 @@ pub(crate) fn heals(key: &Key) -> bool {
 
 /// Draws the row, unless it is empty.
 pub(crate) fn row(model: &Model, page: &Context, keys: Vec<Key>) -> Html {
-    let (is_narrow, is_held) = (model.has_sheet(), model.per_run.autoplay.plays_move());
+    let (is_narrow, is_held) = (model.has_sheet(), model.run.player.plays_move());
     let lab = model.run.scene.lab.name();
     html! {
         if !keys.is_empty() {

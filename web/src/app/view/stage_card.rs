@@ -44,7 +44,7 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
         sentence.below = step.sentence;
     }
     // The steps of a run that plays pass too quickly to be read.
-    if run.player.playing && run.window.embed.is_none() {
+    if run.player.is_playing() && run.window.embed.is_none() {
         sentence.below.clear();
     }
     let charts = lazy_ui().filter(|_| model.per_run.metrics.is_open);

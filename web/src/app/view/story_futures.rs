@@ -29,7 +29,7 @@ pub(crate) fn instead(model: &Model, telling: &Telling, page: &Context) -> Optio
         if is_away { (model.per_run.futures.asked.as_ref()?, true) } else { here(model)? };
     let found = || language.finding_of_futures(&run.session, asked);
     let sentence = match language.tapped(asked) {
-        _ if is_away => language.in_future(&run.session, asked, !telling.is_on_its_way()),
+        _ if is_away => language.in_future(&run.session, asked, !run.player.is_on_its_way()),
         Some(tapped) => sentences([tapped, found()]),
         None => language.marked(asked, run).unwrap_or_else(found),
     };
@@ -55,7 +55,7 @@ pub(crate) fn instead(model: &Model, telling: &Telling, page: &Context) -> Optio
 /// Draws the button that asks when a failed check, or the answer just given, was decided.
 pub(crate) fn offer(model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
     let run = &model.run;
-    if run.selection.is_some() || telling.is_on_its_way() {
+    if run.selection.is_some() || run.player.is_on_its_way() {
         return None;
     }
     let answered = || {

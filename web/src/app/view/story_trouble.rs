@@ -13,7 +13,7 @@ use crate::shared::words::Language;
 pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> Option<Sentence> {
     match telling.sentence(run, language).and(telling.step(run)) {
         // On its way to the next step, the story is about to speak.
-        Some(_) if telling.is_on_its_way() => None,
+        Some(_) if run.player.is_on_its_way() => None,
         Some(step) => Report::of(run, language).under_caption(telling.steps(run)[step].at.time_us),
         None => Some(Report::of(run, language).sentence()),
     }

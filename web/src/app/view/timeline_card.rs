@@ -65,7 +65,7 @@ fn bar(model: &Model, page: &Context) -> Html {
     if has_steps && is_folded && is_whole_page {
         player.steps = Steps::None;
     }
-    if model.takes_taps() && !run.player.playing {
+    if model.takes_taps() && !run.player.is_playing() {
         (player.is_playing, player.steps) = (None, Steps::None);
     }
     html! {
@@ -107,7 +107,7 @@ pub(crate) fn speed(model: &Model, page: &Context) -> Html {
             </button>
         }
     };
-    speed::of_run(language, run.player.speed, &page.run, more)
+    speed::of_run(language, run.player.speed(), &page.run, more)
 }
 
 /// Lays the marks of the user's moves over a timeline.

@@ -121,7 +121,10 @@ fn the_network_and_a_clock_behave_otherwise_from_now_on() {
 fn the_menu_of_a_message_stops_time_and_closes_first() {
     let (mut model, id) = with_message();
     act(&mut model, [Action::Play(Play::Start), Action::Interventions(Act::Menu(id))]);
-    assert_eq!((model.per_run.interventions.menu, model.run.player.playing), (Some(id), false));
+    assert_eq!(
+        (model.per_run.interventions.menu, model.run.player.is_playing()),
+        (Some(id), false)
+    );
     act(&mut model, [Action::Page(Page::Escape)]);
     assert_eq!(
         (model.per_run.interventions.menu, model.run.selection),

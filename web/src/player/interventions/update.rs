@@ -106,7 +106,7 @@ pub(crate) fn update(
         }
         Action::Menu(message) => {
             // Pause, because the menu of a moving message could not be used.
-            run.player.playing = false;
+            run.player.pause();
             return vec![Request::OpenMenu(message)];
         }
         Action::Press(at) => {
@@ -122,7 +122,7 @@ pub(crate) fn update(
                 drag.go(at, one_way || interventions.one_way);
                 if drag.moved && matches!(drag.grip, Grip::Message(_)) {
                     // Pause, or the message would fly on under the pointer.
-                    run.player.playing = false;
+                    run.player.pause();
                 }
             }
         }

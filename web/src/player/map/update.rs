@@ -120,7 +120,7 @@ fn measure(map: &mut Map, run: &Run) {
     let (revision, branch) = (session.revision(), session.current_branch());
     let now = Some((revision, branch, session.completed_operations(), moved_us));
     // Reading a write replays it, which would slow fast playback down.
-    if run.player.playing && !run.player.speed.can_be_read() && !run.is_told() {
+    if run.player.is_playing() && !run.player.speed().can_be_read() && !run.is_told() {
         (map.write, map.write_read_at) = (None, None);
     } else if map.write_read_at != now {
         // The times of an earlier write do not fit the places that its nodes have now.

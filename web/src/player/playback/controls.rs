@@ -53,7 +53,7 @@ impl Player {
     /// Creates the player of a run that is watched event by event.
     pub(crate) const fn of_events(run: &Run, speed: Html) -> Self {
         Self {
-            is_playing: Some(run.player.playing),
+            is_playing: Some(run.player.is_playing()),
             press: Press::Toggle,
             steps: Steps::Events,
             speed,

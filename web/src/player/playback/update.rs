@@ -5,8 +5,8 @@ use lockstep_core::scenario::Problem;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
 
+use crate::shared::run::player::way::Destination;
 use crate::shared::run::{Play, Reason, Replay, Run, Selection};
-use crate::shared::words::number::{microseconds, real};
 
 /// The most steps per frame during playback, which is a few milliseconds of work.
 const PLAYED_STEPS: u64 = 6_000;
@@ -16,8 +16,6 @@ const SOUGHT_STEPS: u64 = 20_000;
 const LED_STEPS: u64 = 10_000;
 /// The steps taken before testing whether the cursor is close enough to the scrubbing pointer.
 const FIRST_STEPS: u64 = 500;
-/// The most real time that one frame accounts for, so that a late frame causes no jump.
-pub(crate) const LONGEST_FRAME_MS: f64 = 100.0;
 /// The interval between updates of the stage if the user prefers reduced motion.
 const REDUCED_MOTION_FRAME_MS: f64 = 500.0;
 /// The interval between updates of a grid in fast playback. Six changes a second are at most three
@@ -32,7 +30,7 @@ pub(crate) fn update(run: &mut Run, play: Play) -> Result<(), Reason> {
     match play {
         Play::Start => return start(run),
         Play::Stop => stop(run),
-        Play::Toggle if run.player.playing => stop(run),
+        Play::Toggle if run.player.is_playing() => stop(run),
         Play::Toggle => return start(run),
         Play::Step(events) => return step(run, events),
         Play::Seek(time_us) => seek(run, time_us),
@@ -41,17 +39,15 @@ pub(crate) fn update(run: &mut Run, play: Play) -> Result<(), Reason> {
             seek(run, from_us.saturating_add_signed(by_us));
         }
         Play::SeekEdge => set_out(run, Goal::Moment(run.scene.edge)),
-        Play::Speed(speed) => run.player.speed = speed,
-        Play::Faster(stops) => run.player.speed = run.player.speed.changed(stops),
+        Play::Speed(speed) => run.player.set_speed(speed),
+        Play::Faster(stops) => run.player.set_speed(run.player.speed().changed(stops)),
     }
     Ok(())
 }
 
 /// Continues a long seek for one animation frame.
 pub(crate) fn go_on(run: &mut Run, now_ms: f64) {
-    run.player.last_frame_ms = Some(now_ms);
-    // Scrubbing since the last frame has already used this frame's budget.
-    if !std::mem::take(&mut run.player.is_led) {
+    if run.player.seeking_frame(now_ms) {
         travel(run);
     }
 }
@@ -59,33 +55,43 @@ pub(crate) fn go_on(run: &mut Run, now_ms: f64) {
 /// Plays the run for one animation frame, by the real time that has passed. `goal` limits how far
 /// the cursor may move towards a given time.
 pub(crate) fn advance(run: &mut Run, now_ms: f64, goal: impl FnOnce(&mut Run, u64) -> Goal) {
-    let passed_ms = passed_ms(run, now_ms);
-    let player = &mut run.player;
-    let passed_us = passed_ms * player.speed.microseconds_a_millisecond() + player.remainder_us;
-    let whole_us = microseconds(passed_us.floor());
-    player.remainder_us = passed_us - real(whole_us);
+    let whole_us = run.player.free_frame(now_ms);
     let from_us = run.session.moment().time_us;
     // Playback stops once at `until_us`. Playing again continues past it.
     let end_us = if from_us < run.until_us { run.until_us } else { LONGEST_RUN_US };
     let to_us = (from_us + whole_us).min(end_us);
     if to_us == end_us {
-        run.player.playing = false;
+        run.player.pause();
     }
     let goal = (to_us > from_us).then(|| goal(run, to_us));
     play_to(run, now_ms, goal);
 }
 
-/// Begins a frame, and returns the real time that it accounts for.
-pub(crate) fn passed_ms(run: &mut Run, now_ms: f64) -> f64 {
-    let last_ms = run.player.last_frame_ms.replace(now_ms);
-    last_ms.map_or(0.0, |last_ms| now_ms - last_ms).clamp(0.0, LONGEST_FRAME_MS)
+/// Advances a run that only moves by one animation frame. Returns the story's step at which it has
+/// arrived, whose moment only the story knows.
+pub(crate) fn advance_on_way(run: &mut Run, now_ms: f64) -> Option<usize> {
+    let progress = run.player.way_frame(now_ms)?;
+    let moment = Moment::after(progress.time_us);
+    match progress.goal {
+        Destination::Step { index, .. } if progress.has_arrived => return Some(index),
+        Destination::Verdict(end) => set_out(run, Goal::Moment(moment.min(end))),
+        _ => {
+            if progress.time_us > run.session.moment().time_us {
+                run.session.seek(Goal::Moment(moment));
+                run.session.work(PLAYED_STEPS);
+            }
+            if !run.session.is_travelling() {
+                run.refresh();
+            }
+        }
+    }
+    None
 }
 
 /// Ends a frame of playback: moves the cursor towards `goal`, and draws.
 pub(crate) fn play_to(run: &mut Run, now_ms: f64, goal: Option<Goal>) {
     if let Some(goal) = goal {
-        // Only a breakpoint ends playback at a step.
-        run.player.has_stepped = matches!(goal, Goal::Steps(_));
+        run.player.play_towards(goal);
         run.session.seek(goal);
         run.session.work(PLAYED_STEPS);
     }
@@ -93,22 +99,19 @@ pub(crate) fn play_to(run: &mut Run, now_ms: f64, goal: Option<Goal>) {
     let interval_ms = match run.session.config().declared() {
         _ if run.window.reduced_motion => Some(REDUCED_MOTION_FRAME_MS),
         // A declared protocol's picture is a grid, much of which each request recolours.
-        Some(own) if own.program.is_none() && !run.player.speed.can_be_read() => {
+        Some(own) if own.program.is_none() && !run.player.speed().can_be_read() => {
             Some(GRID_FRAME_MS)
         }
         _ => None,
     };
-    let waits =
-        run.player.playing && interval_ms.is_some_and(|it| now_ms - run.player.drawn_ms < it);
-    if !run.session.is_travelling() && !waits {
-        run.player.drawn_ms = now_ms;
+    if !run.session.is_travelling() && run.player.draws(now_ms, interval_ms) {
         run.refresh();
     }
 }
 
 /// Does one slice of work on the current seek, and checks the link's digest on arrival.
 pub(crate) fn travel(run: &mut Run) {
-    let most = if run.player.is_held { LED_STEPS } else { SOUGHT_STEPS };
+    let most = if run.player.is_held() { LED_STEPS } else { SOUGHT_STEPS };
     if !run.session.work(most) {
         return;
     }
@@ -128,33 +131,26 @@ pub(crate) fn travel(run: &mut Run) {
 
 /// Stops playback if the run has hit a limit, and records it for the user. Returns whether it has.
 fn stop_at_limit(run: &mut Run) -> bool {
-    let problem = Problem::of_run(&run.session);
-    let stops = problem.is_some();
-    if stops {
-        run.player.playing = false;
-        run.player.limit = problem;
-    }
-    stops
+    Problem::of_run(&run.session).map(|limit| run.player.stop_at(limit)).is_some()
 }
 
 fn start(run: &mut Run) -> Result<(), Reason> {
     if run.session.moment().time_us >= LONGEST_RUN_US || run.session.steps() >= MAX_STEPS {
         return Err(Reason::NothingAhead);
     }
-    run.player.playing = true;
-    run.player.last_frame_ms = None;
+    run.player.play();
     Ok(())
 }
 
 pub(crate) fn stop(run: &mut Run) {
-    run.player.playing = false;
+    run.player.pause();
     if !run.session.is_travelling() {
         run.refresh();
     }
 }
 
 fn step(run: &mut Run, events: i64) -> Result<(), Reason> {
-    run.player.playing = false;
+    run.player.pause();
     let steps = run.session.steps();
     if events < 0 && run.session.moment() == Moment::START {
         return Err(Reason::AtStart);
@@ -185,17 +181,11 @@ pub(crate) fn set_out(run: &mut Run, goal: Goal) {
     if matches!(run.replay, Replay::Underway { .. }) {
         run.replay = Replay::Unclaimed;
     }
-    run.player.has_stepped = matches!(goal, Goal::Steps(_));
-    run.player.sought = match goal {
-        Goal::Moment(Moment { time_us, taken: u32::MAX }) => {
-            Some((time_us, run.session.revision()))
-        }
-        _ => None,
-    };
+    let near_us = run.player.seek(goal, run.session.revision());
     run.session.seek(goal);
     // In a long run, the last few pixels are thousands of steps. Skip them while the pointer moves;
     // the next frame takes them once it rests.
-    let is_near = run.player.near_us.take().is_some_and(|near_us| {
+    let is_near = near_us.is_some_and(|near_us| {
         !run.session.work(FIRST_STEPS) && run.session.moment().time_us >= near_us
     });
     if is_near {
@@ -203,7 +193,7 @@ pub(crate) fn set_out(run: &mut Run, goal: Goal) {
     } else {
         travel(run);
     }
-    run.player.is_led = run.player.is_held && run.session.is_travelling();
+    run.player.have_sought(run.session.is_travelling());
 }
 
 /// Moves the cursor to the same moment on another branch.

@@ -9,7 +9,7 @@ use crate::shared::words::tr;
 
 /// Tells whether the user waits for a long seek.
 pub(crate) fn is_replaying(run: &Run) -> bool {
-    run.session.is_travelling() && !run.player.playing && !run.player.is_held
+    run.session.is_travelling() && !run.player.is_playing() && !run.player.is_held()
 }
 
 /// Says whether the replay matches the digest in its link.

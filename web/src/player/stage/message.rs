@@ -237,10 +237,10 @@ const FLEETING_MS: f64 = 34.0;
 
 /// Returns whether playback or scrubbing is too fast for a message to be read or clicked.
 pub(crate) fn is_fleeting(run: &Run, message: &MessageView) -> bool {
-    let fleeting_us = FLEETING_MS * run.player.speed.microseconds_a_millisecond();
-    let is_played = run.player.playing && !run.is_told() && !run.window.reduced_motion;
+    let fleeting_us = FLEETING_MS * run.player.speed().microseconds_a_millisecond();
+    let is_played = run.player.is_playing() && !run.is_told() && !run.window.reduced_motion;
     let flight_us = real(message.due_us.saturating_sub(message.sent_us));
-    run.player.is_led || is_played && flight_us < fleeting_us
+    run.player.is_led() || is_played && flight_us < fleeting_us
 }
 
 /// Returns whether a message gets its own element. A `fleeting` one, or one in a crowd, gets it

@@ -143,7 +143,7 @@ fn follow(timeline: &mut Timeline, run: &Run) {
     }
     let span_us = window.length_us();
     let before_us = microseconds(real(span_us) * FOLLOWED);
-    if run.player.playing && now_us > window.from_us + before_us {
+    if run.player.is_playing() && now_us > window.from_us + before_us {
         show(timeline, run, now_us - before_us, span_us);
     } else if now_us > window.to_us || now_us < window.from_us {
         show(timeline, run, now_us.saturating_sub(span_us / 2), span_us);
@@ -191,7 +191,7 @@ fn point_at(timeline: &mut Timeline, run: &mut Run, hit: Option<Hit>) {
 /// Moves the cursor to the pointer.
 fn scrub(run: &mut Run, frame: &Frame, x: f64) -> Option<Request> {
     let time_us = frame.time_us(x.clamp(0.0, f64::from(frame.width)));
-    run.player.near_us = Some(time_us.saturating_sub(frame.stretch_us(NEAR)));
+    run.player.allow_near(time_us.saturating_sub(frame.stretch_us(NEAR)));
     Some(Request::Seek(time_us))
 }
 
@@ -217,7 +217,7 @@ fn press(
         _ => Press::Scrub(touch),
     };
     timeline.press = Some(press);
-    run.player.is_held = true;
+    run.player.hold(true);
     match press {
         Press::Scrub(_) => return scrub(run, frame, touch.x),
         Press::Strip => strip(timeline, run, frame, touch.x),
@@ -275,7 +275,7 @@ fn pinch(timeline: &mut Timeline, run: &Run, frame: &Frame, before: [Touch; 2], 
 }
 
 fn release(timeline: &mut Timeline, run: &mut Run, touch: Touch) -> Option<Request> {
-    run.player.is_held = matches!(timeline.press, Some(Press::Pinch(_)));
+    run.player.hold(matches!(timeline.press, Some(Press::Pinch(_))));
     match timeline.press.take() {
         Some(Press::Pick(Hit::Message(id), _)) => Some(Request::Select(Selection::Message(id))),
         Some(Press::Pick(Hit::Event(event, _), _)) => {
@@ -341,7 +341,7 @@ fn go_to(timeline: &Timeline, run: &mut Run) {
         _ => None,
     };
     if let Some(event) = event {
-        run.player.playing = false;
+        run.player.pause();
         playback::set_out(run, Goal::Steps(event.step()));
     }
 }

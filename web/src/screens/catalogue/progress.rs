@@ -67,7 +67,7 @@ impl Progress {
 
     /// Records what the reader has reached in a built-in story. Returns the new records as a line.
     pub(crate) fn observe(&mut self, telling: &Telling, run: &Run) -> Option<String> {
-        let is_moving = telling.way.is_some() || run.session.is_travelling();
+        let is_moving = run.player.way().is_some() || run.session.is_travelling();
         if is_moving || telling.branch != 0 || telling.is_left(run) {
             return None;
         }

@@ -148,7 +148,7 @@ pub(crate) fn keep_up(writing: &mut Writing, run: &Run, challenge: Challenge) ->
 }
 
 fn go_to(run: &mut Run, step: u64) {
-    run.player.playing = false;
+    run.player.pause();
     playback::set_out(run, Goal::Steps(step));
 }
 

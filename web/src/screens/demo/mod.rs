@@ -18,7 +18,7 @@ pub(crate) mod update;
 pub(crate) mod view;
 mod words;
 
-use crate::screens::story::Telling;
+use crate::shared::run::Run;
 
 /// The demo's playback state, besides that of its story.
 #[derive(Clone, Copy, Debug, Default)]
@@ -34,8 +34,8 @@ pub struct Show {
 
 impl Show {
     /// Tells whether the run moves, or is about to.
-    pub(crate) fn is_playing(&self, telling: &Telling) -> bool {
-        self.mode == Mode::Plays || telling.is_moving()
+    pub(crate) fn is_playing(&self, run: &Run) -> bool {
+        self.mode == Mode::Plays || run.player.is_moving() && !run.player.is_playing()
     }
 }
 

@@ -5,7 +5,7 @@ use lockstep_core::scenario::Caption;
 use lockstep_core::sim::time::MILLISECOND_US;
 
 use crate::screens::demo::scenes::Scene;
-use crate::screens::story::pace::Pace;
+use crate::shared::run::player::pace::Pace;
 use crate::shared::words::number::real;
 
 /// The time for which a sentence is shown, besides that for its words.

@@ -30,7 +30,7 @@ fn opened(fragment: &str) -> Model {
 
 /// Sends the frames of some seconds, as far as the page asks for them.
 fn watch(model: &mut Model, seconds: u32) {
-    let start_ms = model.run.player.last_frame_ms.unwrap_or(0.0);
+    let start_ms = model.run.player.last_frame_ms().unwrap_or(0.0);
     for frame in 1..=seconds * 10 {
         if model.is_moving() {
             act(model, [Action::Frame(start_ms + f64::from(frame) * FRAME_MS)]);
@@ -50,8 +50,8 @@ fn sentence(model: &Model) -> String {
     Rendered::of(model).text("#sentence")
 }
 
-fn is_announcing(telling: &crate::screens::story::Telling) -> bool {
-    telling.way.as_ref().is_some_and(|way| way.is_announced)
+fn is_announcing(model: &Model) -> bool {
+    model.run.player.way().is_some_and(crate::shared::run::player::way::Way::is_announced)
 }
 
 #[test]
@@ -298,7 +298,9 @@ fn the_last_step_leads_into_the_playing_laboratory() {
     watch(&mut model, 10);
     assert_eq!(Rendered::of(&model).text(".next"), "Break it yourself");
     act(&mut model, [Action::Story(Next)]);
-    assert!(model.story.is_none() && model.run.player.playing && !model.preferences.laboratory);
+    assert!(
+        model.story.is_none() && model.run.player.is_playing() && !model.preferences.laboratory
+    );
     assert_eq!(model.run.origin, Origin::Gallery(Story::DEMO));
 }
 
@@ -340,7 +342,7 @@ mod long {
             watch(&mut model, 1);
             assert!(now_us(&model) > 0);
             let is_last = told.len() == model.run.captions.len();
-            seconds += u32::from(!is_last || model.story.as_ref().is_some_and(is_announcing));
+            seconds += u32::from(!is_last || is_announcing(&model));
             if told.last() != Some(&step(&model)) {
                 told.push(step(&model));
             }

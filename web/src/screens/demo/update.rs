@@ -5,9 +5,10 @@ use lockstep_core::sim::time::{LONGEST_RUN_US, Moment, SECOND_US};
 
 use crate::player::playback::update as playback;
 use crate::screens::demo::{Command, Mode, Show, pace};
-use crate::screens::story::pace::Pace;
 use crate::screens::story::{Telling, update as story};
 use crate::shared::run::Run;
+use crate::shared::run::player::pace::Pace;
+use crate::shared::run::player::way::Destination;
 use crate::shared::words::number::real;
 
 /// Simulated microseconds per real millisecond, after the last step.
@@ -24,9 +25,9 @@ pub(crate) fn update(show: &mut Show, telling: &mut Telling, run: &mut Run, comm
         Command::Play => play(show, telling, run, goes_on),
         Command::Pause => {
             show.mode = Mode::Waits;
-            telling.way.iter_mut().for_each(|way| way.is_stopped = true);
+            run.player.halt(true);
         }
-        Command::Next if is_left && run.window.reduced_motion => story::play_on(telling, run),
+        Command::Next if is_left && run.window.reduced_motion => story::play_on(run),
         Command::Next if is_left => play(show, telling, run, goes_on),
         Command::Back if is_left => {
             let left_at = telling.left_at.unwrap_or(0);
@@ -51,8 +52,7 @@ fn play(show: &mut Show, telling: &mut Telling, run: &mut Run, mode: Mode) {
         go(show, telling, run, 0);
     }
     show.mode = mode;
-    telling.way.iter_mut().for_each(|way| way.is_stopped = false);
-    run.player.last_frame_ms = None;
+    run.player.halt(false);
 }
 
 /// Goes to the place from which a step is played, or with reduced motion to the step itself.
@@ -61,7 +61,8 @@ fn go(show: &mut Show, telling: &mut Telling, run: &mut Run, step: usize) {
         playback::switch(run, telling.branch);
     }
     let step = step.min(telling.steps(run).len().saturating_sub(1));
-    (show.mode, show.next_step, telling.way, telling.left_at) = (Mode::Waits, None, None, None);
+    run.player.leave_way();
+    (show.mode, show.next_step, telling.left_at) = (Mode::Waits, None, None);
     if run.window.reduced_motion {
         return story::go(telling, run, step);
     }
@@ -86,7 +87,7 @@ pub(crate) fn keep_up(show: &mut Show, telling: &mut Telling, run: &mut Run, may
     if run.window.reduced_motion && show.mode == Mode::Plays {
         show.mode = Mode::Waits;
     }
-    if run.session.is_travelling() || telling.way.is_some() {
+    if run.session.is_travelling() || run.player.way().is_some() {
         return;
     }
     if let Some(step) = show.next_step.take() {
@@ -113,28 +114,27 @@ fn start(show: &mut Show, telling: &mut Telling, run: &mut Run, may_play: bool) 
 
 /// Plays the next step, the rest of the run, or more of the reader's own branch. Returns `false` if
 /// nothing is left to play.
-fn go_on(show: &Show, telling: &mut Telling, run: &mut Run) -> bool {
+fn go_on(show: &Show, telling: &Telling, run: &mut Run) -> bool {
     let now = run.session.moment();
     if telling.is_left(run) {
         if now.time_us < run.until_us.max(show.broken_us + CONSEQUENCES_US).min(LONGEST_RUN_US) {
-            story::play_on(telling, run);
+            story::play_on(run);
         }
-        return telling.way.is_some();
+        return run.player.way().is_some();
     }
     let next = telling.steps(run).partition_point(|step| step.at <= now);
     if next < telling.steps(run).len() {
         announce(telling, run, next);
     } else if now.time_us < run.until_us {
         let lasts_ms = real(run.until_us - now.time_us) / ENDING_SPEED;
-        story::set_way(telling, run, Pace::even(now.time_us, run.until_us, lasts_ms), None);
+        run.player.set_out(Pace::even(now.time_us, run.until_us, lasts_ms), Destination::Stretch);
     }
-    telling.way.is_some()
+    run.player.way().is_some()
 }
 
 /// Shows a step's sentence, and plays to the step.
-fn announce(telling: &mut Telling, run: &mut Run, step: usize) {
+fn announce(telling: &Telling, run: &mut Run, step: usize) {
     let Some(caption) = telling.steps(run).get(step).copied() else { return };
     let pace = pace::towards(&run.session, caption);
-    story::set_way(telling, run, pace, Some(step));
-    telling.way.iter_mut().for_each(|way| way.is_announced = true);
+    run.player.set_out(pace, Destination::Step { index: step, is_announced: true });
 }

@@ -141,12 +141,12 @@ pub(crate) fn bar(
     let (language, steps, step) =
         (page.language, telling.steps(run), shown_step(show, telling, run));
     let current = Scene::of(steps[step]);
-    let played = real(step as u64) + share_of_step(show, telling);
+    let played = real(step as u64) + share_of_step(show, run);
     let can_step = shows(run.window.embed, Control::Step);
     let is_animated = !run.window.reduced_motion;
     let player = Player {
         // With reduced motion Play only steps, so Next replaces it.
-        is_playing: (is_animated || !can_step).then(|| show.is_playing(telling)),
+        is_playing: (is_animated || !can_step).then(|| show.is_playing(run)),
         speed: if is_animated { controls::tempo(run, page) } else { Html::default() },
         ..Player::default()
     };
@@ -184,10 +184,10 @@ pub(crate) fn bar(
 }
 
 /// Returns how much of the shown step has been played, from 0 to 1.
-fn share_of_step(show: &Show, telling: &Telling) -> f64 {
-    match &telling.way {
+fn share_of_step(show: &Show, run: &Run) -> f64 {
+    match run.player.way() {
         _ if show.next_step.is_some() => 0.0,
-        Some(way) if way.is_announced => way.watched_ms / way.pace.lasts_ms(),
+        Some(way) if way.is_announced() => way.share(),
         _ => 1.0,
     }
 }

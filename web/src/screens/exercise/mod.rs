@@ -44,7 +44,7 @@ use lockstep_core::sim::time::Moment;
 pub use crate::screens::exercise::action::{Action, Request};
 pub use crate::screens::exercise::form::MoveForm;
 use crate::screens::exercise::kept::Kept;
-use crate::screens::exercise::verdict::{Checked, Forecast, PlayingOn};
+use crate::screens::exercise::verdict::{Checked, Forecast};
 use crate::shared::run::Run;
 use crate::shared::words::Language;
 use crate::tools::moves::History;
@@ -82,7 +82,6 @@ pub struct Solving {
     /// The moment that shows that result.
     result_moment: Moment,
     forecast: Option<Forecast>,
-    playing_on: Option<PlayingOn>,
     kept: Kept,
     /// News about the stored attempts, until the moves change.
     note: Option<Note>,
@@ -167,7 +166,6 @@ impl Solving {
             instead: None,
             result_moment: Moment::START,
             forecast: None,
-            playing_on: None,
             kept: Kept::default(),
             note: None,
             link: None,

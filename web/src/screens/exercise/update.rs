@@ -27,7 +27,8 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
     }
     let is_stale = matches!(action, Action::ChangedElsewhere);
     if !is_stale && !matches!(action, Action::Recalled(..) | Action::Refused) {
-        (solving.link, solving.playing_on) = (None, None);
+        solving.link = None;
+        run.player.leave_way();
     }
     let before = (!matches!(action, Action::Undo | Action::Redo)).then(|| solving.moves.clone());
     solving.shows_task &= !matches!(action, Action::Form(_) | Action::Make(_) | Action::Check);
@@ -63,7 +64,7 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
         }
         Action::Form(form) => {
             // The move is meant for the moment that the student sees.
-            run.player.playing = false;
+            run.player.pause();
             let was_open = std::mem::replace(&mut solving.form, form).is_some();
             if was_open != solving.form.is_some() {
                 solving.stage = Stage::Moves;
@@ -122,7 +123,7 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
             return vec![Request::Step(changes::distance(run, is_forward))];
         }
         Action::ShowTask(shows) => {
-            run.player.playing = false;
+            run.player.pause();
             (solving.stage, solving.form, solving.note) = (Stage::Moves, None, None);
             solving.shows_task = shows;
         }
@@ -278,8 +279,8 @@ fn changed(solving: &mut Solving, cursor: Moment) -> Vec<Request> {
         .collect()
 }
 
-fn check(solving: &mut Solving, run: &Run) -> Vec<Request> {
-    let cursor = solving.check(!run.window.reduced_motion);
+fn check(solving: &mut Solving, run: &mut Run) -> Vec<Request> {
+    let cursor = solving.check(run);
     (solving.stage, solving.form, solving.note) = (Stage::Moves, None, None);
     let solved = solving.built_in.filter(|_| solving.is_reached());
     let solved = solved.map(|exercise| Request::Solved(exercise.name));

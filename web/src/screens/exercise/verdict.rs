@@ -13,7 +13,8 @@ use lockstep_core::sim::time::Moment;
 
 use crate::screens::exercise::Solving;
 use crate::shared::run::Run;
-use crate::shared::words::number::{microseconds, real};
+use crate::shared::run::player::pace::Pace;
+use crate::shared::run::player::way::Destination;
 use crate::shared::words::{Language, tr};
 
 /// The time in which a check plays the rest of a run by hand, in milliseconds.
@@ -38,14 +39,6 @@ pub(super) struct Forecast {
     cursor: Option<Moment>,
     /// Whether each line of the goal is met so far.
     ticks: Vec<bool>,
-}
-
-/// The playback of what follows the last tap.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct PlayingOn {
-    from_us: u64,
-    /// The browser's clock at the first frame.
-    began_ms: Option<f64>,
 }
 
 impl Checked {
@@ -80,7 +73,8 @@ impl Solving {
             self.show(&forecast);
         }
         // One query can cost as much as the whole run, so a moving cursor keeps its ticks.
-        let is_moving = run.player.playing || run.player.is_held || run.session.is_travelling();
+        let is_moving =
+            run.player.is_playing() || run.player.is_held() || run.session.is_travelling();
         let cursor = Some(run.session.moment());
         if !is_moving && self.checked.is_none() && forecast.cursor != cursor {
             let findings = forecast.result.verdict().into_iter().flat_map(|it| &it.lines);
@@ -92,8 +86,8 @@ impl Solving {
     }
 
     /// Checks the attempt, and counts that unless its verdict is known. Returns the moment to
-    /// show: that of the result or, if it `may_play`, the one from which the run plays on to it.
-    pub(super) fn check(&mut self, may_play: bool) -> Moment {
+    /// show: that of the result, or the one from which the run plays on to it.
+    pub(super) fn check(&mut self, run: &mut Run) -> Moment {
         let forecast = self.take_forecast();
         if !self.kept.checked.contains(&forecast.digest) {
             self.own.tries = self.own.tries.saturating_add(self.checked.is_none().into());
@@ -101,26 +95,13 @@ impl Solving {
         }
         self.show(&forecast);
         self.forecast = Some(forecast);
-        let from = self.goes_on_at().filter(|from| may_play && *from < self.result_moment);
-        self.playing_on = from.map(|from| PlayingOn { from_us: from.time_us, began_ms: None });
-        from.unwrap_or(self.result_moment)
-    }
-
-    /// Returns the cursor for a frame, while a check plays on.
-    pub(crate) fn play_on(&mut self, now_ms: f64) -> Option<Moment> {
-        let PlayingOn { from_us, began_ms } = self.playing_on.as_mut()?;
-        let share = (now_ms - *began_ms.get_or_insert(now_ms)) / PLAY_ON_MS;
-        let time_us = *from_us + microseconds(share * real(self.result_moment.time_us - *from_us));
-        if time_us < self.result_moment.time_us {
-            return Some(Moment::after(time_us));
-        }
-        self.playing_on = None;
-        Some(self.result_moment)
-    }
-
-    /// Tells whether a check is still playing on to its result.
-    pub(crate) const fn is_playing_on(&self) -> bool {
-        self.playing_on.is_some()
+        let (end, may_play) = (self.result_moment, !run.window.reduced_motion);
+        let Some(from) = self.goes_on_at().filter(|from| may_play && *from < end) else {
+            return end;
+        };
+        run.player
+            .set_out(Pace::even(from.time_us, end.time_us, PLAY_ON_MS), Destination::Verdict(end));
+        from
     }
 
     /// Returns the findings of the last check.
@@ -151,8 +132,8 @@ impl Solving {
     }
 
     /// Tells whether line `index` of the goal is met. Returns `None` while that is open.
-    pub(super) fn is_met(&self, index: usize) -> Option<bool> {
-        match self.verdict().filter(|_| !self.is_playing_on()) {
+    pub(super) fn is_met(&self, index: usize, run: &Run) -> Option<bool> {
+        match self.verdict().filter(|_| !run.player.plays_to_verdict()) {
             Some(verdict) => Some(verdict.lines.get(index)?.is_met),
             None => self.forecast.as_ref()?.ticks.get(index)?.then_some(true),
         }

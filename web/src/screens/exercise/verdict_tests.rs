@@ -101,8 +101,11 @@ fn check_plays_on_before_it_gives_the_verdict() {
         update(&mut model, Any::Frame(now_ms));
         (model.run.scene.moment.time_us, Rendered::of(&model).texts(".exercise-verdict").len())
     };
-    let frames = [0.0, 1_000.0, 2_100.0].map(&mut after);
-    assert_eq!(frames, [(30_000_000, 0), (32_500_000, 0), (35_000_000, 1)]);
+    let frames = Vec::from_iter((0..=20).map(|frame| after(100.0 * f64::from(frame))));
+    assert_eq!(
+        [frames[0], frames[10], frames[20]],
+        [(30_000_000, 0), (32_500_000, 0), (35_000_000, 1)]
+    );
 }
 
 #[test]

@@ -62,7 +62,7 @@ pub(crate) fn keep_up(state: &mut SideBySide, run: &Run) -> bool {
 /// Returns `true` if there is more to check.
 pub(crate) fn check_histories(state: &mut SideBySide, run: &Run) -> bool {
     let variants = state.runs.iter_mut().flat_map(|runs| &mut runs.variants);
-    let resting = variants.filter(|_| !run.player.playing);
+    let resting = variants.filter(|_| !run.player.is_playing());
     resting.fold(false, |goes_on, variant| variant.run.check_history() | goes_on)
 }
 

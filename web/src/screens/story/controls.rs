@@ -17,14 +17,14 @@ pub(crate) fn player(telling: &Telling, run: &Run, page: &Page<Action>) -> Html 
         return Player::default().draw(run, page);
     }
     let steps = Steps::Again(telling.way_behind(run).map(|_| page.on(Action::Again)));
-    let is_playing = Some(telling.is_moving());
+    let is_playing = Some(run.player.is_moving());
     let press = Press::Custom(play_action(telling, run).map(|action| page.on(action)));
     Player { is_playing, press, steps, speed: tempo(run, page), deliver: None }.draw(run, page)
 }
 
 /// Returns the action of Play or Pause. It never skips a question or leaves the story.
 pub(crate) fn play_action(telling: &Telling, run: &Run) -> Option<Action> {
-    if telling.way.is_some() {
+    if run.player.way().is_some() {
         return Some(Action::Halt);
     }
     let is_past_steps = telling.steps(run).last().is_some_and(|last| last.at <= run.scene.moment);
@@ -34,7 +34,7 @@ pub(crate) fn play_action(telling: &Telling, run: &Run) -> Option<Action> {
 
 /// Draws the menu of the speed.
 pub(crate) fn tempo(run: &Run, page: &Page<Action>) -> Html {
-    speed::of_story(page.language, run.player.tempo, &page.dispatch.reform(Action::Tempo))
+    speed::of_story(page.language, run.player.tempo(), &page.dispatch.reform(Action::Tempo))
 }
 
 /// Draws the button that swaps a phone's caption for the timeline and the player, and back.

@@ -1,7 +1,7 @@
 //! Story mode: a run that is shown step by step, with captions.
 //!
 //! Each [`Caption`] of a run is a step. The run pauses at a step until the reader continues, and
-//! then plays to the next one at a [`Pace`] that keeps its events visible. The current step is
+//! then plays to the next one at a pace that keeps its events visible. The current step is
 //! derived from the run's position, so it always matches the picture.
 //!
 //! The page is one sentence and a picture that fills the rest; `app/view/story.rs` assembles it.
@@ -16,7 +16,6 @@ pub mod code;
 pub(crate) mod controls;
 pub(crate) mod course;
 pub(crate) mod marks;
-pub mod pace;
 pub(crate) mod reserve;
 pub(crate) mod source;
 pub(crate) mod strip;
@@ -37,15 +36,12 @@ use lockstep_core::scenario::{Answer, Caption, Question, Scenario, Wording, Word
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
-use crate::screens::story::pace::Pace;
 use crate::shared::geometry::Form;
 use crate::shared::run::embed::Control;
 use crate::shared::run::speed::Tempo;
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::Language;
 
-/// The interval within which a second press counts as an accidental double press.
-const DOUBLE_PRESS_MS: f64 = 500.0;
 /// The minimum length of a swipe, in pixels.
 const SWIPE: i32 = 60;
 
@@ -76,8 +72,6 @@ pub struct Telling {
     pub shows_controls: bool,
     /// Whether the code that decided the step is shown.
     pub shows_code: bool,
-    /// The playback in progress, if any.
-    pub way: Option<Way>,
     /// The reader's pending guess, which is judged at the next step.
     pub guess: Option<Guess>,
     /// The result of the last guess.
@@ -146,21 +140,6 @@ pub struct Verdict {
     pub said: Wording,
     /// The correct answer.
     pub found: Wording,
-}
-
-/// An animated playback from one moment of the run to a later one.
-#[derive(Clone, Debug)]
-pub struct Way {
-    pub pace: Pace,
-    /// The playback position, in milliseconds at the default tempo.
-    pub watched_ms: f64,
-    pub is_stopped: bool,
-    /// The speed-up factor, while the rest is fast-forwarded.
-    pub hurry: Option<f64>,
-    /// The step at which the playback ends, or `None` if it ends at no step.
-    pub to: Option<usize>,
-    /// Whether that step already counts as the current one, so that its sentence is shown.
-    pub is_announced: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -272,32 +251,6 @@ impl Telling {
         (way.abs() >= SWIPE).then_some(if way < 0 { Action::Next } else { Action::Back })
     }
 
-    /// Tells whether a playback is in progress, other than the home page's timers.
-    #[must_use]
-    pub fn is_on_its_way(&self) -> bool {
-        self.way.is_some() && !self.runs_timers()
-    }
-
-    /// Tells whether the home page is animating its timers.
-    #[must_use]
-    pub fn runs_timers(&self) -> bool {
-        self.is_home && self.way.as_ref().is_some_and(|way| way.to.is_none())
-    }
-
-    /// Tells whether the playback began so recently that another press is a double press.
-    #[must_use]
-    pub fn has_just_set_out(&self, run: &Run) -> bool {
-        let least_ms = DOUBLE_PRESS_MS * run.player.tempo.share();
-        let is_new = |way: &Way| !way.is_stopped && way.watched_ms < least_ms;
-        self.is_on_its_way() && self.way.as_ref().is_some_and(is_new)
-    }
-
-    /// Tells whether a playback is in progress and not paused.
-    #[must_use]
-    pub fn is_moving(&self) -> bool {
-        self.way.as_ref().is_some_and(|way| !way.is_stopped)
-    }
-
     /// Returns the transition that can be replayed: its start, its end time and its target step. On
     /// the reader's own branch, it starts at the intervention.
     #[must_use]
@@ -306,8 +259,8 @@ impl Telling {
             let (_, grown) = run.scene.branches[run.scene.branch].parent?;
             return Some((grown, run.scene.edge.time_us, None));
         }
-        let to = match &self.way {
-            Some(way) => way.to?,
+        let to = match run.player.way() {
+            Some(way) => way.step()?,
             None => self.step(run)?,
         };
         let from = self.moment_of(run, to.checked_sub(1)?)?;
@@ -323,8 +276,8 @@ impl Telling {
     /// Returns the index of the current step, or `None` if the story has no steps.
     #[must_use]
     pub fn step(&self, run: &Run) -> Option<usize> {
-        if let Some(Way { to, is_announced: true, .. }) = self.way {
-            return to;
+        if let Some(way) = run.player.way().filter(|way| way.is_announced()) {
+            return way.step();
         }
         let steps = self.steps(run);
         let begun = steps.partition_point(|caption| caption.at <= run.scene.moment);
@@ -371,7 +324,7 @@ impl Telling {
         let is_ahead = caption.at > run.scene.moment;
         let is_so = if is_ahead { run.session.is_travelling() } else { run.is_so(caption) };
         // A figure keeps the sentence while it plays, because a status line would be noise there.
-        let is_kept = self.figure.is_some() && self.is_on_its_way();
+        let is_kept = self.figure.is_some() && run.player.is_on_its_way();
         if !is_so && !is_kept {
             return None;
         }
@@ -386,7 +339,7 @@ impl Telling {
     pub fn asked<'a>(&self, run: &'a Run) -> Option<&'a Question> {
         let step = self.step(run)?;
         let is_free = self.is_left(run) || self.task.is_some();
-        if is_free || self.is_on_its_way() || self.answered == Some(step) {
+        if is_free || run.player.is_on_its_way() || self.answered == Some(step) {
             return None;
         }
         // The next step has the answer, and lies outside the figure.

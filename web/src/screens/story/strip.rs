@@ -35,7 +35,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
     let Texts { title, sentence, marked, question, failure, code, onward } = texts;
     let [code_above, code_in_row] = code::placed(code, telling.has_sheet(run));
     let failed = failure.is_some().then_some("failed");
-    let verdict = telling.verdict.as_ref().filter(|_| !is_leaving(telling)).map(|verdict| {
+    let verdict = telling.verdict.as_ref().filter(|_| !is_leaving(run)).map(|verdict| {
         let class = match verdict.said == verdict.found || verdict.said.is_empty() {
             true => "right",
             false => "wrong",
@@ -50,7 +50,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
     let page_lang = lang.map(|_| page.language.tag());
     let said = verdict.as_ref().map_or(0, |(_, verdict)| columns(verdict));
     let long = (said + columns(&sentence) > LONG).then_some("long");
-    let past = is_leaving(telling).then_some("past");
+    let past = is_leaving(run).then_some("past");
     // A step may have a question but no sentence.
     let is_silent = verdict.is_none() && sentence.is_empty();
     let class = classes!("sentence", long, past, failed);
@@ -104,8 +104,8 @@ pub(super) fn with_whole_formulas(sentence: &str) -> Html {
 }
 
 /// Tells whether the run is playing towards a step, so that the sentence shown is outdated.
-fn is_leaving(telling: &Telling) -> bool {
-    telling.way.as_ref().is_some_and(|way| way.to.is_some())
+fn is_leaving(run: &Run) -> bool {
+    run.player.way().is_some_and(|way| way.step().is_some())
 }
 
 /// Returns a callback for swipes. It ignores the mouse, which selects text instead.
@@ -199,8 +199,8 @@ fn buttons(
     let (is_left, at_end) = (telling.is_left(run), telling.is_at_end(run));
     let asks = asks_quietly(telling, run);
     let next = match is_left || telling.steps(run).is_empty() {
-        _ if telling.is_on_its_way() && telling.is_moving() => text!("Skip ahead"),
-        _ if telling.is_on_its_way() => text!("Go on"),
+        _ if run.player.is_on_its_way() && run.player.is_moving() => text!("Skip ahead"),
+        _ if run.player.is_on_its_way() => text!("Go on"),
         _ if telling.detour == Detour::Guessed => text!("Check my guess"),
         _ if telling.detour == Detour::Ahead => text!("Show the other outcome"),
         _ if telling.detour == Detour::Taken => text!("Next", context = "button in a story"),

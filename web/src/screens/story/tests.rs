@@ -223,7 +223,7 @@ fn a_run_is_laid_out_as_it_is_told_even_where_another_one_cannot_be_opened() {
 
 /// Advances by `frames` animation frames, 16 ms apart.
 fn watch(model: &mut Model, frames: u32) {
-    let from_ms = model.run.player.last_frame_ms.unwrap_or(0.0);
+    let from_ms = model.run.player.last_frame_ms().unwrap_or(0.0);
     for frame in 1..=frames {
         act(model, [Action::Frame(from_ms + f64::from(frame) * 16.0)]);
     }
@@ -237,12 +237,12 @@ fn who_presses_twice_skips_nothing() {
     watch(&mut model, 10);
     act(&mut model, keys.clone());
     watch(&mut model, 10);
-    assert!(step(&model) == Some(0) && telling(&model).is_moving(), "it is on its way as before");
+    assert!(step(&model) == Some(0) && model.run.player.is_moving(), "it is on its way as before");
     // A later press fast-forwards, and its double is ignored too.
     watch(&mut model, 20);
     act(&mut model, [Action::Story(story::Action::Next), Action::Story(story::Action::Next)]);
     watch(&mut model, 30);
-    assert_eq!((step(&model), telling(&model).is_moving()), (Some(1), false));
+    assert_eq!((step(&model), model.run.player.is_moving()), (Some(1), false));
 }
 
 #[test]
@@ -253,7 +253,7 @@ fn the_way_stops_goes_on_and_is_played_once_more() {
     act(&mut model, [Action::Play(Play::Toggle)]);
     let stopped = model.run.scene.moment;
     watch(&mut model, 40);
-    assert!(!telling(&model).is_moving() && model.run.scene.moment == stopped);
+    assert!(!model.run.player.is_moving() && model.run.scene.moment == stopped);
     told(&mut model, story::Action::Next);
     let (arrived, digest) = (model.run.scene.moment, model.run.scene.digest);
     assert_eq!(arrived, model.run.captions[1].at);
@@ -269,7 +269,7 @@ fn a_tempo_is_kept_for_the_next_story() {
         act(model, [Action::Story(story::Action::Next)]);
         (0..).find(|_| {
             watch(model, 1);
-            !telling(model).is_moving()
+            !model.run.player.is_moving()
         })
     };
     let open = |model: &mut Model| {

@@ -7,22 +7,14 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
 
 use crate::player::playback::update as playback;
-use crate::screens::story::pace::Pace;
-use crate::screens::story::{Action, Detour, Guess, Request, Telling, Truth, Verdict, Way};
+use crate::screens::story::{Action, Detour, Guess, Request, Telling, Truth, Verdict};
+use crate::shared::run::player::pace::Pace;
+use crate::shared::run::player::way::Destination;
 use crate::shared::run::stories;
 use crate::shared::run::{Origin, Run};
 
 /// The simulated time that one press plays on the reader's own branch: a little over one election.
-const STRETCH_US: u64 = 600 * MILLISECOND_US;
-/// The longest time that one frame may cover, so that a late frame does not make the run jump.
-const LONGEST_FRAME_MS: f64 = 100.0;
-/// The interval between frames while only timers run. Each frame draws the state at the next one,
-/// and CSS transitions animate in between.
-pub(crate) const TIMERS_FRAME_MS: u32 = 1_000;
-/// The time in which fast-forward finishes a playback.
-const HURRY_MS: f64 = 400.0;
-/// The maximum number of simulation steps per frame.
-const PLAYED_STEPS: u64 = 6_000;
+pub(crate) const STRETCH_US: u64 = 600 * MILLISECOND_US;
 
 pub(crate) fn update(
     story: &mut Option<Telling>,
@@ -37,14 +29,14 @@ pub(crate) fn update(
     match action {
         Action::Next => return next(telling, run),
         Action::Back => return leave_or_back(telling, run),
-        Action::Halt => halt(telling, run),
+        Action::Halt => run.player.halt(run.player.is_moving()),
         Action::Again => again(telling, run),
-        Action::Tempo(tempo) => run.player.tempo = tempo,
+        Action::Tempo(tempo) => run.player.set_tempo(tempo),
         Action::To(step) => go(telling, run, step),
         Action::Branch(branch) => return turn_off(telling, run, branch),
         Action::Guess(answer) => return guess(telling, run, answer),
         Action::Choose(nth) => return choose(telling, run, nth),
-        Action::RunTimers => run_timers(telling, run),
+        Action::RunTimers => run_timers(run),
         Action::Press(at) => telling.pressed = Some(at),
         Action::Lift(at) => return telling.swipe(at).and_then(|swipe| update(story, run, swipe)),
         Action::Taller(on) => telling.is_tall = on,
@@ -72,7 +64,8 @@ fn tell(story: &mut Option<Telling>, run: &mut Run, on: bool) {
     let branch = run.session.current_branch();
     let told = if let Origin::Gallery(story) = run.origin { Some(story) } else { None };
     *story = on.then(|| Telling { story: told, branch, ..Telling::default() });
-    run.player.playing = false;
+    run.player.pause();
+    run.player.leave_way();
     draw(run, on);
 }
 
@@ -81,7 +74,8 @@ pub(crate) fn tell_here(story: &mut Option<Telling>, run: &mut Run) {
     let told = if let Origin::Gallery(story) = run.origin { Some(story) } else { None };
     let branch = run.session.current_branch();
     *story = Some(Telling { story: told, branch, ..Telling::default() });
-    run.player.playing = false;
+    run.player.pause();
+    run.player.leave_way();
     draw(run, true);
 }
 
@@ -103,6 +97,7 @@ pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool
         _ => (told_in(run.session.config().lab(), &run.captions), run.session.current_branch()),
     };
     *telling = Telling { story: told, branch, ..Telling::default() };
+    run.player.leave_way();
     if let Some(first) = telling.moment_of(run, 0).filter(|_| !has_cursor) {
         run.session.seek(Goal::Moment(first));
     }
@@ -126,7 +121,7 @@ fn turn_off(telling: &mut Telling, run: &mut Run, branch: usize) -> Option<Reque
     let [parent, own] = [branch, here].map(|branch| run.scene.branches.get(branch)?.parent);
     // Either the current branch is a child of `branch`, or `branch` has its own fork point.
     let parting = own.filter(|(from, _)| *from == branch).or(parent);
-    telling.way = None;
+    run.player.leave_way();
     playback::switch(run, branch);
     if let Some((_, at)) = parting {
         playback::set_out(run, Goal::Moment(at));
@@ -141,7 +136,8 @@ fn turn_off(telling: &mut Telling, run: &mut Run, branch: usize) -> Option<Reque
 
 /// Returns to the branch and step from which `turn_off` departed.
 fn return_to(telling: &mut Telling, run: &mut Run, (branch, step): (usize, usize)) {
-    (telling.way, telling.came_from, telling.branch) = (None, None, branch);
+    run.player.leave_way();
+    (telling.came_from, telling.branch) = (None, branch);
     playback::switch(run, branch);
     go(telling, run, step);
 }
@@ -168,8 +164,8 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
     if run.session.is_travelling() {
         return None;
     }
-    if telling.is_on_its_way() {
-        hurry(telling, run);
+    if run.player.is_on_its_way() {
+        hurry(run);
         return None;
     }
     if telling.guess.is_none() && telling.defers_question(run) {
@@ -189,9 +185,10 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
     if telling.guess.is_none() && show_answer(telling, run) {
         return None;
     }
-    (telling.is_home, telling.verdict, telling.way) = (false, None, None);
+    run.player.leave_way();
+    (telling.is_home, telling.verdict) = (false, None);
     if telling.is_left(run) || telling.steps(run).is_empty() {
-        play_on(telling, run);
+        play_on(run);
         return None;
     }
     if telling.ends_figure(run) {
@@ -210,7 +207,7 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
         // After its last step, a built-in story leads to the next story.
         let story = telling.of_gallery(run);
         if story.is_none() {
-            play_on(telling, run);
+            play_on(run);
         }
         return story.map(Request::OpenNext);
     };
@@ -218,33 +215,23 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
         set_out(telling, run, to);
     } else {
         let pace = Pace::ahead(&run.session, moment.time_us);
-        set_way(telling, run, pace, Some(to));
+        run.player.set_out(pace, Destination::Step { index: to, is_announced: false });
     }
     None
 }
 
 /// Fast-forwards the playback, or resumes it if it is paused. Ignores a double press, which would
 /// make the audience miss the events or the next sentence.
-fn hurry(telling: &mut Telling, run: &mut Run) {
-    let is_too_soon = telling.has_just_set_out(run);
-    let Some(way) = &mut telling.way else { return };
-    if way.is_stopped {
-        halt(telling, run);
-    } else if !is_too_soon && way.hurry.is_none() {
-        way.hurry = Some((way.pace.lasts_ms() - way.watched_ms) / HURRY_MS);
-    }
-}
-
-/// Pauses or resumes the playback.
-fn halt(telling: &mut Telling, run: &mut Run) {
-    if let Some(way) = &mut telling.way {
-        (way.is_stopped, way.hurry) = (!way.is_stopped, None);
-        run.player.last_frame_ms = None;
+fn hurry(run: &mut Run) {
+    if !run.player.is_moving() {
+        run.player.halt(false);
+    } else if !run.player.has_just_set_out() {
+        run.player.hurry();
     }
 }
 
 /// Replays the transition to the current step. Does nothing with reduced motion.
-fn again(telling: &mut Telling, run: &mut Run) {
+fn again(telling: &Telling, run: &mut Run) {
     if run.window.reduced_motion || telling.is_home || run.session.is_travelling() {
         return;
     }
@@ -252,35 +239,29 @@ fn again(telling: &mut Telling, run: &mut Run) {
     run.session.go(Goal::Moment(from));
     run.refresh();
     let pace = Pace::ahead(&run.session, to_us);
-    set_way(telling, run, pace, to);
-}
-
-/// Starts a playback that ends at the step `to`, if any.
-pub(crate) fn set_way(telling: &mut Telling, run: &mut Run, pace: Pace, to: Option<usize>) {
-    run.player.last_frame_ms = None;
-    let (is_stopped, is_announced) = (false, false);
-    telling.way = Some(Way { pace, watched_ms: 0.0, is_stopped, hurry: None, to, is_announced });
+    let step = to.map(|index| Destination::Step { index, is_announced: false });
+    run.player.set_out(pace, step.unwrap_or(Destination::Stretch));
 }
 
 /// Plays a fixed stretch of a run without captions, such as the reader's own branch.
-pub(crate) fn play_on(telling: &mut Telling, run: &mut Run) {
+pub(crate) fn play_on(run: &mut Run) {
     let to_us = (run.session.moment().time_us + STRETCH_US).min(LONGEST_RUN_US);
-    play_to(telling, run, to_us);
+    play_to(run, to_us);
 }
 
 /// Plays a future from its fork at `from` until `to_us`.
-pub(crate) fn play_through(telling: &mut Telling, run: &mut Run, from: Moment, to_us: u64) {
+pub(crate) fn play_through(run: &mut Run, from: Moment, to_us: u64) {
     run.session.go(Goal::Moment(from));
     run.refresh();
-    play_to(telling, run, to_us);
+    play_to(run, to_us);
 }
 
-fn play_to(telling: &mut Telling, run: &mut Run, to_us: u64) {
+fn play_to(run: &mut Run, to_us: u64) {
     if run.window.reduced_motion {
         playback::set_out(run, Goal::Moment(Moment::after(to_us)));
     } else {
         let pace = Pace::ahead(&run.session, to_us);
-        set_way(telling, run, pace, None);
+        run.player.set_out(pace, Destination::Stretch);
     }
 }
 
@@ -295,7 +276,7 @@ fn leave_or_back(telling: &mut Telling, run: &mut Run) -> Option<Request> {
 
 fn back(telling: &mut Telling, run: &mut Run) {
     if telling.is_left(run) {
-        telling.way = None;
+        run.player.leave_way();
         playback::switch(run, telling.branch);
         let step = telling.left_at.take().unwrap_or(0);
         return go(telling, run, step);
@@ -312,12 +293,14 @@ fn back(telling: &mut Telling, run: &mut Run) {
 
 /// Jumps to a step, and clears the playback and the guess.
 pub(crate) fn go(telling: &mut Telling, run: &mut Run, step: usize) {
-    (telling.way, telling.guess, telling.verdict) = (None, None, None);
+    run.player.leave_way();
+    (telling.guess, telling.verdict) = (None, None);
     (telling.is_home, telling.answered) = (false, None);
     set_out(telling, run, step);
 }
 
-fn set_out(telling: &Telling, run: &mut Run, step: usize) {
+/// Starts the seek to a step.
+pub(crate) fn set_out(telling: &Telling, run: &mut Run, step: usize) {
     let moment = telling.moment_of(run, step).unwrap_or(Moment::START);
     playback::set_out(run, Goal::Moment(moment));
 }
@@ -343,7 +326,7 @@ fn choose(telling: &mut Telling, run: &mut Run, nth: usize) -> Option<Request> {
 
 /// Judges the pending guess once the run has arrived. Called after every action.
 pub(crate) fn judge_guess(telling: &mut Telling, run: &Run) {
-    if telling.way.is_some() || run.session.is_travelling() {
+    if run.player.way().is_some() || run.session.is_travelling() {
         return;
     }
     if let Some(Guess { said, truth }) = telling.guess.take() {
@@ -356,39 +339,12 @@ pub(crate) fn judge_guess(telling: &mut Telling, run: &Run) {
 }
 
 /// Runs the timers slowly, until just before the next scheduled event.
-fn run_timers(telling: &mut Telling, run: &mut Run) {
+fn run_timers(run: &mut Run) {
     let now_us = run.session.moment().time_us;
     let next_us = run.session.next_time_us().unwrap_or(now_us);
     let to_us = next_us.saturating_sub(10 * MILLISECOND_US);
     if !run.window.reduced_motion && to_us > now_us {
-        set_way(telling, run, Pace::slow(now_us, to_us), None);
-    }
-}
-
-/// Advances the playback by one animation frame.
-pub(crate) fn advance(telling: &mut Telling, run: &mut Run, now_ms: f64) {
-    let runs_timers = telling.runs_timers();
-    let Some(way) = telling.way.as_mut().filter(|way| !way.is_stopped) else { return };
-    let passed_ms = run.player.last_frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
-    let longest_ms = if runs_timers { f64::from(2 * TIMERS_FRAME_MS) } else { LONGEST_FRAME_MS };
-    run.player.last_frame_ms = Some(now_ms);
-    let tempo = if runs_timers { 1.0 } else { run.player.tempo.share() };
-    way.watched_ms += passed_ms.clamp(0.0, longest_ms) * way.hurry.unwrap_or(tempo);
-    let ahead_ms = if runs_timers { f64::from(TIMERS_FRAME_MS) } else { 0.0 };
-    let (time_us, to) = (way.pace.time_us(way.watched_ms + ahead_ms), way.to);
-    if way.watched_ms >= way.pace.lasts_ms() {
-        telling.way = None;
-        if let Some(step) = to {
-            set_out(telling, run, step);
-            return;
-        }
-    }
-    if time_us > run.session.moment().time_us {
-        run.session.seek(Goal::Moment(Moment::after(time_us)));
-        run.session.work(PLAYED_STEPS);
-    }
-    if !run.session.is_travelling() {
-        run.refresh();
+        run.player.set_out(Pace::slow(now_us, to_us), Destination::Timers);
     }
 }
 
@@ -423,11 +379,8 @@ fn fork_without(run: &mut Run, dropped: &[Moment]) {
     session.go(Goal::Moment(moment));
 }
 
-/// Plays the consequences of an intervention, at least up to the time of its result.
-pub(crate) fn follow(telling: &mut Telling, run: &mut Run, result_us: Option<u64>) {
+/// Plays the consequences of an intervention, up to `to_us`.
+pub(crate) fn follow(telling: &mut Telling, run: &mut Run, to_us: u64) {
     (telling.is_home, telling.guess, telling.verdict) = (false, None, None);
-    match result_us.filter(|it| *it > run.session.moment().time_us + STRETCH_US) {
-        Some(to_us) => play_to(telling, run, to_us),
-        None => play_on(telling, run),
-    }
+    play_to(run, to_us);
 }

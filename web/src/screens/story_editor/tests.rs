@@ -247,7 +247,7 @@ fn the_preview_is_the_story_and_leads_back() {
     assert_eq!(model.per_run.author.stage, Stage::Closed);
     // Then its keys are those of a story again.
     act(&mut model, [PageAction::Play(Play::Toggle)]);
-    assert!(model.story.as_ref().is_some_and(story::Telling::is_moving));
+    assert!(model.run.player.is_on_its_way());
 }
 
 #[test]

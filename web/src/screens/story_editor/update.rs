@@ -146,7 +146,7 @@ pub(crate) fn update(
 
 /// Opens the form at the cursor.
 fn begin(author: &mut Author, run: &mut Run, language: Language) -> Vec<Request> {
-    run.player.playing = false;
+    run.player.pause();
     if author.stage == Stage::Closed {
         let is_borrowed = matches!(run.origin, Origin::Gallery(_));
         let answers = author.answers;

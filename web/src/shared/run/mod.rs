@@ -11,6 +11,7 @@ pub mod focus;
 pub mod history;
 pub mod last_move;
 pub mod narration;
+pub mod player;
 pub mod rule;
 pub mod scene;
 pub(crate) mod small_quorums;
@@ -27,9 +28,10 @@ use lockstep_core::lab::Session;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::show::Parts;
 pub use lockstep_core::scenario::show::Selection;
-use lockstep_core::scenario::{Caption, Problem, Source, Wording};
+use lockstep_core::scenario::{Caption, Source, Wording};
 
 pub use crate::shared::run::action::{Action, Play, Reason};
+pub use crate::shared::run::player::Player;
 pub use crate::shared::run::scene::Scene;
 pub use crate::shared::run::window::Surroundings;
 
@@ -38,7 +40,6 @@ use crate::shared::run::focus::Focus;
 use crate::shared::run::history::Watch;
 use crate::shared::run::last_move::LastMove;
 use crate::shared::run::scene::{Narration, layout, listed};
-use crate::shared::run::speed::{Speed, Tempo};
 use crate::shared::table::Own;
 use crate::shared::words::Language;
 
@@ -63,6 +64,8 @@ pub struct Run {
     pub replay: Replay,
     pub scene: Scene,
     pub player: Player,
+    /// The number of choices without effect that the user has been warned of.
+    pub warned: usize,
     /// Whether the lab answers moves here, and invites to the first.
     pub answers_moves: bool,
     /// The move that the headline answers.
@@ -81,13 +84,13 @@ pub struct Run {
 impl Run {
     /// Rebuilds the scene at the cursor.
     pub fn refresh(&mut self) {
-        let is_unread = self.player.playing && !self.player.speed.can_be_read();
+        let is_unread = self.player.is_playing() && !self.player.speed().can_be_read();
         let narration = if is_unread { Narration::Silent } else { Narration::LastStep };
-        let is_moving = self.player.playing || self.session.is_travelling();
+        let is_moving = self.player.is_playing() || self.session.is_travelling();
         let listed = listed(self.lists_operations, is_moving);
         self.scene = self.scene.next(&self.session, narration);
         let is_hurried = is_unread && !self.window.reduced_motion;
-        let hurried_ms = is_hurried.then_some(self.player.drawn_ms);
+        let hurried_ms = is_hurried.then_some(self.player.drawn_ms());
         self.scene.operations.update(&self.session, listed, hurried_ms);
         self.judge();
     }
@@ -231,34 +234,4 @@ pub enum Replay {
     Differs { expected: u64, found: u64 },
     /// The digests differ, and another version of the engine made it.
     OtherEngine,
-}
-
-/// The state of playback.
-#[derive(Clone, Debug, Default)]
-pub struct Player {
-    pub playing: bool,
-    pub speed: Speed,
-    /// The speed of a story.
-    pub tempo: Tempo,
-    /// The previous frame's time on the browser's clock. `None` after a pause.
-    pub last_frame_ms: Option<f64>,
-    /// The time of the stage's last redraw during playback, on the same clock.
-    pub drawn_ms: f64,
-    /// Whether a pointer is holding the cursor.
-    pub is_held: bool,
-    /// Whether that pointer has started a seek since the last frame.
-    pub is_led: bool,
-    /// The time from which the cursor is close enough to that pointer.
-    pub near_us: Option<u64>,
-    /// The time that the cursor was last sent to, if it was sent to a time and not to a step, with
-    /// the session's revision then.
-    pub sought: Option<(u64, u64)>,
-    /// Whether the user has gone to this very step, and so wants to hear of it.
-    pub has_stepped: bool,
-    /// The fraction of a microsecond that is carried over from the last frame.
-    pub remainder_us: f64,
-    /// The limit that the run has hit, until the user has been told.
-    pub limit: Option<Problem>,
-    /// The number of choices without effect that have been warned of.
-    pub warned: usize,
 }

@@ -83,7 +83,7 @@ fn remove(branches: &mut Branches, run: &mut Run) {
     let gone = branches.removing.take();
     let Some(gone) = gone.filter(|gone| count > 1 && *gone < count) else { return };
     if run.session.current_branch() == gone {
-        run.player.playing = false;
+        run.player.pause();
         if matches!(run.selection, Some(Selection::Event(_))) {
             run.selection = None;
         }
@@ -109,7 +109,7 @@ fn remove(branches: &mut Branches, run: &mut Run) {
 
 fn go_to(run: &mut Run, nth: usize) {
     let Some((branch, at)) = run.captions.get(nth).map(Caption::place) else { return };
-    run.player.playing = false;
+    run.player.pause();
     if branch != run.session.current_branch() {
         playback::leave(run, branch);
         run.session.switch(branch);
@@ -159,7 +159,7 @@ fn compare_with(
         return vec![Request::CannotDo(Reason::Travelling)];
     }
     let before = run.session.current_branch();
-    run.player.playing = false;
+    run.player.pause();
     let grown = run.session.grow_with(setting, value);
     let name =
         language.with_label(&language.setting(setting), &language.setting_value(setting, value));

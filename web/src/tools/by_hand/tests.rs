@@ -57,7 +57,7 @@ fn an_election_takes_three_taps_and_space_delivers_all() {
     assert_eq!(model.run.session.answer("leader"), "n2");
     assert!(awaits_tap(&model.run) && !model.is_moving());
     send(&mut model, Action::Switch);
-    assert!(model.run.player.playing && !model.run.scene.view.manual);
+    assert!(model.run.player.is_playing() && !model.run.scene.view.manual);
 }
 
 #[test]

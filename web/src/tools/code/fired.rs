@@ -22,7 +22,7 @@ impl Fired {
     /// Lists the rules of the last move, or of the last step if the user is stepping. `told` has
     /// the events that the sentence tells of.
     pub(crate) fn of(run: &Run, told: &[EventId]) -> Self {
-        let is_stepping = run.scene.view.manual || run.player.has_stepped && run.rests_at_step();
+        let is_stepping = run.scene.view.manual || run.player.has_stepped() && run.rests_at_step();
         let mut fired = match run.last_move.as_deref().filter(|_| !is_stepping) {
             Some(last) => Self::of_move(run, last, told),
             None => Self { rules: run.fired_rules(), ..Self::default() },

@@ -13,7 +13,7 @@ use crate::tools::film::{Action, Film, LENGTH_MS, Request, Taking};
 pub(crate) fn update(film: &mut Film, run: &mut Run, action: Action) -> Option<Request> {
     match action {
         Action::Show => {
-            run.player.playing = false;
+            run.player.pause();
             film.ends = proposed(run).map(|time_us| Language::ENGLISH.seconds(time_us));
             film.failed = None;
             return Some(Request::Show);
@@ -68,7 +68,7 @@ fn end(film: &mut Film, run: &mut Run) {
 /// Returns the default range: five seconds of playback at the current speed, ending at the cursor.
 /// Near the start of the run, the range begins at zero instead.
 fn proposed(run: &Run) -> [u64; 2] {
-    let rate = run.player.speed.microseconds_a_millisecond();
+    let rate = run.player.speed().microseconds_a_millisecond();
     let (length_us, now_us) = (microseconds(f64::from(LENGTH_MS) * rate), run.scene.moment.time_us);
     let from_us = now_us.saturating_sub(length_us);
     [from_us, (from_us + length_us).min(LONGEST_RUN_US)]

@@ -97,7 +97,7 @@ pub(crate) fn failure(session: &Session) -> Option<Outcome> {
 
 /// Refreshes the offered queries once the run has stopped at another step.
 pub(crate) fn keep_up(form: &mut Form, run: &Run) {
-    let rests = !run.player.playing && !run.player.is_held && !run.session.is_travelling();
+    let rests = !run.player.is_playing() && !run.player.is_held() && !run.session.is_travelling();
     if rests && form.mode == Mode::CanHappen && form.queries_at != run.session.steps() {
         (form.queries, form.queries_at) = (run.session.queries(), run.session.steps());
         if !form.queries.contains(&form.query) {
@@ -112,7 +112,7 @@ fn aim(form: &mut Form, outcome: &Outcome) {
 
 /// Submits the form's question at the cursor.
 fn ask(futures: &mut Futures, run: &mut Run) -> Option<Request> {
-    run.player.playing = false;
+    run.player.pause();
     let (form, session) = (futures.form.as_ref()?, &run.session);
     let (from, outcome) = (session.moment(), form.outcome());
     let goal = outcome.text(session.names());

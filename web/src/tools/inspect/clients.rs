@@ -96,7 +96,7 @@ pub(crate) fn list(
     let marks = Marks {
         detected,
         picked: run.watch.picked,
-        is_moving: run.player.playing || run.player.is_led,
+        is_moving: run.player.is_playing() || run.player.is_led(),
         page: page.clone(),
     };
     let clients: Vec<_> = run.scene.view.clients.iter().map(|client| client.name).collect();

@@ -40,7 +40,7 @@ pub(crate) fn differing(
 ) -> Option<Vec<(String, Vec<String>)>> {
     let (now_us, lab) = (run.scene.moment.time_us, run.session.config().lab());
     let until_us = measured.iter().map(|(_, end_us)| *end_us).fold(now_us, u64::min);
-    if until_us < now_us && !run.player.playing {
+    if until_us < now_us && !run.player.is_playing() {
         return None;
     }
     let totals = |&(record, _): &(&Record, u64)| {

@@ -92,7 +92,7 @@ pub(crate) fn charts(
     let Contents { figures, grouping, other, axis, picture } = contents;
     let (language, now_us, is_told) = (page.language, run.scene.moment.time_us, run.is_told());
     let names = run.branch_names(language);
-    let pointed_us = metrics.pointed_us.filter(|_| !run.player.playing && !is_told);
+    let pointed_us = metrics.pointed_us.filter(|_| !run.player.is_playing() && !is_told);
     let of_branch = |branch: usize| {
         let (survey, end_us) = metrics.survey(&run.session, branch)?;
         let end_us = if is_told { end_us.min(now_us) } else { end_us };
@@ -117,7 +117,7 @@ pub(crate) fn charts(
     sides.extend(other.and_then(of_branch));
     let figures = figure::chosen(figures, sides[0].record);
     let readings: Vec<Reading> = figures.iter().map(|figure| figure.read(&sides[0])).collect();
-    let is_measuring = sides[0].end_us < now_us && !run.player.playing;
+    let is_measuring = sides[0].end_us < now_us && !run.player.is_playing();
     let crashes = Figure::new(Measure::Total, "crashes").read(&sides[0]).value.unwrap_or(0);
     let headline = language.targets_met(&readings, crashes, is_measuring);
 

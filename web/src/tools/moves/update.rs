@@ -57,7 +57,8 @@ fn apply(moves: &mut Moves, run: &mut Run, action: Action) -> Result<Option<Requ
             }
         },
         Action::Select(index) if index < made.len() => {
-            (moves.selected, run.player.playing) = (Some(index), false);
+            run.player.pause();
+            moves.selected = Some(index);
             playback::set_out(run, Goal::Moment(run.session.end_of_move(index)));
         }
         Action::Remove(index) if index < made.len() => {
@@ -132,7 +133,8 @@ fn change(moves: &mut Moves, run: &mut Run, change: Change) -> Option<Request> {
 fn changed(moves: &mut Moves, run: &mut Run) {
     // The selected event or message may never come about now.
     run.selection = run.selection.filter(|it| matches!(it, Selection::Node(_)));
-    (run.player.playing, run.replay, moves.selected) = (false, Replay::Unclaimed, None);
-    run.player.warned = run.session.ignored().len();
+    run.player.pause();
+    (run.replay, moves.selected) = (Replay::Unclaimed, None);
+    run.warned = run.session.ignored().len();
     run.refresh();
 }

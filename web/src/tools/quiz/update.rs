@@ -45,6 +45,6 @@ pub(crate) fn watch(quiz: &mut Option<Quiz>, run: &mut Run) -> Vec<Request> {
     if quiz.broken.is_none() || quiz.end.is_some() {
         return Vec::new();
     }
-    run.player.playing = false;
+    run.player.pause();
     vec![Request::SayBroken]
 }

@@ -14,7 +14,7 @@ pub(crate) fn update(
     match action {
         Action::Show | Action::ShowDrafts => {
             (saved.editing, saved.deleting) = (None, None);
-            run.player.playing = false;
+            run.player.pause();
             let show =
                 if matches!(action, Action::Show) { Request::Show } else { Request::ShowDrafts };
             return vec![show, Request::Ask(Memory::List)];
@@ -44,7 +44,7 @@ pub(crate) fn update(
         Action::Confirm => return confirm(saved).into_iter().collect(),
         Action::Write(_) if run.session.is_travelling() || saved.writing.is_some() => {}
         Action::Write(format) => {
-            run.player.playing = false;
+            run.player.pause();
             return vec![Request::Write(format)];
         }
         Action::Draw => return vec![Request::Draw],

@@ -69,7 +69,7 @@ pub(crate) fn update(search: &mut Search, run: &mut Run, action: Action) -> Vec<
             search.draft = query.map(|query| fact(&run.session, query));
         }
         Action::Visit(event) => {
-            run.player.playing = false;
+            run.player.pause();
             run.selection = Some(Selection::Event(event));
             go(run, event.step());
         }
@@ -115,7 +115,7 @@ fn look_for(
     if run.session.is_travelling() {
         return vec![Request::SayWhyNot(Reason::Travelling)];
     }
-    run.player.playing = false;
+    run.player.pause();
     let (session, wanted) = (&run.session, vec![condition]);
     let reader = if backwards {
         seeker::Search::backwards(session, session.steps(), wanted)
@@ -219,7 +219,7 @@ pub(crate) fn goal(run: &mut Run, search: &mut Search, to_us: u64) -> (Goal, Opt
 }
 
 fn stop_at(run: &mut Run, found: Found, condition: Condition) -> (Goal, Option<Finding>) {
-    run.player.playing = false;
+    run.player.pause();
     let event = found.event.and_then(|event| event_of(run, event));
     (found.goal(), Some(Finding::Stopped(condition, event)))
 }
@@ -303,7 +303,7 @@ pub(crate) fn keep_up(
         search.cone = None;
         find_reason(search, session);
     }
-    let is_rushing = run.player.playing && !run.player.speed.can_be_read();
+    let is_rushing = run.player.is_playing() && !run.player.speed().can_be_read();
     if open == Some(List::Events) && !is_rushing {
         search.listing.keep_up(session);
         if search.listing.is_busy() {
@@ -351,7 +351,7 @@ pub(crate) fn find_cone(
         (first, timeline_data.last().max(step))
     });
     let (first, last) = shown.filter(|(first, last)| last - first <= most).unwrap_or(around);
-    if search.cone.is_some() && (search.cone_of == (first, last) || run.player.playing) {
+    if search.cone.is_some() && (search.cone_of == (first, last) || run.player.is_playing()) {
         return false;
     }
     let mut events = session.events(first, last);

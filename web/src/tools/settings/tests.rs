@@ -286,15 +286,23 @@ fn a_living_run_goes_on_after_the_panel_and_a_paused_one_rests() {
     for is_alive in [true, false] {
         for way_out in &ways_out {
             let mut model = playground::opened(Lab::Quorums);
-            model.run.player.playing = is_alive;
+            if is_alive {
+                model.run.player.play();
+            } else {
+                model.run.player.pause();
+            }
             let panes = [Pane::Values, Pane::Network];
             act(&mut model, panes.map(|pane| Any::Page(Page::Dialog(Dialog::Settings(pane)))));
             assert_eq!(Rendered::of(&model).texts("dialog .network-faults button").len(), 4);
             model.new_run.type_setting(setting("read_replies"), "3".to_owned());
             playground::play(&mut model, way_out.clone());
-            assert_eq!((model.run.player.playing, &model.dialog), (is_alive, &None), "{way_out:?}");
+            assert_eq!(
+                (model.run.player.is_playing(), &model.dialog),
+                (is_alive, &None),
+                "{way_out:?}"
+            );
             playground::play(&mut model, Any::Settings(Action::Step(N, 4)));
-            assert_eq!(model.run.player.playing, is_alive, "{way_out:?}");
+            assert_eq!(model.run.player.is_playing(), is_alive, "{way_out:?}");
         }
     }
 }

@@ -80,7 +80,7 @@ pub(crate) fn button(model: &Model, page: &Context) -> Option<Html> {
 pub(crate) fn beside_sentence(model: &Model, page: &Context) -> Option<Html> {
     let (run, is_open) = (&model.run, model.per_run.code.is_some());
     let has_room = model.screen == Screen::Laboratory && run.window.embed.is_none();
-    let has_subject = run.last_move.is_some() || run.player.has_stepped;
+    let has_subject = run.last_move.is_some() || run.player.has_stepped();
     let is_offered = has_room && (is_open || has_subject && model.has_tab(Tab::Rules));
     is_offered.then(|| view::button(&page.of(Action::Code), is_open, model.has_sheet()))
 }

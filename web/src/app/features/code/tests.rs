@@ -150,7 +150,7 @@ fn the_demo_pauses_for_its_code() {
     let mut model = page();
     model.run.window.reduced_motion = false;
     act(&mut model, [Action::Open(Open::Visit(None, "demo&step=3".to_owned()))]);
-    let plays = |model: &Model| model.per_run.demo.is_playing(model.story.as_ref().unwrap());
+    let plays = |model: &Model| model.per_run.demo.is_playing(&model.run);
     assert!(plays(&model));
     show(&mut model, true);
     assert!(!plays(&model));

@@ -25,20 +25,21 @@ use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update;
 use crate::screens::story::{Task, Telling};
+use crate::shared::run::Player;
 
 /// The figures of the page. One run serves them all, so a figure with moves is put aside.
 #[derive(Debug, Default)]
 pub struct Figures {
     /// The identity of the open figure: its story and its options.
     open: String,
-    aside: Vec<(String, Session, Telling)>,
+    aside: Vec<(String, Session, Telling, Player)>,
 }
 
 /// Keeps the open figure, if the reader has made moves in it.
 pub(crate) fn put_aside(model: &mut Model) {
     let (run, name) = (&model.run, std::mem::take(&mut model.figures.open));
     if let Some(telling) = model.story.as_ref().filter(|it| !name.is_empty() && it.is_left(run)) {
-        model.figures.aside.push((name, run.session.clone(), telling.clone()));
+        model.figures.aside.push((name, run.session.clone(), telling.clone(), run.player.clone()));
     }
 }
 
@@ -67,8 +68,10 @@ pub(crate) fn open(model: &mut Model, fragment: &str) -> Vec<Effect> {
     figures.open = [fragment.split('&').next().unwrap_or_default(), options].concat();
     if let Some(nth) = figures.aside.iter().position(|it| it.0 == figures.open) {
         let step = telling.steps(run).first().map(|_| telling.range(run).start);
-        (_, run.session, *telling) = figures.aside.swap_remove(nth);
-        (run.focus.step, run.player.last_frame_ms) = (telling.left_at.or(step), None);
+        let player;
+        (_, run.session, *telling, player) = figures.aside.swap_remove(nth);
+        run.player.continue_from(player);
+        run.focus.step = telling.left_at.or(step);
         run.draw(true);
     }
     Vec::new()

@@ -4,32 +4,17 @@
 use lockstep_core::analysis::condition::Condition;
 use lockstep_core::analysis::condition::search::{Progress, Search};
 use lockstep_core::lab::Session;
-use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::app::model::Model;
-
-/// Returns the time up to which a task plays a move whose result comes at `result_us`. Time stands
-/// still between its moves, so it plays on until no client waits, and each key applies again.
-pub(crate) fn end_us(model: &Model, result_us: u64) -> u64 {
-    if model.story.as_ref().is_none_or(|it| it.task.is_none()) {
-        return result_us;
-    }
-    let mut session = model.run.session.clone();
-    session.go(Goal::Moment(Moment::after(result_us)));
-    let (view, timeout_us) = (session.view(0), session.config().request_timeout_us);
-    let open = view.clients.iter().filter_map(|client| client.last.as_ref());
-    let open = open.filter(|it| it.outcome == OutcomeView::Pending);
-    open.map(|it| it.invoked_us + timeout_us + 1).fold(result_us, u64::max)
-}
 
 /// Judges the reader's moves whenever the run has come to rest.
 pub(crate) fn keep_up(model: &mut Model) {
     let Model { story: Some(telling), run, .. } = model else { return };
     let start =
         telling.task.as_ref().and_then(|_| telling.moment_of(run, telling.range(run).start));
-    let rests = telling.way.is_none() && !run.session.is_travelling();
+    let rests = run.player.way().is_none() && !run.session.is_travelling();
     let (has_moves, Some(start), Some(task)) = (telling.is_left(run), start, &mut telling.task)
     else {
         return;

@@ -10,6 +10,7 @@
 
 #[cfg(test)]
 mod case_tests;
+pub(crate) mod ending;
 #[cfg(test)]
 mod oracle;
 pub(crate) mod plan;
@@ -25,70 +26,19 @@ use lockstep_core::sim::time::{LONGEST_RUN_US, Moment, SECOND_US};
 
 use crate::app::model::{Model, Notice};
 use crate::labs;
-use crate::labs::play::answer_at;
 use crate::player::playback::update as playback;
 use crate::screens::screen::Screen;
-use crate::screens::story::pace::Pace;
 use crate::shared::run::embed::{Control, shows};
-use crate::shared::run::speed::Speed;
+use crate::shared::run::player::pace::Pace;
+use crate::shared::run::player::way::{Destination, End, Move, Search};
+use crate::shared::run::player::{Cursor, LONGEST_FRAME_MS};
 use crate::shared::run::{Origin, Run};
-use crate::shared::words::Language;
 use crate::shared::words::number::microseconds;
 use crate::tools::search;
-use scout::{End, Search};
+pub(crate) use ending::end_of_move;
 
-/// The factor by which a move plays faster than a story, at the default speed.
-const TEMPO: f64 = 1.5;
-/// The time for which a move plays if its lab has no answer to it. It covers an election.
-const UNANSWERED_US: u64 = 500_000;
 /// The time in which each further stretch of a move with very many steps is played.
 const STRETCH_MS: f64 = 300.0;
-
-/// A branch, and a moment on it.
-type Cursor = (usize, Moment);
-
-/// The state of the laboratory's own playback.
-#[derive(Debug, Default)]
-pub struct Autoplay {
-    playing: Option<Playing>,
-    /// The cursor at which the lab has made a living run wait.
-    waits_at: Option<Cursor>,
-    rest: Option<telling::Rest>,
-}
-
-/// The playback of a move.
-#[derive(Debug)]
-struct Playing {
-    pace: Pace,
-    watched_ms: f64,
-    end: End,
-    /// Whether the run was alive before the move.
-    is_alive: bool,
-    /// The cursor after the last frame.
-    cursor: Cursor,
-    /// The index of the move that is told next.
-    next: Option<usize>,
-}
-
-impl Autoplay {
-    /// Tells whether a move is on its way to its result.
-    pub(crate) const fn plays_move(&self) -> bool {
-        self.playing.is_some()
-    }
-
-    /// Tells whether the run goes on by itself once nothing holds it up.
-    pub(crate) fn is_alive(&self, run: &Run) -> bool {
-        let is_free = run.player.playing && self.rest.is_none() || self.waits_at.is_some();
-        self.playing.as_ref().map_or(is_free, |it| it.is_alive)
-    }
-
-    /// Goes on, waits or rests at the end of a move.
-    fn finish(&mut self, run: &mut Run, end: End, is_alive: bool) {
-        self.playing = None;
-        self.waits_at = (is_alive && end.waits).then(|| (run.session.current_branch(), end.at));
-        (run.player.playing, run.player.sought) = (is_alive && !end.waits, None);
-    }
-}
 
 fn cursor(run: &Run) -> Cursor {
     (run.session.current_branch(), run.session.moment())
@@ -111,14 +61,14 @@ pub(crate) fn is_on(model: &Model) -> bool {
 
 /// Tells whether the run plays, and would go on after the result of a move.
 pub(crate) fn plays_on(model: &Model) -> bool {
-    model.run.player.playing && model.per_run.autoplay.is_alive(&model.run)
+    model.run.player.is_playing() && model.run.player.is_alive()
 }
 
 /// Starts a run that has just been opened, unless the user or an embedding page decides that.
 pub(crate) fn bring_to_life(model: &mut Model) {
     let window = model.run.window;
     if is_on(model) && model.story.is_none() && !window.reduced_motion && window.embed.is_none() {
-        (model.run.player.playing, model.run.player.last_frame_ms) = (true, None);
+        model.run.player.play();
     }
 }
 
@@ -134,11 +84,8 @@ pub(crate) fn find_last_move(model: &mut Model) {
 
 /// Ends a move's playback, or a wait, if the user has taken over the cursor.
 pub(crate) fn keep_up(model: &mut Model) {
-    let (run, autoplay) = (&mut model.run, &mut model.per_run.autoplay);
-    autoplay.waits_at.take_if(|at| *at != cursor(run));
-    let is_over = |playing: &mut Playing| !run.player.playing || playing.cursor != cursor(run);
-    let rest = autoplay.rest.take_if(|it| !run.player.playing || it.is_left(cursor(run)));
-    if (autoplay.playing.take_if(is_over).is_some() || rest.is_some()) && run.player.playing {
+    let run = &mut model.run;
+    if run.player.yield_cursor(cursor(run)) {
         playback::stop(run);
     }
 }
@@ -148,43 +95,12 @@ pub(crate) fn play(model: &mut Model, choices: &[Choice]) {
     // A move on one message is usually one of several at the same moment.
     let is_detail = |it: &Choice| it.message().is_some() || matches!(it, Choice::Manual(_));
     // A move that is under way may now end differently.
-    let is_playing = model.per_run.autoplay.plays_move();
+    let is_playing = model.run.player.plays_move();
     if !is_on(model) || choices.iter().all(is_detail) && !is_playing {
         return;
     }
     let end = end_of_move(model);
     play_to(model, end);
-}
-
-/// Returns the time at which the move that has just been made in a story has its result.
-pub(crate) fn result_us(model: &mut Model) -> Option<u64> {
-    if !is_on(model) {
-        return None;
-    }
-    Some(end_of_move(model).at.time_us)
-}
-
-/// Finds the result of the move at the cursor.
-fn end_of_move(model: &mut Model) -> End {
-    find_last_move(model);
-    find_result(&model.run, Search::new(&model.run.session))
-}
-
-/// Searches ahead of the cursor for the result of the last move.
-fn find_result(run: &Run, search: Search) -> End {
-    find_result_before(run, search, None)
-}
-
-/// Does the same, but gives up at the `next` move.
-pub(crate) fn find_result_before(run: &Run, search: Search, next: Option<Moment>) -> End {
-    let made_us =
-        run.last_move.as_ref().map_or(run.session.moment().time_us, |it| it.before.time_us);
-    let has_ended = |session: &Session, view: &LabView| {
-        next.is_some_and(|next| session.moment() >= next)
-            || answer_at(run, Language::ENGLISH, session, view)
-                .map_or(view.time_us >= made_us + UNANSWERED_US, |it| it.is_result)
-    };
-    scout::find_end(&run.session, search, &has_ended)
 }
 
 /// Plays until a node's operation has ended.
@@ -193,23 +109,27 @@ pub(crate) fn play_operation(model: &mut Model, node: NodeId) {
         let lab = labs::page(model.run.scene.lab);
         let has_ended = |_: &Session, view: &LabView| !lab.is_under_way(view, node);
         let session = &model.run.session;
-        let end = scout::find_end(session, Search::new(session), &has_ended);
+        let end = scout::find_end(session, Search::from(session.moment()), &has_ended);
         play_to(model, End { rest: None, ..end });
     }
 }
 
-/// Starts the playback towards `end`. Under reduced motion, the run is there after one frame.
+/// Starts the playback towards `end`, after which a living run goes on.
 fn play_to(model: &mut Model, end: End) {
-    extend(model, end.at.time_us);
-    let (run, autoplay) = (&mut model.run, &mut model.per_run.autoplay);
-    let (is_alive, cursor) = (autoplay.is_alive(run), cursor(run));
+    let (is_alive, cursor) = (model.run.player.is_alive(), cursor(&model.run));
+    set_out(model, Move { end, is_alive, cursor, next: None });
+}
+
+/// Starts the playback of a move. Under reduced motion, the run is at its end after one frame.
+fn set_out(model: &mut Model, played: Move) {
+    let end_us = played.end.at.time_us;
+    extend(model, end_us);
+    let run = &mut model.run;
     let pace = match run.window.reduced_motion {
-        true => Pace::even(cursor.1.time_us, end.at.time_us, 0.0),
-        false => Pace::ahead(&run.session, end.at.time_us),
+        true => Pace::even(run.session.moment().time_us, end_us, 0.0),
+        false => Pace::ahead(&run.session, end_us),
     };
-    (run.player.playing, run.player.last_frame_ms) = (true, None);
-    autoplay.playing = Some(Playing { pace, watched_ms: 0.0, end, is_alive, cursor, next: None });
-    autoplay.rest = None;
+    run.player.set_out(pace, Destination::Result(played));
 }
 
 /// Puts the end of a run beyond `time_us`, unless an author has chosen it.
@@ -227,46 +147,43 @@ pub(crate) fn extend(model: &mut Model, time_us: u64) {
 
 /// Advances a playing run by one animation frame, as far as breakpoints and the lab allow.
 pub(crate) fn advance(model: &mut Model, now_ms: f64) {
-    match (model.per_run.autoplay.playing.take(), model.per_run.autoplay.rest.take()) {
-        (Some(playing), _) => advance_move(model, playing, now_ms),
-        (_, Some(rest)) => telling::advance(model, rest, now_ms),
-        _ => advance_freely(model, now_ms),
+    match model.run.player.played_move() {
+        Some(&played) => advance_move(model, played, now_ms),
+        None if model.run.player.is_reading() => telling::advance(model, now_ms),
+        None => advance_freely(model, now_ms),
     }
     if model.run.session.moment().time_us >= LONGEST_RUN_US {
         model.notice = Some(Notice::AtEnd);
     }
 }
 
-fn advance_move(model: &mut Model, mut playing: Playing, now_ms: f64) {
+fn advance_move(model: &mut Model, Move { end, is_alive, next, .. }: Move, now_ms: f64) {
     let Model { run, per_run, notice, .. } = model;
-    let usual = Speed::default().microseconds_a_millisecond();
-    let tempo = TEMPO * run.player.speed.microseconds_a_millisecond() / usual;
-    playing.watched_ms += playback::passed_ms(run, now_ms) * tempo;
+    let Some(progress) = run.player.way_frame(now_ms) else { return };
     // The last microsecond may have steps after the end.
-    let end = playing.end;
-    let to_us = playing.pace.time_us(playing.watched_ms).min(end.at.time_us.saturating_sub(1));
+    let to_us = progress.time_us.min(end.at.time_us.saturating_sub(1));
     let goal = (to_us > run.session.moment().time_us)
         .then(|| within_breakpoints(run, &mut per_run.search, notice, to_us));
-    let is_watched = run.player.playing && playing.watched_ms >= playing.pace.lasts_ms();
+    let is_watched = run.player.is_playing() && progress.has_arrived;
     if is_watched && end.rest.is_none() {
-        per_run.autoplay.finish(run, end, playing.is_alive);
+        let waits_at = end.waits.then(|| (run.session.current_branch(), end.at));
+        run.player.finish_move(is_alive, waits_at);
         playback::play_to(run, now_ms, Some(Goal::Moment(end.at)));
-        return playing.next.into_iter().for_each(|next| telling::read(model, next));
+        return next.into_iter().for_each(|next| telling::read(model, next));
     }
     playback::play_to(run, now_ms, goal);
-    playing.cursor = cursor(run);
-    if let Some(rest) = end.rest.filter(|_| is_watched) {
-        let end = find_result(run, rest);
-        let lasts_ms = if run.window.reduced_motion { 0.0 } else { STRETCH_MS };
-        let pace = Pace::even(playing.cursor.1.time_us, end.at.time_us, lasts_ms);
-        playing = Playing { pace, watched_ms: 0.0, end, ..playing };
+    let now = cursor(run);
+    let further = end.rest.filter(|_| is_watched).map(|rest| {
+        let end = ending::find_result(&model.run, rest, None);
+        let lasts_ms = if model.run.window.reduced_motion { 0.0 } else { STRETCH_MS };
         extend(model, end.at.time_us);
-    }
-    model.per_run.autoplay.playing = Some(playing);
+        (Pace::even(now.1.time_us, end.at.time_us, lasts_ms), end)
+    });
+    model.run.player.follow_move(now, further);
 }
 
 fn advance_freely(model: &mut Model, now_ms: f64) {
-    let frame_us = model.run.player.speed.microseconds_a_millisecond() * playback::LONGEST_FRAME_MS;
+    let frame_us = model.run.player.speed().microseconds_a_millisecond() * LONGEST_FRAME_MS;
     extend(model, model.run.session.moment().time_us + microseconds(frame_us) + 1);
     let lab = labs::page(model.run.scene.lab);
     // Play during a wait goes on without the key.
@@ -279,8 +196,7 @@ fn advance_freely(model: &mut Model, now_ms: f64) {
         if has_stopped { Goal::Moment(run.session.moment()) } else { goal }
     });
     if has_stopped || may_wait && lab.awaits_key(&run.scene.view) {
-        let end = End { at: run.session.moment(), waits: true, rest: None };
-        per_run.autoplay.finish(run, end, true);
+        run.player.finish_move(true, Some(cursor(run)));
         playback::stop(run);
     }
 }
@@ -303,7 +219,7 @@ fn within_breakpoints(
 /// speeds above real time, playback does not stop.
 fn stops_before(run: &mut Run, goal: Goal) -> bool {
     let lab = labs::page(run.scene.lab);
-    let is_watched = lab.stop().is_some() && run.player.speed.can_be_heard();
+    let is_watched = lab.stop().is_some() && run.player.speed().can_be_heard();
     let (true, Goal::Moment(Moment { time_us, taken: u32::MAX })) = (is_watched, goal) else {
         return false;
     };

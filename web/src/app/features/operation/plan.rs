@@ -12,6 +12,7 @@ use crate::labs::MIN_FIRST_RUN_US;
 use crate::labs::plan::{LeadUp, Plan};
 use crate::screens::screen::Screen;
 use crate::shared::run::Origin;
+use crate::shared::run::player::way::Search;
 
 /// Carries a plan out. If the fault's moment never comes, only the lead-up happens.
 pub(crate) fn carry_out(model: &mut Model, Plan { lead_up, fault }: Plan) -> Vec<Effect> {
@@ -23,8 +24,7 @@ pub(crate) fn carry_out(model: &mut Model, Plan { lead_up, fault }: Plan) -> Vec
     if ahead.is_travelling() {
         return effects;
     }
-    let moment =
-        scout::find_end(&ahead, scout::Search::new(&ahead), &|_, view| fault(view).is_some()).at;
+    let moment = scout::find_end(&ahead, Search::from(start), &|_, view| fault(view).is_some()).at;
     ahead.go(Goal::Moment(moment));
     let Some(choice) = fault(&ahead.view(0)) else { return effects };
     model.run.session.go(Goal::Moment(moment));
@@ -43,7 +43,7 @@ fn begin(model: &mut Model, lead_up: LeadUp) -> Vec<Effect> {
     match lead_up {
         LeadUp::Move(choice) => script::make_move(model, vec![choice]),
         LeadUp::NewRun(config) => {
-            let is_alive = model.per_run.autoplay.is_alive(&model.run);
+            let is_alive = model.run.player.is_alive();
             let (seed, until_us) = (model.run.session.seed(), MIN_FIRST_RUN_US);
             // The configuration keeps the planted bug, which the user may still have to guess.
             let (config, quiz) = (*config, model.per_run.quiz.is_some());

@@ -2,10 +2,10 @@
 
 use lockstep_core::lab::{LabView, Session};
 use lockstep_core::sim::run::Goal;
-use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
+use lockstep_core::sim::time::Moment;
 
 use crate::labs::{self, LabPage};
-use crate::shared::run::last_move::MAX_MOVE_US;
+use crate::shared::run::player::way::{End, Search};
 use crate::shared::run::scene::LISTED_ENTRIES;
 
 /// The most steps that one frame examines, for a move's end or for a stop.
@@ -17,30 +17,6 @@ const MAX_MOVE_STEPS: u64 = 20 * MAX_STEPS;
 const PRECISION: u64 = 24;
 /// The interval at which a run without steps is examined.
 const QUIET_US: u64 = 50_000;
-
-/// The end of a move's playback.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct End {
-    pub(crate) at: Moment,
-    /// Whether the lab makes time wait there.
-    pub(crate) waits: bool,
-    /// The rest of the search, if this is only the end of one frame's steps.
-    pub(crate) rest: Option<Search>,
-}
-
-/// The progress of the search for a move's end.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Search {
-    until_us: u64,
-    taken: u64,
-}
-
-impl Search {
-    /// Begins a search at the session's cursor.
-    pub(crate) fn new(session: &Session) -> Self {
-        Self { until_us: (session.moment().time_us + MAX_MOVE_US).min(LONGEST_RUN_US), taken: 0 }
-    }
-}
 
 /// Finds the first moment at which `has_ended` holds, or the lab makes time wait.
 pub(crate) fn find_end(

@@ -8,9 +8,12 @@ use crate::app::features::{script, trail};
 use crate::app::model::Dialog;
 use crate::app::update::playground::{headline, idle, keys, opened, play, press, visited};
 use crate::app::update::tests::{Random, act, fragment, seeds, seek, settle};
+use crate::labs::play::answer_at;
 use crate::labs::report::Report;
 use crate::shared::run::embed::Embed;
+use crate::shared::run::speed::Speed;
 use crate::shared::run::{Play, Replay};
+use crate::shared::words::Language;
 use crate::tools::settings::Pane;
 use crate::tools::{by_hand, quiz};
 
@@ -37,13 +40,13 @@ fn each_lab_opens_empty_and_alive_and_its_link_shows_the_result_of_the_first_key
         assert!(model.run.scene.lab == lab && model.run.session.choices().is_empty());
         assert!((3..=5).contains(&keys(&model).len()), "{lab:?}");
         idle(&mut model, 2_500_000);
-        assert!(model.run.player.playing, "{lab:?} has stopped");
+        assert!(model.run.player.is_playing(), "{lab:?} has stopped");
         let (opening, key) = (headline(&model), first_key(&model));
         play(&mut model, key);
         assert!(has_result(&model) && headline(&model) != opening, "{}", headline(&model));
 
         let recipient = visited(&fragment(&act(&mut model, [Action::Share])));
-        assert!(!recipient.run.player.playing, "{lab:?}");
+        assert!(!recipient.run.player.is_playing(), "{lab:?}");
         assert_eq!(recipient.run.replay, Replay::Verified(model.run.session.digest()));
         assert_eq!(headline(&recipient), headline(&model));
     }
@@ -70,7 +73,7 @@ fn laboratory_leads_from_the_first_page_to_an_empty_run_but_keeps_a_story_that_i
         act(&mut model, [Action::Page(Page::Laboratory)]);
         assert_eq!(model.screen, Screen::Laboratory);
         assert_eq!(model.run.session.choices().is_empty(), is_empty, "{address}");
-        assert_eq!(model.run.player.playing, is_empty, "{address}");
+        assert_eq!(model.run.player.is_playing(), is_empty, "{address}");
     }
 }
 
@@ -104,10 +107,10 @@ fn under_reduced_motion_a_lab_waits_and_a_move_shows_its_result_at_once() {
     let mut model = visited("find");
     act(&mut model, [Action::Page(Page::Window(Window::ReducedMotion(true)))]);
     play(&mut model, Action::Open(Open::Lab(Lab::Raft)));
-    assert!(!model.run.player.playing);
+    assert!(!model.run.player.is_playing());
     let key = first_key(&model);
     act(&mut model, [key, Action::Frame(0.0)]);
-    assert!(has_result(&model) && !model.run.player.playing);
+    assert!(has_result(&model) && !model.run.player.is_playing());
 }
 
 #[test]
@@ -149,11 +152,11 @@ fn losing_a_message_during_a_move_keeps_the_run_alive() {
             break;
         }
     }
-    assert!(model.per_run.autoplay.plays_move());
+    assert!(model.run.player.plays_move());
     let lose = Choice::Lose(model.run.scene.view.messages[0].id);
     script::make_move(&mut model, vec![lose]);
     play(&mut model, Action::Page(Page::Dismiss));
-    assert!(model.run.player.playing);
+    assert!(model.run.player.is_playing());
 }
 
 #[test]
@@ -163,7 +166,7 @@ fn an_embedded_page_plays_a_move_only_if_it_may_play() {
         model.run.window.embed = Embed::of_query(&format!("?embed&controls={controls}"));
         let key = first_key(&model);
         act(&mut model, [Action::Play(Play::Stop), key]);
-        assert_eq!(model.run.player.playing, plays, "{controls}");
+        assert_eq!(model.run.player.is_playing(), plays, "{controls}");
     }
 }
 
@@ -173,10 +176,10 @@ fn the_browsers_back_button_closes_the_settings_and_the_lab_goes_on() {
     trail::follow(&mut model, false);
     act(&mut model, [Action::Page(Page::Dialog(Dialog::Settings(Pane::Search)))]);
     trail::follow(&mut model, false);
-    assert!(model.dialog.is_some() && !model.run.player.playing);
+    assert!(model.dialog.is_some() && !model.run.player.is_playing());
     let state = model.trail.beneath[0].text();
     act(&mut model, [Action::Open(Open::Visit(state, "lab=raft".to_owned()))]);
-    assert!(model.dialog.is_none() && model.run.player.playing);
+    assert!(model.dialog.is_none() && model.run.player.is_playing());
 }
 
 #[test]
@@ -196,7 +199,7 @@ mod long {
         let mut faults = Vec::new();
         for (lab, seed) in labs().flat_map(|lab| seeds(2, 12).map(move |seed| (lab, seed))) {
             let (mut model, mut random, mut told) = (opened(lab), Random::new(seed), String::new());
-            model.run.player.speed = Speed::near(1.0);
+            model.run.player.set_speed(Speed::near(1.0));
             for _ in 0..8 {
                 let usable: Vec<_> =
                     keys(&model).into_iter().filter(|it| it.action.is_ok()).collect();

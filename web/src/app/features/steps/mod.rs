@@ -90,7 +90,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     model.notice.take_if(|it| matches!(it, Notice::Lesson(_) | Notice::Branched));
     match action {
         Action::Start | Action::Tell => {
-            model.run.player.playing = false;
+            model.run.player.pause();
             playback::set_out(&mut model.run, Goal::Moment(first.at));
             if action == Action::Tell {
                 operation::telling::begin(model);
@@ -107,7 +107,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 fn show(model: &mut Model, index: usize) {
     let end = end_of(model, index);
     operation::extend(model, end.time_us);
-    model.run.player.playing = false;
+    model.run.player.pause();
     playback::set_out(&mut model.run, Goal::Moment(end));
 }
 

@@ -73,7 +73,7 @@ fn each_move_is_a_named_step_that_returns_to_its_sentence() {
     }
     play(model, Action::Steps(Start));
     play(model, Action::Steps(Play(0)));
-    assert_eq!((headline(model), model.run.player.playing), (said[0].clone(), false));
+    assert_eq!((headline(model), model.run.player.is_playing()), (said[0].clone(), false));
 }
 
 #[test]
@@ -114,7 +114,7 @@ fn a_link_opens_at_the_end_and_tells_its_steps_from_the_start() {
 
     act(model, [Action::Steps(Tell)]);
     let mut read: Vec<(String, u32)> = Vec::new();
-    while model.run.player.playing {
+    while model.run.player.is_playing() {
         frame(model);
         match read.last_mut().filter(|it| it.0 == headline(model)) {
             Some((_, frames)) => *frames += 1,
@@ -133,11 +133,11 @@ fn a_key_or_pause_ends_the_telling() {
     let said = tap(model, &PARTITION);
     for stops in [Action::Play(run::Play::Toggle), Action::Interventions(CutOff(N3))] {
         act(model, [Action::Steps(Tell)]);
-        while headline(model) != said[0] || model.per_run.autoplay.plays_move() {
+        while headline(model) != said[0] || model.run.player.plays_move() {
             frame(model);
         }
         play(model, stops);
-        assert!(!model.run.player.playing);
+        assert!(!model.run.player.is_playing());
     }
     assert_eq!(Rendered::of(model).texts(".lesson-steps li"), ["1 Partition", "2 Cut off n3"]);
 }
@@ -204,7 +204,7 @@ fn pre_vote_spares_an_election_and_switching_back_restores_it() {
 #[test]
 fn a_change_that_alters_no_step_still_ends_at_a_result() {
     let model = &mut opened(Lab::Raft);
-    model.run.player.playing = false;
+    model.run.player.pause();
     tap(model, &PARTITION);
     // The election now takes longer than the pause before the second move.
     let line =
@@ -240,7 +240,7 @@ fn a_new_server_joins_by_the_protocol() {
 fn a_server_joins_a_long_run_once_the_replay_has_caught_up() {
     let model = &mut opened(Lab::Raft);
     tap(model, &["write"]);
-    model.run.player.playing = false;
+    model.run.player.pause();
     crate::app::update::tests::seek(model, 300_000_000);
     act(model, [Action::Settings(settings::Action::Member(NodeId(5)))]);
     assert!(model.run.session.is_travelling(), "one frame does not replay it all");

@@ -9,11 +9,12 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use super::outcome::Outcome;
-use crate::app::features::operation::find_result_before;
-use crate::app::features::operation::scout::{MAX_STEPS, Search};
+use crate::app::features::operation::ending::find_result;
+use crate::app::features::operation::scout::MAX_STEPS;
 use crate::labs::report::Report;
 use crate::screens::story_editor::notes::worded;
 use crate::shared::run::Run;
+use crate::shared::run::player::way::Search;
 use crate::shared::words::Language;
 
 /// The work of one frame, in simulation steps.
@@ -114,11 +115,11 @@ impl Walk {
         let index = self.first + self.ends.len();
         let Some(search) = self.search else {
             let has_arrived = self.travel(self.run.session.end_of_move(index));
-            self.search = has_arrived.then(|| Search::new(&self.run.session));
+            self.search = has_arrived.then(|| Search::from(self.run.session.moment()));
             return;
         };
         let next = self.moves.get(index + 1).copied();
-        let end = find_result_before(&self.run, search, next);
+        let end = find_result(&self.run, search, next);
         let at = next.map_or(end.at, |next| end.at.min(next));
         self.run.session.go(Goal::Moment(at));
         self.search = end.rest;

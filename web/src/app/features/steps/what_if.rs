@@ -149,7 +149,7 @@ pub(super) fn keep_up(model: &mut Model, budget: &mut u64) -> bool {
     match finding {
         Finding::Differs(index) if is_own => show(model, index),
         // The step at the cursor may take longer than it did.
-        Finding::Same if is_own && !run.player.playing => {
+        Finding::Same if is_own && !run.player.is_playing() => {
             let is_early = |it: &usize| model.run.session.moment() < end_of(model, *it);
             if let Some(index) = begun(&model.run).checked_sub(1).filter(is_early) {
                 show(model, index);
@@ -165,9 +165,7 @@ pub(crate) fn shown(model: &Model) -> Option<&WhatIf> {
     let what_if = model.per_run.steps.what_if.as_deref()?;
     let is_shown = match what_if.finding {
         Finding::Comparing(_) => false,
-        Finding::Differs(index) => {
-            begun(&model.run) == index + 1 && !model.per_run.autoplay.plays_move()
-        }
+        Finding::Differs(index) => begun(&model.run) == index + 1 && !model.run.player.plays_move(),
         Finding::Same => what_if.source != Source::Guessed,
     };
     (is_shown && apply(model)).then_some(what_if)

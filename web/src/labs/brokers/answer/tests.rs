@@ -70,7 +70,7 @@ fn a_redelivery_takes_four_taps_also_on_a_phone_and_has_a_short_link() {
             keys(&model).into_iter().filter(|it| it.action.is_ok() && !it.is_minor).take(3);
         assert!(first.any(|it| it.name == key), "a phone hides {key}");
         assert_eq!(tap(&mut model, key), result);
-        assert_eq!(model.run.player.playing, key == "ack", "time waits for Take and Ack");
+        assert_eq!(model.run.player.is_playing(), key == "ack", "time waits for Take and Ack");
     }
     let link = fragment(&act(&mut model, [Action::Share]));
     assert!(link.len() < 1_100, "{}", link.len());

@@ -86,7 +86,7 @@ fn each_access_is_told_with_its_reason_until_the_next_begins() {
 fn the_headline_outranks_the_step_at_which_the_access_ends() {
     let mut model = run("", &[(10, READ_1)]);
     seek(&mut model, 20_000);
-    model.run.player.sought = None;
+    model.run.player = model.run.player.for_another_run();
     assert_eq!(Rendered::of(&model).text("#headline"), "n1: I → E, because nobody else has x.");
     let read = Operation::Read(Address { line: Line(0), word: 0 });
     act(&mut model, [of_lab(Look::Ask(NodeId(0), read))]);

@@ -66,9 +66,9 @@ fn two_readers_that_upgrade_deadlock_in_four_taps_and_fit_in_a_link() {
     assert!(link.len() < 1_100, "{} characters, without the host", link.len());
     let other = visited(&link);
     assert_eq!(other.run.session.digest(), model.run.session.digest());
-    assert_eq!((headline(&other).as_str(), other.run.player.playing), (deadlock, false));
+    assert_eq!((headline(&other).as_str(), other.run.player.is_playing()), (deadlock, false));
     tap(model, "abort", "c2 is aborted to break the deadlock. Now c1 gets its upgrade.");
-    assert!(model.run.player.playing, "the run lives on");
+    assert!(model.run.player.is_playing(), "the run lives on");
 }
 
 #[test]

@@ -194,7 +194,7 @@ fn verdicts_around(file: &str, change_us: u64) -> [Vec<String>; 2] {
 fn a_rush_has_one_hit_rate_and_a_high_one_is_no_miss() {
     let mut model = opened(Lab::System);
     press(&mut model, "rush");
-    model.run.player.playing = false;
+    model.run.player.pause();
     act(&mut model, [Action::Metrics(metrics::Action::Toggle)]);
     measure(&mut model, 3_000_000);
     let shown = Rendered::of(&model);

@@ -95,7 +95,7 @@ fn the_menu_stays_open_while_the_run_plays() {
     idle(&mut model, 1_000_000);
     assert_eq!(shown(&model), before);
     play(&mut model, Any::Interventions(Action::Choose(Command::Crash)));
-    assert!(model.run.player.playing && !model.run.scene.view.servers[1].up);
+    assert!(model.run.player.is_playing() && !model.run.scene.view.servers[1].up);
 }
 
 #[test]

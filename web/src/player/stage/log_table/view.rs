@@ -46,7 +46,7 @@ struct Row<'a> {
 /// table's bounds, so it is built only when its contents change.
 pub(crate) fn table(run: &Run, language: Language) -> Option<Item> {
     let contents = Contents::of(run, language)?;
-    let is_playing = run.player.playing && !run.is_told();
+    let is_playing = run.player.is_playing() && !run.is_told();
     Some(if is_playing { raw(html! { <Table ..contents /> }) } else { draw(&contents) })
 }
 

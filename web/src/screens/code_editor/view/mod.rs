@@ -297,7 +297,7 @@ fn editor(writing: &Writing, run: &Run, timeline: &Timeline, page: &Page<Action>
             sender={selected.map(|line| line.to_string())}
             error={error.as_ref().map(|(line, _)| line.to_string())}
             error-text={error.as_ref().map(|(_, it)| it.wording(language, names))}
-            follows={(!run.player.playing && writing.is_text_of(run)).then_some("")}
+            follows={(!run.player.is_playing() && writing.is_text_of(run)).then_some("")}
             {onchange}
             {onselect}
         >

@@ -53,7 +53,7 @@ pub(super) fn bar(solving: &Solving, run: &Run, page: &Page<Action>, controls: C
                     } else {
                         { moves::view::buttons(can, &undoing) }
                         { moves_left(solving, page.language) }
-                        { check(solving, page) }
+                        { check(solving, run, page) }
                     }
                 </div>
             </div>
@@ -86,7 +86,7 @@ fn player(run: &Run, page: &Page<Action>) -> Html {
         </div>
     };
     let more = nudges.take_if(|_| run.window.form == Form::Narrow).into_iter().chain([more]);
-    let speed = speed::of_run(language, run.player.speed, &page.run, more.collect());
+    let speed = speed::of_run(language, run.player.speed(), &page.run, more.collect());
     let steps =
         Steps::Changes([false, true].map(|is_forward| page.on(Action::Step { is_forward })));
     let player = Player { steps, ..Player::of_events(run, speed) }.draw(run, page);
@@ -150,8 +150,8 @@ fn deliver(
 }
 
 /// Draws Check, which leads on to handing in once the goal is reached.
-fn check(solving: &Solving, page: &Page<Action>) -> Html {
-    let is_reached = solving.is_reached() && !solving.is_playing_on();
+fn check(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
+    let is_reached = solving.is_reached() && !run.player.plays_to_verdict();
     let is_open = solving.stage == Stage::Reason;
     let (label, action) = match is_reached {
         true => (hand_in::label(solving, page), Action::HandingIn(!is_open)),

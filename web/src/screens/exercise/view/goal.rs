@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::{TASK, button};
 use crate::screens::exercise::{Action, Solving, words};
+use crate::shared::run::Run;
 use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Language, columns, say, tr};
 
@@ -11,14 +12,15 @@ use crate::shared::words::{Language, columns, say, tr};
 const MAX_TASK_COLUMNS: usize = 300;
 
 /// Draws the task and the goal. A tick changes no size, so that the picture stays where it is.
-pub(super) fn brief(solving: &Solving, page: &Page<Action>) -> Html {
+pub(super) fn brief(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     let language = page.language;
     let task = solving.text(language, |it| &it.exercise().task);
     let written = &solving.assignment.exercise().task;
     let lang = language
         .foreign_tag(&written.english, &written.indonesian)
         .filter(|_| task == written.english);
-    let lines = (0..solving.assignment.goal().len()).map(|index| line(solving, index, language));
+    let lines =
+        (0..solving.assignment.goal().len()).map(|index| line(solving, run, index, language));
     let not_kept = tr!(
         language,
         "This browser does not keep your work. Hand it in before you close the page.",
@@ -66,8 +68,8 @@ pub(super) fn brief(solving: &Solving, page: &Page<Action>) -> Html {
     }
 }
 
-fn line(solving: &Solving, index: usize, language: Language) -> Html {
-    let (class, state) = match solving.is_met(index) {
+fn line(solving: &Solving, run: &Run, index: usize, language: Language) -> Html {
+    let (class, state) = match solving.is_met(index, run) {
         Some(true) => (Some("met"), tr!(language, "Done:")),
         Some(false) => (Some("unmet"), tr!(language, "Still to do:")),
         None => (None, ""),

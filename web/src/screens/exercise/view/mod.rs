@@ -65,7 +65,7 @@ pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Add
     let task = solving.shows_task.then_some("shows-task");
     html! {
         <main class={classes!("exercise", pace, role, covered, task)}>
-            { goal::brief(solving, page) }
+            { goal::brief(solving, run, page) }
             if solving.is_reading() {
                 <div class="exercise-record">{ attempts::record(solving, run, page) }</div>
             }

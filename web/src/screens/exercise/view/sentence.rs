@@ -19,7 +19,7 @@ pub(super) fn line(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     let language = page.language;
     let has_verdict = solving.checked.is_some() && !solving.is_reading();
     let news = match news(solving, language) {
-        _ if solving.is_playing_on() => {
+        _ if run.player.plays_to_verdict() => {
             Some(html! { <p>{ tr!(language, "The run goes on by itself …") }</p> })
         }
         Some(news) if !has_verdict || solving.note == Some(Note::SetAside) => {
@@ -56,7 +56,7 @@ fn step(solving: &Solving, run: &Run, language: Language) -> String {
     // A second move may have to follow at once, so a move does not play to its result here.
     let is_fresh =
         run.last_move.as_ref().is_some_and(|it| it.before.time_us == run.scene.view.time_us);
-    let waits = is_fresh && !run.player.playing && !solving.is_reading();
+    let waits = is_fresh && !run.player.is_playing() && !solving.is_reading();
     let reason = waits.then(|| tr!(language, "Time stands still until you press Play."));
     sentences([&sentence.line(language), reason.unwrap_or_default()])
 }

@@ -72,7 +72,7 @@ impl Run {
     pub fn rests_at_step(&self) -> bool {
         let moment = self.scene.moment;
         // A step may happen at the very time that was sought.
-        let is_sought = self.player.sought == Some((moment.time_us, self.session.revision()));
+        let is_sought = self.player.has_sought(moment.time_us, self.session.revision());
         !self.is_moving() && !is_sought && (1..u32::MAX).contains(&moment.taken)
     }
 
@@ -101,7 +101,7 @@ impl Run {
 
     /// Tells whether the run plays, or is on its way to another moment.
     const fn is_moving(&self) -> bool {
-        self.player.playing || self.session.is_travelling()
+        self.player.is_moving() || self.session.is_travelling()
     }
 
     /// Returns the events since the last step that was no disk sync. A run that plays does not look

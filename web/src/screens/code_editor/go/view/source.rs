@@ -19,7 +19,7 @@ pub(super) fn place(writing: &Writing, run: &Run) -> Option<(&'static str, u32)>
     if let Some((failure, index)) = writing.explained() {
         return failure.moments[index].file.zip(failure.moments[index].line);
     }
-    let picture = run.scene.view.picture::<Picture>().filter(|_| !run.player.playing)?;
+    let picture = run.scene.view.picture::<Picture>().filter(|_| !run.player.is_playing())?;
     let selected =
         picture.servers.iter().find(|it| run.selection == Some(Selection::Node(it.node)));
     let server = selected.or_else(|| picture.latest())?;

@@ -1,4 +1,4 @@
-//! The playback speed between two steps of a story.
+//! The playback speed on the way to a step or a result.
 
 use lockstep_core::lab::view::message_kind;
 use lockstep_core::lab::{Event, Session, What};
