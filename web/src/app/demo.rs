@@ -180,7 +180,7 @@ fn carry_out(model: &mut Model, command: Command) {
 /// Goes on from the last step: to the next item of a list, or else to the laboratory.
 fn leave(model: &mut Model) -> Vec<Effect> {
     let next = match &model.story {
-        Some(telling) if telling.is_listed => Action::List(list::Action::Next),
+        Some(telling) if telling.is_listed() => Action::List(list::Action::Next),
         _ if model.run.window.embed.is_some() => return Vec::new(),
         _ => Action::Tour(tour::Action::Play),
     };

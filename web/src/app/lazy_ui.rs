@@ -240,7 +240,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
-        update::seldom(model, action)
+        update::act_in_lazy_ui(model, action)
     }
 
     fn lacks(
@@ -303,7 +303,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn advance(&self, model: &mut Model, now_ms: f64) {
-        features::operation::advance(model, now_ms);
+        features::autoplay::advance(model, now_ms);
     }
 
     fn settle(&self, model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect> {

@@ -17,6 +17,7 @@ use crate::browser::{address, chores, memory, surroundings, texts, timeline, vis
 use crate::labs;
 use crate::screens::screen::Screen;
 use crate::screens::story;
+use crate::screens::story::Telling;
 use crate::shared::geometry::font;
 use crate::shared::run::Play;
 use crate::tools::saved::trail;
@@ -75,7 +76,7 @@ impl Component for App {
             model.story = Some(story::update::welcome(&mut model.run));
             model.screen = Screen::Story;
         }
-        let is_home = model.story.as_ref().is_some_and(|telling| telling.is_home);
+        let is_home = model.story.as_ref().is_some_and(Telling::is_home);
         model.trail.view = is_home.then_some(trail::View::Welcome);
         let model = Rc::new(RefCell::new(model));
         let runner = Runner::new(dispatch.clone(), context.props().fetch);

@@ -62,7 +62,6 @@ pub fn look() -> Surroundings {
         stage_px: handover::room_px().map(|room| room.map(measure::pixels)),
         picture_px: None,
         without: Parts::NONE,
-        is_task: false,
         wants_whole: false,
         has_columns: false,
         line_px: 0,

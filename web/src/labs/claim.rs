@@ -1,6 +1,6 @@
 //! An answer, and the claims that its sentences make about the run.
 //!
-//! The page shows only the text. The oracle in `app/features/operation` checks each claim by
+//! The page shows only the text. The oracle in `app/features/autoplay` checks each claim by
 //! replay. What if and the code viewer also read them, but most answers have none, so a new
 //! decision should rest on the lab's [facts](crate::labs::LabPage::facts).
 

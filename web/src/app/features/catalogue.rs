@@ -126,7 +126,7 @@ pub(crate) fn told_at(model: &Model, link: ShortLink, window: Surroundings) -> M
     while preview.run.session.is_travelling() {
         playback::travel(&mut preview.run);
     }
-    crate::labs::choice::leave_out(&mut preview.run);
+    crate::labs::picture_choice::leave_out(&mut preview.run);
     crate::player::map::arrange(&mut preview.run);
     crate::labs::arrange(&mut preview.run);
     preview

@@ -29,14 +29,14 @@ pub(crate) fn page_of(model: &Model, link: &str) -> Option<Result<String, String
 /// Returns the chapter to which the story's last step leads. Nothing leads out of an embedded page.
 pub(crate) fn of_story(model: &Model, telling: &Telling) -> Option<Chapter> {
     let story = telling.of_gallery(&model.run).filter(|_| model.run.window.embed.is_none());
-    Chapter::of_story(story.filter(|_| !telling.is_welcome)?)
+    Chapter::of_story(story.filter(|_| !telling.is_welcome())?)
 }
 
 /// Draws the link to the first chapter, at the end of the first page's story.
 pub(crate) fn after_welcome(model: &Model, telling: &Telling, language: Language) -> Option<Html> {
     let run = &model.run;
     let is_over = telling.is_at_end(run) && !telling.is_left(run) && !run.player.is_on_its_way();
-    let first = Chapter::all().next().filter(|_| telling.is_welcome && is_over)?;
+    let first = Chapter::all().next().filter(|_| telling.is_welcome() && is_over)?;
     let href = site::address_of(&pages(model).chapter(first));
     Some(html! { <a class="primary next" {href}>{ tr!(language, "Read chapter 1") }</a> })
 }

@@ -5,7 +5,7 @@ use lockstep_core::sim::transaction::Transaction;
 
 use crate::app::action::{Action as PageAction, Page};
 use crate::app::effect::Effect;
-use crate::app::features::{interventions, operation, script, story};
+use crate::app::features::{autoplay, interventions, script, story};
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{open, say};
 use crate::labs;
@@ -54,7 +54,7 @@ impl Model {
 /// Applies an action that only one lab has.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     if let Action::Plan(plan) = action {
-        return operation::plan::carry_out(model, plan);
+        return autoplay::plan::carry_out(model, plan);
     }
     if let Action::Sweep(action) = action {
         let asked = labs::sweep::update(&mut model.labs.sweep, action);
@@ -93,7 +93,7 @@ fn carry_out(model: &mut Model, asked: impl IntoIterator<Item = Request>) -> Vec
         Request::Make(choice) => interventions::make(model, choice),
         Request::Move(choices) => script::make_move(model, choices),
         Request::Play(node) => {
-            operation::play_operation(model, node);
+            autoplay::play_operation(model, node);
             Vec::new()
         }
         Request::Say(reason) => say(model, Notice::CannotDo(reason)),

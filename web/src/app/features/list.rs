@@ -20,6 +20,7 @@ use crate::screens::list::work::{self, Gathering};
 use crate::screens::list::{self, Action, Following, Request, Stored};
 use crate::screens::marking;
 use crate::screens::screen::Screen;
+use crate::screens::story::{Role, Telling};
 use crate::shared::run::Origin;
 use crate::tools::saved::Memory;
 use crate::tools::saved::draft::Draft;
@@ -97,7 +98,15 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     let is_listed = model.lists.open_target().is_some();
     let is_task = model.lists.open_target().is_some_and(Target::is_task);
     let is_last = model.lists.following.as_deref().is_some_and(Following::is_at_last_item);
-    model.story.iter_mut().for_each(|it| (it.is_listed, it.is_last_item) = (is_listed, is_last));
+    if let Some(Telling { role, .. }) = &mut model.story {
+        match role {
+            Role::Alone | Role::Welcome | Role::Listed { .. } if is_listed => {
+                *role = Role::Listed { is_last }
+            }
+            Role::Listed { .. } => *role = Role::Alone,
+            _ => {}
+        }
+    }
     model
         .per_run
         .exercise
@@ -120,7 +129,7 @@ fn locate(model: &mut Model, effects: &mut Vec<Effect>) -> bool {
     if !shows_page(model) {
         following.forget_work();
     }
-    let is_home = model.story.as_ref().is_some_and(|telling| telling.is_home);
+    let is_home = model.story.as_ref().is_some_and(Telling::is_home);
     let shows_run = model.screen.shows_run() && !is_home;
     let is_due = !std::mem::replace(&mut following.is_located, shows_run) || !shows_run;
     // A comparison's address changes when its script is edited.

@@ -4,6 +4,7 @@
 //! module here passes actions to one feature, and turns its requests into other features' actions
 //! and into effects.
 
+pub(crate) mod autoplay;
 pub(crate) mod backup;
 pub(crate) mod branches;
 pub(crate) mod by_hand;
@@ -30,7 +31,6 @@ pub(crate) mod marking;
 pub(crate) mod members;
 pub(crate) mod metrics;
 pub(crate) mod new_run;
-pub(crate) mod operation;
 pub(crate) mod paper;
 pub(crate) mod practice;
 pub(crate) mod quiz;

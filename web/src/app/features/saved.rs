@@ -46,11 +46,11 @@ pub(crate) fn receive(model: &mut Model, scenario: &Scenario) {
         let count = model.run.session.moves().len();
         model.notice = match changes.is_empty() {
             true => None,
-            false if steps::apply(model) => Some(Notice::Lesson(count)),
+            false if steps::are_shown(model) => Some(Notice::Lesson(count)),
             false => Some(Notice::Received(changes)),
         };
     }
-    if scenario.config.rules.engine() < FIRST_ENGINE_WITH_BEFORE && steps::apply(model) {
+    if scenario.config.rules.engine() < FIRST_ENGINE_WITH_BEFORE && steps::are_shown(model) {
         model.per_run.steps.uncompared.get_or_insert(Source::Guessed);
     }
 }

@@ -6,7 +6,7 @@ use lockstep_core::scenario::show::{SavedScreen, Show};
 use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
-use crate::labs::{self, choice};
+use crate::labs::{self, picture_choice};
 use crate::screens::story::{begins_at_a_step, is_story};
 use crate::shared::run::{Run, Selection};
 
@@ -21,12 +21,12 @@ pub(crate) fn capture(model: &Model, scenario: &Scenario) -> Option<Box<SavedScr
     if model.story.is_some() && !run.window.is_figure() {
         // An embedded page would not tell it otherwise.
         screen.is_story = (is_story(scenario) && !begins_at_a_step(scenario)).then_some(true);
-        if choice::is_changed(run) {
-            screen.show = Show { layer: Some(lab), ..choice::seen(run) };
+        if picture_choice::is_changed(run) {
+            screen.show = Show { layer: Some(lab), ..picture_choice::seen(run) };
         }
     } else {
         screen.is_story = is_story(scenario).then_some(false);
-        screen.show = Show { layer: None, ..choice::seen(run) };
+        screen.show = Show { layer: None, ..picture_choice::seen(run) };
         if !run.captions.is_empty() {
             labs::page(lab).name_kept_picture(run, &mut screen.show);
         }
@@ -52,7 +52,7 @@ pub(crate) fn restore(model: &mut Model) {
     let Some(screen) = model.per_run.saved_screen.take_if(|_| has_arrived) else { return };
     let run = &mut model.run;
     if screen.show != Show::default() {
-        choice::choose(run, &screen.show);
+        picture_choice::choose(run, &screen.show);
     }
     labs::arrange(run);
     let last = run.session.config().last_aspect(run.scene.layout.lab);

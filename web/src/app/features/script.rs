@@ -61,13 +61,13 @@ fn make_in_session(model: &mut Model, choices: &[Choice]) -> Vec<Effect> {
     }
     let branched = interventions::update::make(run, choices);
     if story.is_some() {
-        let end = features::operation::end_of_move(model);
+        let end = features::autoplay::end_of_move(model);
         if let Some(telling) = &mut model.story {
             story::update::follow(telling, &mut model.run, end.at.time_us);
         }
         return Vec::new();
     }
-    features::operation::play(model, choices);
+    features::autoplay::play(model, choices);
     // A run that is led by hand shows its moves, and the notice would cover its next tap.
     if branched && !model.run.session.is_manual() {
         say(model, Notice::Branched)

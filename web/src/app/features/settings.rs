@@ -5,7 +5,7 @@ use lockstep_core::lab::{LabConfig, Session};
 use crate::app::effect::Effect;
 use crate::app::features::steps::what_if::Source;
 use crate::app::features::{
-    exercise_editor, members, operation, saved, script, side_by_side, steps, story,
+    autoplay, exercise_editor, members, saved, script, side_by_side, steps, story,
 };
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{gate, open, say};
@@ -67,10 +67,10 @@ pub(crate) fn keeping_alive(
     model: &mut Model,
     replace: impl FnOnce(&mut Model) -> Vec<Effect>,
 ) -> Vec<Effect> {
-    let was_alive = operation::plays_on(model);
+    let was_alive = autoplay::plays_on(model);
     let effects = replace(model);
     if was_alive {
-        operation::bring_to_life(model);
+        autoplay::bring_to_life(model);
     }
     effects
 }
@@ -79,7 +79,7 @@ pub(crate) fn keeping_alive(
 pub(crate) fn close(model: &mut Model) {
     let panel = model.dialog.take_if(|dialog| matches!(dialog, Dialog::Settings(_)));
     if panel.is_some() && model.resumes_after_settings {
-        operation::bring_to_life(model);
+        autoplay::bring_to_life(model);
     }
 }
 
@@ -87,7 +87,7 @@ pub(crate) fn close(model: &mut Model) {
 /// comparisons. The search takes long enough for another run to be opened.
 pub(crate) fn show(model: &mut Model, pane: Pane) -> Vec<Effect> {
     if !matches!(model.dialog, Some(Dialog::Settings(_))) {
-        model.resumes_after_settings = operation::plays_on(model);
+        model.resumes_after_settings = autoplay::plays_on(model);
     }
     model.run.player.pause();
     if !matches!(model.dialog, Some(Dialog::Settings(open)) if open != Pane::Search) {

@@ -9,7 +9,7 @@ use crate::app::features::script::reopen;
 use crate::app::features::steps;
 use crate::app::model::{Model, Notice};
 use crate::app::update::{open, say};
-use crate::labs::choice;
+use crate::labs::picture_choice;
 use crate::screens::story;
 use crate::screens::story_editor;
 use crate::screens::story_editor::{Action, Request, SENTENCE_FIELD, Stage};
@@ -43,10 +43,10 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Tell => {
             // The author goes on with the laboratory's picture.
-            let seen = model.story.is_none().then(|| choice::seen(&model.run));
+            let seen = model.story.is_none().then(|| picture_choice::seen(&model.run));
             story::update::tell_here(&mut model.story, &mut model.run);
             if let Some(seen) = seen {
-                choice::choose(&mut model.run, &seen);
+                picture_choice::choose(&mut model.run, &seen);
             }
             (model.dialog, model.notice) = (None, None);
         }
@@ -68,9 +68,11 @@ pub(crate) fn keep_picture(
     model: &mut Model,
     act: impl FnOnce(&mut Model) -> Vec<Effect>,
 ) -> Vec<Effect> {
-    let before = model.per_run.author.writes().then(|| choice::seen(&model.run));
+    let before = model.per_run.author.writes().then(|| picture_choice::seen(&model.run));
     let mut effects = act(model);
-    if model.per_run.author.writes() && before.is_some_and(|it| it != choice::seen(&model.run)) {
+    if model.per_run.author.writes()
+        && before.is_some_and(|it| it != picture_choice::seen(&model.run))
+    {
         effects.extend(update(model, Action::KeepPicture));
     }
     effects

@@ -53,7 +53,7 @@ fn results(model: &Model) -> u8 {
 
 /// Reads a slice of the run for the timeline, after every action. Returns `true` if there is more.
 pub(crate) fn keep_up(model: &mut Model) -> bool {
-    model.per_run.timeline.has_steps = steps::apply(model);
+    model.per_run.timeline.has_steps = steps::are_shown(model);
     // A story draws the lanes only when the reader unfolds them.
     let is_drawn = model.story.as_ref().is_none_or(|telling| telling.is_tall);
     let is_compared = model.per_run.branches.compared.is_some();

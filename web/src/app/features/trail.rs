@@ -59,7 +59,7 @@ fn view(model: &Model) -> View {
     }
     match &model.story {
         _ if !model.screen.shows_run() => View::Cover(model.screen.name()),
-        Some(telling) if telling.is_home => View::Welcome,
+        Some(telling) if telling.is_home() => View::Welcome,
         Some(_) => View::Story,
         _ if model.shows_panel() && is_narrow => View::Sheet,
         _ => View::Laboratory,

@@ -10,6 +10,7 @@ use crate::app::update::tests::{act, page, seek, settle};
 use crate::player::interventions::Command;
 use crate::player::timeline;
 use crate::screens::story;
+use crate::screens::story::Telling;
 use crate::shared::geometry::Form;
 use crate::shared::run::Surroundings;
 use crate::tools::branches;
@@ -53,7 +54,7 @@ fn stories_and_the_logo_lead_out_of_the_laboratory_for_the_next_visit_too() {
         let mut model = page();
         model.preferences.laboratory = true;
         act(&mut model, [Action::Page(action)]);
-        assert_eq!(model.story.as_ref().map(|telling| telling.is_home), Some(is_home));
+        assert_eq!(model.story.as_ref().map(Telling::is_home), Some(is_home));
         assert_eq!((!model.screen.shows_run(), model.preferences.laboratory), (!is_home, false));
     }
 }

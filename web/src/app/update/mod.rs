@@ -129,7 +129,7 @@ fn settle_loaded(model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec
 /// reads one slice, and gets another frame if there is more.
 pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
     screen::keep_up(model);
-    features::operation::keep_up(model);
+    features::autoplay::keep_up(model);
     effects.extend(features::members::keep_up(model));
     let (mut goes_on, opened) = features::steps::keep_up(model);
     effects.extend(opened);
@@ -186,7 +186,7 @@ pub(crate) fn arrange_picture(model: &mut Model) {
     }
     features::labs::follow_story(model);
     features::saved_screen::restore(model);
-    crate::labs::choice::leave_out(&mut model.run);
+    crate::labs::picture_choice::leave_out(&mut model.run);
     features::map::keep_up(model);
     crate::labs::arrange(&mut model.run);
 }
@@ -204,7 +204,7 @@ pub(crate) fn narrate(model: &mut Model, before: Before) -> Option<Effect> {
     if before.branch != now.branch {
         model.speech.forget();
     }
-    features::operation::find_last_move(model);
+    features::autoplay::find_last_move(model);
     speak(model, before.frame_ms);
     let is_new_step = before.step.zip(now.step).is_some_and(|(before, now)| before != now);
     let starts_over = before.screen != now.screen || is_new_step && !model.per_run.author.writes();
@@ -271,7 +271,7 @@ fn told(model: &Model, play: &Play) -> Option<story::Action> {
 }
 
 /// Applies the actions of the lazy UI chunk.
-pub(crate) fn seldom(model: &mut Model, action: Action) -> Vec<Effect> {
+pub(crate) fn act_in_lazy_ui(model: &mut Model, action: Action) -> Vec<Effect> {
     match action {
         Action::Frame(_)
         | Action::Play(_)

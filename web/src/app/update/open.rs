@@ -78,7 +78,7 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             skip_start(&mut scenario);
             let effects = install(model, &scenario, origin);
             if matches!(open, Open::Lab(_)) {
-                features::operation::bring_to_life(model);
+                features::autoplay::bring_to_life(model);
             }
             effects
         }
@@ -218,7 +218,7 @@ fn of_lab(model: &mut Model, named: Result<Lab, String>) -> Vec<Effect> {
     };
     model.story = None;
     let effects = open(model, Open::FirstRun(lab));
-    features::operation::bring_to_life(model);
+    features::autoplay::bring_to_life(model);
     effects
 }
 

@@ -10,6 +10,7 @@ use crate::player::interventions::Tool;
 use crate::screens::catalogue;
 use crate::screens::screen::Screen;
 use crate::screens::story;
+use crate::screens::story::Telling;
 use crate::shared::run::Origin;
 use crate::tools::branches;
 use crate::tools::futures;
@@ -98,7 +99,7 @@ fn leave(model: &mut Model, action: Action) -> Vec<Effect> {
 fn enter_laboratory(model: &mut Model) -> Vec<Effect> {
     let is_untouched = matches!(model.run.origin, Origin::Gallery(_))
         && features::trail::here(model).is_ok_and(|place| place.is_mere_story);
-    let is_unread = !model.screen.shows_run() || model.story.as_ref().is_some_and(|it| it.is_home);
+    let is_unread = !model.screen.shows_run() || model.story.as_ref().is_some_and(Telling::is_home);
     let mut effects = update(model, Action::Story(story::Action::Tell(false)));
     if is_untouched && is_unread && model.preferences.autoplay {
         effects.extend(update(model, Action::Open(Open::Lab(model.run.scene.lab))));

@@ -15,7 +15,7 @@ use crate::app::update::tests::{
 use crate::app::view::rendered::{self, Rendered};
 use crate::app::view::stage_card;
 use crate::labs::system::update::Sight;
-use crate::labs::{self, choice};
+use crate::labs::{self, picture_choice};
 use crate::player::map;
 use crate::screens::story::Action::{Controls, Halt, Next, Tell, To};
 use crate::screens::story::controls::play_action;
@@ -54,7 +54,7 @@ fn choices(model: &mut Model) -> Vec<Show> {
     let steps = 0..model.run.told_on(0).len();
     let seen = |step| {
         does(model, Action::Story(To(step)));
-        choice::seen(&model.run)
+        picture_choice::seen(&model.run)
     };
     steps.map(seen).collect()
 }
@@ -183,7 +183,11 @@ fn the_recipient_sees_the_senders_screen() {
         assert_eq!(shared(&mut recipient), link, "{start}");
         let screen = |it: &Model| (it.story.is_some(), it.run.selection, it.tab, it.shows_details);
         assert_eq!([screen(&recipient), screen(&embedded)], [screen(&sender); 2], "{start}");
-        assert_eq!(choice::seen(&embedded.run), choice::seen(&recipient.run), "{start}");
+        assert_eq!(
+            picture_choice::seen(&embedded.run),
+            picture_choice::seen(&recipient.run),
+            "{start}"
+        );
     }
 }
 

@@ -50,7 +50,7 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
     if held.is_some() {
         features::tuning::come_back(model);
         if play::lab_in(fragment).is_some() && model.run.session.choices().is_empty() {
-            features::operation::bring_to_life(model);
+            features::autoplay::bring_to_life(model);
         }
     }
     trail::visited(model, is_back);
@@ -74,7 +74,7 @@ fn resume(model: &mut Model, Held { view, place }: &Held) -> Vec<Effect> {
     let is_there = trail::here(model).is_ok_and(|here| here.text() == place.text());
     if is_there && is_told == was_told {
         if let Some(telling) = model.story.as_mut().filter(|_| *view == Some(View::Story)) {
-            telling.is_home = false;
+            telling.leave_home();
         }
         return Vec::new();
     }

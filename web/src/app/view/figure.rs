@@ -10,7 +10,7 @@ use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::story_frame::Parts;
 use crate::app::view::{self, Context, notice};
-use crate::screens::story::{self, Telling, what_if};
+use crate::screens::story::{self, Telling, row};
 use crate::shared::words::tr;
 
 /// Draws the figure.
@@ -18,7 +18,7 @@ pub(crate) fn frame(model: &Model, page: &Context, parts: Parts) -> Html {
     let Parts { class, head: [strip, foot], picture, .. } = parts;
     let code = lazy_ui().and_then(|lazy_ui| lazy_ui.code_panel(model, page));
     let telling = model.story.as_ref();
-    let task = telling.and_then(|it| it.task.as_ref().map(|task| (it, task.met)));
+    let task = telling.and_then(|it| it.task().map(|task| (it, task.met)));
     let words = task.map_or_else(|| html! { <>{ strip }{ foot }</> }, |it| play(model, it.0, page));
     html! {
         <div
@@ -42,7 +42,7 @@ fn play(model: &Model, telling: &Telling, page: &Context) -> Html {
         true => view::story::sentence(run, telling, page.language),
         false => tr!(page.language, "Tap a key, and read here what happens.").to_owned(),
     };
-    let selected = || what_if::selected(run, &own, &command);
+    let selected = || row::selected(run, &own, &command);
     let tool = lazy_ui().and_then(|it| it.tool(model, page)).or_else(selected);
     let keys = lazy_ui().and_then(|it| it.story_keys(model, page));
     html! {
@@ -69,7 +69,7 @@ fn play(model: &Model, telling: &Telling, page: &Context) -> Html {
 /// Draws the actions for the selected message, or else a hint and the way to the laboratory.
 pub(crate) fn tools(model: &Model, page: &Context) -> Html {
     let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
-    what_if::selected(&model.run, &own, &command).unwrap_or_else(|| {
+    row::selected(&model.run, &own, &command).unwrap_or_else(|| {
         let signs = view::signs(&model.run, view::lab_page(model), page.language);
         let open = own.on::<MouseEvent>(story::Action::LookInside);
         html! {

@@ -222,7 +222,7 @@ fn each_task_is_solved_with_its_keys_and_not_before_the_last() {
     for (chapter, solution) in chapters().iter().zip(solutions) {
         let Task { figure, goal } = chapter.tasks().next().unwrap();
         let mut model = on_phone(figure, Language::ENGLISH);
-        let met = |model: &Model| model.story.as_ref().unwrap().task.as_ref().unwrap().met;
+        let met = |model: &Model| model.story.as_ref().unwrap().task().unwrap().met;
         let mut taps = Vec::new();
         for key in solution.split(' ') {
             let shown = Rendered::of(&model);

@@ -11,6 +11,7 @@ use crate::app::view::{Context, language_menu};
 use crate::screens::catalogue;
 use crate::screens::exercise;
 use crate::screens::screen::Screen;
+use crate::screens::story::Telling;
 use crate::screens::story::strip;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::site;
@@ -21,7 +22,7 @@ const LONG: usize = 42;
 
 /// Tells whether the first page is shown.
 pub(crate) fn is_home(model: &Model) -> bool {
-    matches!(model.screen, Screen::Story) && model.story.as_ref().is_some_and(|it| it.is_home)
+    matches!(model.screen, Screen::Story) && model.story.as_ref().is_some_and(Telling::is_home)
 }
 
 /// Draws the bar. The first page has the product's purpose in it.

@@ -6,7 +6,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::app::action::Action;
-use crate::app::features::operation;
+use crate::app::features::autoplay;
 use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::labs;
@@ -38,14 +38,14 @@ pub(crate) fn of(model: &Model, page: &Context) -> Vec<Key> {
 /// a fault needs the laboratory.
 pub(crate) fn in_story(model: &Model, page: &Context) -> Option<Html> {
     let (run, telling) = (&model.run, model.story.as_ref()?);
-    let is_free = operation::is_on(model) && !interventions::view::is_message(run);
-    let is_played = telling.is_left(run) || telling.task.is_some();
+    let is_free = autoplay::is_on(model) && !interventions::view::is_message(run);
+    let is_played = telling.is_left(run) || telling.task().is_some();
     if !is_played || !is_free || !shows(run.window.embed, Control::Act) {
         return None;
     }
     let mut keys = play::keys(run, page.language);
     keys.retain(|key| !matches!(key.action, Ok(labs::Action::Plan(_))));
-    if let Some(task) = &telling.task {
+    if let Some(task) = telling.task() {
         keys.retain(|key| task.keys.iter().any(|name| name == key.name));
     }
     (!keys.is_empty()).then(|| row(model, page, keys))

@@ -112,7 +112,7 @@ fn settings(page: &Context) -> Html {
 }
 
 fn run_menu(model: &Model, page: &Context) -> Html {
-    let has_moves = features::steps::apply(model) && features::steps::has_moves(&model.run);
+    let has_moves = features::steps::are_shown(model) && features::steps::has_moves(&model.run);
     html! {
         <Run
             page={page.clone()}

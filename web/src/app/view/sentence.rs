@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::features::operation;
+use crate::app::features::autoplay;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::Context;
@@ -21,7 +21,7 @@ impl Sentence {
         let code = lazy_ui().and_then(|it| it.code_button(model, page));
         let caption = model.run.said(language);
         let rule_class = if caption.is_some() { "subline rule" } else { "second-line rule" };
-        let has_room = caption.is_none() && self.rule.is_none() && !operation::is_on(model);
+        let has_room = caption.is_none() && self.rule.is_none() && !autoplay::is_on(model);
         let lazy_ui = lazy_ui().filter(|_| has_room);
         let long = (columns(&self.headline) > LONG_HEADLINE).then_some("long");
         let class = classes!("headline", self.is_failure.then_some("failed"), long);

@@ -159,7 +159,7 @@ pub(crate) fn is_cramped(model: &Model) -> bool {
     let is_whole = window.prints
         || window.embed.is_some()
         || window.has_columns
-        || telling.is_some_and(|telling| telling.is_home || model.per_run.author.writes());
+        || telling.is_some_and(|telling| telling.is_home() || model.per_run.author.writes());
     let asks = telling.is_some_and(|telling| telling.asked(&model.run).is_some());
     // A notice or a form takes height from a phone's picture only for a moment.
     let is_squeezed = (model.notice.is_some() || model.per_run.interventions.tool != Tool::None)

@@ -36,7 +36,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     }
     let (run, own) = (&model.run, page.of(Action::Story));
     let class = classes!(
-        telling.is_home.then_some("home"),
+        telling.is_home().then_some("home"),
         // The picture must not show the answer.
         telling.asked(run).is_some().then_some("asking"),
         telling.shows_controls.then_some("controlled"),
@@ -55,7 +55,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         say: &say,
         asked: telling.answered_at_us(run).zip(asked.clone()),
     };
-    let bottom = if telling.is_home {
+    let bottom = if telling.is_home() {
         let main = main_doors(model, language);
         html! { <nav class="doors" aria-label={tr!(language, "Labs")}>{ main }{ doors() }</nav> }
     } else if run.window.is_figure() || telling.has_sheet(run) && !telling.shows_controls {
@@ -81,7 +81,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         onward: chapters::after_welcome(model, telling, language),
     };
     let foot =
-        (!telling.is_home).then(|| instead.foot.unwrap_or_else(|| foot(model, telling, page)));
+        (!telling.is_home()).then(|| instead.foot.unwrap_or_else(|| foot(model, telling, page)));
     let head = [strip::strip(telling, run, &own, texts), foot.unwrap_or_default()];
     let sizer = viewer().filter(|_| telling.has_sheet(run));
     let reserve = sizer.map(|viewer| viewer.reserve(model, telling, page)).unwrap_or_default();
@@ -156,7 +156,7 @@ fn foot(model: &Model, telling: &Telling, page: &Context) -> Html {
             { for answers }
             if is_free {
                 <div class="foot-row">
-                    { viewer().map(|viewer| viewer.what_if(model, page)).unwrap_or_default() }
+                    { viewer().map(|viewer| viewer.story_row(model, page)).unwrap_or_default() }
                 </div>
             }
         </div>

@@ -7,7 +7,7 @@ use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, header, node_menu, notice, stage_card};
-use crate::screens::story::{Telling, what_if};
+use crate::screens::story::{Telling, row};
 use crate::screens::story_editor::{course, panel, view};
 use crate::shared::words::tr;
 
@@ -17,7 +17,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     let (names, language) = (run.session.names(), page.language);
     let say = |choice: &Choice| Some(language.choice_label(names, choice));
     let command = page.dispatch.reform(Action::from);
-    let selected = || what_if::selected(run, &page.of(Action::Story), &command);
+    let selected = || row::selected(run, &page.of(Action::Story), &command);
     let faults = node_menu::tool(model, page).or_else(selected);
     let questions = author.asking.as_ref().map(|asking| panel::panel(author, asking, run, &own));
     let asks = questions.is_some().then_some("asks-class");

@@ -50,7 +50,7 @@ fn bar(model: &Model, page: &Context) -> Html {
     let (hand, undoing) = (page.of(Action::ByHand), page.of(Action::Moves));
     let (is_folded, is_manual) = (model.per_run.timeline.is_folded(run), run.scene.view.manual);
     let is_whole_page = run.window.embed.is_none();
-    let has_steps = features::steps::apply(model);
+    let has_steps = features::steps::are_shown(model);
     let line = match is_folded {
         true if is_manual && is_whole_page => {
             moves::view::strip(&model.per_run.moves, run, &undoing)

@@ -75,7 +75,7 @@ pub trait Viewer: Sync {
     fn reserve(&self, model: &Model, telling: &Telling, page: &Context) -> Html;
 
     /// Draws the row below a story's picture: hints, and the actions for the selection.
-    fn what_if(&self, model: &Model, page: &Context) -> Html;
+    fn story_row(&self, model: &Model, page: &Context) -> Html;
 
     /// Draws the cards that replace a story's picture, if any: its figures, or the tour's claims.
     fn cards(&self, model: &Model, page: &Context) -> Option<Html>;
@@ -241,7 +241,7 @@ impl Viewer for WholeViewer {
         })
     }
 
-    fn what_if(&self, model: &Model, page: &Context) -> Html {
+    fn story_row(&self, model: &Model, page: &Context) -> Html {
         let Some(telling) = &model.story else { return Html::default() };
         if let Some(tool) = lazy_ui().and_then(|lazy_ui| lazy_ui.tool(model, page)) {
             return tool;
@@ -255,7 +255,7 @@ impl Viewer for WholeViewer {
         let offer = offer.or_else(|| features::tuning::offer(model, telling, page));
         let row = match lazy_ui().and_then(|it| it.story_keys(model, page)) {
             Some(keys) => html! { <>{ keys }{ offer.unwrap_or_default() }</> },
-            None => story::what_if::row(telling, &model.run, &own, &command, signs, offer),
+            None => story::row::row(telling, &model.run, &own, &command, signs, offer),
         };
         let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
         let of_tour = view::practice::way_back(model, page).or(of_tour);

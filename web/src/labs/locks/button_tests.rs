@@ -12,8 +12,8 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Luck;
 
 use crate::app::action::{Action, Open, Page, Window};
+use crate::app::features::autoplay;
 use crate::app::features::interventions::verbs;
-use crate::app::features::operation;
 use crate::app::model::{Dialog, Model};
 use crate::app::update::playground::{play, press};
 use crate::app::update::tests::{act, fragment, open_file, page, seek, settle};
@@ -70,7 +70,7 @@ fn watch(model: &mut Model, action: impl Into<Action>) {
     model.preferences.autoplay = true;
     play(model, action);
     model.preferences.autoplay = false;
-    operation::find_last_move(model);
+    autoplay::find_last_move(model);
 }
 
 fn headline(model: &Model) -> String {

@@ -179,7 +179,7 @@ fn next_follows_the_list_through_own_stories_and_ends_on_its_page() {
     tab.send(Action::Open(0));
     tab.read_story();
     assert_eq!(tab.model.run.title.english, "Mine");
-    assert!(!tab.model.story.as_ref().unwrap().is_last_item);
+    assert!(!tab.model.story.as_ref().unwrap().is_last_item());
     let record = tab.following().record(1);
     assert!(!tab.model.find.progress.is_solved(&record));
     tab.read_story();
@@ -187,7 +187,7 @@ fn next_follows_the_list_through_own_stories_and_ends_on_its_page() {
     assert_eq!(tab.model.run.origin, Origin::Gallery(Story::ALL[1]));
     tab.reload(&story(1).fragment());
     assert_eq!(tab.following().open, Some(2));
-    assert!(tab.model.story.as_ref().unwrap().is_last_item);
+    assert!(tab.model.story.as_ref().unwrap().is_last_item());
     tab.read_story();
     assert_eq!(tab.model.screen, Screen::List(link));
 }
@@ -198,7 +198,7 @@ fn a_story_outside_the_list_leads_on_as_before() {
     tab.send(Action::Open(0));
     tab.visit(&story(0).fragment());
     assert_eq!(tab.following().open, None);
-    assert!(!tab.model.story.as_ref().unwrap().is_listed);
+    assert!(!tab.model.story.as_ref().unwrap().is_listed());
     tab.send(Action::Leave);
     tab.reload(&story(3).fragment());
     assert!(tab.model.lists.following.is_none());

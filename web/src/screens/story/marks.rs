@@ -8,7 +8,7 @@ use crate::shared::run::Run;
 /// expire. The home page has none, because its timer rings are full, and neither has a figure,
 /// whose answers are all buttons.
 pub(crate) fn marks(telling: &Telling, run: &Run) -> Item {
-    if telling.is_home || run.window.is_figure() {
+    if telling.is_home() || run.window.is_figure() {
         return Item::default();
     }
     let layout = &run.scene.layout;

@@ -7,7 +7,7 @@
 //! The page is one sentence and a picture that fills the rest; `app/view/story.rs` assembles it.
 //!
 //! `strip` draws the sentence and the navigation, `terms` the sentence's links to the glossary,
-//! `controls` the player, `answers` and `marks` the answers to a question, `what_if` the row below
+//! `controls` the player, `answers` and `marks` the answers to a question, `row` the row below
 //! the picture, `course` the compact timeline, `reserve` the height of a phone's sheet, and
 //! `source` the link to an outage's report.
 
@@ -17,6 +17,7 @@ pub(crate) mod controls;
 pub(crate) mod course;
 pub(crate) mod marks;
 pub(crate) mod reserve;
+pub(crate) mod row;
 pub(crate) mod source;
 pub(crate) mod strip;
 pub(crate) mod terms;
@@ -25,7 +26,6 @@ pub(crate) mod tests;
 pub(crate) mod update;
 #[cfg(test)]
 mod walk_tests;
-pub(crate) mod what_if;
 pub(crate) mod words;
 
 use std::ops::Range;
@@ -54,18 +54,7 @@ pub struct Telling {
     pub branch: usize,
     /// The branch and step to return to, after switching to another branch that has captions.
     pub came_from: Option<(usize, usize)>,
-    /// Whether this is the home page, which lists the labs below the story.
-    pub is_home: bool,
-    /// Whether the story has begun on that page. It then leads on to the first chapter.
-    pub is_welcome: bool,
-    /// Whether the story is an item of a list, which then decides what follows it.
-    pub is_listed: bool,
-    /// Whether the story is the last item of that list.
-    pub is_last_item: bool,
-    /// The steps to which a chapter's figure is limited.
-    pub figure: Option<Range<usize>>,
-    /// The task of a figure that the reader plays freely.
-    pub task: Option<Box<Task>>,
+    pub role: Role,
     /// Whether the timeline is expanded.
     pub is_tall: bool,
     /// Whether a phone's sheet shows the timeline and the player in place of the caption.
@@ -86,6 +75,21 @@ pub struct Telling {
     pub was_tapped: bool,
     /// The x coordinate at which a swipe on the sentence began, in pixels.
     pub pressed: Option<i32>,
+}
+
+/// The place in which a story is told.
+#[derive(Clone, Debug, Default)]
+pub enum Role {
+    #[default]
+    Alone,
+    /// The first page, which lists the labs below the story.
+    Home,
+    /// The story has begun on that page, and so leads on to the first chapter.
+    Welcome,
+    /// An item of a list, which decides what follows it.
+    Listed { is_last: bool },
+    /// A chapter's figure, which is limited to `steps`. With a task, the reader plays it freely.
+    Figure { steps: Range<usize>, task: Option<Box<Task>> },
 }
 
 /// The task with which a chapter ends.
@@ -233,10 +237,48 @@ pub fn begins_at_a_step(scenario: &Scenario) -> bool {
 }
 
 impl Telling {
+    /// Tells whether this is the first page.
+    #[must_use]
+    pub const fn is_home(&self) -> bool {
+        matches!(self.role, Role::Home)
+    }
+
+    /// Turns the first page into its story.
+    pub(crate) fn leave_home(&mut self) {
+        if self.is_home() {
+            self.role = Role::Welcome;
+        }
+    }
+
+    /// Tells whether the story has begun on the first page.
+    pub(crate) const fn is_welcome(&self) -> bool {
+        matches!(self.role, Role::Home | Role::Welcome)
+    }
+
+    /// Tells whether the story is an item of a list.
+    pub(crate) const fn is_listed(&self) -> bool {
+        matches!(self.role, Role::Listed { .. })
+    }
+
+    /// Tells whether the story is the last item of a list.
+    pub(crate) const fn is_last_item(&self) -> bool {
+        matches!(self.role, Role::Listed { is_last: true })
+    }
+
+    /// Returns the steps to which a chapter's figure is limited.
+    pub(crate) fn figure(&self) -> Option<Range<usize>> {
+        if let Role::Figure { steps, .. } = &self.role { Some(steps.clone()) } else { None }
+    }
+
+    /// Returns the task of a figure that the reader plays freely.
+    pub(crate) fn task(&self) -> Option<&Task> {
+        if let Role::Figure { task, .. } = &self.role { task.as_deref() } else { None }
+    }
+
     /// Tells whether all but the title and the picture stands in a sheet, as on a phone.
     #[must_use]
     pub fn has_sheet(&self, run: &Run) -> bool {
-        run.window.form == Form::Narrow && !self.is_home && !run.window.is_figure()
+        run.window.form == Form::Narrow && !self.is_home() && !run.window.is_figure()
     }
 
     /// Tells whether the run has left the story's branch, as it does after an intervention.
@@ -292,13 +334,13 @@ impl Telling {
     /// Returns the indices of the steps that the reader can go to.
     #[must_use]
     pub fn range(&self, run: &Run) -> Range<usize> {
-        self.figure.clone().unwrap_or_else(|| 0..self.steps(run).len())
+        self.figure().unwrap_or_else(|| 0..self.steps(run).len())
     }
 
     /// Tells whether the current step is the last of a figure.
     #[must_use]
     pub fn ends_figure(&self, run: &Run) -> bool {
-        self.figure.as_ref().is_some_and(|steps| self.step(run) == steps.clone().last())
+        self.figure().is_some_and(|mut steps| self.step(run) == steps.next_back())
     }
 
     /// Tells whether going back one step returns to the branch in `came_from`.
@@ -324,7 +366,7 @@ impl Telling {
         let is_ahead = caption.at > run.scene.moment;
         let is_so = if is_ahead { run.session.is_travelling() } else { run.is_so(caption) };
         // A figure keeps the sentence while it plays, because a status line would be noise there.
-        let is_kept = self.figure.is_some() && run.player.is_on_its_way();
+        let is_kept = self.figure().is_some() && run.player.is_on_its_way();
         if !is_so && !is_kept {
             return None;
         }
@@ -338,7 +380,7 @@ impl Telling {
     #[must_use]
     pub fn asked<'a>(&self, run: &'a Run) -> Option<&'a Question> {
         let step = self.step(run)?;
-        let is_free = self.is_left(run) || self.task.is_some();
+        let is_free = self.is_left(run) || self.task().is_some();
         if is_free || run.player.is_on_its_way() || self.answered == Some(step) {
             return None;
         }

@@ -140,7 +140,7 @@ pub(crate) fn branch_name(run: &Run, page: &Page<Action>, branch: usize) -> Stri
 
 /// Draws a dot for each step. The dots of past steps are filled.
 fn dots(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
-    let step = telling.step(run).filter(|_| !telling.is_left(run) && !telling.is_home);
+    let step = telling.step(run).filter(|_| !telling.is_left(run) && !telling.is_home());
     let Some(current) = step else { return Html::default() };
     let steps = telling.range(run);
     let first = steps.start;
@@ -174,7 +174,7 @@ fn dots(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
 /// prominent, because it starts the story.
 pub(crate) fn asks_quietly(telling: &Telling, run: &Run) -> bool {
     let asks = telling.asked(run).is_some() && !telling.defers_question(run);
-    asks && !telling.is_home && telling.detour != Detour::Guessed
+    asks && !telling.is_home() && telling.detour != Detour::Guessed
 }
 
 /// Returns the callback for Next. It ignores the second click of a double click, which would skip a
@@ -207,10 +207,10 @@ fn buttons(
         _ if asks => text!("Just show me"),
         true => text!("Go on"),
         false if telling.ends_figure(run) => text!("Start again"),
-        false if telling.is_home => text!("Start the election"),
+        false if telling.is_home() => text!("Start the election"),
         false if at_end && telling.came_from.is_some() => text!("Back to the story"),
-        false if at_end && telling.is_last_item => text!("Back to the list"),
-        false if at_end && telling.is_listed => text!("Next in the list"),
+        false if at_end && telling.is_last_item() => text!("Back to the list"),
+        false if at_end && telling.is_listed() => text!("Next in the list"),
         false if at_end && telling.of_gallery(run).is_some_and(ends_path) => {
             text!("Finish", context = "end a list")
         }
@@ -230,7 +230,7 @@ fn buttons(
     let at_start = telling.step(run).unwrap_or(0) == telling.range(run).start && !returns;
     html! {
         <div class="on">
-            if !telling.is_home {
+            if !telling.is_home() {
                 <button
                     class="button back"
                     aria-disabled={at_start.to_string()}

@@ -50,7 +50,7 @@ pub(crate) fn marked(
 ) -> Option<Html> {
     let language = page.language;
     let mut captions = run.captions.iter().map(|it| language.caption(&it.english, &it.indonesian));
-    let is_built_in = telling.of_gallery(run).is_some() && !telling.is_home;
+    let is_built_in = telling.of_gallery(run).is_some() && !telling.is_home();
     if !is_built_in || !captions.any(|caption| caption == sentence) {
         return None;
     }

@@ -43,7 +43,7 @@ fn told(model: &mut Model, tell: story::Action) {
 #[test]
 fn the_run_waits_at_each_step_and_goes_back_to_it() {
     let mut model = welcomed();
-    assert_eq!((step(&model), telling(&model).is_home), (Some(0), true));
+    assert_eq!((step(&model), telling(&model).is_home()), (Some(0), true));
     told(&mut model, story::Action::Next);
     assert_eq!(model.run.scene.moment, model.run.captions[1].at);
     let digest = model.run.scene.digest;
@@ -360,10 +360,10 @@ fn the_logo_leads_to_what_the_page_begins_with() {
     let mut model = welcomed();
     act(&mut model, [Action::Open(Open::Story(Story::ALL[1]))]);
     settle(&mut model);
-    assert!(!telling(&model).is_home);
+    assert!(!telling(&model).is_home());
     act(&mut model, [Action::Open(Open::Welcome)]);
     settle(&mut model);
-    assert!(telling(&model).is_home && step(&model) == Some(0));
+    assert!(telling(&model).is_home() && step(&model) == Some(0));
     assert_eq!(model.run.origin, Origin::Gallery(Story::ALL[0]));
 }
 

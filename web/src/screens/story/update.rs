@@ -7,7 +7,7 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
 
 use crate::player::playback::update as playback;
-use crate::screens::story::{Action, Detour, Guess, Request, Telling, Truth, Verdict};
+use crate::screens::story::{Action, Detour, Guess, Request, Role, Telling, Truth, Verdict};
 use crate::shared::run::player::pace::Pace;
 use crate::shared::run::player::way::Destination;
 use crate::shared::run::stories;
@@ -50,8 +50,8 @@ pub(crate) fn update(
 /// Positions the run at its first step, and returns the state of the home page.
 pub(crate) fn welcome(run: &mut Run) -> Telling {
     // A projector shows the story itself instead of the home page.
-    let is_home = !run.window.projector;
-    let telling = Telling { is_home, is_welcome: is_home, ..Telling::default() };
+    let role = if run.window.projector { Role::Alone } else { Role::Home };
+    let telling = Telling { role, ..Telling::default() };
     if let Some(first) = telling.moment_of(run, 0) {
         run.session.go(Goal::Moment(first));
     }
@@ -186,7 +186,8 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
         return None;
     }
     run.player.leave_way();
-    (telling.is_home, telling.verdict) = (false, None);
+    telling.leave_home();
+    telling.verdict = None;
     if telling.is_left(run) || telling.steps(run).is_empty() {
         play_on(run);
         return None;
@@ -201,7 +202,7 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
             return_to(telling, run, from);
             return None;
         }
-        if telling.is_listed {
+        if telling.is_listed() {
             return Some(Request::OpenNextItem);
         }
         // After its last step, a built-in story leads to the next story.
@@ -232,7 +233,7 @@ fn hurry(run: &mut Run) {
 
 /// Replays the transition to the current step. Does nothing with reduced motion.
 fn again(telling: &Telling, run: &mut Run) {
-    if run.window.reduced_motion || telling.is_home || run.session.is_travelling() {
+    if run.window.reduced_motion || telling.is_home() || run.session.is_travelling() {
         return;
     }
     let Some((from, to_us, to)) = telling.way_behind(run) else { return };
@@ -295,7 +296,8 @@ fn back(telling: &mut Telling, run: &mut Run) {
 pub(crate) fn go(telling: &mut Telling, run: &mut Run, step: usize) {
     run.player.leave_way();
     (telling.guess, telling.verdict) = (None, None);
-    (telling.is_home, telling.answered) = (false, None);
+    telling.leave_home();
+    telling.answered = None;
     set_out(telling, run, step);
 }
 
@@ -360,7 +362,7 @@ pub(crate) fn keep(telling: &mut Telling, run: &mut Run) {
     let is_quiet = run.session.steps() == steps;
     run.session.go(Goal::Moment(moment));
     // A figure has the script only up to its last step.
-    let end = telling.figure.as_ref().and_then(|it| telling.moment_of(run, it.end.checked_sub(1)?));
+    let end = telling.figure().and_then(|it| telling.moment_of(run, it.end.checked_sub(1)?));
     let moments = run.session.choices().iter().map(|(at, _)| *at);
     let beyond = Vec::from_iter(moments.filter(|at| end.is_some_and(|end| *at >= end.max(moment))));
     // Without a next step, the intervention would extend the story's own branch.
@@ -381,6 +383,7 @@ fn fork_without(run: &mut Run, dropped: &[Moment]) {
 
 /// Plays the consequences of an intervention, up to `to_us`.
 pub(crate) fn follow(telling: &mut Telling, run: &mut Run, to_us: u64) {
-    (telling.is_home, telling.guess, telling.verdict) = (false, None, None);
+    telling.leave_home();
+    (telling.guess, telling.verdict) = (None, None);
     play_to(run, to_us);
 }

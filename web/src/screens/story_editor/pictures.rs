@@ -5,7 +5,7 @@ use lockstep_core::scenario::show::{Part, Show};
 use lockstep_core::scenario::{Caption, Scenario};
 use yew::prelude::*;
 
-use crate::labs::choice;
+use crate::labs::picture_choice;
 use crate::screens::story_editor::Action;
 use crate::shared::run::Run;
 use crate::shared::ui::{Page, inputs};
@@ -14,7 +14,7 @@ use crate::shared::words::{say, tr};
 /// Completes `notes`, which an edit has made of the run's captions. New notes, and the note at the
 /// cursor, get the picture on the stage.
 pub(super) fn store(run: &mut Run, notes: &mut [Caption]) {
-    let (seen, is_changed) = (choice::seen(run), choice::is_changed(run));
+    let (seen, is_changed) = (picture_choice::seen(run), picture_choice::is_changed(run));
     let stored = |show: Show| (show != Show::default()).then(|| Box::new(show));
     let here = (super::notes::branch(run, run.scene.moment), run.scene.moment);
     // Without a further note, one at a new place has only moved.
@@ -28,7 +28,7 @@ pub(super) fn store(run: &mut Run, notes: &mut [Caption]) {
         }
     }
     if notes.iter().any(|note| note.place() == here) {
-        choice::forget(run);
+        picture_choice::forget(run);
     }
     // Without any `show`, the link would get the pictures of a released story with such notes.
     let config = run.session.config().clone();
@@ -41,7 +41,7 @@ pub(super) fn store(run: &mut Run, notes: &mut [Caption]) {
 /// Draws the menu of the lab's pictures, if it has several.
 pub(super) fn menu(run: &Run, page: &Page<Action>) -> Option<Html> {
     let all = Some(run.scene.layout.lab.pictures()).filter(|all| !all.is_empty())?;
-    let chosen = choice::seen(run).picture;
+    let chosen = picture_choice::seen(run).picture;
     let choose = page.dispatch.reform(move |name: String| {
         Action::Picture(all.iter().copied().find(|picture| picture.name() == name))
     });

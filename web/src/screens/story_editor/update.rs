@@ -7,7 +7,7 @@ use lockstep_core::scenario::{
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
-use crate::labs::choice;
+use crate::labs::picture_choice;
 use crate::player::playback::update as playback;
 use crate::screens::story_editor::asking::{Asking, Offer, Own};
 use crate::screens::story_editor::notes::{
@@ -53,7 +53,7 @@ pub(crate) fn update(
             (author.stage, author.asking) = (Stage::Preview, None);
             author.left_at = Some(run.scene.moment);
             // The class sees only what the notes hold, and begins with the first sentence.
-            choice::forget(run);
+            picture_choice::forget(run);
             (run.focus, run.selection) = (Focus::default(), None);
             if let Some(first) = run.told_on(run.scene.branch).first().map(|note| note.at) {
                 playback::set_out(run, Goal::Moment(first));
@@ -217,7 +217,7 @@ fn leave(author: &mut Author, run: &mut Run, at: Moment) {
     (author.typing, author.asking) = (None, None);
     if run.scene.moment != at {
         if notes::at(run, at).is_some() {
-            choice::forget(run);
+            picture_choice::forget(run);
         }
         playback::set_out(run, Goal::Moment(at));
     }
@@ -253,7 +253,7 @@ fn restore(author: &mut Author, run: &mut Run, draft: Option<Draft>) -> Option<R
             return Some(Request::Replace(scenario));
         }
         (run.title, run.captions) = (title, captions);
-        choice::forget(run);
+        picture_choice::forget(run);
         run.judge();
     }
     if author.asking.is_some() {

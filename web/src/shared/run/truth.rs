@@ -96,7 +96,7 @@ impl Run {
     /// Returns the sentence of the step at the cursor as the reader sees it, if its picture is
     /// plain.
     pub(crate) fn plain_sentence(&self, language: Language) -> Option<&str> {
-        let step = (self.is_plain() && !self.window.is_task).then(|| self.caption())??;
+        let step = self.is_plain().then(|| self.caption())??;
         let is_here = step.at == self.scene.moment && [0, step.branch].contains(&self.scene.branch);
         is_here.then(|| language.caption(&step.english, &step.indonesian))
     }

@@ -19,8 +19,6 @@ pub struct Surroundings {
     pub picture_px: Option<[u32; 2]>,
     /// The parts that the picture leaves out.
     pub without: Parts,
-    /// Whether the run is a chapter's task, which shows no caption.
-    pub is_task: bool,
     /// Whether the reader wants to see the whole drawing, even if it becomes too small to read.
     pub wants_whole: bool,
     /// Whether the stage is one of several columns, with other runs beside it.

@@ -70,7 +70,7 @@ fn told(model: &Model, telling: &Telling) -> Option<&'static Decision> {
 /// no room for the viewer.
 pub(crate) fn button(model: &Model, page: &Context) -> Option<Html> {
     let (telling, window) = (model.story.as_ref()?, &model.run.window);
-    let has_room = !telling.is_home && (window.embed.is_none() || window.is_figure());
+    let has_room = !telling.is_home() && (window.embed.is_none() || window.is_figure());
     let is_offered = has_room && (telling.shows_code || told(model, telling).is_some());
     let is_short = telling.has_sheet(&model.run);
     is_offered.then(|| view::button(&page.of(Action::Code), telling.shows_code, is_short))

@@ -24,7 +24,7 @@ use lockstep_core::scenario::{Caption, Problem, Wrong};
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update;
-use crate::screens::story::{Task, Telling};
+use crate::screens::story::{Role, Task, Telling};
 use crate::shared::run::Player;
 
 /// The figures of the page. One run serves them all, so a figure with moves is put aside.
@@ -53,17 +53,23 @@ pub(crate) fn open(model: &mut Model, fragment: &str) -> Vec<Effect> {
         Ok(shown) => shown,
         Err(problem) => return update::say(model, Notice::BadLink(problem)),
     };
+    let list = |key, comma| Some(option(options, key)?.split(comma).map(str::to_owned).collect());
+    let task = list("keys=", ',').zip(list("goal=", ';'));
+    let task = task.map(|(keys, goal)| Box::new(Task { keys, goal, ..Task::default() }));
     let overridden = |step: &Caption| {
         let mut step = step.clone();
         let show = step.show.get_or_insert_default();
         (show.picture, show.without) = (picture.or(show.picture), without.unwrap_or(show.without));
+        // A task shows no caption, so its picture follows none.
+        if task.is_some() {
+            (step.english, step.indonesian) = Default::default();
+        }
         step
     };
     run.captions = run.captions.iter().map(overridden).collect();
-    let list = |key, comma| Some(option(options, key)?.split(comma).map(str::to_owned).collect());
-    let task = list("keys=", ',').zip(list("goal=", ';'));
-    telling.task = task.map(|(keys, goal)| Box::new(Task { keys, goal, ..Task::default() }));
-    (telling.figure, run.window.is_task) = (steps(options), telling.task.is_some());
+    if let Some(steps) = steps(options) {
+        telling.role = Role::Figure { steps, task };
+    }
 
     figures.open = [fragment.split('&').next().unwrap_or_default(), options].concat();
     if let Some(nth) = figures.aside.iter().position(|it| it.0 == figures.open) {

@@ -8,14 +8,15 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::app::model::Model;
+use crate::screens::story::Role;
 
 /// Judges the reader's moves whenever the run has come to rest.
 pub(crate) fn keep_up(model: &mut Model) {
     let Model { story: Some(telling), run, .. } = model else { return };
-    let start =
-        telling.task.as_ref().and_then(|_| telling.moment_of(run, telling.range(run).start));
+    let start = telling.task().and_then(|_| telling.moment_of(run, telling.range(run).start));
     let rests = run.player.way().is_none() && !run.session.is_travelling();
-    let (has_moves, Some(start), Some(task)) = (telling.is_left(run), start, &mut telling.task)
+    let (has_moves, Some(start), Role::Figure { task: Some(task), .. }) =
+        (telling.is_left(run), start, &mut telling.role)
     else {
         return;
     };

@@ -20,7 +20,7 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::app::effect::Effect;
-use crate::app::features::operation;
+use crate::app::features::autoplay;
 use crate::app::model::{Model, Notice};
 use crate::app::update::say;
 use crate::player::playback::update as playback;
@@ -61,11 +61,11 @@ pub enum Action {
 }
 
 /// Tells whether the run is shown as steps: if it has moves, or nothing happens without them.
-pub(crate) fn apply(model: &Model) -> bool {
+pub(crate) fn are_shown(model: &Model) -> bool {
     let (session, window) = (&model.run.session, model.run.window);
     let is_quiet = session.choices().is_empty() && session.config().load_us.is_none();
     model.screen == Screen::Laboratory
-        && operation::is_on(model)
+        && autoplay::is_on(model)
         && !window.prints
         && (has_moves(&model.run) || is_quiet && shows(window.embed, Control::Act))
 }
@@ -85,7 +85,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         return say(model, Notice::CannotDo(Reason::Travelling));
     }
     let moves = model.run.session.moves();
-    let Some(first) = moves.first().filter(|_| apply(model)) else { return Vec::new() };
+    let Some(first) = moves.first().filter(|_| are_shown(model)) else { return Vec::new() };
     model.per_run.interventions.node_menu = None;
     model.notice.take_if(|it| matches!(it, Notice::Lesson(_) | Notice::Branched));
     match action {
@@ -93,11 +93,13 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             model.run.player.pause();
             playback::set_out(&mut model.run, Goal::Moment(first.at));
             if action == Action::Tell {
-                operation::telling::begin(model);
+                autoplay::replaying::begin(model);
             }
         }
         Action::Show(index) if index < moves.len() => show(model, index),
-        Action::Play(index) if index < moves.len() => operation::telling::play(model, index, false),
+        Action::Play(index) if index < moves.len() => {
+            autoplay::replaying::play(model, index, false)
+        }
         Action::Show(_) | Action::Play(_) => {}
     }
     Vec::new()
@@ -106,7 +108,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 /// Pauses the run at a step's result.
 fn show(model: &mut Model, index: usize) {
     let end = end_of(model, index);
-    operation::extend(model, end.time_us);
+    autoplay::extend(model, end.time_us);
     model.run.player.pause();
     playback::set_out(&mut model.run, Goal::Moment(end));
 }

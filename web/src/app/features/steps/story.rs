@@ -3,7 +3,7 @@
 use lockstep_core::scenario::{Caption, Cursor, Scenario, Wording};
 
 use super::what_if::Finding;
-use super::{Steps, apply, has_moves};
+use super::{Steps, are_shown, has_moves};
 use crate::app::effect::Effect;
 use crate::app::features::story_editor;
 use crate::app::model::Model;
@@ -20,7 +20,7 @@ pub(crate) fn ask_for(model: &mut Model) -> bool {
 
 fn applies(model: &Model) -> bool {
     let run = &model.run;
-    apply(model) && has_moves(run) && run.captions.is_empty() && !run.session.is_travelling()
+    are_shown(model) && has_moves(run) && run.captions.is_empty() && !run.session.is_travelling()
 }
 
 /// Works on the story that the editor waits for, and opens it once it is complete.

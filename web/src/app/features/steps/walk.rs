@@ -9,8 +9,8 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use super::outcome::Outcome;
-use crate::app::features::operation::ending::find_result;
-use crate::app::features::operation::scout::MAX_STEPS;
+use crate::app::features::autoplay::ending::find_result;
+use crate::app::features::autoplay::scout::MAX_STEPS;
 use crate::labs::report::Report;
 use crate::screens::story_editor::notes::worded;
 use crate::shared::run::Run;

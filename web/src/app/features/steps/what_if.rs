@@ -12,8 +12,8 @@ use lockstep_core::lab::session::Move;
 use lockstep_core::scenario::{Before, Scenario};
 
 use super::walk::Walk;
-use super::{Steps, apply, begun, end_of, show, validity};
-use crate::app::features::operation;
+use super::{Steps, are_shown, begun, end_of, show, validity};
+use crate::app::features::autoplay;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
 use crate::labs::first_run;
@@ -61,7 +61,7 @@ pub(crate) enum Finding {
 pub(crate) fn begin(model: &mut Model, before: Session, source: Source) -> bool {
     let (old, new) = (before.moves(), model.run.session.moves());
     let is_same_lab = before.config().lab() == model.run.scene.lab;
-    if old.is_empty() || !is_same_lab || before.was_manual() || !operation::is_on(model) {
+    if old.is_empty() || !is_same_lab || before.was_manual() || !autoplay::is_on(model) {
         return false;
     }
     let is_gone =
@@ -168,5 +168,5 @@ pub(crate) fn shown(model: &Model) -> Option<&WhatIf> {
         Finding::Differs(index) => begun(&model.run) == index + 1 && !model.run.player.plays_move(),
         Finding::Same => what_if.source != Source::Guessed,
     };
-    (is_shown && apply(model)).then_some(what_if)
+    (is_shown && are_shown(model)).then_some(what_if)
 }

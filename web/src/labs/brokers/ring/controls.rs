@@ -11,7 +11,7 @@ use super::geometry::{BUTTON, switch_area};
 use super::{Picture, is_shown};
 use crate::labs::brokers::update::Deal;
 use crate::labs::brokers::verbs::membership;
-use crate::labs::figure::{Side, Switch};
+use crate::labs::switch::{Side, Switch};
 use crate::labs::{Action, Shown};
 use crate::player::interventions;
 use crate::shared::geometry::{Area, Point};

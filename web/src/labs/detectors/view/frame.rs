@@ -7,7 +7,7 @@ use crate::labs::detectors::geometry::{GUTTER, Places};
 use crate::labs::detectors::own;
 use crate::labs::detectors::update::Regard;
 use crate::labs::detectors::view::{STRONG, everyone, pair};
-use crate::labs::figure::{Side, Switch};
+use crate::labs::switch::{Side, Switch};
 use crate::labs::{Action, Shown};
 use crate::player::stage::node::{Node, Outline};
 use crate::shared::geometry::{Area, Lane, Point};

@@ -3,9 +3,9 @@
 use lockstep_core::scenario::show::Part;
 
 use crate::labs::Action;
-use crate::labs::figure::{Side, Switch};
 use crate::labs::locks::lease::choice::is_offered;
 use crate::labs::locks::lease::is_shown;
+use crate::labs::switch::{Side, Switch};
 use crate::shared::geometry::{Area, Form};
 use crate::shared::picture::Item;
 use crate::shared::run::Run;

@@ -3,11 +3,11 @@
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 
-use crate::labs::figure::{Side, Switch};
 use crate::labs::locks::buttons::{self, Button};
 use crate::labs::locks::steps::Claim;
 use crate::labs::locks::view::shapes::pill;
 use crate::labs::locks::view::{Drawing, mode_name};
+use crate::labs::switch::{Side, Switch};
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Item, group, list, text};
 use crate::shared::words::number::real;

@@ -27,7 +27,7 @@ pub(crate) fn end_of_move(model: &mut Model) -> End {
     let result =
         if is_on(model) { find_result(run, Search::from(now), None) } else { End::at(now) };
     let Some(telling) = &model.story else { return result };
-    let end_us = match telling.task {
+    let end_us = match telling.task() {
         Some(_) => when_no_client_waits(&run.session, result.at.time_us),
         None => result.at.time_us,
     };

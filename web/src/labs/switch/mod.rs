@@ -1,5 +1,8 @@
 //! A switch: a row of buttons, of which one is pressed.
 
+#[cfg(test)]
+mod tests;
+
 use yew::prelude::*;
 
 use crate::labs::Action;

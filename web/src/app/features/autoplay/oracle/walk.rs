@@ -12,9 +12,9 @@ use lockstep_core::sim::process::NodeId;
 
 use super::replay;
 use crate::app::action::Action;
+use crate::app::features::autoplay::case_tests::figure;
+use crate::app::features::autoplay::find_last_move;
 use crate::app::features::interventions::{deed, verbs};
-use crate::app::features::operation::case_tests::figure;
-use crate::app::features::operation::find_last_move;
 use crate::app::model::Model;
 use crate::app::update::playground::{headline, idle, keys, opened, play, visited};
 use crate::app::update::tests::{Random, settle};

@@ -1,4 +1,4 @@
-//! Tests of the parts that the labs' pictures share.
+//! Tests of the switch.
 
 use lockstep_core::lab::Lab;
 

@@ -6,7 +6,7 @@ use lockstep_core::sim::process::NodeId;
 use super::walk::Tally;
 use super::{replay, walk};
 use crate::app::action::Action;
-use crate::app::features::operation::case_tests::{cache_with_leases, make, node, three_phase};
+use crate::app::features::autoplay::case_tests::{cache_with_leases, make, node, three_phase};
 use crate::app::update::playground::{opened, press};
 use crate::app::update::tests::{act, seeds, seek};
 use crate::labs::obstacle::Fault;

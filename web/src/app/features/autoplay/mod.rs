@@ -14,8 +14,8 @@ pub(crate) mod ending;
 #[cfg(test)]
 mod oracle;
 pub(crate) mod plan;
+pub(crate) mod replaying;
 pub(crate) mod scout;
-pub(crate) mod telling;
 #[cfg(test)]
 mod tests;
 
@@ -47,7 +47,7 @@ fn cursor(run: &Run) -> Cursor {
 /// Tells whether moves are answered. By hand, each step needs a tap, and an embedded page plays
 /// only if its controls allow that. A chapter's task cannot be played in another way.
 fn answers(model: &Model) -> bool {
-    (model.preferences.autoplay || model.run.window.is_task)
+    (model.preferences.autoplay || model.story.as_ref().is_some_and(|it| it.task().is_some()))
         && shows(model.run.window.embed, Control::Play)
         && model.screen.shows_run()
         && !model.run.session.is_manual()
@@ -149,7 +149,7 @@ pub(crate) fn extend(model: &mut Model, time_us: u64) {
 pub(crate) fn advance(model: &mut Model, now_ms: f64) {
     match model.run.player.played_move() {
         Some(&played) => advance_move(model, played, now_ms),
-        None if model.run.player.is_reading() => telling::advance(model, now_ms),
+        None if model.run.player.is_reading() => replaying::advance(model, now_ms),
         None => advance_freely(model, now_ms),
     }
     if model.run.session.moment().time_us >= LONGEST_RUN_US {
@@ -169,7 +169,7 @@ fn advance_move(model: &mut Model, Move { end, is_alive, next, .. }: Move, now_m
         let waits_at = end.waits.then(|| (run.session.current_branch(), end.at));
         run.player.finish_move(is_alive, waits_at);
         playback::play_to(run, now_ms, Some(Goal::Moment(end.at)));
-        return next.into_iter().for_each(|next| telling::read(model, next));
+        return next.into_iter().for_each(|next| replaying::read(model, next));
     }
     playback::play_to(run, now_ms, goal);
     let now = cursor(run);

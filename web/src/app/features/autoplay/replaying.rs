@@ -22,7 +22,7 @@ pub(crate) fn begin(model: &mut Model) {
     rest(model, 0, OPENING_MS);
 }
 
-/// Plays a move to its result. If the telling `goes_on`, the next move follows after a rest.
+/// Plays a move to its result. If the replay `goes_on`, the next move follows after a rest.
 pub(crate) fn play(model: &mut Model, index: usize, goes_on: bool) {
     let (start, at) = (model.run.session.end_of_move(index), steps::end_of(model, index));
     model.run.session.go(Goal::Moment(start));
@@ -41,7 +41,7 @@ pub(super) fn read(model: &mut Model, next: usize) {
     rest(model, next, LOOKING_MS + LETTER_MS * real(letters as u64));
 }
 
-/// Rests before the `next` move. The run counts as playing, so Pause ends the telling.
+/// Rests before the `next` move. The run counts as playing, so Pause ends the replay.
 fn rest(model: &mut Model, next: usize, left_ms: f64) {
     let run = &mut model.run;
     run.player.read(left_ms, next, (!run.session.is_travelling()).then(|| cursor(run)));
