@@ -89,6 +89,25 @@ test("details and lanes open on request, the picture refits, and the browser rem
     await page.locator(".lane-names").waitFor();
   }));
 
+test("both sentences of a comparison are whole, at every size and on the projector", () =>
+  withPage({ ...laptop, folded: true, autoplay: true }, async (page) => {
+    await open(page);
+    await chooseLab(page, "Commit");
+    await button(page, "Crash mid-vote").click();
+    await page.locator(".headline", { hasText: "T1 is blocked" }).waitFor();
+    await page.getByLabel("Protocol").selectOption({ label: "Three-phase commit" });
+    await button(page, "Switch back").waitFor();
+    const hiddenPx = () => page.locator(".situation").evaluate((it) => it.scrollHeight - it.clientHeight);
+    for (const [width, height] of [[390, 664], [1920, 1080], [1280, 720]]) {
+      await page.setViewportSize({ width, height });
+      await settled(page);
+      assert.equal(await hiddenPx(), 0, `${width} × ${height}`);
+    }
+    await page.keyboard.press("f");
+    await page.locator(".page.large").waitFor();
+    assert.equal(await hiddenPx(), 0, "projector");
+  }));
+
 test("the projector has the laboratory's controls and node menu in large type", () =>
   withPage({ ...laptop, folded: true }, async (page) => {
     await open(page);

@@ -144,7 +144,7 @@ test("a scenario file is opened by its button and by dropping it @quick", () =>
     await waitFor(page, () => globalThis.lockstep.state().seed === "78");
   }));
 
-test("the share dialog counts, says what is inside, and gives the code for another page", () =>
+test("the share dialog counts, announces the copy once, and gives the code for another page", () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page);
     await seek(page, 0.6);
@@ -155,12 +155,13 @@ test("the share dialog counts, says what is inside, and gives the code for anoth
     // The page parts thousands by a narrow space.
     const length = String(link.length).replace(/(?=\d{3}$)/, "\\s?");
     await dialog(page).getByText(new RegExp(`${length} characters; up to 2`)).waitFor();
-    await dialog(page).getByText(/Interventions: \d+, branches: 1/).waitFor();
+    assert.equal(await dialog(page).locator(".notice").count(), 0);
+    await dialog(page).getByRole("switch", { name: "Starts playing by itself" }).click();
     assert.equal(await dialog(page).locator(".trouble").count(), 0);
     await named(page, "Copy").nth(1).click();
     await dialog(page).getByText("Copied.").waitFor();
     const code = await page.evaluate(() => navigator.clipboard.readText());
-    assert.match(code, /^<iframe src="[^"]+\?embed#[\w-]+" /);
+    assert.match(code, /^<iframe src="[^"]+\?embed&amp;controls=play,step,speed,branch,act&amp;play#[\w-]+" /);
     await shoot(page, "share-dialog");
   }));
 

@@ -137,6 +137,9 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the settings beside the keys.
     fn what_if(&self, model: &Model, page: &Context) -> Html;
 
+    /// Names the settings of "What if" in which the run differs from the one that its lab opens with.
+    fn changed_settings(&self, model: &Model, language: Language) -> String;
+
     /// Draws the line that compares a step with the run before a change of the settings.
     fn difference(&self, model: &Model, page: &Context) -> Option<Html>;
 
@@ -181,8 +184,10 @@ pub trait LazyUi: Debug + Sync {
 #[derive(Clone, Debug, Default)]
 pub struct Instead {
     pub sentence: Option<String>,
-    /// The note beside the title, if the sentence reports a failed check.
-    pub failure: Option<Html>,
+    /// Whether the sentence reports a broken property.
+    pub has_failed: bool,
+    /// The notes beside the title.
+    pub notes: Html,
     /// The row below the picture.
     pub foot: Option<Html>,
     /// The timeline.
@@ -322,6 +327,10 @@ impl LazyUi for WholeLazyUi {
 
     fn what_if(&self, model: &Model, page: &Context) -> Html {
         view::what_if::controls(model, page)
+    }
+
+    fn changed_settings(&self, model: &Model, language: Language) -> String {
+        view::what_if::changed_settings(model, language)
     }
 
     fn difference(&self, model: &Model, page: &Context) -> Option<Html> {

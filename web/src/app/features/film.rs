@@ -2,7 +2,7 @@
 
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
-use crate::app::view::said;
+use crate::app::view::lesson::picture_title;
 use crate::tools::film;
 use crate::tools::film::{Action, Request, Shot};
 
@@ -30,7 +30,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             return Vec::new();
         }
         Request::Take { kind, nth } => {
-            Shot::Take { kind, nth, said: said(model, model.preferences.language) }
+            Shot::Take { kind, nth, said: picture_title(model, model.preferences.language) }
         }
         Request::Finish => Shot::Finish { name: format!("lockstep-{}", model.run.scene.steps()) },
         Request::Drop => Shot::Drop,

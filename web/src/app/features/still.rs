@@ -2,7 +2,7 @@
 
 use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
-use crate::app::view::said;
+use crate::app::view::lesson::picture_title;
 use crate::screens::screen::Screen;
 use crate::tools::film::Shot;
 use crate::tools::film::still::{Action, Still, Subject};
@@ -20,7 +20,8 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             model.run.player.pause();
             let comparison = comparison(model);
             // The sentence is about one run, so a comparison starts without a title.
-            let title = comparison.is_none().then(|| said(model, model.preferences.language));
+            let title =
+                comparison.is_none().then(|| picture_title(model, model.preferences.language));
             let (subject, title) = (comparison.unwrap_or_default(), title.unwrap_or_default());
             show(model, Still { subject, comparison, title, has_failed: false });
         }

@@ -53,7 +53,6 @@ use crate::tools::branches;
 use crate::tools::by_hand;
 use crate::tools::inspect::Tab;
 use crate::tools::metrics;
-use crate::tools::saved::link::Inside;
 use crate::tools::saved::trail::is_only_told;
 
 /// The state before an action, for detecting what it has changed.
@@ -381,7 +380,6 @@ pub(crate) fn share(model: &mut Model) -> Vec<Effect> {
     match linkable(model) {
         Ok(scenario) => {
             let scenario = features::story_editor::from_its_beginning(model, scenario);
-            model.saved.inside = Inside::of(&scenario);
             let short = short_link(model);
             let fragment = || short.map_or_else(|| scenario.encode(), |it| it.to_string());
             let path = short.and_then(|short| features::story_page::path(model, short));

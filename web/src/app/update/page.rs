@@ -186,6 +186,8 @@ pub(crate) fn copied(model: &mut Model, link: String, copied: bool) -> Vec<Effec
     let wanted = std::mem::take(&mut model.saved.wants_details);
     if wanted || !copied || link.chars().count() > LONGEST_LINK {
         model.run.player.pause();
+        // The dialog says itself that the link has been copied.
+        model.notice.take_if(|it| matches!(it, Notice::LinkCopied { .. }));
         model.dialog = Some(Dialog::Link { link, copied });
         return Vec::new();
     }

@@ -4,9 +4,11 @@ use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
 use crate::app::action::{Action, Page};
+use crate::app::features::steps;
 use crate::app::keys::{Group, Shortcut};
 use crate::app::model::{Dialog, Model};
 use crate::app::view::{Context, about, lab_page, notice, paper, settings, use_page};
+use crate::screens::story_editor;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::{Text, text, tr};
 use crate::tools::film;
@@ -21,7 +23,13 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
             let (code, print) = (paper::code_button(page), paper::print_button(model, page));
             let file = html! { <>{ code }{ about::still(page) }{ print }{ file }</> };
             let link = (link.as_str(), *copied);
-            let content = saved::view::link(&model.saved, &page.of(Action::Saved), link, file);
+            let content = saved::view::link(
+                &model.saved,
+                &page.of(Action::Saved),
+                link,
+                file,
+                to_story(model, page),
+            );
             framed(model, page, text!("A link to this moment"), content)
         }
         Dialog::Code(link) => html! {
@@ -52,6 +60,14 @@ pub(crate) fn open(model: &Model, page: &Context) -> Html {
         },
     });
     html! { <div class="dialogs">{ for dialog }</div> }
+}
+
+/// Draws the button that turns the run's steps into a story, if it has steps and no captions yet.
+fn to_story(model: &Model, page: &Context) -> Option<Html> {
+    let onclick = page.click(|| Action::Author(story_editor::Action::Write(true)));
+    let label = tr!(page.language, "Make a story");
+    steps::story::applies(model)
+        .then(|| html! { <button class="button" {onclick}>{ label }</button> })
 }
 
 /// Draws a dialog that shows the page's notice inside itself.

@@ -23,6 +23,7 @@ pub(crate) mod header;
 #[cfg(test)]
 mod laboratory_tests;
 pub(crate) mod language_menu;
+pub(crate) mod lesson;
 mod main_doors;
 pub(crate) mod metrics;
 pub(crate) mod move_keys;

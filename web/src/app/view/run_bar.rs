@@ -9,8 +9,8 @@ use crate::app::features;
 use crate::app::model::Model;
 use crate::app::parts::viewer;
 use crate::app::view::{
-    Context, about, doors, has_lab_sheet, header, lab_page, move_keys, named_bugs, panel, picker,
-    steps, timeline_card,
+    Context, about, doors, has_lab_sheet, header, lab_page, lesson, move_keys, named_bugs, panel,
+    picker, steps, story_frame, timeline_card,
 };
 use crate::labs;
 use crate::player::interventions::Command;
@@ -44,14 +44,14 @@ pub(crate) fn row(model: &Model, page: &Context) -> Html {
     let offer = |command| features::interventions::offer(model, command, page.language);
     // Elsewhere the keys and the settings have the network's faults.
     let has_network = shows(embed, Control::Act) && (embed.is_some() || !move_keys::applies(model));
-    let open_alone = || page.on::<MouseEvent>(Action::Saved(saved::Action::OpenAlone));
     html! {
         <div class="run-bar">
             if embed.is_none() {
                 { run_menu(model, page) }
-                { warnings(model, page) }
-            } else {
-                { playback::replay_state(&model.run, page) }
+            }
+            { warnings(model, page) }
+            if embed.is_some() {
+                { lesson::settings_note(model, page.language, "planted") }
             }
             if has_details(model) {
                 { checks(model, page) }
@@ -67,9 +67,7 @@ pub(crate) fn row(model: &Model, page: &Context) -> Html {
                 { details(model, page) }
             }
             if embed.is_some() {
-                <button class="button" onclick={open_alone()}>
-                    { tr!(page.language, "Open in Lockstep") }
-                </button>
+                { story_frame::open_alone(page) }
             }
         </div>
     }

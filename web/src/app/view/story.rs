@@ -76,7 +76,8 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         marked: viewer().and_then(|viewer| viewer.terms(model, page, &sentence)),
         sentence,
         question: asked.map(|question| at_its_time(telling, run, language, question)),
-        failure: instead.failure,
+        has_failed: instead.has_failed,
+        notes: instead.notes,
         code: viewer().and_then(|viewer| viewer.code_button(model, page)),
         onward: chapters::after_welcome(model, telling, language),
     };

@@ -5,10 +5,13 @@
 
 use yew::prelude::*;
 
+use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::parts::lazy_ui;
+use crate::app::parts::{lazy_ui, viewer};
 use crate::app::view::{Context, header, notice};
 use crate::screens::story::Telling;
+use crate::shared::words::tr;
+use crate::tools::saved;
 
 /// The contents of the frame.
 #[derive(Debug)]
@@ -38,10 +41,15 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context, parts: Part
         true => ("sheet", bottom, html! { <div class="reserve">{ reserve }</div> }),
         false => ("story-head", Html::default(), bottom),
     };
+    let title = has_sheet.then_some(title);
+    let top = match viewer().filter(|_| model.run.window.embed.is_some()) {
+        Some(viewer) => viewer.embedded_head(page, title),
+        None => header::titled(model, page, title),
+    };
     let code = lazy_ui().and_then(|lazy_ui| lazy_ui.code_panel(model, page));
     html! {
         <div class={classes!("page", "told", class)}>
-            { header::titled(model, page, has_sheet.then_some(title)) }
+            { top }
             <main class="telling">
                 <div class={head}>{ strip }{ foot }{ inside }</div>
                 <div class="picture">{ picture }</div>
@@ -52,4 +60,23 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context, parts: Part
             { lazy_ui().map(|lazy_ui| lazy_ui.dialog(model, page)).unwrap_or_default() }
         </div>
     }
+}
+
+/// Draws the head of a story in another site's frame, which has no top bar.
+pub(crate) fn embedded_head(page: &Context, title: Option<String>) -> Html {
+    html! {
+        <header class="embedded-head">
+            <h1 class="unseen">{ "Lockstep" }</h1>
+            if let Some(title) = title {
+                <p class="asked">{ title }</p>
+                { open_alone(page) }
+            }
+        </header>
+    }
+}
+
+/// Draws the button that opens an embedded moment in a window of its own.
+pub(crate) fn open_alone(page: &Context) -> Html {
+    let onclick = page.on::<MouseEvent>(Action::Saved(saved::Action::OpenAlone));
+    html! { <button class="button open-alone" {onclick}>{ tr!(page.language, "Open in Lockstep") }</button> }
 }

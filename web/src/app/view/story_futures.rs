@@ -49,7 +49,7 @@ pub(crate) fn instead(model: &Model, telling: &Telling, page: &Context) -> Optio
         }
         Question::GoWrong { .. } => return None,
     };
-    Some(Instead { sentence: is_revealed.then_some(sentence), failure: None, foot, course })
+    Some(Instead { sentence: is_revealed.then_some(sentence), foot, course, ..Instead::default() })
 }
 
 /// Draws the button that asks when a failed check, or the answer just given, was decided.

@@ -1,9 +1,5 @@
 //! The report's sentence on a story's page, where the author's caption comes first.
 
-use yew::prelude::*;
-
-use crate::app::model::Model;
-use crate::app::view::{header, named_bugs};
 use crate::labs::report::{Report, Sentence};
 use crate::screens::story::Telling;
 use crate::shared::run::Run;
@@ -17,15 +13,6 @@ pub(crate) fn sentence(run: &Run, telling: &Telling, language: Language) -> Opti
         Some(step) => Report::of(run, language).under_caption(telling.steps(run)[step].at.time_us),
         None => Some(Report::of(run, language).sentence()),
     }
-}
-
-/// Names the planted bugs, if the sentence reports a broken property.
-pub(crate) fn note(model: &Model, telling: &Telling, language: Language) -> Option<Html> {
-    sentence(&model.run, telling, language).filter(|it| it.is_failure)?;
-    Some(match &named_bugs(model)[..] {
-        [] => Html::default(),
-        bugs => header::planted("planted-bug", language, bugs),
-    })
 }
 
 #[cfg(test)]

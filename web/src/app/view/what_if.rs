@@ -224,18 +224,7 @@ impl Change {
             return is_sound.then(|| say!(language, "With no rule broken"));
         };
         let (value, _) = count::value(before, variable.counted)?;
-        let label = language.translate(variable.label);
-        let setting = match variable.values {
-            Values::Switch(_) => label.to_owned(),
-            _ => {
-                let value = value_name(language, before.config().lab(), variable, value);
-                language.with_label(label, &value)
-            }
-        };
-        Some(match variable.values {
-            Values::Switch(_) if value == 0 => say!(language, "Without “{setting}”"),
-            _ => say!(language, "With “{setting}”"),
-        })
+        Some(with_value(language, before.config().lab(), variable, value))
     }
 
     /// Returns a story in which the change matters.
@@ -248,6 +237,27 @@ impl Change {
             }
         })
     }
+}
+
+/// Names a run by one of its values, as in "Without “Pre-vote”".
+fn with_value(language: Language, lab: Lab, variable: Variable, value: u64) -> String {
+    let label = language.translate(variable.label);
+    let setting = match variable.values {
+        Values::Switch(_) => label.to_owned(),
+        _ => language.with_label(label, &value_name(language, lab, variable, value)),
+    };
+    match variable.values {
+        Values::Switch(_) if value == 0 => say!(language, "Without “{setting}”"),
+        _ => say!(language, "With “{setting}”"),
+    }
+}
+
+/// Names the run by each value that differs from the one that its lab opens with.
+pub(crate) fn changed_settings(model: &Model, language: Language) -> String {
+    let name = |(variable, value): &(Variable, u64)| {
+        with_value(language, model.run.scene.lab, *variable, *value)
+    };
+    Vec::from_iter(features::steps::what_if::changed(model).iter().map(name)).join(" · ")
 }
 
 /// Says that the moves have been replayed, and that no step ends differently.

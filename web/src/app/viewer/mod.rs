@@ -83,8 +83,12 @@ pub trait Viewer: Sync {
     /// Draws the parts of a story as a chapter's figure.
     fn figure(&self, model: &Model, page: &Context, parts: Parts) -> Html;
 
-    /// Draws the button that shows the code of a story's step, if it has any.
+    /// Draws the button that shows the code of a story's step, if it has any. In a frame, its place
+    /// has the button that opens the story in Lockstep.
     fn code_button(&self, model: &Model, page: &Context) -> Option<Html>;
+
+    /// Draws the head of a story in a frame, which has only a phone's `title`.
+    fn embedded_head(&self, page: &Context, title: Option<String>) -> Html;
 
     /// Draws the legend of a story's folded timeline.
     fn lane_legend(&self, model: &Model, language: Language) -> Html;
@@ -177,8 +181,10 @@ impl Viewer for WholeViewer {
         lazy_ui().and_then(|lazy_ui| lazy_ui.futures(model, telling, page)).or_else(|| {
             // A space-time diagram is a timeline itself.
             let course = Diagram::of(run).map(|_| Html::default());
-            let failure = view::story_trouble::note(model, telling, page.language);
-            Some(Instead { failure, course, ..Instead::default() })
+            let sentence = view::story_trouble::sentence(run, telling, page.language);
+            let has_failed = sentence.is_some_and(|it| it.is_failure);
+            let notes = view::lesson::notes(model, page.language, has_failed);
+            Some(Instead { has_failed, notes, course, ..Instead::default() })
         })
     }
 
@@ -282,7 +288,15 @@ impl Viewer for WholeViewer {
     }
 
     fn code_button(&self, model: &Model, page: &Context) -> Option<Html> {
+        let telling = model.story.as_ref()?;
+        let (window, has_sheet) = (model.run.window, telling.has_sheet(&model.run));
+        let is_framed = window.embed.is_some() && !window.is_figure() && !has_sheet;
         features::code::button(model, page)
+            .or_else(|| is_framed.then(|| view::story_frame::open_alone(page)))
+    }
+
+    fn embedded_head(&self, page: &Context, title: Option<String>) -> Html {
+        view::story_frame::embedded_head(page, title)
     }
 
     fn lane_legend(&self, model: &Model, language: Language) -> Html {

@@ -22,8 +22,10 @@ pub(crate) struct Texts {
     pub(crate) marked: Option<Html>,
     /// The question, if it has a separate line.
     pub(crate) question: Option<String>,
-    /// The note beside the title, if the sentence reports a failed check.
-    pub(crate) failure: Option<Html>,
+    /// Whether the sentence reports a broken property.
+    pub(crate) has_failed: bool,
+    /// The notes on planted bugs and changed settings.
+    pub(crate) notes: Html,
     /// The button that shows the code, if the step has any.
     pub(crate) code: Option<Html>,
     /// The link that takes the place of Next, if the way on leaves the page.
@@ -32,9 +34,9 @@ pub(crate) struct Texts {
 
 /// Draws the strip, which is above the picture, or below it on a phone.
 pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Texts) -> Html {
-    let Texts { title, sentence, marked, question, failure, code, onward } = texts;
+    let Texts { title, sentence, marked, question, has_failed, notes, code, onward } = texts;
     let [code_above, code_in_row] = code::placed(code, telling.has_sheet(run));
-    let failed = failure.is_some().then_some("failed");
+    let failed = has_failed.then_some("failed");
     let verdict = telling.verdict.as_ref().filter(|_| !is_leaving(run)).map(|verdict| {
         let class = match verdict.said == verdict.found || verdict.said.is_empty() {
             true => "right",
@@ -67,7 +69,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
                         <p class="asked">{ title }</p>
                     }
                     { for run.source.as_ref().map(|report| source(report, page.language)) }
-                    { failure.unwrap_or_default() }
+                    { notes }
                     { code_above }
                 </div>
                 // One region, so that a step is one announcement: the setting, then its question.

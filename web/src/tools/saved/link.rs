@@ -1,6 +1,4 @@
-//! Helpers for shared links: their contents, their length limit, and the HTML that embeds one.
-
-use lockstep_core::scenario::Scenario;
+//! Helpers for shared links: their length limit, and their addresses.
 
 /// The maximum length of a link that is safe to send anywhere. Some programs truncate longer ones.
 pub const LONGEST_LINK: usize = 2_000;
@@ -32,52 +30,9 @@ pub(crate) fn of_page(first: &str, path: &str) -> String {
     format!("{site}/{folder}/{file}{step}")
 }
 
-/// The number of interventions, branches and notes in a link.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Inside {
-    pub choices: usize,
-    pub branches: usize,
-    pub notes: usize,
-}
-
-impl Inside {
-    /// Counts the contents of a scenario, over all its branches.
-    #[must_use]
-    pub fn of(scenario: &Scenario) -> Self {
-        let grown = scenario.branches.iter().map(|branch| branch.choices.len());
-        Self {
-            choices: scenario.choices.len() + grown.sum::<usize>(),
-            branches: scenario.branches.len() + 1,
-            notes: scenario.captions.len() + scenario.bookmarks.len(),
-        }
-    }
-}
-
-/// Returns the `iframe` that embeds a link in another page.
-#[must_use]
-pub fn embed_code(link: &str) -> String {
-    let (address, fragment) = link.split_once('#').unwrap_or((link, ""));
-    let address = address.split('?').next().unwrap_or(address);
-    // Escape the characters that an HTML attribute may not contain.
-    let address = address.replace('&', "&amp;").replace('"', "%22");
-    let fragment = fragment.replace('&', "&amp;");
-    format!(
-        "<iframe src=\"{address}?embed#{fragment}\" width=\"100%\" height=\"480\" \
-         title=\"Lockstep\"></iframe>"
-    )
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::scenario::gallery::Story;
-
-    #[test]
-    fn the_code_for_another_page_keeps_the_moment_and_asks_for_the_small_form() {
-        let code = embed_code("https://a.example/x/?theme=\"&play#abc");
-        assert!(code.starts_with("<iframe src=\"https://a.example/x/?embed#abc\" "), "{code}");
-        assert_eq!(code.matches('"').count() % 2, 0);
-    }
 
     #[test]
     fn a_page_is_named_as_the_first_page_is() {
@@ -85,13 +40,5 @@ mod tests {
         assert_eq!(page("https://a.example/x/"), "https://a.example/x/id/stories/a/#step=2");
         let named = page("https://a.example/index.html");
         assert_eq!(named, "https://a.example/id/stories/a/index.html#step=2");
-    }
-
-    #[test]
-    fn what_is_in_a_link_is_counted_over_all_branches() {
-        let scenario = Story::OldTermEntry.scenario();
-        let inside = Inside::of(&scenario);
-        assert_eq!(inside.branches, scenario.branches.len() + 1);
-        assert!(inside.branches > 1 && inside.choices > scenario.choices.len());
     }
 }

@@ -10,6 +10,7 @@
 
 pub mod draft;
 pub mod drafts;
+pub mod embedding;
 pub(crate) mod export;
 pub mod link;
 #[cfg(test)]
@@ -29,7 +30,7 @@ use lockstep_core::scenario::export::Format;
 use crate::shared::run::Origin;
 use crate::tools::saved::draft::Draft;
 use crate::tools::saved::drafts::Occasion;
-use crate::tools::saved::link::Inside;
+use crate::tools::saved::embedding::{Embedding, Switch};
 use crate::tools::saved::trail::Last;
 
 /// The prefix of a saved run's key in the storage.
@@ -63,8 +64,8 @@ pub struct Saved {
     pub address: String,
     /// Whether stories have pages of their own there. The development build makes none.
     pub has_story_pages: bool,
-    /// The contents of the last link that was made.
-    pub inside: Inside,
+    /// The options of a new embed code.
+    pub embedding: Embedding,
     /// Whether to open the share dialog even if the link is short and was copied.
     pub wants_details: bool,
 }
@@ -131,6 +132,8 @@ pub enum Action {
     Copied(bool),
     /// Opens the share dialog.
     Details,
+    /// Turns an option of the embed code on or off.
+    Embed(Switch),
     /// Opens the current moment in a new window.
     OpenAlone,
 }

@@ -14,7 +14,6 @@ use lockstep_core::scenario::{Branch, Scenario};
 use crate::shared::run::Origin;
 use crate::shared::run::stories;
 use crate::tools::saved::draft::{Kind, without_shows};
-use crate::tools::saved::link::Inside;
 
 /// The number of last runs that the browser keeps.
 pub const MAX_LAST: usize = 12;
@@ -180,14 +179,17 @@ impl Last {
     pub fn of(text: &str, date: String) -> Option<Self> {
         let place = Place::of_text(text)?;
         let scenario = Scenario::decode(&place.link).ok()?;
+        let count = |run: &Scenario| {
+            run.choices.len() + run.branches.iter().map(|it| it.choices.len()).sum::<usize>()
+        };
         let scripted = match place.origin {
-            Origin::Gallery(story) => Inside::of(&stories::scenario(story)).choices,
+            Origin::Gallery(story) => count(&stories::scenario(story)),
             _ => 0,
         };
         Some(Self {
             lab: scenario.config.lab(),
             time_us: scenario.cursor.map_or(0, |cursor| cursor.at.time_us),
-            choices: Inside::of(&scenario).choices.saturating_sub(scripted),
+            choices: count(&scenario).saturating_sub(scripted),
             place,
             date,
         })

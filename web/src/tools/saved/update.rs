@@ -61,6 +61,7 @@ pub(crate) fn update(
             saved.wants_details = true;
             return vec![Request::Share];
         }
+        Action::Embed(switch) => saved.embedding.toggle(switch),
         Action::OpenAlone => return vec![Request::OpenAlone],
     }
     Vec::new()

@@ -9,7 +9,7 @@ use crate::shared::run::Origin;
 use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{text, tr};
 use crate::tools::saved::draft::Draft;
-use crate::tools::saved::link::{LONGEST_LINK, embed_code};
+use crate::tools::saved::link::LONGEST_LINK;
 use crate::tools::saved::trail::Last;
 use crate::tools::saved::{Action, Edit, Kept, LONGEST_NAME, Saved, clean_name};
 
@@ -247,12 +247,13 @@ fn exports(saved: &Saved, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the share dialog: the link, its contents, and the code that embeds it.
+/// Draws the share dialog: the link, the way to a `story` if there is one, and the embed code.
 pub(crate) fn link(
     saved: &Saved,
     page: &Page<Action>,
     (link, copied): (&str, bool),
     file: Html,
+    story: Option<Html>,
 ) -> Html {
     let characters = link.chars().count();
     let long = characters > LONGEST_LINK;
@@ -278,18 +279,21 @@ pub(crate) fn link(
                         ) }
                     </p>
                 }
-                <p class="hint">{ page.language.inside(saved.inside) }</p>
                 <div class="dialog-tools">{ file }</div>
             </section>
+            if let Some(story) = story {
+                <section>
+                    <h3>{ tr!(page.language, "As a story") }</h3>
+                    <p class="hint">
+                        { tr!(page.language, "Each step becomes a caption, which you can reword.") }
+                    </p>
+                    <div class="dialog-tools">{ story }</div>
+                </section>
+            }
             <section>
                 <h3>{ embedding }</h3>
-                { copyable(page, embedding, &embed_code(link)) }
-                <p class="hint">
-                    { tr!(
-                        page.language,
-                        "After ?embed you can add &play and &controls=play,step,speed,branch,act.",
-                    ) }
-                </p>
+                { saved.embedding.switches(page) }
+                { copyable(page, embedding, &saved.embedding.code(link)) }
             </section>
         </>
     }

@@ -5,7 +5,7 @@ use lockstep_core::scenario::LONGEST_TITLE;
 use crate::shared::words::number::grouped;
 use crate::shared::words::{Language, say, tr};
 use crate::tools::saved::draft::{Draft, Kind};
-use crate::tools::saved::link::{Inside, LONGEST_LINK};
+use crate::tools::saved::link::LONGEST_LINK;
 use crate::tools::saved::trail::Last;
 use crate::tools::saved::{Kept, Said, to_the_minute};
 
@@ -32,13 +32,6 @@ impl Language {
     pub fn link_length(self, characters: usize) -> String {
         let [characters, most] = [characters, LONGEST_LINK].map(|count| grouped(count as u64));
         say!(self, "{characters} characters; up to {most} is safe to send anywhere.")
-    }
-
-    /// Lists the contents of a link.
-    #[must_use]
-    pub fn inside(self, inside: Inside) -> String {
-        let Inside { choices, branches, notes } = inside;
-        say!(self, "Interventions: {choices}, branches: {branches}, notes: {notes}.")
     }
 
     /// Describes a saved run by its date and the length of its link.

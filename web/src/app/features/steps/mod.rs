@@ -15,6 +15,8 @@ mod tests;
 pub(crate) mod walk;
 pub(crate) mod what_if;
 
+use std::cell::OnceCell;
+
 use lockstep_core::scenario::Before;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -23,6 +25,7 @@ use crate::app::effect::Effect;
 use crate::app::features::autoplay;
 use crate::app::model::{Model, Notice};
 use crate::app::update::say;
+use crate::labs::register::what_if::Variable;
 use crate::player::playback::update as playback;
 use crate::screens::screen::Screen;
 use crate::shared::run::embed::{Control, shows};
@@ -43,6 +46,8 @@ pub struct Steps {
     what_if: Option<Box<WhatIf>>,
     /// The source of a comparison that has yet to begin.
     pub(crate) uncompared: Option<Source>,
+    /// The settings that differ from the lab's, once they have been asked for.
+    changed: OnceCell<Vec<(Variable, u64)>>,
     /// Whether the story editor waits for the steps' sentences.
     awaits_story: bool,
 }

@@ -11,14 +11,15 @@ use crate::app::view::what_if::earlier_result;
 use crate::screens::story_editor::notes::worded;
 use crate::shared::words::sentences;
 
-/// Lets the story editor open once the steps have their sentences. Returns `false` if the run has
-/// no steps, or has captions of its own. The history checkers are loaded.
+/// Lets the story editor open once the steps have their sentences. Returns `false` unless that
+/// [`applies`]. The history checkers are loaded.
 pub(crate) fn ask_for(model: &mut Model) -> bool {
     model.per_run.steps.awaits_story = applies(model);
     model.per_run.steps.awaits_story
 }
 
-fn applies(model: &Model) -> bool {
+/// Tells whether the run has steps, and no captions of its own.
+pub(crate) fn applies(model: &Model) -> bool {
     let run = &model.run;
     are_shown(model) && has_moves(run) && run.captions.is_empty() && !run.session.is_travelling()
 }

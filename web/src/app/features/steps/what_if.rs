@@ -77,6 +77,22 @@ pub(crate) fn begin(model: &mut Model, before: Session, source: Source) -> bool 
     true
 }
 
+/// Lists the variables that the run begins with at other values than its lab opens with, each with
+/// its value. The number of servers can be seen, and is left out.
+pub(crate) fn changed(model: &Model) -> &[(Variable, u64)] {
+    model.per_run.steps.changed.get_or_init(|| {
+        let (lab, own) = (model.run.scene.lab, model.run.session.config().clone());
+        let [own, usual] = [own, first_run(lab).0.config]
+            .map(|config| Scenario { config, ..Scenario::default() }.open());
+        let differing = |it: Variable| {
+            let [(value, _), (default, _)] =
+                [count::value(&own, it.counted)?, count::value(&usual, it.counted)?];
+            (it.counted != Counted::Servers && value != default).then_some((it, value))
+        };
+        variables(lab).into_iter().filter_map(differing).collect()
+    })
+}
+
 /// Returns the run's configuration with one variable set as the lab opens, or else without its
 /// planted bugs. Returns `None` if that changes nothing. The number of servers needs no comparison.
 fn baseline(model: &Model) -> Option<Wanted> {
