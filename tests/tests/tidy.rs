@@ -164,7 +164,7 @@ fn every_lab_is_looked_for() {
         let is_known = LABS.into_iter().chain([DECLARED_LABS]).any(|lab| lab.contains(&&*name));
         assert!(
             is_known
-                || ["declared", "figure", "raft", "register"].contains(&&*name)
+                || ["declared", "raft", "register", "switch"].contains(&&*name)
                 || entry.path().is_file(),
             "`LABS` does not know {name}"
         );

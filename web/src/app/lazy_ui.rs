@@ -137,7 +137,8 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the settings beside the keys.
     fn what_if(&self, model: &Model, page: &Context) -> Html;
 
-    /// Names the settings of "What if" in which the run differs from the one that its lab opens with.
+    /// Names the settings of "What if" in which the run differs from the one that its lab opens
+    /// with.
     fn changed_settings(&self, model: &Model, language: Language) -> String;
 
     /// Draws the line that compares a step with the run before a change of the settings.

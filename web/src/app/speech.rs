@@ -2,8 +2,9 @@
 //!
 //! An announcement is the difference between the last announced state and the current one. One
 //! sentence gives the answer to the last move or the situation, and one the report's trouble. A few
-//! words follow for each server, link and further check that has changed. While the run plays there is at most one announcement in two
-//! seconds, and none at speeds above real time. A user who steps hears what each step did.
+//! words follow for each server, link and further check that has changed. While the run plays there
+//! is at most one announcement in two seconds, and none at speeds above real time. A user who steps
+//! hears what each step did.
 
 use lockstep_core::check::{Check, LaneState, Verdict};
 use lockstep_core::lab::session::CheckReport;

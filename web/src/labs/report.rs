@@ -152,7 +152,8 @@ impl Report {
         report.trouble = report.find_trouble(run);
         let is_outranked = report.trouble.is_some() && !report.is_trouble_old;
         // A user who has gone to this very step wants to hear of the step.
-        if !is_outranked && !(run.player.has_stepped() && run.rests_at_step()) {
+        let wants_step = run.player.has_stepped() && run.rests_at_step();
+        if !is_outranked && !wants_step {
             report.add_last_move(run);
         }
         report

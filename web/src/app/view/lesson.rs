@@ -13,8 +13,8 @@ use crate::screens::story::Telling;
 use crate::shared::run::Origin;
 use crate::shared::words::{Language, plural, sentences};
 
-/// Tells whether the reader is told. A built-in story explains itself. In a bug hunt, finding out is
-/// the task, and so it may be while a question in the author's own words is still to come.
+/// Tells whether the reader is told. A built-in story explains itself. In a bug hunt, finding out
+/// is the task, and so it may be while a question in the author's own words is still to come.
 fn is_named(model: &Model) -> bool {
     let run = &model.run;
     let hides = |telling: &Telling| {

@@ -65,7 +65,8 @@ fn on_every_screen(run: &Scenario) -> Vec<(&'static str, String)> {
     let mut figure = at_end(&told, "");
     figure.run.window.embed = Embed::of_query("?embed&figure");
     go_to(&mut figure, run.until_us);
-    let task = "exercise: { task: { en: 'Break it.' }, allow: ['crash'], max_moves: 1, goal: ['failure'] },";
+    let task = "exercise: { task: { en: 'Break it.' }, allow: ['crash'], max_moves: 1,
+        goal: ['failure'] },";
     let mut solver = at_end(run, "");
     open_file(&mut solver, &run.to_json().replacen('{', &format!("{{ {task}"), 1));
     assert_eq!(solver.notice, None);

@@ -49,7 +49,12 @@ pub(crate) fn row(model: &Model, page: &Context) -> Html {
             if embed.is_none() {
                 { run_menu(model, page) }
             }
-            { warnings(model, page) }
+            // Beside a broken rule, the mark of a verified replay would read as a verdict.
+            if embed.is_none() || !named_bugs(model).is_empty() {
+                { warnings(model, page) }
+            } else {
+                { playback::replay_state(&model.run, page) }
+            }
             if embed.is_some() {
                 { lesson::settings_note(model, page.language, "planted") }
             }

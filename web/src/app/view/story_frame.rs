@@ -78,5 +78,6 @@ pub(crate) fn embedded_head(page: &Context, title: Option<String>) -> Html {
 /// Draws the button that opens an embedded moment in a window of its own.
 pub(crate) fn open_alone(page: &Context) -> Html {
     let onclick = page.on::<MouseEvent>(Action::Saved(saved::Action::OpenAlone));
-    html! { <button class="button open-alone" {onclick}>{ tr!(page.language, "Open in Lockstep") }</button> }
+    let label = tr!(page.language, "Open in Lockstep");
+    html! { <button class="button open-alone" {onclick}>{ label }</button> }
 }

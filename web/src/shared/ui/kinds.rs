@@ -5,6 +5,8 @@
 
 use lockstep_core::lab::view::MessageKind;
 
+pub(crate) use crate::shared::run::player::pace::is_routine;
+
 /// A group of message kinds that the user can show or hide together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
@@ -101,12 +103,6 @@ pub(crate) const KINDS: [MessageKind; 41] = [
     MessageKind::FullSync,
     MessageKind::PingRequest,
 ];
-
-/// Returns whether a kind is periodic traffic, which can be ignored while something else happens.
-#[must_use]
-pub(crate) const fn is_routine(kind: MessageKind) -> bool {
-    matches!(kind, MessageKind::Heartbeat | MessageKind::Accepted | MessageKind::LinkAck)
-}
 
 /// Returns the appearance of a kind of message.
 #[must_use]

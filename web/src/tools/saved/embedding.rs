@@ -77,8 +77,9 @@ impl Embedding {
     pub(super) fn switches(self, page: &Page<Action>) -> Html {
         let switch = |switch: Switch| {
             let (is_on, onclick) = (self.has(switch).to_string(), page.on(Action::Embed(switch)));
+            let key = switch as u8;
             html! {
-                <button key={switch as u8} class="hand-switch" role="switch" aria-checked={is_on} {onclick}>
+                <button {key} class="hand-switch" role="switch" aria-checked={is_on} {onclick}>
                     <i aria-hidden="true" />{ page.language.translate(switch.label()) }
                 </button>
             }

@@ -282,7 +282,7 @@ impl LockMonitor {
         self.fault_free.uninspected(now_us).filter(|_| check != LockCheck::DeadlockBroken)
     }
 
-    /// Tells whether `check` has ended its audit, because tables that disagree have no common record.
+    /// Tells whether `check` has ended its audit, because the tables disagree.
     pub(crate) fn has_stopped(&self, check: LockCheck) -> bool {
         use LockCheck::{ClientHeeds, HolderServed, MutualExclusion, UpdatesKept};
         let needs_table =

@@ -18,9 +18,10 @@ use crate::shared::words::Language;
 /// The time for which a move plays if its lab has no answer to it. It covers an election.
 const UNANSWERED_US: u64 = 500_000;
 
-/// Finds the end of the move that has just been made. The laboratory plays it to its result. A story
-/// plays at least one stretch, because it has no free play to follow. In a chapter's task, time
-/// stands still between moves, so it also plays on until no client waits and each key applies again.
+/// Finds the end of the move that has just been made. The laboratory plays it to its result. A
+/// story plays at least one stretch, because it has no free play to follow. In a chapter's task,
+/// time stands still between moves, so it also plays on until no client waits and each key applies
+/// again.
 pub(crate) fn end_of_move(model: &mut Model) -> End {
     find_last_move(model);
     let (run, now) = (&model.run, model.run.session.moment());

@@ -88,7 +88,8 @@ impl Walk {
         self.sentences.as_deref().filter(|it| it.len() == count)
     }
 
-    /// Checks a slice of the history at the copy's cursor. Returns `false` once its verdict is known.
+    /// Checks a slice of the history at the copy's cursor. Returns `false` once its verdict is
+    /// known.
     pub(crate) fn check_history(&mut self) -> bool {
         self.run.check_history()
     }

@@ -42,7 +42,8 @@ pub(super) fn line(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     }
 }
 
-/// Returns the report's sentence. By hand, it tells the tap that is shown, or how to make the first.
+/// Returns the report's sentence. By hand, it tells the tap that is shown, or how to make the
+/// first.
 fn step(solving: &Solving, run: &Run, language: Language) -> String {
     let is_first = solving.moves.is_empty() && solving.takes_taps(run.scene.moment);
     if is_first && solving.may_drop() && !run.session.waiting().is_empty() {

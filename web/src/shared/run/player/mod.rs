@@ -1,7 +1,7 @@
 //! The player, which alone turns real time into simulated time.
 //!
-//! A run is in one [`Motion`] at a time, whatever the screen. Screens choose where it goes, and move
-//! the cursor to the time that the player gives them for a frame.
+//! A run is in one [`Motion`] at a time, whatever the screen. Screens choose where it goes, and
+//! move the cursor to the time that the player gives them for a frame.
 //!
 //! The page's API and an embedding page are told that a run *plays* in free play and in the
 //! laboratory's moves. A story, the demo and an exercise's check only *move*.
@@ -130,8 +130,8 @@ impl Player {
         }
     }
 
-    /// Ends a move's playback, a time to read or a wait, if the user has taken the cursor elsewhere.
-    /// Tells whether the run has played until now.
+    /// Ends a move's playback, a time to read or a wait, if the user has taken the cursor
+    /// elsewhere. Tells whether the run has played until now.
     pub(crate) fn yield_cursor(&mut self, now: Cursor) -> bool {
         let expected = match self.motion {
             Motion::Reading { cursor, .. } => cursor,

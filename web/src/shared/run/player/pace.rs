@@ -1,10 +1,9 @@
 //! The playback speed on the way to a step or a result.
 
-use lockstep_core::lab::view::message_kind;
+use lockstep_core::lab::view::{MessageKind, message_kind};
 use lockstep_core::lab::{Event, Session, What};
 use lockstep_core::raft::participant::Timer;
 
-use crate::shared::ui::kinds::is_routine;
 use crate::shared::words::number::{microseconds, real};
 
 /// Simulated microseconds per real millisecond while events occur. A message that takes 20 ms is
@@ -154,6 +153,12 @@ fn follow(from_us: u64, stretches: &mut [(u64, f64)], flights_us: &[(u64, u64)])
         let longer = (FOLLOWED_MS / seen_ms).max(1.0);
         flight.iter_mut().for_each(|(_, rest_ms)| *rest_ms *= longer);
     }
+}
+
+/// Returns whether a kind is periodic traffic, which can be ignored while something else happens.
+#[must_use]
+pub(crate) const fn is_routine(kind: MessageKind) -> bool {
+    matches!(kind, MessageKind::Heartbeat | MessageKind::Accepted | MessageKind::LinkAck)
 }
 
 /// The importance of an event for the pace.
