@@ -134,7 +134,13 @@ fn obstacle(moved: &Moved<'_>, cache: &CacheNodeView) -> Option<Fault> {
         if !has_arrived {
             let older =
                 Fault::of_node(moved.now, home).filter(|_| moved.has_crashed_before_cut(home));
-            return older.or_else(|| moved.fault_between(cache.node, [home]));
+            // The home may have passed the request on before a later cut, and forgotten it since.
+            let invoked_us = cache.operation.as_ref()?.invoked_us;
+            let mut made =
+                moved.session.choices().iter().filter(|it| it.0 < moved.session.moment());
+            let is_cut_later = made.any(|(at, choice)| at.time_us > invoked_us && choice.cuts());
+            let between = moved.fault_between(cache.node, [home]);
+            return older.or(between.filter(|it| !is_cut_later || !matches!(it, Fault::Cut(..))));
         }
         // A holder that waits itself has had its message from the home. So may one that has crashed
         // after the request.
