@@ -94,3 +94,11 @@ test("in a frame of 640 × 480, the picture has half of the height", () =>
     const { height } = await page.locator(".room").boundingBox();
     assert.ok(height >= 240, `${height} px`);
   }));
+
+test("in a phone's frame, the demo keeps its picture below the button that opens it", () =>
+  withPage({ width: 390, height: 664, fresh: true }, async (page) => {
+    await open(page, { url: `${site.url}?embed`, told: true, fragment: "#demo" });
+    await page.getByRole("button", { name: "Open in Lockstep" }).waitFor();
+    const { height } = await page.locator(".room").boundingBox();
+    assert.ok(height >= 332, `${height} px`);
+  }));

@@ -90,8 +90,7 @@ impl Sentence {
     /// without its remark.
     pub(crate) fn line(&self, language: Language) -> String {
         match self.topic {
-            Topic::Answer | Topic::Step => self.headline.clone(),
-            Topic::Trouble | Topic::Outcome => stated(language, &self.headline, ""),
+            Topic::Trouble | Topic::Answer | Topic::Outcome | Topic::Step => self.headline.clone(),
             Topic::Move | Topic::Situation => stated(language, &self.headline, &self.remark),
         }
     }

@@ -29,7 +29,6 @@ mod tests {
     use crate::app::update::tests::{act, page, seek, settle};
     use crate::app::view::said;
     use crate::screens::story;
-    use crate::shared::words::joining::stated;
 
     fn fails(scenario: &Scenario) -> bool {
         let mut session = scenario.open();
@@ -45,8 +44,7 @@ mod tests {
         seek(&mut model, scenario.until_us);
         settle(&mut model);
         assert!(model.is_told());
-        let failure =
-            model.run.first_failure(Language::ENGLISH).map(|it| stated(Language::ENGLISH, &it, ""));
+        let failure = model.run.first_failure(Language::ENGLISH);
         (said(&model, Language::ENGLISH), failure)
     }
 

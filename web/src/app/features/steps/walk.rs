@@ -11,11 +11,12 @@ use lockstep_core::sim::time::Moment;
 use super::outcome::Outcome;
 use crate::app::features::autoplay::ending::find_result;
 use crate::app::features::autoplay::scout::MAX_STEPS;
-use crate::labs::report::Report;
+use crate::labs::report::{Report, Topic};
 use crate::screens::story_editor::notes::worded;
 use crate::shared::run::Run;
 use crate::shared::run::player::way::Search;
 use crate::shared::words::Language;
+use crate::shared::words::joining::stated;
 
 /// The work of one frame, in simulation steps.
 pub(super) const FRAME_STEPS: u64 = 20_000;
@@ -94,9 +95,14 @@ impl Walk {
         self.run.check_history()
     }
 
-    /// Returns the report's sentence at the copy's cursor.
+    /// Returns the report's sentence at the copy's cursor. It has a full stop, so others can
+    /// follow.
     pub(crate) fn sentence(&self, language: Language) -> String {
-        Report::of(&self.run, language).sentence().line(language)
+        let sentence = Report::of(&self.run, language).sentence();
+        match sentence.topic {
+            Topic::Trouble => stated(language, &sentence.headline, ""),
+            _ => sentence.line(language),
+        }
     }
 
     /// Returns the session of the copy.

@@ -58,7 +58,8 @@ fn step(solving: &Solving, run: &Run, language: Language) -> String {
     let is_fresh =
         run.last_move.as_ref().is_some_and(|it| it.before.time_us == run.scene.view.time_us);
     let waits = is_fresh && !run.player.is_playing() && !solving.is_reading();
-    let reason = waits.then(|| tr!(language, "Time stands still until you press Play."));
+    let reason = (waits && !sentence.is_failure)
+        .then(|| tr!(language, "Time stands still until you press Play."));
     sentences([&sentence.line(language), reason.unwrap_or_default()])
 }
 
