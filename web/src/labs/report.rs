@@ -29,7 +29,7 @@ use crate::shared::words::{Language, sentences};
 /// A function that names a rule which a run's initial logs break, and the place at which they do.
 pub type ImpossibleLogs = fn(&Run, Language) -> Option<(String, String)>;
 
-/// That function, which comes with the lazy UI chunk.
+/// The finder of impossible logs, which comes with the lazy UI chunk.
 pub(crate) static IMPOSSIBLE_LOGS: OnceLock<ImpossibleLogs> = OnceLock::new();
 
 /// A kind of trouble, from the most important to the least.

@@ -27,7 +27,7 @@ use crate::tools::settings::replay::{Wanted, replay};
 pub(crate) struct WhatIf {
     /// The walk through the replaced run. It stops at the step that ends differently.
     pub(crate) before: Walk,
-    /// That run's moves that no longer apply, with their indexes.
+    /// The replaced run's moves that no longer apply, with their indexes.
     pub(crate) left_out: Vec<(usize, Move)>,
     /// The steps that have no outcome in one of the runs, because the next move has come first.
     pub(crate) cut_short: Vec<usize>,
