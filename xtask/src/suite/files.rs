@@ -12,7 +12,8 @@ pub(super) const MANUAL: &[&str] = &["README.md", "ARCHITECTURE.md", "docs/*.md"
 const CI: &[&str] = &[".ci/"];
 const WORKFLOWS: &[&str] = &[".github/"];
 const BROWSER_TESTS: &[&str] = &["tests/browser/"];
-const CORE_TESTS: &[&str] = &["core/tests/"];
+/// The tests of the core, which cargo compiles along with their command line.
+pub(super) const CORE_TESTS: &[&str] = &["core/tests/"];
 const SYSTEM_TESTS: &[&str] = &["tests/tests/"];
 const PAGE: &[&str] = &["web/src/", "web/style/"];
 

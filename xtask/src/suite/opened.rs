@@ -60,7 +60,7 @@ fn wrongly_ignored(step: &Step, trace: &str, clone: &Path) -> BTreeSet<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::suite::steps::LINT;
+    use crate::suite::steps::{LINT, PROGRAMS, RELEASE};
 
     #[test]
     fn only_an_ignored_file_of_the_clone_counts() {
@@ -73,5 +73,14 @@ mod tests {
             ["xtask/src", "xtask/src/main.rs", "xtask/Cargo.toml", "index.html", "/xtask/a"];
         let wrong = wrongly_ignored(&step, &opened.map(line).concat(), &clone);
         assert_eq!(Vec::from_iter(wrong), ["xtask/src/main.rs"]);
+    }
+
+    #[test]
+    fn a_step_that_builds_the_tests_command_line_may_read_their_files() {
+        let trace = format!("7 open(\"x\") = 3<{}>", root().join("core/tests/main.rs").display());
+        let steps = PROGRAMS.iter().chain(RELEASE);
+        let readers = steps.filter(|step| wrongly_ignored(step, &trace, &root()).is_empty());
+        let names = Vec::from_iter(readers.map(|step| step.name));
+        assert_eq!(names, ["examples", "test-cli", "speed", "browsers", "compiled"]);
     }
 }

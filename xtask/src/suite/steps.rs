@@ -2,7 +2,7 @@
 
 use super::browser::Group;
 use super::files::{
-    Files, MANUAL, NOT_COMPILED, NOT_IN_BROWSER, NOT_IN_COMMAND_LINE, NOT_IN_GO, NOT_IN_PAGE,
+    CORE_TESTS, Files, MANUAL, NOT_COMPILED, NOT_IN_BROWSER, NOT_IN_COMMAND_LINE, NOT_IN_GO, NOT_IN_PAGE,
 };
 use super::report::{self, Notes};
 use super::{Plan, browser, code, compiled, examples, go, manual, random, rust};
@@ -24,8 +24,8 @@ pub(super) struct Step {
     pub(super) needs: &'static [&'static str],
     /// The files whose change does not repeat it.
     pub(super) ignores: Files,
-    /// The files that it ignores and reads all the same. A later step writes their part of its
-    /// product again, and tests that.
+    /// The files that it ignores and reads all the same, because another step tests what is made of
+    /// them: the manual's part of the site, and the tests that are built with the command line.
     pub(super) drafts: Files,
     /// Installs its tools.
     pub(super) install: fn() -> Result<()>,
@@ -150,6 +150,7 @@ pub(super) const PROGRAMS: &[Step] = &[
         does: "compiles the command line of the Rust tests, unless they have run",
         slow_s: 2,
         ignores: NOT_IN_COMMAND_LINE,
+        drafts: &[CORE_TESTS],
         install: tools::engine,
         product: || Build::Tests.program().ok(),
         work: |_| plain(Build::Tests.compile()),
@@ -160,6 +161,7 @@ pub(super) const PROGRAMS: &[Step] = &[
         does: "counts the instructions that a step of each lab takes",
         slow_s: 85,
         ignores: NOT_IN_COMMAND_LINE,
+        drafts: &[CORE_TESTS],
         install: tools::valgrind,
         obstacle: speed::obstacle,
         work: |_| plain(speed::check(Build::Tests)),
@@ -332,6 +334,7 @@ pub(super) const RELEASE: &[Step] = &[
         does: "tests the compiling runtime for users' code, and the challenges' right solutions",
         slow_s: 1_200,
         ignores: NOT_IN_GO,
+        drafts: &[CORE_TESTS],
         install: || tools::engine().and_then(|()| tools::go::provide()),
         work: |plan| plain(compiled::test(plan.extent)),
         ..STEP
