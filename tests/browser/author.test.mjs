@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, pressEntry, remembered, seek, shoot, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, pressEntry, remembered, seek, shoot, show, started, state, waitFor, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
@@ -10,6 +10,7 @@ const phone = { width: 390, height: 664, hasTouch: true };
 
 // Presses the timeline of the form at a share of its width.
 async function press(page, share) {
+  await show(page, "lanes");
   const { x, y, width } = await page.locator(".axis svg").boundingBox();
   await page.mouse.click(x + width * share, y + 30);
 }
@@ -99,9 +100,10 @@ test("the editor of a received story shows no answer until it is asked to", () =
   withPage({ ...projector, fresh: true }, async (page) => {
     await open(page, { fragment: "#story=first-election", told: true });
     await choose(page, "more", "Story editor");
+    await show(page, "lanes");
     await button(page, "Ask the class").click();
     const shown = async () => {
-      const timeline = await page.locator(".hung").textContent();
+      const timeline = await page.locator(".timeline").textContent();
       const questions = await page.locator(".ask-panel").innerText();
       return [/n5/.test(timeline), /n5/.test(questions), (await page.locator(".right-mark").count()) > 0];
     };
@@ -132,7 +134,7 @@ for (const [form, window] of variants([["phone", phone]], [["projector", project
       await assertAccessible(page);
       await shoot(page, `author-fault-${form}`);
       await page.keyboard.press("Escape");
-      await button(page, "Write my own question").click();
+      await choose(page, "tools", "Write my own question");
       await page.getByLabel("Your question").fill("Does the cluster still work?");
       await shoot(page, `author-own-${form}`);
     }));
@@ -157,7 +159,7 @@ test("an exercise is played, tested and handed out, and its draft survives Back 
     await open(page, { told: true });
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(ELECTED));
     await choose(page, "more", "Story editor");
-    await button(page, "Make an exercise").click();
+    await choose(page, "tools", "Make an exercise");
     await seek(page, 0.3);
     await page.locator(".stage [role=button]").filter({ hasText: "n1" }).first().click();
     await page.getByRole("button", { name: /^Crash/ }).click();

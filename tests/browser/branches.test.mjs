@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, compareWith, open, shoot, showTab, state, withPage } from "./harness.mjs";
+import { assertAccessible, choose, compareWith, goToStep, open, shoot, showTab, state, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 async function seek(page, seconds) {
@@ -102,12 +102,12 @@ test("a comparison names both runs, and gives its result in large text above the
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(scenario));
     await page.waitForFunction(() => globalThis.lockstep.state().origin === "file");
     await seek(page, 2.6);
-    await compareWith(page, "PreVote", "on");
+    await compareWith(page, "Pre-vote", "on");
     const terms = page.locator(".comparison tr", { hasText: "Term" }).locator("td");
     await terms.first().waitFor();
     const [withPreVote, without] = (await terms.allInnerTexts()).map(Number);
     assert.ok(withPreVote < without, `term ${withPreVote} against ${without}`);
-    const titles = ["PreVote: on", "A · PreVote: off"];
+    const titles = ["Pre-vote: on", "A · Pre-vote: off"];
     assert.deepEqual(await page.locator(".branch-name").allTextContents(), titles);
     assert.deepEqual((await page.locator(".comparison thead th").allInnerTexts()).slice(1), titles);
     const rising = await page.locator(".line.other .terms g text").allTextContents();
@@ -145,7 +145,7 @@ for (const [width, height] of variants([[1280, 720]], [[1920, 1080]])) {
       await choose(page, "run", "Show as a story");
       await page.keyboard.press("f");
       await page.locator(".told.large").waitFor();
-      await page.getByRole("button", { name: "Back", exact: true }).click();
+      await goToStep(page, 1);
       await at(page, 0.5);
       const sentence = page.locator(".sentence", { hasText: "Every heartbeat puts off the next election" });
       const size = await sentence.evaluate((element) => parseFloat(getComputedStyle(element).fontSize));

@@ -142,7 +142,7 @@ test("a move's mark leaves the name of a compared branch free", () =>
   withPage({ width: 1280, height: 900 }, async (page) => {
     await open(page);
     await seek(page, 0.5);
-    await compareWith(page, "PreVote", "on");
+    await compareWith(page, "Pre-vote", "on");
     const name = await page.locator(".marked-line .branch-name").boundingBox();
     const mark = await page.locator(".move-marks .move").boundingBox();
     assert.ok(mark.y >= name.y + name.height - 1, `the mark at ${mark.y} is below the name at ${name.y}`);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, settled, shoot, started, withPage } from "./harness.mjs";
+import { assertAccessible, choose, open, settled, shoot, show, started, withPage } from "./harness.mjs";
 import { findUnreadable } from "./overlaps.mjs";
 import { variants } from "./sample.mjs";
 
@@ -10,6 +10,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 /** Presses the timeline at a share of the run's length. */
 async function pickTime(page, share) {
+  await show(page, "lanes");
   const { width } = await page.locator(".scrubber").boundingBox();
   await page.locator(".scrubber").click({ position: { x: width * share, y: 30 } });
 }
@@ -127,9 +128,9 @@ test("on a phone turned sideways, the picture stands beside the moves", () =>
   withPage({ width: 844, height: 390 }, async (page) => {
     await open(page, { fragment: "#exercise=two-leaders", told: true });
     await button(page, "Practise without a number").click();
-    for (const name of ["Goal", "Speed: Normal", "+10 ms"]) await button(page, name).click();
+    for (const name of ["Goal", "Timeline", "Speed: Normal", "+10 ms"]) await button(page, name).click();
     await page.keyboard.press("Escape");
-    for (const name of ["Make a move", "Time out"]) await button(page, name).click();
+    await button(page, "Time out…").click();
     await page.locator(".node-chip", { hasText: "n2" }).click();
     await shoot(page, "exercise-sideways");
     await choose(page, "more", "Your moves");
@@ -185,11 +186,11 @@ test("a student solves an exercise on a phone, reloads, and hands in a link that
     await button(page, "Check").click();
     assert.match(await page.locator(".goal-lines").textContent(), /Still to do/);
     await pickTime(page, 0.65);
-    assert.deepEqual(await page.locator(".move-keys button").allInnerTexts(), ["Partition"]);
-    await button(page, "Make a move").click();
+    assert.deepEqual(await page.locator(".move-keys button").allInnerTexts(), ["Partition", "Time out…"]);
+    await button(page, "Other moves").click();
     const kinds = page.locator(".move-kinds li button");
     await kinds.first().waitFor();
-    assert.deepEqual(await kinds.allTextContents(), ["Partition…", "Time out…"]);
+    assert.deepEqual(await kinds.allTextContents(), ["Partition…"]);
     await kinds.first().click();
     await page.locator(".stage .server.leader").click();
     await assertAccessible(page);

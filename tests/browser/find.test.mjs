@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, hasPages, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, atStep, choose, goToStep, hasPages, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true };
@@ -156,7 +156,7 @@ test("the course is copied with its links, and paper has every question", () =>
 test("a short link opens its step, is shared as it is, and says what does not exist @quick", () =>
   withPage({ ...laptop, ...clipboard }, async (page) => {
     await open(page, { fragment: "#story=minority-leader&step=3", told: true });
-    await page.locator(".dot.now[aria-label='3']").waitFor();
+    await atStep(page, 3);
     await page.locator(".share").click();
     await page.locator(".notice").waitFor();
     assert.equal(await copied(page), site.url + ((await hasPages(page)) ? "stories/minority-leader/#step=3" : "#story=minority-leader&step=3"));
@@ -225,7 +225,7 @@ test("the lists show which stories were seen and how the guesses went, until tha
     await open(page, { fragment: "#story=first-election", told: true });
     await page.locator('[data-node="n5"]').click();
     await page.locator(".sentence .right").waitFor();
-    await page.locator(".dots .dot").last().click();
+    await goToStep(page);
     await button(page, "Next story").waitFor();
     await page.goto("about:blank");
     await open(page, { fragment: "#find=election", told: true });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, site, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, goToStep, open, shoot, site, waitFor, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
 import { variants } from "./sample.mjs";
 
@@ -81,12 +81,12 @@ test("the demo begins on the first page and links to the chapters, and the tour 
     await page.getByRole("button", { name: "Pause", exact: true }).click();
     await assertAccessible(page);
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.getByRole("button", { name: "An order", exact: true }).click();
+    await page.getByRole("button", { name: "2 An order" }).click();
     await page.locator('.more-about[href$="/learn/system/"]', { hasText: "Chapter 11" }).waitFor();
 
     await open(page, { fragment: "#tour=10", told: true });
     await shows(page, "10");
-    await page.locator(".dot").last().click();
+    await goToStep(page);
     const claim = page.getByRole("button", { name: /No deadlock lasts/ });
     await claim.waitFor();
     await assertAccessible(page);

@@ -44,7 +44,7 @@ async function ask() {
     }
     return last - begun;
   };
-  [...document.querySelectorAll(".dot")].at(-2).click();
+  [...document.querySelectorAll(".lesson-steps li > button")].at(-2).click();
   await until(".tap-time");
   document.querySelector(".next").click();
   return [await until(".decisive"), await until(".counting", false), longest];
@@ -59,7 +59,7 @@ for (const story of stories) {
     await page.goto(url);
     await page.waitForFunction(() => globalThis.lockstep);
     await page.evaluate((text) => globalThis.lockstep.open(text), text);
-    await page.waitForSelector(".dot");
+    await page.waitForSelector(".lesson-steps");
     rounds.push(await slowly(() => page.evaluate(ask)));
     await page.close();
   }

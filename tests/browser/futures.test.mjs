@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, open, seek, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, goToStep, open, seek, shoot, showTab, state, waitFor, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
@@ -24,7 +24,7 @@ for (const [form, window] of variants([["phone", phone]], [["projector", project
   test(`a student taps when a deadlock was decided, and sees the other end (${form})`, () =>
     withPage({ ...window, fresh: true }, async (page) => {
       await openFile(page, "labs/locks/stories/lock-deadlock-decided", true);
-      await page.locator(".dot").nth(3).click();
+      await goToStep(page, 4);
       const line = page.getByRole("slider", { name: "When was it decided?" });
       const { width } = await line.boundingBox();
       assert.equal(await page.locator(".futures-curve").count(), 0, "the guess comes first");
@@ -63,7 +63,7 @@ for (const [form, window] of variants([["phone", phone]], [["projector", project
 test("the guess can be made with the keyboard @quick", () =>
   withPage({ ...projector, fresh: true }, async (page) => {
     await openFile(page, "labs/locks/stories/lock-deadlock-decided", true);
-    await page.locator(".dot").nth(3).click();
+    await goToStep(page, 4);
     await page.getByRole("slider").focus();
     for (const key of [...Array(5).fill("ArrowRight"), "Enter"]) await page.keyboard.press(key);
     await says(page, ".sentence", /^✓ Right\./);

@@ -11,6 +11,7 @@ import { site } from "./site.mjs";
 import { settled } from "./waiting.mjs";
 
 export { withOwnPage, withPage } from "./pages.mjs";
+export { atStep, goToStep } from "./steps.mjs";
 export { settled, site };
 
 // Makes the page believe that it is published at `home`, or nowhere if that is null. Call it before `open`.
@@ -148,7 +149,7 @@ const OPENERS = {
   run: ".chooser > button",
   view: ".pictures > button",
   speed: ".skip > button",
-  controls: ".to-controls",
+  tools: ".story-tools > button",
   details: "button.details",
   lanes: "button.unfold",
 };

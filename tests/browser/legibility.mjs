@@ -1,6 +1,7 @@
 // How well the picture on the stage can be read: what legibility.test.mjs holds and legibility-figures.mjs prints.
 
 import { readdir, readFile } from "node:fs/promises";
+import { goToStep } from "./steps.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 import { settled } from "./waiting.mjs";
 
@@ -30,13 +31,7 @@ export async function tell(page, name) {
   await settled(page);
 }
 
-// Goes to a step of the story that is told. The first is 1.
-export async function goToStep(page, step) {
-  await page.evaluate((nth) => document.querySelectorAll(".dots .dot")[nth].click(), step - 1);
-  await settled(page);
-}
-
-// Calls `visit` at each step of the demo, which has no dots.
+// Calls `visit` at each step of the demo, whose bar lists only its scenes.
 async function eachStepOfDemo(page, visit) {
   const { choices } = JSON.parse(STORIES.find(({ name }) => name === "system-demo").text);
   for (let step = 1; step <= choices.filter(({ say }) => say).length; step += 1) {
@@ -49,7 +44,7 @@ async function eachStepOfDemo(page, visit) {
 // Calls `visit` at each step of the story that is told.
 export async function eachStep(page, visit) {
   if (await page.locator(".demo").count()) return eachStepOfDemo(page, visit);
-  const steps = Math.max(1, await page.locator(".dots .dot").count());
+  const steps = Math.max(1, ...(await page.locator(".lesson-steps :is(li b, .folded-steps, small)").allTextContents()).join().match(/\d+/g) ?? []);
   for (let step = 0; step < steps; step += 1) {
     await (step > 0 ? goToStep(page, step + 1) : settled(page));
     await visit(step + 1);

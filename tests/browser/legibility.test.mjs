@@ -3,8 +3,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, open, seek, settled, show, withPage } from "./harness.mjs";
-import { eachMoment, eachStep, goToStep, measure, openStory } from "./legibility.mjs";
+import { assertAccessible, choose, goToStep, open, seek, settled, show, withPage } from "./harness.mjs";
+import { eachMoment, eachStep, measure, openStory } from "./legibility.mjs";
 
 // The fullest picture of each lab. All but that of the generals fill their room.
 const FILLING = ["conflicting-log", "lock-phantom", "cache-padding", "queue-one-leaves", "detector-three-eights"];

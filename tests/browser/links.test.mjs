@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, commandLine, hold, open, settled, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
+import { assertAccessible, atStep, commandLine, hold, open, settled, shoot, site, started, state, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { IS_ALL, sampleOf } from "./sample.mjs";
 import { STORY_FOLDERS } from "./story-folders.mjs";
 
@@ -52,7 +52,7 @@ test("before the lazy UI has loaded, a tap answers a question; another is carrie
     await page.locator(".sentence", { hasText: "n5 timed out first" }).waitFor();
     assert.equal(await page.getByText("Loading").count(), 0);
     await page.goto(`${site.url}#story=first-election&step=3`);
-    await page.locator(".dots li:nth-child(3) .now").waitFor();
+    await atStep(page, 3);
     await page.locator(".server.leader").click();
     await page.getByText("Loading").waitFor();
     release();
@@ -122,7 +122,7 @@ async function stepsIn(folder) {
   return [...sampleOf(steps.filter(({ nth }) => nth === 1), 3 - withMetrics.length), ...withMetrics];
 }
 
-const WORDS = ".strip, .demo-strip";
+const WORDS = ".strip";
 const PICTURE = ".picture";
 
 // Runs in the page. Returns the text of a part. With `expected`, returns it only once it is that text.

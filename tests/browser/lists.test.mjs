@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { assertAccessible, open, shoot, site, started, withPage } from "./harness.mjs";
+import { assertAccessible, goToStep, open, shoot, show, site, started, withPage } from "./harness.mjs";
 
 const PHONE = { width: 390, height: 664, fresh: true, hasTouch: true };
 
@@ -41,14 +41,15 @@ async function follow(page, link) {
   assert.equal(await page.locator(".list-items bdi").first().innerText(), "<b>Watch</b> first");
   await button(page, "Start").click();
   await page.locator(".list-bar").getByText("1/3").waitFor();
-  await page.locator(".dot").last().click();
+  await goToStep(page);
   await button(page, "Next in the list").click();
 
   await page.getByLabel("What is your student number?").fill("2301");
   await button(page, "Start").click();
+  await show(page, "lanes");
   const { width } = await page.locator(".scrubber").boundingBox();
   await page.locator(".scrubber").click({ position: { x: width * 0.65, y: 30 } });
-  await button(page, "Make a move").click();
+  await button(page, "Other moves").click();
   await page.locator(".move-kinds li", { hasText: "Partition" }).click();
   await page.locator(".stage .server.leader").click();
   await button(page, "Make the move").click();

@@ -5,8 +5,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { open, seek, shoot, waitFor, withPage } from "./harness.mjs";
-import { STORIES, eachStep, goToStep, tell } from "./legibility.mjs";
+import { goToStep, open, seek, shoot, waitFor, withPage } from "./harness.mjs";
+import { STORIES, eachStep, tell } from "./legibility.mjs";
 import { findUnreadable } from "./overlaps.mjs";
 import { findMispredicted, watchRuler } from "./predicted.mjs";
 import { IS_ALL } from "./sample.mjs";

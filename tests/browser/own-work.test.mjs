@@ -51,7 +51,7 @@ test("work that the browser may delete is reported once, and comes back from its
     assert.deepEqual([await ticks.nth(0).isChecked(), await ticks.nth(1).isChecked()], [true, true]);
 
     await page.locator(".starters").getByRole("link", { name: "When is a value chosen?" }).click();
-    await page.locator(".dots").waitFor();
+    await page.locator(".lesson-steps").waitFor();
     await titled(page, "When is a value chosen? · Lockstep");
     const theme = () => page.locator("html").getAttribute("data-theme");
     await page.keyboard.press("v");

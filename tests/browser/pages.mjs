@@ -234,6 +234,14 @@ export async function withOwnPage(given, use) {
   }
 }
 
+/** @type {WeakMap<Page, Set<import("playwright-core").Request>>} The requests of each page that have not ended. */
+const unfinished = new WeakMap();
+/**
+ * @type {WeakSet<import("playwright-core").Request>} Those that an earlier test has left when its page goes to another address. The
+ * download of a web worker that has been dismissed is reported as aborted only then.
+ */
+const abandoned = new WeakSet();
+
 /**
  * Goes to an address. A shared page that has loaded from there is restarted instead.
  * @param {Page} page
@@ -246,6 +254,7 @@ export async function visit(page, url, fragment) {
   Object.assign(tab, { isOpen: true, isStale: false });
   if (isStale) await tab.restart(url === site.url ? url + fragment : site.url, tab.options);
   if (isStale && url === site.url) return;
+  if (isStale) unfinished.get(page)?.forEach((request) => abandoned.add(request));
   await page.goto(url + fragment);
   tab.globals ??= await evaluateNow(page, () => Object.keys(globalThis));
 }
@@ -308,13 +317,19 @@ function listen(page) {
     }
   });
   page.on("pageerror", (error) => complaints.push(`uncaught: ${error.stack ?? error}`));
+  const open = new Set();
+  unfinished.set(page, open);
+  page.on("requestfinished", (request) => open.delete(request));
   page.on("requestfailed", (request) => {
+    open.delete(request);
+    if (abandoned.has(request) && request.failure()?.errorText === "net::ERR_ABORTED") return;
     complaints.push(`failed: ${request.url()}: ${request.failure()?.errorText}`);
   });
   page.on("response", (response) => {
     if (response.status() >= 400) complaints.push(`status ${response.status()}: ${response.url()}`);
   });
   page.on("request", (request) => {
+    open.add(request);
     const url = request.url();
     const ours = [site.url, site.subPathUrl, "data:", "blob:"];
     if (!ours.some((start) => url.startsWith(start))) {

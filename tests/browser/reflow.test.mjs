@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { RAFT_SECTIONS, choose, leaveStory, open, settled, show, showSettings, showTab, withPage } from "./harness.mjs";
-import { STORIES, eachStep, goToStep, measure, tell } from "./legibility.mjs";
+import { RAFT_SECTIONS, choose, goToStep, leaveStory, open, settled, show, showSettings, showTab, withPage } from "./harness.mjs";
+import { STORIES, eachStep, measure, tell } from "./legibility.mjs";
 import { IS_ALL, sampleOf, variants } from "./sample.mjs";
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
@@ -133,8 +133,8 @@ const WALKS = {
   async shows(page, check) {
     await go(page, "#demo", ".demo .stage");
     await check("demo");
-    await go(page, "#tour=10", ".dot");
-    await page.locator(".dot").last().click();
+    await go(page, "#tour=10", ".lesson-steps");
+    await goToStep(page);
     await page.locator(".questions").waitFor();
     await check("tour");
     await go(page, "#compare=slow-leader&step=4", ".protocols-picture");

@@ -44,7 +44,7 @@ for (const [width, height, least, sample] of [
         const check = async (step) => {
           const { size, hidden, asks } = await page.evaluate((answer) => {
             // At a desk, the lanes of futures take room from the picture. Metrics fill the room, and have a thumbnail in it.
-            const room = document.querySelector(".telling:not(:has(> * > .story-player + .futures-course)) :is(.charts, .room)");
+            const room = document.querySelector(".telling:not(:has(> .timeline > .futures-course)) :is(.charts, .room)");
             const { scrollHeight, clientHeight } = document.querySelector(".sheet") ?? document.documentElement;
             const { top } = document.querySelector(".next").getBoundingClientRect();
             const asks = Boolean(document.querySelector(answer));
@@ -79,8 +79,8 @@ test("on a phone, a node's menu and the controls stand below the picture, which 
     await page.locator("[data-node=n5]").click();
     await assertBelow(".node-menu");
     await page.getByRole("button", { name: "Clear selection" }).click();
-    await show(page, "controls");
-    for (const part of [".course", ".play", ".log-switch"]) await assertBelow(part);
+    await show(page, "lanes");
+    for (const part of [".course", ".play", ".undo"]) await assertBelow(part);
     await assertAccessible(page);
     await show(page, "speed");
     await page.getByRole("slider", { name: "Speed" }).fill("1");

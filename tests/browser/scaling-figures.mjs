@@ -52,7 +52,7 @@ const tasks = {
   [`${FRAMES} frames as a story`]: async (page) => {
     await page.getByRole("button", { name: "Lab:" }).click();
     await page.getByRole("button", { name: "Show as a story" }).click();
-    await page.waitForSelector(".course");
+    await page.waitForSelector(".story-bar");
     await play(page);
   },
 };

@@ -4,23 +4,9 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import {
-  assertAccessible,
-  choose,
-  leaveStory,
-  open,
-  seek,
-  settled,
-  shoot,
-  show,
-  showSettings,
-  showTab,
-  waitFor,
-  withOwnPage,
-  withPage,
-} from "./harness.mjs";
+import { assertAccessible, choose, goToStep, leaveStory, open, seek, settled, shoot, show, showSettings, showTab, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { inSampledLabs } from "./labs.mjs";
-import { goToStep, measure, tell } from "./legibility.mjs";
+import { measure, tell } from "./legibility.mjs";
 import { variants } from "./sample.mjs";
 
 const laptop = { width: 1280, height: 720 };
@@ -255,11 +241,6 @@ test("a finger pulls the handles of both timelines where the browser does not sa
     };
     await open(page, { told: true });
     await openFile(page, "labs/raft/stories/first-election");
-    await show(page, "controls");
-    await pull(".pull", -80);
-    await page.locator(".course.tall").waitFor();
-    await pull(".pull", 80);
-    await page.locator(".course.tall").waitFor({ state: "detached" });
     await toLaboratory(page);
     const { height } = await box(page, ".scrubber");
     await pull(".taller", -84);
@@ -325,7 +306,7 @@ test("on a laptop the picture of a story keeps its room above a curve of futures
     await open(page, { told: true });
     await openFile(page, "labs/locks/stories/lock-deadlock-decided");
     const usual = (await box(page, ".stage")).height;
-    await page.locator(".dot").nth(3).click();
+    await goToStep(page, 4);
     await page.getByRole("slider").click();
     await page.locator("path.other-end[d]").waitFor({ state: "attached" });
     await settled(page);
@@ -373,16 +354,16 @@ test("on a phone, answers stand below their question, are large enough to tap, a
 test("on the timeline, a lock's states have other colours than Raft's roles", () =>
   onPhone(async (page, visit) => {
     await visit("lock-leader-crash", 4);
-    await show(page, "controls");
-    const fill = (state) => page.locator(`.thin .band.${state}`).first().evaluate((band) => getComputedStyle(band).fill);
+    await show(page, "lanes");
+    const fill = (state) => page.locator(`.lane-legend .band.${state}`).first().evaluate((band) => getComputedStyle(band).fill);
     const fills = await Promise.all(["waiting", "holding", "candidate", "leader"].map(fill));
     assert.equal(new Set(fills).size, 4);
   }));
 
 test("in a narrow window, a legend is no column of single words, and a formula stays whole", () =>
   withPage({ width: 1000, height: 680, fresh: true }, async (page) => {
-    await open(page, { fragment: "#story=commit-not-all-voted&step=3", told: true });
-    await page.locator(".foot .button").first().waitFor();
+    await open(page, { fragment: "#story=commit-not-all-voted&step=1", told: true });
+    await page.locator(".foot .move-keys").waitFor();
     assert.ok((await page.locator(".foot .letters").boundingBox()).height < 50);
     await tell(page, "write-just-too-late");
     assert.equal(await page.locator(".sentence .equals").evaluate((sign) => getComputedStyle(sign).whiteSpace), "nowrap");

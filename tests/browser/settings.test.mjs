@@ -103,7 +103,7 @@ test("a setting is changed from now on by keys alone", () =>
     await field(page, "pre_vote").press("Space");
     await page.getByLabel("Use in").press("ArrowDown");
     await button(page, "Apply").press("Enter");
-    await page.locator("#headline").getByText("PreVote is now: on.").waitFor();
+    await page.locator("#headline").getByText("Pre-vote is now: on.").waitFor();
   }));
 
 test("the choice of members is accessible, and so are learners and their logs", () =>

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, choose, leaveStory, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, atStep, choose, leaveStory, open, seek, settled, shoot, state, waitFor, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 const projector = { width: 1280, height: 720 };
@@ -65,7 +65,7 @@ test("a guess is compared with what the run does @quick", () =>
     await waitFor(page, () => document.querySelector(".sentence .wrong"));
     assert.match(await sentence(page), /^✕ You said yes\. The answer: No\. n4 sees the newer term/);
     await page.keyboard.press("ArrowLeft");
-    await waitFor(page, () => document.querySelectorAll(".dot.past").length === 3);
+    await atStep(page, 4);
     assert.equal(await page.locator(".sentence .wrong").count(), 0);
   }));
 

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { browsers, until } from "./drivers.mjs";
-import { assertAccessible, commandLine, hold, remembered, settled, shoot, site, state, waitFor, withOwnPage } from "./harness.mjs";
+import { assertAccessible, atStep, commandLine, goToStep, hold, remembered, settled, shoot, site, state, waitFor, withOwnPage } from "./harness.mjs";
 import { withHost } from "./host.mjs";
 import { STORIES } from "./legibility.mjs";
 import { sampleOf, variants } from "./sample.mjs";
@@ -41,10 +41,10 @@ test("without scripts, a story can be read to its end, and shows no dead button"
 
 // Runs in the page. Lists the texts, shapes and controls that are on the screen, each with its colour and its box.
 function layout(within) {
-  const parts = document.querySelectorAll(`${within} :is(.stage :is(text, rect, circle):not(pattern *), .saying h2, .on > *, .dot, .share, .thin)`);
+  const parts = document.querySelectorAll(`${within} :is(.stage :is(text, rect, circle):not(pattern *), .saying h2, .on > *, .move-keys > *, .lesson-steps :is(li, small), .share)`);
   const boxes = [...parts].filter((part) => part.getClientRects().length > 0).map((part) => [part, part.getBoundingClientRect()]);
   return boxes.map(([part, { left, top, right, bottom }]) => {
-    const name = part.matches(".thin") ? "timeline" : `${part.textContent} ${getComputedStyle(part).fill}`;
+    const name = `${part.textContent} ${getComputedStyle(part).fill}`;
     return { name, box: [left, top, right, bottom] };
   });
 }
@@ -78,7 +78,7 @@ for (const window of variants([{ ...DESK, width: 1920, height: 1080, font: "noto
       // From the next step on, the picture is laid out for the room that there is.
       const units = () => page.locator("svg.stage").getAttribute("viewBox");
       const held = await units();
-      await page.locator(".dot").last().click();
+      await goToStep(page);
       await settled(page);
       const room = await page.locator(".room").evaluate(({ clientWidth, clientHeight }) => `${clientWidth} ${clientHeight}`);
       assert.equal((await units()) === held, room === drawnFor, `${await units()} in ${room}, after ${held} in ${drawnFor}`);
@@ -130,7 +130,7 @@ test("a control that needs the program says so, and acts once that has come", ()
   withOwnPage(DESK, async (page) => {
     const release = await hold(page, isProgram);
     await page.goto(`${pageOf("first-election")}index.html#step=3).`);
-    assert.equal(await shown(page, ".dot.now").getAttribute("aria-label"), "3");
+    await atStep(page, 3);
     assert.equal(await shown(page, "a.lab").getAttribute("href"), "../index.html");
     await shown(page, "#static [data-node=n2]").click();
     assert.match(await page.locator("#static-waits").innerText(), /Loading/);
@@ -146,7 +146,7 @@ test("if the program never comes, the page says so and can still be read with th
     await shown(page, "#static-lacks").waitFor();
     assert.deepEqual(await shown(page, "button").allInnerTexts(), ["Load again"]);
     const entries = await page.evaluate(() => history.length);
-    await shown(page, ".dot").last().click();
+    await goToStep(page);
     await page.keyboard.press("ArrowLeft");
     assert.equal(await shown(page, ".sentence").innerText(), captionsOf("split-vote").at(-2));
     assert.equal(await page.evaluate(() => history.length), entries);
@@ -176,7 +176,7 @@ for (const { name, withBrowser, skip } of browsers) {
         const { steps, expected } = await run(() => window.stopTapping());
         assert.deepEqual(steps, expected);
         await until(() => run(() => !document.querySelector("#static")));
-        assert.equal(await run(() => document.querySelector(".dot.now").getAttribute("aria-label")), `${steps.at(-1)}`);
+        assert.equal(await run(() => document.querySelector("[aria-current=step] > b").textContent), `${steps.at(-1)}`);
       });
     }),
   );
@@ -188,16 +188,16 @@ function withResolvers() {
   return { promise: new Promise((given) => (resolve = given)), resolve };
 }
 
-// Runs in the page. Taps Next up to the last step and Back down to the first, and records the step after each tap.
+// Runs in the page. Taps Next up to the last step and each step down to the first, and records the step after each tap.
 function keepTapping() {
   const find = (selector) => [...document.querySelectorAll(selector)].find((it) => it.getClientRects().length > 0 && !it.closest("[inert]"));
-  const now = () => Number(find(".dot.now").getAttribute("aria-label"));
-  const [steps, expected, last] = [[], [], find(".dots").children.length];
+  const now = () => Number(find("[aria-current=step] > b").textContent);
+  const [steps, expected, last] = [[], [], Number(find(".lesson-steps li:last-child b").textContent)];
   let way = 1;
   const tapping = setInterval(() => {
     way = { 1: 1, [last]: -1 }[now()] ?? way;
     expected.push(now() + way);
-    find(way > 0 ? ".next" : ".back").click();
+    find(way > 0 ? ".next" : "li:has(+ li > [aria-current=step]) > *").click();
     steps.push(now());
   }, 300);
   window.countTaps = () => steps.length;
@@ -209,21 +209,21 @@ test("a live page keeps its path and language, shares itself, and finds its file
     const address = pageOf("split-vote", "id/");
     await page.goto(`${address}#step=2`);
     await live(page);
-    await page.locator(".dot").nth(2).click();
+    await goToStep(page, 3);
     await page.locator(".share").click();
     await page.locator(".notice").waitFor();
     const link = await page.evaluate(() => navigator.clipboard.readText());
     assert.deepEqual([link, page.url()], [`${address}#step=3`, `${address}#step=3`]);
     assert.equal(JSON.parse(await commandLine("run", link)).digest, (await state(page)).digest);
 
-    await page.locator(".dot").last().click();
+    await goToStep(page);
     await page.locator(".next").click();
     await page.waitForURL((url) => url.href.startsWith(`${site.subPathUrl}?lang=id#story=`));
     await page.goBack();
     await waitFor(page, () => globalThis.lockstep.state().origin === "split-vote");
     await page.reload();
     await live(page);
-    assert.equal(await page.locator(".dots li:last-child .now").count(), 1);
+    assert.equal(await page.locator(".lesson-steps li:last-child > [aria-current]").count(), 1);
     await page.evaluate(() => globalThis.lockstep.open('{ "lockstep": 1, "lab": "raft", "seed": 3 }'));
     await waitFor(page, () => globalThis.lockstep.state().origin === "file");
     assert.equal(await page.locator("html").getAttribute("lang"), "id");
@@ -247,14 +247,14 @@ test("a passer-by's browser keeps nothing; after a tap, all stories open without
     await waitFor(page, () => globalThis.lockstep);
     await settled(page);
     assert.equal(await page.evaluate(isRegistered), false);
-    await page.locator(".dot.now").click();
+    await page.locator(".sentence").click();
     await until(() => page.evaluate(isKept));
-    await page.locator(".dot").nth(2).click();
+    await goToStep(page, 3);
     await remembered(page);
     await page.context().setOffline(true);
     await page.evaluate(() => location.reload());
     await page.waitForURL(`${site.subPathUrl}#story=split-vote`);
-    await page.locator(".dots li:nth-child(3) .now").waitFor();
+    await atStep(page, 3);
     await settled(page);
     await page.goto(`${pageOf("paxos-chosen")}#step=2`, { waitUntil: "commit" });
     // During the handover, both the static page and the program have the sentence.

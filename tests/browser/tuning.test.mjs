@@ -55,7 +55,7 @@ test("the results for Cloudflare's outage, with their switches, fit the window",
   withPage(laptop, async (page) => {
     await open(page, { fragment: "#story=incident-cloudflare-2020&step=4", told: true });
     await button(page, "Find better settings").click();
-    await page.getByRole("heading", { name: /^Recommended: .*PreVote/ }).waitFor();
+    await page.getByRole("heading", { name: /^Recommended: .*Pre-vote/ }).waitFor();
     assert.ok(await page.locator(".dialog").evaluate((it) => it.scrollHeight <= it.clientHeight));
     await shoot(page, "tuning-cloudflare");
   }));

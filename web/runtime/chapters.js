@@ -3,7 +3,7 @@
 (() => {
   /** The slugs of the chapters that have been read to the end, as JSON. The program reads them too. */
   const STORED = "lockstep/chapters";
-  /** The reader's place in a lecturer's list: an item's index, and the list's link. The program stores it for the tab. */
+  /** The reader's place in a lecturer's list: an item's index, the list's link, and each item's address or `-`. The program stores it for the tab. */
   const PLACE = "lockstep/list";
   const root = document.documentElement;
 
@@ -39,17 +39,31 @@
     showProgress();
   };
 
-  /** Shows the way back to the list that this tab follows. */
+  /** Shows the way back to the list that this tab follows. If the chapter is on it, its large button leads to the next item. */
   const offerList = () => {
+    /** @type {string[]} */
+    let stored = [];
     try {
-      const [, link] = sessionStorage[PLACE]?.split(" ") ?? [];
-      for (const line of link ? all(".to-list") : []) {
-        line.hidden = false;
-        line.querySelector("a")?.setAttribute("href", `${lockstepAddress.first()}#${link}`);
-      }
+      stored = sessionStorage[PLACE]?.split(" ") ?? [];
     } catch {
       // The browser stores nothing for this site.
     }
+    const [place, link, ...items] = stored;
+    /** @type {(holder: Element, fragment: string) => void} */
+    const lead = (holder, fragment) => {
+      holder.removeAttribute("hidden");
+      holder.querySelector("a")?.setAttribute("href", `${lockstepAddress.first()}#${fragment}`);
+    };
+    for (const line of link ? all(".to-list") : []) lead(line, link);
+    const [end] = all(".chapter-end");
+    const own = `learn=${end?.dataset.ends}`;
+    const index = items.includes(own, Number(place)) ? items.indexOf(own, Number(place)) : items.indexOf(own);
+    if (index < 0) return;
+    const next = items.slice(index + 1).find((it) => it !== "-");
+    const anchor = Object.assign(document.createElement("a"), { text: next ? end.dataset.nextItem : end.dataset.toList });
+    end.replaceChildren(anchor);
+    lead(end, next ?? link);
+    for (const other of all(next ? ".chapter-shortcut" : ".chapter-shortcut, .chapter-end ~ .to-list")) other.hidden = true;
   };
 
   /** Takes the light theme until the page has been printed. */

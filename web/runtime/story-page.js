@@ -8,8 +8,10 @@
   const REST_MS = 600;
   /** The least length of a swipe, as in web/src/screens/story/mod.rs. */
   const SWIPE_PX = 60;
+  /** The link to the step before, in a row of steps and on a phone. */
+  const BACK = ".lesson-steps :is(li:has(+ li > [aria-current]) > a, a:has(+ .current-step))";
   /** @type {Record<string, string>} */
-  const KEYS = { ArrowRight: ".next", PageDown: ".next", " ": ".next", ArrowLeft: ".back", PageUp: ".back" };
+  const KEYS = { ArrowRight: ".next", PageDown: ".next", " ": ".next", ArrowLeft: BACK, PageUp: BACK };
   const root = document.documentElement;
 
   // The static page has none of these forms, so the first page opens them.
@@ -37,10 +39,10 @@
    */
   const likeOf = (control) => {
     const node = control.getAttribute("data-node") ?? control.querySelector(":scope > [data-node]")?.getAttribute("data-node");
-    const role = ["next", "back", "dot"].find((name) => control.classList.contains(name));
+    const role = control.matches(".lesson-steps :is(li > *, .folded-steps)") ? "[aria-current=step]" : control.matches(".next") && ".next";
     const name = (/** @type {Element} */ it) => it.getAttribute("aria-label") ?? it.textContent;
     if (node) return (within) => allShown(`${within} [data-node="${node}"]`)[0];
-    if (role) return (within) => allShown(`${within} .${role === "dot" ? "dot.now" : role}`)[0];
+    if (role) return (within) => allShown(`${within} ${role}`)[0];
     return (within) => allShown(`${within} :is(a, button)`).find((it) => name(it) === name(control));
   };
 
@@ -134,7 +136,7 @@
     const isOnText = event.type === "pointerup" && event.pointerType === "touch" && /** @type {Element} */ (event.target).closest(".saying");
     pressedAt = undefined;
     rest();
-    if (isOnText && Math.abs(way) >= SWIPE_PX) follow(allShown(`#static ${way < 0 ? ".next" : ".back"}`)[0]);
+    if (isOnText && Math.abs(way) >= SWIPE_PX) follow(allShown(`#static ${way < 0 ? ".next" : BACK}`)[0]);
   };
 
   /**

@@ -119,7 +119,7 @@ export const chapterDocument = (edition, chapter, { stills, patterns }) => {
   const lab = site.stories.find(({ name }) => figuresOf(chapter).some(({ story }) => story === name))?.lab;
   // chapters.js shows this link to a reader who follows a list with this chapter.
   const toList = `<p class="to-list" hidden><a href="${linkTo(edition, slug, "")}">← ${words.toList}</a></p>`;
-  const wayOn = `<div class="chapter-card chapter-end" data-ends="${slug}"><b>${kicker}</b> <a href="${href}">${heading}</a> <p>${sentence}</p></div>${shortcutFrom(edition, chapter)}${toList}`;
+  const wayOn = `<div class="chapter-card chapter-end" data-ends="${slug}" data-next-item="${words.nextItem}" data-to-list="${words.toList}"><b>${kicker}</b> <a href="${href}">${heading}</a> <p>${sentence}</p></div>${shortcutFrom(edition, chapter)}${toList}`;
   // handover.js has the program draw for this room, and with the stills' widths of text.
   const room = `<i data-room="${FORM.roomPx.join(" ")}"></i>`;
   const content = `<div class="chapter-layout">

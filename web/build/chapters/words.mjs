@@ -34,6 +34,7 @@ export const wordsIn = (translations) => {
     isWrong: translated("Not quite."),
     seeIt: translated("See it happen"),
     toList: translated("Back to the list"),
+    nextItem: translated("Next in the list"),
     notStored: translated("This page is not stored on this device, and its host cannot be reached."),
     toFirstPage: translated("Go to the first page"),
     waits: translated("Loading the simulator …"),

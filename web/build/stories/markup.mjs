@@ -108,9 +108,10 @@ const linkUp = (page, { step, answers, next }, exits) => {
   const toVerdict = (text) => `#step=${step}&answer=${answers.indexOf(text) + 1}`;
   link(page.querySelector(".to-start"), exits.first);
   link(page.querySelector(".bar > .lab"), exits.list);
-  link(page.querySelector(".back"), step > 1 ? `#step=${step - 1}` : undefined);
   if (next ?? exits.next) link(page.querySelector(".next"), next ? `#${next}` : exits.next);
-  page.querySelectorAll(".dot").forEach((dot, nth) => link(dot, `#step=${nth + 1}`));
+  for (const button of page.querySelectorAll("[data-step]")) link(button, `#step=${button.getAttribute("data-step")}`);
+  for (const anchor of page.querySelectorAll("[data-step]")) anchor.removeAttribute("data-step");
+  page.querySelector(".current-step > select")?.remove();
   for (const button of page.querySelectorAll(ANSWERS)) link(button, toVerdict(button.textContent));
   for (const name of answers.filter((text) => /^\w+$/.test(text))) {
     const node = page.querySelector(`.picture [data-node="${name}"]`);

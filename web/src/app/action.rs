@@ -242,8 +242,6 @@ impl Action {
                 embed.has(Control::Step)
             }
             Self::Play(Play::Speed(_) | Play::Faster(_)) => embed.has(Control::Speed),
-            // On a phone, this is the way to the timeline.
-            Self::Story(story::Action::Controls(_)) => true,
             Self::Story(story::Action::LookInside) | Self::Code(_) => embed.is_figure,
             Self::Story(action) => action.control().is_some_and(|control| embed.has(control)),
             Self::Play(Play::Seek(_) | Play::SeekBy(_) | Play::SeekEdge) => true,

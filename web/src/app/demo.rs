@@ -4,14 +4,15 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
-use crate::app::action::Action;
+use crate::app::action::{Action, Page};
 use crate::app::effect::Effect;
 use crate::app::features::chapters;
 use crate::app::model::Model;
 use crate::app::parts::{lazy_ui, viewer};
 use crate::app::update::update;
+use crate::app::view::story_controls::{self, Own};
 use crate::app::view::story_frame::{self, Parts};
-use crate::app::view::{Context, stage_card};
+use crate::app::view::{self, Context, move_keys, stage_card};
 use crate::labs::report::{Report, Topic};
 use crate::player::interventions::{self, Tool, condition};
 use crate::screens::demo::{self, Command, Mode};
@@ -21,7 +22,7 @@ use crate::screens::story::{self, Telling};
 use crate::screens::tour;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{Origin, Play, Run, Selection, stories};
-use crate::shared::words::Language;
+use crate::shared::words::{Language, tr};
 use crate::tools::metrics::InStory;
 
 /// The interface through which earlier chunks call the demo. Each method does nothing unless the
@@ -142,24 +143,48 @@ impl Demo for WholeDemo {
         };
         let marked = viewer().and_then(|viewer| viewer.terms(model, page, &texts[1]));
         let figures = viewer().and_then(|viewer| viewer.cards(model, page));
+        let hint = match figures {
+            None if shows(run.window.embed, Control::Act) => demo::view::hint(run, language),
+            Some(_) if run.window.embed.is_none() => to_log_lines(run, page),
+            _ => Html::default(),
+        };
         let picture = figures.unwrap_or_else(|| stage_card::drawing(model, page));
-        let code = viewer().and_then(|viewer| viewer.code_button(model, page));
-        let tool = lazy_ui().and_then(|lazy_ui| lazy_ui.tool(model, page));
-        let foot =
-            |tool: Html| html! { <div class="foot"><div class="foot-row">{ tool }</div></div> };
+        let buttons = demo::view::buttons(show, telling, run, &own);
+        let (links, ways, buttons) = view::story::placed(model, telling, page, buttons);
+        let keys = || move_keys::row(model, page, move_keys::of(model, page));
+        let foot = html! {
+            <div class="foot">
+                <div class="foot-row">
+                    { lazy_ui().and_then(|it| it.tool(model, page)).unwrap_or_else(keys) }
+                </div>
+                { hint }
+                { demo::view::chapter(show, telling, run, language, &chapters::pages(model)) }
+            </div>
+        };
+        let in_bar = Own {
+            player: demo::view::player(show, run, &own),
+            steps: demo::view::steps(show, telling, run, &own),
+            buttons,
+            futures: None,
+            plays_by_itself: true,
+        };
         let parts = Parts {
-            class: classes!("demo"),
+            class: classes!("demo", model.per_run.timeline.is_asked_for.then_some("controlled")),
             title: texts[0].clone(),
-            head: [
-                demo::view::strip(show, telling, run, &own, texts, marked, code),
-                tool.map(foot).unwrap_or_default(),
-            ],
+            head: [demo::view::strip(telling, run, &own, texts, marked, [links, ways]), foot],
             picture,
-            bottom: demo::view::bar(show, telling, run, &own, &chapters::pages(model)),
+            bottom: story_controls::bar(model, telling, page, in_bar),
             reserve: Html::default(),
         };
         Some(story_frame::page(model, telling, page, parts))
     }
+}
+
+/// Draws the button that shows the lines which the leader logs, beside the metrics.
+fn to_log_lines(run: &Run, page: &Context) -> Html {
+    let leader = run.scene.view.situation.leader.and_then(|name| run.session.names().id(name));
+    let onclick = page.on::<MouseEvent>(Action::Page(Page::LogLines(leader.unwrap_or(NodeId(0)))));
+    html! { <button class="button" {onclick}>{ tr!(page.language, "Log lines") }</button> }
 }
 
 /// Returns the reader's last move as a title, and the report's sentence.

@@ -14,7 +14,7 @@ use crate::player::timeline;
 
 /// The interface through which the first chunk and the viewer call the laboratory chunk.
 pub trait Laboratory: Sync {
-    /// Returns the keys and answers of the Raft lab, which has no chunk of its own.
+    /// Returns the answers of the Raft lab, which has no chunk of its own.
     fn raft(&self) -> &'static dyn Playground;
 
     /// Applies a gesture on the timeline.

@@ -147,9 +147,6 @@ pub trait LazyUi: Debug + Sync {
     /// Draws the button that takes the keyboard to the keys, if the page has any.
     fn skip_link(&self, model: &Model, page: &Context) -> Option<Html>;
 
-    /// Draws the keys for a reader who has acted in a story.
-    fn story_keys(&self, model: &Model, page: &Context) -> Option<Html>;
-
     /// Draws the marks of the user's moves over the timeline.
     fn move_marks(&self, model: &Model, page: &Context) -> Html;
 
@@ -191,7 +188,7 @@ pub struct Instead {
     pub notes: Html,
     /// The row below the picture.
     pub foot: Option<Html>,
-    /// The timeline.
+    /// The timeline of futures.
     pub course: Option<Html>,
 }
 
@@ -339,11 +336,7 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn skip_link(&self, model: &Model, page: &Context) -> Option<Html> {
-        view::move_keys::applies(model).then(|| view::move_keys::skip_link(page))
-    }
-
-    fn story_keys(&self, model: &Model, page: &Context) -> Option<Html> {
-        view::move_keys::in_story(model, page)
+        view::move_keys::is_free_play(model).then(|| view::move_keys::skip_link(page))
     }
 
     fn page_tools(&self, model: &Model, page: &Context) -> Html {

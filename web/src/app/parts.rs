@@ -12,7 +12,7 @@
 //! program.
 //!
 //! A lab's chunk has its protocol, picture, words and stories. It loads when one of its runs opens,
-//! after the chunks of its layers. The laboratory's chunk has Raft's keys and answers. The history
+//! beside the chunks of its layers. The viewer has Raft's keys, and the laboratory its answers. The history
 //! checkers follow the lazy UI, and the screen for Go programs loads on first use. An action that
 //! needs a missing chunk waits for it.
 //!
@@ -26,7 +26,7 @@
 //! Natively, where the page is tested, all parts are there from the beginning.
 
 use std::future::{Future, poll_fn};
-use std::pin::Pin;
+use std::pin::{Pin, pin};
 use std::sync::OnceLock;
 use std::task::Poll;
 
@@ -41,6 +41,7 @@ use crate::app::laboratory::Laboratory;
 use crate::app::lazy_ui::LazyUi;
 use crate::app::screen::lazy::LazyScreen;
 use crate::app::viewer::Viewer;
+use crate::labs::raft::playground;
 use crate::labs::report::{IMPOSSIBLE_LOGS, ImpossibleLogs};
 use crate::labs::side_panel::{self, SidePanel};
 use crate::labs::{LabPage, PAGES};
@@ -162,12 +163,13 @@ pub fn install_viewer(parts: &'static ViewerParts) {
     parts.setups.iter().copied().for_each(install_setup);
     truth::install(parts.confirms);
     WORDS.put(Lab::Raft, parts.raft_words);
+    playground::install_keys(parts.viewer.raft_keys());
     let _ = VIEWER.set(parts.viewer);
 }
 
 /// Installs the laboratory chunk once it has loaded.
 pub fn install_laboratory(laboratory: &'static dyn Laboratory) {
-    crate::labs::raft::playground::install(laboratory.raft());
+    playground::install(laboratory.raft());
     let _ = LABORATORY.set(laboratory);
 }
 
@@ -304,6 +306,18 @@ impl Fetch {
             if layers.is_empty() { Poll::Ready(have_come.then_some(())) } else { Poll::Pending }
         })
     }
+}
+
+/// Waits for two loads at once. Resolves to the result of the `second`, unless the `first` fails.
+pub async fn after<T>(
+    first: impl Future<Output = Option<()>>,
+    second: impl Future<Output = T>,
+) -> Option<T> {
+    let mut second = pin!(second);
+    // The first poll sends its requests.
+    let early = poll_fn(|context| Poll::Ready(second.as_mut().poll(context))).await;
+    first.await?;
+    Some(if let Poll::Ready(value) = early { value } else { second.await })
 }
 
 impl PartialEq for Fetch {

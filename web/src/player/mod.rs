@@ -1,7 +1,10 @@
-//! The player: the picture of a run, its timeline, playback, and the faults that a user injects.
+//! The player: the picture of a run, the bottom bar with its steps, timeline and playback, and the
+//! faults that a user injects.
 
+pub(crate) mod bar;
 pub mod interventions;
 pub mod map;
 pub mod playback;
 pub mod stage;
+pub mod steps;
 pub mod timeline;

@@ -1,91 +1,54 @@
 //! The steps in the bottom bar: a row of them at a desk, and one at a time on a phone.
+//!
+//! A step is a move in free play, in an exercise and in its editor, a caption in a story and in its
+//! editor, and a scene in the demo.
 
 use std::ops::Range;
 
-use lockstep_core::lab::machine::Ask;
-use lockstep_core::lab::session::Move;
-use lockstep_core::lab::{Choice, Names};
-use lockstep_core::raft::instruction::Instruction;
-use lockstep_core::raft::store::Operation;
 use yew::prelude::*;
 
-use crate::app::action::Action as Any;
-use crate::app::features::steps::{Action, begun};
-use crate::app::model::Model;
-use crate::app::view::Context;
-use crate::shared::ui::Page;
+use crate::shared::geometry::Form;
+use crate::shared::run::Run;
 use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::events::called;
-use crate::shared::words::{Language, capitalised, plural, say, tr};
-use crate::tools::moves::words;
+use crate::shared::ui::{inputs, sending};
+use crate::shared::words::{Language, say, tr};
 
 /// The most steps in the row. Those before and after them are folded.
 const MAX_LISTED: usize = 6;
 /// The width of the picture below which the row has half as many, in pixels.
 const ROOMY_PX: u32 = 1_000;
-/// The width of the picture below which the row has room for only one step, in pixels.
+/// The width of an embedded picture below which the row has room for only one step, in pixels.
 const NARROW_PX: u32 = 640;
 
-/// Returns the name of a step, such as "Write x=1".
-pub(crate) fn name(language: Language, names: Names, made: &Move) -> String {
-    let label = || words::label(language, names, &made.choices);
-    match made.choices.last() {
-        _ if let [one @ Choice::Operate { .. }, other] = &made.choices[..]
-            && one.nodes() != other.nodes() =>
-        {
-            language.listed(&[one, other].map(|it| language.choice_label(names, it)))
-        }
-        Some(&Choice::Instruct { instruction, operand, .. })
-            if let Some(Instruction::Reconfigure { voters, .. }) =
-                Instruction::from_numbers(instruction, operand) =>
-        {
-            let count = voters.len() as usize;
-            plural!(language, count, "Change to {count} voter", "Change to {count} voters")
-        }
-        Some(Choice::Operate { operation: Ask::Store(Operation::Put(key, value)), .. }) => {
-            say!(language, "Write {key}={value}")
-        }
-        Some(Choice::Operate { operation: Ask::Store(Operation::Get(key)), .. }) => {
-            say!(language, "Read {key}")
-        }
-        Some(Choice::Partition(sides)) if let [node] = sides[0][..] => {
-            let node = called(names.name(node));
-            say!(language, "Cut off {node}")
-        }
-        // The name of a node keeps its small letter.
-        _ if names.nodes().any(|it| label().starts_with(&called(it.1).to_string())) => label(),
-        _ => capitalised(&label()),
-    }
+/// An input to the steps. A step is named by its index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// Goes to the moment before the first step.
+    Start,
+    /// Goes to a step's result.
+    Show(usize),
+    /// Plays a step to its result.
+    Play(usize),
+    /// Plays the steps from the start.
+    Tell,
 }
 
-/// Draws the steps, or says what they will be.
-pub(crate) fn bar(model: &Model, page: &Context) -> Html {
-    let (run, page) = (&model.run, &page.of(Any::Steps));
-    let steps = Steps { made: &run.session.moves(), begun: begun(run), names: run.session.names() };
-    let is_embedded = run.window.embed.is_some();
-    let width_px = run.window.stage_px.map_or(ROOMY_PX, |[width, _]| width);
-    let room = if width_px < ROOMY_PX { MAX_LISTED / 2 } else { MAX_LISTED };
-    let is_narrow = if is_embedded { width_px < NARROW_PX } else { model.has_sheet() };
-    html! {
-        <div class="lesson-steps" role="group" aria-label={tr!(page.language, "Steps")}>
-            if steps.made.is_empty() {
-                <p class="hint">{ tr!(page.language, "Each move becomes a step here.") }</p>
-            } else if is_narrow {
-                { steps.one(page) }
-            } else {
-                { steps.row(page, room) }
-            }
-        </div>
-    }
+/// The steps of a screen.
+pub(crate) struct Steps<'a> {
+    pub(crate) count: usize,
+    /// The number of those that have begun at the cursor.
+    pub(crate) begun: usize,
+    /// Returns a step's name. It is empty if the step has none, or must not give it away yet.
+    pub(crate) name: &'a dyn Fn(usize) -> String,
+    /// Returns the index of a step's first caption, if the steps are those of a reader. A reader
+    /// begins at the first step, and goes on with the large button Next.
+    pub(crate) caption: Option<&'a dyn Fn(usize) -> usize>,
+    pub(crate) send: Callback<Action>,
+    pub(crate) language: Language,
 }
 
-/// Draws the button that tells all steps.
-pub(crate) fn from_the_start(page: &Context, class: &'static str) -> Html {
-    let onclick = page.click(|| Any::Steps(Action::Tell));
-    html! { <button {class} {onclick}>{ tell_label(page.language) }</button> }
-}
-
-fn tell_label(language: Language) -> &'static str {
+/// Returns the label of [`Action::Tell`].
+pub(crate) fn tell_label(language: Language) -> &'static str {
     tr!(language, "Play from the start")
 }
 
@@ -95,90 +58,147 @@ fn listed(count: usize, begun: usize, room: usize) -> Range<usize> {
     end.saturating_sub(room)..end
 }
 
-/// The steps of the current branch.
-#[derive(Clone, Copy)]
-struct Steps<'a> {
-    made: &'a [Move],
-    /// The number of those that have begun at the cursor.
-    begun: usize,
-    names: Names,
-}
-
 impl Steps<'_> {
-    fn row(self, page: &Page<Action>, room: usize) -> Html {
-        let (count, listed) = (self.made.len(), listed(self.made.len(), self.begun, room));
+    /// Draws the steps, or says what they will be.
+    pub(crate) fn draw(&self, run: &Run) -> Html {
+        let (window, language) = (&run.window, self.language);
+        let width_px = window.stage_px.map_or(ROOMY_PX, |[width, _]| width);
+        let room = if width_px < ROOMY_PX { MAX_LISTED / 2 } else { MAX_LISTED };
+        let is_narrow =
+            window.form == Form::Narrow || window.embed.is_some() && width_px < NARROW_PX;
+        html! {
+            <div class="lesson-steps" role="group" aria-label={tr!(language, "Steps")}>
+                if self.count == 0 {
+                    <p class="hint">{ tr!(language, "Each move becomes a step here.") }</p>
+                } else if is_narrow {
+                    { self.one() }
+                } else {
+                    { self.row(room) }
+                }
+            </div>
+        }
+    }
+
+    fn row(&self, room: usize) -> Html {
+        let listed = listed(self.count, self.begun, room);
         let step = |index: usize| {
-            let (current, name) =
-                (index + 1 == self.begun, name(page.language, self.names, &self.made[index]));
+            let name = (self.name)(index);
             html! {
                 <li key={index}>
                     <button
-                        title={name.clone()}
-                        aria-current={current.then_some("step")}
-                        onclick={page.on::<MouseEvent>(Action::Show(index))}
+                        title={Some(name.clone()).filter(|it| !it.is_empty())}
+                        aria-current={(index + 1 == self.begun).then_some("step")}
+                        data-step={self.number_of_caption(Action::Show(index))}
+                        onclick={sending(&self.send, Action::Show(index))}
                     >
-                        <b>{ index + 1 }</b>{ " " }<span>{ name }</span>
+                        <b>{ index + 1 }</b>
+                        if !name.is_empty() {
+                            { " " }<span>{ name }</span>
+                        }
                     </button>
                 </li>
             }
         };
         let fold = |hidden: Range<usize>, index: usize| {
-            let (first, last) = (hidden.start + 1, hidden.end);
+            let (first, last, show) = (hidden.start + 1, hidden.end, Action::Show(index));
             let text = if first == last { first.to_string() } else { format!("{first}–{last}") };
-            let onclick = page.on::<MouseEvent>(Action::Show(index));
             html! {
                 if !hidden.is_empty() {
-                    <button class="folded-steps" {onclick}>{ text }</button>
+                    <button
+                        class="folded-steps"
+                        data-step={self.number_of_caption(show)}
+                        onclick={sending(&self.send, show)}
+                    >
+                        { text }
+                    </button>
                 }
             }
         };
         html! {
             <>
-                { arrow(page, tell_label(page.language), paths::AGAIN, Some(Action::Tell)) }
+                { self.arrow(tell_label(self.language), paths::AGAIN, Some(Action::Tell)) }
                 { fold(0..listed.start, listed.start.saturating_sub(1)) }
                 <ol>{ for listed.clone().map(step) }</ol>
-                { fold(listed.end..count, count - 1) }
+                { fold(listed.end..self.count, self.count - 1) }
             </>
         }
     }
 
-    fn one(self, page: &Page<Action>) -> Html {
-        let (language, number, count) = (page.language, self.begun, self.made.len());
-        let back = (number > 0).then(|| number.checked_sub(2).map_or(Action::Start, Action::Show));
+    fn one(&self) -> Html {
+        let (language, number, count) = (self.language, self.begun, self.count);
+        let start = (number > 0 && self.caption.is_none()).then_some(Action::Start);
+        let back = number.checked_sub(2).map(Action::Show).or(start);
         let on = (number < count).then_some(Action::Play(number));
         let name = match number.checked_sub(1) {
-            Some(index) => name(language, self.names, &self.made[index]),
+            Some(index) => (self.name)(index),
             None => tr!(language, "Start", context = "the moment before the first step").to_owned(),
         };
         html! {
             <>
-                { arrow(page, tr!(language, "Previous move"), paths::PREVIOUS, back) }
-                <p class="current-step">
-                    <small>{ say!(language, "{number} of {count}") }</small>{ " " }<b>{ name }</b>
-                </p>
-                { arrow(page, tr!(language, "Next move"), paths::NEXT, on) }
+                { self.arrow(tr!(language, "Previous step"), paths::PREVIOUS, back) }
+                <div class="current-step">
+                    <small>{ say!(language, "{number} of {count}") }</small>
+                    if !name.is_empty() {
+                        { " " }<b>{ name }</b>
+                    }
+                    if self.caption.is_some() {
+                        { self.list() }
+                    }
+                </div>
+                if self.caption.is_none() {
+                    { self.arrow(tr!(language, "Next step"), paths::NEXT, on) }
+                }
             </>
         }
     }
+
+    /// Draws the list with which a reader jumps to any step. It lies unseen over the current one.
+    fn list(&self) -> Html {
+        let option = |index: usize| {
+            let (selected, name) = (index + 1 == self.begun, (self.name)(index));
+            // A browser ignores `selected` once the user has chosen, so a change needs new elements.
+            let key = format!("{index} {selected}");
+            html! { <option {key} value={index.to_string()} {selected}>{ format!("{} {name}", index + 1) }</option> }
+        };
+        let label = tr!(self.language, "Steps");
+        let list =
+            html! { <select aria-label={label}>{ for (0..self.count).map(option) }</select> };
+        let (send, count) = (self.send.clone(), self.count);
+        let choose = move |value: String| {
+            let index = value.parse().ok().filter(|index| *index < count);
+            index.into_iter().for_each(|index| send.emit(Action::Show(index)));
+        };
+        inputs::select(Callback::from(choose), list)
+    }
+
+    /// Draws a button with an icon. Without an action it is grey, and keeps the focus.
+    fn arrow(&self, label: &'static str, picture: &'static str, action: Option<Action>) -> Html {
+        html! {
+            <button
+                class="icon-button"
+                aria-label={label}
+                title={label}
+                aria-disabled={action.is_none().to_string()}
+                data-step={action.and_then(|it| self.number_of_caption(it))}
+                onclick={action.map(|it| sending(&self.send, it))}
+            >
+                { icon(picture) }
+            </button>
+        }
+    }
+
+    /// Returns the number of the caption to which an action leads. A static page links to that.
+    fn number_of_caption(&self, action: Action) -> Option<String> {
+        Some((self.caption?(action.index()) + 1).to_string())
+    }
 }
 
-/// Draws a button with an icon. Without an action it is grey, and keeps the focus.
-fn arrow(
-    page: &Page<Action>,
-    label: &'static str,
-    picture: &'static str,
-    action: Option<Action>,
-) -> Html {
-    let (is_grey, onclick) = (action.is_none().to_string(), action.map(|it| page.on(it)));
-    html! {
-        <button
-            class="icon-button"
-            aria-label={label}
-            title={label}
-            aria-disabled={is_grey}
-            {onclick}
-        >
-            { icon(picture) }
-        </button>
+impl Action {
+    /// Returns the index of the step to which the action leads, or at which it begins.
+    pub(crate) const fn index(self) -> usize {
+        match self {
+            Self::Start | Self::Tell => 0,
+            Self::Show(index) | Self::Play(index) => index,
+        }
     }
 }

@@ -28,14 +28,16 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     }
 }
 
-/// Opens the run that one of the figures refers to. The charts stay open.
+/// Opens the run that one of the figures refers to, in the laboratory. The charts stay open.
 fn open_referred(model: &mut Model) -> Vec<Effect> {
     let Some(referral) = figures(&model.run).iter().find_map(|figure| figure.referral) else {
         return Vec::new();
     };
     let scenario =
         Scenario { config: (referral.config)(), until_us: FIRST_US, ..Scenario::default() };
-    let mut effects = open::install(model, &scenario, Origin::Own);
+    let mut effects = super::story::visit_laboratory(model);
+    effects.extend(open::install(model, &scenario, Origin::Own));
+    model.per_run.metrics.is_open = true;
     effects.extend(playing::play(model, Play::Seek(FIRST_US)));
     effects
 }

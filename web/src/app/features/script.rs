@@ -32,44 +32,57 @@ pub(crate) const fn is_owned(model: &Model) -> bool {
     matches!(model.screen, Screen::Exercise | Screen::ExerciseEditor | Screen::StoryEditor)
 }
 
-/// Makes the choices of one gesture at the cursor, as one move.
+/// Makes the choices of one gesture at the cursor as one move, and plays it.
 pub(crate) fn make_move(model: &mut Model, choices: Vec<Choice>) -> Vec<Effect> {
+    make_move_from(model, choices, None)
+}
+
+/// Does the same, but plays from an earlier `start` if there is one.
+pub(crate) fn make_move_from(
+    model: &mut Model,
+    choices: Vec<Choice>,
+    start: Option<Moment>,
+) -> Vec<Effect> {
+    let step = features::story_editor::step_of(model, &choices);
+    let effects = match add_move(model, choices.clone()) {
+        Ok(effects) => effects,
+        Err(refusal) => return say(model, refusal),
+    };
+    match (&model.screen, start) {
+        (Screen::StoryEditor, _) => features::story_editor::add_step(model, step, start),
+        (_, Some(start)) => features::autoplay::play_from(model, start),
+        (_, None) => features::autoplay::play(model, &choices),
+    }
+    effects
+}
+
+/// Adds a move at the cursor, without playing it.
+///
+/// # Errors
+/// The notice that says why the move cannot be made.
+pub(crate) fn add_move(model: &mut Model, choices: Vec<Choice>) -> Result<Vec<Effect>, Notice> {
     if model.run.session.is_travelling() {
-        return say(model, Notice::CannotDo(Reason::Travelling));
+        return Err(Notice::CannotDo(Reason::Travelling));
     }
-    if let Err(refusal) = gate::check_move(&model.run.session, &choices) {
-        return say(model, refusal);
-    }
-    match model.screen {
+    gate::check_move(&model.run.session, &choices)?;
+    Ok(match model.screen {
         Screen::Exercise => features::exercise::send(model, exercise::Action::Tap(choices)),
         Screen::ExerciseEditor => features::exercise_editor::add_move(model, choices),
-        Screen::StoryEditor => {
-            let inject =
-                |(index, choice)| features::story_editor::inject(model, choice, index == 0);
-            choices.into_iter().enumerate().flat_map(inject).collect()
-        }
-        _ => make_in_session(model, &choices),
-    }
+        Screen::StoryEditor => features::story_editor::inject(model, choices)?,
+        _ => add_to_session(model, &choices),
+    })
 }
 
 /// Adds a move to the session. A story stays as it is: a branch grows, and is followed.
-fn make_in_session(model: &mut Model, choices: &[Choice]) -> Vec<Effect> {
+fn add_to_session(model: &mut Model, choices: &[Choice]) -> Vec<Effect> {
     model.notice.take_if(|it| matches!(it, Notice::Lesson(_)));
     let Model { story, run, .. } = model;
     if let Some(telling) = story {
         story::update::keep(telling, run);
     }
     let branched = interventions::update::make(run, choices);
-    if story.is_some() {
-        let end = features::autoplay::end_of_move(model);
-        if let Some(telling) = &mut model.story {
-            story::update::follow(telling, &mut model.run, end.at.time_us);
-        }
-        return Vec::new();
-    }
-    features::autoplay::play(model, choices);
     // A run that is led by hand shows its moves, and the notice would cover its next tap.
-    if branched && !model.run.session.is_manual() {
+    if branched && story.is_none() && !run.session.is_manual() {
         say(model, Notice::Branched)
     } else {
         Vec::new()
@@ -136,6 +149,10 @@ fn update_session(model: &mut Model, action: Action) -> Vec<Effect> {
 pub(crate) fn can_undo_and_redo(model: &Model) -> (bool, bool) {
     match &model.per_run.exercise_editor {
         Some(editor) => (editor.history.can_undo(), editor.history.can_redo()),
+        None if model.screen == Screen::StoryEditor => {
+            let history = &model.per_run.author.history;
+            (history.can_undo(), history.can_redo())
+        }
         None => {
             let (moves, run) = (&model.per_run.moves, &model.run);
             let (can_undo, can_redo) = features::settings::can_undo_and_redo(model);
@@ -159,6 +176,7 @@ pub(crate) fn reopen(model: &mut Model, script: &Scenario) -> Vec<Effect> {
     (work.author, work.exercise) = (kept.author, kept.exercise);
     (work.exercise_editor, work.interventions) = (kept.exercise_editor, kept.interventions);
     work.drafting.kind = kept.drafting.kind;
+    work.timeline.is_asked_for = kept.timeline.is_asked_for;
     work.by_hand = kept.by_hand.reopened();
     (run.player, run.focus.line, run.map) = (before.player, before.focus.line, before.map);
     (run.focus.picture, run.warned) = (before.focus.picture, before.warned);

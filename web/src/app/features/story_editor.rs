@@ -1,18 +1,21 @@
 //! The story editor on the page: its requests.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::scenario::{Cursor, Scenario};
+use lockstep_core::scenario::{Cursor, Scenario, Wording};
 use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
 
 use crate::app::effect::Effect;
 use crate::app::features::script::reopen;
-use crate::app::features::steps;
+use crate::app::features::steps::walk::Walk;
+use crate::app::features::{autoplay, steps};
 use crate::app::model::{Model, Notice};
-use crate::app::update::{open, say};
+use crate::app::update::{gate, open};
 use crate::labs::picture_choice;
+use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::screens::story_editor;
-use crate::screens::story_editor::{Action, Request, SENTENCE_FIELD, Stage};
+use crate::screens::story_editor::{Action, Request, SENTENCE_FIELD, Stage, notes};
 use crate::shared::run::Origin;
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -78,12 +81,56 @@ pub(crate) fn keep_picture(
     effects
 }
 
-/// Makes `choice` a part of the story that is being written.
-pub(crate) fn inject(model: &mut Model, choice: Choice, is_first: bool) -> Vec<Effect> {
-    match story_editor::update::inject(&mut model.per_run.author, &model.run, choice, is_first) {
-        Ok(scenario) => reopen(model, &scenario),
-        Err(problem) => say(model, Notice::CannotShare(problem)),
+/// Makes the choices of one gesture a part of the story that is being written.
+///
+/// # Errors
+/// The story has outgrown what a link can hold.
+pub(crate) fn inject(model: &mut Model, choices: Vec<Choice>) -> Result<Vec<Effect>, Notice> {
+    let (mut effects, is_played) = (Vec::new(), is_played(model, &choices));
+    for (index, choice) in choices.into_iter().enumerate() {
+        let author = &mut model.per_run.author;
+        let scenario =
+            story_editor::update::inject(author, &model.run, choice, index == 0, is_played);
+        effects.extend(reopen(model, &scenario.map_err(Notice::CannotShare)?));
     }
+    Ok(effects)
+}
+
+/// Tells whether the story editor is open, and plays a move to its result as free play does.
+fn is_played(model: &Model, choices: &[Choice]) -> bool {
+    model.screen == Screen::StoryEditor && autoplay::is_on(model) && !autoplay::are_details(choices)
+}
+
+/// Finds the result and the sentence that free play would give a move at the author's cursor.
+/// Returns `None` unless the move [is played](is_played).
+pub(crate) fn step_of(model: &Model, choices: &[Choice]) -> Option<(Moment, Wording)> {
+    let run = &model.run;
+    let has_step = is_played(model, choices)
+        && !run.session.is_travelling()
+        && gate::check_move(&run.session, choices).is_ok();
+    let mut session = has_step.then(|| run.session.clone())?;
+    session.make_move(choices);
+    let index = session.moves().iter().rposition(|it| it.at < session.moment())?;
+    let mut walk = Walk::through(&run.with_session(session, run.window.form), index);
+    while walk.check_history() {}
+    let sentence = notes::worded(model.preferences.language, |language| walk.sentence(language));
+    Some((walk.moment(), sentence))
+}
+
+/// Gives the result of the author's move a caption, and plays to it from the cursor or from an
+/// earlier `start`. A caption that is there already stays.
+pub(crate) fn add_step(model: &mut Model, step: Option<(Moment, Wording)>, start: Option<Moment>) {
+    let Some((end, sentence)) = step else { return };
+    let run = &mut model.run;
+    if notes::at(run, end).is_none() {
+        let mut captions = run.captions.to_vec();
+        let index = notes::open(&mut captions, run.scene.branch, end);
+        notes::say(&mut captions, index, sentence);
+        (run.captions, run.until_us) = (captions.into(), run.until_us.max(end.time_us + 1));
+        run.judge();
+    }
+    let start = start.unwrap_or(run.session.moment());
+    autoplay::play_between(model, start, end);
 }
 
 /// Moves the cursor of an author's link to the story's first sentence.

@@ -24,7 +24,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         Some(Request::Select(selection)) => select(model, Some(selection)),
         None => Vec::new(),
     };
-    if let Action::Unfold(unfolds) = action {
+    if let (Action::Unfold(unfolds), false) = (action, model.run.is_told()) {
         model.preferences.lanes = unfolds;
         effects.push(Effect::Prefer(model.preferences, model.theme()));
         // A phone has the lanes below its screen, and the focus scrolls to them.
@@ -55,7 +55,7 @@ fn results(model: &Model) -> u8 {
 pub(crate) fn keep_up(model: &mut Model) -> bool {
     model.per_run.timeline.has_steps = steps::are_shown(model);
     // A story draws the lanes only when the reader unfolds them.
-    let is_drawn = model.story.as_ref().is_none_or(|telling| telling.is_tall);
+    let is_drawn = model.story.is_none() || model.per_run.timeline.is_asked_for;
     let is_compared = model.per_run.branches.compared.is_some();
     let cone = model.per_run.search.cone.as_deref();
     let goes_on = is_drawn

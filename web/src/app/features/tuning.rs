@@ -38,11 +38,11 @@ pub(crate) fn come_back(model: &mut Model) {
 pub(crate) fn offer(model: &Model, telling: &Telling, page: &Context) -> Option<Html> {
     let config = model.run.session.config();
     // A phone has room for it only at the end.
-    let class = if telling.is_at_end(&model.run) { "" } else { "wide-only" };
+    let has_room = !telling.has_sheet(&model.run) || telling.is_at_end(&model.run);
     // The subject of a user's own story is unknown, but a run without captions has none.
     let fits = telling.story.map_or(model.run.captions.is_empty(), is_about_timeouts);
-    let is_offered = fits && config.lab().has_store() && config.servers >= 3;
-    is_offered.then(|| tuning::view::way_in(&page.of(app::action::Action::Tuning), class))
+    let is_offered = has_room && fits && config.lab().has_store() && config.servers >= 3;
+    is_offered.then(|| tuning::view::way_in(&page.of(app::action::Action::Tuning)))
 }
 
 /// Tells whether timeouts, pre-vote or check quorum decide how a story goes.

@@ -107,8 +107,13 @@ pub(crate) fn lacks(
 
 /// Lets an action wait for a part.
 pub(crate) fn wait(model: &mut Model, action: Action, part: Part) -> Vec<Effect> {
+    // One after the other, a shared run's files would leave the network idle in between.
+    let needs_both = matches!(part, Part::Lab(_))
+        && !is_here(Part::Laboratory)
+        && viewer().is_some_and(|viewer| viewer.needs_laboratory(model, &action));
     model.arrivals.waiting.push((part, action));
-    model.arrivals.ask(part)
+    let parts = [part].into_iter().chain(needs_both.then_some(Part::Laboratory));
+    parts.flat_map(|part| model.arrivals.ask(part)).collect()
 }
 
 /// Applies the waiting actions in order, once a chunk has loaded.

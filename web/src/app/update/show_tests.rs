@@ -17,7 +17,7 @@ use crate::app::view::stage_card;
 use crate::labs::system::update::Sight;
 use crate::labs::{self, picture_choice};
 use crate::player::map;
-use crate::screens::story::Action::{Controls, Halt, Next, Tell, To};
+use crate::screens::story::Action::{Halt, Next, Tell, To};
 use crate::screens::story::controls::play_action;
 use crate::screens::story_editor::{Action as Edit, Field, notes};
 use crate::shared::run::Selection;
@@ -265,7 +265,7 @@ fn a_file_without_captions_is_never_a_story() {
 #[test]
 fn every_embedded_story_can_show_its_timeline() {
     let embed = Embed::of_query("?embed&controls=speed").unwrap();
-    assert!(Action::Story(Controls(true)).is_allowed(embed));
+    assert!(Action::Timeline(crate::player::timeline::Action::Unfold(true)).is_allowed(embed));
 }
 
 #[test]

@@ -1,9 +1,8 @@
-//! The inboxes of a run that is led by hand, and the buttons that a story has for moves.
+//! The inboxes of a run that is led by hand.
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::sim::process::NodeId;
-use yew::prelude::*;
 
 use crate::app::action::Action;
 use crate::app::features::interventions::verbs;
@@ -19,7 +18,6 @@ use crate::shared::run::embed::{Control, shows};
 use crate::tools::by_hand::contents::Offer;
 use crate::tools::by_hand::drawing::Drawing;
 use crate::tools::by_hand::{self, ByHand, Layers};
-use crate::tools::moves;
 
 /// Returns the places that the picture reserves for inboxes, if it does.
 pub(crate) fn reserved(shown: &Shown<'_>) -> Option<Inboxes> {
@@ -93,17 +91,4 @@ fn offer(
     };
     let choice = offer.choices.last()?;
     solving.is_none_or(|solving| solving.allows(choice)).then_some(offer)
-}
-
-/// Draws the switch for a story, and Undo once the reader has made a move.
-pub(crate) fn in_story(model: &Model, page: &Context) -> Html {
-    let run = &model.run;
-    html! {
-        if run.window.embed.is_none() {
-            if model.per_run.moves.can_undo(run) {
-                { moves::view::undo(true, &page.of(Action::Moves)) }
-            }
-            { by_hand::view::switch(run, &page.of(Action::ByHand)) }
-        }
-    }
 }

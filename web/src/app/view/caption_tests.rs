@@ -3,7 +3,7 @@
 use crate::app::action::{Action, Open, Page, Window};
 use crate::app::model::Model;
 use crate::app::update::driver::{apply, assert_says, count, go_to, laboratory, words};
-use crate::screens::story;
+use crate::player::timeline;
 use crate::shared::geometry::Form;
 use crate::shared::words::Language;
 
@@ -21,7 +21,7 @@ const MARKS: &[(&str, usize, &str, &str)] = &[
     ("near-follower-fails", 2, ".bars-title", "no faults"),
     ("stale-lease", 4, ".log-row[aria-label^=n1] .summary", "x=1"),
     ("lock-free", 3, ".stage", "entry 2 applied on 1 of 3 servers…read, then write"),
-    ("lock-free", 3, ".lane-legend", "Rows: n1–n3, c1–c3, store"),
+    ("lock-free", 3, ".lane-names", "n1 n2 n3 c1 c2 c3"),
     ("lock-paused-client", 4, "[data-node=vault]", "Refused: 1 < 2"),
     ("cache-bug-shared-written", 2, "[data-node=n1]", "hit → ok"),
     ("cache-invalidation-race", 1, ".links .beside-mark", "slow link"),
@@ -37,7 +37,7 @@ const MARKS: &[(&str, usize, &str, &str)] = &[
     ("paxos-bug-promise-forgotten", 2, "[data-ballot='1.3'] .lost", "promise"),
     ("paxos-bug-answered-beyond-gap", 3, "[data-node=n1]", "store: x=1"),
     ("paxos-bug-answered-beyond-gap", 3, "[data-node=n2]", "store: x=2"),
-    ("paxos-duel", 5, ".phases", "Backoff: on"),
+    ("paxos-duel", 4, ".current-step > b", "Backoff: on"),
     ("commit-blocks", 1, "[data-node=coordinator]", "received: 1 of 3"),
     ("pbft-bug-commit-phase-skipped", 3, "[data-node=n1] [data-votes=prepare]", "✓"),
     ("pbft-fast-read", 4, "[data-node=n4]", "C, by proof"),
@@ -58,8 +58,8 @@ fn on_phone(story: &str, step: usize) -> Model {
 fn the_picture_shows_what_the_caption_speaks_of() {
     for (story, step, selector, text) in MARKS {
         let mut model = on_phone(story, *step);
-        if [".lane-legend", ".phases"].contains(selector) {
-            apply(&mut model, Action::Story(story::Action::Controls(true)));
+        if *selector == ".lane-names" {
+            apply(&mut model, Action::Timeline(timeline::Action::Unfold(true)));
         }
         assert_says(&model, selector, text);
     }

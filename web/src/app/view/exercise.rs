@@ -6,25 +6,32 @@ use yew::prelude::*;
 use crate::app::action::Action;
 use crate::app::features;
 use crate::app::model::Model;
+use crate::app::view::move_keys::{self, Drawn};
 use crate::app::view::{
-    Context, dialogs, header, language_menu, notice, page_menu, spoken, stage_card, timeline_card,
+    Context, dialogs, header, language_menu, notice, page_menu, spoken, stage_card, steps,
+    timeline_card,
 };
-use crate::labs;
-use crate::labs::play::{self, Key};
-use crate::player::interventions::Action::{Call, Make};
 use crate::player::timeline::view::{self as timeline, Over};
 use crate::screens::catalogue;
+use crate::screens::exercise::keys::Key;
 use crate::screens::exercise::view::{self, Additions, Controls};
 use crate::screens::exercise::{self, Solving};
 use crate::screens::screen::Screen;
 use crate::shared::words::tr;
 
+/// The number of keys that a phone has room for beside Check.
+const PHONE_KEYS: usize = 2;
+
 /// Draws the whole page.
 pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     let (own, notice) = (page.of(Action::Exercise), notice::shown(model, page));
+    let is_unfolded = model.per_run.timeline.is_asked_for || solving.picks_message();
+    let has_line = is_unfolded && !solving.is_by_hand();
     let added = |notice| {
         let controls = Controls {
-            line: (!solving.is_by_hand()).then(|| line(model, solving, page)),
+            steps: steps::of_moves(model, page),
+            line: has_line.then(|| line(model, solving, page)),
+            timeline: page.of(Action::Timeline),
             hand: page.of(Action::ByHand),
             undoing: page.of(Action::Moves),
             way_back: way_back(model, page),
@@ -50,24 +57,29 @@ pub(crate) fn page(model: &Model, solving: &Solving, page: &Context) -> Html {
     }
 }
 
-/// Draws those of the lab's keys whose moves the exercise allows.
-fn keys(model: &Model, solving: &Solving, page: &Context) -> Vec<Html> {
-    let allowed = |key: Key| {
-        let choice = match key.action.ok()? {
-            labs::Action::Interventions(Make(choices)) => {
-                <[_; 1]>::try_from(choices).ok()?[0].clone()
-            }
-            labs::Action::Interventions(Call(call)) => {
-                Choice::Operate { node: call.node, operation: call.ask }
-            }
-            _ => return None,
-        };
-        solving.allows(&choice).then(|| {
-            let onclick = page.on::<MouseEvent>(Action::Exercise(exercise::Action::Make(choice)));
-            html! { <button key={key.name} data-key={key.name} {onclick}>{ key.label }</button> }
-        })
+/// Draws the keys of the allowed moves, and the menu of the others.
+fn keys(model: &Model, solving: &Solving, page: &Context) -> Html {
+    let (run, language) = (&model.run, page.language);
+    let mut keys = exercise::keys::of(solving, run, language);
+    // The menu has the forms, so they give way first.
+    while model.has_sheet() && keys.len() > PHONE_KEYS {
+        let form = keys.iter().rposition(|key| matches!(key.action, exercise::Action::Form(_)));
+        keys.remove(form.unwrap_or(PHONE_KEYS));
+    }
+    let others = exercise::keys::others(solving, &keys, language);
+    let drawn = |Key { name, label, action }| Drawn {
+        name: name.into(),
+        label,
+        heals: action == exercise::Action::Make(Choice::HealAll),
+        action: Ok(Action::Exercise(action)),
+        is_minor: false,
     };
-    play::keys(&model.run, page.language).into_iter().filter_map(allowed).collect()
+    html! {
+        <>
+            { move_keys::row(model, page, keys.into_iter().map(drawn).collect()) }
+            { view::menu(others, run, &page.of(Action::Exercise)) }
+        </>
+    }
 }
 
 /// Draws the top bar with the exercise's title. A phone has the page's four parts in its menu.

@@ -9,8 +9,10 @@ use crate::app::action::Action;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::story_frame::Parts;
-use crate::app::view::{self, Context, notice};
+use crate::app::view::{self, Context, move_keys, notice};
 use crate::screens::story::{self, Telling, row};
+use crate::shared::run::Run;
+use crate::shared::ui::Page;
 use crate::shared::words::tr;
 
 /// Draws the figure.
@@ -44,14 +46,14 @@ fn play(model: &Model, telling: &Telling, page: &Context) -> Html {
     };
     let selected = || row::selected(run, &own, &command);
     let tool = lazy_ui().and_then(|it| it.tool(model, page)).or_else(selected);
-    let keys = lazy_ui().and_then(|it| it.story_keys(model, page));
+    let keys = || move_keys::row(model, page, move_keys::of(model, page));
     html! {
         <>
             <div class="saying" aria-live="polite" aria-busy={run.player.is_moving().to_string()}>
                 <p id="sentence" class="sentence">{ sentence }</p>
             </div>
             <div class="foot">
-                <div class="foot-row">{ tool.or(keys).unwrap_or_default() }</div>
+                <div class="foot-row">{ tool.unwrap_or_else(keys) }</div>
             </div>
             <div class="ways">
                 <button
@@ -82,4 +84,36 @@ pub(crate) fn tools(model: &Model, page: &Context) -> Html {
             </>
         }
     })
+}
+
+/// Draws a dot for each step. The dots of past steps are filled.
+pub(crate) fn dots(telling: &Telling, run: &Run, page: &Page<story::Action>) -> Html {
+    let step = telling.step(run).filter(|_| !telling.is_left(run));
+    let Some(current) = step else { return Html::default() };
+    let steps = telling.range(run);
+    let first = steps.start;
+    let dot = |nth: usize| {
+        let class = match nth.cmp(&current) {
+            std::cmp::Ordering::Less => "dot past",
+            std::cmp::Ordering::Equal => "dot now",
+            std::cmp::Ordering::Greater => "dot",
+        };
+        html! {
+            <li key={nth}>
+                <button
+                    {class}
+                    aria-label={(nth - first + 1).to_string()}
+                    aria-current={(nth == current).then_some("step")}
+                    // The keyboard has Back and Next, so one stop is enough.
+                    tabindex={(nth != current).then_some("-1")}
+                    onclick={page.on::<MouseEvent>(story::Action::To(nth))}
+                />
+            </li>
+        }
+    };
+    html! {
+        <ol class="dots" aria-label={tr!(page.language, "Steps")}>
+            { for steps.map(dot) }
+        </ol>
+    }
 }

@@ -12,7 +12,7 @@ use crate::screens::catalogue;
 use crate::screens::exercise;
 use crate::screens::screen::Screen;
 use crate::screens::story::Telling;
-use crate::screens::story::strip;
+use crate::screens::story::buttons;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::site;
 use crate::shared::words::{Language, columns, plural, tr};
@@ -134,7 +134,7 @@ pub(crate) fn home(page: &Context) -> Html {
 /// Draws Share. It stands back while a story waits for a guess.
 fn share(model: &Model, page: &Context, in_laboratory: bool) -> Html {
     let telling = model.story.as_ref().filter(|_| matches!(model.screen, Screen::Story));
-    let asks = telling.is_some_and(|telling| strip::asks_quietly(telling, &model.run));
+    let asks = telling.is_some_and(|telling| buttons::asks_quietly(telling, &model.run));
     let label = tr!(page.language, "Share this moment");
     html! {
         <button

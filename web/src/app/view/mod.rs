@@ -9,6 +9,8 @@ pub(crate) mod by_hand;
 #[cfg(test)]
 mod caption_tests;
 pub(crate) mod code_editor;
+#[cfg(test)]
+mod controls_tests;
 pub(crate) mod dialogs;
 pub(crate) mod doors;
 pub(crate) mod exercise;
@@ -47,6 +49,7 @@ pub(crate) mod stage_card;
 pub(crate) mod steppers;
 pub(crate) mod steps;
 pub(crate) mod story;
+pub(crate) mod story_controls;
 pub(crate) mod story_editor;
 pub(crate) mod story_frame;
 pub(crate) mod story_futures;

@@ -6,59 +6,76 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::app::action::Action;
-use crate::app::features::autoplay;
 use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::labs;
 use crate::labs::play::{self, Key};
-use crate::player::interventions;
 use crate::player::interventions::Action::{Make, Refuse};
 use crate::screens::screen::Screen;
-use crate::shared::run::embed::{Control, shows};
+use crate::screens::story::Telling;
+use crate::shared::run::Reason;
 use crate::shared::words::tr;
 
 /// The number of keys that a phone has room for.
 const PLACES: usize = 3;
 
-/// Tells whether the screen is one of free play.
+/// A key as the row draws it.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Drawn {
+    pub(crate) name: AttrValue,
+    pub(crate) label: String,
+    /// The effect of a tap, or the reason why the key does not apply now.
+    pub(crate) action: Result<Action, Reason>,
+    /// Whether the key gives way to the others on a phone.
+    pub(crate) is_minor: bool,
+    /// Whether it heals all links.
+    pub(crate) heals: bool,
+}
+
+impl From<Key> for Drawn {
+    fn from(Key { name, label, action, is_minor }: Key) -> Self {
+        let heals = matches!(&action, Ok(labs::Action::Interventions(Make(it))) if *it == [Choice::HealAll]);
+        Self { name: name.into(), label, action: action.map(Action::from), is_minor, heals }
+    }
+}
+
+impl Drawn {
+    fn tap(&self) -> Action {
+        self.action.clone().unwrap_or_else(|reason| Action::Interventions(Refuse(reason)))
+    }
+}
+
+/// Tells whether the screen has keys. By hand, the picture has the moves.
 pub(crate) fn applies(model: &Model) -> bool {
-    model.screen == Screen::Laboratory && !model.run.scene.view.manual && !model.run.window.prints
+    use Screen::{ExerciseEditor, Laboratory, Story, StoryEditor};
+    matches!(model.screen, Laboratory | Story | StoryEditor | ExerciseEditor)
+        && !model.run.scene.view.manual
+        && !model.run.window.prints
 }
 
-/// Lists the keys of the open run. An embedded page has those that its controls allow.
-pub(crate) fn of(model: &Model, page: &Context) -> Vec<Key> {
+/// Tells whether the screen is that of free play.
+pub(crate) fn is_free_play(model: &Model) -> bool {
+    model.screen == Screen::Laboratory && applies(model)
+}
+
+/// Lists the keys of the open run. An embedded page has those that its controls allow, and a
+/// chapter's task those that it names. A key that begins a new run would end a story or a draft.
+pub(crate) fn of(model: &Model, page: &Context) -> Vec<Drawn> {
     let mut keys = if applies(model) { play::keys(&model.run, page.language) } else { Vec::new() };
-    if let Some(embed) = model.run.window.embed {
-        keys.retain(|key| action(key).is_allowed(embed));
-    }
-    keys
-}
-
-/// Draws the keys in a story whose reader has acted, or those of a chapter's task. A key that plans
-/// a fault needs the laboratory.
-pub(crate) fn in_story(model: &Model, page: &Context) -> Option<Html> {
-    let (run, telling) = (&model.run, model.story.as_ref()?);
-    let is_free = autoplay::is_on(model) && !interventions::view::is_message(run);
-    let is_played = telling.is_left(run) || telling.task().is_some();
-    if !is_played || !is_free || !shows(run.window.embed, Control::Act) {
-        return None;
-    }
-    let mut keys = play::keys(run, page.language);
-    keys.retain(|key| !matches!(key.action, Ok(labs::Action::Plan(_))));
-    if let Some(task) = telling.task() {
-        keys.retain(|key| task.keys.iter().any(|name| name == key.name));
-    }
-    (!keys.is_empty()).then(|| row(model, page, keys))
-}
-
-/// Tells whether a key heals all links.
-pub(crate) fn heals(key: &Key) -> bool {
-    matches!(&key.action, Ok(labs::Action::Interventions(Make(it))) if *it == [Choice::HealAll])
+    let task = model.story.as_ref().and_then(Telling::task);
+    keys.retain(|key| {
+        let begins_run = matches!(&key.action, Ok(labs::Action::Plan(plan)) if plan.begins_run());
+        (!begins_run || model.screen == Screen::Laboratory)
+            && task.is_none_or(|task| task.keys.iter().any(|name| name == key.name))
+    });
+    let is_allowed = |key: &Drawn| model.run.window.embed.is_none_or(|it| key.tap().is_allowed(it));
+    keys.into_iter().map(Drawn::from).filter(is_allowed).collect()
 }
 
 /// Draws the row, unless it is empty.
-pub(crate) fn row(model: &Model, page: &Context, keys: Vec<Key>) -> Html {
-    let (is_narrow, is_held) = (model.has_sheet(), model.run.player.plays_move());
+pub(crate) fn row(model: &Model, page: &Context, keys: Vec<Drawn>) -> Html {
+    let (is_narrow, player) = (model.has_sheet(), &model.run.player);
+    let is_held = player.plays_move() || player.is_on_its_way();
     let lab = model.run.scene.lab.name();
     html! {
         if !keys.is_empty() {
@@ -67,14 +84,10 @@ pub(crate) fn row(model: &Model, page: &Context, keys: Vec<Key>) -> Html {
     }
 }
 
-fn action(key: &Key) -> Action {
-    key.action.clone().map_or_else(|reason| Action::Interventions(Refuse(reason)), Action::from)
-}
-
 #[derive(Clone, Debug, PartialEq, Properties)]
 struct Props {
     page: Context,
-    keys: Vec<Key>,
+    keys: Vec<Drawn>,
     is_narrow: bool,
     /// Whether a move is under way. Keys that cease to apply meanwhile keep their places.
     is_held: bool,
@@ -84,16 +97,17 @@ struct Props {
 #[component]
 fn Row(props: &Props) -> Html {
     let Props { page, keys, is_narrow, is_held } = props;
-    let places = use_mut_ref(Vec::<&'static str>::new);
-    let mut shown: Vec<&Key> = keys.iter().collect();
+    let before = use_mut_ref(Vec::<AttrValue>::new);
+    let mut shown: Vec<&Drawn> = keys.iter().collect();
     if *is_narrow {
-        shown = placed(keys, &places.take(), *is_held);
-        places.replace(shown.iter().map(|key| key.name).collect());
+        shown = placed(keys, &before.take(), *is_held);
     }
+    let names = Vec::from_iter(shown.iter().map(|key| key.name.clone()));
+    before.replace(names.clone());
     let row = use_node_ref();
     // A key that vanishes with its own tap, as Restart does, hands the focus to its neighbour.
     let had_focus = row.cast::<Element>().is_some_and(|it| it.matches(":focus-within") == Ok(true));
-    use_effect_with(Vec::from_iter(shown.iter().map(|key| key.name)), {
+    use_effect_with(names, {
         let row = row.clone();
         move |_| {
             let row = row.cast::<Element>().filter(|it| it.matches(":focus-within") == Ok(false));
@@ -102,16 +116,16 @@ fn Row(props: &Props) -> Html {
             }
         }
     });
-    let button = |key: &Key| {
+    let button = |key: &Drawn| {
         let title = key.action.as_ref().err().map(|reason| page.language.reason(*reason));
         html! {
             <button
-                key={key.name}
-                data-key={key.name}
-                class={classes!(heals(key).then_some("heals"))}
+                key={key.name.as_str()}
+                data-key={key.name.clone()}
+                class={classes!(key.heals.then_some("heals"))}
                 {title}
                 aria-disabled={key.action.is_err().to_string()}
-                onclick={page.on::<MouseEvent>(action(key))}
+                onclick={page.on::<MouseEvent>(key.tap())}
             >
                 { key.label.clone() }
             </button>
@@ -144,14 +158,14 @@ fn focus(key: &Element) {
 
 /// Chooses a phone's keys: those that apply, and then those that are not minor. A key keeps the
 /// place that it had `before`, and new keys fill the other places in the lab's order.
-fn placed<'a>(keys: &'a [Key], before: &[&str], is_held: bool) -> Vec<&'a Key> {
-    let is_old = |key: &Key| before.contains(&key.name);
+fn placed<'a>(keys: &'a [Drawn], before: &[AttrValue], is_held: bool) -> Vec<&'a Drawn> {
+    let is_old = |key: &Drawn| before.contains(&key.name);
     let rank = |index: usize| {
         let key = &keys[index];
         (!(is_held && is_old(key)), key.action.is_err(), key.is_minor, index)
     };
     let better = |index: usize| (0..keys.len()).filter(|other| rank(*other) < rank(index)).count();
-    let chosen: Vec<&Key> =
+    let chosen: Vec<&Drawn> =
         (0..keys.len()).filter(|index| better(*index) < PLACES).map(|index| &keys[index]).collect();
     let mut new = chosen.iter().copied().filter(|key| !is_old(key));
     let kept = |place: usize| chosen.iter().copied().find(|it| before.get(place) == Some(&it.name));
@@ -161,15 +175,15 @@ fn placed<'a>(keys: &'a [Key], before: &[&str], is_held: bool) -> Vec<&'a Key> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shared::run::Reason;
 
     /// Places the keys a to e, of which b is minor.
-    fn names(applicable: &str, before: &[&str], is_held: bool) -> String {
+    fn names(applicable: &str, before: &[&'static str], is_held: bool) -> String {
         let keys = ["a", "b", "c", "d", "e"].map(|name| {
             let choices = applicable.contains(name).then(Vec::new).ok_or(Reason::NobodyLeads);
-            Key::making(name, name, choices).minor(name == "b")
+            Key::making(name, name, choices).minor(name == "b").into()
         });
-        placed(&keys, before, is_held).iter().map(|key| key.name).collect()
+        let before = Vec::from_iter(before.iter().copied().map(AttrValue::from));
+        placed(&keys, &before, is_held).iter().map(|key| key.name.as_str()).collect()
     }
 
     #[test]

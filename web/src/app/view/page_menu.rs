@@ -8,9 +8,8 @@ use crate::app::action::{Action, Page};
 use crate::app::features::chapters;
 use crate::app::languages::Offer;
 use crate::app::model::{Dialog, Model, Theme};
-use crate::app::parts::viewer;
 use crate::app::view::header::{is_home, parts};
-use crate::app::view::{Context, about, dialogs, language_menu};
+use crate::app::view::{Context, about, dialogs, language_menu, run_bar};
 use crate::screens::exercise_editor;
 use crate::screens::screen::Screen;
 use crate::screens::story_editor;
@@ -27,9 +26,9 @@ pub(crate) fn menu(model: &Model, page: &Context) -> Html {
 
 /// Draws the menu, beginning with a screen's `own` items.
 pub(crate) fn menu_with(model: &Model, page: &Context, own: Html) -> Html {
-    // A story has these switches beside its player, and the laboratory in its View menu.
-    let has_switches = matches!(model.screen, Screen::Exercise | Screen::StoryEditor);
-    let switches = viewer().filter(|_| has_switches).and_then(|it| it.switches(model, page));
+    // The laboratory has these switches in its View menu.
+    let has_switches = model.is_told() && model.screen.shows_run() && !is_home(model);
+    let switches = has_switches.then(|| run_bar::switches(model, page));
     let own = html! { <>{ own }{ switches.unwrap_or_default() }</> };
     let is_embedded = model.run.window.embed.is_some();
     let (theme, offers) = (model.theme(), Rc::clone(&model.languages.offers));

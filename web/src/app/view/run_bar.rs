@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::features;
 use crate::app::model::Model;
-use crate::app::parts::viewer;
 use crate::app::view::{
     Context, about, doors, has_lab_sheet, header, lab_page, lesson, move_keys, named_bugs, panel,
     picker, steps, story_frame, timeline_card,
@@ -15,6 +14,7 @@ use crate::app::view::{
 use crate::labs;
 use crate::player::interventions::Command;
 use crate::player::interventions::view::network_menu;
+use crate::player::map;
 use crate::player::playback::view as playback;
 use crate::screens::chapters::Chapter;
 use crate::screens::chapters::pages::Pages;
@@ -244,7 +244,7 @@ fn view_menu(model: &Model, page: &Context) -> Html {
     html! {
         <Dropdown class="pictures" {name} {label}>
             if model.run.window.embed.is_none() {
-                { viewer().and_then(|viewer| viewer.switches(model, page)).unwrap_or_default() }
+                { switches(model, page) }
                 { metrics::view::button(model.per_run.metrics.is_open, &page.of(Action::Metrics)) }
                 { labs::page(model.run.scene.lab).layers(&model.run, &of_labs) }
             }
@@ -268,4 +268,12 @@ fn details(model: &Model, page: &Context) -> Html {
             <span class="wide-only">{ tr!(page.language, "Details") }</span>
         </button>
     }
+}
+
+/// Draws the buttons that show and hide the log table and the map, where there are any.
+pub(crate) fn switches(model: &Model, page: &Context) -> Html {
+    let log = labs::raft::log_switch(&model.run, &page.of(Action::from));
+    let log = log.filter(|_| !model.run.scene.layout.is_map());
+    let map = map::view::switch(&model.run, &page.of(Action::Map));
+    html! { <>{ log.unwrap_or_default() }{ map.unwrap_or_default() }</> }
 }

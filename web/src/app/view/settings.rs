@@ -7,12 +7,13 @@ use crate::app::features;
 use crate::app::model::{Dialog, Model};
 use crate::app::view::dialogs::Frame;
 use crate::app::view::{Context, notice};
-use crate::labs::register::what_if::{Variable, variables};
+use crate::labs::register::what_if::{Values, Variable, variables};
 use crate::player::interventions::view::network;
 use crate::screens::screen::Screen;
 use crate::screens::side_by_side;
 use crate::shared::words::{text, tr};
 use crate::tools::new_run;
+use crate::tools::new_run::lab::First;
 use crate::tools::settings::foot::Foot;
 use crate::tools::settings::{self, Pane, compare};
 use crate::tools::tuning;
@@ -83,7 +84,12 @@ fn form(model: &Model, page: &Context, pane: Pane) -> Html {
         edit: features::settings::edit(model),
         warnings: model.new_run.warnings().len(),
     };
-    let first = Vec::from_iter(variables(model.new_run.lab).iter().map(Variable::name));
+    let first = |variable: Variable| First {
+        name: variable.name(),
+        label: page.language.translate(variable.label),
+        on: if let Values::Switch(on) = variable.values { Some(on) } else { None },
+    };
+    let first = Vec::from_iter(variables(model.new_run.lab).into_iter().map(first));
     let own = page.of(Action::NewRun);
     html! {
         <form class="new-run-form" {onsubmit}>

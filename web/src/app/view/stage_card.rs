@@ -27,7 +27,7 @@ use crate::tools::inspect::Tab;
 /// The size of the text round a drawing, in pixels at the usual text size.
 const EM_PX: f64 = 14.0;
 
-/// Draws the sentence, the picture, and the row with the keys and the last step. A phone has the
+/// Draws the sentence, the picture, and the row with the keys or the last step. A phone has the
 /// sentence below the picture.
 pub(crate) fn card(model: &Model, page: &Context) -> Html {
     card_under(model, page, None)
@@ -43,8 +43,9 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     if let Some(step) = banner.as_ref().and_then(|_| run.last_step(page.language)) {
         sentence.below = step.sentence;
     }
-    // The steps of a run that plays pass too quickly to be read.
-    if run.player.is_playing() && run.window.embed.is_none() {
+    // The steps of a run that plays pass too quickly to be read, and a lesson tells only its moves.
+    let is_lesson = features::steps::are_shown(model) && !run.player.has_stepped();
+    if (run.player.is_playing() || is_lesson) && run.window.embed.is_none() {
         sentence.below.clear();
     }
     let charts = lazy_ui().filter(|_| model.per_run.metrics.is_open);
@@ -62,9 +63,14 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     };
     let last_step = html! { <p class="last-step">{ sentence.below.clone() }</p> };
     // The headline precedes the headings of charts, although a phone's grid shows it below them.
+    let none = Html::default;
     let (above, sheet, below) = match has_lab_sheet(model) {
-        true => (Html::default(), head(run_bar::warnings(model, page), last_step), Html::default()),
-        false => (head(run_bar::row(model, page), Html::default()), Html::default(), last_step),
+        true => (none(), head(run_bar::warnings(model, page), last_step), none()),
+        // The row of the keys has no room for it.
+        false if move_keys::applies(model) && run.window.embed.is_none() => {
+            (head(run_bar::row(model, page), last_step), none(), none())
+        }
+        false => (head(run_bar::row(model, page), none()), none(), last_step),
     };
     html! {
         <>
@@ -91,8 +97,8 @@ fn controls(model: &Model, page: &Context, asks: bool) -> Html {
     let keys = if is_free { move_keys::of(model, page) } else { Vec::new() };
     // Beside keys, the only action is Heal. A low frame with lanes hides its keys.
     let has_room = embed.is_none() || model.per_run.timeline.is_folded(run);
-    let is_repeated = has_room && keys.iter().any(move_keys::heals);
-    let has_settings = is_free && embed.is_none() && move_keys::applies(model);
+    let is_repeated = has_room && keys.iter().any(|key| key.heals);
+    let has_settings = is_free && embed.is_none() && move_keys::is_free_play(model);
     let what_if = lazy_ui().filter(|_| has_settings).map(|it| it.what_if(model, page));
     // A node's menu has this button itself, and a phone's top bar opens the details too.
     let is_selected = matches!(run.selection, Some(Selection::Message(_) | Selection::Event(_)));

@@ -27,7 +27,7 @@ pub(crate) fn draw(shown: &Shown<'_>, page: &Context, has_buttons: bool) -> Item
 }
 
 /// Lists the steppers of the picture that is shown.
-fn places(shown: &Shown<'_>) -> Vec<Stepper> {
+pub(crate) fn places(shown: &Shown<'_>) -> Vec<Stepper> {
     if let Some(stepper) = log_table::rows::stepper(shown.run, shown.language) {
         return vec![stepper];
     }

@@ -1,6 +1,5 @@
 //! The page as a story: a sentence, and a picture that fills the rest.
 
-use lockstep_core::lab::Choice;
 use lockstep_core::scenario::{Question, Words};
 use yew::prelude::*;
 
@@ -13,9 +12,8 @@ use crate::app::view::story_frame::{self, Parts};
 use crate::app::view::{Context, header, stage_card};
 use crate::labs;
 use crate::screens::screen::Screen;
-use crate::screens::story::course::Drawn;
 use crate::screens::story::strip::Texts;
-use crate::screens::story::{Telling, answers, course, strip};
+use crate::screens::story::{Telling, answers, buttons, strip};
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::joining::stated;
 use crate::shared::words::{Language, tr};
@@ -39,35 +37,24 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         telling.is_home().then_some("home"),
         // The picture must not show the answer.
         telling.asked(run).is_some().then_some("asking"),
-        telling.shows_controls.then_some("controlled"),
+        model.per_run.timeline.is_asked_for.then_some("controlled"),
     );
-    let (names, language) = (run.session.names(), page.language);
-    let say = |choice: &Choice| Some(viewer()?.choice(language, names, choice));
+    let (language, has_sheet) = (page.language, telling.has_sheet(run));
     let doors = || lazy_ui().map(|lazy_ui| lazy_ui.doors(page)).unwrap_or_default();
     let cards = || viewer()?.cards(model, page);
     let picture = || cards().unwrap_or_else(|| stage_card::drawing(model, page));
-    let lanes = || lazy_ui().map(|lazy_ui| lazy_ui.lanes(model, page)).unwrap_or_default();
     let asked = asked(run, telling, language);
     let instead = viewer().and_then(|viewer| viewer.instead(model, page)).unwrap_or_default();
-    let drawn = || Drawn {
-        lanes: telling.is_tall.then(lanes),
-        legend: viewer().map(|viewer| viewer.lane_legend(model, language)).unwrap_or_default(),
-        say: &say,
-        asked: telling.answered_at_us(run).zip(asked.clone()),
-    };
+    let onward = chapters::after_welcome(model, telling, language);
+    let (links, ways, in_bar) =
+        placed(model, telling, page, buttons::draw(telling, run, &own, onward));
     let bottom = if telling.is_home() {
         let main = main_doors(model, language);
         html! { <nav class="doors" aria-label={tr!(language, "Labs")}>{ main }{ doors() }</nav> }
-    } else if run.window.is_figure() || telling.has_sheet(run) && !telling.shows_controls {
-        instead.course.unwrap_or_default()
+    } else if let Some(viewer) = viewer().filter(|_| !run.window.is_figure()) {
+        viewer.story_bar(model, page, in_bar, instead.course)
     } else {
-        let player = viewer().map(|viewer| viewer.player(model, telling, page));
-        html! {
-            <div class="story-bar">
-                <div class="story-player">{ player.unwrap_or_default() }</div>
-                { instead.course.unwrap_or_else(|| course::course(telling, run, &own, drawn())) }
-            </div>
-        }
+        in_bar
     };
     let title = strip::above(telling, run, &own, title(model, telling, language));
     let sentence = instead.sentence.unwrap_or_else(|| sentence(run, telling, language));
@@ -78,18 +65,36 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         question: asked.map(|question| at_its_time(telling, run, language, question)),
         has_failed: instead.has_failed,
         notes: instead.notes,
-        code: viewer().and_then(|viewer| viewer.code_button(model, page)),
-        onward: chapters::after_welcome(model, telling, language),
+        links,
+        ways,
     };
     let foot =
         (!telling.is_home()).then(|| instead.foot.unwrap_or_else(|| foot(model, telling, page)));
     let head = [strip::strip(telling, run, &own, texts), foot.unwrap_or_default()];
-    let sizer = viewer().filter(|_| telling.has_sheet(run));
-    let reserve = sizer.map(|viewer| viewer.reserve(model, telling, page)).unwrap_or_default();
+    let sizer = viewer().filter(|_| has_sheet);
+    let reserve = sizer.map(|viewer| viewer.reserve(model, page)).unwrap_or_default();
     let parts = Parts { class, title, head, picture: picture(), bottom, reserve };
     match viewer().filter(|_| run.window.is_figure()) {
         Some(viewer) => viewer.figure(model, page, parts),
         None => story_frame::page(model, telling, page, parts),
+    }
+}
+
+/// Puts Next and the links into their places: above the sentence, beside it, and in the bottom
+/// bar. A phone has them all in the bar.
+pub(crate) fn placed(
+    model: &Model,
+    telling: &Telling,
+    page: &Context,
+    buttons: Html,
+) -> (Html, Html, Html) {
+    let links = viewer().map(|viewer| viewer.links(model, page)).unwrap_or_default();
+    match telling.has_sheet(&model.run) {
+        true => (Html::default(), Html::default(), html! { <>{ buttons }{ links }</> }),
+        false => {
+            let dots = viewer().map(|viewer| viewer.dots(model, page)).unwrap_or_default();
+            (links, html! { <>{ dots }{ buttons }</> }, Html::default())
+        }
     }
 }
 
@@ -148,18 +153,14 @@ pub(crate) fn texts(run: &Run, telling: &Telling, language: Language) -> (String
     (sentence(run, telling, language), question)
 }
 
-/// Draws the row beside the picture: the question's answers, and the actions for the selection.
+/// Draws the row below the picture: the question's answers, or else the keys. The actions for a
+/// selection are added to either.
 fn foot(model: &Model, telling: &Telling, page: &Context) -> Html {
-    let answers = answers::row(telling, &model.run, &page.of(Action::Story));
-    let is_free = telling.asked(&model.run).is_none() || model.run.selection.is_some();
-    html! {
-        <div class="foot">
-            { for answers }
-            if is_free {
-                <div class="foot-row">
-                    { viewer().map(|viewer| viewer.story_row(model, page)).unwrap_or_default() }
-                </div>
-            }
-        </div>
-    }
+    let (run, own) = (&model.run, page.of(Action::Story));
+    let has_line = telling.answers_below(run) && asked(run, telling, page.language).is_some();
+    let answers = answers::row(telling, run, &own)
+        .or_else(|| has_line.then(|| answers::beside(telling, run, &own)));
+    let is_free = telling.asked(run).is_none() || run.selection.is_some();
+    let row = viewer().filter(|_| is_free).map(|viewer| viewer.story_row(model, page));
+    html! { <div class="foot">{ answers.unwrap_or_default() }{ row.unwrap_or_default() }</div> }
 }

@@ -1,6 +1,6 @@
 //! The frame of a story and of the demo, which gives the picture one size through all steps.
 //!
-//! At a desk, the caption is above the picture and the player below it. A phone has the title in
+//! At a desk, the caption is above the picture, and the keys and the bar are below it. A phone has the title in
 //! the top bar, and all else in one sheet: see `web/style/sheet.css`.
 
 use yew::prelude::*;
@@ -22,7 +22,7 @@ pub struct Parts {
     /// The caption, and the row of answers or actions.
     pub(crate) head: [Html; 2],
     pub(crate) picture: Html,
-    /// The player and the timeline.
+    /// The bottom bar.
     pub(crate) bottom: Html,
     /// Invisible contents for which the sheet keeps room.
     pub(crate) reserve: Html,

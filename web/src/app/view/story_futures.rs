@@ -38,7 +38,7 @@ pub(crate) fn instead(model: &Model, telling: &Telling, page: &Context) -> Optio
             let end_us = asked.at.time_us + asked.at.time_us / 32 + 1;
             let extent = Extent { end_us, seen_us: run.scene.moment.time_us, pitch: Some(PITCH) };
             let say = |choice: &Choice| Some(language.choice_label(run.session.names(), choice));
-            let drawn = course::line(run, language, extent, &say, None);
+            let drawn = course::line(run, language, extent, &say);
             let lines = Lines { drawn, end_us, top: course::first_middle(PITCH), pitch: PITCH };
             // The curve takes the foot's room, unless that has actions for a selection.
             let foot = run.selection.is_none().then(Html::default);

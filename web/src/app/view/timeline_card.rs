@@ -1,4 +1,4 @@
-//! The bottom bar, with the controls of playback, and the steps or a folded timeline. Unfolded, the
+//! The laboratory's bottom bar, with the controls of playback, and the steps or a folded timeline. Unfolded, the
 //! timeline has lanes with their messages, and the branches below them.
 
 use yew::prelude::*;
@@ -9,10 +9,12 @@ use crate::app::features::script;
 use crate::app::model::{Model, PerRun};
 use crate::app::parts::lazy_ui;
 use crate::app::view::{Context, has_lab_sheet, lab_page, steps};
+use crate::player::bar::Bar;
 use crate::player::playback::controls::{Player, Steps};
 use crate::player::playback::speed;
 use crate::player::timeline::view::Over;
 use crate::player::timeline::{controls, moments, view as timeline};
+use crate::screens::screen::Screen;
 use crate::shared::run::embed::Control;
 use crate::shared::words::tr;
 use crate::tools::branches::{compare, notes, view as tree};
@@ -23,29 +25,16 @@ use crate::tools::metrics::view as metrics;
 use crate::tools::moves;
 use crate::tools::search::view as search;
 
-/// Draws the bar, and below it the lanes and branches if the timeline is unfolded.
-pub(crate) fn card(model: &Model, page: &Context) -> Html {
-    let is_folded = model.per_run.timeline.is_folded(&model.run);
-    let form =
-        if is_folded { Some("folded") } else { model.per_run.branches.other().map(|_| "compares") };
-    html! {
-        <section class={classes!("timeline", form)} aria-label={tr!(page.language, "Timeline")}>
-            { bar(model, page) }
-            if !is_folded {
-                { unfolded(model, page) }
-            }
-        </section>
-    }
-}
-
 /// Tells whether the bar is a phone's single row, which leaves "By hand" to the run's menu.
 pub(crate) fn is_compact(model: &Model) -> bool {
     let run = &model.run;
-    has_lab_sheet(model) && model.per_run.timeline.is_folded(run) && !run.scene.view.manual
+    let is_phone =
+        has_lab_sheet(model) || model.has_sheet() && model.screen == Screen::ExerciseEditor;
+    is_phone && model.per_run.timeline.is_folded(run) && !run.scene.view.manual
 }
 
-/// Draws the bottom bar: one flex row, in which the folded timeline takes the room that is left.
-fn bar(model: &Model, page: &Context) -> Html {
+/// Draws the bar, and below it the lanes and branches if the timeline is unfolded.
+pub(crate) fn card(model: &Model, page: &Context) -> Html {
     let (run, own) = (&model.run, page.of(Action::Timeline));
     let (hand, undoing) = (page.of(Action::ByHand), page.of(Action::Moves));
     let (is_folded, is_manual) = (model.per_run.timeline.is_folded(run), run.scene.view.manual);
@@ -55,7 +44,7 @@ fn bar(model: &Model, page: &Context) -> Html {
         true if is_manual && is_whole_page => {
             moves::view::strip(&model.per_run.moves, run, &undoing)
         }
-        true if has_steps => steps::bar(model, page),
+        true if has_steps => steps::of_moves(model, page),
         true => marked(model, page, folded(model, page)),
         false => lens(model, page),
     };
@@ -68,26 +57,29 @@ fn bar(model: &Model, page: &Context) -> Html {
     if model.takes_taps() && !run.player.is_playing() {
         (player.is_playing, player.steps) = (None, Steps::None);
     }
-    html! {
-        <div class={classes!("transport", is_compact(model).then_some("compact"))}>
+    let playback = html! {
+        <>
             { player.draw(run, page) }
             if is_whole_page && !is_compact(model) {
                 { by_hand::view::switch(run, &hand) }
             }
-            <div class="line-box">{ line }</div>
-            if is_whole_page {
-                { moves::view::buttons(script::can_undo_and_redo(model), &undoing) }
-            }
-            if let Some(embed) = run.window.embed {
-                if embed.has(Control::Step) {
-                    { notes::walk(run, &page.of(Action::Branches)) }
-                }
-            }
-            if is_whole_page || has_steps {
-                { controls::arrow(is_folded, &own) }
-            }
-        </div>
-    }
+        </>
+    };
+    let actions = match run.window.embed {
+        None => moves::view::buttons(script::can_undo_and_redo(model), &undoing),
+        Some(embed) if embed.has(Control::Step) => notes::walk(run, &page.of(Action::Branches)),
+        Some(_) => Html::default(),
+    };
+    let bar = Bar {
+        playback,
+        line,
+        actions,
+        unfolded: (!is_folded).then(|| unfolded(model, page)),
+        lacks_arrow: !is_whole_page && !has_steps,
+        is_compact: is_compact(model),
+        class: model.per_run.branches.other().filter(|_| !is_folded).map(|_| "compares"),
+    };
+    bar.draw(&own)
 }
 
 /// Draws the speed. In the laboratory, its menu also steps to an event and leads to breakpoints.

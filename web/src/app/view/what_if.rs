@@ -13,7 +13,7 @@ use crate::app::action::{Action as Any, Open};
 use crate::app::features::steps::what_if::{Finding, Source, WhatIf};
 use crate::app::features::{self, members};
 use crate::app::model::Model;
-use crate::app::view::{Context, steps};
+use crate::app::view::{Context, steppers};
 use crate::labs::register::what_if::{Values, Variable, variables};
 use crate::shared::run::stories;
 use crate::shared::ui::dropdown::Dropdown;
@@ -31,14 +31,18 @@ const MAX_NAMED: usize = 2;
 /// Draws the settings, or the button that opens them where there is no room.
 pub(crate) fn controls(model: &Model, page: &Context) -> Html {
     let (run, session) = (&model.run, &model.run.session);
+    // A value that has a stepper in the picture needs no second control.
+    let drawn = steppers::places(&model.shown());
+    let has_stepper = |it: &Variable| drawn.iter().any(|stepper| stepper.counted == it.counted);
     let value = |it: Variable| Some((it, count::value(session, it.counted)?));
+    let offered = variables(run.scene.lab).into_iter().filter(|it| !has_stepper(it));
     let is_known = !features::settings::conceals(model);
     let is_roomy = run.window.stage_px.is_none_or(|[width, _]| width >= ROOMY_PX);
     html! {
         <Controls
             page={page.of(Any::Settings)}
             lab={run.scene.lab}
-            values={variables(run.scene.lab).into_iter().filter_map(value).collect::<Rc<[_]>>()}
+            values={offered.filter_map(value).collect::<Rc<[_]>>()}
             planted={is_known.then(|| session.config().all_bugs().next())}
             members={members::offered(run)}
             is_open={is_roomy && !run.window.projector && !model.has_sheet()}
@@ -293,8 +297,10 @@ fn same_run(
 /// Names the moves that no longer apply.
 fn left_out(language: Language, what_if: &WhatIf) -> String {
     let named = what_if.left_out.iter().take(MAX_NAMED).map(|(index, made)| {
-        let (number, name) =
-            (index + 1, steps::name(language, what_if.before.session().names(), made));
+        let (number, name) = (
+            index + 1,
+            moves::words::name(language, what_if.before.session().names(), &made.choices),
+        );
         say!(language, "Step {number}, “{name}”, no longer applies.")
     });
     let count = what_if.left_out.len();

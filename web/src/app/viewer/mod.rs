@@ -4,7 +4,8 @@
 //! it tells no story. The [lazy UI](super::lazy_ui) follows in the background. Until it has loaded,
 //! the viewer takes the actions that go through a story, and the others wait.
 
-use lockstep_core::lab::{Choice, Lab, Names};
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption};
 use yew::prelude::*;
 
@@ -14,12 +15,13 @@ use crate::app::lazy_ui::Instead;
 use crate::app::model::Model;
 use crate::app::parts::{Part, laboratory, lazy_ui};
 use crate::app::update::{self, Before, visit};
-use crate::app::view::Context;
 use crate::app::view::story_frame::Parts;
+use crate::app::view::{Context, story_controls};
 use crate::app::{features, screen, view};
 use crate::labs::Shown;
+use crate::labs::play::Key;
+use crate::labs::raft::playground;
 use crate::labs::report::Sentence;
-use crate::player::interventions::lie;
 use crate::player::map;
 use crate::player::stage::space_time::Diagram;
 use crate::player::stage::view::Details;
@@ -31,9 +33,15 @@ use crate::shared::words::{Language, text, tr};
 
 /// The interface through which the first chunk calls the viewer chunk.
 pub trait Viewer: Sync {
+    /// Returns the function that lists the keys of Raft, which has no chunk of its own.
+    fn raft_keys(&self) -> fn(&Run, Language) -> Vec<Key>;
+
     /// Returns the part that an action has to wait for while the lazy UI has not loaded.
     fn lacks(&self, model: &Model, action: &Action, is_here: &dyn Fn(Part) -> bool)
     -> Option<Part>;
+
+    /// Tells whether an action that waits for a lab needs the laboratory chunk too.
+    fn needs_laboratory(&self, model: &Model, action: &Action) -> bool;
 
     /// Applies an action that [lacks](Self::lacks) nothing, in place of the lazy UI.
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect>;
@@ -41,16 +49,13 @@ pub trait Viewer: Sync {
     /// Updates the picture after an action, in place of the lazy UI.
     fn settle(&self, model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec<Effect>;
 
-    /// Labels an intervention on a story's timeline.
-    fn choice(&self, language: Language, names: Names, choice: &Choice) -> String;
-
     /// Returns the question that a story is about, or says where another run comes from.
     fn question(&self, language: Language, origin: Origin) -> String;
 
     /// Words a step's question from the answer that it asks for.
     fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String;
 
-    /// Draws the parts of a story's page that futures, a space-time diagram or a failure replace.
+    /// Draws the parts of a story's page that futures or a failure replace.
     fn instead(&self, model: &Model, page: &Context) -> Option<Instead>;
 
     /// Draws a story's sentence with the glossary's terms marked, if it is a built-in caption.
@@ -65,16 +70,19 @@ pub trait Viewer: Sync {
     /// Draws the space-time diagram that replaces the stage in a story about logical clocks.
     fn diagram(&self, shown: &Shown<'_>, page: &Context) -> Option<Html>;
 
-    /// Draws the buttons that show and hide the log table and the map, where there are any.
-    fn switches(&self, model: &Model, page: &Context) -> Option<Html>;
-
-    /// Draws a story's player, and the switches of its picture.
-    fn player(&self, model: &Model, telling: &Telling, page: &Context) -> Html;
+    /// Draws a story's bottom bar, with a phone's `buttons` and the timeline of `futures`.
+    fn story_bar(
+        &self,
+        model: &Model,
+        page: &Context,
+        buttons: Html,
+        futures: Option<Html>,
+    ) -> Html;
 
     /// Draws the invisible copies of a story's steps, which give a phone's sheet its height.
-    fn reserve(&self, model: &Model, telling: &Telling, page: &Context) -> Html;
+    fn reserve(&self, model: &Model, page: &Context) -> Html;
 
-    /// Draws the row below a story's picture: hints, and the actions for the selection.
+    /// Draws the row below a story's picture: the keys, or the actions for the selection.
     fn story_row(&self, model: &Model, page: &Context) -> Html;
 
     /// Draws the cards that replace a story's picture, if any: its figures, or the tour's claims.
@@ -83,15 +91,15 @@ pub trait Viewer: Sync {
     /// Draws the parts of a story as a chapter's figure.
     fn figure(&self, model: &Model, page: &Context, parts: Parts) -> Html;
 
-    /// Draws the button that shows the code of a story's step, if it has any. In a frame, its place
-    /// has the button that opens the story in Lockstep.
-    fn code_button(&self, model: &Model, page: &Context) -> Option<Html>;
+    /// Draws the dots with which a figure shows its steps.
+    fn dots(&self, model: &Model, page: &Context) -> Html;
+
+    /// Draws the links above a story's sentence, or a phone's button beside Next: the code of the
+    /// step, and its replay. A frame has the button that opens the story in Lockstep.
+    fn links(&self, model: &Model, page: &Context) -> Html;
 
     /// Draws the head of a story in a frame, which has only a phone's `title`.
     fn embedded_head(&self, page: &Context, title: Option<String>) -> Html;
-
-    /// Draws the legend of a story's folded timeline.
-    fn lane_legend(&self, model: &Model, language: Language) -> Html;
 
     /// Draws the page's notice.
     fn notice(&self, model: &Model, page: &Context) -> Html;
@@ -103,11 +111,15 @@ pub struct WholeViewer;
 
 /// Tells whether an action of a story only moves through it or answers its question.
 const fn is_reading(action: &story::Action) -> bool {
-    use story::Action::{LookInside, Taller, Tell};
-    !matches!(action, Tell(_) | LookInside | Taller(_))
+    use story::Action::{LookInside, Tell};
+    !matches!(action, Tell(_) | LookInside)
 }
 
 impl Viewer for WholeViewer {
+    fn raft_keys(&self) -> fn(&Run, Language) -> Vec<Key> {
+        playground::KEYS
+    }
+
     fn lacks(
         &self,
         model: &Model,
@@ -126,6 +138,10 @@ impl Viewer for WholeViewer {
             _ => false,
         };
         (!is_taken).then_some(Part::LazyUi)
+    }
+
+    fn needs_laboratory(&self, model: &Model, action: &Action) -> bool {
+        matches!(action, Action::Open(Open::Visit(None, link)) if visit::needs_laboratory(model, link))
     }
 
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
@@ -152,10 +168,6 @@ impl Viewer for WholeViewer {
         effects
     }
 
-    fn choice(&self, language: Language, names: Names, choice: &Choice) -> String {
-        language.choice_label(names, choice)
-    }
-
     fn question(&self, language: Language, origin: Origin) -> String {
         let source = match origin {
             Origin::Gallery(story) => return language.story_question(story),
@@ -179,12 +191,10 @@ impl Viewer for WholeViewer {
     fn instead(&self, model: &Model, page: &Context) -> Option<Instead> {
         let (run, telling) = (&model.run, model.story.as_ref()?);
         lazy_ui().and_then(|lazy_ui| lazy_ui.futures(model, telling, page)).or_else(|| {
-            // A space-time diagram is a timeline itself.
-            let course = Diagram::of(run).map(|_| Html::default());
             let sentence = view::story_trouble::sentence(run, telling, page.language);
             let has_failed = sentence.is_some_and(|it| it.is_failure);
             let notes = view::lesson::notes(model, page.language, has_failed);
-            Some(Instead { has_failed, notes, course, ..Instead::default() })
+            Some(Instead { has_failed, notes, ..Instead::default() })
         })
     }
 
@@ -224,55 +234,32 @@ impl Viewer for WholeViewer {
         Some(Diagram::of(shown.run)?.draw(shown.interventions, &page.of(Action::Interventions)))
     }
 
-    fn switches(&self, model: &Model, page: &Context) -> Option<Html> {
-        let log = crate::labs::raft::log_switch(&model.run, &page.of(Action::from));
-        let log = log.filter(|_| !model.run.scene.layout.is_map());
-        let map = map::view::switch(&model.run, &page.of(Action::Map));
-        Some(html! { <>{ log.unwrap_or_default() }{ map.unwrap_or_default() }</> })
+    fn story_bar(
+        &self,
+        model: &Model,
+        page: &Context,
+        buttons: Html,
+        futures: Option<Html>,
+    ) -> Html {
+        let bar = |telling| story_controls::of_story(model, telling, page, buttons, futures);
+        model.story.as_ref().map(bar).unwrap_or_default()
     }
 
-    fn player(&self, model: &Model, telling: &Telling, page: &Context) -> Html {
-        let player = story::controls::player(telling, &model.run, &page.of(Action::Story));
-        let switches = self.switches(model, page).unwrap_or_default();
-        html! { <><div class="transport">{ player }</div><div class="views">{ switches }</div></> }
-    }
-
-    fn reserve(&self, model: &Model, telling: &Telling, page: &Context) -> Html {
+    fn reserve(&self, model: &Model, page: &Context) -> Html {
         let (run, language) = (&model.run, page.language);
-        let has_offer = tour::view::offer(telling, &page.of(Action::Tour)).is_some()
-            || view::practice::way_back(model, page).is_some();
-        let has_chapter = features::chapters::of_story(model, telling).is_some();
-        story::reserve::copies(run, language, has_offer, has_chapter, |it| {
-            view::story::worded(run, it, language)
-        })
+        story::reserve::copies(run, language, |it| view::story::worded(run, it, language))
     }
 
     fn story_row(&self, model: &Model, page: &Context) -> Html {
         let Some(telling) = &model.story else { return Html::default() };
-        if let Some(tool) = lazy_ui().and_then(|lazy_ui| lazy_ui.tool(model, page)) {
-            return tool;
+        html! {
+            <>
+                if telling.has_sheet(&model.run) {
+                    { story_controls::signs(model, page) }
+                }
+                <div class="foot-row">{ story_controls::row(model, telling, page) }</div>
+            </>
         }
-        if model.run.window.is_figure() {
-            return view::figure::tools(model, page);
-        }
-        let (own, command) = (page.of(Action::Story), page.dispatch.reform(Action::from));
-        let signs = view::signs(&model.run, view::lab_page(model), page.language);
-        let offer = view::story_futures::offer(model, telling, page);
-        let offer = offer.or_else(|| features::tuning::offer(model, telling, page));
-        let row = match lazy_ui().and_then(|it| it.story_keys(model, page)) {
-            Some(keys) => html! { <>{ keys }{ offer.unwrap_or_default() }</> },
-            None => story::row::row(telling, &model.run, &own, &command, signs, offer),
-        };
-        let of_tour = tour::view::offer(telling, &page.of(Action::Tour));
-        let of_tour = view::practice::way_back(model, page).or(of_tour);
-        let is_over = telling.is_at_end(&model.run) && !telling.is_left(&model.run);
-        let chapter = features::chapters::of_story(model, telling).filter(|_| is_over);
-        let pages = features::chapters::pages(model);
-        let chapter = chapter.map(|it| pages.button(it, page.language));
-        let write = lie::view::missing_write(&model.run, &page.of(Action::Interventions));
-        let write = write.unwrap_or_default();
-        let moves = view::by_hand::in_story(model, page);
-        html! { <>{ of_tour.or(chapter).unwrap_or_default() }{ write }{ row }{ moves }</> }
     }
 
     fn cards(&self, model: &Model, page: &Context) -> Option<Html> {
@@ -287,20 +274,31 @@ impl Viewer for WholeViewer {
         view::figure::frame(model, page, parts)
     }
 
-    fn code_button(&self, model: &Model, page: &Context) -> Option<Html> {
-        let telling = model.story.as_ref()?;
-        let (window, has_sheet) = (model.run.window, telling.has_sheet(&model.run));
-        let is_framed = window.embed.is_some() && !window.is_figure() && !has_sheet;
-        features::code::button(model, page)
-            .or_else(|| is_framed.then(|| view::story_frame::open_alone(page)))
+    fn dots(&self, model: &Model, page: &Context) -> Html {
+        let telling = model.story.as_ref().filter(|_| model.run.window.is_figure());
+        let own = page.of(Action::Story);
+        telling.map(|it| view::figure::dots(it, &model.run, &own)).unwrap_or_default()
+    }
+
+    fn links(&self, model: &Model, page: &Context) -> Html {
+        let Some(telling) = &model.story else { return Html::default() };
+        let (run, own) = (&model.run, page.of(Action::Story));
+        let is_desk = !telling.is_home() && !run.window.is_figure() && !telling.has_sheet(run);
+        html! {
+            <>
+                { features::code::button(model, page).unwrap_or_default() }
+                if is_desk && telling.story != Some(Story::DEMO) {
+                    { story::controls::once_more(telling, run, &own) }
+                }
+                if is_desk && run.window.embed.is_some() {
+                    { view::story_frame::open_alone(page) }
+                }
+            </>
+        }
     }
 
     fn embedded_head(&self, page: &Context, title: Option<String>) -> Html {
         view::story_frame::embedded_head(page, title)
-    }
-
-    fn lane_legend(&self, model: &Model, language: Language) -> Html {
-        crate::player::timeline::legend::legend(&model.run, language)
     }
 
     fn notice(&self, model: &Model, page: &Context) -> Html {

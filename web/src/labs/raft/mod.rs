@@ -92,7 +92,7 @@ impl LabPage for RaftPage {
     }
 
     fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
-        playground::loaded().map(|it| it.keys(run, language)).unwrap_or_default()
+        playground::loaded_keys(run, language)
     }
 
     fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {

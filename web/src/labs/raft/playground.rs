@@ -1,4 +1,5 @@
-//! Raft's free play. It loads with the laboratory, so the first chunk calls it through a trait.
+//! Raft's free play, which the first chunk calls indirectly. The keys load with the viewer, because
+//! stories have them too, and the answers with the laboratory.
 
 use std::sync::OnceLock;
 
@@ -11,7 +12,6 @@ use crate::shared::words::Language;
 
 /// The methods of [`LabPage`](crate::labs::LabPage) that only free play needs.
 pub trait Playground: Sync {
-    fn keys(&self, run: &Run, language: Language) -> Vec<Key>;
     fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer>;
     fn facts(&self, moved: &Moved<'_>) -> Vec<u64>;
     fn opening(&self, language: Language, view: &LabView) -> Option<String>;
@@ -21,10 +21,6 @@ pub trait Playground: Sync {
 pub(crate) struct WholePlayground;
 
 impl Playground for WholePlayground {
-    fn keys(&self, run: &Run, language: Language) -> Vec<Key> {
-        keys::keys(run, language)
-    }
-
     fn answer(&self, language: Language, moved: &Moved<'_>) -> Option<Answer> {
         answer::answer(language, moved)
     }
@@ -50,4 +46,24 @@ pub(super) fn loaded() -> Option<&'static dyn Playground> {
     #[cfg(not(target_family = "wasm"))]
     install(&WholePlayground);
     LOADED.get().copied()
+}
+
+/// The function that lists Raft's keys.
+pub(crate) type Keys = fn(&Run, Language) -> Vec<Key>;
+
+/// The implementation in the viewer chunk.
+pub(crate) const KEYS: Keys = keys::keys;
+
+static LOADED_KEYS: OnceLock<Keys> = OnceLock::new();
+
+/// Installs the keys once their chunk has loaded.
+pub(crate) fn install_keys(keys: Keys) {
+    let _ = LOADED_KEYS.set(keys);
+}
+
+/// Lists the keys, if they have loaded.
+pub(super) fn loaded_keys(run: &Run, language: Language) -> Vec<Key> {
+    #[cfg(not(target_family = "wasm"))]
+    install_keys(KEYS);
+    LOADED_KEYS.get().map(|keys| keys(run, language)).unwrap_or_default()
 }

@@ -1,7 +1,8 @@
 //! The one player of stories, the demo, the laboratory, exercises and embedded pages.
 //!
-//! Its order is Play, the steps, and the time with the speed. By hand, "Deliver all" replaces the
-//! time. A screen says which parts apply, and puts its timeline after them.
+//! Its order is Play, the buttons for single events, and the time with the speed. By hand, "Deliver
+//! all" replaces the time. A screen says which parts apply, and puts them into the
+//! [bar](crate::player::bar).
 
 use lockstep_core::sim::time::Moment;
 use yew::prelude::*;
@@ -45,8 +46,6 @@ pub(crate) enum Steps {
     Events,
     /// The previous and the next change of the picture, with their handlers.
     Changes([Callback<MouseEvent>; 2]),
-    /// The replay of a story's step, with its handler if there is a step to replay.
-    Again(Option<Callback<MouseEvent>>),
 }
 
 impl Player {
@@ -95,9 +94,6 @@ impl Player {
                 let has_past = run.scene.moment != Moment::START;
                 step(tr!(language, "Previous change"), paths::BACK, has_past, Some(back));
                 step(tr!(language, "Next change"), paths::FORWARD, true, Some(forward));
-            }
-            Steps::Again(onclick) if has(Control::Play) => {
-                step(tr!(language, "Once more"), paths::AGAIN, onclick.is_some(), onclick);
             }
             _ => {}
         }

@@ -1,11 +1,11 @@
-//! The places of Raft's clients in the laboratory.
+//! The places of Raft's clients.
 //!
 //! More than two clients would take a row from the ring. So a client is drawn only while it takes
 //! part, in a *seat*: the free corner that is nearest to its server. The row returns if the corners
 //! do not suffice, or if the user selects an idle client.
 
 use lockstep_core::lab::view::{ClientView, OutcomeView, RoleView, ServerView};
-use lockstep_core::lab::{Lab, LabView};
+use lockstep_core::lab::{Choice, Lab, LabView};
 
 use crate::player::interventions::Action;
 use crate::shared::geometry::{Layout, Point};
@@ -22,7 +22,20 @@ const BUTTON_HEIGHT: f64 = 46.0;
 fn has_seats(run: &Run) -> bool {
     let layout = &run.scene.layout;
     let is_ring = run.scene.lab == Lab::Raft && !layout.is_map() && layout.log_rows().is_none();
-    is_ring && !layout.told && layout.clients.len() > 2 && run.session.config().load_us.is_none()
+    let is_crowded = layout.clients.len() > 2 && run.session.config().load_us.is_none();
+    is_ring && is_crowded && (!layout.told || has_spare_client(run))
+}
+
+/// Tells whether a client has no part in the script. A story shows all its clients otherwise,
+/// because a caption may speak of one that has long been idle.
+fn has_spare_client(run: &Run) -> bool {
+    let choices = run.session.choices().iter().enumerate();
+    let script = choices.filter(|(index, _)| !run.session.is_by_hand(*index));
+    let asks = |client: &ClientView| {
+        let mut choices = script.clone().map(|(_, (_, choice))| choice);
+        choices.any(|it| matches!(it, Choice::Operate { node, .. } if *node == client.node))
+    };
+    !run.scene.view.clients.iter().all(asks)
 }
 
 /// Moves the clients to their places at the cursor.

@@ -10,28 +10,12 @@ use crate::shared::picture::emblems::message_icon;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
-use crate::shared::ui::icons::{icon, icon_button, paths};
+use crate::shared::ui::icons::{icon_button, paths};
 use crate::shared::ui::kinds::Group;
 use crate::shared::words::{Language, Text, text, tr};
 
 /// A group of messages in the filter, with the lab's name for it and the kind that is its icon.
 pub(crate) type Named = (Group, &'static str, MessageKind);
-
-/// Draws the arrow that unfolds the timeline, or folds it.
-pub(crate) fn arrow(is_folded: bool, page: &Page<Action>) -> Html {
-    let label = tr!(page.language, "Lanes and branches");
-    html! {
-        <button
-            class="icon-button unfold"
-            aria-label={label}
-            title={label}
-            aria-expanded={(!is_folded).to_string()}
-            onclick={page.on::<MouseEvent>(Action::Unfold(is_folded))}
-        >
-            { icon(if is_folded { paths::UP } else { paths::DOWN }) }
-        </button>
-    }
-}
 
 /// Draws the row above the unfolded lanes.
 pub(crate) fn row(timeline: &Timeline, run: &Run, page: &Page<Action>, groups: Vec<Named>) -> Html {

@@ -1,4 +1,4 @@
-//! The legend of a story's folded timeline: its rows' nodes, and the name of each colour so far.
+//! The legend of a story's lanes: the name of each colour so far.
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Lab;
@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::shared::geometry::Form;
 use crate::shared::run::Run;
 use crate::shared::ui::icons::state_class;
-use crate::shared::words::{Language, say, words};
+use crate::shared::words::{Language, words};
 
 /// The number of bands that are read of each lane, so that a frame's cost does not grow with the
 /// run.
@@ -35,19 +35,6 @@ fn states_seen(lanes: &[Lane<'_>], now_us: u64) -> Vec<LaneState> {
     others
 }
 
-/// Lists names in their order, with a range for three or more that differ only in their numbers.
-fn ranges(names: &[String]) -> String {
-    let is_alike = |one: &String, other: &String| {
-        one.trim_end_matches(|it: char| it.is_ascii_digit())
-            == other.trim_end_matches(|it: char| it.is_ascii_digit())
-    };
-    let range = |alike: &[String]| match alike {
-        [first, _, .., last] => format!("{first}–{last}"),
-        _ => alike.join(", "),
-    };
-    names.chunk_by(is_alike).map(range).collect::<Vec<_>>().join(", ")
-}
-
 /// Draws the legend. It names no state that lies ahead, which could answer an open question.
 pub(crate) fn legend(run: &Run, language: Language) -> Html {
     let lanes = run.session.lanes(run.focus.line);
@@ -64,8 +51,6 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
         use LaneState::{Candidate, Follower, PreCandidate};
         states.retain(|state| !matches!(state, Follower | PreCandidate | Candidate));
     }
-    let name = |lane: &Lane<'_>| language.node_label(lane.name);
-    let names: Vec<_> = lanes.iter().map(name).collect();
     let entry = |state: LaneState| {
         html! {
             <span key={state as usize}>
@@ -74,12 +59,8 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
             </span>
         }
     };
-    let nodes = ranges(&names);
     html! {
         <p class="lane-legend" aria-hidden="true">
-            <span class="intro">
-                { say!(language, "Rows: {nodes}") }
-            </span>
             <span>{ for states.into_iter().map(entry) }</span>
         </p>
     }
@@ -102,11 +83,5 @@ mod tests {
         assert_eq!(states_seen(&lanes, 1_000), [LaneState::Follower]);
         let all = states_seen(&lanes, 1_000_000);
         assert!(all.len() == 3 && all.contains(&LaneState::Leader), "{all:?}");
-    }
-
-    #[test]
-    fn the_rows_are_named_in_order() {
-        let names = ["n1", "n2", "n3", "c1", "c2", "store"].map(str::to_owned);
-        assert_eq!(ranges(&names), "n1–n3, c1, c2, store");
     }
 }

@@ -75,6 +75,9 @@ const PRINTED: u32 = 666;
 pub struct Timeline {
     /// Whether the user has unfolded the lanes: see [`Timeline::is_folded`].
     pub is_unfolded: bool,
+    /// Whether the user has unfolded the timeline of a story, an exercise or the story editor.
+    /// Unlike in the laboratory, that holds for only one run.
+    pub is_asked_for: bool,
     /// Whether the screen has no lanes to unfold, as an exercise.
     pub stays_folded: bool,
     /// Whether the steps take the place of the folded lanes, also in an embedded page.
@@ -201,7 +204,7 @@ impl Timeline {
     }
 
     /// Tells whether the lanes are thin lines in the laboratory's bottom bar. Paper and an embedded
-    /// page always have them in full, and a story folds its own timeline.
+    /// page always have them in full, and so does a story that is asked for them.
     #[must_use]
     pub fn is_folded(&self, run: &Run) -> bool {
         let has_lanes =

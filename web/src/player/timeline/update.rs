@@ -37,6 +37,7 @@ pub(crate) fn update(
     }
     let frame = timeline.frame(run, is_compared);
     match action {
+        Action::Unfold(unfolds) if run.is_told() => timeline.is_asked_for = unfolds,
         Action::Unfold(unfolds) => (timeline.is_unfolded, timeline.window) = (unfolds, None),
         Action::Measured(width) => run.window.line_px = width,
         Action::Press(touch, pans) => return press(timeline, run, &frame, touch, pans),

@@ -1,13 +1,13 @@
 //! The demo: one story of the whole system that plays by itself, in eight scenes.
 //!
 //! It differs from other stories in two ways. A step's sentence is shown while the run plays
-//! towards that step, so the reader sees what the sentence says as it happens. And a bar of scenes
-//! replaces the dots and the timeline.
+//! towards that step, so the reader sees what the sentence says as it happens. And the steps of its
+//! bottom bar are its scenes.
 //!
 //! - `scenes`: the division of the story's steps into scenes;
 //! - `update`: playing, pausing and stepping;
 //! - `pace`: the time that each step takes;
-//! - `view`: the strip with the sentence, and the bar of scenes;
+//! - `view`: the strip with the sentence, and its parts of the bottom bar;
 //! - `words`: the texts.
 
 mod pace;

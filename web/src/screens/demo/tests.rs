@@ -95,7 +95,7 @@ fn with_reduced_motion_it_waits_and_jumps_from_step_to_step() {
     let mut model = page();
     model.run.window.reduced_motion = true;
     let mut model = visit(model, "demo");
-    assert!(!model.is_moving() && Rendered::of(&model).texts(".scenes .play").is_empty());
+    assert!(!model.is_moving() && Rendered::of(&model).texts(".transport .play").is_empty());
     act(&mut model, [Action::Story(Next), Action::Play(Play::Toggle)]);
     assert!(!model.is_moving());
     assert_eq!(now_us(&model), model.run.captions[2].at.time_us);
@@ -117,9 +117,9 @@ fn the_bar_names_the_scene_and_leads_to_its_chapter() {
     act(&mut model, [Action::Story(To(first))]);
     watch(&mut model, 1);
     let shown = Rendered::of(&model);
-    assert_eq!(shown.text(".scenes [aria-current]"), "Deadlock");
+    assert_eq!(shown.text(".lesson-steps [aria-current]"), "3 Deadlock");
     assert_eq!(shown.text(".asked"), "The system in three minutes · 3 of 8");
-    assert_eq!(shown.texts(".scene-track [width='100%']").len(), 2);
+    assert_eq!(shown.attributes("[aria-current=step]", "data-step"), [(first + 1).to_string()]);
     assert!(shown.text(".more-about[href='learn/locks/']").starts_with("Chapter 8: "));
     assert!(Scene::ALL.into_iter().all(|scene| scene.chapter().is_some()));
 }
@@ -236,7 +236,7 @@ fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
     let shown = Rendered::of(&model);
     assert!(shown.text(".asked").starts_with("You crashed n3."));
     assert!(shown.text("#sentence").contains("3 shipped"), "{}", shown.text("#sentence"));
-    assert_eq!(shown.text(".demo-strip .hint"), "Tap n3 to start it again.");
+    assert_eq!(shown.text(".foot > .hint"), "Tap n3 to start it again.");
     act(&mut model, [Action::Touch(N3)]);
     assert!(model.run.scene.view.servers[2].up);
 
@@ -258,9 +258,9 @@ fn the_hint_names_any_stopped_node_in_every_picture() {
     for step in [5, 13, 18] {
         for (node, name) in [(N3, "n3"), (NodeId(5), "c1"), (NodeId(7), "store")] {
             let mut model = opened(&format!("demo&step={step}"));
-            assert_eq!(Rendered::of(&model).text(".demo-strip .hint"), "Tap a machine to stop it.");
+            assert_eq!(Rendered::of(&model).text(".foot > .hint"), "Tap a machine to stop it.");
             act(&mut model, [Action::Touch(node)]);
-            let hint = Rendered::of(&model).text(".demo-strip .hint");
+            let hint = Rendered::of(&model).text(".foot > .hint");
             assert_eq!(hint, format!("Tap {name} to start it again."), "step {step}");
         }
     }
@@ -280,7 +280,7 @@ fn another_run_with_the_same_captions_is_an_ordinary_story() {
         let mut scenario = Story::DEMO.in_english();
         scenario.seed += seed_change;
         let shown = Rendered::of(&opened(&scenario.encode()));
-        assert_eq!(shown.texts(".scenes").len(), usize::from(is_demo));
+        assert_eq!(shown.texts(".page.demo").len(), usize::from(is_demo));
     }
 }
 
@@ -325,7 +325,7 @@ fn an_embedded_story_takes_the_steps_that_its_controls_allow() {
         watch(&mut model, 1);
         act(&mut model, [Action::Touch(N3)]);
         assert_eq!(model.run.scene.view.servers[2].up, !can_break, "{query}");
-        assert_eq!(Rendered::of(&model).texts(".demo-strip .hint").len(), usize::from(can_break));
+        assert_eq!(Rendered::of(&model).texts(".foot > .hint").len(), usize::from(can_break));
     }
 }
 

@@ -7,6 +7,7 @@
 //! - `changes`: the steps that change the picture;
 //! - `form`: a move that is being put together;
 //! - `kept`: the attempts in the browser's storage;
+//! - `keys`: the keys of the allowed moves;
 //! - `list`: the built-in exercises;
 //! - `menu`: the allowed moves at a node;
 //! - `update`: action handling;
@@ -20,6 +21,7 @@ mod form;
 pub(crate) mod kept;
 #[cfg(test)]
 mod kept_tests;
+pub(crate) mod keys;
 pub(crate) mod list;
 pub(crate) mod menu;
 #[cfg(test)]
@@ -265,6 +267,12 @@ impl Solving {
     /// Tells whether a move is being put together.
     pub(crate) const fn has_form(&self) -> bool {
         self.form.is_some()
+    }
+
+    /// Tells whether that move needs a message in flight, and so a moment on the timeline.
+    pub(crate) fn picks_message(&self) -> bool {
+        use MoveKind::{Delay, Duplicate, Lose};
+        self.form.as_ref().is_some_and(|it| matches!(it.permission.kind, Lose | Duplicate | Delay))
     }
 
     /// Closes the form of a move, or else the open sheet. Returns whether either was open.

@@ -163,7 +163,8 @@ fn marking_opens_a_hand_in_for_reading_at_its_first_move() {
         [Any::Marking(marking::Action::Watch(String::new())), Any::Open(Open::Link(link))],
     );
     let shown = Rendered::of(&model);
-    assert_eq!(shown.text(".move-walk b"), "Move 1 of 8");
+    assert_eq!(shown.text(".lesson-steps [aria-current] b"), "1");
+    assert_eq!(shown.text(".folded-steps"), "7–8");
     assert_eq!(shown.texts(".exercise-record .made-move").len(), 8);
     assert_eq!(shown.text(".exercise-record blockquote"), "Nobody else knows.");
     assert!(

@@ -36,6 +36,12 @@ pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String
         MoveKind::AtPlace(PowerOff) => tr!(language, "Cut the power"),
         MoveKind::AtPlace(PowerOn) => tr!(language, "Restore the power"),
         MoveKind::Locate => tr!(language, "Move a node"),
+        MoveKind::Request(verb) if lab.has_store_clients() && verb == "put" => {
+            tr!(language, "Write", context = "verb: a key")
+        }
+        MoveKind::Request(verb) if lab.has_store_clients() && verb == "get" => {
+            tr!(language, "Read", context = "verb: a key")
+        }
         MoveKind::Request(verb) => return capitalised(words(lab).translated(language, verb)),
         MoveKind::Set(setting) => language.setting(*setting),
     };
@@ -61,7 +67,7 @@ pub(crate) fn going_on(language: Language, duration_us: u64) -> String {
     say!(language, "After the last tap, the run goes on by itself for {duration}")
 }
 
-/// Names a setting with a value: "PreVote: on".
+/// Names a setting with a value: "Pre-vote: on".
 pub(crate) fn setting(language: Language, (setting, value): (AnySetting, u64)) -> String {
     let (name, value) = (language.setting(setting), language.setting_value(setting, value));
     say!(language, "{name}: {value}")
@@ -104,7 +110,7 @@ pub(crate) fn condition(language: Language, config: &LabConfig, line: &GoalLine)
         Replay::With(name, value) => setting(language, (name, value)),
         Replay::WithYours => say!(language, "your setting"),
     };
-    // Translators: {changed} is "your setting", or a setting such as "PreVote: on".
+    // Translators: {changed} is "your setting", or a setting such as "Pre-vote: on".
     say!(language, "{sentence} (Replayed with {changed}.)")
 }
 

@@ -41,16 +41,20 @@ impl Following {
 
     /// Parses the text that [`Self::stored`] wrote.
     pub(super) fn recalled(text: &str) -> Option<Self> {
-        let (place, link) = text.split_once(' ')?;
+        let mut words = text.split(' ');
+        let (place, link) = (words.next()?, words.next()?);
         let list = List::read(link)?.ok()?;
         let place = place.parse().ok().filter(|place| *place < list.items.len());
         Some(Self { place, ..Self::new(list) })
     }
 
-    /// Returns the text that restores the list and the place after a reload.
+    /// Returns the text that restores the list and the place after a reload. The items' addresses
+    /// follow, by which a chapter's page leads on without the program (`web/runtime/chapters.js`).
     pub(crate) fn stored(&self) -> String {
         let place = self.place.map_or("-".to_owned(), |place| place.to_string());
-        format!("{place} {}", self.link)
+        let items = self.list.items.iter().zip(&self.fragments);
+        let addresses = items.map(|(item, it)| if is_known(&item.target) { it } else { "-" });
+        format!("{place} {} {}", self.link, Vec::from_iter(addresses).join(" "))
     }
 
     /// Finds the item that the page shows, preferring the one opened last. Returns whether `place`

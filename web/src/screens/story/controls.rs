@@ -1,8 +1,8 @@
-//! A story's use of the player, and the button that shows it on a phone.
+//! A story's use of the player.
 
 use yew::prelude::*;
 
-use crate::player::playback::controls::{Player, Press, Steps};
+use crate::player::playback::controls::{Player, Press};
 use crate::player::playback::speed;
 use crate::screens::story::{Action, Telling};
 use crate::shared::run::Run;
@@ -16,10 +16,9 @@ pub(crate) fn player(telling: &Telling, run: &Run, page: &Page<Action>) -> Html 
     if run.window.reduced_motion {
         return Player::default().draw(run, page);
     }
-    let steps = Steps::Again(telling.way_behind(run).map(|_| page.on(Action::Again)));
     let is_playing = Some(run.player.is_moving());
     let press = Press::Custom(play_action(telling, run).map(|action| page.on(action)));
-    Player { is_playing, press, steps, speed: tempo(run, page), deliver: None }.draw(run, page)
+    Player { is_playing, press, speed: tempo(run, page), ..Player::default() }.draw(run, page)
 }
 
 /// Returns the action of Play or Pause. It never skips a question or leaves the story.
@@ -37,18 +36,15 @@ pub(crate) fn tempo(run: &Run, page: &Page<Action>) -> Html {
     speed::of_story(page.language, run.player.tempo(), &page.dispatch.reform(Action::Tempo))
 }
 
-/// Draws the button that swaps a phone's caption for the timeline and the player, and back.
-pub(crate) fn toggle(telling: &Telling, page: &Page<Action>) -> Html {
-    let (label, is_open) = (tr!(page.language, "Timeline and controls"), telling.shows_controls);
+/// Draws the button that replays the way to the current step, if there is one to replay.
+pub(crate) fn once_more(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
+    let may_play = !run.window.reduced_motion && shows(run.window.embed, Control::Play);
     html! {
-        <button
-            class="icon-button to-controls"
-            aria-label={label}
-            title={label}
-            aria-expanded={is_open.to_string()}
-            onclick={page.on::<MouseEvent>(Action::Controls(!is_open))}
-        >
-            { icon(if is_open { paths::CLOSE } else { paths::UP }) }
-        </button>
+        if may_play && telling.way_behind(run).is_some() {
+            <button class="once-more" onclick={page.on::<MouseEvent>(Action::Again)}>
+                { icon(paths::AGAIN) }
+                { tr!(page.language, "Once more") }
+            </button>
+        }
     }
 }

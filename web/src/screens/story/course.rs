@@ -1,6 +1,5 @@
-//! A story's compact timeline: a thin line for each node, with short labels for the main events.
-//!
-//! Nothing after the cursor is shown, because it could reveal the answer to a question.
+//! A compact timeline: a thin line for each node, with short labels for the main events. It stands
+//! above a curve of futures, and above the story editor's captions.
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Choice;
@@ -9,15 +8,11 @@ use lockstep_core::lab::view::{OperationView, OutcomeView};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::history::Band;
 use lockstep_core::sim::order::arrange;
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::player::timeline::lanes::thickness;
-use crate::player::timeline::ruler::horizon_us;
-use crate::screens::story::{Action, Telling};
 use crate::shared::run::Run;
-use crate::shared::ui::Page;
-use crate::shared::ui::icons::{icon, paths, state_class};
+use crate::shared::ui::icons::state_class;
 use crate::shared::words::number::{fraction, real, tenths, whole};
 use crate::shared::words::{Language, columns, say, tr};
 
@@ -33,8 +28,6 @@ const WORDS: f64 = 22.0;
 const MAX_BANDS: u64 = 500;
 /// The width of a letter, in pixels.
 const LETTER: i64 = 9;
-/// The width that the expand button takes at the end of the row of labels, in pixels.
-const PULL: i64 = 14;
 
 /// The classes of a client's request, of a crash or restart, and of one labelled at its left.
 const REQUEST: &str = "done request";
@@ -45,65 +38,6 @@ const HEAL: &str = "done healed";
 
 /// Returns a short label for an intervention, or `None` if none is available.
 pub(crate) type SayChoice<'a> = &'a dyn Fn(&Choice) -> Option<String>;
-
-/// The parts of the timeline that the first chunk cannot produce itself.
-pub(crate) struct Drawn<'a> {
-    /// The full lanes with messages, if the timeline is expanded.
-    pub(crate) lanes: Option<Html>,
-    /// The legend for the colours of the thin lines.
-    pub(crate) legend: Html,
-    pub(crate) say: SayChoice<'a>,
-    /// The time at which the run answers the current question, in microseconds, and the question.
-    pub(crate) asked: Option<(u64, String)>,
-}
-
-/// Draws the timeline, compact or expanded.
-pub(crate) fn course(
-    telling: &Telling,
-    run: &Run,
-    page: &Page<Action>,
-    Drawn { lanes, legend, say, asked }: Drawn<'_>,
-) -> Html {
-    let is_tall = lanes.is_some();
-    // The button also acts as a handle: dragging out of it expands or collapses the timeline.
-    let dispatch = page.dispatch.clone();
-    let pull = Callback::from(move |event: PointerEvent| {
-        let Some(handle) = event.target_dyn_into::<Element>() else { return };
-        let (area, y) = (handle.get_bounding_client_rect(), f64::from(event.client_y()));
-        if event.buttons() & 1 == 1 && (y < area.top() || y >= area.bottom()) {
-            dispatch.emit(Action::Taller(y < area.top()));
-        }
-    });
-    // Touch captures the pointer implicitly, which would suppress `pointerleave`.
-    let set_free = |event: PointerEvent| {
-        if let Some(touched) = event.target_dyn_into::<Element>() {
-            let _ = touched.release_pointer_capture(event.pointer_id());
-        }
-    };
-    let label = tr!(page.language, "Timeline with messages");
-    html! {
-        <section
-            class={classes!("course", is_tall.then_some("tall"))}
-            aria-label={tr!(page.language, "Timeline")}
-        >
-            <button
-                class="pull"
-                aria-label={label}
-                title={label}
-                aria-expanded={is_tall.to_string()}
-                onclick={page.on::<MouseEvent>(Action::Taller(!is_tall))}
-                onpointerdown={set_free}
-                onpointerleave={pull}
-            >
-                { icon(if is_tall { paths::DOWN } else { paths::UP }) }
-            </button>
-            { lanes.unwrap_or_else(|| thin(telling, run, page, say, asked)) }
-            if !is_tall {
-                { legend }
-            }
-        </section>
-    }
-}
 
 /// The part of the run that the timeline shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -120,32 +54,8 @@ pub(crate) const fn first_middle(pitch: f64) -> f64 {
     WORDS + pitch * LINE / 2.0
 }
 
-/// Draws the compact timeline up to the cursor.
-fn thin(
-    telling: &Telling,
-    run: &Run,
-    page: &Page<Action>,
-    say: SayChoice<'_>,
-    asked: Option<(u64, String)>,
-) -> Html {
-    let now_us = run.scene.moment.time_us;
-    // End the axis soon after the last step, even if the run goes on. Leave more room if a question
-    // needs a label there.
-    let rest = if asked.is_some() { 3 } else { 16 };
-    let last_us = telling.steps(run).last().map(|step| step.at.time_us + step.at.time_us / rest);
-    let horizon_us = horizon_us(run);
-    let end_us = last_us.map_or(horizon_us, |last_us| last_us.min(horizon_us)).max(now_us);
-    line(run, page.language, Extent { end_us, seen_us: now_us, pitch: None }, say, asked)
-}
-
-/// Draws a thin line for each node. `asked` is the pending question, with the time of its answer.
-pub(crate) fn line(
-    run: &Run,
-    language: Language,
-    extent: Extent,
-    say: SayChoice<'_>,
-    asked: Option<(u64, String)>,
-) -> Html {
+/// Draws a thin line for each node.
+pub(crate) fn line(run: &Run, language: Language, extent: Extent, say: SayChoice<'_>) -> Html {
     let Extent { end_us, pitch, .. } = extent;
     let place = |time_us: u64| fraction(0, end_us, time_us) * 100.0;
     let percent = |share: f64| format!("{}%", tenths(share));
@@ -189,7 +99,7 @@ pub(crate) fn line(
             <g>{ for (0..).zip(&lanes).map(lane) }</g>
             <line class="stem" x1={now.clone()} x2={now} y1={tenths(WORDS)} y2={height.clone()} />
             <g class="phases">
-                { for phases(run, language, &lanes, extent, say, asked).into_iter().map(word) }
+                { for phases(run, language, &lanes, extent, say).into_iter().map(word) }
             </g>
         </svg>
     }
@@ -226,17 +136,15 @@ struct Phase {
     class: &'static str,
 }
 
-/// Returns the labels that fit on the timeline: elections, interventions, committed writes and the
-/// pending question. A request gives way to a crash or a restart, unless it is a committed write.
+/// Returns the labels that fit on the timeline: elections, interventions and committed writes.
+/// A request gives way to a crash or a restart, unless it is a committed write.
 fn phases(
     run: &Run,
     language: Language,
     lanes: &[Lane<'_>],
     Extent { end_us, seen_us, .. }: Extent,
     say: SayChoice<'_>,
-    asked: Option<(u64, String)>,
 ) -> Vec<Phase> {
-    let now_us = run.scene.moment.time_us;
     let servers = if run.scene.lab.has_raft() { run.session.names().servers } else { 0 };
     let elected = lanes.iter().take(servers.into()).flat_map(|lane| {
         let leading = lane.bands.iter().filter(|band| Lane::state(band) == LaneState::Leader);
@@ -248,17 +156,9 @@ fn phases(
     });
     let mut all: Vec<Phase> = elected.chain(done(run, language, say)).collect();
     all.retain(|phase| phase.at_us <= seen_us);
-    if let Some((at_us, question)) = asked {
-        let time = |at_us| format!("{} s", language.brief(at_us));
-        let now = time(now_us);
-        let text = say!(language, "now: {now}");
-        all.push(Phase { at_us: now_us, text, came_to: None, class: "now" });
-        let came_to = Some(lowered(&question));
-        all.push(Phase { at_us, text: time(at_us), came_to, class: "asked-then" });
-    }
     arrange(&mut all, |phase| (phase.at_us, 0));
     let width = f64::from(run.window.line_px);
-    let right = whole(width) - PULL;
+    let right = whole(width);
     let place = |at_us| whole(fraction(0, end_us, at_us) * width);
     let length = |text: &str| {
         // An "m" is about twice as wide as other letters.
@@ -299,18 +199,6 @@ fn phases(
     all
 }
 
-/// Lowers the first letter of a question, for use inside a sentence. Only ASCII letters change,
-/// because Unicode's case table would add 5 KB to the first chunk. In Chinese, a Latin letter is
-/// part of a name, and stays.
-fn lowered(question: &str) -> String {
-    if columns(question) > question.chars().count() {
-        return question.to_owned();
-    }
-    let mut letters = question.chars();
-    let first = letters.next().map(|letter| letter.to_ascii_lowercase());
-    first.into_iter().chain(letters).collect()
-}
-
 /// Returns a label for each intervention.
 fn done(run: &Run, language: Language, say: SayChoice<'_>) -> impl Iterator<Item = Phase> {
     // Skip timers that the author fires: their effects matter, not the firing.
@@ -348,11 +236,6 @@ fn share_of_pitch(state: LaneState) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_name_at_the_start_of_a_chinese_question_keeps_its_capital() {
-        assert_eq!([lowered("Who wins?"), lowered("R 够大吗？")], ["who wins?", "R 够大吗？"]);
-    }
 
     /// Draws a lane that changes every 10 µs, and returns where each band begins and ends.
     fn drawn(count: u64, seen_us: u64) -> Vec<(u64, u64)> {

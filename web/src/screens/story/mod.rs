@@ -6,12 +6,13 @@
 //!
 //! The page is one sentence and a picture that fills the rest; `app/view/story.rs` assembles it.
 //!
-//! `strip` draws the sentence and the navigation, `terms` the sentence's links to the glossary,
-//! `controls` the player, `answers` and `marks` the answers to a question, `row` the row below
-//! the picture, `course` the compact timeline, `reserve` the height of a phone's sheet, and
-//! `source` the link to an outage's report.
+//! `strip` draws the sentence, `buttons` Next, `terms` the sentence's links to the glossary,
+//! `controls` the player, `steps` the names of the steps, `answers` and `marks` the answers to a
+//! question, `row` the buttons beside the keys, `course` the thin timeline of futures and of the
+//! editor, `reserve` the height of a phone's sheet, and `source` the link to an outage's report.
 
 pub(crate) mod answers;
+pub(crate) mod buttons;
 pub mod code;
 pub(crate) mod controls;
 pub(crate) mod course;
@@ -19,6 +20,7 @@ pub(crate) mod marks;
 pub(crate) mod reserve;
 pub(crate) mod row;
 pub(crate) mod source;
+pub(crate) mod steps;
 pub(crate) mod strip;
 pub(crate) mod terms;
 #[cfg(test)]
@@ -55,10 +57,6 @@ pub struct Telling {
     /// The branch and step to return to, after switching to another branch that has captions.
     pub came_from: Option<(usize, usize)>,
     pub role: Role,
-    /// Whether the timeline is expanded.
-    pub is_tall: bool,
-    /// Whether a phone's sheet shows the timeline and the player in place of the caption.
-    pub shows_controls: bool,
     /// Whether the code that decided the step is shown.
     pub shows_code: bool,
     /// The reader's pending guess, which is judged at the next step.
@@ -158,7 +156,7 @@ pub enum Action {
     Tempo(Tempo),
     /// Goes to the previous step, or from the reader's own branch back to the story.
     Back,
-    /// Jumps to the step at this index.
+    /// Jumps to the step at this index, also from the reader's own branch.
     To(usize),
     /// Switches to another branch, and plays it from where it diverges.
     Branch(usize),
@@ -170,10 +168,6 @@ pub enum Action {
     Tell(bool),
     /// Shows the selection in the laboratory's details.
     LookInside,
-    /// Expands or collapses the timeline.
-    Taller(bool),
-    /// Shows or hides the timeline and the player on a phone.
-    Controls(bool),
     /// Runs the timers slowly, until just before the first one expires.
     RunTimers,
     /// A finger touches the sentence at this x coordinate.
@@ -279,6 +273,13 @@ impl Telling {
     #[must_use]
     pub fn has_sheet(&self, run: &Run) -> bool {
         run.window.form == Form::Narrow && !self.is_home() && !run.window.is_figure()
+    }
+
+    /// Tells whether the answers to a question take the place of the keys below the picture. The
+    /// first page and a figure have no keys, and a phone has them right below the question.
+    pub(crate) fn answers_below(&self, run: &Run) -> bool {
+        let is_desk = run.window.form == Form::Wide && !self.is_home() && !run.window.is_figure();
+        is_desk && !self.asks_futures(run)
     }
 
     /// Tells whether the run has left the story's branch, as it does after an intervention.

@@ -12,19 +12,16 @@ use crate::screens::story::answers;
 use crate::shared::run::Run;
 use crate::shared::words::{Language, say};
 
-/// Draws the copies, for the steps of all branches. `has_offer` is true if a button stands below
-/// every caption, and `has_chapter` if one stands below the last. `worded` returns a question's own
-/// line, if it has one.
+/// Draws the copies, for the steps of all branches. `worded` returns a question's own line, if it
+/// has one.
 pub(crate) fn copies(
     run: &Run,
     language: Language,
-    has_offer: bool,
-    has_chapter: bool,
     worded: impl Fn(&Question) -> Option<String>,
 ) -> Html {
     let part = |class: &'static str, text: String| html! { <p {class} data-words={text} /> };
     let mut verdict = String::new();
-    let step = |(nth, caption): (usize, &Caption)| {
+    let step = |caption: &Caption| {
         let ask = caption.ask.as_ref();
         let labels = ask.map(|ask| answers::labels(ask, run, language)).unwrap_or_default();
         let sentence = language.caption(&caption.english, &caption.indonesian);
@@ -33,11 +30,10 @@ pub(crate) fn copies(
         let wrong = longest.map(|said| say!(language, "✕ You said {said}. The answer:"));
         verdict = wrong.unwrap_or_default();
 
-        let is_last = run.captions.get(nth + 1).is_none_or(|next| next.branch != caption.branch);
-        let leads_on = is_last && (has_chapter || run.captions.iter().any(|it| it.branch > 0));
+        // A step without a question has the keys in the row of the answers.
         let row = match ask.map(|ask| &ask.answer) {
-            Some(Answer::Decided(_) | Answer::Possible(_)) => Some("as-futures"),
-            _ => (ask.is_some() || has_offer || leads_on).then_some("as-answers"),
+            Some(Answer::Decided(_) | Answer::Possible(_)) => "as-futures",
+            _ => "as-answers",
         };
         let buttons = labels.into_iter().map(|label| part("as-button", label));
         let row = html! { <div class={row}>{ for buttons }</div> };
@@ -51,5 +47,5 @@ pub(crate) fn copies(
             None => html! { <div>{ judged }{ row }</div> },
         }
     };
-    run.captions.iter().enumerate().map(step).collect()
+    run.captions.iter().map(step).collect()
 }

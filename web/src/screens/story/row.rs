@@ -1,4 +1,4 @@
-//! The row below a story's picture: hints, other branches, and the actions for a selected message.
+//! The buttons below a story's picture: other branches, and the actions for a selected message.
 
 use lockstep_core::lab::session::usual_name;
 use yew::prelude::*;
@@ -12,37 +12,8 @@ use crate::shared::ui::Page;
 use crate::shared::ui::sending;
 use crate::shared::words::tr;
 
-/// Draws the row below the picture. `command` sends interventions, `signs` is the legend for the
-/// picture's symbols, and `offer` is an optional further control.
-pub(crate) fn row(
-    telling: &Telling,
-    run: &Run,
-    page: &Page<Action>,
-    command: &Callback<Command>,
-    signs: &'static str,
-    offer: Option<Html>,
-) -> Html {
-    selected(run, page, command).unwrap_or_else(|| {
-        let hint = tr!(
-            page.language,
-            "Tap anything in the picture: you can crash it, cut it off, or look inside."
-        );
-        // A phone has room for only one hint: the tip at the first step, and the legend afterwards.
-        let later = telling.step(run).is_some_and(|step| step > 0 && !signs.is_empty());
-        html! {
-            <>
-                <span class={classes!("hint", later.then_some("known"))}>{ hint }</span>
-                { for heal(run, page, command) }
-                { for others(telling, run, page) }
-                { for offer }
-                <span class="hint letters">{ signs }</span>
-            </>
-        }
-    })
-}
-
 /// Draws the button that heals all links, if any is cut.
-fn heal(run: &Run, page: &Page<Action>, command: &Callback<Command>) -> Option<Html> {
+pub(crate) fn heal(run: &Run, page: &Page<Action>, command: &Callback<Command>) -> Option<Html> {
     let is_cut = !run.scene.view.cuts.is_empty();
     is_cut.then(|| button(tr!(page.language, "Heal"), sending(command, Command::Heal)))
 }
@@ -67,7 +38,7 @@ pub(crate) fn selected(
 }
 
 /// Draws buttons for the story's alternative branches, at its last step.
-fn others(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
+pub(crate) fn others(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<Html> {
     if !telling.is_at_end(run) || telling.is_left(run) || telling.came_from.is_some() {
         return Vec::new();
     }

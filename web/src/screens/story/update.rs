@@ -32,15 +32,13 @@ pub(crate) fn update(
         Action::Halt => run.player.halt(run.player.is_moving()),
         Action::Again => again(telling, run),
         Action::Tempo(tempo) => run.player.set_tempo(tempo),
-        Action::To(step) => go(telling, run, step),
+        Action::To(step) => come_back(telling, run, step),
         Action::Branch(branch) => return turn_off(telling, run, branch),
         Action::Guess(answer) => return guess(telling, run, answer),
         Action::Choose(nth) => return choose(telling, run, nth),
         Action::RunTimers => run_timers(run),
         Action::Press(at) => telling.pressed = Some(at),
         Action::Lift(at) => return telling.swipe(at).and_then(|swipe| update(story, run, swipe)),
-        Action::Taller(on) => telling.is_tall = on,
-        Action::Controls(on) => telling.shows_controls = on,
         Action::LookInside => return Some(Request::LookInside),
         Action::Tell(_) => {}
     }
@@ -277,10 +275,7 @@ fn leave_or_back(telling: &mut Telling, run: &mut Run) -> Option<Request> {
 
 fn back(telling: &mut Telling, run: &mut Run) {
     if telling.is_left(run) {
-        run.player.leave_way();
-        playback::switch(run, telling.branch);
-        let step = telling.left_at.take().unwrap_or(0);
-        return go(telling, run, step);
+        return come_back(telling, run, telling.left_at.unwrap_or(0));
     }
     if let Some(from) = telling.came_from.filter(|_| telling.is_at_parting(run)) {
         return return_to(telling, run, from);
@@ -290,6 +285,16 @@ fn back(telling: &mut Telling, run: &mut Run) {
     let step = telling.step(run).unwrap_or(0);
     let to = if before(step) { step } else { step.saturating_sub(1) };
     go(telling, run, to.max(telling.range(run).start));
+}
+
+/// Jumps to a step from any branch.
+fn come_back(telling: &mut Telling, run: &mut Run, step: usize) {
+    if telling.is_left(run) {
+        run.player.leave_way();
+        playback::switch(run, telling.branch);
+    }
+    telling.left_at = None;
+    go(telling, run, step);
 }
 
 /// Jumps to a step, and clears the playback and the guess.

@@ -36,12 +36,12 @@ pub(crate) fn course(author: &Author, run: &Run, page: &Page<Action>, say: SayCh
     let extent = Extent { end_us: horizon_us(run), seen_us: seen.time_us, pitch: None };
     let axis = Axis::of(extent.end_us, run.window.line_px);
     html! {
-        <section class="course hung" aria-label={tr!(page.language, "Timeline")}>
+        <div class="course hung">
             <div class="axis" onpointerdown={seek(page, axis)} onpointermove={seek(page, axis)}>
-                { line(run, page.language, extent, say, None) }
+                { line(run, page.language, extent, say) }
             </div>
             { sentences(author, run, page, axis) }
-        </section>
+        </div>
     }
 }
 

@@ -16,14 +16,18 @@ pub(crate) fn story(run: &Run, session: &Session, captions: Vec<Caption>) -> Sce
     Scenario { captions, title, source, digest: None, ..Scenario::capture(session, run.until_us) }
 }
 
-/// Returns the story with `choice` made at the cursor.
-pub(crate) fn with_fault(run: &Run, choice: Choice) -> Scenario {
-    if run.scene.branches.len() == 1 { in_place(run, choice) } else { on_a_branch(run, choice) }
+/// Returns the story with `choice` made at the cursor. If the move `is_played`, its result gets a
+/// caption of its own.
+pub(crate) fn with_fault(run: &Run, choice: Choice, is_played: bool) -> Scenario {
+    match run.scene.branches.len() {
+        1 => in_place(run, choice, is_played),
+        _ => on_a_branch(run, choice),
+    }
 }
 
-/// Rewrites the only branch. The caption at the cursor moves past the fault, so that the class sees
-/// the picture that its author sees.
-fn in_place(run: &Run, choice: Choice) -> Scenario {
+/// Rewrites the only branch. Unless the move `is_played`, the caption at the cursor moves past it,
+/// so that the class sees the picture that its author sees.
+fn in_place(run: &Run, choice: Choice, is_played: bool) -> Scenario {
     let open =
         |choices: &[_]| Session::open(run.session.config(), run.session.seed(), choices.to_vec());
     let here = run.session.moment();
@@ -34,7 +38,7 @@ fn in_place(run: &Run, choice: Choice) -> Scenario {
     let mut session = open(acted.choices());
     session.rename(0, run.session.branch_names()[0].clone());
     let mut captions = run.captions.to_vec();
-    for caption in captions.iter_mut().filter(|caption| caption.at >= here) {
+    for caption in captions.iter_mut().filter(|it| it.at > here || it.at == here && !is_played) {
         caption.at = caption.at.max(acted.moment());
         anchor(caption, &mut session);
     }

@@ -1,6 +1,6 @@
 //! The story editor, which replaces a story's sentence by a form.
 //!
-//! The author goes to a moment and writes, and each sentence appears on the timeline. Changes go
+//! The author makes a move or goes to a moment, and writes. Each sentence is a step. Changes go
 //! straight into the run, so it is saved, shared and told like any other story. Each possible
 //! question is listed with the answer that the run will give.
 //!
@@ -9,7 +9,7 @@
 //! - `asking`: the possible questions and their answers;
 //! - `faults`: faults that become part of the story's run;
 //! - `pictures`: the picture of each note;
-//! - `view`: the form, and the tools below the picture;
+//! - `view`: the form, the tools below the picture, and the steps;
 //! - `course`: the timeline with the sentences;
 //! - `panel`: the list of questions;
 //! - `words`: the texts.

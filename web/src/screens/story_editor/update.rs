@@ -179,7 +179,7 @@ pub(crate) fn look_ahead(run: &mut Run) {
 }
 
 /// Returns the story with `choice` made at the cursor. The choice that `is_first` in its gesture
-/// begins a step of undo.
+/// begins a step of undo. A move that `is_played` leaves the caption at the cursor where it is.
 ///
 /// # Errors
 /// The story has outgrown what a link can hold.
@@ -188,11 +188,12 @@ pub(crate) fn inject(
     run: &Run,
     choice: Choice,
     is_first: bool,
+    is_played: bool,
 ) -> Result<Scenario, Problem> {
     let titled = |story| Scenario { title: title(run, author.first), ..story };
     let before = titled(faults::story(run, &run.session, run.captions.to_vec()));
     before.check()?;
-    let changed = titled(faults::with_fault(run, choice));
+    let changed = titled(faults::with_fault(run, choice, is_played));
     changed.check()?;
     if is_first {
         author.history.record(capture(run, Some(before)));
@@ -215,6 +216,7 @@ fn present(run: &Run, other: &Draft) -> Draft {
 /// Moves the cursor, and closes the panel of questions.
 fn leave(author: &mut Author, run: &mut Run, at: Moment) {
     (author.typing, author.asking) = (None, None);
+    run.player.pause();
     if run.scene.moment != at {
         if notes::at(run, at).is_some() {
             picture_choice::forget(run);

@@ -1,14 +1,16 @@
-//! The story editor's form, and its tools below the picture.
+//! The story editor's form, its tools below the picture, and its steps.
 
 use lockstep_core::scenario::{
     Caption, LONGEST_ANSWER, LONGEST_CAPTION, LONGEST_QUESTION, LONGEST_TITLE, Wording,
 };
 use yew::prelude::*;
 
-use crate::screens::story_editor::notes::{at, worded};
+use crate::player::steps::{self, Steps};
+use crate::screens::story;
+use crate::screens::story_editor::notes::{at, place, worded};
 use crate::screens::story_editor::{Action, Author, Field, SENTENCE_FIELD, panel, pictures};
 use crate::shared::run::{Origin, Run};
-use crate::shared::ui::icons::{icon, paths};
+use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Language, Text, text, tr};
 
@@ -137,50 +139,57 @@ fn asked(run: &Run, language: Language) -> Option<String> {
     written.or_else(|| Some(language.question(run.session.config().lab(), question.query()?)))
 }
 
-/// Draws the tools below the picture. `faults`: the buttons for what is selected, if anything is.
-pub(crate) fn foot(author: &Author, run: &Run, page: &Page<Action>, faults: Option<Html>) -> Html {
-    let hint = || {
-        let fault =
-            || tr!(page.language, "Tap a node to crash it, pause it or cut it off.").to_owned();
-        asked(run, page.language).unwrap_or_else(fault)
-    };
-    let has_selection = faults.is_some();
+/// Draws the `keys` and the tools below the picture. `faults`, the buttons for a selection or a
+/// form, take their place.
+pub(crate) fn foot(
+    author: &Author,
+    run: &Run,
+    page: &Page<Action>,
+    faults: Option<Html>,
+    keys: Html,
+) -> Html {
+    let more = tr!(page.language, "More");
     let tools = match faults {
         _ if author.asking.is_some() => Html::default(),
         Some(faults) => faults,
         None => html! {
             <>
+                { keys }
+                <span class="hint">{ asked(run, page.language).unwrap_or_default() }</span>
                 { button(page, "button strong", text!("Ask the class"), Action::Ask(true)) }
                 if author.hides_answers() {
                     { button(page, "button", text!("Show the answers"), Action::ShowAnswers) }
-                } else {
-                    { button(page, "button", text!("Write my own question"), Action::AskOwn) }
                 }
-                { for pictures::menu(run, page) }
-                { for pictures::parts(run, page) }
-                <span class="hint">{ hint() }</span>
+                <Dropdown class="story-tools upwards" label={Html::from(more)}>
+                    if !author.hides_answers() {
+                        { button(page, "button", text!("Write my own question"), Action::AskOwn) }
+                    }
+                    { for pictures::menu(run, page) }
+                    { for pictures::parts(run, page) }
+                    { button(page, "button", text!("New story"), Action::New) }
+                    { button(page, "button", text!("Make an exercise"), Action::MakeExercise) }
+                </Dropdown>
             </>
         },
     };
-    html! {
-        <div class="foot">
-            <div class="foot-row author-tools">
-                { tools }
-                <button
-                    class="button undo"
-                    aria-disabled={(!author.history.can_undo()).to_string()}
-                    onclick={page.on::<MouseEvent>(Action::Undo)}
-                >
-                    { icon(paths::UNDO) }
-                    { tr!(page.language, "Undo") }
-                </button>
-                if !has_selection {
-                    { button(page, "button", text!("New story"), Action::New) }
-                    { button(page, "button", text!("Make an exercise"), Action::MakeExercise) }
-                }
-            </div>
-        </div>
-    }
+    html! { <div class="foot"><div class="foot-row author-tools">{ tools }</div></div> }
+}
+
+/// Draws the captions as the steps of the bar.
+pub(crate) fn steps(author: &Author, run: &Run, page: &Page<Action>) -> Html {
+    let (language, captions) = (page.language, run.told_on(run.scene.branch));
+    let begun = captions.partition_point(|caption| caption.at <= run.scene.moment);
+    let name = |index: usize| match index >= begun && author.hides_answers() {
+        true => String::new(),
+        false => story::steps::name(run, language, &captions, index),
+    };
+    let places = Vec::from_iter(captions.iter().filter_map(|caption| place(run, caption)));
+    let send = page.dispatch.reform(move |action| match action {
+        steps::Action::Start => Action::Seek(0),
+        steps::Action::Tell => Action::Preview,
+        steps::Action::Show(index) | steps::Action::Play(index) => Action::GoTo(places[index]),
+    });
+    Steps { count: captions.len(), begun, name: &name, caption: None, send, language }.draw(run)
 }
 
 /// Draws a button with a fixed label.

@@ -31,7 +31,7 @@ impl Language {
 
     pub(crate) fn raft_setting(self, setting: Setting) -> &'static str {
         match setting {
-            Setting::PreVote => "PreVote",
+            Setting::PreVote => tr!(self, "Pre-vote"),
             Setting::CheckQuorum => tr!(self, "Check quorum"),
             Setting::BlankEntry => tr!(self, "No-op on election"),
             Setting::JointConsensus => tr!(self, "Joint consensus"),

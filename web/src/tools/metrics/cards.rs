@@ -129,12 +129,12 @@ fn number(figure: &Figure, side: &Measured<'_>, unit: Unit, reading: Reading) ->
     }
 }
 
-/// Says where a target is measured. Outside a story, a button opens that run.
+/// Says where a target is measured. Outside a frame, a button opens that run.
 fn referral(Measured { run, page, .. }: &Measured<'_>, referral: Referral) -> Html {
     html! {
         <p class="key-referral">
             { page.language.translate(referral.sentence) }
-            if !run.is_told() {
+            if run.window.embed.is_none() {
                 { " " }
                 <button onclick={page.on::<MouseEvent>(Action::Refer)}>
                     { page.language.translate(referral.button) }

@@ -1,9 +1,44 @@
-//! The label of a move.
+//! The label of a move, and its name as a step.
 
+use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, Names};
+use lockstep_core::raft::instruction::Instruction;
+use lockstep_core::raft::store::Operation;
 
 use crate::shared::words::events::called;
-use crate::shared::words::{Language, say};
+use crate::shared::words::{Language, capitalised, plural, say};
+
+/// Returns the name of the step that these choices make, such as "Write x=1".
+pub(crate) fn name(language: Language, names: Names, choices: &[Choice]) -> String {
+    let label = || label(language, names, choices);
+    match choices.last() {
+        _ if let [one @ Choice::Operate { .. }, other] = choices
+            && one.nodes() != other.nodes() =>
+        {
+            language.listed(&[one, other].map(|it| language.choice_label(names, it)))
+        }
+        Some(&Choice::Instruct { instruction, operand, .. })
+            if let Some(Instruction::Reconfigure { voters, .. }) =
+                Instruction::from_numbers(instruction, operand) =>
+        {
+            let count = voters.len() as usize;
+            plural!(language, count, "Change to {count} voter", "Change to {count} voters")
+        }
+        Some(Choice::Operate { operation: Ask::Store(Operation::Put(key, value)), .. }) => {
+            say!(language, "Write {key}={value}")
+        }
+        Some(Choice::Operate { operation: Ask::Store(Operation::Get(key)), .. }) => {
+            say!(language, "Read {key}")
+        }
+        Some(Choice::Partition(sides)) if let [node] = sides[0][..] => {
+            let node = called(names.name(node));
+            say!(language, "Cut off {node}")
+        }
+        // The name of a node keeps its small letter.
+        _ if names.nodes().any(|it| label().starts_with(&called(it.1).to_string())) => label(),
+        _ => capitalised(&label()),
+    }
+}
 
 /// Returns a few words for the move with these choices.
 pub(crate) fn label(language: Language, names: Names, choices: &[Choice]) -> String {

@@ -81,6 +81,7 @@ impl Parts<'_> {
     pub(crate) fn input(&self, input: Input, set: impl Fn(&mut NewRun, String) + 'static) -> Html {
         let Input { name, label, hint, control, blank, text, fault, warning, .. } = input;
         let (language, set, about) = (self.page.language, self.set(set), format!("about-{name}"));
+        let label = self.short_label(&name).unwrap_or(&label);
         let control = match control {
             Control::Number => {
                 numbers::number(language, blank, &text, fault, Some((name, about.clone())), set)
@@ -89,7 +90,7 @@ impl Parts<'_> {
             Control::Choice(options) => choice(name, about.clone(), options, &text, set),
         };
         let fault = fault.map(|fault| language.fault(fault, blank.measure()));
-        described(about, &label, control, (fault, warning), hint)
+        described(about, label, control, (fault, warning), hint)
     }
 
     /// Starts an empty section.

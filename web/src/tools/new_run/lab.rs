@@ -23,11 +23,28 @@ pub struct Parts<'a> {
     /// The fault of each field, in the order of [`Field::ALL`].
     pub(crate) faults: Vec<Option<Fault>>,
     pub(crate) warnings: Vec<Warning>,
+    pub(crate) first: &'a [First],
     /// The names of the values that are drawn elsewhere.
     pub(crate) omitted: &'a [&'static str],
 }
 
+/// A value that stands first in the form, with the name and the control that "What if" gives it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct First {
+    /// Its name in files.
+    pub(crate) name: &'static str,
+    pub(crate) label: &'static str,
+    /// The value that its switch sets, if it has one.
+    pub(crate) on: Option<u64>,
+}
+
 impl Parts<'_> {
+    /// Returns the label that "What if" gives the control with this name, if it has the same one.
+    pub(crate) fn short_label(&self, name: &str) -> Option<&'static str> {
+        let first = self.first.iter().find(|it| it.name == name)?;
+        first.on.is_none_or(|on| on == 1).then_some(first.label)
+    }
+
     pub(crate) fn omits(&self, name: &str) -> bool {
         self.omitted.contains(&name)
     }

@@ -15,7 +15,7 @@ use crate::shared::ui::form::{Blank, Measure};
 use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{capitalised, sentences, tr, words};
 use crate::tools::new_run::input::{Control, Input};
-use crate::tools::new_run::lab::{Parts, form};
+use crate::tools::new_run::lab::{First, Parts, form};
 use crate::tools::new_run::{Action, NewRun};
 
 /// The fields that count nodes. The others are about time, the network and the disks.
@@ -26,18 +26,19 @@ fn field_name(field: Field) -> String {
     format!("{field:?}").to_ascii_lowercase()
 }
 
-/// Draws the fields of the form: those whose names come `first`, and the others in four folded
+/// Draws the fields of the form: those that come `first`, and the others in four folded
 /// groups. `shown` is the open run.
 pub(crate) fn fields(
     new_run: &NewRun,
     shown: &Session,
     page: &Page<Action>,
-    first: &[&'static str],
+    first: &[First],
 ) -> Html {
     let (faults, warnings) = (new_run.faults(), new_run.warnings());
-    let all = Parts { page, new_run, faults, warnings, omitted: &[] };
-    let lecture: Html = first.iter().map(|name| all.named(name)).collect();
-    let (parts, language, lab) = (Parts { omitted: first, ..all }, page.language, new_run.lab);
+    let all = Parts { page, new_run, faults, warnings, first, omitted: &[] };
+    let lecture: Html = first.iter().map(|it| all.first(it)).collect();
+    let omitted = &Vec::from_iter(first.iter().map(|it| it.name));
+    let (parts, language, lab) = (Parts { omitted, ..all }, page.language, new_run.lab);
     let is_wrong = |fields: &dyn Fn(&Field) -> bool| {
         Field::ALL.iter().zip(&parts.faults).any(|(field, fault)| fields(field) && fault.is_some())
     };
@@ -87,6 +88,24 @@ pub(crate) fn fields(
 }
 
 impl Parts<'_> {
+    /// Draws a value that comes first. A number that "What if" switches has that switch, and its
+    /// field only while it is on.
+    fn first(&self, &First { name, label, on }: &First) -> Html {
+        let setting = AnySetting::of_lab(self.new_run.lab).find(|it| it.name() == name);
+        let Some((setting, on)) = setting.zip(on.filter(|on| *on > 1)) else {
+            return self.named(name);
+        };
+        let is_on = self.new_run.setting_text(setting) != "0";
+        let hint = if is_on { "" } else { self.page.language.setting_effect(setting) };
+        let (name, text) = (format!("has_{name}"), u8::from(is_on).to_string());
+        let number = Input::number(&name, [label, hint], Blank::Setting(setting), &text);
+        let switch = self.input(Input { control: Control::Switch, ..number }, move |form, text| {
+            form.type_setting(setting, if text == "1" { on.to_string() } else { text });
+        });
+        let rows = [switch].into_iter().chain(is_on.then(|| self.setting(setting)));
+        html! { <key={name}>{ for rows }</> }
+    }
+
     /// Draws the field, the lab's own row or the setting that has this name.
     fn named(&self, name: &str) -> Html {
         let setting = AnySetting::of_lab(self.new_run.lab).find(|it| it.name() == name);

@@ -104,7 +104,7 @@ fn a_setting_that_changes_from_now_on_is_told_and_is_then_the_value_in_force() {
     change_form(&mut model, "", |form| form.type_setting(Setting::PreVote.into(), "1".to_owned()));
     click(&mut model, Any::Settings(Action::Aim(Pane::FromNowOn)));
     click(&mut model, Any::Settings(Action::FromNowOn));
-    assert_says(&model, "#headline", "PreVote is now: on.");
+    assert_says(&model, "#headline", "Pre-vote is now: on.");
     apply(&mut model, Any::Page(Page::Dialog(Dialog::Settings(Pane::Compare))));
-    assert_says(&model, ".switches", "PreVote : on");
+    assert_says(&model, ".switches", "Pre-vote : on");
 }

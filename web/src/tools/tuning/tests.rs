@@ -56,7 +56,7 @@ fn the_cloudflare_story_gets_pre_vote() {
     let (mut model, findings) = searching(Story::Happened(Incident::Cloudflare2020));
     assert!(!model.run.session.config().features.pre_vote);
     tune(&mut model, findings.into_iter().chain([Action::Ended(true)]));
-    assert_says(&model, ".tuning-head", "Recommended: …PreVote");
+    assert_says(&model, ".tuning-head", "Recommended: …Pre-vote");
     let shown = Rendered::of(&model);
     let rows = shown.texts(".tuning-table tbody tr");
     let recommended = rows.iter().position(|row| row.contains("recommended")).unwrap();

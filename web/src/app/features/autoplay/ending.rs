@@ -1,6 +1,4 @@
 //! The moment at which a move ends, on every screen that plays it.
-//!
-//! An exercise and the editors play no move, because a second one may have to follow at once.
 
 use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{LabView, Session};

@@ -24,10 +24,12 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment, SECOND_US};
 
+use crate::app::features::script;
 use crate::app::model::{Model, Notice};
 use crate::labs;
 use crate::player::playback::update as playback;
 use crate::screens::screen::Screen;
+use crate::screens::story;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::player::pace::Pace;
 use crate::shared::run::player::way::{Destination, End, Move, Search};
@@ -54,9 +56,10 @@ fn answers(model: &Model) -> bool {
         && !model.run.scene.lab.has_program()
 }
 
-/// Tells whether moves are also played to their results.
+/// Tells whether moves are also played to their results. In an exercise they are not, because a
+/// second move may have to follow at once.
 pub(crate) fn is_on(model: &Model) -> bool {
-    answers(model) && matches!(model.screen, Screen::Laboratory | Screen::Story)
+    answers(model) && model.screen != Screen::Exercise
 }
 
 /// Tells whether the run plays, and would go on after the result of a move.
@@ -67,7 +70,8 @@ pub(crate) fn plays_on(model: &Model) -> bool {
 /// Starts a run that has just been opened, unless the user or an embedding page decides that.
 pub(crate) fn bring_to_life(model: &mut Model) {
     let window = model.run.window;
-    if is_on(model) && model.story.is_none() && !window.reduced_motion && window.embed.is_none() {
+    let is_free_play = model.story.is_none() && model.per_run.exercise_editor.is_none();
+    if is_on(model) && is_free_play && !window.reduced_motion && window.embed.is_none() {
         model.run.player.play();
     }
 }
@@ -92,15 +96,45 @@ pub(crate) fn keep_up(model: &mut Model) {
 
 /// Plays the move that has just been made, up to its result.
 pub(crate) fn play(model: &mut Model, choices: &[Choice]) {
-    // A move on one message is usually one of several at the same moment.
-    let is_detail = |it: &Choice| it.message().is_some() || matches!(it, Choice::Manual(_));
     // A move that is under way may now end differently.
     let is_playing = model.run.player.plays_move();
-    if !is_on(model) || choices.iter().all(is_detail) && !is_playing {
+    if model.screen == Screen::Story || is_playing || !are_details(choices) {
+        play_from(model, model.run.session.moment());
+    }
+}
+
+/// Tells whether a move is not worth playing. A move on one message is usually one of several at
+/// the same moment.
+pub(crate) fn are_details(choices: &[Choice]) -> bool {
+    choices.iter().all(|it| it.message().is_some() || matches!(it, Choice::Manual(_)))
+}
+
+/// Plays from `start` up to the result of the move that has just been made. A story does so
+/// whatever the user prefers, because it has no other way to show the consequences.
+pub(crate) fn play_from(model: &mut Model, start: Moment) {
+    let is_story = model.screen == Screen::Story;
+    if !is_story && !is_on(model) {
         return;
     }
     let end = end_of_move(model);
-    play_to(model, end);
+    rewind(&mut model.run, start);
+    match model.story.as_mut().filter(|_| is_story) {
+        Some(telling) => story::update::follow(telling, &mut model.run, end.at.time_us),
+        None => play_to(model, end),
+    }
+}
+
+/// Plays from `start` up to a known `end`.
+pub(crate) fn play_between(model: &mut Model, start: Moment, end: Moment) {
+    rewind(&mut model.run, start);
+    play_to(model, End::at(end));
+}
+
+fn rewind(run: &mut Run, start: Moment) {
+    if start < run.session.moment() {
+        run.session.go(Goal::Moment(start));
+        run.refresh();
+    }
 }
 
 /// Plays until a node's operation has ended.
@@ -134,7 +168,8 @@ fn set_out(model: &mut Model, played: Move) {
 
 /// Puts the end of a run beyond `time_us`, unless an author has chosen it.
 pub(crate) fn extend(model: &mut Model, time_us: u64) {
-    if time_us < model.run.until_us || !is_on(model) || model.per_run.film.taking.is_some() {
+    let is_fixed = script::is_owned(model) || model.per_run.film.taking.is_some();
+    if time_us < model.run.until_us || !is_on(model) || is_fixed {
         return;
     }
     let run = &mut model.run;

@@ -3,11 +3,11 @@
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
-use super::{bring_to_life, end_of_move, is_on, play_to, scout};
+use super::{bring_to_life, play_from, scout};
 use crate::app::effect::Effect;
 use crate::app::features::script;
 use crate::app::model::Model;
-use crate::app::update::open;
+use crate::app::update::{open, say};
 use crate::labs::MIN_FIRST_RUN_US;
 use crate::labs::plan::{LeadUp, Plan};
 use crate::screens::screen::Screen;
@@ -15,10 +15,11 @@ use crate::shared::run::Origin;
 use crate::shared::run::player::way::Search;
 
 /// Carries a plan out. If the fault's moment never comes, only the lead-up happens.
-pub(crate) fn carry_out(model: &mut Model, Plan { lead_up, fault }: Plan) -> Vec<Effect> {
-    if model.screen != Screen::Laboratory {
+pub(crate) fn carry_out(model: &mut Model, plan: Plan) -> Vec<Effect> {
+    if model.screen == Screen::Exercise || plan.begins_run() && model.screen != Screen::Laboratory {
         return Vec::new();
     }
+    let Plan { lead_up, fault } = plan;
     let mut effects = begin(model, lead_up);
     let (start, mut ahead) = (model.run.session.moment(), model.run.session.clone());
     if ahead.is_travelling() {
@@ -26,22 +27,21 @@ pub(crate) fn carry_out(model: &mut Model, Plan { lead_up, fault }: Plan) -> Vec
     }
     let moment = scout::find_end(&ahead, Search::from(start), &|_, view| fault(view).is_some()).at;
     ahead.go(Goal::Moment(moment));
-    let Some(choice) = fault(&ahead.view(0)) else { return effects };
+    let Some(choice) = fault(&ahead.view(0)) else {
+        play_from(model, start);
+        return effects;
+    };
     model.run.session.go(Goal::Moment(moment));
     model.run.refresh();
-    effects.extend(script::make_move(model, vec![choice]));
-    if is_on(model) {
-        let end = end_of_move(model);
-        model.run.session.go(Goal::Moment(start));
-        model.run.refresh();
-        play_to(model, end);
-    }
+    effects.extend(script::make_move_from(model, vec![choice], Some(start)));
     effects
 }
 
 fn begin(model: &mut Model, lead_up: LeadUp) -> Vec<Effect> {
     match lead_up {
-        LeadUp::Move(choice) => script::make_move(model, vec![choice]),
+        LeadUp::Move(choice) => {
+            script::add_move(model, vec![choice]).unwrap_or_else(|it| say(model, it))
+        }
         LeadUp::NewRun(config) => {
             let is_alive = model.run.player.is_alive();
             let (seed, until_us) = (model.run.session.seed(), MIN_FIRST_RUN_US);

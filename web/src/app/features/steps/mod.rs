@@ -19,7 +19,7 @@ use std::cell::OnceCell;
 
 use lockstep_core::scenario::Before;
 use lockstep_core::sim::run::Goal;
-use lockstep_core::sim::time::Moment;
+use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 
 use crate::app::effect::Effect;
 use crate::app::features::autoplay;
@@ -27,6 +27,7 @@ use crate::app::model::{Model, Notice};
 use crate::app::update::say;
 use crate::labs::register::what_if::Variable;
 use crate::player::playback::update as playback;
+pub(crate) use crate::player::steps::Action;
 use crate::screens::screen::Screen;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{Reason, Run};
@@ -52,24 +53,12 @@ pub struct Steps {
     awaits_story: bool,
 }
 
-/// An input to the steps. A step is named by its index among the moves of the current branch.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Action {
-    /// Goes to the moment before the first step.
-    Start,
-    /// Goes to a step's result.
-    Show(usize),
-    /// Plays a step to its result.
-    Play(usize),
-    /// Plays all steps from the start, with time to read each sentence.
-    Tell,
-}
-
-/// Tells whether the run is shown as steps: if it has moves, or nothing happens without them.
+/// Tells whether the laboratory's bar shows the run as steps: if it has moves, or nothing happens
+/// without them.
 pub(crate) fn are_shown(model: &Model) -> bool {
     let (session, window) = (&model.run.session, model.run.window);
     let is_quiet = session.choices().is_empty() && session.config().load_us.is_none();
-    model.screen == Screen::Laboratory
+    matches!(model.screen, Screen::Laboratory | Screen::ExerciseEditor)
         && autoplay::is_on(model)
         && !window.prints
         && (has_moves(&model.run) || is_quiet && shows(window.embed, Control::Act))
@@ -90,7 +79,9 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         return say(model, Notice::CannotDo(Reason::Travelling));
     }
     let moves = model.run.session.moves();
-    let Some(first) = moves.first().filter(|_| are_shown(model)) else { return Vec::new() };
+    let has_bar = are_shown(model) || model.is_told();
+    let Some(first) = moves.first().filter(|_| has_bar) else { return Vec::new() };
+    model.run.player.leave_way();
     model.per_run.interventions.node_menu = None;
     model.notice.take_if(|it| matches!(it, Notice::Lesson(_) | Notice::Branched));
     match action {
@@ -123,7 +114,14 @@ pub(crate) fn end_of(model: &Model, index: usize) -> Moment {
     let steps = &model.per_run.steps;
     let walk = steps.walk.as_ref().filter(|_| steps.valid == validity(model));
     let known = walk.and_then(|walk| Some(walk.ends.get(index)?.at));
-    known.unwrap_or_else(|| Walk::through(&model.run, index).moment())
+    let end = known.unwrap_or_else(|| Walk::through(&model.run, index).moment());
+    if model.per_run.exercise.is_none() {
+        return end;
+    }
+    // A student's next move is made here, and marking flags equal irregular times.
+    let whole_us = end.time_us.next_multiple_of(MILLISECOND_US).min(model.run.until_us);
+    let next = model.run.session.moves().get(index + 1).map(|it| it.at);
+    next.into_iter().fold(Moment::after(whole_us), Moment::min)
 }
 
 const fn validity(model: &Model) -> (u64, usize, Language) {

@@ -8,6 +8,7 @@ use crate::app::effect::Effect;
 use crate::app::features::story_editor;
 use crate::app::model::Model;
 use crate::app::view::what_if::earlier_result;
+use crate::screens::screen::Screen;
 use crate::screens::story_editor::notes::worded;
 use crate::shared::words::sentences;
 
@@ -21,7 +22,11 @@ pub(crate) fn ask_for(model: &mut Model) -> bool {
 /// Tells whether the run has steps, and no captions of its own.
 pub(crate) fn applies(model: &Model) -> bool {
     let run = &model.run;
-    are_shown(model) && has_moves(run) && run.captions.is_empty() && !run.session.is_travelling()
+    model.screen == Screen::Laboratory
+        && are_shown(model)
+        && has_moves(run)
+        && run.captions.is_empty()
+        && !run.session.is_travelling()
 }
 
 /// Works on the story that the editor waits for, and opens it once it is complete.

@@ -158,14 +158,6 @@ fn an_embedded_page_has_steps_and_with_act_also_keys() {
 }
 
 #[test]
-fn a_story_shows_keys_once_the_reader_breaks_in() {
-    let model = &mut visited("story=leader-crash&step=2");
-    assert!(Rendered::of(model).texts(".move-keys").is_empty());
-    make(model, Make(vec![Choice::Crash(N3)]));
-    assert!(Rendered::of(model).texts(".move-keys button").concat().contains("Restart n"));
-}
-
-#[test]
 fn the_first_pages_story_ends_at_the_first_chapter() {
     let model = &mut visited("");
     play(model, Action::Open(Open::Welcome));

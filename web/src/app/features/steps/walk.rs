@@ -66,7 +66,7 @@ impl Walk {
     }
 
     /// Returns the copy's cursor.
-    pub(super) const fn moment(&self) -> Moment {
+    pub(crate) const fn moment(&self) -> Moment {
         self.run.scene.moment
     }
 

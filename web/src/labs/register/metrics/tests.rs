@@ -164,7 +164,7 @@ fn a_phone_draws_only_the_open_chart() {
 }
 
 #[test]
-fn a_story_shows_the_figures_up_to_its_cursor_without_controls() {
+fn a_story_shows_the_figures_up_to_its_cursor_with_only_the_way_to_the_load_test() {
     let mut model = page();
     act(&mut model, [Action::Open(Open::Visit(None, "tour=8".to_owned()))]);
     measure(&mut model, 5_000_000);
@@ -174,7 +174,8 @@ fn a_story_shows_the_figures_up_to_its_cursor_without_controls() {
     assert_eq!(shown.texts(".picture .key-figure .plot").len(), 4);
     assert_eq!(shown.text(".highlighted h3"), "Lock wait, median of 2 s");
     assert_eq!(shown.texts(".picture .thumbnail .stage").len(), 1);
-    assert!(shown.texts(".charts button, [role=slider].plot, .plot-fault").is_empty());
+    let controls = shown.texts(".charts button, [role=slider].plot, .plot-fault");
+    assert_eq!(controls, ["Open the load test"]);
 }
 
 /// Returns the verdicts of a file's targets just before a change at `change_us`, and 2 s after it.

@@ -20,6 +20,8 @@ use crate::shared::words::{Language, say, sentences};
 const HELD_UP_US: u64 = 300_000;
 /// The number of parcels that show what a rush is like.
 const RUSH_PARCELS: u64 = 5;
+/// The time for which a rush plays. The metrics need that long to judge its rates.
+const RUSH_US: u64 = 1_000_000;
 
 /// Tells whether so many requests come by themselves that the user's own is soon outdated.
 fn is_crowded(moved: &Moved<'_>) -> bool {
@@ -187,5 +189,6 @@ pub(super) fn rush(language: Language, moved: &Moved<'_>, is_on: bool) -> Answer
     }
     let has_hits = 2 * now.cache.metrics.hits > now.cache.metrics.accesses;
     let caches = has_hits.then(|| say!(language, "Most prices come from a local cache."));
-    Answer::result(sentences([rush, caches.unwrap_or_default()]))
+    let text = sentences([rush, caches.unwrap_or_default()]);
+    if moved.elapsed_us() < RUSH_US { Answer::pending(text) } else { Answer::result(text) }
 }

@@ -95,29 +95,6 @@ fn label(solving: &Solving, index: usize, language: Language) -> String {
     moves::words::label(language, names, &choices)
 }
 
-/// Draws the taps one after another, as the laboratory does.
-pub(super) fn strip(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
-    let past = solving.moves_before(run.scene.moment);
-    let item = |index: usize| {
-        let state = (index >= past).then_some("ahead").or((index + 1 == past).then_some("latest"));
-        // Tab stops only at the moves beside the cursor, which lead on to the others.
-        let tabindex = (index.abs_diff(past.saturating_sub(1)) > 1).then_some("-1");
-        html! {
-            <li key={index} class={classes!("move", state)}>
-                <button {tabindex} onclick={page.on::<MouseEvent>(Action::ShowMove(index))}>
-                    <b>{ index + 1 }</b>{ " " }{ label(solving, index, page.language) }
-                </button>
-            </li>
-        }
-    };
-    let name = tr!(page.language, "Your moves");
-    html! {
-        <div class="move-strip">
-            <ol aria-label={name}>{ for (0..solving.taps.len()).map(item) }</ol>
-        </div>
-    }
-}
-
 /// Lists the moves. Each leads to its moment.
 fn list(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     let (language, is_timed) = (page.language, !solving.is_by_hand());

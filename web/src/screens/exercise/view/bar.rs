@@ -1,18 +1,19 @@
-//! The bottom bar: the player, Undo, the moves left, and Check.
+//! The exercise's parts of the bottom bar: the player, the steps, the moves left, and Check.
 
 use lockstep_core::scenario::exercise::MAX_MOVES;
 use yew::prelude::*;
 
-use super::{CHECK, attempts, button, hand_in};
+use super::{CHECK, button, hand_in};
+use crate::player::bar::Bar;
 use crate::player::playback::controls::{Player, Steps};
 use crate::player::playback::speed;
-use crate::player::timeline::Frame;
+use crate::player::steps;
 use crate::player::timeline::frame::RULER;
+use crate::player::timeline::{self, Frame};
 use crate::screens::exercise::{Action, Solving, Stage, words};
 use crate::shared::geometry::Form;
 use crate::shared::run::{self, Play, Run};
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::{icon_button, paths};
 use crate::shared::words::number::tenths;
 use crate::shared::words::{Language, say, tr};
 use crate::tools::by_hand;
@@ -24,39 +25,54 @@ const NUDGE_MS: i64 = 10;
 /// The bar's connections to other features.
 #[derive(Debug)]
 pub(crate) struct Controls {
-    /// The folded timeline, unless the exercise is played by hand.
+    /// The moves as free play's steps.
+    pub(crate) steps: Html,
+    /// The timeline, if it takes their place.
     pub(crate) line: Option<Html>,
     pub(crate) hand: Page<by_hand::Action>,
     pub(crate) undoing: Page<moves::Action>,
+    pub(crate) timeline: Page<timeline::Action>,
     /// The button that leads a lecturer back to her table.
     pub(crate) way_back: Html,
 }
 
-/// Draws the bar.
-pub(super) fn bar(solving: &Solving, run: &Run, page: &Page<Action>, controls: Controls) -> Html {
-    let Controls { line, hand, undoing, way_back } = controls;
+/// Draws the bar. `last` is its last button.
+pub(super) fn bar(
+    solving: &Solving,
+    run: &Run,
+    page: &Page<Action>,
+    controls: Controls,
+    last: Html,
+) -> Html {
+    let Controls { steps, line, hand, undoing, timeline, way_back } = controls;
     let can = (!solving.moves.is_empty(), solving.history.can_redo());
+    let (playback, steps) = match (solving.is_by_hand(), solving.is_reading()) {
+        (false, _) => (player(run, page, line.is_some()), steps),
+        (true, false) => (deliver(solving, run, page, &hand), taps(solving, run, page)),
+        (true, true) => (Html::default(), taps(solving, run, page)),
+    };
+    let actions = match solving.is_reading() {
+        true => html! { <div class="exercise-actions">{ way_back }</div> },
+        false => html! { <>{ moves::view::buttons(can, &undoing) }{ last }</> },
+    };
+    let bar = Bar {
+        playback,
+        unfolded: line.as_ref().map(|_| Html::default()),
+        line: line.unwrap_or(steps),
+        actions,
+        lacks_arrow: solving.is_by_hand(),
+        is_compact: run.window.form == Form::Narrow,
+        class: None,
+    };
+    bar.draw(&timeline)
+}
+
+/// Draws the moves left, and Check.
+pub(super) fn actions(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
     html! {
-        <div class="timeline folded">
-            <div class="transport">
-                if let Some(line) = line {
-                    { player(run, page) }
-                    <div class="line-box">{ line }</div>
-                } else if !solving.is_reading() {
-                    { deliver(solving, run, page, &hand) }
-                    <div class="line-box">{ attempts::strip(solving, run, page) }</div>
-                }
-                <div class="exercise-actions">
-                    if solving.is_reading() {
-                        { walk(solving, run, page) }
-                        { way_back }
-                    } else {
-                        { moves::view::buttons(can, &undoing) }
-                        { moves_left(solving, page.language) }
-                        { check(solving, run, page) }
-                    }
-                </div>
-            </div>
+        <div class="exercise-actions">
+            { moves_left(solving, page.language) }
+            { check(solving, run, page) }
         </div>
     }
 }
@@ -69,8 +85,9 @@ pub(crate) fn too_early(solving: &Solving, frame: &Frame) -> Html {
     html! { <rect class="too-early" y={RULER.to_string()} {width} {height} /> }
 }
 
-/// Draws the player. The menu of the speed has single events, and on a phone also the nudges.
-fn player(run: &Run, page: &Page<Action>) -> Html {
+/// Draws the player. The finer steps in time come with the timeline, if that `is_unfolded`. The menu
+/// of the speed has single events, and on a phone also the nudges.
+fn player(run: &Run, page: &Page<Action>, is_unfolded: bool) -> Html {
     let language = page.language;
     let key = |label: &str, play| {
         let onclick = page.act::<MouseEvent>(run::Action::Play(play));
@@ -87,28 +104,26 @@ fn player(run: &Run, page: &Page<Action>) -> Html {
     };
     let more = nudges.take_if(|_| run.window.form == Form::Narrow).into_iter().chain([more]);
     let speed = speed::of_run(language, run.player.speed(), &page.run, more.collect());
-    let steps =
-        Steps::Changes([false, true].map(|is_forward| page.on(Action::Step { is_forward })));
+    let changes = || [false, true].map(|is_forward| page.on(Action::Step { is_forward }));
+    let steps = if is_unfolded { Steps::Changes(changes()) } else { Steps::None };
     let player = Player { steps, ..Player::of_events(run, speed) }.draw(run, page);
-    html! { <>{ player }{ for nudges }</> }
+    html! { <>{ player }{ for nudges.filter(|_| is_unfolded) }</> }
 }
 
-/// Draws the buttons that step through the moves of a hand-in.
-fn walk(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
-    let (language, count) = (page.language, solving.taps.len());
-    let number = solving.moves_before(run.scene.moment);
-    let (previous, next) = (tr!(language, "Previous move"), tr!(language, "Next move"));
-    let start = Action::GoTo(solving.moves.first().map_or(run.scene.moment, |(at, _)| *at));
-    let back = number.checked_sub(2).map_or(start, Action::ShowMove);
-    let on =
-        if number < count { Action::ShowMove(number) } else { Action::GoTo(solving.result_moment) };
-    html! {
-        <div class="move-walk">
-            { icon_button(page, previous, paths::PREVIOUS, back) }
-            <b role="status">{ say!(language, "Move {number} of {count}") }</b>
-            { icon_button(page, next, paths::NEXT, on) }
-        </div>
-    }
+/// Draws the taps of an exercise that is played by hand as the steps.
+fn taps(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
+    let (language, names) = (page.language, run.session.names());
+    let name = |index: usize| {
+        let made = solving.moves[solving.taps[index].clone()].iter();
+        moves::words::name(language, names, &Vec::from_iter(made.map(|(_, it)| it.clone())))
+    };
+    let start = solving.moves.first().map_or(run.scene.moment, |(at, _)| *at);
+    let send = page.dispatch.reform(move |action| match action {
+        steps::Action::Start | steps::Action::Tell => Action::GoTo(start),
+        steps::Action::Show(index) | steps::Action::Play(index) => Action::ShowMove(index),
+    });
+    let (count, begun) = (solving.taps.len(), solving.moves_before(run.scene.moment));
+    steps::Steps { count, begun, name: &name, caption: None, send, language }.draw(run)
 }
 
 fn moves_left(solving: &Solving, language: Language) -> Html {

@@ -1,4 +1,4 @@
-//! The student's page: the task with its goal, the picture, one sentence and a bar.
+//! The student's page: the task with its goal, one sentence, the picture, the keys and the bar.
 //!
 //! - `attempts`: the sheet with the findings, the moves and the attempts that are set aside;
 //! - `bar`: the bottom bar;
@@ -24,8 +24,9 @@ mod sentence;
 use yew::prelude::*;
 
 pub(crate) use crate::screens::exercise::view::bar::{Controls, too_early};
-pub(crate) use crate::screens::exercise::view::moves::groups;
+pub(crate) use crate::screens::exercise::view::moves::{groups, menu};
 use crate::screens::exercise::{Action, Solving, Stage};
+use crate::shared::geometry::Form;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 
@@ -44,8 +45,8 @@ pub(super) const REASON: &str = "student-reason";
 pub(crate) struct Additions {
     /// The picture of the run.
     pub(crate) picture: Html,
-    /// The lab's keys that the exercise allows.
-    pub(crate) keys: Vec<Html>,
+    /// The keys of the allowed moves.
+    pub(crate) keys: Html,
     pub(crate) controls: Controls,
     /// The page's notice.
     pub(crate) notice: Html,
@@ -63,17 +64,25 @@ pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Add
     let role = if solving.is_reading() { "reading" } else { "attempting" };
     let covered = (sheet.is_some() || solving.has_form()).then_some("covered");
     let task = solving.shows_task.then_some("shows-task");
+    // A phone has the sentence below the picture, and Check beside the keys.
+    let (said, actions) = (sentence::line(solving, run, page), bar::actions(solving, run, page));
+    let (none, is_narrow) = (Html::default, run.window.form == Form::Narrow);
+    let (above, below) = if is_narrow { (none(), said) } else { (said, none()) };
+    let has_keys = is_narrow && !solving.is_by_hand() && !solving.is_reading();
+    let (beside_keys, in_bar) = if has_keys { (actions, none()) } else { (none(), actions) };
     html! {
         <main class={classes!("exercise", pace, role, covered, task)}>
             { goal::brief(solving, run, page) }
+            { above }
             if solving.is_reading() {
                 <div class="exercise-record">{ attempts::record(solving, run, page) }</div>
             }
             <div class="picture">{ picture }</div>
             <div id={MOVES} class="exercise-foot" tabindex="-1">
+                { below }
                 { moves::row(solving, run, page, keys) }
-                { sentence::line(solving, run, page) }
-                { bar::bar(solving, run, page, controls) }
+                { beside_keys }
+                { bar::bar(solving, run, page, controls, in_bar) }
                 if let Some(sheet) = sheet {
                     <div id={SHEET} class="exercise-sheet" tabindex="-1">{ sheet }</div>
                 }

@@ -1,9 +1,9 @@
-//! The buttons of the allowed moves, and the form of the move that is being put together.
+//! The row of the allowed moves, and the form of the move that is being put together.
 
 use lockstep_core::analysis::goal::value_names;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Choice, LabConfig, Names, Session};
-use lockstep_core::scenario::exercise::{MoveKind, Permission};
+use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::sim::place::Place;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -11,6 +11,7 @@ use yew::prelude::*;
 use super::{FORM, arguments, button, script};
 use crate::labs;
 use crate::screens::exercise::form::{BOTH_SIDES, DISK_SPEEDS, example, is_script};
+use crate::screens::exercise::keys::{self, Key};
 use crate::screens::exercise::{Action, MoveForm, Solving, words};
 use crate::shared::geometry::Form;
 use crate::shared::picture::{Item, group, signs};
@@ -24,14 +25,12 @@ use crate::shared::words::{Language, say, sentences, tr};
 /// The most messages in flight that a form lists, and the longest text of a form.
 const MAX_MESSAGES: usize = 24;
 const MAX_TEXT_CHARS: usize = 400;
-/// The most keys or kinds of moves in a phone's row. More are in a menu.
-const MAX_KEYS: usize = 2;
 /// The id of the text that says how a form's field is filled in.
 const HELP: &str = "move-help";
 
-/// Draws the allowed moves, their open form, or the reason why no move can be made now. By hand,
-/// it has only the moves that the picture does not offer.
-pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>, keys: Vec<Html>) -> Html {
+/// Draws the `keys` of the allowed moves, their open form, or the reason why no move can be made
+/// now.
+pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>, keys: Html) -> Html {
     let (language, allow) = (page.language, &solving.assignment.exercise().allow);
     if let Some(form) = &solving.form {
         return self::form(solving, form, run, page);
@@ -43,52 +42,34 @@ pub(super) fn row(solving: &Solving, run: &Run, page: &Page<Action>, keys: Vec<H
         let label = say!(language, "Go to {time} s");
         html! { <><p>{ text }</p><button class="button strong" {onclick}>{ label }</button></> }
     };
-    let kind = |permission: &Permission| {
-        let form = MoveForm::new(permission, &solving.assignment);
-        let onclick = page.on::<MouseEvent>(Action::Form(Some(form)));
-        let disabled = !solving.can_move(run.scene.moment);
-        html! {
-            <li key={permission.kind.name()}>
-                <button class="button strong" {disabled} {onclick}>
-                    { words::move_kind(language, run.scene.lab, &permission.kind) }
-                    <span aria-hidden="true">{ "…" }</span>
-                </button>
-            </li>
-        }
-    };
-    let listed = || allow.moves.iter().filter(|it| !solving.is_by_hand() || !is_drawn(&it.kind));
-    let buttons = || {
-        let kinds = html! { <ul>{ for listed().map(kind) }</ul> };
-        let is_narrow = run.window.form == Form::Narrow;
-        let has_keys =
-            !keys.is_empty() && !solving.is_by_hand() && solving.can_move(run.scene.moment);
-        let keys = keys.into_iter().take(if is_narrow { MAX_KEYS } else { usize::MAX });
-        let keys = html! { if has_keys { <div class="move-keys">{ for keys }</div> } };
-        if is_narrow && (has_keys || listed().count() > MAX_KEYS) {
-            let name = say!(language, "Make a move");
-            let label = if has_keys { icon(paths::MORE) } else { Html::from(name.clone()) };
-            let name = Some(AttrValue::from(name));
-            let class = "move-kinds upwards";
-            return html! { <>{ keys }<Dropdown {class} {label} {name}>{ kinds }</Dropdown></> };
-        }
-        html! { <><b class="wide-only">{ tr!(language, "Your move:") }</b>{ keys }{ kinds }</> }
-    };
     let content = match solving.moves_left() {
-        _ if solving.is_reading() || listed().next().is_none() => return Html::default(),
-        _ if solving.is_by_hand() => buttons(),
+        _ if solving.is_reading() || keys::listed(solving).next().is_none() => {
+            return Html::default();
+        }
+        _ if solving.is_by_hand() && !solving.can_move(run.scene.moment) => Html::default(),
+        _ if solving.is_by_hand() => keys,
         0 => html! { <p>{ tr!(language, "No moves are left.") }</p> },
         _ if now_us < allow.from_us => seek(say!(language, "Moves begin later."), allow.from_us),
         _ if now_us >= run.until_us => seek(say!(language, "The run is over."), allow.from_us),
-        _ => buttons(),
+        _ => keys,
     };
-    let label = tr!(language, "Moves", context = "in an exercise");
-    html! { <div class="exercise-moves" role="group" aria-label={label}>{ content }</div> }
+    html! { <div class="exercise-moves">{ content }</div> }
 }
 
-/// Tells whether the picture offers a kind of move by hand: at a message, or in a node's menu.
-const fn is_drawn(kind: &MoveKind) -> bool {
-    use MoveKind::{AtPlace, Delay, Duplicate, Heal, Partition, Set};
-    !matches!(kind, AtPlace(_) | Delay | Duplicate | Heal | Partition | Set(_))
+/// Draws the menu of the moves that have no key, unless there are none.
+pub(crate) fn menu(others: Vec<Key>, run: &Run, page: &Page<Action>) -> Html {
+    let (name, is_empty) = (tr!(page.language, "Other moves"), others.is_empty());
+    let label = if run.window.form == Form::Narrow { icon(paths::MORE) } else { Html::from(name) };
+    let entry = |Key { name, label, action }| {
+        html! { <li key={name}>{ button(page, "button", &label, action) }</li> }
+    };
+    html! {
+        if !is_empty {
+            <Dropdown class="move-kinds upwards" {label} {name}>
+                <ul>{ for others.into_iter().map(entry) }</ul>
+            </Dropdown>
+        }
+    }
 }
 
 fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> Html {
@@ -97,7 +78,7 @@ fn form(solving: &Solving, form: &MoveForm, run: &Run, page: &Page<Action>) -> H
     let nodes = form.nodes(&solving.assignment, &run.scene.view);
     let chip = |node: &NodeId| node_chip(form, *node, config.names(), page);
     let arguments = arguments::controls(form, config, page);
-    let is_of_messages = matches!(kind, MoveKind::Lose | MoveKind::Duplicate | MoveKind::Delay);
+    let is_of_messages = solving.picks_message();
     let all_links = tr!(language, "All links");
     let confirm = tr!(language, "Make the move");
     let cancel = tr!(language, "Cancel");

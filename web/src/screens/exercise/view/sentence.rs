@@ -1,4 +1,4 @@
-//! The line below the picture: the verdict, else news of the stored attempts, else the report.
+//! The sentence: the verdict, else news of the stored attempts, else the report.
 
 use yew::prelude::*;
 

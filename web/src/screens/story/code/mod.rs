@@ -5,8 +5,6 @@
 #[cfg(test)]
 mod tests;
 
-use yew::Html;
-
 use crate::screens::story::Telling;
 use crate::shared::run::Run;
 
@@ -21,12 +19,6 @@ pub(crate) struct Decision {
 }
 
 const DECISIONS: &[Decision] = &include!(concat!(env!("OUT_DIR"), "/story_code.rs"));
-
-/// Puts the button into one of two places: above the caption, or in a phone's row of buttons.
-pub(crate) fn placed(button: Option<Html>, has_sheet: bool) -> [Html; 2] {
-    let (button, none) = (button.unwrap_or_default(), Html::default());
-    if has_sheet { [none, button] } else { [button, none] }
-}
 
 /// Returns the decision of the step at this index, as long as the step is true of the run.
 pub(crate) fn decision(telling: &Telling, run: &Run, step: usize) -> Option<&'static Decision> {

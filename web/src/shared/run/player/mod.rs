@@ -7,15 +7,16 @@
 //! laboratory's moves. A story, the demo and an exercise's check only *move*.
 
 pub mod pace;
+mod seeking;
 pub mod way;
 
 use lockstep_core::scenario::Problem;
-use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::shared::run::speed::{Speed, Tempo};
 use crate::shared::words::number::{microseconds, real};
 use pace::Pace;
+use seeking::Seeking;
 use way::{Destination, End, Move, Progress, Way};
 
 /// The most real time that one frame accounts for, so that a late frame causes no jump.
@@ -65,17 +66,7 @@ pub struct Player {
     drawn_ms: f64,
     /// The fraction of a microsecond that is carried over from the last frame.
     remainder_us: f64,
-    /// Whether a pointer is holding the cursor.
-    is_held: bool,
-    /// Whether that pointer has started a seek since the last frame.
-    is_led: bool,
-    /// The time from which the cursor is close enough to that pointer.
-    near_us: Option<u64>,
-    /// The time that the cursor was last sent to, if it was sent to a time and not to a step, with
-    /// the session's revision then.
-    sought: Option<(u64, u64)>,
-    /// Whether the user has gone to this very step, and so wants to hear of it.
-    has_stepped: bool,
+    seeking: Seeking,
     /// The limit that the run has hit, until the user has been told.
     limit: Option<Problem>,
 }
@@ -249,7 +240,7 @@ impl Player {
 
     /// Goes on, waits for a key at `waits_at`, or rests, at the end of a move.
     pub(crate) fn finish_move(&mut self, is_alive: bool, waits_at: Option<Cursor>) {
-        self.sought = None;
+        self.seeking.sought = None;
         self.motion =
             if is_alive { waits_at.map_or(Motion::Free, Motion::AwaitsKey) } else { Motion::Still };
     }
@@ -318,12 +309,6 @@ impl Player {
         (*left_ms <= 0.0).then_some(*next)
     }
 
-    /// Lets a frame of a seek pass. Returns `false` if a pointer has already used its budget.
-    pub(crate) const fn seeking_frame(&mut self, now_ms: f64) -> bool {
-        self.last_frame_ms = Some(now_ms);
-        !std::mem::replace(&mut self.is_led, false)
-    }
-
     /// Tells whether a frame redraws the stage, which during playback happens at most once in
     /// `interval_ms`.
     pub(crate) fn draws(&mut self, now_ms: f64, interval_ms: Option<f64>) -> bool {
@@ -345,7 +330,7 @@ impl Player {
     }
 }
 
-/// Speeds, and the cursor's last seek.
+/// Speeds.
 impl Player {
     /// Returns the speed of free play and of moves.
     #[must_use]
@@ -366,56 +351,5 @@ impl Player {
     /// Chooses that speed.
     pub(crate) const fn set_tempo(&mut self, tempo: Tempo) {
         self.tempo = tempo;
-    }
-
-    /// Records that playback goes to `goal`. Only a breakpoint ends it at a step.
-    pub(crate) const fn play_towards(&mut self, goal: Goal) {
-        self.has_stepped = matches!(goal, Goal::Steps(_));
-    }
-
-    /// Records a seek in a session with this revision. Returns the time from which the cursor is
-    /// close enough to a pointer, if one has asked for the seek.
-    pub(crate) const fn seek(&mut self, goal: Goal, revision: u64) -> Option<u64> {
-        self.play_towards(goal);
-        self.sought = match goal {
-            Goal::Moment(Moment { time_us, taken: u32::MAX }) => Some((time_us, revision)),
-            _ => None,
-        };
-        self.near_us.take()
-    }
-
-    /// Records that this seek has had its first slice of work, and whether it goes on.
-    pub(crate) const fn have_sought(&mut self, goes_on: bool) {
-        self.is_led = self.is_held && goes_on;
-    }
-
-    /// Tells whether the cursor was last sent to this time, and not to a step, in this revision.
-    pub(crate) fn has_sought(&self, time_us: u64, revision: u64) -> bool {
-        self.sought == Some((time_us, revision))
-    }
-
-    /// Tells whether the user has gone to this very step, and so wants to hear of it.
-    pub(crate) const fn has_stepped(&self) -> bool {
-        self.has_stepped
-    }
-
-    /// Records whether a pointer holds the cursor.
-    pub(crate) const fn hold(&mut self, is_held: bool) {
-        self.is_held = is_held;
-    }
-
-    /// Lets that pointer's next seek rest once the cursor has reached `near_us`.
-    pub(crate) const fn allow_near(&mut self, near_us: u64) {
-        self.near_us = Some(near_us);
-    }
-
-    /// Tells whether a pointer holds the cursor.
-    pub(crate) const fn is_held(&self) -> bool {
-        self.is_held
-    }
-
-    /// Tells whether that pointer has started a seek since the last frame.
-    pub(crate) const fn is_led(&self) -> bool {
-        self.is_led
     }
 }

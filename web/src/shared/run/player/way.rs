@@ -86,11 +86,6 @@ impl Way {
     pub(crate) const fn is_announced(&self) -> bool {
         matches!(self.goal, Destination::Step { is_announced: true, .. })
     }
-
-    /// Returns how much has been played, from 0 to 1.
-    pub(crate) fn share(&self) -> f64 {
-        self.watched_ms / self.pace.lasts_ms()
-    }
 }
 
 /// The place that a way has reached in a frame.

@@ -11,9 +11,9 @@ use crate::shared::words::{Text, tr};
 use crate::tools::tuning::{Action, DEFAULT_TRAFFIC, Status, TRAFFIC, Tuning, words};
 
 /// Draws the button that opens the search for the current run.
-pub(crate) fn way_in(page: &Page<Action>, class: &'static str) -> Html {
+pub(crate) fn way_in(page: &Page<Action>) -> Html {
     html! {
-        <button class={classes!("button", class)} onclick={page.on::<MouseEvent>(Action::Show)}>
+        <button class="button" onclick={page.on::<MouseEvent>(Action::Show)}>
             { tr!(page.language, "Find better settings") }
         </button>
     }
