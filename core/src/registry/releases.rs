@@ -505,6 +505,7 @@ pub(crate) static RELEASES: [Release; 8] = [
             (Check::Shop(ShopCheck::SoldIsShipped), Widened(DeadLetter), None),
             // A server that was added counts as a member, whatever a lagging server knows.
             (Check::Shop(ShopCheck::ShopRecovers), Stricter, None),
+            // A backlog in the leader's log excuses the wait for a lock.
             (Check::Shop(ShopCheck::ShopRecovers), VoidMoreOften, None),
             // A false alarm was removed: the followers that a commit needs were catching up.
             (Check::Raft(RaftCheck::RequestsAnswered), Relaxed, None),

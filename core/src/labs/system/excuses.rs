@@ -12,7 +12,7 @@ use crate::lab::{LabConfig, Node};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
 use crate::labs::system::protocol::order::OrderId;
-use crate::raft::log::Term;
+use crate::raft::log::{Index, Term};
 use crate::sim::process::NodeId;
 use crate::sim::world::World;
 
@@ -56,19 +56,24 @@ impl Awaited {
     }
 }
 
-/// The latest term of Raft's members, and the time at which the first of them entered it.
+/// The latest term and commit of Raft's members, each with the time at which it was first seen.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct LatestTerm {
+pub(super) struct Latest {
     term: Term,
-    since_us: u64,
+    term_us: u64,
+    commit_index: Index,
+    commit_us: u64,
 }
 
-impl LatestTerm {
-    /// Follows the term of a node that has taken a step. A removed server's own does not count.
+impl Latest {
+    /// Follows a node that has taken a step. A removed server's own term does not count.
     pub(super) fn observe(&mut self, node: NodeId, world: &World<Node>) {
         let Some(server) = world.node(node).process.server() else { return };
         if server.current_term() > self.term && !is_removed(world, node) {
-            *self = Self { term: server.current_term(), since_us: world.now_us() };
+            (self.term, self.term_us) = (server.current_term(), world.now_us());
+        }
+        if server.commit_index() > self.commit_index {
+            (self.commit_index, self.commit_us) = (server.commit_index(), world.now_us());
         }
     }
 }
@@ -89,7 +94,7 @@ pub(super) struct Evidence<'a> {
     pub(super) world: &'a World<Node>,
     pub(super) queue: &'a BrokerMonitor,
     pub(super) cache: &'a CacheMonitor,
-    pub(super) latest_term: LatestTerm,
+    pub(super) latest: Latest,
 }
 
 impl Evidence<'_> {
@@ -122,13 +127,24 @@ impl Evidence<'_> {
     }
 
     fn of_locks(self, late: LateOrder) -> Option<Assumption> {
-        let Self { config, world, latest_term, .. } = self;
+        let Self { config, world, latest, .. } = self;
+        let servers = || world.nodes().iter().filter_map(|node| node.process.server());
         // A removed server unseats each leader (Raft §6), and each new leader renews all leases.
-        let mut servers = world.nodes().iter().filter_map(|node| node.process.server());
         let disrupts = !config.features.check_quorum
-            && latest_term.since_us > late.halfway_us
-            && servers.any(|it| it.may_campaign() && is_removed(world, it.id()));
-        disrupts.then_some(Assumption::CheckQuorumOff)
+            && latest.term_us > late.halfway_us
+            && servers().any(|it| it.may_campaign() && is_removed(world, it.id()));
+        // Each retry of a client is a new entry. Once a request waits in the log for longer than
+        // its timeout, the retries can outgrow what the leader commits, for good.
+        let usual = u64::from(config.most_entries) + world.nodes().len() as u64;
+        let is_overloaded = latest.commit_us > late.halfway_us
+            && servers().any(|it| {
+                let is_current = it.is_leader() && it.current_term() == latest.term;
+                is_current && it.log().last_index() > it.commit_index() + usual
+            });
+        first_broken(&[
+            (disrupts, Assumption::CheckQuorumOff),
+            (is_overloaded, Assumption::Overloaded),
+        ])
     }
 }
 

@@ -5,7 +5,7 @@ use std::any::Any;
 
 use super::conditions::{deadline_us, taken_by};
 use super::config::{memory_store, own};
-use super::excuses::{Evidence, LatestTerm};
+use super::excuses::{Evidence, Latest};
 use super::layers::{Layer, Layers, Turns};
 use super::promises::{Promises, is_request};
 use super::routes::{Places, Routes};
@@ -42,7 +42,7 @@ pub(super) struct SystemMonitor {
     pub(super) shop: ShopMonitor,
     /// `None` under [`OldRule::DeadlinesEndForGood`].
     promises: Option<Promises>,
-    latest_term: LatestTerm,
+    latest: Latest,
     /// Whether the step is a choice, and if so whether it only gives the system ordinary work.
     is_request: Option<bool>,
     timings: Timings,
@@ -84,7 +84,7 @@ impl SystemMonitor {
             detectors: DetectorMonitor::default(),
             shop,
             promises,
-            latest_term: LatestTerm::default(),
+            latest: Latest::default(),
             is_request: None,
             timings: Timings::new(names.count()),
             routes: None,
@@ -261,12 +261,12 @@ impl OwnMonitor for SystemMonitor {
         }
         self.shop.observe_deadlines(&self.queue, world.into());
         if let Some(node) = stepped.node.filter(|_| is_machine) {
-            self.latest_term.observe(node, world);
+            self.latest.observe(node, world);
         }
-        let Self { promises, queue, cache, latest_term, shop, .. } = self;
+        let Self { promises, queue, cache, latest, shop, .. } = self;
         let excuse = |late| {
-            let (config, latest_term) = (promises.as_ref()?.config(), *latest_term);
-            Evidence { config, world, queue, cache: &cache.checks, latest_term }.excuse(late)
+            let (config, latest) = (promises.as_ref()?.config(), *latest);
+            Evidence { config, world, queue, cache: &cache.checks, latest }.excuse(late)
         };
         shop.observe_recovery(queue, excuse, world.into());
         // A request is no fault, so it postpones no deadline.
