@@ -162,7 +162,7 @@ test("an exercise is played, tested and handed out, and its draft survives Back 
     await choose(page, "tools", "Make an exercise");
     await seek(page, 0.3);
     await page.locator(".stage [role=button]").filter({ hasText: "n1" }).first().click();
-    await page.getByRole("button", { name: /^Crash/ }).click();
+    await pressEntry(page, "Crash");
     assert.match(await page.locator(".editor-choices .chosen").innerText(), /n1 crashes/);
     await next("solution");
 

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assertAccessible, choose, compareWith, goToStep, open, shoot, showTab, state, withPage } from "./harness.mjs";
+import { assertAccessible, choose, compareWith, open, shoot, showTab, state, withPage } from "./harness.mjs";
 import { variants } from "./sample.mjs";
 
 async function seek(page, seconds) {
@@ -145,7 +145,7 @@ for (const [width, height] of variants([[1280, 720]], [[1920, 1080]])) {
       await choose(page, "run", "Show as a story");
       await page.keyboard.press("f");
       await page.locator(".told.large").waitFor();
-      await goToStep(page, 1);
+      await page.locator(".lesson-steps [aria-current]").click();
       await at(page, 0.5);
       const sentence = page.locator(".sentence", { hasText: "Every heartbeat puts off the next election" });
       const size = await sentence.evaluate((element) => parseFloat(getComputedStyle(element).fontSize));

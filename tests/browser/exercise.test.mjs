@@ -24,7 +24,8 @@ async function start(page, name) {
 
 /** Fills in the form of a request. */
 async function fillRequest(page, kind, node, text) {
-  await button(page, kind).click();
+  if (await button(page, "Other moves").count()) await button(page, "Other moves").click();
+  await button(page, `${kind}…`).click();
   await page.locator(".node-chip", { hasText: node }).click();
   await page.locator(".move-text input").fill(text);
 }
@@ -114,7 +115,8 @@ test("on a phone, an error stands at its field, and Check shows the whole pictur
     await assertInSight(page, "#move-help");
     await page.locator(".move-text input").fill("lock stock x; work 100ms; lock ledger x");
     await page.keyboard.press("Enter");
-    for (const name of ["Run", "c3", "Lock ledger", "Lock orders", "Make the move"]) await button(page, name).last().click();
+    if (await button(page, "Other moves").count()) await button(page, "Other moves").click();
+    for (const name of ["Run…", "c3", "Lock ledger", "Lock orders", "Make the move"]) await button(page, name).last().click();
     await button(page, "Check").click();
     await page.getByRole("button", { name: /The goal is met at/ }).waitFor();
     assert.equal(await page.locator(".stage .wait.lit").count(), 3);

@@ -70,7 +70,7 @@ test("on a phone, a story about logs shows them as aligned rows, and the reader 
     assert.deepEqual(terms, ["1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444", "11122233333"]);
     assert.ok(rows.every((row) => row.every(([, x], index) => x === rows[4][index][1])), "each index is one column");
     assert.ok((await measure(page)).smallest.px >= 10);
-    await show(page, "controls");
+    await show(page, "more");
     await page.getByRole("button", { name: "Log table" }).click();
     await page.locator(".log-table").waitFor({ state: "detached" });
     assert.equal(await page.locator(".server").count(), 7);

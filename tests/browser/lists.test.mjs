@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { assertAccessible, goToStep, open, shoot, show, site, started, withPage } from "./harness.mjs";
+import { SLUGS } from "./chapters.mjs";
+import { assertAccessible, goToStep, open, shoot, show, site, started, withOwnPage, withPage } from "./harness.mjs";
 
 const PHONE = { width: 390, height: 664, fresh: true, hasTouch: true };
 
@@ -114,4 +115,18 @@ test("on a phone, a week becomes my list, a finger reorders it, and another tab 
     await other.locator(".my-list").waitFor({ state: "detached" });
     await button(page, "Undo").tap();
     assert.equal(await other.locator(".my-list-fold").innerText(), count);
+  }));
+
+test("a chapter's large button opens the next item of the list that the reader follows", () =>
+  withOwnPage({ fresh: true }, async (page) => {
+    await open(page, { fragment: "#find", told: true });
+    await tick(page, "exercise=two-leaders");
+    for (const slug of [SLUGS[2], SLUGS[1]]) await addLink(page, `${site.url}#learn=${slug}`);
+    await button(page, "Copy one link").click();
+    await open(page, { fragment: new URL(await page.getByLabel("Link", { exact: true }).inputValue()).hash, told: true });
+    await page.locator(".list-items a").nth(1).click();
+    await page.locator(".chapter-end").getByRole("link", { name: "Next in the list" }).click();
+    await page.waitForURL(new RegExp(`learn/${SLUGS[1]}/`));
+    await page.locator(".chapter-end").getByRole("link", { name: "Back to the list" }).click();
+    await page.locator(".list-items").waitFor();
   }));

@@ -1,6 +1,7 @@
 // The published program comes in parts: their names, what works before they are there, and what is said where they do not come.
 
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -129,6 +130,19 @@ test("an address of the tour asks for its labs before the viewer has come, and f
     await page.locator(".system").first().waitFor();
     const parts = asked.filter((address) => address.endsWith(".wasm"));
     assert.deepEqual(parts, [...new Set(parts)]);
+  }));
+
+test("a shared run asks for the laboratory with the viewer, and then for its lab and all layers at once", () =>
+  withOwnPage({ fresh: true }, async (page) => {
+    const input = JSON.stringify({ lockstep: 1, lab: "system", until: "10ms" });
+    const link = execFileSync(site.cli, ["link", "-"], { input, encoding: "utf8" });
+    const asked = (...chunks) => Promise.all(chunks.map((chunk) => page.waitForRequest(new RegExp(`_split_${chunk}`))));
+    const labs = ["locks", "cache", "brokers", "detectors", "system"];
+    const [releaseViewer, releaseLabs] = [await hold(page, /_split_viewer/), await hold(page, new RegExp(`_split_(${labs.join("|")})`))];
+    await Promise.all([asked("laboratory"), page.goto(`${site.url}#${link.trim().split("#").at(-1)}`)]);
+    await Promise.all([asked(...labs), releaseViewer()]);
+    releaseLabs();
+    await page.locator(".stage-card .system").first().waitFor();
   }));
 
 test("the first chunk is served as streams, which compress better than the module that they restore", async () => {

@@ -113,7 +113,7 @@ test("a student moves a server, and the map follows", () =>
   withPage({ fresh: true }, async (page) => {
     await open(page, { fragment: "#exercise=place-five-servers", told: true });
     await page.getByRole("button", { name: /without/ }).click();
-    await button(page, "Move a node").click();
+    await button(page, "Move a node…").click();
     await page.locator(".stage [data-node=n2]").click();
     await button(page, "Tokyo").click();
     await button(page, "Make the move").click();

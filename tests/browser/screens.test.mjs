@@ -210,7 +210,7 @@ for (const window of variants([phone], [sideways[0]])) {
 test("on a laptop the answers follow their question", () =>
   withPage({ ...laptop, fresh: true }, async (page) => {
     await open(page, { told: true, fragment: "#story=first-election" });
-    const [sentence, answer] = [await box(page, ".sentence"), await box(page, ".foot .button")];
+    const [sentence, answer] = [await box(page, ".sentence"), await box(page, ".foot-row .button")];
     assert.ok(answer.y > sentence.y && answer.y - sentence.y - sentence.height < 40);
   }));
 
@@ -355,14 +355,15 @@ test("on the timeline, a lock's states have other colours than Raft's roles", ()
   onPhone(async (page, visit) => {
     await visit("lock-leader-crash", 4);
     await show(page, "lanes");
-    const fill = (state) => page.locator(`.lane-legend .band.${state}`).first().evaluate((band) => getComputedStyle(band).fill);
-    const fills = await Promise.all(["waiting", "holding", "candidate", "leader"].map(fill));
-    assert.equal(new Set(fills).size, 4);
+    const colour = (path) => page.locator(path).first().evaluate((line) => getComputedStyle(line).stroke);
+    const colours = await Promise.all(["waiting", "holding", "candidate", "leader"].map((state) => colour(`.lanes .stretch.${state}`)));
+    assert.equal(new Set(colours).size, 4);
+    assert.equal(await colour(".lane-legend .holding"), colours[1]);
   }));
 
 test("in a narrow window, a legend is no column of single words, and a formula stays whole", () =>
   withPage({ width: 1000, height: 680, fresh: true }, async (page) => {
-    await open(page, { fragment: "#story=commit-not-all-voted&step=1", told: true });
+    await open(page, { fragment: "#story=commit-transfer&step=2", told: true });
     await page.locator(".foot .move-keys").waitFor();
     assert.ok((await page.locator(".foot .letters").boundingBox()).height < 50);
     await tell(page, "write-just-too-late");

@@ -131,6 +131,7 @@ try {
     return JSON.stringify(apart.filter(isNeeded).map((name) => `${stem}_${name}`));
   };
   parted += `const OF_LINK = ${filesOf("viewer")};\n`;
+  parted += `const OF_RUN = ${filesOf("viewer", "laboratory")};\n`;
   parted += `const OF_TOUR = ${filesOf("viewer", "locks", "cache", "brokers", "detectors", "system")};\n`;
   // Hosts compress what is called so.
   writeFileSync(join(staged, `${stem}_pack.wasm`), Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...packed]));

@@ -12,9 +12,9 @@
 //! program.
 //!
 //! A lab's chunk has its protocol, picture, words and stories. It loads when one of its runs opens,
-//! beside the chunks of its layers. The viewer has Raft's keys, and the laboratory its answers. The history
-//! checkers follow the lazy UI, and the screen for Go programs loads on first use. An action that
-//! needs a missing chunk waits for it.
+//! beside the chunks of its layers. The viewer has Raft's keys, and the laboratory its answers. The
+//! history checkers follow the lazy UI, and the screen for Go programs loads on first use. An
+//! action that needs a missing chunk waits for it.
 //!
 //! A chunk is reached only through the trait objects that it puts into tables on arrival. One
 //! direct call past them pulls a whole lab into an earlier chunk, which `cargo xtask size` detects.

@@ -11,14 +11,23 @@ use crate::shared::geometry::Form;
 use crate::shared::run::Run;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::ui::{inputs, sending};
-use crate::shared::words::{Language, say, tr};
+use crate::shared::words::{Language, columns, say, tr};
 
 /// The most steps in the row. Those before and after them are folded.
 const MAX_LISTED: usize = 6;
 /// The width of the picture below which the row has half as many, in pixels.
 const ROOMY_PX: u32 = 1_000;
+/// The width that is assumed until the picture is measured, in pixels. It is that of a laptop.
+const USUAL_PX: u32 = 1_248;
 /// The width of an embedded picture below which the row has room for only one step, in pixels.
 const NARROW_PX: u32 = 640;
+/// The widths of the bar's other controls, of a step without its name, and of a letter in a name
+/// that may take two lines, in pixels.
+const OTHERS_PX: usize = 560;
+const STEP_PX: usize = 54;
+const LETTER_PX: usize = 6;
+/// The longest name that a phone has room for beside Next, in Latin letters.
+const MAX_SHORT_COLUMNS: usize = 18;
 
 /// An input to the steps. A step is named by its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,12 +67,22 @@ fn listed(count: usize, begun: usize, room: usize) -> Range<usize> {
     end.saturating_sub(room)..end
 }
 
+/// Returns the greatest distance from the `current` step up to which the `names` have room. The
+/// current step always has its name.
+fn reach(names: &[String], current: usize, width_px: u32) -> usize {
+    let room_px = (width_px as usize).saturating_sub(OTHERS_PX + STEP_PX * names.len());
+    let fits = |reach: &usize| {
+        let near = names.iter().enumerate().filter(|(index, _)| index.abs_diff(current) <= *reach);
+        near.map(|(_, name)| LETTER_PX * columns(name)).sum::<usize>() <= room_px
+    };
+    (1..=names.len()).take_while(fits).last().unwrap_or(0)
+}
+
 impl Steps<'_> {
     /// Draws the steps, or says what they will be.
     pub(crate) fn draw(&self, run: &Run) -> Html {
         let (window, language) = (&run.window, self.language);
-        let width_px = window.stage_px.map_or(ROOMY_PX, |[width, _]| width);
-        let room = if width_px < ROOMY_PX { MAX_LISTED / 2 } else { MAX_LISTED };
+        let width_px = window.stage_px.map_or(USUAL_PX, |[width, _]| width);
         let is_narrow =
             window.form == Form::Narrow || window.embed.is_some() && width_px < NARROW_PX;
         html! {
@@ -73,26 +92,33 @@ impl Steps<'_> {
                 } else if is_narrow {
                     { self.one() }
                 } else {
-                    { self.row(room) }
+                    { self.row(width_px) }
                 }
             </div>
         }
     }
 
-    fn row(&self, room: usize) -> Html {
+    fn row(&self, width_px: u32) -> Html {
+        let room = if width_px < ROOMY_PX { MAX_LISTED / 2 } else { MAX_LISTED };
         let listed = listed(self.count, self.begun, room);
-        let step = |index: usize| {
-            let name = (self.name)(index);
+        let current = self.begun.saturating_sub(1);
+        let names = Vec::from_iter(listed.clone().map(self.name));
+        let reach = reach(&names, current.saturating_sub(listed.start), width_px);
+        let step = |(index, name): (usize, String)| {
+            let distance = index.abs_diff(current);
+            // Tab stops only beside the current step, which leads on to the others.
+            let (class, tabindex) = (distance > 1).then_some(("far", "-1")).unzip();
             html! {
-                <li key={index}>
+                <li key={index} {class}>
                     <button
+                        {tabindex}
                         title={Some(name.clone()).filter(|it| !it.is_empty())}
                         aria-current={(index + 1 == self.begun).then_some("step")}
                         data-step={self.number_of_caption(Action::Show(index))}
                         onclick={sending(&self.send, Action::Show(index))}
                     >
                         <b>{ index + 1 }</b>
-                        if !name.is_empty() {
+                        if !name.is_empty() && distance <= reach {
                             { " " }<span>{ name }</span>
                         }
                     </button>
@@ -106,6 +132,7 @@ impl Steps<'_> {
                 if !hidden.is_empty() {
                     <button
                         class="folded-steps"
+                        tabindex="-1"
                         data-step={self.number_of_caption(show)}
                         onclick={sending(&self.send, show)}
                     >
@@ -118,7 +145,7 @@ impl Steps<'_> {
             <>
                 { self.arrow(tell_label(self.language), paths::AGAIN, Some(Action::Tell)) }
                 { fold(0..listed.start, listed.start.saturating_sub(1)) }
-                <ol>{ for listed.clone().map(step) }</ol>
+                <ol>{ for listed.clone().zip(names).map(step) }</ol>
                 { fold(listed.end..self.count, self.count - 1) }
             </>
         }
@@ -133,12 +160,13 @@ impl Steps<'_> {
             Some(index) => (self.name)(index),
             None => tr!(language, "Start", context = "the moment before the first step").to_owned(),
         };
+        let has_room = self.caption.is_none() || columns(&name) <= MAX_SHORT_COLUMNS;
         html! {
             <>
                 { self.arrow(tr!(language, "Previous step"), paths::PREVIOUS, back) }
                 <div class="current-step">
                     <small>{ say!(language, "{number} of {count}") }</small>
-                    if !name.is_empty() {
+                    if !name.is_empty() && has_room {
                         { " " }<b>{ name }</b>
                     }
                     if self.caption.is_some() {
@@ -200,5 +228,16 @@ impl Action {
             Self::Start | Self::Tell => 0,
             Self::Show(index) | Self::Play(index) => index,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_farthest_steps_lose_their_names_first() {
+        let names = vec!["Change to 5 voters".to_owned(); 6];
+        assert_eq!([1_900, 1_248, 1_000].map(|width_px| reach(&names, 5, width_px)), [6, 2, 0]);
     }
 }

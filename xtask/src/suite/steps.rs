@@ -2,7 +2,8 @@
 
 use super::browser::Group;
 use super::files::{
-    CORE_TESTS, Files, MANUAL, NOT_COMPILED, NOT_IN_BROWSER, NOT_IN_COMMAND_LINE, NOT_IN_GO, NOT_IN_PAGE,
+    CORE_TESTS, Files, MANUAL, NOT_COMPILED, NOT_IN_BROWSER, NOT_IN_COMMAND_LINE, NOT_IN_GO,
+    NOT_IN_PAGE,
 };
 use super::report::{self, Notes};
 use super::{Plan, browser, code, compiled, examples, go, manual, random, rust};

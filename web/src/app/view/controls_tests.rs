@@ -161,9 +161,9 @@ fn a_readers_move_becomes_a_step_and_an_earlier_step_leads_back() {
 }
 
 #[test]
-fn the_answers_take_the_place_of_the_keys() {
+fn a_question_has_its_answers_and_no_keys() {
     let model = visited("story=paxos-duel&step=2");
-    assert_eq!((count(&model, KEYS), count(&model, ".foot > .answers > button")), (0, 5));
+    assert_eq!((count(&model, KEYS), count(&model, ".question > .answers > button")), (0, 5));
 }
 
 #[test]

@@ -101,9 +101,9 @@ fn Row(props: &Props) -> Html {
     let mut shown: Vec<&Drawn> = keys.iter().collect();
     if *is_narrow {
         shown = placed(keys, &before.take(), *is_held);
+        before.replace(shown.iter().map(|key| key.name.clone()).collect());
     }
     let names = Vec::from_iter(shown.iter().map(|key| key.name.clone()));
-    before.replace(names.clone());
     let row = use_node_ref();
     // A key that vanishes with its own tap, as Restart does, hands the focus to its neighbour.
     let had_focus = row.cast::<Element>().is_some_and(|it| it.matches(":focus-within") == Ok(true));

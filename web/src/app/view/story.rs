@@ -153,13 +153,11 @@ pub(crate) fn texts(run: &Run, telling: &Telling, language: Language) -> (String
     (sentence(run, telling, language), question)
 }
 
-/// Draws the row below the picture: the question's answers, or else the keys. The actions for a
-/// selection are added to either.
+/// Draws the row below the picture: the keys, or the actions for a selection. A question has no
+/// keys, and on a phone its answers stand here.
 fn foot(model: &Model, telling: &Telling, page: &Context) -> Html {
     let (run, own) = (&model.run, page.of(Action::Story));
-    let has_line = telling.answers_below(run) && asked(run, telling, page.language).is_some();
-    let answers = answers::row(telling, run, &own)
-        .or_else(|| has_line.then(|| answers::beside(telling, run, &own)));
+    let answers = answers::row(telling, run, &own).filter(|_| !telling.is_at_desk(run));
     let is_free = telling.asked(run).is_none() || run.selection.is_some();
     let row = viewer().filter(|_| is_free).map(|viewer| viewer.story_row(model, page));
     html! { <div class="foot">{ answers.unwrap_or_default() }{ row.unwrap_or_default() }</div> }

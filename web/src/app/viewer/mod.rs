@@ -283,7 +283,7 @@ impl Viewer for WholeViewer {
     fn links(&self, model: &Model, page: &Context) -> Html {
         let Some(telling) = &model.story else { return Html::default() };
         let (run, own) = (&model.run, page.of(Action::Story));
-        let is_desk = !telling.is_home() && !run.window.is_figure() && !telling.has_sheet(run);
+        let is_desk = telling.is_at_desk(run);
         html! {
             <>
                 { features::code::button(model, page).unwrap_or_default() }

@@ -54,7 +54,7 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
     let entry = |state: LaneState| {
         html! {
             <span key={state as usize}>
-                <svg><rect class={classes!("band", state_class(state))} /></svg>
+                <svg><path class={classes!("stretch", state_class(state))} d="M0 4H14" stroke-width="8" /></svg>
                 { words(run.scene.lab).lane_state(language, state) }
             </span>
         }

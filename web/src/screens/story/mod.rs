@@ -275,11 +275,9 @@ impl Telling {
         run.window.form == Form::Narrow && !self.is_home() && !run.window.is_figure()
     }
 
-    /// Tells whether the answers to a question take the place of the keys below the picture. The
-    /// first page and a figure have no keys, and a phone has them right below the question.
-    pub(crate) fn answers_below(&self, run: &Run) -> bool {
-        let is_desk = run.window.form == Form::Wide && !self.is_home() && !run.window.is_figure();
-        is_desk && !self.asks_futures(run)
+    /// Tells whether the sentence is above the picture, and the keys and the bar are below it.
+    pub(crate) fn is_at_desk(&self, run: &Run) -> bool {
+        !self.is_home() && !run.window.is_figure() && !self.has_sheet(run)
     }
 
     /// Tells whether the run has left the story's branch, as it does after an intervention.

@@ -84,12 +84,13 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
                     if let Some(question) = question {
                         <div class="question">
                             <h2 id={is_silent.then_some("sentence")}>{ question }</h2>
-                            if !telling.answers_below(run) {
-                                { answers::beside(telling, run, page) }
-                            }
+                            { answers::beside(telling, run, page) }
                         </div>
                     }
                 </div>
+                if telling.is_at_desk(run) {
+                    { answers::row(telling, run, page).unwrap_or_default() }
+                }
             </div>
             <div class="ways">{ ways }</div>
         </section>

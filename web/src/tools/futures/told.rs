@@ -84,7 +84,7 @@ pub(crate) fn timeline(
     let guess = tr!(language, "your guess");
     let guess = asked.tapped_us.map(|at_us| lines.mark("tapped", at_us, guess.into(), "100%"));
     html! {
-        <section class="course futures-course" aria-label={tr!(page.language, "Timeline")}>
+        <div class="course futures-course">
             <div class="futures-lanes">
                 { lines.drawn.clone() }
                 <svg class="over" aria-hidden="true">
@@ -100,7 +100,7 @@ pub(crate) fn timeline(
             if is_revealed {
                 { chart(asked, lines.end_us, run, page) }
             }
-        </section>
+        </div>
     }
 }
 
