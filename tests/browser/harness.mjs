@@ -216,7 +216,7 @@ async function unfoldSettings(page) {
 
 // Opens the dialog of sharing from the notice of a copied link, and presses its button of this name.
 export async function shareAs(page, name) {
-  await page.getByRole("button", { name: "More ways to share" }).click();
+  await page.getByRole("button", { name: "Story, embed and more" }).click();
   await page.getByRole("dialog").getByRole("button", { name }).click();
 }
 

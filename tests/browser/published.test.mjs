@@ -69,7 +69,7 @@ test("a link that is shared on this machine leads to the published address, and 
     const share = async () => {
       await started(page);
       await page.getByRole("button", { name: "Share" }).click();
-      await page.getByRole("button", { name: "More ways to share" }).waitFor();
+      await page.getByRole("button", { name: "Story, embed and more" }).waitFor();
       return [await page.evaluate(() => navigator.clipboard.readText()), (await state(page)).digest];
     };
     await page.goto(`${site.url}stories/split-vote/#step=2`);

@@ -149,7 +149,7 @@ test("the share dialog counts, announces the copy once, and gives the code for a
     await open(page);
     await seek(page, 0.6);
     await page.getByRole("button", { name: "Share this moment" }).click();
-    await page.getByRole("button", { name: "More ways to share" }).click();
+    await page.getByRole("button", { name: "Story, embed and more" }).click();
     const link = await dialog(page).getByLabel("Link", { exact: true }).inputValue();
     assert.equal(link, page.url());
     // The page parts thousands by a narrow space.
@@ -169,7 +169,7 @@ test("the notice of a copied link stays small in a story", () =>
   withPage({ permissions: ["clipboard-read", "clipboard-write"] }, async (page) => {
     await open(page, { fragment: "#story=split-vote", told: true });
     await page.getByRole("button", { name: "Share" }).click();
-    await page.getByRole("button", { name: "More ways to share" }).waitFor();
+    await page.getByRole("button", { name: "Story, embed and more" }).waitFor();
     assert.ok((await page.locator(".notice").boundingBox()).height < 130);
   }));
 

@@ -13,23 +13,31 @@ export async function goToStep(page, number = Number.MAX_SAFE_INTEGER) {
   await settled(page);
 }
 
-// Runs in the page. Uses the control that leads nearest to a step, and tells whether another tap is needed.
+/**
+ * Runs in the page. Uses the control that leads nearest to a step, and tells whether another tap is needed.
+ * @param {number} wanted
+ */
 function tapTowards(wanted) {
-  const bar = [...document.querySelectorAll(".lesson-steps")].find((it) => it.checkVisibility({ visibilityProperty: true }));
+  const [bar] = [...document.querySelectorAll(".lesson-steps")].filter((it) => it.checkVisibility({ visibilityProperty: true }));
   const list = bar.querySelector("select");
   if (list) {
     list.selectedIndex = Math.min(wanted, list.length) - 1;
     list.dispatchEvent(new Event("change", { bubbles: true }));
     return false;
   }
-  const steps = [...bar.querySelectorAll("li > *, .folded-steps")].filter((it) => it.checkVisibility());
-  const distance = (step) => Math.abs(wanted - (step.querySelector("b") ?? step).textContent.split("–").at(-1));
+  const steps = /** @type {HTMLElement[]} */ ([...bar.querySelectorAll("li > *, .folded-steps")]).filter((it) => it.checkVisibility());
+  /** @type {(step: Element) => number} */
+  const distance = (step) => Math.abs(wanted - Number((step.querySelector("b") ?? step).textContent?.split("–").at(-1)));
   const nearest = steps.reduce((best, step) => (distance(step) < distance(best) ? step : best));
   const isThere = nearest.matches("[aria-current]") || distance(nearest) === 0;
   nearest.click();
   return !isThere;
 }
 
-/** Waits until the bottom bar shows a story at the step with this number. */
+/**
+ * Waits until the bottom bar shows a story at the step with this number.
+ * @param {import("playwright-core").Page} page
+ * @param {number} number
+ */
 export const atStep = (page, number) =>
   page.locator(".lesson-steps :is([aria-current] > b, small):visible", { hasText: new RegExp(`^${number}\\b`) }).first().waitFor();

@@ -46,7 +46,7 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The page's features, from the top to the bottom. Each may import those after it.
-pub const PAGE_ORDER: [&str; 49] = [
+pub const PAGE_ORDER: [&str; 51] = [
     "browser",
     "app",
     "screens/backup",
@@ -84,6 +84,8 @@ pub const PAGE_ORDER: [&str; 49] = [
     "tools/log_editor",
     "tools/by_hand",
     "tools/moves",
+    "player/bar",
+    "player/steps",
     "player/map",
     "player/stage",
     "player/interventions",

@@ -184,9 +184,9 @@ impl Steps<'_> {
     fn list(&self) -> Html {
         let option = |index: usize| {
             let (selected, name) = (index + 1 == self.begun, (self.name)(index));
-            // A browser ignores `selected` once the user has chosen, so a change needs new elements.
-            let key = format!("{index} {selected}");
-            html! { <option {key} value={index.to_string()} {selected}>{ format!("{} {name}", index + 1) }</option> }
+            // A browser ignores `selected` once the user has chosen, so a change needs a new key.
+            let (key, text) = (format!("{index} {selected}"), format!("{} {name}", index + 1));
+            html! { <option {key} value={index.to_string()} {selected}>{ text }</option> }
         };
         let label = tr!(self.language, "Steps");
         let list =

@@ -14,6 +14,7 @@ use crate::player::steps::Action::Show;
 use crate::player::timeline::Action::Unfold;
 use crate::screens::{exercise, exercise_editor, story, story_editor};
 use crate::shared::geometry::Form;
+use crate::shared::words::Language;
 use crate::tools::{metrics, moves};
 
 const KEYS: &str = ".move-keys button";
@@ -161,6 +162,14 @@ fn a_readers_move_becomes_a_step_and_an_earlier_step_leads_back() {
 }
 
 #[test]
+fn on_a_phone_two_keys_stay_beside_the_offer_of_futures() {
+    let mut model = visited("story=two-of-three&step=3");
+    apply(&mut model, Action::Page(Page::Window(Window::Form(Form::Narrow))));
+    assert_eq!(count(&model, KEYS), 2);
+    assert_eq!(texts(&model, ".foot-row > button"), ["When was it decided?"]);
+}
+
+#[test]
 fn a_question_has_its_answers_and_no_keys() {
     let model = visited("story=paxos-duel&step=2");
     assert_eq!((count(&model, KEYS), count(&model, ".question > .answers > button")), (0, 5));
@@ -207,6 +216,21 @@ fn an_exercise_has_one_key_for_a_move_and_its_form_in_a_menu() {
     let is_form = |it: &Action| matches!(it, Action::Exercise(exercise::Action::Form(Some(_))));
     assert!(keys.contains(&"Other moves".to_owned()));
     assert!(offered_actions(&model, || "").iter().any(is_form));
+}
+
+#[test]
+fn the_form_beside_the_key_heal_says_how_it_differs() {
+    let mut model = visited("exercise=vanishing-entry");
+    apply(&mut model, Action::Exercise(exercise::Action::StartWithoutNumber));
+    let language = Language::ENGLISH;
+    let keys = exercise::keys::of(model.per_run.exercise.as_ref().unwrap(), &model.run, language);
+    let partition = keys.into_iter().find(|key| key.name == "partition").unwrap();
+    apply(&mut model, Action::Exercise(partition.action));
+    let solving = model.per_run.exercise.as_ref().unwrap();
+    let keys = exercise::keys::of(solving, &model.run, language);
+    let others = exercise::keys::others(solving, &keys, language);
+    let labels = keys.iter().chain(&others).map(|key| key.label.as_str());
+    assert_eq!(Vec::from_iter(labels.filter(|it| it.contains("Heal"))), ["Heal", "Heal one link…"]);
 }
 
 #[test]

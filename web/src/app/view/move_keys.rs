@@ -34,7 +34,10 @@ pub(crate) struct Drawn {
 
 impl From<Key> for Drawn {
     fn from(Key { name, label, action, is_minor }: Key) -> Self {
-        let heals = matches!(&action, Ok(labs::Action::Interventions(Make(it))) if *it == [Choice::HealAll]);
+        let heals = match &action {
+            Ok(labs::Action::Interventions(Make(choices))) => *choices == [Choice::HealAll],
+            _ => false,
+        };
         Self { name: name.into(), label, action: action.map(Action::from), is_minor, heals }
     }
 }
@@ -74,12 +77,17 @@ pub(crate) fn of(model: &Model, page: &Context) -> Vec<Drawn> {
 
 /// Draws the row, unless it is empty.
 pub(crate) fn row(model: &Model, page: &Context, keys: Vec<Drawn>) -> Html {
-    let (is_narrow, player) = (model.has_sheet(), &model.run.player);
+    row_beside(model, page, keys, 0)
+}
+
+/// Draws the row beside a number of other buttons, each of which takes a key's place on a phone.
+pub(crate) fn row_beside(model: &Model, page: &Context, keys: Vec<Drawn>, others: usize) -> Html {
+    let (places, player) = (model.has_sheet().then_some(PLACES - others), &model.run.player);
     let is_held = player.plays_move() || player.is_on_its_way();
     let lab = model.run.scene.lab.name();
     html! {
         if !keys.is_empty() {
-            <Row key={lab} page={page.clone()} {keys} {is_narrow} {is_held} />
+            <Row key={lab} page={page.clone()} {keys} {places} {is_held} />
         }
     }
 }
@@ -88,7 +96,8 @@ pub(crate) fn row(model: &Model, page: &Context, keys: Vec<Drawn>) -> Html {
 struct Props {
     page: Context,
     keys: Vec<Drawn>,
-    is_narrow: bool,
+    /// The number of keys that have room, on a phone.
+    places: Option<usize>,
     /// Whether a move is under way. Keys that cease to apply meanwhile keep their places.
     is_held: bool,
 }
@@ -96,11 +105,11 @@ struct Props {
 /// Draws the keys. As a component, it remembers their places on a phone.
 #[component]
 fn Row(props: &Props) -> Html {
-    let Props { page, keys, is_narrow, is_held } = props;
+    let Props { page, keys, places, is_held } = props;
     let before = use_mut_ref(Vec::<AttrValue>::new);
     let mut shown: Vec<&Drawn> = keys.iter().collect();
-    if *is_narrow {
-        shown = placed(keys, &before.take(), *is_held);
+    if let Some(places) = *places {
+        shown = placed(keys, places, &before.take(), *is_held);
         before.replace(shown.iter().map(|key| key.name.clone()).collect());
     }
     let names = Vec::from_iter(shown.iter().map(|key| key.name.clone()));
@@ -158,7 +167,12 @@ fn focus(key: &Element) {
 
 /// Chooses a phone's keys: those that apply, and then those that are not minor. A key keeps the
 /// place that it had `before`, and new keys fill the other places in the lab's order.
-fn placed<'a>(keys: &'a [Drawn], before: &[AttrValue], is_held: bool) -> Vec<&'a Drawn> {
+fn placed<'a>(
+    keys: &'a [Drawn],
+    places: usize,
+    before: &[AttrValue],
+    is_held: bool,
+) -> Vec<&'a Drawn> {
     let is_old = |key: &Drawn| before.contains(&key.name);
     let rank = |index: usize| {
         let key = &keys[index];
@@ -166,10 +180,10 @@ fn placed<'a>(keys: &'a [Drawn], before: &[AttrValue], is_held: bool) -> Vec<&'a
     };
     let better = |index: usize| (0..keys.len()).filter(|other| rank(*other) < rank(index)).count();
     let chosen: Vec<&Drawn> =
-        (0..keys.len()).filter(|index| better(*index) < PLACES).map(|index| &keys[index]).collect();
+        (0..keys.len()).filter(|index| better(*index) < places).map(|index| &keys[index]).collect();
     let mut new = chosen.iter().copied().filter(|key| !is_old(key));
     let kept = |place: usize| chosen.iter().copied().find(|it| before.get(place) == Some(&it.name));
-    (0..PLACES).filter_map(|place| kept(place).or_else(|| new.next())).collect()
+    (0..places).filter_map(|place| kept(place).or_else(|| new.next())).collect()
 }
 
 #[cfg(test)]
@@ -183,7 +197,7 @@ mod tests {
             Key::making(name, name, choices).minor(name == "b").into()
         });
         let before = Vec::from_iter(before.iter().copied().map(AttrValue::from));
-        placed(&keys, &before, is_held).iter().map(|key| key.name.as_str()).collect()
+        placed(&keys, PLACES, &before, is_held).iter().map(|key| key.name.as_str()).collect()
     }
 
     #[test]

@@ -80,7 +80,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                             class="button"
                             onclick={page.on::<MouseEvent>(Action::Saved(saved::Action::Details))}
                         >
-                            { tr!(page.language, "More ways to share") }
+                            { tr!(page.language, "Story, embed and more") }
                         </button>
                     }
                     if let Notice::NoLanguage(name) = notice {

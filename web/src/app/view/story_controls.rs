@@ -13,7 +13,8 @@ use crate::player::steps::{self, Steps};
 use crate::player::timeline::legend::legend;
 use crate::screens::story::{self, Telling, controls, row};
 use crate::screens::tour;
-use crate::tools::{by_hand, moves};
+use crate::tools::by_hand;
+use crate::tools::moves;
 
 /// The parts of the bar that a story and the demo draw differently.
 #[derive(Debug)]
@@ -138,15 +139,17 @@ pub(crate) fn row(model: &Model, telling: &Telling, page: &Context) -> Html {
         return selected;
     }
     let (has_sheet, offers) = (telling.has_sheet(run), offers(model, telling, page));
-    // A phone has one row, in which the story's buttons come before the keys.
+    let analysis = view::story_futures::offer(model, telling, page)
+        .or_else(|| features::tuning::offer(model, telling, page));
+    // A phone has one row, in which the story's own ways come before the keys.
     let has_keys = !has_sheet || offers.is_empty() || telling.is_left(run);
     let keys = if has_keys { move_keys::of(model, page) } else { Vec::new() };
     let heal = row::heal(run, &own, &command).filter(|_| !keys.iter().any(|key| key.heals));
     html! {
         <>
-            { move_keys::row(model, page, keys) }
+            { move_keys::row_beside(model, page, keys, usize::from(analysis.is_some())) }
             { heal.unwrap_or_default() }
-            { Html::from_iter(offers) }
+            { Html::from_iter(offers.into_iter().chain(analysis)) }
             if !has_sheet {
                 { signs(model, page) }
             }
@@ -167,9 +170,7 @@ fn offers(model: &Model, telling: &Telling, page: &Context) -> Vec<Html> {
     let write = lie::view::missing_write(run, &page.of(Action::Interventions));
     let branches = row::others(telling, run, &page.of(Action::Story));
     let branches = (!branches.is_empty()).then(|| Html::from_iter(branches));
-    let analysis = view::story_futures::offer(model, telling, page)
-        .or_else(|| features::tuning::offer(model, telling, page));
-    [onward, write, branches, analysis].into_iter().flatten().collect()
+    [onward, write, branches].into_iter().flatten().collect()
 }
 
 /// Explains the letters and numbers in the picture.

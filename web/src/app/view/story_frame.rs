@@ -1,7 +1,7 @@
 //! The frame of a story and of the demo, which gives the picture one size through all steps.
 //!
-//! At a desk, the caption is above the picture, and the keys and the bar are below it. A phone has the title in
-//! the top bar, and all else in one sheet: see `web/style/sheet.css`.
+//! At a desk, the caption is above the picture, and the keys and the bar are below it. A phone has
+//! the title in the top bar, and all else in one sheet: see `web/style/sheet.css`.
 
 use yew::prelude::*;
 

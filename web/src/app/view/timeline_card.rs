@@ -1,5 +1,5 @@
-//! The laboratory's bottom bar, with the controls of playback, and the steps or a folded timeline. Unfolded, the
-//! timeline has lanes with their messages, and the branches below them.
+//! The laboratory's bottom bar, with the controls of playback, and the steps or a folded timeline.
+//! Unfolded, the timeline has lanes with their messages, and the branches below them.
 
 use yew::prelude::*;
 

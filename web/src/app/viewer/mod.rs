@@ -141,7 +141,8 @@ impl Viewer for WholeViewer {
     }
 
     fn needs_laboratory(&self, model: &Model, action: &Action) -> bool {
-        matches!(action, Action::Open(Open::Visit(None, link)) if visit::needs_laboratory(model, link))
+        let Action::Open(Open::Visit(None, link)) = action else { return false };
+        visit::needs_laboratory(model, link)
     }
 
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {

@@ -52,9 +52,10 @@ pub(crate) fn legend(run: &Run, language: Language) -> Html {
         states.retain(|state| !matches!(state, Follower | PreCandidate | Candidate));
     }
     let entry = |state: LaneState| {
+        let class = classes!("stretch", state_class(state));
         html! {
             <span key={state as usize}>
-                <svg><path class={classes!("stretch", state_class(state))} d="M0 4H14" stroke-width="8" /></svg>
+                <svg><path {class} d="M0 4H14" stroke-width="8" /></svg>
                 { words(run.scene.lab).lane_state(language, state) }
             </span>
         }

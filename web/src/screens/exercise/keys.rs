@@ -8,7 +8,7 @@ use crate::labs::{self, play};
 use crate::player::interventions::Action::{Call, Make};
 use crate::screens::exercise::{Action, MoveForm, Solving, words};
 use crate::shared::run::Run;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, say};
 
 /// A key, or an entry in the menu of the other moves.
 #[derive(Clone, Debug)]
@@ -31,8 +31,17 @@ pub(crate) fn of(solving: &Solving, run: &Run, language: Language) -> Vec<Key> {
 
 /// Lists the forms that are not among the keys `shown`. A form chooses other nodes or values.
 pub(crate) fn others(solving: &Solving, shown: &[Key], language: Language) -> Vec<Key> {
-    let forms = listed(solving).map(|permission| form(solving, permission, language));
-    forms.filter(|form| shown.iter().all(|key| key.name != form.name)).collect()
+    let has_heal = shown.iter().any(|key| key.action == Action::Make(Choice::HealAll));
+    let entry = |permission: &Permission| match form(solving, permission, language) {
+        form if has_heal && permission.kind == MoveKind::Heal => {
+            Key { label: say!(language, "Heal one link…"), ..form }
+        }
+        form => form,
+    };
+    listed(solving)
+        .map(entry)
+        .filter(|form| shown.iter().all(|key| key.name != form.name))
+        .collect()
 }
 
 /// Lists the kinds of moves that need a key. By hand, the picture offers most of them: at a
@@ -70,7 +79,8 @@ fn usual(solving: &Solving, run: &Run, language: Language) -> Vec<(MoveKind, Key
         };
         let kind = MoveKind::of(&choice, solving.assignment.config())?;
         let (name, label) = (key.name.to_owned(), key.label);
-        solving.allows(&choice).then(|| (kind, Key { name, label, action: Action::Make(choice) }))
+        let is_allowed = solving.allows(&choice);
+        is_allowed.then_some((kind, Key { name, label, action: Action::Make(choice) }))
     };
     let keys = if solving.is_by_hand() { Vec::new() } else { play::keys(run, language) };
     keys.into_iter().filter_map(allowed).collect()

@@ -262,7 +262,7 @@ pub(crate) fn link(
     } else {
         text!("The browser blocked copying. Select the link and copy it yourself.")
     };
-    let embedding = tr!(page.language, "For slides and course pages");
+    let embedding = tr!(page.language, "Embed in slides and course pages");
     html! {
         <>
             <section>

@@ -85,8 +85,8 @@ pub(crate) fn too_early(solving: &Solving, frame: &Frame) -> Html {
     html! { <rect class="too-early" y={RULER.to_string()} {width} {height} /> }
 }
 
-/// Draws the player. The finer steps in time come with the timeline, if that `is_unfolded`. The menu
-/// of the speed has single events, and on a phone also the nudges.
+/// Draws the player. The finer steps in time come with the timeline, if that `is_unfolded`. The
+/// menu of the speed has single events, and on a phone also the nudges.
 fn player(run: &Run, page: &Page<Action>, is_unfolded: bool) -> Html {
     let language = page.language;
     let key = |label: &str, play| {
