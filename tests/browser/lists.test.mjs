@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { SLUGS } from "./chapters.mjs";
 import { assertAccessible, goToStep, open, shoot, show, site, started, withOwnPage, withPage } from "./harness.mjs";
+import { assertNoComplaints } from "./host.mjs";
 
 const PHONE = { width: 390, height: 664, fresh: true, hasTouch: true };
 
@@ -118,7 +119,7 @@ test("on a phone, a week becomes my list, a finger reorders it, and another tab 
   }));
 
 test("a chapter's large button opens the next item of the list that the reader follows", () =>
-  withOwnPage({ fresh: true }, async (page) => {
+  withOwnPage({ fresh: true }, async (page, complaints) => {
     await open(page, { fragment: "#find", told: true });
     await tick(page, "exercise=two-leaders");
     for (const slug of [SLUGS[2], SLUGS[1]]) await addLink(page, `${site.url}#learn=${slug}`);
@@ -129,4 +130,5 @@ test("a chapter's large button opens the next item of the list that the reader f
     await page.waitForURL(new RegExp(`learn/${SLUGS[1]}/`));
     await page.locator(".chapter-end").getByRole("link", { name: "Back to the list" }).click();
     await page.locator(".list-items").waitFor();
+    assertNoComplaints(complaints);
   }));

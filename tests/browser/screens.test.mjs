@@ -192,7 +192,7 @@ for (const window of variants([phone], [sideways[0]])) {
     withPage({ ...window, language: "id", fresh: true, permissions: ["clipboard-write"] }, async (page) => {
       await open(page, { told: true, fragment: "#story=minority-leader" });
       await page.locator(".share").click();
-      const more = page.locator(".notice").getByText("Cara berbagi lainnya");
+      const more = page.locator(".notice").getByText("Cerita, sematan, lainnya");
       await more.waitFor();
       assert.ok(await areInSight(page, ".sentence, .next, .notice button"));
       await more.click();

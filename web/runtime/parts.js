@@ -67,8 +67,8 @@ export const loadPacked = async (user) => {
 const early = new Map();
 const fragment = lockstepAddress.fragment();
 if (fragment) {
-  // A run's code begins with its version byte (core/src/scenario/link.rs).
-  const isRun = /^[Ag][Q-Za-f]/.test(fragment);
+  // A code begins with its version byte (core/src/scenario/link.rs). A long one probably has captions, and so needs no laboratory.
+  const isRun = /^[Ag][Q-Za-f].{0,400}$/.test(fragment);
   for (const name of /^(tour=|demo|story=system-)/.test(fragment) ? OF_TOUR : isRun ? OF_RUN : OF_LINK) {
     const address = new URL(name, import.meta.url).href;
     early.set(address, fetch(address));
