@@ -34,7 +34,7 @@ const BUDGET_BYTES: usize = 345_000;
 /// The budget for all that another language adds to a first visit, with gzip.
 const LANGUAGE_BUDGET_BYTES: usize = 30_000;
 /// The budget for a link to a story, with gzip.
-const STORY_BUDGET_BYTES: usize = 1_140_000;
+const STORY_BUDGET_BYTES: usize = 1_215_000;
 /// The budget for a story's static page, and for a chapter, with gzip.
 const PAGE_BUDGET_BYTES: usize = 100_000;
 /// The budget for a link to a run in the laboratory, with gzip.
@@ -42,9 +42,9 @@ const RUN_BUDGET_BYTES: usize = 1_277_000;
 /// The target for opening a lab, with Brotli. The lock, cache and queue labs do not reach it.
 const LAB_TARGET_BYTES: usize = 120_000;
 /// The budget for opening a lab, with Brotli.
-const LAB_BUDGET_BYTES: usize = 169_000;
+const LAB_BUDGET_BYTES: usize = 180_000;
 /// The budget for opening the lock lab, which has two pictures and a state machine.
-const LOCKS_BUDGET_BYTES: usize = 187_000;
+const LOCKS_BUDGET_BYTES: usize = 189_000;
 /// The budget for all that writing code adds to the whole page, with gzip.
 const CODE_BUDGET_BYTES: usize = 787_000;
 
@@ -422,9 +422,9 @@ mod tests {
             let loads = loads(&weights, &format!("fetch(new URL(\"./{lab}\"))"));
             judge(&weights, &loads).map_err(|error| error.to_string())
         };
-        assert_eq!(verdict(345_000, 169_000), Ok(()));
+        assert_eq!(verdict(345_000, 180_000), Ok(()));
         assert!(verdict(345_001, 1).unwrap_err().contains("visit is 345001 bytes with gzip"));
-        assert!(verdict(1, 169_001).unwrap_err().contains("is 169001 bytes with Brotli"));
+        assert!(verdict(1, 180_001).unwrap_err().contains("is 180001 bytes with Brotli"));
     }
 
     #[test]
