@@ -29,7 +29,7 @@ async function eachSampledStep(page, name, visit) {
 }
 
 for (const [width, height, least, sample] of [
-  [360, 640, [360, 340], [...LONGEST, "commit-three-phase-split"]],
+  [360, 640, [360, 340], [...LONGEST, "commit-blocks", "commit-three-phase-split"]],
   [1280, 720, [1248, 436], [...LONGEST, "commit-blocks", "generals-last-lost", "paxos-duel", "quorums-bug-equal-value-skipped", "who-can-be-elected"]],
   [390, 664, [390, 340], []],
   [750, 340, [360, 340], []],

@@ -228,7 +228,7 @@ test("a live page keeps its path and language, shares itself, and finds its file
     await waitFor(page, () => globalThis.lockstep.state().origin === "file");
     assert.equal(await page.locator("html").getAttribute("lang"), "id");
     // The next story asks for the web worker, and the reload may cancel that download.
-    assert.deepEqual(complaints.splice(0).filter((complaint) => !complaint.endsWith("lockstep-worker_bg.wasm: net::ERR_ABORTED")), []);
+    assert.deepEqual(complaints.splice(0).filter((complaint) => !/\/worker-\w+\/\S+: net::ERR_ABORTED$/.test(complaint)), []);
   }));
 
 test("embedded, a story's page opens as its old address does", () =>
