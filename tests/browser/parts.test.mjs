@@ -132,16 +132,15 @@ test("an address of the tour asks for its labs before the viewer has come, and f
     assert.deepEqual(parts, [...new Set(parts)]);
   }));
 
-test("a shared run asks for the laboratory with the viewer, and then for its lab and all layers at once", () =>
+test("a shared run asks for all its files before the viewer has come", () =>
   withOwnPage({ fresh: true }, async (page) => {
     const input = JSON.stringify({ lockstep: 1, lab: "system", until: "10ms" });
     const link = execFileSync(site.cli, ["link", "-"], { input, encoding: "utf8" });
-    const asked = (...chunks) => Promise.all(chunks.map((chunk) => page.waitForRequest(new RegExp(`_split_${chunk}`))));
-    const labs = ["locks", "cache", "brokers", "detectors", "system"];
-    const [releaseViewer, releaseLabs] = [await hold(page, /_split_viewer/), await hold(page, new RegExp(`_split_(${labs.join("|")})`))];
-    await Promise.all([asked("laboratory"), page.goto(`${site.url}#${link.trim().split("#").at(-1)}`)]);
-    await Promise.all([asked(...labs), releaseViewer()]);
-    releaseLabs();
+    const asked = (chunk) => page.waitForRequest(new RegExp(`_split_${chunk}`));
+    const chunks = ["laboratory", "locks", "cache", "brokers", "detectors", "system"];
+    const release = await hold(page, /_split_viewer/);
+    await Promise.all([...chunks.map(asked), page.goto(`${site.url}#${link.trim().split("#").at(-1)}`)]);
+    release();
     await page.locator(".stage-card .system").first().waitFor();
   }));
 

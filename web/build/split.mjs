@@ -130,8 +130,7 @@ try {
     const isNeeded = (name) => !small.includes(name) && usersOf(name).split(", ").some((user) => chunks.includes(user));
     return JSON.stringify(apart.filter(isNeeded).map((name) => `${stem}_${name}`));
   };
-  parted += `const OF_LINK = ${filesOf("viewer")};\n`;
-  parted += `const OF_RUN = ${filesOf("viewer", "laboratory")};\n`;
+  parted += `const OF_LINK = ${filesOf("outline", "viewer")};\n`;
   parted += `const OF_TOUR = ${filesOf("viewer", "locks", "cache", "brokers", "detectors", "system")};\n`;
   // Hosts compress what is called so.
   writeFileSync(join(staged, `${stem}_pack.wasm`), Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...packed]));

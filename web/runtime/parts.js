@@ -1,5 +1,5 @@
 // How the parts of the program come. web/build/split.mjs puts this behind the loader that wasm-split writes, and lets that call it.
-/* global OF_LINK, OF_RUN, OF_TOUR, lockstepAddress, makeLoad */
+/* global OF_LINK, OF_TOUR, lockstepAddress, makeLoad */
 
 // Not every host says what a WebAssembly file is, which a browser asks for before it compiles one while it comes.
 export const instantiate = async (coming, imports) => {
@@ -62,14 +62,12 @@ export const loadPacked = async (user) => {
   await Promise.all(parts.filter(({ users }) => users.includes(user)).map(({ load }) => load()));
 };
 
-// Every link waits for the viewer, a shared run also for the laboratory, and the tour and the demo for four labs and the whole system.
-// Requested one after the other, they would leave the network idle in between. Only the viewer can read a shared run's lab.
+// Every link waits for the viewer, and the tour and the demo also for four labs and the whole system. Requested one after the other,
+// they would leave the network idle in between. The program requests a shared run's other files (web/src/app/parts.rs).
 const early = new Map();
 const fragment = lockstepAddress.fragment();
 if (fragment) {
-  // A code begins with its version byte (core/src/scenario/link.rs). A long one probably has captions, and so needs no laboratory.
-  const isRun = /^[Ag][Q-Za-f].{0,400}$/.test(fragment);
-  for (const name of /^(tour=|demo|story=system-)/.test(fragment) ? OF_TOUR : isRun ? OF_RUN : OF_LINK) {
+  for (const name of /^(tour=|demo|story=system-)/.test(fragment) ? OF_TOUR : OF_LINK) {
     const address = new URL(name, import.meta.url).href;
     early.set(address, fetch(address));
   }

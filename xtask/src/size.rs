@@ -58,7 +58,10 @@ const WRITE: &str = "write";
 const GO: &str = "go";
 
 /// The parts that every visitor loads after the first chunk.
-const FOR_ALL: [&str; 5] = [VIEWER, LABORATORY, RAFT, "lazy_ui", "judge"];
+const FOR_ALL: [&str; 6] = [OUTLINE, VIEWER, LABORATORY, RAFT, "lazy_ui", "judge"];
+
+/// The part that reads a link's lab.
+const OUTLINE: &str = "outline";
 
 /// The part that opens a link and draws a story.
 const VIEWER: &str = "viewer";
@@ -269,7 +272,8 @@ fn links(weights: &[Weight], loader: &str) -> Vec<Load> {
             let users = files.get(name.as_str()).into_iter().flatten();
             // Every part comes with the small parts and the labs' styles (web/runtime/parts.js).
             let is_for_all = name.ends_with("_pack.wasm") || name.starts_with("labs-");
-            *first || is_for_all || users.into_iter().any(|user| parts.contains(user))
+            let is_needed = |user: &&str| [OUTLINE, VIEWER].contains(user) || parts.contains(user);
+            *first || is_for_all || users.into_iter().any(is_needed)
         };
         let files = weights.iter().filter(is_loaded).map(|weight| weight.name.clone()).collect();
         Load { what, files, budget_bytes, compression: Compression::Gzip }
@@ -278,11 +282,9 @@ fn links(weights: &[Weight], loader: &str) -> Vec<Load> {
     let others = [CLASSROOM, PRACTICE, COMPARISON, RECORDINGS, GO, COMPOSED];
     labs.retain(|lab, _| !others.iter().chain(&FOR_CODE).any(|other| other == lab));
     let labs = || labs.keys().map(String::as_str).chain([RAFT]);
-    let story =
-        |lab| load(format!("a story's link with “{lab}”"), &[VIEWER, lab], STORY_BUDGET_BYTES);
-    let run = |lab| {
-        load(format!("a run's link with “{lab}”"), &[VIEWER, LABORATORY, lab], RUN_BUDGET_BYTES)
-    };
+    let story = |lab| load(format!("a story's link with “{lab}”"), &[lab], STORY_BUDGET_BYTES);
+    let run =
+        |lab| load(format!("a run's link with “{lab}”"), &[LABORATORY, lab], RUN_BUDGET_BYTES);
     let heaviest = labs().map(run).max_by_key(|load| sum(weights, load, |it| it.gzip_bytes));
     labs().map(story).chain(heaviest).collect()
 }

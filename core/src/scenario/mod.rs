@@ -21,6 +21,7 @@ pub mod gallery;
 pub mod json;
 pub mod link;
 pub(crate) mod log;
+mod outline;
 mod question;
 pub(crate) mod repair;
 mod report;
@@ -37,6 +38,7 @@ pub use before::Before;
 pub use bookmark::{Bookmark, rehomed};
 pub use expectations::{Expectations, Mismatches, Origin};
 pub use log::{LogLine, LogText, log_line};
+pub use outline::Outline;
 pub use question::{
     ANSWERS, Answer, LONGEST_ANSWER, LONGEST_QUESTION, LONGEST_TITLE, Question, Wording, Words,
 };

@@ -19,8 +19,9 @@
 //! A chunk is reached only through the trait objects that it puts into tables on arrival. One
 //! direct call past them pulls a whole lab into an earlier chunk, which `cargo xtask size` detects.
 //!
-//! Small chunks travel in one file, and a link requests at once the chunks that it is sure to need
-//! (`web/runtime/parts.js`). The development build has the same code in one file, and installs its
+//! Small chunks travel in one file. A link requests the viewer with the first chunk
+//! (`web/runtime/parts.js`), and its lab as soon as a small chunk has read its [`Outline`], while
+//! the viewer still loads. The development build has the same code in one file, and installs its
 //! parts in the same order.
 //!
 //! Natively, where the page is tested, all parts are there from the beginning.
@@ -35,6 +36,7 @@ use lockstep_core::lab::linearizability::Histories;
 use lockstep_core::lab::parts::{
     Part as LabPart, Setup, install as install_lab, install_histories, install_setup,
 };
+use lockstep_core::scenario::Outline;
 
 use crate::app::demo::Demo;
 use crate::app::laboratory::Laboratory;
@@ -58,6 +60,8 @@ use crate::tools::quiz::LabQuiz;
 /// A chunk of the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
+    /// The reader of a link's [`Outline`].
+    Outline,
     /// The code that opens a link and draws all of a story.
     Viewer,
     /// The laboratory's header, stage and timeline.
@@ -150,6 +154,10 @@ pub struct LazyUiParts {
 /// The checkers of the labs' client histories.
 pub type Judges = &'static [&'static dyn Histories];
 
+/// The contents of the outline chunk.
+pub type OutlineReader = fn(&str) -> Option<Outline>;
+
+static OUTLINE_READER: OnceLock<OutlineReader> = OnceLock::new();
 static JUDGES: OnceLock<()> = OnceLock::new();
 static SCREENS: [OnceLock<&'static dyn LazyScreen>; Part::SCREENS.len()] =
     [const { OnceLock::new() }; Part::SCREENS.len()];
@@ -157,6 +165,11 @@ static LAZY_UI: OnceLock<&'static dyn LazyUi> = OnceLock::new();
 static VIEWER: OnceLock<&'static dyn Viewer> = OnceLock::new();
 static LABORATORY: OnceLock<&'static dyn Laboratory> = OnceLock::new();
 static DEMO: OnceLock<&'static dyn Demo> = OnceLock::new();
+
+/// Installs the outline chunk once it has loaded.
+pub fn install_outline_reader(read: OutlineReader) {
+    let _ = OUTLINE_READER.set(read);
+}
 
 /// Installs the viewer chunk once it has loaded.
 pub fn install_viewer(parts: &'static ViewerParts) {
@@ -225,6 +238,14 @@ pub fn install_page(page: &'static dyn LabPage) {
     PAGES.put(page.lab(), page);
 }
 
+/// Returns the reader of a link's outline, if it has loaded.
+#[must_use]
+pub fn outline_reader() -> Option<OutlineReader> {
+    #[cfg(not(target_family = "wasm"))]
+    OUTLINE_READER.get_or_init(|| Outline::of);
+    OUTLINE_READER.get().copied()
+}
+
 /// Returns the viewer chunk, if it has loaded.
 #[must_use]
 pub fn viewer() -> Option<&'static dyn Viewer> {
@@ -277,6 +298,7 @@ pub fn screen(part: Part) -> Option<&'static dyn LazyScreen> {
 #[must_use]
 pub fn is_here(part: Part) -> bool {
     match part {
+        Part::Outline => outline_reader().is_some(),
         Part::Viewer => viewer().is_some(),
         Part::Laboratory => laboratory().is_some(),
         Part::LazyUi => lazy_ui().is_some(),

@@ -52,7 +52,7 @@ pub(super) fn fetch(part: Part) -> JsFuture {
                 names.push(&lab.name().into());
             }
         }
-        Part::Judge => {}
+        Part::Outline | Part::Judge => {}
         // The lazy UI, and all that comes after it, has every text.
         _ => return load(None).into(),
     }

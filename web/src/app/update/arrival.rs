@@ -3,7 +3,7 @@
 use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::app::parts::{Part, is_here, lazy_ui, viewer};
+use crate::app::parts::{Part, is_here, lazy_ui, outline_reader, viewer};
 use crate::app::update::{Before, settle_loaded, update};
 use crate::player::interventions::Action::{Drop, Press};
 use crate::player::timeline;
@@ -107,13 +107,26 @@ pub(crate) fn lacks(
 
 /// Lets an action wait for a part.
 pub(crate) fn wait(model: &mut Model, action: Action, part: Part) -> Vec<Effect> {
-    // One after the other, a shared run's files would leave the network idle in between.
-    let needs_both = matches!(part, Part::Lab(_))
-        && !is_here(Part::Laboratory)
-        && viewer().is_some_and(|viewer| viewer.needs_laboratory(model, &action));
+    let mut parts = vec![part];
+    if let Action::Open(Open::Visit(None, link)) = &action {
+        parts.extend(foreseen(link, is_here));
+    }
     model.arrivals.waiting.push((part, action));
-    let parts = [part].into_iter().chain(needs_both.then_some(Part::Laboratory));
-    parts.flat_map(|part| model.arrivals.ask(part)).collect()
+    parts.into_iter().flat_map(|part| model.arrivals.ask(part)).collect()
+}
+
+/// Lists the missing parts that an address is known to need before the viewer can read it. One
+/// after the other, their files would leave the network idle in between.
+fn foreseen(link: &str, is_here: impl Fn(Part) -> bool) -> Vec<Part> {
+    if is_here(Part::LazyUi) {
+        return Vec::new();
+    }
+    let Some(read) = outline_reader().filter(|_| is_here(Part::Outline)) else {
+        return vec![Part::Outline];
+    };
+    let Some(outline) = read(link) else { return Vec::new() };
+    let parts = [Some(Part::Lab(outline.lab)), (!outline.is_story).then_some(Part::Laboratory)];
+    parts.into_iter().flatten().filter(|part| !is_here(*part)).collect()
 }
 
 /// Applies the waiting actions in order, once a chunk has loaded.
@@ -154,7 +167,10 @@ fn in_background(model: &mut Model, is_here: impl Fn(Part) -> bool) -> Vec<Effec
 /// Records that a chunk has failed to load. The next action that needs it tries again.
 pub(crate) fn missed(model: &mut Model, part: Part) -> Vec<Effect> {
     model.arrivals.asked.retain(|asked| *asked != part);
-    model.arrivals.missed = Some(part);
+    // Without the outline, a link only opens later.
+    if part != Part::Outline {
+        model.arrivals.missed = Some(part);
+    }
     in_background(model, is_here)
 }
 
@@ -166,10 +182,14 @@ pub(crate) fn fetch(model: &mut Model, part: Part) -> Vec<Effect> {
 #[cfg(test)]
 mod tests {
     use lockstep_core::lab::Lab;
+    use lockstep_core::scenario::Scenario;
     use lockstep_core::scenario::gallery::{LockStory, Story};
+    use lockstep_core::scenario::show::SavedScreen;
 
     use super::*;
     use crate::app::update::tests::page;
+    use crate::app::update::visit;
+    use crate::labs::first_story;
     use crate::screens::exercise;
     use crate::shared::run::{Origin, Play};
 
@@ -193,6 +213,36 @@ mod tests {
         fetch(&mut model, Part::Viewer);
         arrived(&mut model, Part::Viewer);
         assert_eq!(in_background(&mut model, nothing), [Effect::Fetch(Part::LazyUi)]);
+    }
+
+    #[test]
+    fn the_outline_foresees_all_that_a_link_waits_for_after_the_viewer() {
+        let (model, outline) = (page(), |part| part == Part::Outline);
+        for lab in Lab::with_protocol() {
+            let story = first_story(lab).scenario();
+            let in_laboratory = SavedScreen { is_story: Some(false), ..SavedScreen::default() };
+            for run in [
+                Scenario { captions: Vec::new(), ..story.clone() },
+                Scenario { screen: Some(Box::new(in_laboratory)), ..story.clone() },
+                story,
+            ] {
+                let link = run.encode();
+                assert_eq!(foreseen(&link, |_| false), [Part::Outline]);
+                let mut parts = foreseen(&link, outline);
+                let lacks = |parts: &[Part]| visit::lacks(&model, &link, &|it| parts.contains(&it));
+                assert_eq!(lacks(&parts), None, "{link}");
+                assert_eq!(parts.pop(), lacks(&parts), "it foresees too much for {link}");
+            }
+        }
+        assert_eq!(foreseen("damaged", outline), []);
+    }
+
+    #[test]
+    fn a_missing_outline_is_not_reported() {
+        let mut model = page();
+        fetch(&mut model, Part::Outline);
+        missed(&mut model, Part::Outline);
+        assert_eq!((model.arrivals.missed, model.arrivals.is_loading()), (None, false));
     }
 
     #[test]

@@ -129,11 +129,6 @@ pub(crate) fn lacks(model: &Model, link: &str, is_here: &dyn Fn(Part) -> bool) -
     }
 }
 
-/// Tells whether an address needs the laboratory chunk as soon as its lab has loaded.
-pub(crate) fn needs_laboratory(model: &Model, link: &str) -> bool {
-    Scenario::decode(link).is_ok_and(|run| !is_told(model, &run))
-}
-
 /// Tells whether a run opens beside another branch or configuration.
 const fn compares(run: &Scenario) -> bool {
     run.compare.is_some() || !run.beside.is_empty()

@@ -40,9 +40,6 @@ pub trait Viewer: Sync {
     fn lacks(&self, model: &Model, action: &Action, is_here: &dyn Fn(Part) -> bool)
     -> Option<Part>;
 
-    /// Tells whether an action that waits for a lab needs the laboratory chunk too.
-    fn needs_laboratory(&self, model: &Model, action: &Action) -> bool;
-
     /// Applies an action that [lacks](Self::lacks) nothing, in place of the lazy UI.
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect>;
 
@@ -138,11 +135,6 @@ impl Viewer for WholeViewer {
             _ => false,
         };
         (!is_taken).then_some(Part::LazyUi)
-    }
-
-    fn needs_laboratory(&self, model: &Model, action: &Action) -> bool {
-        let Action::Open(Open::Visit(None, link)) = action else { return false };
-        visit::needs_laboratory(model, link)
     }
 
     fn act(&self, model: &mut Model, action: Action) -> Vec<Effect> {
