@@ -19,13 +19,6 @@ pub enum LeadUp {
     NewRun(Box<LabConfig>),
 }
 
-impl Plan {
-    /// Tells whether the plan replaces the open run.
-    pub(crate) const fn begins_run(&self) -> bool {
-        matches!(self.lead_up, LeadUp::NewRun(_))
-    }
-}
-
 impl PartialEq for Plan {
     fn eq(&self, other: &Self) -> bool {
         self.lead_up == other.lead_up && std::ptr::fn_addr_eq(self.fault, other.fault)

@@ -1,6 +1,6 @@
 //! Stories, the demo, exercises and both editors have the controls of free play.
 
-use lockstep_core::lab::Lab;
+use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::Scenario;
 
 use crate::app::action::{Action, Open, Page, Window};
@@ -167,6 +167,34 @@ fn on_a_phone_two_keys_stay_beside_the_offer_of_futures() {
     apply(&mut model, Action::Page(Page::Window(Window::Form(Form::Narrow))));
     assert_eq!(count(&model, KEYS), 2);
     assert_eq!(texts(&model, ".foot-row > button"), ["When was it decided?"]);
+}
+
+#[test]
+fn on_a_phone_keys_stay_beside_a_chapter_and_a_branch() {
+    let mut model = visited("story=generals-last-lost");
+    apply(&mut model, Action::Page(Page::Window(Window::Form(Form::Narrow))));
+    let last = model.story.as_ref().unwrap().steps(&model.run).len() - 1;
+    click(&mut model, Action::Story(story::Action::To(last)));
+    let others = count(&model, ".foot-row > .button");
+    assert!(others > 0 && count(&model, KEYS) > 0, "{}", words(&model, ".foot-row"));
+    assert!(count(&model, KEYS) + others <= 3);
+}
+
+#[test]
+fn the_generals_keys_play_a_story_and_a_draft_again_from_the_start() {
+    let together = || visited("story=generals-together&step=2");
+    let lesson = || lesson(Lab::Generals, &["last"]);
+    for mut model in [together(), as_draft(lesson()), as_solution(lesson())] {
+        assert_eq!(attributes(&model, KEYS, "data-key"), ["last", "plan"]);
+        let screen = model.screen.clone();
+        tap(&mut model, "plan");
+        assert_eq!(model.screen, screen);
+        assert!(matches!(model.run.applied()[..], [(_, Choice::Lose(_)), ..]), "{screen:?}");
+        let moment = model.run.scene.moment;
+        tap(&mut model, "last");
+        assert_eq!(words(&model, ".notice p"), "That message is never sent in this run.");
+        assert_eq!(model.run.scene.moment, moment);
+    }
 }
 
 #[test]

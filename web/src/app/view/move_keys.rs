@@ -6,6 +6,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::app::action::Action;
+use crate::app::features::autoplay;
 use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::labs;
@@ -62,14 +63,16 @@ pub(crate) fn is_free_play(model: &Model) -> bool {
 }
 
 /// Lists the keys of the open run. An embedded page has those that its controls allow, and a
-/// chapter's task those that it names. A key that begins a new run would end a story or a draft.
+/// chapter's task those that it names.
 pub(crate) fn of(model: &Model, page: &Context) -> Vec<Drawn> {
     let mut keys = if applies(model) { play::keys(&model.run, page.language) } else { Vec::new() };
     let task = model.story.as_ref().and_then(Telling::task);
     keys.retain(|key| {
-        let begins_run = matches!(&key.action, Ok(labs::Action::Plan(plan)) if plan.begins_run());
-        (!begins_run || model.screen == Screen::Laboratory)
-            && task.is_none_or(|task| task.keys.iter().any(|name| name == key.name))
+        let is_possible = match &key.action {
+            Ok(labs::Action::Plan(plan)) => autoplay::plan::is_possible(model, plan),
+            _ => true,
+        };
+        is_possible && task.is_none_or(|task| task.keys.iter().any(|name| name == key.name))
     });
     let is_allowed = |key: &Drawn| model.run.window.embed.is_none_or(|it| key.tap().is_allowed(it));
     keys.into_iter().map(Drawn::from).filter(is_allowed).collect()
@@ -82,14 +85,31 @@ pub(crate) fn row(model: &Model, page: &Context, keys: Vec<Drawn>) -> Html {
 
 /// Draws the row beside a number of other buttons, each of which takes a key's place on a phone.
 pub(crate) fn row_beside(model: &Model, page: &Context, keys: Vec<Drawn>, others: usize) -> Html {
-    let (places, player) = (model.has_sheet().then_some(PLACES - others), &model.run.player);
-    let is_held = player.plays_move() || player.is_on_its_way();
-    let lab = model.run.scene.lab.name();
+    let (run, player) = (&model.run, &model.run.player);
+    let places = model.has_sheet().then_some(PLACES.saturating_sub(others));
+    let is_at_step = model.story.as_ref().is_some_and(|telling| !telling.is_left(run));
+    let order = match player.plays_move() || player.is_on_its_way() {
+        true => Order::Held,
+        false if is_at_step => Order::Fresh,
+        false => Order::Kept,
+    };
+    let lab = run.scene.lab.name();
     html! {
-        if !keys.is_empty() {
-            <Row key={lab} page={page.clone()} {keys} {places} {is_held} />
+        if !keys.is_empty() && places != Some(0) {
+            <Row key={lab} page={page.clone()} {keys} {places} {order} />
         }
     }
+}
+
+/// The way in which a phone's keys get their places.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Order {
+    /// The lab's order. A story's step looks the same by each way to it, and on its static page.
+    Fresh,
+    /// A key keeps its place for as long as it is shown.
+    Kept,
+    /// A move is under way, so keys that cease to apply stay too.
+    Held,
 }
 
 #[derive(Clone, Debug, PartialEq, Properties)]
@@ -98,18 +118,17 @@ struct Props {
     keys: Vec<Drawn>,
     /// The number of keys that have room, on a phone.
     places: Option<usize>,
-    /// Whether a move is under way. Keys that cease to apply meanwhile keep their places.
-    is_held: bool,
+    order: Order,
 }
 
 /// Draws the keys. As a component, it remembers their places on a phone.
 #[component]
 fn Row(props: &Props) -> Html {
-    let Props { page, keys, places, is_held } = props;
+    let Props { page, keys, places, order } = props;
     let before = use_mut_ref(Vec::<AttrValue>::new);
     let mut shown: Vec<&Drawn> = keys.iter().collect();
     if let Some(places) = *places {
-        shown = placed(keys, places, &before.take(), *is_held);
+        shown = placed(keys, places, &before.take(), *order);
         before.replace(shown.iter().map(|key| key.name.clone()).collect());
     }
     let names = Vec::from_iter(shown.iter().map(|key| key.name.clone()));
@@ -171,12 +190,13 @@ fn placed<'a>(
     keys: &'a [Drawn],
     places: usize,
     before: &[AttrValue],
-    is_held: bool,
+    order: Order,
 ) -> Vec<&'a Drawn> {
+    let before = if order == Order::Fresh { &[] } else { before };
     let is_old = |key: &Drawn| before.contains(&key.name);
     let rank = |index: usize| {
         let key = &keys[index];
-        (!(is_held && is_old(key)), key.action.is_err(), key.is_minor, index)
+        (!(order == Order::Held && is_old(key)), key.action.is_err(), key.is_minor, index)
     };
     let better = |index: usize| (0..keys.len()).filter(|other| rank(*other) < rank(index)).count();
     let chosen: Vec<&Drawn> =
@@ -191,25 +211,30 @@ mod tests {
     use super::*;
 
     /// Places the keys a to e, of which b is minor.
-    fn names(applicable: &str, before: &[&'static str], is_held: bool) -> String {
+    fn names(applicable: &str, before: &[&'static str], order: Order) -> String {
         let keys = ["a", "b", "c", "d", "e"].map(|name| {
             let choices = applicable.contains(name).then(Vec::new).ok_or(Reason::NobodyLeads);
             Key::making(name, name, choices).minor(name == "b").into()
         });
         let before = Vec::from_iter(before.iter().copied().map(AttrValue::from));
-        placed(&keys, PLACES, &before, is_held).iter().map(|key| key.name.as_str()).collect()
+        placed(&keys, PLACES, &before, order).iter().map(|key| key.name.as_str()).collect()
     }
 
     #[test]
     fn a_phone_prefers_keys_that_apply_and_then_those_that_are_not_minor() {
-        assert_eq!(names("abcde", &[], false), "acd");
-        assert_eq!(names("bde", &[], false), "bde");
-        assert_eq!(names("e", &[], false), "ace");
+        assert_eq!(names("abcde", &[], Order::Kept), "acd");
+        assert_eq!(names("bde", &[], Order::Kept), "bde");
+        assert_eq!(names("e", &[], Order::Kept), "ace");
     }
 
     #[test]
     fn a_key_keeps_its_place_and_none_leaves_during_a_move() {
-        assert_eq!(names("ade", &["a", "c", "d"], false), "aed");
-        assert_eq!(names("ade", &["a", "c", "d"], true), "acd");
+        assert_eq!(names("ade", &["a", "c", "d"], Order::Kept), "aed");
+        assert_eq!(names("ade", &["a", "c", "d"], Order::Held), "acd");
+    }
+
+    #[test]
+    fn at_a_step_of_a_story_earlier_places_do_not_count() {
+        assert_eq!(names("ade", &["a", "c", "d"], Order::Fresh), "ade");
     }
 }

@@ -138,19 +138,18 @@ pub(crate) fn row(model: &Model, telling: &Telling, page: &Context) -> Html {
     if let Some(selected) = row::selected(run, &own, &command) {
         return selected;
     }
-    let (has_sheet, offers) = (telling.has_sheet(run), offers(model, telling, page));
+    let mut offers = offers(model, telling, page);
     let analysis = view::story_futures::offer(model, telling, page)
         .or_else(|| features::tuning::offer(model, telling, page));
-    // A phone has one row, in which the story's own ways come before the keys.
-    let has_keys = !has_sheet || offers.is_empty() || telling.is_left(run);
-    let keys = if has_keys { move_keys::of(model, page) } else { Vec::new() };
+    offers.extend(analysis);
+    let keys = move_keys::of(model, page);
     let heal = row::heal(run, &own, &command).filter(|_| !keys.iter().any(|key| key.heals));
     html! {
         <>
-            { move_keys::row_beside(model, page, keys, usize::from(analysis.is_some())) }
+            { move_keys::row_beside(model, page, keys, offers.len()) }
             { heal.unwrap_or_default() }
-            { Html::from_iter(offers.into_iter().chain(analysis)) }
-            if !has_sheet {
+            { Html::from_iter(offers) }
+            if !telling.has_sheet(run) {
                 { signs(model, page) }
             }
         </>
@@ -169,8 +168,7 @@ fn offers(model: &Model, telling: &Telling, page: &Context) -> Vec<Html> {
     let onward = view::practice::way_back(model, page).or_else(of_tour).or_else(chapter);
     let write = lie::view::missing_write(run, &page.of(Action::Interventions));
     let branches = row::others(telling, run, &page.of(Action::Story));
-    let branches = (!branches.is_empty()).then(|| Html::from_iter(branches));
-    [onward, write, branches].into_iter().flatten().collect()
+    onward.into_iter().chain(write).chain(branches).collect()
 }
 
 /// Explains the letters and numbers in the picture.

@@ -49,6 +49,8 @@ pub enum Reason {
     SelectMessage,
     /// The message has arrived or was lost.
     MessageGone,
+    /// The message that a key would lose is not sent in this run.
+    NeverSent,
     IsDown,
     IsUp,
     IsPaused,

@@ -71,6 +71,7 @@ impl Language {
             }
             Reason::SelectMessage => tr!(self, "Select a message in flight first."),
             Reason::MessageGone => tr!(self, "This message is no longer in flight."),
+            Reason::NeverSent => tr!(self, "That message is never sent in this run."),
             Reason::IsDown => {
                 tr!(self, "This node is down: restart it.")
             }

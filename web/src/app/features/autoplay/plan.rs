@@ -2,32 +2,52 @@
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
 
 use super::{bring_to_life, play_from, scout};
 use crate::app::effect::Effect;
 use crate::app::features::script;
-use crate::app::model::Model;
+use crate::app::model::{Model, Notice};
 use crate::app::update::{open, say};
 use crate::labs::MIN_FIRST_RUN_US;
 use crate::labs::plan::{LeadUp, Plan};
 use crate::screens::screen::Screen;
-use crate::shared::run::Origin;
 use crate::shared::run::player::way::Search;
+use crate::shared::run::{Origin, Reason};
+
+/// Tells whether the open screen can carry a plan out. Only the laboratory may change the run's
+/// configuration: that would end a story or a draft.
+pub(crate) fn is_possible(model: &Model, plan: &Plan) -> bool {
+    match (&model.screen, &plan.lead_up) {
+        (Screen::Exercise, _) => false,
+        (Screen::Laboratory, _) | (_, LeadUp::Move(_)) => true,
+        (_, LeadUp::NewRun(config)) => **config == *model.run.session.config(),
+    }
+}
 
 /// Carries a plan out. If the fault's moment never comes, only the lead-up happens.
 pub(crate) fn carry_out(model: &mut Model, plan: Plan) -> Vec<Effect> {
-    if model.screen == Screen::Exercise || plan.begins_run() && model.screen != Screen::Laboratory {
+    if !is_possible(model, &plan) {
         return Vec::new();
     }
     let Plan { lead_up, fault } = plan;
-    let mut effects = begin(model, lead_up);
-    let (start, mut ahead) = (model.run.session.moment(), model.run.session.clone());
+    // A story or a draft keeps its run, and plays that from its start instead.
+    let rewinds = matches!(lead_up, LeadUp::NewRun(_)) && model.screen != Screen::Laboratory;
+    let mut effects = if rewinds { Vec::new() } else { begin(model, lead_up) };
+    let mut ahead = model.run.session.clone();
     if ahead.is_travelling() {
         return effects;
     }
+    if rewinds {
+        ahead.go(Goal::Moment(Moment::START));
+    }
+    let start = ahead.moment();
     let moment = scout::find_end(&ahead, Search::from(start), &|_, view| fault(view).is_some()).at;
     ahead.go(Goal::Moment(moment));
     let Some(choice) = fault(&ahead.view(0)) else {
+        if rewinds {
+            return say(model, Notice::CannotDo(Reason::NeverSent));
+        }
         play_from(model, start);
         return effects;
     };

@@ -68,7 +68,7 @@ pub(crate) fn page(solving: &Solving, run: &Run, page: &Page<Action>, added: Add
     let (said, actions) = (sentence::line(solving, run, page), bar::actions(solving, run, page));
     let (none, is_narrow) = (Html::default, run.window.form == Form::Narrow);
     let (above, below) = if is_narrow { (none(), said) } else { (said, none()) };
-    let has_keys = is_narrow && !solving.is_by_hand() && !solving.is_reading();
+    let has_keys = is_narrow && !solving.is_reading();
     let (beside_keys, in_bar) = if has_keys { (actions, none()) } else { (none(), actions) };
     html! {
         <main class={classes!("exercise", pace, role, covered, task)}>
