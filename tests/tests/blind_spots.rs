@@ -182,6 +182,24 @@ fn a_check_that_a_lasting_fault_keeps_from_looking_stops_holding() {
 }
 
 #[test]
+fn losses_on_the_way_to_a_coming_voter_may_depose_a_sole_leader() {
+    let config = "servers: 2, voters: 1, features: { check_quorum: true }";
+    // The change stays pending, because n1 has no entry of its second term.
+    let choices = [
+        "'0s', timeout: 'n1'",
+        "'100ms', client: 'c1', put: ['x', '1']",
+        "'400ms', cut: ['n1', 'n2']",
+        "'500ms', reconfigure: 'n1', voters: ['n1', 'n2']",
+        "'600ms', crash: 'n1'",
+        "'700ms', heal: 'all'",
+        "'700ms', restart: 'n1'",
+        "'3s', network: { loss: 0.6 }",
+    ];
+    let run = played(&scenario("raft", "20s", config, &choices));
+    assert_eq!(verdict(&run, "leader_stays"), "network_lossy");
+}
+
+#[test]
 fn no_check_of_the_lock_table_holds_once_the_tables_disagree() {
     let file = |until| {
         let config = "servers: 3, features: { lease: 300 }, bugs: ['lease_by_own_clock']";

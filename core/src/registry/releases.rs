@@ -511,6 +511,8 @@ pub(crate) static RELEASES: [Release; 8] = [
             (Check::Raft(RaftCheck::RequestsAnswered), Relaxed, None),
             (Check::Raft(RaftCheck::MajoritySuffices), Relaxed, None),
             (Check::Raft(RaftCheck::ChangeFinished), Relaxed, None),
+            // Another: the links to a voter that a pending change adds lost messages.
+            (Check::Raft(RaftCheck::LeaderStays), Relaxed, None),
             // A history in which no operation has succeeded proves nothing.
             (Check::Raft(RaftCheck::LinearizableHistory), NeedsEvidence, None),
             (Check::Lock(LockCheck::LockHistory), NeedsEvidence, None),

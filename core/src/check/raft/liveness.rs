@@ -276,8 +276,10 @@ impl Liveness {
     ) {
         let Some((fault_free, settled)) = &mut self.settled else { return };
         let whom = (self.watched.minus(fault_free.absent), in_force.0);
-        let is_undisturbed =
-            || is_undisturbed(world, (self.watched, fault_free.absent), in_force, circumstances);
+        let is_undisturbed = || {
+            is_undisturbed(world, (self.watched, fault_free.absent), in_force, circumstances)
+                && reaches_coming(world, in_force, fault_free.absent)
+        };
         // `kept` records the guarantees that a full cluster has met. While members are absent, pass
         // a temporary value so that nothing is recorded.
         let kept = if fault_free.absent.is_empty() {
@@ -342,6 +344,18 @@ fn is_undisturbed<S: StateMachine>(
     let needed = members.union(coming(world, members, committed));
     let staying = members.minus(leaving(world, members, committed));
     is_fault_free(world, (watched.minus(staying).minus(absent), needed), circumstances)
+}
+
+/// Tells whether the network is also regular with the voters that a pending change adds. The leader
+/// needs their answers as soon as it stores the change (Raft §6).
+fn reaches_coming<S: StateMachine>(
+    world: &World<Participant<S>>,
+    (members, committed): (NodeSet, Index),
+    absent: NodeSet,
+) -> bool {
+    let needed = members.union(coming(world, members, committed));
+    let joining = settings(world).filter(|_| needed != members);
+    joining.is_none_or(|settings| Network::of(world, (needed, absent), settings).is_regular)
 }
 
 /// Tells whether the leader's configuration removes a member and cannot be committed, because the
