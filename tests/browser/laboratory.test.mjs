@@ -190,7 +190,7 @@ for (const window of variants([phone], [laptop])) {
     }));
 }
 
-for (const window of variants([phone], [laptop])) {
+for (const window of [phone, laptop]) {
   test(`the notice of an ignored choice leaves the last step in sight: ${window.width}`, () =>
     withPage({ ...window, folded: true }, async (page) => {
       await open(page);
@@ -201,7 +201,7 @@ for (const window of variants([phone], [laptop])) {
       await page.locator(".notice").waitFor();
       await page.keyboard.press("Space");
       const [line, notice] = [await page.locator(".last-step").boundingBox(), await page.locator(".notice").boundingBox()];
-      assert.ok(notice.x >= line.x + line.width || notice.y + notice.height <= line.y, JSON.stringify([line, notice]));
+      assert.ok(notice.y >= line.y + line.height || notice.y + notice.height <= line.y, JSON.stringify([line, notice]));
       await shoot(page, `laboratory-notice-${window.width}`);
     }));
 }
