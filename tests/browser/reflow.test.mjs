@@ -159,7 +159,7 @@ const WALKS = {
   async editors(page, check) {
     await storyEditor(page, check);
     await page.locator(".strip .field:focus").blur();
-    await press(page, "Make an exercise");
+    await choose(page, "tools", "Make an exercise");
     await check("exercise editor");
     await press(page, "Next");
     await check("goal editor");
@@ -407,10 +407,10 @@ async function tinyFaults(page) {
 }
 
 test("at 400 % zoom a screen is one column that scrolls as a whole @quick", () =>
-  assertNoFaults(tiny, some(WALKS.story, WALKS.exercise, WALKS.laboratory, WALKS.catalogue), tinyFaults));
+  assertNoFaults(tiny, some(WALKS.story, WALKS.exercise, WALKS.laboratory, WALKS.catalogue, WALKS.editors), tinyFaults));
 
 test("fields, lines and the text in drawings have enough contrast in both themes", () =>
-  assertNoFaults(laptop, some(WALKS.story, WALKS.exercise, storyEditor), paleParts));
+  assertNoFaults(laptop, some(WALKS.story, WALKS.exercise, WALKS.editors), paleParts));
 
 for (const [window, walks] of [
   [sized(640, 360), [WALKS.story, exerciseByHand, speedMenu]],
