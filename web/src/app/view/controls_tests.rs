@@ -198,6 +198,17 @@ fn the_generals_keys_play_a_story_and_a_draft_again_from_the_start() {
 }
 
 #[test]
+fn after_a_key_of_the_generals_the_story_goes_on_where_it_was_left() {
+    let mut model = visited("story=generals-last-lost&step=3");
+    tap(&mut model, "plan");
+    click(&mut model, Action::Story(story::Action::Back));
+    assert_eq!(model.story.as_ref().unwrap().step(&model.run), Some(2));
+    click(&mut model, Action::Story(story::Action::To(4)));
+    let offered = texts(&model, ".foot-row > button");
+    assert_eq!(offered, ["Branch 3 confirmations"], "the reader's own branch is not offered");
+}
+
+#[test]
 fn a_question_has_its_answers_and_no_keys() {
     let model = visited("story=paxos-duel&step=2");
     assert_eq!((count(&model, KEYS), count(&model, ".question > .answers > button")), (0, 5));

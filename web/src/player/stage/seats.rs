@@ -8,8 +8,8 @@ use lockstep_core::lab::view::{ClientView, OutcomeView, RoleView, ServerView};
 use lockstep_core::lab::{Choice, Lab, LabView};
 
 use crate::player::interventions::Action;
-use crate::shared::geometry::{Layout, Point};
-use crate::shared::picture::{Font, Handlers, Item, group, hit, text};
+use crate::shared::geometry::{Area, Layout, Point};
+use crate::shared::picture::{Font, Handlers, Item, Role, group, hit, rect, text};
 use crate::shared::run::{self, Run, Selection};
 use crate::shared::ui::Page;
 use crate::shared::words::plural;
@@ -126,6 +126,9 @@ pub(super) fn idle_clients(run: &Run, page: &Page<Action>, partition: &Item) -> 
     let taken: Vec<_> = partition.placed().iter().map(|part| part.area).collect();
     let area = layout.free_corner((Font::PLAIN.width(&label) + 16.0, BUTTON_HEIGHT), &taken)?;
     let select = Handlers::acting(page, run::Action::Select(Some(Selection::Node(first))));
-    let parts = [hit(area), text("", area.centre(), Font::PLAIN, &label)];
+    // The line of a partition may pass below it.
+    let ground = Area::around(area.centre(), (area.width - 10.0, 18.0));
+    let ground = rect("ground", ground, 4.0).role(Role::Hollow);
+    let parts = [ground, hit(area), text("", area.centre(), Font::PLAIN, &label)];
     Some(group("idle-clients", parts).button_with(select))
 }

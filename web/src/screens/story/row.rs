@@ -55,7 +55,9 @@ pub(crate) fn others(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<H
     };
     // Offer only the branches that the author has named or captioned.
     let is_told = |branch: &usize| {
-        let is_named = run.session.branch_names()[*branch] != usual_name(*branch);
+        // A reader's branch gets the first usual name that is free.
+        let is_named =
+            (0..=*branch).all(|it| run.session.branch_names()[*branch] != usual_name(it));
         let speaks = || run.captions.iter().any(|caption| caption.branch == *branch);
         is_named || *branch > 0 && speaks()
     };

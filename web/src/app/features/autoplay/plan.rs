@@ -51,9 +51,15 @@ pub(crate) fn carry_out(model: &mut Model, plan: Plan) -> Vec<Effect> {
         play_from(model, start);
         return effects;
     };
+    // "Back to the story" leads to the step at which the key was pressed.
+    let step = model.story.as_ref().and_then(|it| it.left_at.or_else(|| it.step(&model.run)));
     model.run.session.go(Goal::Moment(moment));
     model.run.refresh();
     effects.extend(script::make_move_from(model, vec![choice], Some(start)));
+    if let Some(telling) = model.story.as_mut().filter(|_| rewinds && model.screen == Screen::Story)
+    {
+        telling.left_at = step;
+    }
     effects
 }
 
