@@ -46,7 +46,7 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The page's features, from the top to the bottom. Each may import those after it.
-pub const PAGE_ORDER: [&str; 51] = [
+pub const PAGE_ORDER: [&str; 53] = [
     "browser",
     "app",
     "screens/backup",
@@ -86,6 +86,7 @@ pub const PAGE_ORDER: [&str; 51] = [
     "tools/moves",
     "player/bar",
     "player/steps",
+    "player/beats",
     "player/map",
     "player/stage",
     "player/interventions",
@@ -97,6 +98,7 @@ pub const PAGE_ORDER: [&str; 51] = [
     "shared/run",
     "shared/geometry",
     "shared/words",
+    "shared/hop",
     "shared/table",
 ];
 

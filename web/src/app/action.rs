@@ -10,6 +10,7 @@ use crate::app::languages;
 use crate::app::model::{Dialog, Theme};
 use crate::app::parts::Part;
 use crate::labs;
+use crate::player::beats;
 use crate::player::interventions;
 use crate::player::interventions::Command;
 use crate::player::map;
@@ -83,6 +84,8 @@ pub enum Action {
     Moves(moves::Action),
     /// Goes to the result of a move, or plays moves again.
     Steps(steps::Action),
+    /// Plays the beats of the last move or step again, or skips them.
+    Beats(beats::Action),
     Open(Open),
     /// Copies a link to this moment.
     Share,
@@ -234,14 +237,17 @@ impl Action {
     #[must_use]
     pub fn is_allowed(&self, embed: Embed) -> bool {
         match self {
-            Self::Play(Play::Start | Play::Stop | Play::Toggle) | Self::Steps(_) => {
-                embed.has(Control::Play)
-            }
+            Self::Beats(beats::Action::SkipAndPress(_)) => embed.has(Control::Act),
+            Self::Play(Play::Start | Play::Stop | Play::Toggle)
+            | Self::Steps(_)
+            | Self::Beats(_) => embed.has(Control::Play),
             Self::Play(Play::Step(_))
             | Self::Branches(branches::Action::Previous | branches::Action::Next) => {
                 embed.has(Control::Step)
             }
-            Self::Play(Play::Speed(_) | Play::Faster(_)) => embed.has(Control::Speed),
+            Self::Play(Play::Speed(_) | Play::Prefer(_) | Play::Faster(_)) => {
+                embed.has(Control::Speed)
+            }
             Self::Story(story::Action::LookInside) | Self::Code(_) => embed.is_figure,
             Self::Story(action) => action.control().is_some_and(|control| embed.has(control)),
             Self::Play(Play::Seek(_) | Play::SeekBy(_) | Play::SeekEdge) => true,

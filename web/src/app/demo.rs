@@ -152,6 +152,8 @@ impl Demo for WholeDemo {
         let buttons = demo::view::buttons(show, telling, run, &own);
         let (links, ways, buttons) = view::story::placed(model, telling, page, buttons);
         let keys = || move_keys::row(model, page, move_keys::of(model, page));
+        let [beats, below] =
+            view::story::with_room(model, telling, view::beats::strip(model, page));
         let foot = html! {
             <div class="foot">
                 <div class="foot-row">
@@ -161,6 +163,7 @@ impl Demo for WholeDemo {
                 { demo::view::chapter(show, telling, run, language, &chapters::pages(model)) }
             </div>
         };
+        let foot = html! { <>{ below }{ foot }</> };
         let in_bar = Own {
             player: demo::view::player(show, run, &own),
             steps: demo::view::steps(show, telling, run, &own),
@@ -171,7 +174,10 @@ impl Demo for WholeDemo {
         let parts = Parts {
             class: classes!("demo", model.per_run.timeline.is_asked_for.then_some("controlled")),
             title: texts[0].clone(),
-            head: [demo::view::strip(telling, run, &own, texts, marked, [links, ways]), foot],
+            head: [
+                demo::view::strip(telling, run, &own, texts, marked, [links, beats, ways]),
+                foot,
+            ],
             picture,
             bottom: story_controls::bar(model, telling, page, in_bar),
             reserve: Html::default(),

@@ -5,6 +5,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::{Action, Page};
 use crate::app::languages;
 use crate::app::model::Dialog;
+use crate::player::beats;
 use crate::player::interventions;
 use crate::player::interventions::Command;
 use crate::player::timeline;
@@ -353,7 +354,7 @@ impl Shortcut {
             Self::PlayPause => Action::Play(Play::Toggle),
             Self::PageOn => Action::Story(story::Action::Next),
             Self::PageBack => Action::Story(story::Action::Back),
-            Self::Again => Action::Story(story::Action::Again),
+            Self::Again => Action::Beats(beats::Action::Again),
             Self::StepForward => Action::Play(Play::Step(1)),
             Self::StepBack => Action::Play(Play::Step(-1)),
             Self::JumpForward => Action::Play(Play::SeekBy(100_000)),

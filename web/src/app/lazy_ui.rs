@@ -274,7 +274,11 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn route(&self, model: &mut Model, action: &Action) -> Option<Vec<Effect>> {
-        screen::route(model, action)
+        let resumes = |model: &mut Model| match action {
+            Action::Play(command) => features::beats::resume(model, *command).then(Vec::new),
+            _ => None,
+        };
+        screen::route(model, action).or_else(|| resumes(model))
     }
 
     fn open_draft(&self, model: &mut Model, scenario: &Scenario) {

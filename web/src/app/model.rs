@@ -42,6 +42,7 @@ use crate::shared::geometry::Form;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::focus::Focus;
 use crate::shared::run::history::Watch;
+use crate::shared::run::speed::{Speed, Tempo};
 use crate::shared::run::stories;
 use crate::shared::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings};
 use crate::shared::words::Language;
@@ -351,6 +352,9 @@ pub struct Preferences {
     pub ignores_characters: bool,
     /// Whether labs open alive and moves play to their results. A new visitor has it on.
     pub autoplay: bool,
+    /// The speeds that the user has chosen, for free play and for stories.
+    pub speed: Speed,
+    pub tempo: Tempo,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -392,6 +396,11 @@ impl Model {
         let session = Session::open(&scenario.config, scenario.seed, scenario.choices.clone());
         let mut per_run = PerRun::of(&scenario);
         per_run.timeline.is_unfolded = preferences.lanes;
+        let mut player = Player::default();
+        if window.embed.is_none() {
+            player.set_speed(preferences.speed);
+            player.set_tempo(preferences.tempo);
+        }
         Self {
             per_run,
             screen: Screen::Laboratory,
@@ -405,10 +414,11 @@ impl Model {
                 source: scenario.source,
                 is_outdated: false,
                 replay: Replay::Unclaimed,
-                player: Player::default(),
+                player,
                 warned: 0,
                 answers_moves: false,
                 last_move: None,
+                beats: None,
                 selection: None,
                 focus: Focus::default(),
                 watch: Watch::default(),

@@ -50,7 +50,7 @@ use crate::labs::{LabPage, PAGES};
 use crate::shared::geometry::STAGES;
 use crate::shared::run::rule::{RuleTexts, TYPED_TEXTS};
 use crate::shared::run::stories::STORIES;
-use crate::shared::run::truth;
+use crate::shared::run::{beats, truth};
 use crate::shared::words::{LabWords, WORDS};
 use crate::tools::new_run;
 use crate::tools::new_run::lab::LabForm;
@@ -128,6 +128,7 @@ pub struct ViewerParts {
     pub viewer: &'static dyn Viewer,
     /// The full test of what captions take for granted.
     pub confirms: truth::Confirms,
+    pub derive_beats: beats::Derive,
     /// The setups of the other labs: enough to read a link of theirs.
     pub setups: &'static [&'static dyn Setup],
     /// The words of Raft, whose checks, settings and bugs other labs have too.
@@ -175,6 +176,7 @@ pub fn install_outline_reader(read: OutlineReader) {
 pub fn install_viewer(parts: &'static ViewerParts) {
     parts.setups.iter().copied().for_each(install_setup);
     truth::install(parts.confirms);
+    let _ = beats::DERIVE.set(parts.derive_beats);
     WORDS.put(Lab::Raft, parts.raft_words);
     playground::install_keys(parts.viewer.raft_keys());
     let _ = VIEWER.set(parts.viewer);

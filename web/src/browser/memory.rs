@@ -19,6 +19,7 @@ use crate::browser::texts;
 use crate::labs::page;
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::chapters::read::{self, Read};
+use crate::shared::run::speed::{Speed, Tempo};
 use crate::tools::saved::drafts::Drafts;
 use crate::tools::saved::store::Store;
 use crate::tools::saved::trail::Step;
@@ -33,6 +34,8 @@ const DETAILS: &str = "details";
 const LANES: &str = "lanes";
 const KEYS: &str = "single-keys";
 const AUTOPLAY: &str = "autoplay";
+const SPEED: &str = "speed";
+const TEMPO: &str = "tempo";
 const OFF: &str = "off";
 const OPEN: &str = "open";
 const CELLS: &str = "cells";
@@ -104,6 +107,7 @@ fn recalled(name: &str) -> impl Iterator<Item = String> {
 pub fn recall() -> Preferences {
     let is_open = |part| recalled(part).next().is_some_and(|state| state == OPEN);
     let is_off = |switch| recalled(switch).next().is_some_and(|state| state == OFF);
+    let number = |name| recalled(name).next()?.parse::<u8>().ok();
     Preferences {
         language: texts::first(),
         theme: recalled(THEME).next().and_then(|name| Theme::of_name(&name)),
@@ -112,6 +116,8 @@ pub fn recall() -> Preferences {
         lanes: is_open(LANES),
         ignores_characters: is_off(KEYS),
         autoplay: !is_off(AUTOPLAY),
+        speed: number(SPEED).map(Speed::new).unwrap_or_default(),
+        tempo: (0..number(TEMPO).unwrap_or(0)).fold(Tempo::Usual, |tempo, _| tempo.slower()),
     }
 }
 
@@ -131,6 +137,9 @@ pub fn remember(preferences: Preferences) {
             true => storage.set_item(&key(switch), OFF),
             false => storage.remove_item(&key(switch)),
         };
+    }
+    for (name, number) in [(SPEED, preferences.speed.stop()), (TEMPO, preferences.tempo as u8)] {
+        let _ = storage.set_item(&key(name), &number.to_string());
     }
     if let Some(theme) = preferences.theme {
         let _ = storage.set_item(&key(THEME), theme.name());

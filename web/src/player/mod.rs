@@ -2,6 +2,7 @@
 //! faults that a user injects.
 
 pub(crate) mod bar;
+pub mod beats;
 pub mod interventions;
 pub mod map;
 pub mod playback;

@@ -83,30 +83,49 @@ pub fn message_kind_name(message: &Message<Machine>) -> &'static str {
     }
 }
 
+impl MessageView {
+    /// Describes a message that is neither held nor lost. `times_us` are those of its sending and
+    /// its arrival.
+    #[must_use]
+    pub fn of(
+        id: MessageId,
+        message: &Message<Machine>,
+        times_us: (u64, u64),
+        names: Names,
+    ) -> Self {
+        let name = names.message(id);
+        let entries = match message {
+            Message::AppendEntries { entries, .. } => entries.len() as u64,
+            _ => 0,
+        };
+        Self {
+            id,
+            name,
+            from: name.from,
+            to: name.to,
+            kind: message_kind(message),
+            kind_name: message_kind_name(message),
+            entries,
+            term: message.term(),
+            sent_us: times_us.0,
+            due_us: times_us.1,
+            breaks_us: None,
+            held: false,
+            held_us: None,
+            own: match message {
+                Message::Parcel(payload) => payload.lab().part().message(payload, names),
+                _ => None,
+            },
+        }
+    }
+}
+
 pub(super) fn message_view(flight: &Flight<Message<Machine>>, names: Names) -> MessageView {
-    let name = names.message(flight.id);
-    let entries = match &flight.message {
-        Message::AppendEntries { entries, .. } => entries.len() as u64,
-        _ => 0,
-    };
     MessageView {
-        id: flight.id,
-        name,
-        from: name.from,
-        to: name.to,
-        kind: message_kind(&flight.message),
-        kind_name: message_kind_name(&flight.message),
-        entries,
-        term: flight.message.term(),
-        sent_us: flight.sent_us,
-        due_us: flight.due_us,
         breaks_us: flight.breaks.map(|(time_us, _)| time_us),
         held: flight.held_us.is_some(),
         held_us: flight.held_us,
-        own: match &flight.message {
-            Message::Parcel(payload) => payload.lab().part().message(payload, names),
-            _ => None,
-        },
+        ..MessageView::of(flight.id, &flight.message, (flight.sent_us, flight.due_us), names)
     }
 }
 

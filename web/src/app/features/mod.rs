@@ -6,6 +6,7 @@
 
 pub(crate) mod autoplay;
 pub(crate) mod backup;
+pub(crate) mod beats;
 pub(crate) mod branches;
 pub(crate) mod by_hand;
 pub(crate) mod catalogue;

@@ -10,7 +10,6 @@ use crate::app::update::{arrival, open};
 use crate::player::playback::update as playback;
 use crate::screens::practice::{self, Action, Practice, Request, Stage};
 use crate::screens::screen::Screen;
-use crate::screens::story;
 use crate::shared::run::Origin;
 
 /// Applies an action of practice.
@@ -36,7 +35,10 @@ fn watch(model: &mut Model, link: ShortLink) -> Vec<Effect> {
     while model.run.session.is_travelling() {
         playback::travel(&mut model.run);
     }
-    effects.extend(features::story::update(model, story::Action::Again));
+    if !model.run.window.reduced_motion {
+        features::beats::keep_up(model);
+        effects.extend(features::beats::update(model, features::beats::Action::Again));
+    }
     effects
 }
 

@@ -6,7 +6,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::app;
 use crate::app::action::Open;
 use crate::app::effect::Effect;
-use crate::app::model::Model;
+use crate::app::model::{Model, Preferences};
 use crate::app::parts::lazy_ui;
 use crate::screens::catalogue;
 use crate::screens::list;
@@ -29,8 +29,13 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             return lazy_ui.act(model, app::action::Action::Branches(note));
         }
     }
+    let is_tempo = matches!(action, Action::Tempo(_));
     match story::update::update(&mut model.story, &mut model.run, action) {
         Some(request) => carry_out(model, request),
+        None if is_tempo => {
+            let chosen = Preferences { tempo: model.run.player.tempo(), ..model.preferences };
+            app::update::playing::prefer(model, chosen)
+        }
         None => Vec::new(),
     }
 }

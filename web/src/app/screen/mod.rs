@@ -92,6 +92,7 @@ const fn needed_for(action: &Action) -> Option<Ability> {
         Action::Play(Play::Speed(_)) => return None,
         Action::Play(_)
         | Action::Steps(_)
+        | Action::Beats(_)
         | Action::Story(_)
         | Action::Select(_)
         | Action::Touch(_)

@@ -173,6 +173,8 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
         model.per_run.interventions.node_menu = None;
     }
     effects.extend(narrate(model, before));
+    features::beats::keep_up(model);
+    features::beats::find_those_of_last_move(model);
     effects.extend(features::history::ask(model));
     effects
 }
@@ -309,6 +311,7 @@ pub(crate) fn act_in_lazy_ui(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::ByHand(action) => features::by_hand::update(model, action),
         Action::LogEditor(action) => features::log_editor::update(model, action),
         Action::Moves(action) => features::script::update(model, action),
+        Action::Beats(action) => features::beats::update(model, action),
         Action::Steps(action) => features::steps::update(model, action),
         Action::Open(open) => open::open(model, open),
         Action::Share => share(model),

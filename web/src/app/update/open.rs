@@ -356,6 +356,7 @@ pub(crate) fn replace_run(model: &mut Model, scenario: &Scenario, origin: Origin
         warned: 0,
         answers_moves: false,
         last_move: None,
+        beats: None,
         selection: None,
         focus: Focus::default(),
         watch: Watch::default(),

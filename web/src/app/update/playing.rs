@@ -5,7 +5,7 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::app::effect::Effect;
-use crate::app::model::{Model, Notice};
+use crate::app::model::{Model, Notice, Preferences};
 use crate::app::parts::lazy_ui;
 use crate::app::update::say;
 use crate::player::playback::update as playback;
@@ -34,7 +34,8 @@ pub(crate) fn frame(model: &mut Model, now_ms: f64) {
 }
 
 pub(crate) fn play(model: &mut Model, play: Play) -> Vec<Effect> {
-    let leaves = !matches!(play, Play::Stop | Play::Speed(_) | Play::Faster(_));
+    let is_choice = matches!(play, Play::Prefer(_) | Play::Faster(_));
+    let leaves = !is_choice && !matches!(play, Play::Stop | Play::Speed(_));
     let tells = matches!(
         model.notice,
         Some(Notice::Search(Finding::Found(_) | Finding::Reached(_) | Finding::Stopped(..)))
@@ -43,9 +44,21 @@ pub(crate) fn play(model: &mut Model, play: Play) -> Vec<Effect> {
         model.notice = None;
     }
     match playback::update(&mut model.run, play) {
+        Ok(()) if is_choice => {
+            prefer(model, Preferences { speed: model.run.player.speed(), ..model.preferences })
+        }
         Ok(()) => Vec::new(),
         Err(reason) => say(model, Notice::CannotDo(reason)),
     }
+}
+
+/// Stores the preferences with a speed that the user has chosen, unless the page is embedded.
+pub(crate) fn prefer(model: &mut Model, preferences: Preferences) -> Vec<Effect> {
+    if model.run.window.embed.is_some() {
+        return Vec::new();
+    }
+    model.preferences = preferences;
+    vec![Effect::Prefer(preferences, model.theme())]
 }
 
 /// Requests the next frame for a moving run, and reports a run that has reached a limit.

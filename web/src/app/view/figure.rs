@@ -41,7 +41,8 @@ fn play(model: &Model, telling: &Telling, page: &Context) -> Html {
     let (run, own) = (&model.run, page.of(Action::Story));
     let (has_moves, command) = (telling.is_left(run), page.dispatch.reform(Action::from));
     let sentence = match has_moves {
-        true => view::story::sentence(run, telling, page.language),
+        true => view::beats::line(model, page.language)
+            .unwrap_or_else(|| view::story::sentence(run, telling, page.language)),
         false => tr!(page.language, "Tap a key, and read here what happens.").to_owned(),
     };
     let selected = || row::selected(run, &own, &command);

@@ -22,7 +22,7 @@ pub(crate) fn main_doors(model: &Model, language: Language) -> Html {
         <div class="main-doors">
             { door(&site::address_of(&chapters::pages(model).onward(read)), learn, &progress) }
             { door("#lab=raft", play, tr!(language, "Crash a server")) }
-            { door("#demo", tr!(language, "Watch the demo"), tr!(language, "Three minutes")) }
+            { door("#demo", tr!(language, "Watch the demo"), tr!(language, "Four minutes")) }
         </div>
     }
 }

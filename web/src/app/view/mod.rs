@@ -5,6 +5,7 @@
 //! two kilobytes to the program, and drawing a few texts again costs no measurable time.
 
 pub(crate) mod about;
+pub(crate) mod beats;
 pub(crate) mod by_hand;
 #[cfg(test)]
 mod caption_tests;

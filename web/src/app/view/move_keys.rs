@@ -11,6 +11,7 @@ use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::labs;
 use crate::labs::play::{self, Key};
+use crate::player::beats::Action::SkipAndPress;
 use crate::player::interventions::Action::{Make, Refuse};
 use crate::screens::screen::Screen;
 use crate::screens::story::Telling;
@@ -44,7 +45,8 @@ impl From<Key> for Drawn {
 }
 
 impl Drawn {
-    fn tap(&self) -> Action {
+    /// Returns the effect of a tap.
+    pub(crate) fn tap(&self) -> Action {
         self.action.clone().unwrap_or_else(|reason| Action::Interventions(Refuse(reason)))
     }
 }
@@ -75,7 +77,15 @@ pub(crate) fn of(model: &Model, page: &Context) -> Vec<Drawn> {
         is_possible && task.is_none_or(|task| task.keys.iter().any(|name| name == key.name))
     });
     let is_allowed = |key: &Drawn| model.run.window.embed.is_none_or(|it| key.tap().is_allowed(it));
-    keys.into_iter().map(Drawn::from).filter(is_allowed).collect()
+    let keys = keys.into_iter().map(Drawn::from).filter(is_allowed);
+    // While a move plays, a key first skips to its result, where it may apply again.
+    let player = &model.run.player;
+    let skips = player.is_playing_beats() && player.way().is_none_or(|way| way.step().is_none());
+    let tap = |key: Drawn| match skips && model.run.beats().is_some() {
+        true => Drawn { action: Ok(Action::Beats(SkipAndPress(key.name.clone()))), ..key },
+        false => key,
+    };
+    keys.map(tap).collect()
 }
 
 /// Draws the row, unless it is empty.

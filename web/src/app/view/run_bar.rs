@@ -38,8 +38,9 @@ const PANEL: &str = "M2.5 4h15v12h-15zM4 5.5v9h7.5v-9zm9 0v9h3v-9z";
 const EYE: &str = "M1 10q9-12 18 0-9 12-18 0zm2 0q7 9 14 0-7-9-14 0zm4.5 0a2.5 2.5 0 0 1 5 0 \
                    2.5 2.5 0 0 1-5 0z";
 
-/// Draws the row. An embedded page has only the parts that its controls allow.
-pub(crate) fn row(model: &Model, page: &Context) -> Html {
+/// Draws the row, with the strip of `beats`. An embedded page has only the parts that its controls
+/// allow.
+pub(crate) fn row(model: &Model, page: &Context, beats: Html) -> Html {
     let (embed, own) = (model.run.window.embed, page.of(Action::Interventions));
     let offer = |command| features::interventions::offer(model, command, page.language);
     // Elsewhere the keys and the settings have the network's faults.
@@ -49,6 +50,7 @@ pub(crate) fn row(model: &Model, page: &Context) -> Html {
             if embed.is_none() {
                 { run_menu(model, page) }
             }
+            { beats }
             // Beside a broken rule, the mark of a verified replay would read as a verdict.
             if embed.is_none() || !named_bugs(model).is_empty() {
                 { warnings(model, page) }

@@ -52,12 +52,18 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     let charts = charts.map(|lazy_ui| lazy_ui.metrics(model, page, &mut sentence));
     let by_hand = run.scene.view.manual.then_some("by-hand");
     let difference = lazy_ui().and_then(|it| it.difference(model, page));
-    let head = |first: Html, last: Html| {
-        let last = difference.unwrap_or(last);
+    let (beats, line) = viewer().map(|viewer| viewer.beats(model, page)).unwrap_or_default();
+    // A comparison needs the room once the move has played.
+    let has_beats = beats != Html::default() && (difference.is_none() || line.is_some());
+    let beats = html! { if has_beats { <div class="beats-room">{ beats }</div> } };
+    let head = |first: Html, last: Html, beats: Html| {
+        let line = line.map(|line| html! { <p class="subline beat-line">{ line }</p> });
+        let last = line.or(difference).unwrap_or(last);
         html! {
             <div class={classes!("stage-head", by_hand)}>
                 { first }
                 { banner.unwrap_or_else(|| sentence.draw(model, page, last)) }
+                { beats }
             </div>
         }
     };
@@ -65,12 +71,12 @@ pub(crate) fn card_under(model: &Model, page: &Context, banner: Option<Html>) ->
     // The headline precedes the headings of charts, although a phone's grid shows it below them.
     let none = Html::default;
     let (above, sheet, below) = match has_lab_sheet(model) {
-        true => (none(), head(run_bar::warnings(model, page), last_step), none()),
+        true => (none(), head(run_bar::warnings(model, page), last_step, beats), none()),
         // The row of the keys has no room for it.
         false if move_keys::applies(model) && run.window.embed.is_none() => {
-            (head(run_bar::row(model, page), last_step), none(), none())
+            (head(run_bar::row(model, page, beats), last_step, none()), none(), none())
         }
-        false => (head(run_bar::row(model, page), none()), none(), last_step),
+        false => (head(run_bar::row(model, page, beats), none(), none()), none(), last_step),
     };
     html! {
         <>
@@ -240,7 +246,7 @@ fn composed(
         let footer = labs::page(shown.run.scene.lab).footer(shown, &of_lab);
         (lab.backdrop(shown, &of_lab), list([lab.cast(shown, &of_lab), footer]))
     };
-    let text = std::mem::take(&mut details.text);
+    let (text, divide) = (std::mem::take(&mut details.text), details.divide);
     let own = Additions {
         details,
         backdrop,
@@ -253,7 +259,9 @@ fn composed(
         is_dim: &|message| lab.is_dim(shown.run, message, lit),
     };
     let page = page.of(Action::Interventions);
-    (text, (stage::view::picture(shown.run, shown.interventions, &page, own), bounds))
+    let mut picture = stage::view::picture(shown.run, shown.interventions, &page, own);
+    viewer().into_iter().for_each(|viewer| viewer.add_path(&mut picture, shown, divide));
+    (text, (picture, bounds))
 }
 
 /// Draws the shares of futures, a student's groups, or the nodes that answer a question. An author

@@ -57,7 +57,12 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         in_bar
     };
     let title = strip::above(telling, run, &own, title(model, telling, language));
-    let sentence = instead.sentence.unwrap_or_else(|| sentence(run, telling, language));
+    let (beats, line) = viewer().map(|viewer| viewer.beats(model, page)).unwrap_or_default();
+    // On the way to a step, the last caption would soon be untrue.
+    let has_left = || strip::is_leaving(run).then(|| "…".to_owned());
+    let sentence = line.or_else(has_left).or(instead.sentence);
+    let sentence = sentence.unwrap_or_else(|| self::sentence(run, telling, language));
+    let [beats, below] = with_room(model, telling, beats);
     let texts = Texts {
         title: title.clone(),
         marked: viewer().and_then(|viewer| viewer.terms(model, page, &sentence)),
@@ -66,11 +71,13 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         has_failed: instead.has_failed,
         notes: instead.notes,
         links,
+        beats,
         ways,
     };
     let foot =
         (!telling.is_home()).then(|| instead.foot.unwrap_or_else(|| foot(model, telling, page)));
-    let head = [strip::strip(telling, run, &own, texts), foot.unwrap_or_default()];
+    let foot = html! { <>{ below }{ foot.unwrap_or_default() }</> };
+    let head = [strip::strip(telling, run, &own, texts), foot];
     let sizer = viewer().filter(|_| has_sheet);
     let reserve = sizer.map(|viewer| viewer.reserve(model, page)).unwrap_or_default();
     let parts = Parts { class, title, head, picture: picture(), bottom, reserve };
@@ -78,6 +85,13 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
         Some(viewer) => viewer.figure(model, page, parts),
         None => story_frame::page(model, telling, page, parts),
     }
+}
+
+/// Puts the strip of the beats into its room, which stays while it is empty: with the caption, or
+/// below it in a phone's sheet. The first page has no room for it.
+pub(crate) fn with_room(model: &Model, telling: &Telling, beats: Html) -> [Html; 2] {
+    let room = html! { if !telling.is_home() { <div class="beats-room">{ beats }</div> } };
+    if telling.has_sheet(&model.run) { [Html::default(), room] } else { [room, Html::default()] }
 }
 
 /// Puts Next and the links into their places: above the sentence, beside it, and in the bottom

@@ -87,7 +87,6 @@ fn unfolded(model: &Model, telling: &Telling, page: &Context) -> Html {
             { lazy_ui().map(|lazy_ui| lazy_ui.lanes(model, page)).unwrap_or_default() }
             { legend(run, page.language) }
             if telling.has_sheet(run) {
-                { controls::once_more(telling, run, &page.of(Action::Story)) }
                 { signs(model, page) }
             }
         </div>

@@ -5,7 +5,6 @@
 //! the viewer takes the actions that go through a story, and the others wait.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Answer, Caption};
 use yew::prelude::*;
 
@@ -28,6 +27,8 @@ use crate::player::stage::view::Details;
 use crate::player::stage::{self, resting};
 use crate::screens::story::{self, Telling};
 use crate::screens::tour;
+use crate::shared::geometry::Lane;
+use crate::shared::picture::Item;
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::{Language, text, tr};
 
@@ -51,6 +52,12 @@ pub trait Viewer: Sync {
 
     /// Words a step's question from the answer that it asks for.
     fn asks(&self, language: Language, lab: Lab, answer: &Answer) -> String;
+
+    /// Draws the strip of the beats, and returns the line of the one that plays.
+    fn beats(&self, model: &Model, page: &Context) -> (Html, Option<String>);
+
+    /// Adds the path of the last move or step to a picture.
+    fn add_path(&self, picture: &mut Item, shown: &Shown<'_>, divide: Option<Lane>);
 
     /// Draws the parts of a story's page that futures or a failure replace.
     fn instead(&self, model: &Model, page: &Context) -> Option<Instead>;
@@ -158,6 +165,7 @@ impl Viewer for WholeViewer {
         let goes_on = laboratory().is_some_and(|laboratory| laboratory.settle(model));
         update::ask_for_frame(goes_on, &mut effects);
         effects.extend(update::narrate(model, before));
+        features::beats::keep_up(model);
         effects
     }
 
@@ -178,6 +186,19 @@ impl Viewer for WholeViewer {
             Answer::Possible(query) => language.possible(&language.question(lab, query)),
             // Its author has found words for it.
             Answer::Written { .. } => String::new(),
+        }
+    }
+
+    fn beats(&self, model: &Model, page: &Context) -> (Html, Option<String>) {
+        (view::beats::strip(model, page), view::beats::line(model, page.language))
+    }
+
+    fn add_path(&self, picture: &mut Item, shown: &Shown<'_>, divide: Option<Lane>) {
+        // The path could answer a question.
+        let is_asking =
+            shown.step.is_some_and(|it| it.ask.is_some() && it.at == shown.run.scene.moment);
+        if !is_asking && !shown.run.player.is_playing_beats() {
+            stage::path::add(picture, shown.run, shown.language, divide, shown.is_still);
         }
     }
 
@@ -275,14 +296,11 @@ impl Viewer for WholeViewer {
 
     fn links(&self, model: &Model, page: &Context) -> Html {
         let Some(telling) = &model.story else { return Html::default() };
-        let (run, own) = (&model.run, page.of(Action::Story));
+        let run = &model.run;
         let is_desk = telling.is_at_desk(run);
         html! {
             <>
                 { features::code::button(model, page).unwrap_or_default() }
-                if is_desk && telling.story != Some(Story::DEMO) {
-                    { story::controls::once_more(telling, run, &own) }
-                }
                 if is_desk && run.window.embed.is_some() {
                     { view::story_frame::open_alone(page) }
                 }

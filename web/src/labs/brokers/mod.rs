@@ -101,6 +101,10 @@ impl LabStage for BrokersPage {
     }
 
     /// Removes the messages in flight from a picture of rates, but for those that the user holds.
+    fn is_busy(&self, _: &Session, view: &LabView) -> bool {
+        own(view).rates.is_busy
+    }
+
     fn stage(&self, _: &Layout, view: &mut LabView) {
         if own(view).rates.is_busy {
             view.messages.retain(|message| message.held);

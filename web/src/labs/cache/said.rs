@@ -10,7 +10,9 @@ use lockstep_core::labs::cache::protocol::setting::Setting;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::{CacheStory, Story};
 
+use crate::labs::cache::words::bus::message_name;
 use crate::labs::cache::words::cell_name;
+use crate::shared::hop::Hop;
 use crate::shared::words::queries::Asked;
 use crate::shared::words::stories::tables;
 use crate::shared::words::{LabWords, Language, say, tr};
@@ -20,6 +22,11 @@ pub(crate) struct CacheWords;
 pub(crate) static WORDS: CacheWords = CacheWords;
 
 impl LabWords for CacheWords {
+    fn hop(&self, _: Language, names: Names, hop: &Hop) -> Option<String> {
+        let about = hop.message.coherence()?;
+        Some(message_name(about.says, about.words.is_some(), names.bus).to_owned())
+    }
+
     fn is_minor(&self, note: &Own) -> bool {
         matches!(note, Own::Cache(Note::DirectoryMoved { .. }))
     }

@@ -24,6 +24,8 @@ pub(super) const SUMMARY_LINE: f64 = 16.0;
 pub(super) struct Places {
     /// The height of the band above each row of replicas.
     band: f64,
+    /// The band through which the replicas vote, if it touches each of them.
+    pub(super) votes: Option<Area>,
     /// The area that says which number and view the cards show.
     pub(super) summary: Area,
 }
@@ -52,13 +54,14 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
         // A card of half the width has its labels beside its seats, and so can be lower.
         let (in_row, least_height) = if names.servers == 4 { (2, 116.0) } else { (3, 128.0) };
         let pitch = free / f64::from(names.servers.div_ceil(in_row));
-        let card_height = (0.76 * pitch).clamp(least_height, 190.0).round();
+        let card_height = (0.66 * pitch).clamp(least_height, 190.0).round();
         (in_row, card_height, (pitch - card_height).max(20.0))
     };
     let first_row = Area { top: start + band, height: card_height, ..top };
     let mut cards = place_replicas(names.servers, in_row, first_row, band);
     let end = cards.last().map_or(0.0, |card| card.bottom()) + MARGIN;
     let summary = between.unwrap_or(Area { top: end, height: line, ..top });
+    let votes = place_votes(&cards, band);
     cards.extend(client_cards);
     Layout {
         width,
@@ -66,9 +69,20 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
         others: cards.into_iter().map(Area::card).collect(),
         speakers: Some(names.servers.into()),
         has_own_clients: true,
-        own: Some(Own::new(Places { band, summary })),
+        own: Some(Own::new(Places { band, votes, summary })),
         ..frame
     }
+}
+
+/// Places the band of votes above the last row of replicas, unless a third row is far from it.
+fn place_votes(replicas: &[Area], gap: f64) -> Option<Area> {
+    const HEIGHT: f64 = 22.0;
+    const MAX_ARROW: f64 = 24.0;
+    let (first, last) = (replicas[0], replicas[replicas.len() - 1]);
+    let all = replicas.iter().fold(first, |all, card| all.union(*card));
+    let arrow = ((gap - HEIGHT) / 2.0).min(MAX_ARROW);
+    let band = Area { top: last.top - arrow - HEIGHT, height: HEIGHT, ..all.inset(12.0, 0.0) };
+    (arrow >= 8.0 && last.top - first.bottom() <= gap + 1.0).then_some(band)
 }
 
 /// Places the clients at both ends of a row, or in pairs on a phone. Also returns the area between

@@ -63,6 +63,10 @@ impl Drawing for Seats {
         geometry::lane(layout, from, to, beside)
     }
 
+    fn band(&self, layout: &Layout) -> Option<Area> {
+        geometry::places(layout)?.votes
+    }
+
     fn first_config(&self) -> Option<LabConfig> {
         Some(keys::first_config())
     }

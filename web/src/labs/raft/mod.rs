@@ -13,12 +13,15 @@ mod tests;
 use lockstep_core::check::{Check, LaneState};
 use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::LabView;
+use lockstep_core::lab::Names;
 use lockstep_core::lab::cluster::situation::Remark;
+use lockstep_core::lab::machine::Command;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::raft::planted::{Area, needs};
 use lockstep_core::raft::bug::Bug;
+use lockstep_core::raft::message::Message;
 use lockstep_core::raft::setting::Setting;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
@@ -32,6 +35,7 @@ use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::stage::log_table;
 use crate::player::stage::message::half_width;
 use crate::shared::geometry::{self, Form, LabStage, Lane, Layout, Room, flight};
+use crate::shared::hop::Hop;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
@@ -216,6 +220,12 @@ pub(crate) struct RaftWords;
 pub(crate) static WORDS: RaftWords = RaftWords;
 
 impl LabWords for RaftWords {
+    fn hop(&self, language: Language, _: Names, hop: &Hop) -> Option<String> {
+        let Message::Request { command, .. } = &hop.payload else { return None };
+        let Command::Store(operation) = &**command else { return None };
+        Some(language.store_operation(operation))
+    }
+
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
         let Check::Raft(check) = check else { return [""; 2] };
         language.raft_check(check)

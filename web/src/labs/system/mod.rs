@@ -4,6 +4,7 @@
 //! their shapes. A layer can also be shown alone, with that lab's layout and picture.
 
 mod answer;
+mod beats;
 pub(crate) mod form;
 pub(crate) mod geometry;
 mod journey;
@@ -45,6 +46,7 @@ use crate::labs::play::{Answer, Key, Moved};
 use crate::labs::{Action, Changed, LabPage, Request, Shown};
 use crate::player::interventions::{Command, Deed, Tool, Verb};
 use crate::shared::geometry::{LabStage, Lane, Layout, Room};
+use crate::shared::hop::{Followed, Hop};
 use crate::shared::picture::Item;
 use crate::shared::run::{Reason, Run};
 use crate::shared::table::Own;
@@ -98,6 +100,14 @@ impl LabStage for SystemPage {
 
     fn stage(&self, layout: &Layout, view: &mut LabView) {
         layers::stage(layout, view);
+    }
+
+    fn follows(&self, hop: &Hop) -> Followed {
+        beats::follows(hop)
+    }
+
+    fn is_busy(&self, session: &Session, _: &LabView) -> bool {
+        verbs::has_rush(session)
     }
 
     fn names_partition(&self) -> bool {

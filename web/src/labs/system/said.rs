@@ -17,6 +17,10 @@ pub(crate) struct SystemWords;
 pub(crate) static WORDS: SystemWords = SystemWords;
 
 impl LabWords for SystemWords {
+    fn layer(&self, language: Language, layer: u8) -> [&'static str; 2] {
+        super::beats::words(language, layer)
+    }
+
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
         if let Check::Shop(check) = check { language.shop_check(check) } else { [""; 2] }
     }

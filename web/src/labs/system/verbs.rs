@@ -1,5 +1,6 @@
 //! The verbs of the whole system: Order, Raise the price, and the switch of the rush.
 
+use lockstep_core::lab::Session;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::operation::Operation;
@@ -61,8 +62,13 @@ pub(super) fn raise_price(run: &Run, language: Language, machine: NodeId) -> Ver
 
 /// Returns the label that starts or ends the rush, with the setting and its new value.
 pub(super) fn rush(run: &Run, language: Language) -> (&'static str, AnySetting, u64) {
-    match run.session.setting(RUSH) {
-        Some(1..) => (tr!(language, "End the rush"), RUSH, 0),
-        _ => (tr!(language, "Start a rush"), RUSH, 1),
+    match has_rush(&run.session) {
+        true => (tr!(language, "End the rush"), RUSH, 0),
+        false => (tr!(language, "Start a rush"), RUSH, 1),
     }
+}
+
+/// Tells whether orders come by themselves at the cursor.
+pub(super) fn has_rush(session: &Session) -> bool {
+    matches!(session.setting(RUSH), Some(1..))
 }

@@ -11,7 +11,7 @@ use crate::shared::words::{Language, say, tr};
 
 /// Draws the menu of a run that plays at an even speed. `more` follows the slider.
 pub(crate) fn of_run(language: Language, speed: Speed, act: &Callback<Action>, more: Html) -> Html {
-    let choose = act.reform(|stop| Action::Play(Play::Speed(Speed::new(stop))));
+    let choose = act.reform(|stop| Action::Play(Play::Prefer(Speed::new(stop))));
     let factor = language.decimal(&speed.text());
     // Translators: {factor} is a speed such as "0.1×".
     let real = say!(language, "{factor} real time");

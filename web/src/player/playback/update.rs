@@ -39,7 +39,7 @@ pub(crate) fn update(run: &mut Run, play: Play) -> Result<(), Reason> {
             seek(run, from_us.saturating_add_signed(by_us));
         }
         Play::SeekEdge => set_out(run, Goal::Moment(run.scene.edge)),
-        Play::Speed(speed) => run.player.set_speed(speed),
+        Play::Speed(speed) | Play::Prefer(speed) => run.player.set_speed(speed),
         Play::Faster(stops) => run.player.set_speed(run.player.speed().changed(stops)),
     }
     Ok(())
@@ -71,12 +71,12 @@ pub(crate) fn advance(run: &mut Run, now_ms: f64, goal: impl FnOnce(&mut Run, u6
 /// arrived, whose moment only the story knows.
 pub(crate) fn advance_on_way(run: &mut Run, now_ms: f64) -> Option<usize> {
     let progress = run.player.way_frame(now_ms)?;
-    let moment = Moment::after(progress.time_us);
+    let moment = progress.moment;
     match progress.goal {
         Destination::Step { index, .. } if progress.has_arrived => return Some(index),
         Destination::Verdict(end) => set_out(run, Goal::Moment(moment.min(end))),
         _ => {
-            if progress.time_us > run.session.moment().time_us {
+            if moment > run.session.moment() {
                 run.session.seek(Goal::Moment(moment));
                 run.session.work(PLAYED_STEPS);
             }

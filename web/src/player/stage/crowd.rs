@@ -48,13 +48,14 @@ pub fn flocks(view: &LabView, layout: &Layout, apart: impl Fn(&MessageView) -> b
     flocks
 }
 
-/// Returns a path with a cross at each point where a message will be lost.
+/// Returns a path with a cross at each point where a message that has a way will be lost.
 #[must_use]
-pub fn crosses(view: &LabView, way: impl Fn(&MessageView) -> Lane) -> String {
+pub fn crosses(view: &LabView, way: impl Fn(&MessageView) -> Option<Lane>) -> String {
     let mut path = String::new();
     for message in &view.messages {
         let Some(breaks_us) = message.breaks_us else { continue };
-        let at = way(message).at(fraction(message.sent_us, message.due_us, breaks_us));
+        let Some(way) = way(message) else { continue };
+        let at = way.at(fraction(message.sent_us, message.due_us, breaks_us));
         strokes::mark(&mut path, (at.x, at.y), CROSS);
     }
     path
@@ -95,12 +96,12 @@ mod tests {
     fn a_cross_stands_where_a_message_will_break() {
         let (mut view, layout) = seen();
         view.messages.iter_mut().for_each(|message| message.breaks_us = None);
-        assert_eq!(crosses(&view, |message| layout.way(message)), "");
+        assert_eq!(crosses(&view, |message| Some(layout.way(message))), "");
         let message = &mut view.messages[0];
         message.breaks_us = Some(message.due_us);
         let end = layout.way(message).to;
         let mut cross = String::new();
         strokes::mark(&mut cross, (end.x, end.y), CROSS);
-        assert_eq!(crosses(&view, |message| layout.way(message)), cross);
+        assert_eq!(crosses(&view, |message| Some(layout.way(message))), cross);
     }
 }

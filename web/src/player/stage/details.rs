@@ -8,7 +8,7 @@ use crate::player::stage::divide::{Partition, partition};
 use crate::player::stage::faults::faults;
 use crate::player::stage::view::Details;
 use crate::player::stage::{
-    disk_row, disks, labels, liars, log_table, losses, lost, seats, subject, timing,
+    band, disk_row, disks, labels, liars, log_table, losses, lost, seats, subject, timing, waves,
 };
 use crate::shared::picture::{Item, list};
 use crate::shared::run::Run;
@@ -27,12 +27,30 @@ pub(crate) fn details(run: &Run, page: &Page<Action>, is_asking: bool) -> Detail
     let losses = losses::marks(run, page.language);
     let idle_clients = seats::idle_clients(run, page, &partition_label);
     let sentence = run.plain_sentence(page.language).unwrap_or_default();
+    let divide = partition.as_ref().and_then(Partition::line);
+    // At its step, a story marks the subject of its caption instead.
+    let beats = run.beats().filter(|beats| beats.go_on_at(run.scene.moment) || !run.is_told());
+    let subject = match beats {
+        Some(beats) => waves::changed(run, beats),
+        None => subject::nodes(run, sentence).map(|it| it.0).unwrap_or_default(),
+    };
+    let tracks = beats.map(|beats| waves::tracks(run, beats, divide)).into();
+    let band = beats.and_then(|beats| band::in_flight(run, beats, page.language)).into();
     Details {
-        subject: subject::nodes(run, sentence).map(|it| it.0).unwrap_or_default(),
+        subject,
+        played: waves::played(run, page.language),
         sentence: sentence.to_owned(),
-        divide: partition.as_ref().and_then(Partition::line),
-        faults: list([liars::links(run), faults, times, idle_clients.into()]),
-        liars: list([liars::marks(run, page.language), disks, fault_labels, lost, losses]),
+        divide,
+        faults: list([liars::links(run), faults, times, tracks]),
+        liars: list([
+            liars::marks(run, page.language),
+            disks,
+            fault_labels,
+            lost,
+            losses,
+            idle_clients.into(),
+            band,
+        ]),
         border,
         partition: partition_label,
         backdrop: log_table::view::table(run, page.language)

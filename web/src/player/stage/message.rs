@@ -165,10 +165,10 @@ fn label_width(says: &str) -> f64 {
     LABEL.width(says) + 31.0
 }
 
-/// Returns how far a message's label is moved to the right to stay within the drawing and, in a
-/// story, to keep clear of nodes.
-pub(crate) fn shift(says: Option<&str>, at: Point, layout: &Layout) -> f64 {
-    says.map_or(0.0, |says| match layout.told {
+/// Returns how far a message's label is moved to the right to stay within the drawing and, if it
+/// `avoids_nodes`, to keep clear of them.
+pub(crate) fn shift(says: Option<&str>, at: Point, layout: &Layout, avoids_nodes: bool) -> f64 {
+    says.map_or(0.0, |says| match avoids_nodes {
         true => layout.label_shift(at, (label_width(says) + 4.0, 20.0)),
         false => within(label_width(says) / 2.0 + 2.0, at, layout),
     })
@@ -182,6 +182,8 @@ pub(crate) fn within(half: f64, at: Point, layout: &Layout) -> f64 {
 
 /// The height of a labelled message, with a small gap to the next.
 const TALL: f64 = 22.0;
+/// The distance across at which two labels begin to part.
+const NEAR: f64 = 8.0;
 
 /// A labelled message: its two nodes (the lower first), its position and half its width.
 pub(crate) type Chip = ((usize, usize), Point, f64);
@@ -190,42 +192,33 @@ pub(crate) fn half_width(says: &str) -> f64 {
     label_width(says) / 2.0
 }
 
-/// Returns a vertical offset for each message, so that those between the same two nodes do not
-/// overlap. An overlapping group spreads out around its middle.
+/// Returns a vertical offset for each message, so that no label covers another, or a message
+/// between the same two nodes. Two that come near each other part gradually, so none jumps.
 pub(crate) fn lifts(chips: &[Chip]) -> Vec<f64> {
-    let mut lifts = vec![0.0; chips.len()];
     // Sort by insertion: the list is short, and the library's sort would add much code.
     let mut order: Vec<usize> = Vec::new();
-    for (nth, (way, at, _)) in chips.iter().enumerate() {
-        let place = order.partition_point(|other| {
-            let (other_way, other_at, _) = &chips[*other];
-            (other_way, other_at.y) <= (way, at.y)
-        });
-        order.insert(place, nth);
+    for (nth, (_, at, _)) in chips.iter().enumerate() {
+        order.insert(order.partition_point(|other| chips[*other].1.y <= at.y), nth);
     }
-    let covers = |one: &Chip, other: &Chip, lift: f64| {
-        let across = (one.1.x - other.1.x).abs() < one.2 + other.2;
-        one.0 == other.0 && across && other.1.y - one.1.y - lift < TALL
+    let gap = |one: &Chip, other: &Chip| {
+        let meet = one.2.min(other.2) > 0.0 || one.0 == other.0 && one.2.max(other.2) > 0.0;
+        let apart = (one.1.x - other.1.x).abs() - one.2 - other.2;
+        (meet && apart < NEAR).then(|| TALL * (1.0 - apart / NEAR).min(1.0))
     };
-    let mut from = 0;
-    while from < order.len() {
-        // Collect a group of overlapping messages, and push each below the previous one.
-        let mut to = from + 1;
-        while let Some(next) = order.get(to) {
-            let before = order[to - 1];
-            if !covers(&chips[before], &chips[*next], lifts[before]) {
-                break;
-            }
-            lifts[*next] = chips[before].1.y + lifts[before] + TALL - chips[*next].1.y;
-            to += 1;
+    // Pushes each message away from those before it, downwards or upwards.
+    let push = |order: &mut dyn Iterator<Item = &usize>, sign: f64| {
+        let (mut heights, mut before) = (vec![0.0; chips.len()], Vec::<usize>::new());
+        for nth in order.copied() {
+            let limits =
+                before.iter().filter_map(|it| Some(heights[*it] + gap(&chips[*it], &chips[nth])?));
+            heights[nth] = limits.fold(sign * chips[nth].1.y, f64::max);
+            before.push(nth);
         }
-        let group = &order[from..to];
-        let mean = group.iter().map(|nth| lifts[*nth]).sum::<f64>() / real(group.len() as u64);
-        // Round, so that the props do not change in every frame.
-        group.iter().for_each(|nth| lifts[*nth] = (lifts[*nth] - mean).round());
-        from = to;
-    }
-    lifts
+        heights
+    };
+    let (down, up) = (push(&mut order.iter(), 1.0), push(&mut order.iter().rev(), -1.0));
+    // Both keep the gaps, and so does their mean. Round, or the props would change in every frame.
+    (0..chips.len()).map(|nth| ((down[nth] - up[nth]) / 2.0 - chips[nth].1.y).round()).collect()
 }
 
 const fn light(message: Option<MessageId>) -> run::Action {
@@ -305,12 +298,12 @@ mod tests {
     }
 
     #[test]
-    fn messages_between_the_same_two_nodes_do_not_cover_each_other() {
+    fn labels_do_not_cover_each_other() {
         assert_eq!(lifted(&[(1, 100.0, 50.0), (1, 104.0, 56.0)]), [-8.0, 8.0]);
         assert_eq!(lifted(&[(1, 104.0, 56.0), (1, 100.0, 50.0)]), [8.0, -8.0], "in any order");
         assert_eq!(lifted(&[(1, 100.0, 50.0); 3]), [-22.0, 0.0, 22.0]);
         let far = [(1, 100.0, 50.0), (1, 100.0, 80.0), (1, 190.0, 82.0)];
         assert_eq!(lifted(&far), [0.0; 3], "they are apart");
-        assert_eq!(lifted(&[(1, 100.0, 50.0), (2, 100.0, 50.0)]), [0.0; 2], "on other ways");
+        assert_eq!(lifted(&[(1, 100.0, 50.0), (2, 100.0, 50.0)]), [-11.0, 11.0], "on other ways");
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! Nodes can be clicked, and links and messages dragged. The interventions handle these gestures.
 
+pub(crate) mod band;
 pub(crate) mod client;
 mod copies;
 pub mod crowd;
@@ -19,6 +20,7 @@ mod losses;
 mod lost;
 pub(crate) mod message;
 pub(crate) mod node;
+pub(crate) mod path;
 pub(crate) mod resting;
 mod seats;
 pub(crate) mod server;
@@ -30,4 +32,5 @@ pub(crate) mod text;
 mod text_tests;
 mod timing;
 pub(crate) mod view;
+pub(crate) mod waves;
 pub(crate) mod words;

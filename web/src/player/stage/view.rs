@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lockstep_core::lab::view::{ClientView, MessageKind, MessageView, OutcomeView, ServerView};
+use lockstep_core::lab::view::{ClientView, MessageView, OutcomeView, ServerView};
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::NodeId;
@@ -14,8 +14,9 @@ use crate::player::stage::links::{Links, pairs};
 use crate::player::stage::message::{
     Chip, Mark, Shape, crowded, half_width, is_apart, is_fleeting, lifts, shift, under, way,
 };
+use crate::player::stage::waves::Played;
 use crate::player::stage::{client, crowd, server, server_disc};
-use crate::shared::geometry::{Area, Form, Lane, Layout, Point, STAGES, flight};
+use crate::shared::geometry::{Area, Form, Lane, Layout, Point, flight};
 use crate::shared::picture::{Item, Role, group, line, list, path, raw, signs, svg};
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
@@ -53,8 +54,10 @@ pub struct Details {
     pub(crate) labels: Vec<server::Label>,
     /// The sentence whose messages are marked. It is empty unless the picture is plain.
     pub(crate) sentence: String,
-    /// The nodes that are the subject of that sentence.
+    /// The nodes that are the subject of that sentence, or that a beat has just changed.
     pub(crate) subject: Vec<NodeName>,
+    /// The only messages that are drawn, while beats play.
+    pub(crate) played: Option<Played>,
     /// The function that moves messages off all text, while the run stands still.
     pub(crate) arrange: Option<fn(&mut Item, Area)>,
     /// The picture as text, while the run stands still.
@@ -132,10 +135,7 @@ pub(crate) fn picture(
             || labelled.count() <= MAX_LABELS_IN_LITTLE_ROOM);
     let stage = Stage { run, interventions, page, own: &own, has_labels };
     let names = run.session.names();
-    let lab = STAGES.of(layout.lab);
-    let is_omitted = |it: &MessageView| {
-        lab.omits(layout, [it.id.from.index(), it.id.to.index()]) || is_left_out(run, it)
-    };
+    let is_omitted = |it: &MessageView| run.leaves_out(it) || stage.is_background(it);
     let is_drawn =
         |it: &&MessageView| stage.is_apart(it) && !is_omitted(it) && !(it.held && own.has_inboxes);
     let apart: Vec<_> = view.messages.iter().filter(is_drawn).map(|it| stage.flight(it)).collect();
@@ -153,7 +153,8 @@ pub(crate) fn picture(
     let messages = list(marks.map(|((flight, lift), _)| stage.message(flight, lift)));
     let servers = list(servers.map(|server| stage.server(server)));
     let clients = list(clients.map(|client| client::card(run, interventions, page, client)));
-    let crosses = path("cross", crowd::crosses(view, |message| stage.way(message)));
+    let crosses =
+        path("cross", crowd::crosses(view, |it| (!stage.is_background(it)).then(|| stage.way(it))));
     let crowd = crowded(run, &page.run, &|it| stage.is_apart(it) || is_omitted(it));
     let drag_line = stage.drag_line();
     let cuts = pairs(&view.cuts, names, layout);
@@ -167,6 +168,7 @@ pub(crate) fn picture(
         details.backdrop.unwrap_or(backdrop),
         raw(html! { <Links layout={Rc::clone(layout)} {cuts} /> }),
         list(asking.map(|client| target(layout, names, client))),
+        Item::default().role(Role::Below),
         details.faults,
         group("partition", [details.border]),
         servers,
@@ -174,6 +176,7 @@ pub(crate) fn picture(
         cast,
         details.liars,
         group("partition", [details.partition]),
+        Item::default().role(Role::Above),
         crosses,
         crowd,
         messages,
@@ -192,19 +195,6 @@ pub(crate) fn picture(
         });
     }
     picture
-}
-
-/// Tells whether a message belongs to a part that the picture leaves out, or to one of its nodes.
-fn is_left_out(run: &Run, message: &MessageView) -> bool {
-    let is_off_stage = |node: NodeId| !run.scene.layout.shows(node.index());
-    let is_routine = matches!(message.kind, MessageKind::Heartbeat | MessageKind::Accepted);
-    let is_vote = matches!(
-        message.kind,
-        MessageKind::VoteRequest | MessageKind::VoteGranted | MessageKind::VoteRefused
-    );
-    run.is_plain() && (is_off_stage(message.id.from) || is_off_stage(message.id.to))
-        || is_routine && !run.draws(Part::Heartbeats)
-        || is_vote && !run.draws(Part::Followers)
 }
 
 /// Draws the part `bounds` of a picture as the stage. `width` is given if it exceeds its room.
@@ -249,14 +239,28 @@ impl Stage<'_> {
     /// Returns whether a message gets its own element. A fleeting one still does if it is dimmed,
     /// because a shared path cannot dim it.
     fn is_apart(&self, message: &MessageView) -> bool {
-        is_apart(self.run, message, is_fleeting(self.run, message) && !(self.own.is_dim)(message))
+        let is_fleeting = self.own.details.played.is_none() && is_fleeting(self.run, message);
+        is_apart(self.run, message, is_fleeting && !(self.own.is_dim)(message))
+    }
+
+    /// Tells whether a message rests while beats play, because it is in none of them.
+    fn is_background(&self, message: &MessageView) -> bool {
+        let mut played = self.own.details.played.iter();
+        played.any(|it| !message.held && it.iter().all(|(id, _)| *id != message.id))
     }
 
     fn flight<'m>(&self, message: &'m MessageView) -> Flight<'m> {
-        let says = if self.has_labels { (self.own.says)(message) } else { None };
+        let says = match &self.own.details.played {
+            // A lab's own shape is more than a label.
+            Some(played) if (self.own.shape)(message).is_none() => {
+                played.iter().find(|(id, _)| *id == message.id).and_then(|(_, name)| name.clone())
+            }
+            _ => self.has_labels.then(|| (self.own.says)(message)).flatten(),
+        };
         let lane = self.way(message);
         let share = self.share(message, lane, says.as_deref());
-        let shift = shift(says.as_deref(), lane.at(share), &self.run.scene.layout);
+        let shift =
+            shift(says.as_deref(), lane.at(share), &self.run.scene.layout, self.avoids_nodes());
         Flight { message, lane, share, says, shift }
     }
 
@@ -297,7 +301,7 @@ impl Stage<'_> {
             says,
             shape: (own.shape)(message),
             lift,
-            dim: (own.is_dim)(message),
+            dim: (own.is_dim)(message) || run.is_quiet_way(),
             reach: lane.until(fraction(message.sent_us, message.due_us, end_us)),
         };
         group(named, [mark.draw(page)]).key(message.name.to_string()).at(at)
@@ -307,12 +311,17 @@ impl Stage<'_> {
         way(&self.run.scene.layout, self.own.details.divide, message)
     }
 
-    /// Returns the fraction of its lane at which a message is drawn. In a story, its label keeps
-    /// clear of its sender and its receiver. In the laboratory it stays where it can be dragged.
+    /// Tells whether labels keep clear of nodes, as in a story and in a beat. Elsewhere a message
+    /// stays where it can be dragged.
+    fn avoids_nodes(&self) -> bool {
+        self.run.scene.layout.told || self.own.details.played.is_some()
+    }
+
+    /// Returns the fraction of its lane at which a message is drawn.
     fn share(&self, message: &MessageView, lane: Lane, says: Option<&str>) -> f64 {
         let scene = &self.run.scene;
         let flown = flight::share(message, scene.view.time_us);
-        let Some(says) = says.filter(|_| scene.layout.told) else { return flown };
+        let Some(says) = says.filter(|_| self.avoids_nodes()) else { return flown };
         let ends = [message.id.from.index(), message.id.to.index()];
         scene.layout.label_fraction(lane, ends, (2.0 * half_width(says), 20.0), flown)
     }

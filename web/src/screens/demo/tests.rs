@@ -118,7 +118,7 @@ fn the_bar_names_the_scene_and_leads_to_its_chapter() {
     watch(&mut model, 1);
     let shown = Rendered::of(&model);
     assert_eq!(shown.text(".lesson-steps [aria-current]"), "3 Deadlock");
-    assert_eq!(shown.text(".asked"), "The system in three minutes · 3 of 8");
+    assert_eq!(shown.text(".asked"), "The system in four minutes · 3 of 8");
     assert_eq!(shown.attributes("[aria-current=step]", "data-step"), [(first + 1).to_string()]);
     assert!(shown.text(".more-about[href='learn/locks/']").starts_with("Chapter 8: "));
     assert!(Scene::ALL.into_iter().all(|scene| scene.chapter().is_some()));
@@ -232,7 +232,11 @@ fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
     watch(&mut model, 1);
     act(&mut model, [Action::Touch(N3)]);
     assert!(sentence(&model).starts_with("Term 1 has no leader"), "{}", sentence(&model));
-    watch(&mut model, 30);
+    let has_shipped = |_: &u32| {
+        watch(&mut model, 1);
+        sentence(&model).contains("3 shipped")
+    };
+    assert!((0..60).find(has_shipped).is_some(), "{}", sentence(&model));
     let shown = Rendered::of(&model);
     assert!(shown.text(".asked").starts_with("You crashed n3."));
     assert!(shown.text("#sentence").contains("3 shipped"), "{}", shown.text("#sentence"));

@@ -134,7 +134,7 @@ fn go_on(show: &Show, telling: &Telling, run: &mut Run) -> bool {
 
 /// Shows a step's sentence, and plays to the step.
 fn announce(telling: &Telling, run: &mut Run, step: usize) {
-    let Some(caption) = telling.steps(run).get(step).copied() else { return };
-    let pace = pace::towards(&run.session, caption);
+    let Some(caption) = telling.steps(run).get(step).copied().cloned() else { return };
+    let pace = pace::towards(run, &caption);
     run.player.set_out(pace, Destination::Step { index: step, is_announced: true });
 }

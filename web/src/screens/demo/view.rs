@@ -49,7 +49,7 @@ pub(crate) fn strip(
     page: &Page<Action>,
     [above, sentence]: [String; 2],
     marked: Option<Html>,
-    [links, ways]: [Html; 2],
+    [links, beats, ways]: [Html; 3],
 ) -> Html {
     let class = classes!("sentence", (columns(&sentence) > LONG).then_some("long"));
     html! {
@@ -68,6 +68,7 @@ pub(crate) fn strip(
                 <h2 id="sentence" {class} aria-live="polite" aria-atomic="true">
                     { marked.unwrap_or_else(|| sentence.into()) }
                 </h2>
+                { beats }
             </div>
             <div class="ways">{ ways }</div>
         </section>

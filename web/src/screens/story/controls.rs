@@ -8,8 +8,6 @@ use crate::screens::story::{Action, Telling};
 use crate::shared::run::Run;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::ui::Page;
-use crate::shared::ui::icons::{icon, paths};
-use crate::shared::words::tr;
 
 /// Draws the player. With reduced motion nothing is animated, so it has only the time.
 pub(crate) fn player(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
@@ -34,17 +32,4 @@ pub(crate) fn play_action(telling: &Telling, run: &Run) -> Option<Action> {
 /// Draws the menu of the speed.
 pub(crate) fn tempo(run: &Run, page: &Page<Action>) -> Html {
     speed::of_story(page.language, run.player.tempo(), &page.dispatch.reform(Action::Tempo))
-}
-
-/// Draws the button that replays the way to the current step, if there is one to replay.
-pub(crate) fn once_more(telling: &Telling, run: &Run, page: &Page<Action>) -> Html {
-    let may_play = !run.window.reduced_motion && shows(run.window.embed, Control::Play);
-    html! {
-        if may_play && telling.way_behind(run).is_some() {
-            <button class="once-more" onclick={page.on::<MouseEvent>(Action::Again)}>
-                { icon(paths::AGAIN) }
-                { tr!(page.language, "Once more") }
-            </button>
-        }
-    }
 }

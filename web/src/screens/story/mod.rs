@@ -151,8 +151,6 @@ pub enum Action {
     Next,
     /// Pauses or resumes the playback.
     Halt,
-    /// Replays the transition to the current step.
-    Again,
     Tempo(Tempo),
     /// Goes to the previous step, or from the reader's own branch back to the story.
     Back,
@@ -182,7 +180,7 @@ impl Action {
     #[must_use]
     pub const fn control(&self) -> Option<Control> {
         match self {
-            Self::Halt | Self::Again => Some(Control::Play),
+            Self::Halt => Some(Control::Play),
             Self::Tempo(_) => Some(Control::Speed),
             Self::Branch(_) => Some(Control::Branch),
             Self::Tell(_) | Self::LookInside | Self::RunTimers => None,
@@ -290,22 +288,6 @@ impl Telling {
     pub fn swipe(&mut self, at: i32) -> Option<Action> {
         let way = at - self.pressed.take()?;
         (way.abs() >= SWIPE).then_some(if way < 0 { Action::Next } else { Action::Back })
-    }
-
-    /// Returns the transition that can be replayed: its start, its end time and its target step. On
-    /// the reader's own branch, it starts at the intervention.
-    #[must_use]
-    pub fn way_behind(&self, run: &Run) -> Option<(Moment, u64, Option<usize>)> {
-        if self.is_left(run) {
-            let (_, grown) = run.scene.branches[run.scene.branch].parent?;
-            return Some((grown, run.scene.edge.time_us, None));
-        }
-        let to = match run.player.way() {
-            Some(way) => way.step()?,
-            None => self.step(run)?,
-        };
-        let from = self.moment_of(run, to.checked_sub(1)?)?;
-        Some((from, self.moment_of(run, to)?.time_us, Some(to)))
     }
 
     /// Returns the captions on the story's branch, in order.

@@ -44,7 +44,8 @@ pub(crate) fn copies(
                 let question = part("as-sentence", question);
                 html! { <>{ judged }<div>{ setting }{ question }{ row }</div></> }
             }
-            None => html! { <div>{ judged }{ row }</div> },
+            None if ask.is_some() => html! { <div>{ judged }{ row }</div> },
+            None => html! { <div>{ judged }<div class="as-beats" />{ row }</div> },
         }
     };
     run.captions.iter().map(step).collect()

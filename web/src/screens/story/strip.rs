@@ -27,13 +27,15 @@ pub(crate) struct Texts {
     pub(crate) notes: Html,
     /// The links after the notes, such as "Show the code".
     pub(crate) links: Html,
+    /// The strip of the beats.
+    pub(crate) beats: Html,
     /// The buttons beside the sentence.
     pub(crate) ways: Html,
 }
 
 /// Draws the strip, which is above the picture, or below it on a phone.
 pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Texts) -> Html {
-    let Texts { title, sentence, marked, question, has_failed, notes, links, ways } = texts;
+    let Texts { title, sentence, marked, question, has_failed, notes, links, beats, ways } = texts;
     let failed = has_failed.then_some("failed");
     let verdict = telling.verdict.as_ref().filter(|_| !is_leaving(run)).map(|verdict| {
         let class = match verdict.said == verdict.found || verdict.said.is_empty() {
@@ -50,10 +52,10 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
     let page_lang = lang.map(|_| page.language.tag());
     let said = verdict.as_ref().map_or(0, |(_, verdict)| columns(verdict));
     let long = (said + columns(&sentence) > LONG).then_some("long");
-    let past = is_leaving(run).then_some("past");
+    let is_busy = is_leaving(run).then_some("true");
     // A step may have a question but no sentence.
     let is_silent = verdict.is_none() && sentence.is_empty();
-    let class = classes!("sentence", long, past, failed);
+    let class = classes!("sentence", long, failed);
     let asks = question.is_some().then_some("questioning");
     html! {
         <section class={classes!("strip", asks)} aria-labelledby="sentence">
@@ -71,7 +73,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
                     { links }
                 </div>
                 // One region, so that a step is one announcement: the setting, then its question.
-                <div aria-live="polite" aria-atomic="true" aria-busy={past.map(|_| "true")}>
+                <div aria-live="polite" aria-atomic="true" aria-busy={is_busy}>
                     if !is_silent {
                         <h2 id="sentence" {class} {lang}>
                             if let Some((class, verdict)) = verdict {
@@ -91,6 +93,7 @@ pub(crate) fn strip(telling: &Telling, run: &Run, page: &Page<Action>, texts: Te
                 if telling.is_at_desk(run) {
                     { answers::row(telling, run, page).unwrap_or_default() }
                 }
+                { beats }
             </div>
             <div class="ways">{ ways }</div>
         </section>
@@ -103,8 +106,8 @@ pub(super) fn with_whole_formulas(sentence: &str) -> Html {
     html! { <>{ left }<span class="equals">{ " = " }</span>{ with_whole_formulas(right) }</> }
 }
 
-/// Tells whether the run is playing towards a step, so that the sentence shown is outdated.
-fn is_leaving(run: &Run) -> bool {
+/// Tells whether the run is playing towards a step.
+pub(crate) fn is_leaving(run: &Run) -> bool {
     run.player.way().is_some_and(|way| way.step().is_some())
 }
 

@@ -257,7 +257,7 @@ fn the_way_stops_goes_on_and_is_played_once_more() {
     told(&mut model, story::Action::Next);
     let (arrived, digest) = (model.run.scene.moment, model.run.scene.digest);
     assert_eq!(arrived, model.run.captions[1].at);
-    act(&mut model, [Action::Story(story::Action::Again)]);
+    act(&mut model, [Action::Beats(crate::player::beats::Action::Again)]);
     assert_eq!(model.run.scene.moment, model.run.captions[0].at);
     settle(&mut model);
     assert_eq!((model.run.scene.moment, model.run.scene.digest), (arrived, digest));

@@ -30,7 +30,6 @@ pub(crate) fn update(
         Action::Next => return next(telling, run),
         Action::Back => return leave_or_back(telling, run),
         Action::Halt => run.player.halt(run.player.is_moving()),
-        Action::Again => again(telling, run),
         Action::Tempo(tempo) => run.player.set_tempo(tempo),
         Action::To(step) => come_back(telling, run, step),
         Action::Branch(branch) => return turn_off(telling, run, branch),
@@ -213,7 +212,7 @@ fn next(telling: &mut Telling, run: &mut Run) -> Option<Request> {
     if run.window.reduced_motion {
         set_out(telling, run, to);
     } else {
-        let pace = Pace::ahead(&run.session, moment.time_us);
+        let pace = run.plan(moment);
         run.player.set_out(pace, Destination::Step { index: to, is_announced: false });
     }
     None
@@ -227,19 +226,6 @@ fn hurry(run: &mut Run) {
     } else if !run.player.has_just_set_out() {
         run.player.hurry();
     }
-}
-
-/// Replays the transition to the current step. Does nothing with reduced motion.
-fn again(telling: &Telling, run: &mut Run) {
-    if run.window.reduced_motion || telling.is_home() || run.session.is_travelling() {
-        return;
-    }
-    let Some((from, to_us, to)) = telling.way_behind(run) else { return };
-    run.session.go(Goal::Moment(from));
-    run.refresh();
-    let pace = Pace::ahead(&run.session, to_us);
-    let step = to.map(|index| Destination::Step { index, is_announced: false });
-    run.player.set_out(pace, step.unwrap_or(Destination::Stretch));
 }
 
 /// Plays a fixed stretch of a run without captions, such as the reader's own branch.
@@ -256,10 +242,10 @@ pub(crate) fn play_through(run: &mut Run, from: Moment, to_us: u64) {
 }
 
 fn play_to(run: &mut Run, to_us: u64) {
+    let pace = run.plan(Moment::after(to_us));
     if run.window.reduced_motion {
         playback::set_out(run, Goal::Moment(Moment::after(to_us)));
     } else {
-        let pace = Pace::ahead(&run.session, to_us);
         run.player.set_out(pace, Destination::Stretch);
     }
 }

@@ -6,7 +6,8 @@ use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Event, Lab, Session};
 
-use crate::shared::geometry::{Lane, Layout, Room};
+use crate::shared::geometry::{Area, Lane, Layout, Room};
+use crate::shared::hop::{Followed, Hop};
 use crate::shared::table::{Own, Table};
 
 /// A lab's layout, and the recent events that its picture shows.
@@ -47,6 +48,21 @@ pub trait LabStage: Debug + Sync {
 
     /// Removes the parts of a view that this layout does not show.
     fn stage(&self, _: &Layout, _: &mut LabView) {}
+
+    /// Returns the part that a message has in the beats of this lab's picture.
+    fn follows(&self, _: &Hop) -> Followed {
+        Followed::InWave
+    }
+
+    /// Returns the place of a wave from all servers to all, if the picture draws that as one band.
+    fn band(&self, _: &Layout) -> Option<Area> {
+        None
+    }
+
+    /// Tells whether so much goes on that a move has no beats.
+    fn is_busy(&self, _: &Session, _: &LabView) -> bool {
+        false
+    }
 
     /// Tells whether the picture omits the link between two nodes, and the messages on it.
     fn omits(&self, _: &Layout, _: [usize; 2]) -> bool {

@@ -37,6 +37,8 @@ pub enum Play {
     /// Seeks to the latest moment seen.
     SeekEdge,
     Speed(Speed),
+    /// Sets the speed that the user has chosen, which later visits keep.
+    Prefer(Speed),
     /// Changes the speed by this many stops.
     Faster(i8),
 }

@@ -3,6 +3,7 @@
 //! A node can have several states at once, such as one per cache line. The timeline's lanes show
 //! the chosen one. Following a transaction keeps its messages lit and dims the rest.
 
+use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::show::{Part, Picture, Show};
 use lockstep_core::sim::network::MessageId;
@@ -10,6 +11,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::transaction::Transaction;
 
+use crate::shared::geometry::STAGES;
 use crate::shared::run::Run;
 
 /// The parts of a run that are chosen or highlighted.
@@ -73,5 +75,17 @@ impl Run {
     /// Returns the picture that the reader has chosen, or else that of the step that is told.
     pub(crate) fn picture(&self) -> Option<Picture> {
         self.focus.picture.or_else(|| self.step_show().filter(|_| self.is_told())?.picture)
+    }
+
+    /// Tells whether the picture leaves out a message, its link or one of its nodes.
+    pub(crate) fn leaves_out(&self, message: &MessageView) -> bool {
+        use MessageKind::{Accepted, Heartbeat, VoteGranted, VoteRefused, VoteRequest};
+        let (layout, ends) =
+            (&self.scene.layout, [message.id.from, message.id.to].map(NodeId::index));
+        STAGES.of(layout.lab).omits(layout, ends)
+            || self.is_plain() && !ends.into_iter().all(|node| layout.shows(node))
+            || matches!(message.kind, Heartbeat | Accepted) && !self.draws(Part::Heartbeats)
+            || matches!(message.kind, VoteRequest | VoteGranted | VoteRefused)
+                && !self.draws(Part::Followers)
     }
 }

@@ -6,6 +6,7 @@
 pub mod action;
 pub(crate) mod aftermath;
 pub(crate) mod attribution;
+pub mod beats;
 pub mod embed;
 pub mod focus;
 pub mod history;
@@ -36,6 +37,7 @@ pub use crate::shared::run::scene::Scene;
 pub use crate::shared::run::window::Surroundings;
 
 use crate::shared::geometry::{Form, Layout, STAGES};
+use crate::shared::run::beats::Beats;
 use crate::shared::run::focus::Focus;
 use crate::shared::run::history::Watch;
 use crate::shared::run::last_move::LastMove;
@@ -70,6 +72,8 @@ pub struct Run {
     pub answers_moves: bool,
     /// The move that the headline answers.
     pub last_move: Option<Box<LastMove>>,
+    /// The beats of the last move or step: see [`Self::beats`].
+    pub beats: Option<Rc<Beats>>,
     pub selection: Option<Selection>,
     pub focus: Focus,
     pub watch: Watch,
@@ -128,6 +132,7 @@ impl Run {
             source: self.source.clone(),
             player: Player::default(),
             last_move: None,
+            beats: None,
             selection: None,
             focus: Focus::default(),
             watch: Watch::default(),

@@ -10,6 +10,7 @@ use lockstep_core::raft::participant::Timer;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
 
+use crate::shared::hop::Hop;
 use crate::shared::table::Table;
 use crate::shared::words::queries::Asked;
 use crate::shared::words::{Language, tr};
@@ -34,6 +35,16 @@ pub trait LabWords: Sync {
     /// Returns the lab's own name for a kind of message, if it has one.
     fn message_kind(&self, _: Language, _: MessageKind) -> Option<&'static str> {
         None
+    }
+
+    /// Returns the word that a message carries in a beat, if its kind's name does not do.
+    fn hop(&self, _: Language, _: Names, _: &Hop) -> Option<String> {
+        None
+    }
+
+    /// Returns the name and the line of a layer's beat.
+    fn layer(&self, _: Language, _layer: u8) -> [&'static str; 2] {
+        [""; 2]
     }
 
     /// Returns the name of the state that a lane's colour stands for.

@@ -41,6 +41,8 @@ pub(crate) use ending::end_of_move;
 
 /// The time in which each further stretch of a move with very many steps is played.
 const STRETCH_MS: f64 = 300.0;
+/// The factor by which a move under load plays faster than such a step of a story.
+const BUSY_TEMPO: f64 = 1.5;
 
 fn cursor(run: &Run) -> Cursor {
     (run.session.current_branch(), run.session.moment())
@@ -159,11 +161,32 @@ fn set_out(model: &mut Model, played: Move) {
     let end_us = played.end.at.time_us;
     extend(model, end_us);
     let run = &mut model.run;
-    let pace = match run.window.reduced_motion {
-        true => Pace::even(run.session.moment().time_us, end_us, 0.0),
-        false => Pace::ahead(&run.session, end_us),
+    let pace = run.plan(played.end.at);
+    let pace = match run.beats() {
+        _ if run.window.reduced_motion => Pace::even(end_us, end_us, 0.0),
+        Some(beats) if beats.is_busy => pace.faster(BUSY_TEMPO),
+        _ => pace,
     };
     run.player.set_out(pace, Destination::Result(played));
+}
+
+/// Plays from the cursor to `end` at a known pace. A run that `is_alive` then goes on.
+pub(crate) fn play_at(model: &mut Model, pace: Pace, end: Moment, is_alive: bool) {
+    let run = &mut model.run;
+    let pace =
+        if run.window.reduced_motion { Pace::even(end.time_us, end.time_us, 0.0) } else { pace };
+    let played = Move { end: End::at(end), is_alive, cursor: cursor(run), next: None };
+    run.player.set_out(pace, Destination::Result(played));
+}
+
+/// Takes the move that is playing to its end at once.
+pub(crate) fn skip(model: &mut Model) {
+    let Some(&Move { end, is_alive, next, .. }) = model.run.player.played_move() else { return };
+    let run = &mut model.run;
+    run.session.go(Goal::Moment(end.at));
+    run.player.finish_move(is_alive, end.waits.then(|| cursor(run)));
+    run.refresh();
+    next.into_iter().for_each(|next| replaying::read(model, next));
 }
 
 /// Puts the end of a run beyond `time_us`, unless an author has chosen it.
@@ -195,10 +218,13 @@ pub(crate) fn advance(model: &mut Model, now_ms: f64) {
 fn advance_move(model: &mut Model, Move { end, is_alive, next, .. }: Move, now_ms: f64) {
     let Model { run, per_run, notice, .. } = model;
     let Some(progress) = run.player.way_frame(now_ms) else { return };
-    // The last microsecond may have steps after the end.
-    let to_us = progress.time_us.min(end.at.time_us.saturating_sub(1));
-    let goal = (to_us > run.session.moment().time_us)
-        .then(|| within_breakpoints(run, &mut per_run.search, notice, to_us));
+    let to = progress.moment.min(end.at);
+    let goal = (to > run.session.moment()).then(|| {
+        match within_breakpoints(run, &mut per_run.search, notice, to.time_us) {
+            Goal::Moment(moment) => Goal::Moment(moment.min(to)),
+            breakpoint => breakpoint,
+        }
+    });
     let is_watched = run.player.is_playing() && progress.has_arrived;
     if is_watched && end.rest.is_none() {
         let waits_at = end.waits.then(|| (run.session.current_branch(), end.at));
@@ -210,7 +236,7 @@ fn advance_move(model: &mut Model, Move { end, is_alive, next, .. }: Move, now_m
     let now = cursor(run);
     let further = end.rest.filter(|_| is_watched).map(|rest| {
         let end = ending::find_result(&model.run, rest, None);
-        let lasts_ms = if model.run.window.reduced_motion { 0.0 } else { STRETCH_MS };
+        let lasts_ms = if model.run.window.reduced_motion { 0.0 } else { STRETCH_MS / BUSY_TEMPO };
         extend(model, end.at.time_us);
         (Pace::even(now.1.time_us, end.at.time_us, lasts_ms), end)
     });

@@ -2,11 +2,13 @@
 
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::raft::message::{Message, Reply};
 use lockstep_core::scenario::show::Part;
 
 use crate::labs::Shown;
 use crate::labs::locks::own;
 use crate::labs::locks::view::{is_asking, is_shop_story, resource_name};
+use crate::shared::hop::Hop;
 use crate::shared::words::{Language, say, tr};
 
 /// The most messages in flight at which they have labels outside stories and the manual mode.
@@ -52,6 +54,17 @@ pub(crate) fn of(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
             let is_ambiguous = own(view).clients.len() > 2 && !view.manual && !is_shop_story(shown);
             Some(if is_ambiguous { language.with_label(&message.from, &access) } else { access })
         }
+    }
+}
+
+/// Returns the word of a request or a reply in a beat.
+pub(crate) fn of_hop(language: Language, hop: &Hop) -> Option<String> {
+    match &hop.payload {
+        Message::Request { command, .. } => request(language, &command.to_string(), true),
+        Message::Answer { reply: Reply::Applied(answer), .. } => {
+            reply(language, &answer.to_string())
+        }
+        _ => None,
     }
 }
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{PeerView, RoleView, ServerView};
 use lockstep_core::scenario::show::{Detail, Parts};
+use lockstep_core::sim::process::NodeId;
 use yew::Properties;
 
 use crate::player::stage::log_table::{Summary, asked, summary};
@@ -30,6 +31,8 @@ pub(super) struct Contents {
     pub(super) without: Parts,
     /// The index of the entry that the step's sentence names.
     pub(super) named: Option<u64>,
+    /// The logs that a message is about to overwrite, each with the first such index.
+    pub(super) replaced: Vec<(NodeId, u64)>,
 }
 
 impl Contents {
@@ -43,6 +46,7 @@ impl Contents {
             let forms = [say!(language, "entry {first}"), say!(language, "index {first}")];
             forms.iter().any(|words| subject::mentions(run, language, words))
         };
+        let beats = run.beats().into_iter();
         Some(Self {
             language,
             table,
@@ -54,6 +58,7 @@ impl Contents {
             selection: run.selection,
             without: run.window.without,
             named: (view.first_index..=view.last_index).filter(|_| run.is_plain()).find(is_named),
+            replaced: beats.flat_map(|beats| beats.replaced(run.scene.moment)).collect(),
         })
     }
 }

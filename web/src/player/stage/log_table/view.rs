@@ -3,6 +3,7 @@
 use lockstep_core::lab::view::{EntryView, PeerView, RoleView, ServerView};
 use lockstep_core::lab::{LabView, NodeName};
 use lockstep_core::scenario::show::Part;
+use lockstep_core::sim::process::NodeId;
 use yew::{Html, classes, component, html};
 
 use crate::player::stage::copies::{holders, tally};
@@ -96,6 +97,7 @@ fn draw(contents: &Contents) -> Item {
         named.filter(|index| columns.indexes.contains(index)).map(mark).into(),
         head(language, &columns, top, title, last_numbered),
         list(rows.iter().map(|row| row.draw(language, &columns, last_width))),
+        list(contents.replaced.iter().filter_map(|it| strike(&rows, &columns, *it))),
         list(rows.windows(2).filter_map(|two| border(view, &two[0], &two[1]))),
         list(
             leaders
@@ -212,6 +214,16 @@ impl Row<'_> {
             .with("role", "img")
             .named(language.with_label(name, &said))
     }
+}
+
+/// Strikes out the entries of a server's log from an index on.
+fn strike(rows: &[Row<'_>], columns: &Columns, (node, from): (NodeId, u64)) -> Option<Item> {
+    let row = rows.iter().find(|row| row.server.node == node)?;
+    let first = from.max(*columns.indexes.start());
+    let last = row.server.last_index.min(*columns.indexes.end());
+    let area = columns.cell(row.area, first).union(columns.cell(row.area, last));
+    let [from, to] = [area.left, area.right()].map(|x| Point::new(x, area.centre().y));
+    (first <= last).then(|| line("struck-entries", Lane::straight(from, to)))
 }
 
 /// Draws the line of a partition between two rows, if no server has a link to both.

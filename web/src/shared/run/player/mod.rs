@@ -24,8 +24,6 @@ pub(crate) const LONGEST_FRAME_MS: f64 = 100.0;
 /// The interval between frames while only timers run. Each frame draws the state at the next one,
 /// and CSS transitions animate in between.
 pub(crate) const TIMERS_FRAME_MS: u32 = 1_000;
-/// The factor by which a move plays faster than a story, at the default speed.
-const MOVE_TEMPO: f64 = 1.5;
 /// The time in which fast-forward finishes a way.
 const HURRY_MS: f64 = 400.0;
 /// The interval within which a second press counts as an accidental double press.
@@ -156,9 +154,25 @@ impl Player {
             pace,
             watched_ms: 0.0,
             is_halted: false,
+            stop_ms: None,
             hurry: None,
             goal,
         }));
+    }
+
+    /// Lets the way halt at a position, or else go to its end. It may be there `at_once`.
+    pub(crate) fn stop_after(&mut self, stop_ms: Option<f64>, at_once: bool) {
+        if let Motion::Towards(way) = &mut self.motion {
+            way.stop_ms = stop_ms;
+            if at_once {
+                way.watched_ms = stop_ms.unwrap_or(way.pace.lasts_ms());
+            }
+        }
+    }
+
+    /// Tells whether a move or a way to a step is being played.
+    pub(crate) const fn is_playing_beats(&self) -> bool {
+        self.plays_move() || self.is_on_its_way() && self.is_moving()
     }
 
     /// Returns the way of a run that only moves.
@@ -283,18 +297,17 @@ impl Player {
         let (tempo, ahead_ms) = match way.goal {
             Destination::Step { .. } | Destination::Stretch => (self.tempo.share(), 0.0),
             Destination::Timers => (1.0, f64::from(TIMERS_FRAME_MS)),
-            Destination::Result(_) => {
-                (MOVE_TEMPO * self.speed.microseconds_a_millisecond() / usual, 0.0)
-            }
+            Destination::Result(_) => (self.speed.microseconds_a_millisecond() / usual, 0.0),
             Destination::Verdict(_) => (1.0, 0.0),
         };
         way.watched_ms += passed_ms * way.hurry.unwrap_or(tempo);
-        let time_us = way.pace.time_us(way.watched_ms + ahead_ms);
-        let progress = Progress {
-            time_us,
-            has_arrived: way.watched_ms >= way.pace.lasts_ms(),
-            goal: way.goal,
-        };
+        if let Some(stop_ms) = way.stop_ms.take_if(|stop_ms| way.watched_ms >= *stop_ms) {
+            // A hold ends where the next beat begins.
+            (way.watched_ms, way.is_halted) = (stop_ms - 0.001, true);
+        }
+        let moment = way.pace.moment(way.watched_ms + ahead_ms);
+        let progress =
+            Progress { moment, has_arrived: way.watched_ms >= way.pace.lasts_ms(), goal: way.goal };
         if progress.has_arrived {
             self.leave_way();
         }

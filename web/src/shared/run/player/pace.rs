@@ -1,8 +1,12 @@
 //! The playback speed on the way to a step or a result.
+//!
+//! [Beats](crate::shared::run::beats) have their own. The one that is computed here serves a run
+//! under load, and the first page until the viewer has loaded.
 
 use lockstep_core::lab::view::{MessageKind, message_kind};
 use lockstep_core::lab::{Event, Session, What};
 use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::time::Moment;
 
 use crate::shared::words::number::{microseconds, real};
 
@@ -26,9 +30,8 @@ const SLICE: u64 = 500;
 /// quickly over idle stretches.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pace {
-    /// The points of the piecewise linear mapping: playback milliseconds and simulated
-    /// microseconds.
-    knots: Vec<(f64, u64)>,
+    /// The points of the piecewise linear mapping: playback milliseconds, and moments of the run.
+    knots: Vec<(f64, Moment)>,
 }
 
 impl Pace {
@@ -47,11 +50,11 @@ impl Pace {
             before_us = time_us;
         }
         follow(from_us, &mut stretches, flights_us);
-        let mut knots = vec![(0.0, from_us)];
+        let mut knots = vec![(0.0, Moment::after(from_us))];
         let mut watched_ms = 0.0;
         for (time_us, rest_ms) in stretches {
             watched_ms += rest_ms;
-            knots.push((watched_ms, time_us));
+            knots.push((watched_ms, Moment::after(time_us)));
         }
         let wanted_ms = watched_ms.clamp(SHORTEST_WAY_MS, LONGEST_WAY_MS);
         let stretch = if watched_ms > 0.0 { wanted_ms / watched_ms } else { 1.0 };
@@ -59,11 +62,16 @@ impl Pace {
         Self { knots }
     }
 
-    /// Computes the pace from the session's position to `to_us`, by reading ahead on a copy.
+    /// Returns the pace through these points.
+    pub(crate) const fn through(knots: Vec<(f64, Moment)>) -> Self {
+        Self { knots }
+    }
+
+    /// Computes the pace of a run without [beats](crate::shared::run::beats), from its events.
     #[must_use]
-    pub fn ahead(session: &Session, to_us: u64) -> Self {
-        let from_us = session.moment().time_us;
-        let first = session.steps() + 1;
+    pub fn between(session: &Session, from: Moment, to_us: u64) -> Self {
+        let (from_us, first) =
+            (from.time_us, session.steps_before(session.current_branch(), from) + 1);
         let mut reader = session.reader(session.current_branch(), first);
         let (mut events_us, mut beats_us, mut flights_us) = (Vec::new(), Vec::new(), Vec::new());
         // With users' code a slice may hold a single step, so limit the slices too.
@@ -100,34 +108,70 @@ impl Pace {
     /// Returns the constant pace that takes `lasts_ms`.
     #[must_use]
     pub fn even(from_us: u64, to_us: u64, lasts_ms: f64) -> Self {
-        Self { knots: vec![(0.0, from_us), (lasts_ms, to_us)] }
+        Self { knots: vec![(0.0, Moment::after(from_us)), (lasts_ms, Moment::after(to_us))] }
     }
 
-    /// Fits the pace into three phases, which end at `ends_ms`: it hurries to `begin_us`, plays the
-    /// remainder in its own proportions, and rests just before its end.
+    /// Returns the same pace at a multiple of its speed.
     #[must_use]
-    pub fn in_phases(&self, begin_us: u64, ends_ms: [f64; 3]) -> Self {
-        let [hurried_ms, played_ms, rested_ms] = ends_ms;
-        let first = self.knots.partition_point(|(_, time_us)| *time_us <= begin_us).max(1);
-        let skipped_ms = self.knots[first - 1].0;
-        let scale = (played_ms - hurried_ms) / (self.lasts_ms() - skipped_ms).max(1.0);
-        let resting_us = self.knots[self.knots.len() - 1].1.saturating_sub(1).max(begin_us);
-        let mut knots = vec![self.knots[0], (hurried_ms, begin_us)];
-        for (at_ms, time_us) in &self.knots[first..] {
-            knots.push((hurried_ms + (at_ms - skipped_ms) * scale, resting_us.min(*time_us)));
-        }
-        knots.push((rested_ms, resting_us));
-        Self { knots }
+    pub fn faster(mut self, factor: f64) -> Self {
+        self.knots.iter_mut().for_each(|(at_ms, _)| *at_ms /= factor);
+        self
     }
 
-    /// Returns the simulated time after `watched_ms` of playback.
+    /// Returns this pace, and then the `next`.
     #[must_use]
-    pub fn time_us(&self, watched_ms: f64) -> u64 {
+    pub fn then(mut self, next: &Self) -> Self {
+        let before_ms = self.lasts_ms();
+        self.knots.extend(next.knots.iter().map(|(at_ms, moment)| (before_ms + at_ms, *moment)));
+        self
+    }
+
+    /// Returns the same pace, which rests just before its end until it has lasted `lasts_ms`.
+    #[must_use]
+    pub fn resting(mut self, lasts_ms: f64) -> Self {
+        let (first, (end_ms, end)) = (self.knots[0].1, self.knots[self.knots.len() - 1]);
+        let rest = Moment::after(end.time_us.saturating_sub(1)).max(first);
+        self.knots.iter_mut().for_each(|(_, moment)| *moment = rest.min(*moment));
+        self.knots.push((end_ms.max(lasts_ms), rest));
+        self
+    }
+
+    /// Returns the part from a moment on.
+    #[must_use]
+    pub fn from(&self, start: Moment) -> Self {
+        let start_ms = if start <= self.knots[0].1 { 0.0 } else { self.ms_at(start) };
+        let later = self.knots.iter().filter(|(at_ms, it)| *at_ms >= start_ms && *it >= start);
+        let later = later.map(|(at_ms, moment)| (at_ms - start_ms, *moment));
+        Self { knots: [(0.0, start)].into_iter().chain(later).collect() }
+    }
+
+    /// Returns the part up to a moment.
+    #[must_use]
+    pub fn until(&self, end: Moment) -> Self {
+        let earlier = self.knots.iter().copied().filter(|(_, moment)| *moment <= end);
+        Self { knots: earlier.chain([(self.ms_at(end), end)]).collect() }
+    }
+
+    /// Returns the playback time after which the run leaves a moment.
+    #[must_use]
+    pub fn ms_at(&self, moment: Moment) -> f64 {
+        let place = self.knots.partition_point(|(_, it)| *it <= moment);
+        let (from_ms, from) = self.knots[place.saturating_sub(1)];
+        let Some((to_ms, to)) = self.knots.get(place).copied() else { return from_ms };
+        let share = real(moment.time_us.saturating_sub(from.time_us))
+            / real(to.time_us - from.time_us).max(1.0);
+        from_ms + share * (to_ms - from_ms)
+    }
+
+    /// Returns the run's moment after `watched_ms` of playback.
+    #[must_use]
+    pub fn moment(&self, watched_ms: f64) -> Moment {
         let place = self.knots.partition_point(|(at_ms, _)| *at_ms <= watched_ms);
-        let (from_ms, from_us) = self.knots[place.saturating_sub(1)];
-        let Some((to_ms, to_us)) = self.knots.get(place).copied() else { return from_us };
+        let (from_ms, from) = self.knots[place.saturating_sub(1)];
+        let Some((to_ms, to)) = self.knots.get(place).copied() else { return from };
         let share = (watched_ms - from_ms) / (to_ms - from_ms).max(0.001);
-        from_us + microseconds(share * real(to_us - from_us))
+        let time_us = from.time_us + microseconds(share * real(to.time_us - from.time_us));
+        Moment::after(time_us).min(to)
     }
 
     #[must_use]
@@ -189,9 +233,9 @@ mod tests {
         // Two idle stretches of 500 ms each, and between them two stretches of 10 ms that take 500
         // ms each.
         assert!((pace.lasts_ms() - 2_000.0).abs() < 1.0, "{pace:?}");
-        assert_eq!(pace.time_us(500.0), 500_000);
-        assert_eq!(pace.time_us(750.0), 505_000);
-        assert_eq!(pace.time_us(9_999.0), 1_000_000);
+        assert_eq!(pace.moment(500.0).time_us, 500_000);
+        assert_eq!(pace.moment(750.0).time_us, 505_000);
+        assert_eq!(pace.moment(9_999.0).time_us, 1_000_000);
     }
 
     #[test]
@@ -200,7 +244,7 @@ mod tests {
         let flights = [(9_000, 9_100), (9_000, 9_110), (9_110, 9_200), (9_200, 9_300)];
         let pace = Pace::of(0, 9_400, &[9_000, 9_100, 9_110, 9_200, 9_300], &flights);
         let seen_ms = |from_us: u64, to_us: u64| {
-            let shown = |ms: &u32| (from_us..to_us).contains(&pace.time_us(f64::from(*ms)));
+            let shown = |ms: &u32| (from_us..to_us).contains(&pace.moment(f64::from(*ms)).time_us);
             (0..5_000).filter(shown).count()
         };
         for (sent_us, due_us) in flights {
@@ -209,11 +253,13 @@ mod tests {
     }
 
     #[test]
-    fn a_pace_in_phases_hurries_plays_and_rests() {
-        let pace = Pace::of(0, 1_020_000, &[1_000_000, 1_010_000], &[]);
-        let phased = pace.in_phases(1_000_000, [500.0, 2_500.0, 4_000.0]);
-        let times = [250.0, 500.0, 1_500.0, 2_500.0, 3_999.0].map(|at_ms| phased.time_us(at_ms));
-        assert_eq!(times, [500_000, 1_000_000, 1_010_000, 1_019_999, 1_019_999]);
+    fn paces_can_be_joined_cut_and_rested() {
+        let hurry = Pace::even(0, 1_000_000, 500.0);
+        let pace = hurry.then(&Pace::even(1_000_000, 1_020_000, 2_000.0)).resting(4_000.0);
+        let times = [250.0, 500.0, 2_500.0, 3_999.0].map(|at_ms| pace.moment(at_ms).time_us);
+        assert_eq!(times, [500_000, 1_000_000, 1_019_999, 1_019_999]);
+        let part = pace.from(Moment::after(500_000)).until(Moment::after(1_000_000));
+        assert_eq!((part.lasts_ms(), part.moment(125.0).time_us), (250.0, 750_000));
     }
 
     #[test]
@@ -222,8 +268,9 @@ mod tests {
         let busy: Vec<u64> = (0..10_000).map(|nth| nth * 5_000).collect();
         let pace = Pace::of(0, 50_000_000, &busy, &[]);
         assert!((pace.lasts_ms() - LONGEST_WAY_MS).abs() < 1.0);
-        let times: Vec<u64> = (0..80).map(|nth| pace.time_us(f64::from(nth) * 100.0)).collect();
+        let times: Vec<u64> =
+            (0..80).map(|nth| pace.moment(f64::from(nth) * 100.0).time_us).collect();
         assert!(times.is_sorted());
-        assert_eq!(Pace::of(7, 7, &[], &[]).time_us(0.0), 7, "there is no way at all");
+        assert_eq!(Pace::of(7, 7, &[], &[]).moment(0.0).time_us, 7, "there is no way at all");
     }
 }

@@ -13,6 +13,8 @@ pub struct Way {
     /// The playback position, in milliseconds at the default tempo.
     pub(super) watched_ms: f64,
     pub(super) is_halted: bool,
+    /// The position at which it halts by itself, once.
+    pub(super) stop_ms: Option<f64>,
     /// The speed-up factor, while the rest is fast-forwarded.
     pub(super) hurry: Option<f64>,
     pub(super) goal: Destination,
@@ -91,8 +93,8 @@ impl Way {
 /// The place that a way has reached in a frame.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Progress {
-    /// The simulated time to draw.
-    pub(crate) time_us: u64,
+    /// The moment to draw.
+    pub(crate) moment: Moment,
     pub(crate) has_arrived: bool,
     pub(crate) goal: Destination,
 }

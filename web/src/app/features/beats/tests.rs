@@ -1,0 +1,241 @@
+//! Beats as a viewer meets them: the strip, the path, and the ways to take charge.
+
+use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::process::{NodeId, TimerKind};
+
+use super::Action::{Again, Play as PlayBeat, Skip};
+use super::*;
+use crate::app::action::{Action as Any, Open, Page, Window};
+use crate::app::update::driver::{apply, count};
+use crate::app::update::playground::{self, frame, headline, opened, press, visited};
+use crate::app::update::tests::{act, open_file, page, settle};
+use crate::app::view::move_keys;
+use crate::app::view::rendered::{Rendered, context};
+use crate::player::interventions::Action::Make;
+use crate::screens::story;
+use crate::shared::geometry::Form;
+use crate::shared::run::embed::Embed;
+use crate::shared::run::speed::{Speed, Tempo};
+
+const CHIPS: &str = ".beats li > button:not(.to-come)";
+
+fn texts(model: &Model, selector: &str) -> Vec<String> {
+    Rendered::of(model).texts(selector).iter().map(|text| text.trim().to_owned()).collect()
+}
+
+/// Lists the lines of the beats that have begun.
+fn lines(model: &Model) -> Vec<String> {
+    Rendered::of(model).attributes(CHIPS, "aria-label")
+}
+
+/// Taps a key as the row draws it, and does not wait.
+pub(super) fn tap(model: &mut Model, name: &str) {
+    let keys = move_keys::of(model, &context(model, yew::Callback::noop()));
+    let key = keys.into_iter().find(|key| key.name == name).expect(name);
+    act(model, [key.tap()]);
+}
+
+/// Plays up to the first frame at which a condition holds.
+fn play_until(model: &mut Model, holds: impl Fn(&Model) -> bool) {
+    while !holds(model) {
+        assert!(model.run.player.is_playing_beats(), "the move has ended: {:?}", lines(model));
+        frame(model);
+    }
+}
+
+#[test]
+fn an_election_has_three_beats_and_leaves_its_path() {
+    let mut model = opened(Lab::Raft);
+    press(&mut model, "partition");
+    let expected = ["1: n4 times out", "2: n4 asks for votes", "3: n3 and n5 vote for n4"];
+    assert_eq!(lines(&model), expected);
+    assert_eq!(texts(&model, ".path-word"), ["RequestVote", "yes"]);
+    assert_eq!(count(&model, ".path-cross"), 2, "n1 and n2 are cut off");
+    playground::idle(&mut model, 1_000_000);
+    assert_eq!(count(&model, ".path-shaft"), 6, "it stays while the run goes on");
+    press(&mut model, "write");
+    assert_eq!(lines(&model)[0], "1: c1 sends “write x=1” to n1");
+}
+
+#[test]
+fn a_chip_gets_its_words_when_its_beat_begins() {
+    let mut model = opened(Lab::Paxos);
+    tap(&mut model, "propose");
+    play_until(&mut model, |it| lines(it).len() == 2);
+    assert_eq!(count(&model, ".beats .to-come:not([aria-label], [title])"), 3);
+    assert_eq!(texts(&model, ".beat-line"), ["n2 and n3 send “promise” to n1"]);
+    assert!(count(&model, ".track") > 0 && count(&model, ".path-shaft") == 0);
+}
+
+#[test]
+fn an_order_has_one_beat_for_each_layer() {
+    let mut model = opened(Lab::System);
+    press(&mut model, "order");
+    assert_eq!(texts(&model, ".beats li span"), ["lock", "price", "sale", "queue", "worker"]);
+}
+
+#[test]
+fn an_endless_duel_says_that_its_repeats_are_skipped() {
+    let mut model = visited("story=paxos-duel");
+    let last = model.run.told_on(0).iter().map(|step| step.at).max().unwrap();
+    model.run.find_beats(Moment::START, last);
+    let (run, beats) = (&model.run, model.run.beats().unwrap());
+    let mut said =
+        beats.list.iter().map(|it| beats::words::line(model.preferences.language, run, it));
+    assert!(said.any(|line| line.ends_with(" repeats are skipped")), "{:?}", beats.list);
+}
+
+#[test]
+fn a_rush_has_no_beats_and_keeps_its_pace() {
+    let mut model = opened(Lab::System);
+    tap(&mut model, "rush");
+    assert!(model.run.beats().is_some_and(|beats| beats.is_busy && beats.list.is_empty()));
+}
+
+#[test]
+fn a_quick_hand_gets_the_same_lesson_as_a_slow_one() {
+    let keys = ["write", "crash", "crash", "write"];
+    let (mut quick, mut slow) = (opened(Lab::Raft), opened(Lab::Raft));
+    slow.run.player.pause();
+    for key in keys {
+        press(&mut slow, key);
+        tap(&mut quick, key);
+        frame(&mut quick);
+    }
+    act(&mut quick, [Any::Beats(Skip)]);
+    assert_eq!(quick.run.session.choices(), slow.run.session.choices());
+    assert_eq!(headline(&quick), headline(&slow));
+}
+
+#[test]
+fn after_a_single_beat_a_key_acts_right_there() {
+    let mut model = opened(Lab::Commit);
+    press(&mut model, "transfer");
+    playground::play(&mut model, Any::Beats(PlayBeat(2)));
+    let stop = model.run.session.moment();
+    assert!(!model.run.player.is_moving() && lines(&model).len() == 3, "{:?}", lines(&model));
+    let coordinator = model.run.session.names().nodes().last().unwrap().0;
+    playground::play(&mut model, Any::Interventions(Make(vec![Choice::Crash(coordinator)])));
+    assert_eq!(model.run.applied().last(), Some(&(stop, Choice::Crash(coordinator))));
+}
+
+#[test]
+fn a_move_is_played_again_or_goes_on_after_a_stop_with_the_same_result() {
+    let mut model = opened(Lab::Pbft);
+    model.run.player.pause();
+    press(&mut model, "write");
+    let result = (model.run.scene.moment, model.run.scene.digest, lines(&model));
+    act(&mut model, [Any::Beats(Again)]);
+    assert_eq!((lines(&model).len(), texts(&model, ".once-more")), (0, vec!["Skip".to_owned()]));
+    play_until(&mut model, |it| count(it, ".wave-band") == 1);
+    assert!(texts(&model, ".path-word")[0].starts_with("prepare ×"));
+    act(&mut model, [Any::Play(Play::Toggle), Any::Play(Play::Toggle)]);
+    assert!(model.run.player.plays_move());
+    act(&mut model, [Any::Beats(Skip), Any::Play(Play::Stop)]);
+    assert_eq!((model.run.scene.moment, model.run.scene.digest, lines(&model)), result);
+}
+
+#[test]
+fn the_reader_of_a_link_and_reduced_motion_get_the_same_path() {
+    let played = |reduced_motion| {
+        let mut model = opened(Lab::Cache);
+        model.run.window.reduced_motion = reduced_motion;
+        model.run.player.pause();
+        ["read", "read", "write"].iter().for_each(|key| press(&mut model, key));
+        model
+    };
+    let sender = played(false);
+    for model in [&sender, &played(true), &visited(&sender.scenario().encode())] {
+        assert_eq!(texts(model, ".beats li span"), ["GetM", "Data, Inv", "Inv-Ack"]);
+        assert_eq!(count(model, ".path-shaft"), 4);
+    }
+}
+
+#[test]
+fn a_story_says_its_beats_in_place_of_the_last_caption() {
+    let mut model = visited("story=first-election&step=1");
+    let caption = texts(&model, "#sentence");
+    act(&mut model, [Any::Story(story::Action::Next)]);
+    assert_ne!(texts(&model, "#sentence"), caption);
+    play_until(&mut model, |it| texts(it, "#sentence") == ["n5 asks for votes"]);
+    settle(&mut model);
+    let step = (model.run.scene.moment, lines(&model));
+    assert_eq!(step.1, lines(&visited("story=first-election&step=2")));
+
+    act(&mut model, [Any::Beats(PlayBeat(0))]);
+    settle(&mut model);
+    assert_eq!(texts(&model, "#sentence"), ["n5 times out"]);
+    act(&mut model, [Any::Story(story::Action::Next)]);
+    settle(&mut model);
+    assert_eq!((model.run.scene.moment, lines(&model)), step);
+}
+
+#[test]
+fn a_question_has_no_beats_and_no_path() {
+    let mut model = visited("story=paxos-duel&step=2");
+    for form in [Form::Wide, Form::Narrow] {
+        apply(&mut model, Any::Page(Page::Window(Window::Form(form))));
+        assert!(model.run.beats().is_some_and(|beats| !beats.list.is_empty()));
+        assert_eq!(count(&model, ".beats, .path-shaft"), 0);
+    }
+}
+
+#[test]
+fn a_count_of_votes_is_seen_to_rise_even_if_they_arrive_together() {
+    let file = "{ lockstep: 1, lab: 'raft', config: { network: { delay: ['10ms', '10ms'] } } }";
+    let mut model = opened(Lab::Raft);
+    open_file(&mut model, file);
+    act(
+        &mut model,
+        [Any::Interventions(Make(vec![Choice::Fire {
+            node: NodeId(0),
+            timer: Timer::Election.number(),
+        }]))],
+    );
+    let mut seen = Vec::new();
+    while model.run.player.plays_move() {
+        frame(&mut model);
+        seen.push(Rendered::of(&model).text("[data-node=n1]"));
+    }
+    for shown in ["1 vote", "2 votes", "leader"] {
+        assert!(seen.iter().any(|text| text.contains(shown)), "{shown}: {seen:?}");
+    }
+}
+
+#[test]
+fn an_entry_is_struck_out_before_it_is_replaced() {
+    let mut model = opened(Lab::Raft);
+    ["partition", "write"].iter().for_each(|key| press(&mut model, key));
+    playground::play(&mut model, Any::Interventions(Make(vec![Choice::HealAll])));
+    let has_lost = |model: &Model| model.run.scene.view.servers[0].log.is_empty();
+    assert!(!has_lost(&model) && count(&model, ".struck-entries") == 0);
+    tap(&mut model, "write");
+    play_until(&mut model, |it| count(it, ".struck-entries") > 0);
+    let struck = model.run.scene.view.servers[0].log[0].term;
+    play_until(&mut model, |it| count(it, ".struck-entries") == 0);
+    assert!(model.run.scene.view.servers[0].log[0].term > struck);
+}
+
+#[test]
+fn a_chosen_speed_is_remembered_but_not_in_an_embed_or_for_a_script() {
+    let slow = Speed::default().changed(-1);
+    let mut model = opened(Lab::Raft);
+    act(&mut model, [Any::Play(Play::Speed(slow))]);
+    assert_eq!(model.preferences.speed, Speed::default());
+    let effects = act(&mut model, [Any::Play(Play::Prefer(slow))]);
+    assert!(
+        effects.iter().any(|it| matches!(it, Effect::Prefer(stored, _) if stored.speed == slow))
+    );
+    act(&mut model, [Any::Open(Open::Story(Story::ALL[0])), Any::Story(story::Action::Tell(true))]);
+    act(&mut model, [Any::Story(story::Action::Tempo(Tempo::Half))]);
+
+    let mut window = page().run.window;
+    let speeds = |it: &Model| (it.run.player.speed(), it.run.player.tempo());
+    assert_eq!(speeds(&Model::new(model.preferences, window)), (slow, Tempo::Half));
+    window.embed = Embed::of_query("?embed&controls=speed");
+    let mut embedded = Model::new(model.preferences, window);
+    assert_eq!(speeds(&embedded), Default::default());
+    act(&mut embedded, [Any::Play(Play::Prefer(Speed::new(0)))]);
+    assert_eq!(embedded.preferences.speed, slow);
+}

@@ -1,0 +1,49 @@
+//! The beats of the whole picture: one for each layer that an order passes, and the elections.
+
+use lockstep_core::lab::machine::Command;
+use lockstep_core::lab::view::MessageKind;
+use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::labs::locks::protocol::command::{Action, Ask};
+use lockstep_core::labs::system::timing::Stage;
+use lockstep_core::raft::message::Message;
+
+use crate::labs::system::layers;
+use crate::shared::hop::{Followed, Hop};
+use crate::shared::ui::kinds::{Group, look};
+use crate::shared::words::{Language, tr};
+
+/// Returns the stage of an order that a message begins, if any. Its answers follow unnamed.
+pub(super) fn follows(hop: &Hop) -> Followed {
+    let message = &hop.message;
+    let is_of_shop = matches!(message.from, NodeName::Client(_));
+    let stage = match (layers::of(message), message.kind) {
+        (Lab::Raft, kind) if look(kind).group == Group::Votes => return Followed::InWave,
+        (Lab::Locks, MessageKind::Request) if is_of_shop && acquires(hop) => Stage::Lock,
+        (Lab::Cache, MessageKind::LineRequest) => Stage::Price,
+        (Lab::Locks, MessageKind::Access) if is_of_shop => Stage::Sale,
+        (Lab::Brokers, MessageKind::Request) if is_of_shop => Stage::Queue,
+        (Lab::Brokers, MessageKind::Delivery) => Stage::Worker,
+        _ => return Followed::Not,
+    };
+    Followed::InLayer(stage as u8)
+}
+
+/// Tells whether a message asks for a lock.
+fn acquires(hop: &Hop) -> bool {
+    let Message::Request { command, .. } = &hop.payload else { return false };
+    let Command::Lock(command) = &**command else { return false };
+    matches!(&command.action, Action::Call(call) if matches!(call.ask, Ask::Acquire { .. }))
+}
+
+/// Returns the name and the line of a layer's beat.
+pub(super) fn words(language: Language, layer: u8) -> [&'static str; 2] {
+    let stage = Stage::ALL[usize::from(layer)];
+    let line = match stage {
+        Stage::Lock => tr!(language, "The shop asks for the item's lock"),
+        Stage::Price => tr!(language, "A cache fetches the price"),
+        Stage::Sale => tr!(language, "The shop sends the sale to the store"),
+        Stage::Queue => tr!(language, "The shop sends the order to the queue"),
+        Stage::Worker => tr!(language, "The queue hands an order to a worker"),
+    };
+    [language.order_stage(stage), line]
+}

@@ -1,0 +1,173 @@
+//! The path that stays after a move: an arrow for each message of its waves, with numbered tags.
+
+use lockstep_core::lab::view::MessageView;
+use yew::prelude::*;
+
+use crate::player::stage::band;
+use crate::player::stage::drawn::arrow;
+use crate::player::stage::message::way;
+use crate::shared::geometry::placement::Obstacle;
+use crate::shared::geometry::{Area, Font, Lane, Point};
+use crate::shared::hop::{Hop, Outcome};
+use crate::shared::picture::{Item, Role, disc, group, list, path, rect, text};
+use crate::shared::run::Run;
+use crate::shared::run::beats::{Beat, Beats, Kind, tone, words};
+use crate::shared::words::Language;
+use crate::shared::words::number::{fraction, tenths, whole};
+
+/// The most waves that stay. They are the last ones.
+const MAX_WAVES: usize = 6;
+/// The most arrows in a story's picture, which has a caption of its own to illustrate.
+const MAX_TOLD_ARROWS: usize = 10;
+/// The places on an arrow that a tag tries, as shares of its length.
+const SHARES: [f64; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
+/// The radius of a tag's number.
+const RADIUS: f64 = 9.0;
+/// The length and half the width of an arrowhead.
+const HEAD: (f64, f64) = (8.0, 3.5);
+const WORD: Font = Font::PLAIN.start();
+
+/// Adds the path up to the cursor to a picture, in its [places](Role::Below). Tags keep off all
+/// else, and off the messages if the run `is_still`.
+pub(crate) fn add(
+    picture: &mut Item,
+    run: &Run,
+    language: Language,
+    divide: Option<Lane>,
+    is_still: bool,
+) {
+    let Some(beats) = run.beats() else { return };
+    let waves = finished(run, beats);
+    let arrows: usize = waves.iter().map(|(_, _, hops)| hops.len()).sum();
+    if waves.is_empty() || run.is_told() && arrows > MAX_TOLD_ARROWS {
+        return;
+    }
+    let layout = &*run.scene.layout;
+    let lane = |hop: &Hop| flown(run, divide, &hop.message);
+    let along = |band: Area| {
+        let [from, to] = [band.left, band.right()].map(|x| Point::new(x, band.centre().y));
+        Lane::straight(from, to)
+    };
+    let mut room = Room::of(picture, layout.bounds(), is_still);
+    let mut tags = Vec::new();
+    // Words choose first, because they need more room.
+    let mut bare = Vec::new();
+    for (index, beat, hops) in &waves {
+        let mut left = hops.clone();
+        let lane = |hop: &Hop| band::area(layout, beat).map_or_else(|| lane(hop), along);
+        // A word stands on the longest arrow that arrives.
+        let rank = |hop: &Hop| {
+            (hop.outcome != Outcome::Lost, whole(lane(hop).from.distance(lane(hop).to)))
+        };
+        let best = (0..left.len()).max_by_key(|nth| rank(left[*nth])).unwrap_or(0);
+        left.swap(0, best);
+        for word in words::of_wave(language, run, beat) {
+            let own =
+                left.iter().enumerate().filter(|(_, it)| words::word(language, run, it) == word);
+            let size = (WORD.width(&word) + 2.0 * RADIUS + 12.0, 2.0 * RADIUS + 2.0);
+            match own.map(|(nth, hop)| Some((nth, room.take(lane(hop), size)?))).find_map(|it| it) {
+                Some((nth, area)) => {
+                    tags.push(tag(*index, area, Some(&word)));
+                    left.remove(nth);
+                }
+                None if run.is_told() => return,
+                None => {}
+            }
+        }
+        left.truncate(if beat.is_all_to_all() { usize::from(left.len() == hops.len()) } else { 6 });
+        bare.extend(left.into_iter().map(|hop| (*index, lane(hop))));
+    }
+    for (index, lane) in bare {
+        tags.extend(room.take(lane, (2.0 * RADIUS, 2.0 * RADIUS)).map(|it| tag(index, it, None)));
+    }
+    let arrows = waves.iter().map(|(index, beat, hops)| {
+        let class = classes!("path", tone(*index));
+        match band::area(layout, beat) {
+            Some(band) => {
+                let lanes = band::lanes(layout, band, beat).into_iter();
+                let arrows = lanes.map(|lane| stroke(lane, Outcome::Arrived));
+                group(class, arrows.chain([band::body(band, *index)]))
+            }
+            None => group(class, hops.iter().map(|hop| stroke(lane(hop), hop.outcome)))
+                .class(beat.is_all_to_all().then_some("all-to-all")),
+        }
+    });
+    let (mut arrows, mut tags) = (list(arrows), group("path-tags", tags).unspoken());
+    picture.visit(&mut |item| match item.role {
+        Role::Below => *item = std::mem::take(&mut arrows),
+        Role::Above => *item = std::mem::take(&mut tags),
+        _ => {}
+    });
+}
+
+/// Lists the last waves with their indexes, and those of their messages that fly no more.
+fn finished<'a>(run: &Run, beats: &'a Beats) -> Vec<(usize, &'a Beat, Vec<&'a Hop>)> {
+    let Run { scene, .. } = run;
+    let has_ended = |hop: &&Hop| {
+        let MessageView { id, sent_us, .. } = hop.message;
+        let is_drawn = [id.from, id.to].iter().all(|node| scene.layout.shows(node.index()));
+        is_drawn && sent_us < scene.view.time_us && scene.view.messages.iter().all(|it| it.id != id)
+    };
+    let waves = beats.list.iter().enumerate().filter(|(_, beat)| beat.kind == Kind::Wave);
+    let waves = waves.map(|(nth, it)| (nth, it, Vec::from_iter(it.hops.iter().filter(has_ended))));
+    let mut waves = Vec::from_iter(waves.filter(|(_, _, hops)| !hops.is_empty()));
+    waves.split_off(waves.len().saturating_sub(MAX_WAVES))
+}
+
+/// Returns the part of its lane that a message has flown.
+fn flown(run: &Run, divide: Option<Lane>, message: &MessageView) -> Lane {
+    let end_us = message.breaks_us.unwrap_or(message.due_us);
+    way(&run.scene.layout, divide, message).until(fraction(message.sent_us, message.due_us, end_us))
+}
+
+/// Draws an arrow, which ends in a cross if its message was lost.
+fn stroke(lane: Lane, outcome: Outcome) -> Item {
+    let (shaft, head) = arrow([lane.from, lane.via.unwrap_or(lane.at(0.5)), lane.to], HEAD);
+    let [x, y] = [lane.to.x, lane.to.y].map(tenths);
+    let end = match outcome {
+        Outcome::Lost => path("path-cross", format!("M{x} {y}m-4-4l8 8m0-8l-8 8")),
+        Outcome::Arrived | Outcome::Flying => path("path-head", head),
+    };
+    list([path("path-shaft", shaft), end])
+}
+
+/// Draws a beat's number, and a word beside it.
+fn tag(index: usize, area: Area, word: Option<&str>) -> Item {
+    let centre = Point::new(area.left + area.height / 2.0, area.centre().y);
+    let said = word.map(|word| text("path-word", centre.shifted(RADIUS + 4.0, 0.0), WORD, word));
+    let parts = [
+        word.map(|_| rect("path-pill", area, area.height / 2.0)).into(),
+        disc("path-disc", centre, RADIUS),
+        text("path-number", centre, Font::PLAIN, &(index + 1).to_string()),
+        said.into(),
+    ];
+    group(tone(index), parts)
+}
+
+/// The parts of a picture that a tag must not cover.
+struct Room {
+    taken: Vec<Obstacle>,
+    bounds: Area,
+}
+
+impl Room {
+    fn of(picture: &Item, bounds: Area, is_still: bool) -> Self {
+        let parts = picture.placed().into_iter().filter(|part| match part.within.mover {
+            Some((_, Role::Message(_))) => is_still,
+            _ => part.text().is_some() || part.item.role != Role::Plain,
+        });
+        Self { taken: parts.map(|part| part.obstacle(0.0, 0.0)).collect(), bounds }
+    }
+
+    /// Takes a free area of this size on a lane, as near to its middle as there is one.
+    fn take(&mut self, lane: Lane, size: (f64, f64)) -> Option<Area> {
+        let aside = (size.0 / 2.0 - RADIUS).max(0.0);
+        let places = [0.0, aside, -aside].into_iter().flat_map(|shift| {
+            SHARES.map(|share| Area::around(lane.at(share).shifted(shift, 0.0), size))
+        });
+        let is_free = |area: &Area| !self.taken.iter().any(|it| it.is_covered_by(*area));
+        let area = places.filter(|area| self.bounds.contains(*area)).find(is_free)?;
+        self.taken.push(Obstacle { area: area.inset(-1.0, -1.0), is_round: false, cost: 0.0 });
+        Some(area)
+    }
+}

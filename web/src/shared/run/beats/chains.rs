@@ -1,0 +1,279 @@
+//! Reads events as chains of causes, and finds the links that a viewer should follow.
+//!
+//! A chain begins with a choice or a timer, and goes on through messages. A message matters if it
+//! changes its receiver, leads to one that does, or is neither routine nor part of periodic upkeep.
+
+use lockstep_core::lab::machine::Machine;
+use lockstep_core::lab::view::{MessageKind, MessageView};
+use lockstep_core::lab::{Event, Lab, Names, NodeName, Note, Session, What};
+use lockstep_core::raft::message::Message;
+use lockstep_core::raft::participant::Timer;
+use lockstep_core::sim::event::EventId;
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
+
+use crate::shared::hop::{Hop, Outcome};
+use crate::shared::run::narration::is_notable;
+
+/// The most steps that are read.
+const MAX_STEPS: u64 = 20_000;
+/// The number of steps whose events are in memory at once.
+const SLICE_STEPS: u64 = 500;
+/// The most operations that a load may begin. More are a crowd, in which nobody follows one.
+const MAX_LOADS: usize = 8;
+
+type Payload = Message<Machine>;
+
+/// A message, or the beginning of a chain.
+#[derive(Debug)]
+pub(super) struct Link {
+    pub(super) what: Source,
+    /// The message whose arrival has caused it, or else the beginning of its chain.
+    pub(super) cause: Option<usize>,
+    /// The moment after the step that has begun it.
+    pub(super) start: Moment,
+    /// The node on which it has its effect.
+    pub(super) node: NodeId,
+    /// Whether it changes that node's state.
+    pub(super) changes: bool,
+    /// Whether it is a heartbeat, a poll or a renewal, or follows from one.
+    is_upkeep: bool,
+    /// Whether it follows from the run's load.
+    is_load: bool,
+    /// Whether it is a timer's expiry.
+    is_timer: bool,
+    pub(super) matters: bool,
+}
+
+#[derive(Debug)]
+pub(super) enum Source {
+    Message(Box<Hop>),
+    /// A timer that has changed its node, with the lab's own trace event of that. Or one that
+    /// expires only if another node has not been heard in time.
+    Timer(Option<Box<Event>>),
+    Other,
+}
+
+/// Reads the links between two moments, and the last moment as the session counts it. Returns
+/// `None` if the links are too many to follow.
+pub(super) fn read(session: &Session, from: Moment, to: Moment) -> Option<(Vec<Link>, Moment)> {
+    let branch = session.current_branch();
+    let before = session.steps_before(branch, from);
+    let mut reader = session.reader(branch, before + 1);
+    let (lab, names) = (session.config().lab(), session.names());
+    let is_move = |(index, (at, _)): (usize, &(Moment, _))| {
+        at.time_us == from.time_us && session.is_by_hand(index)
+    };
+    let move_us = session.choices().iter().enumerate().any(is_move).then_some(from.time_us);
+    let mut chains = Chains {
+        lab,
+        names,
+        move_us,
+        has_load: session.config().load_us.is_some(),
+        to,
+        links: Vec::new(),
+        owners: Vec::new(),
+        candidates: NodeSet::EMPTY,
+        loads: 0,
+    };
+    let (mut now, mut step) = (from, before);
+    // With users' code a slice may hold a single step, so the slices are counted.
+    for _ in 0..MAX_STEPS / SLICE_STEPS {
+        let steps = reader.steps();
+        for event in session.read_until(&mut reader, to, SLICE_STEPS) {
+            let new = u32::try_from(event.id.step().saturating_sub(step)).unwrap_or(u32::MAX);
+            let is_later = event.time_us > now.time_us;
+            let taken = if is_later { 1 } else { now.taken.saturating_add(new) };
+            (now, step) = (Moment { time_us: event.time_us, taken }, event.id.step());
+            chains.add(event, now);
+        }
+        if chains.loads > MAX_LOADS {
+            return None;
+        }
+        if reader.steps() == steps {
+            return Some((chains.finish(), reader.moment().min(to)));
+        }
+    }
+    None
+}
+
+struct Chains {
+    lab: Lab,
+    names: Names,
+    /// The time of the user's move, if the links begin with one.
+    move_us: Option<u64>,
+    has_load: bool,
+    to: Moment,
+    links: Vec<Link>,
+    /// The events that can cause others, in ascending order, each with its link.
+    owners: Vec<(EventId, usize)>,
+    /// The servers that have begun a campaign.
+    candidates: NodeSet,
+    /// The number of operations that a load has begun.
+    loads: usize,
+}
+
+impl Chains {
+    fn add(&mut self, event: Event, now: Moment) {
+        let cause = event.causes.first().and_then(|cause| {
+            let place = self.owners.binary_search_by_key(cause, |(id, _)| *id).ok()?;
+            Some(self.owners[place].1)
+        });
+        if let What::Noted(note) = &event.what {
+            return cause.into_iter().for_each(|link| self.note(link, note, &event));
+        }
+        let node = event.node;
+        let link = match event.what {
+            What::Sent { id, due_us, message } => {
+                let view = MessageView::of(id, &message, (event.time_us, due_us), self.names);
+                self.send(view, message, cause, now)
+            }
+            What::Delivered { id, sent_us, message } => {
+                let view = MessageView::of(id, &message, (sent_us, event.time_us), self.names);
+                self.end(view, message, Outcome::Arrived, now)
+            }
+            What::Lost { id, sent_us, due_us, message, .. } => {
+                let mut view = MessageView::of(id, &message, (sent_us, due_us), self.names);
+                view.breaks_us = (event.time_us < due_us).then_some(event.time_us);
+                self.end(view, message, Outcome::Lost, now)
+            }
+            // A message for a paused node has reached it, and waits there.
+            What::Queued => return cause.into_iter().for_each(|link| self.land(link, now)),
+            What::TimedOut(timer) => self.time_out(timer, node, now),
+            What::Persisted | What::Synced => return,
+            _ => self.begin(Source::Other, node, now, false),
+        };
+        self.owners.push((event.id, link));
+    }
+
+    fn begin(&mut self, what: Source, node: NodeId, start: Moment, is_upkeep: bool) -> usize {
+        let (cause, [changes, is_load, is_timer, matters]) = (None, [false; 4]);
+        self.links.push(Link {
+            what,
+            cause,
+            start,
+            node,
+            changes,
+            is_upkeep,
+            is_load,
+            is_timer,
+            matters,
+        });
+        self.links.len() - 1
+    }
+
+    fn time_out(&mut self, timer: Timer, node: NodeId, now: Moment) -> usize {
+        let timer = timer.split().1;
+        self.loads += usize::from(timer == Timer::Load);
+        // A declared lab numbers its timers in its own way.
+        let is_declared = self.lab.manifest().is_some();
+        let is_timeout = is_declared || timer.awaits_others();
+        let is_upkeep = !is_timeout && !matches!(timer, Timer::Load | Timer::Retry | Timer::Work);
+        let what = if is_timeout { Source::Timer(None) } else { Source::Other };
+        let link = self.begin(what, node, now, is_upkeep);
+        let is_of_client = matches!(self.names.name(node), NodeName::Client(_));
+        (self.links[link].is_timer, self.links[link].is_load) =
+            (true, self.has_load && is_of_client);
+        link
+    }
+
+    fn send(
+        &mut self,
+        message: MessageView,
+        payload: Payload,
+        cause: Option<usize>,
+        start: Moment,
+    ) -> usize {
+        let is_reply = message.kind == MessageKind::Accepted;
+        let follows_upkeep = |cause: &Link| cause.is_upkeep && (is_reply || !cause.changes);
+        let is_upkeep =
+            cause.is_some_and(|it| follows_upkeep(&self.links[it])) || is_periodic(message.kind);
+        let (node, end, outcome) = (message.id.to, self.to, Outcome::Flying);
+        let hop = Hop { message, payload, end, outcome, is_named: false, replaces: None };
+        let link = self.begin(Source::Message(Box::new(hop)), node, start, is_upkeep);
+        // The cause of an earlier message is not known.
+        let is_load = cause.map_or(self.has_load, |cause| self.links[cause].is_load);
+        (self.links[link].cause, self.links[link].is_load) = (cause, is_load);
+        link
+    }
+
+    /// Records a message's arrival or loss. It may have been sent before the first moment.
+    fn end(&mut self, view: MessageView, payload: Payload, outcome: Outcome, now: Moment) -> usize {
+        let is_it = |link: &Link| link.hop().is_some_and(|hop| hop.message.id == view.id);
+        let link = self.links.iter().rposition(is_it).unwrap_or_else(|| {
+            let link = self.send(view.clone(), payload, None, Moment::after(view.sent_us));
+            let is_of_earlier_move = self.move_us.is_some_and(|move_us| view.sent_us < move_us);
+            self.links[link].is_upkeep |= is_of_earlier_move || view.kind == MessageKind::Accepted;
+            link
+        });
+        if let Source::Message(hop) = &mut self.links[link].what
+            && hop.outcome == Outcome::Flying
+        {
+            (hop.message, hop.end, hop.outcome) = (view, now, outcome);
+        }
+        link
+    }
+
+    fn land(&mut self, link: usize, now: Moment) {
+        if let Source::Message(hop) = &mut self.links[link].what {
+            (hop.end, hop.outcome) = (now, Outcome::Arrived);
+        }
+    }
+
+    /// Records the trace event that a link has caused.
+    fn note(&mut self, link: usize, note: &Note, event: &Event) {
+        let link = &mut self.links[link];
+        let changes = match note {
+            Note::BecameCandidate { .. } | Note::BecamePreCandidate { .. } => {
+                self.candidates = self.candidates.with(event.node);
+                true
+            }
+            Note::BecameLeader { .. } => true,
+            // A follower that only learns its leader's name looks as before.
+            Note::BecameFollower { leader, .. } => {
+                leader.is_none() || self.candidates.contains(event.node)
+            }
+            Note::Own(_) => is_notable(self.lab, event),
+            // Below another protocol, Raft's log is a detail.
+            _ => self.lab == Lab::Raft || !self.lab.has_raft(),
+        };
+        match (note, &mut link.what) {
+            (Note::Truncated { from, .. }, Source::Message(hop)) => hop.replaces = Some(*from),
+            (Note::Own(_), what) if changes && link.is_timer && !link.changes => {
+                *what = Source::Timer(Some(Box::new(event.clone())));
+            }
+            _ => {}
+        }
+        link.changes |= changes;
+    }
+
+    /// Marks the links that matter. A cause precedes its effects, so one pass backwards is enough.
+    fn finish(mut self) -> Vec<Link> {
+        for index in (0..self.links.len()).rev() {
+            let link = &mut self.links[index];
+            link.matters |= link.changes || link.hop().is_some() && !link.is_upkeep;
+            if let Some(cause) = link.cause.filter(|_| link.matters) {
+                self.links[cause].matters = true;
+            }
+        }
+        // The clients' steady operations are the subject only if nothing else happens.
+        if self.links.iter().any(|link| link.matters && link.hop().is_some() && !link.is_load) {
+            self.links.iter_mut().for_each(|link| link.matters &= !link.is_load);
+        }
+        self.links
+    }
+}
+
+impl Link {
+    /// Returns its message, if it is one.
+    pub(super) fn hop(&self) -> Option<&Hop> {
+        if let Source::Message(hop) = &self.what { Some(hop) } else { None }
+    }
+}
+
+/// Tells whether messages of a kind are sent all the time.
+const fn is_periodic(kind: MessageKind) -> bool {
+    use MessageKind::{Heartbeat, Lease, LinkAck, Ping, Want};
+    matches!(kind, Heartbeat | Lease | LinkAck | Ping | Want)
+}

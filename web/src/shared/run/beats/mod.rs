@@ -1,0 +1,193 @@
+//! Beats: the few things that happen on the way from one moment to a later one.
+//!
+//! A beat is a timeout, or a wave of messages with what their arrival changes. Beats are derived
+//! from the run's events, in the same way for a move, a story's step and the demo. All other
+//! messages are background.
+//!
+//! - `chains`: the events as chains of causes, and those of them that matter;
+//! - `waves`: the grouping of those into beats;
+//! - `repeats`: the beats that are skipped;
+//! - `timing`: the time that each gets;
+//! - `words`: their names and their lines.
+
+mod chains;
+mod repeats;
+mod timing;
+mod waves;
+pub(crate) mod words;
+
+use std::rc::Rc;
+use std::sync::OnceLock;
+
+use lockstep_core::lab::Event;
+use lockstep_core::sim::network::MessageId;
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::time::Moment;
+
+use crate::shared::geometry::STAGES;
+use crate::shared::hop::Hop;
+use crate::shared::run::Run;
+use crate::shared::run::player::pace::Pace;
+
+/// The beats between two moments of a branch.
+#[derive(Debug)]
+pub struct Beats {
+    pub(crate) from: Moment,
+    pub(crate) to: Moment,
+    /// The last moment as the session counts it, whose count of steps is never too high.
+    end: Moment,
+    /// The beats in the order of their starts.
+    pub(crate) list: Vec<Beat>,
+    /// The pace from the first moment to the last.
+    pub(crate) pace: Pace,
+    /// Whether the run is under load, and so is played without beats and without a background.
+    pub(crate) is_busy: bool,
+    valid: Validity,
+}
+
+/// The revision of a session, its branch, and whether it is shown as a story.
+type Validity = (u64, usize, bool);
+
+/// One thing that a viewer can follow.
+#[derive(Clone, Debug)]
+pub(crate) struct Beat {
+    pub(crate) kind: Kind,
+    /// The moment from which it is the current one.
+    pub(crate) start: Moment,
+    /// The moment at which it has had its effect.
+    pub(crate) end: Moment,
+    /// Its messages, in the order of sending.
+    pub(crate) hops: Vec<Hop>,
+    /// The nodes that it changes, each with the moment of the change.
+    pub(crate) changes: Vec<(Moment, NodeId)>,
+    /// The lab's own trace event of a timeout, if it has one.
+    pub(crate) note: Option<Box<Event>>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Kind {
+    /// A timer has expired on these nodes.
+    Timeout(NodeSet),
+    Wave,
+    /// All the waves of one layer, in a lab that is composed of others.
+    Layer(u8),
+    /// This many beats, which are played quickly. `are_repeats` if each is like one that is shown.
+    Skipped {
+        count: usize,
+        are_repeats: bool,
+    },
+}
+
+/// The function that derives beats, which comes with the viewer chunk.
+pub type Derive = fn(&Run, Moment, Moment) -> Beats;
+
+pub(crate) static DERIVE: OnceLock<Derive> = OnceLock::new();
+
+/// Derives the beats of the run's branch between two moments.
+#[must_use]
+pub fn derive(run: &Run, from: Moment, to: Moment) -> Beats {
+    let chains = if is_busy(run) { None } else { chains::read(&run.session, from, to) };
+    let is_busy = chains.is_none();
+    let (list, pace, end) = match chains {
+        Some((chains, end)) => {
+            let list = repeats::skip(waves::group(run, &chains, from, to), from, to);
+            let pace = timing::pace(&list, from, to);
+            (list, pace, end)
+        }
+        None => {
+            (Vec::new(), Pace::between(&run.session, from, to.time_us), Moment { taken: 0, ..to })
+        }
+    };
+    Beats { from, to, end, list, pace, is_busy, valid: validity(run) }
+}
+
+/// Tells whether the run's lab is under a load at the cursor.
+pub(crate) fn is_busy(run: &Run) -> bool {
+    STAGES.of(run.scene.lab).is_busy(&run.session, &run.scene.view)
+}
+
+/// Returns the class that gives the beat at an index its colour.
+pub(crate) fn tone(index: usize) -> &'static str {
+    ["tone-0", "tone-1", "tone-2", "tone-3", "tone-4"][index % 5]
+}
+
+fn validity(run: &Run) -> Validity {
+    (run.session.revision(), run.session.current_branch(), run.is_told())
+}
+
+impl Run {
+    /// Finds the beats between two moments, unless they are known or the viewer has not loaded.
+    pub(crate) fn find_beats(&mut self, from: Moment, to: Moment) {
+        #[cfg(not(target_family = "wasm"))]
+        DERIVE.get_or_init(|| derive);
+        if self.beats().is_none_or(|it| (it.from, it.to) != (from, to)) {
+            self.beats = DERIVE.get().map(|derive| Rc::new(derive(self, from, to)));
+        }
+    }
+
+    /// Finds the beats from the cursor up to a moment, and returns their pace.
+    pub(crate) fn plan(&mut self, to: Moment) -> Pace {
+        let now = self.session.moment();
+        // A stop after a beat is no reason to forget the earlier ones.
+        let known = self.beats().filter(|it| it.to == to && it.from <= now);
+        self.find_beats(known.map_or(now, |it| it.from), to);
+        match self.beats() {
+            Some(beats) => beats.pace.from(now),
+            None => Pace::between(&self.session, now, to.time_us),
+        }
+    }
+
+    /// Tells whether the run plays a way on which all messages are background.
+    pub(crate) fn is_quiet_way(&self) -> bool {
+        self.player.is_playing_beats()
+            && self.beats().is_some_and(|beats| beats.list.is_empty() && !beats.is_busy)
+    }
+
+    /// Returns the beats that were found last, if they still hold.
+    pub(crate) fn beats(&self) -> Option<&Beats> {
+        self.beats.as_deref().filter(|it| it.valid == validity(self))
+    }
+}
+
+impl Beats {
+    /// Tells whether a moment is before their result.
+    pub(crate) fn go_on_at(&self, now: Moment) -> bool {
+        now < self.end
+    }
+
+    /// Returns the index of the last beat that has begun.
+    pub(crate) fn current(&self, now: Moment) -> Option<usize> {
+        self.list.iter().rposition(|beat| beat.start <= now)
+    }
+
+    /// Finds the beat that a message is in, with its index.
+    pub(crate) fn of_message(&self, id: MessageId) -> Option<(usize, &Beat)> {
+        self.list.iter().enumerate().find(|(_, it)| it.hops.iter().any(|hop| hop.message.id == id))
+    }
+
+    /// Lists the logs whose entries are about to be replaced, each with the first such index.
+    pub(crate) fn replaced(&self, now: Moment) -> impl Iterator<Item = (NodeId, u64)> {
+        let is_near = move |hop: &&Hop| {
+            now < hop.end && now.time_us >= hop.message.sent_us.midpoint(hop.end.time_us)
+        };
+        let hops = self.list.iter().flat_map(|beat| &beat.hops).filter(is_near);
+        hops.filter_map(|hop| Some((hop.message.id.to, hop.replaces?)))
+    }
+}
+
+impl Beat {
+    /// Tells whether several nodes each send one kind of message to several others.
+    pub(crate) fn is_all_to_all(&self) -> bool {
+        let [senders, receivers] = self.ends().map(|nodes| nodes.len());
+        let is_of_one_kind =
+            self.hops.iter().all(|it| it.message.kind == self.hops[0].message.kind);
+        is_of_one_kind && senders > 2 && receivers > 2 && self.hops.len() >= 2 * senders as usize
+    }
+
+    /// Returns the senders and the receivers of its messages.
+    pub(crate) fn ends(&self) -> [NodeSet; 2] {
+        let ids = || self.hops.iter().map(|hop| hop.message.id);
+        [ids().map(|id| id.from).collect(), ids().map(|id| id.to).collect()]
+    }
+}

@@ -1,0 +1,213 @@
+//! Groups the links that matter into beats.
+//!
+//! Messages are one wave if they are of one kind and fly at the same time, or answer the same wave.
+//! Waves that begin together are one beat, since nobody could follow them one after the other.
+
+use lockstep_core::lab::view::MessageView;
+use lockstep_core::lab::{Event, Lab, Note, What};
+use lockstep_core::sim::network::MessageId;
+use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::time::Moment;
+
+use super::chains::{Link, Source};
+use super::{Beat, Kind};
+use crate::shared::geometry::STAGES;
+use crate::shared::hop::{Followed, Hop, Outcome};
+use crate::shared::run::Run;
+
+/// The part of its way, as one in this many, that a message must have flown to be part of a beat.
+const MIN_FLOWN: u64 = 8;
+/// The part of a wave's first flight, as one in this many, within which another begins with it.
+const TOGETHER: u64 = 3;
+
+/// A beat with the indexes of its links.
+struct Group {
+    beat: Beat,
+    links: Vec<usize>,
+    /// The group whose messages it answers.
+    answers: Option<usize>,
+}
+
+/// Lists the beats of the links between two moments.
+pub(super) fn group(run: &Run, links: &[Link], from: Moment, to: Moment) -> Vec<Beat> {
+    let (layout, drawn) = (&run.scene.layout, drawn(run, links));
+    let mut order = Vec::from_iter((0..links.len()).filter(|index| links[*index].matters));
+    // A message from before the first moment is read only at its arrival.
+    order.sort_by_key(|index| links[*index].start);
+    let mut groups: Vec<Group> = Vec::new();
+    for index in order {
+        let link = &links[index];
+        let kind = match (&link.what, link.hop().map(|hop| STAGES.of(layout.lab).follows(hop))) {
+            // A picture of several layers does not tell each one's timers.
+            (Source::Timer(Some(event)), _) if !is_of(layout.lab, event) => continue,
+            (Source::Timer(_), _) => Kind::Timeout(NodeSet::of(link.node)),
+            (_, Some(Followed::InLayer(layer))) => Kind::Layer(layer),
+            (Source::Message(hop), _)
+                if drawn.contains(&hop.message.id) && has_flown(hop, from) =>
+            {
+                Kind::Wave
+            }
+            _ => continue,
+        };
+        // An answer goes back to the sender of its cause.
+        let is_answer = |cause: &usize| {
+            let ids =
+                links[*cause].hop().zip(link.hop()).map(|(a, b)| (a.message.id, b.message.id));
+            ids.is_some_and(|(asked, answer)| asked.from == answer.to)
+        };
+        let asked = link.cause.filter(is_answer);
+        let answers =
+            asked.and_then(|asked| groups.iter().position(|it| it.links.contains(&asked)));
+        let place = groups.iter().rposition(|group| group.takes(kind, link, answers, links));
+        let place = place.unwrap_or_else(|| {
+            groups.push(Group::new(kind, link, answers, from));
+            groups.len() - 1
+        });
+        groups[place].add(index, link);
+    }
+    groups.sort_by_key(|group| group.beat.start);
+    let mut beats = merged(groups.into_iter().map(|group| group.beat));
+    beats.iter_mut().for_each(name);
+    set_ends(&mut beats, to);
+    beats
+}
+
+/// Tells whether a trace event is one of a lab's own.
+fn is_of(lab: Lab, event: &Event) -> bool {
+    matches!(&event.what, What::Noted(Note::Own(own)) if own.lab() == lab)
+}
+
+/// Lists the messages that matter and that the picture draws.
+fn drawn(run: &Run, links: &[Link]) -> Vec<MessageId> {
+    let layout = &run.scene.layout;
+    let hops = links.iter().filter(|link| link.matters).filter_map(Link::hop);
+    let hops = hops.filter(|hop| STAGES.of(layout.lab).follows(hop) == Followed::InWave);
+    let mut view = (*run.scene.view).clone();
+    view.messages = hops.map(|hop| hop.message.clone()).collect();
+    STAGES.of(run.scene.lab).stage(layout, &mut view);
+    let is_drawn = |message: &&MessageView| !run.leaves_out(message);
+    view.messages.iter().filter(is_drawn).map(|message| message.id).collect()
+}
+
+/// Tells whether a message is seen on its way after a moment.
+fn has_flown(hop: &Hop, from: Moment) -> bool {
+    let MessageView { id, sent_us, due_us, .. } = hop.message;
+    let flown_us = hop.end.time_us.saturating_sub(sent_us.max(from.time_us));
+    let is_far = hop.outcome != Outcome::Flying || flown_us * MIN_FLOWN >= due_us - sent_us;
+    id.from != id.to && flown_us > 1 && is_far
+}
+
+impl Group {
+    fn new(kind: Kind, link: &Link, answers: Option<usize>, from: Moment) -> Self {
+        let (start, note) = match &link.what {
+            Source::Timer(note) => (link.start, note.clone()),
+            // The step that sends a wave still belongs to the beat before it.
+            _ => (Moment { time_us: link.start.max(from).time_us + 1, taken: 0 }, None),
+        };
+        let beat = Beat { kind, start, end: start, hops: Vec::new(), changes: Vec::new(), note };
+        Self { beat, links: Vec::new(), answers }
+    }
+
+    /// Tells whether a link, which `answers` some group, belongs to this one.
+    fn takes(&self, kind: Kind, link: &Link, answers: Option<usize>, links: &[Link]) -> bool {
+        let Some(hop) = link.hop().filter(|_| kind == Kind::Wave) else {
+            return matches!(kind, Kind::Layer(_)) && kind == self.beat.kind;
+        };
+        let is_sibling = answers.is_some() && answers == self.answers;
+        let is_like = |other: &Hop| {
+            (is_sibling || other.message.kind_name == hop.message.kind_name)
+                && other.end.time_us > link.start.time_us
+        };
+        // An answer to an answer is a new round, even if a slow message of the last still flies.
+        let mut causes = std::iter::successors(link.cause, |it| links[*it].cause).take(4);
+        self.beat.kind == Kind::Wave
+            && self.beat.hops.iter().any(is_like)
+            && !causes.any(|cause| self.links.contains(&cause))
+    }
+
+    fn add(&mut self, index: usize, link: &Link) {
+        let at = link.hop().map_or(link.start, |hop| hop.end);
+        self.links.push(index);
+        self.beat.hops.extend(link.hop().cloned());
+        self.beat.changes.extend(link.changes.then_some((at, link.node)));
+    }
+}
+
+/// Joins the beats that begin together.
+fn merged(beats: impl Iterator<Item = Beat>) -> Vec<Beat> {
+    let mut merged: Vec<Beat> = Vec::new();
+    for beat in beats {
+        let mut earlier = (merged.len().saturating_sub(2)..merged.len()).rev();
+        let Some(last) = earlier.find(|it| begin_together(&merged[*it..], &beat)) else {
+            merged.push(beat);
+            continue;
+        };
+        let last = &mut merged[last];
+        if let (Kind::Timeout(nodes), Kind::Timeout(more)) = (&mut last.kind, beat.kind) {
+            *nodes = nodes.union(more);
+        }
+        last.hops.extend(beat.hops);
+        last.changes.extend(beat.changes);
+    }
+    merged
+}
+
+/// Tells whether a `later` beat is seen as one with the first of some `beats`.
+fn begin_together(beats: &[Beat], later: &Beat) -> bool {
+    let first = &beats[0];
+    let since_us = later.start.time_us - first.start.time_us;
+    match (first.kind, later.kind) {
+        (Kind::Wave, Kind::Wave) => {
+            since_us * TOGETHER <= first.first_arrival().time_us.saturating_sub(first.start.time_us)
+        }
+        // A second candidate's requests have joined the wave of the first.
+        (Kind::Timeout(_), Kind::Timeout(nodes)) if later.note.is_none() => {
+            let is_its = |hop: &Hop| {
+                nodes.contains(hop.message.id.from) && hop.message.sent_us >= later.start.time_us
+            };
+            since_us == 0 || beats.get(1).is_some_and(|wave| wave.hops.iter().any(is_its))
+        }
+        _ => false,
+    }
+}
+
+impl Beat {
+    /// Returns the moment at which its first message ends, or else its start.
+    fn first_arrival(&self) -> Moment {
+        self.hops.iter().map(|hop| hop.end).min().unwrap_or(self.start)
+    }
+}
+
+/// Chooses the messages that carry a wave's names: as few of each kind as leave no gap in time.
+fn name(beat: &mut Beat) {
+    let hops = &mut beat.hops;
+    hops.sort_by_key(|hop| hop.message.sent_us);
+    for first in (0..hops.len()).filter(|_| beat.kind == Kind::Wave) {
+        let kind = hops[first].message.kind_name;
+        let of_kind = || (0..hops.len()).filter(|it| hops[*it].message.kind_name == kind);
+        let named = of_kind().filter(|it| hops[*it].is_named);
+        let named_us = named.map(|it| hops[it].end.time_us).max().unwrap_or(0);
+        if hops[first].end.time_us > named_us {
+            let from_us = named_us.max(hops[first].message.sent_us);
+            let flying = of_kind().filter(|it| hops[*it].message.sent_us <= from_us);
+            let longest = flying.max_by_key(|it| hops[*it].end.time_us).unwrap_or(first);
+            hops[longest].is_named = true;
+        }
+    }
+}
+
+/// Ends each beat with its last arrival, unless the next has an effect before that.
+fn set_ends(beats: &mut [Beat], to: Moment) {
+    let mut limit = to;
+    for beat in beats.iter_mut().rev() {
+        let last = beat.hops.iter().map(|hop| hop.end).max().unwrap_or(beat.start);
+        // A layer works until the next begins.
+        let last = if matches!(beat.kind, Kind::Layer(_)) { to } else { last };
+        beat.end = last.min(limit).max(beat.start);
+        let effect = match beat.kind {
+            Kind::Wave => beat.first_arrival().min(beat.end),
+            _ => beat.start,
+        };
+        limit = Moment { taken: effect.taken.saturating_sub(1), ..effect }.min(limit);
+    }
+}

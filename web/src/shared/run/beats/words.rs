@@ -1,0 +1,176 @@
+//! The names of beats, and their lines. A line says who sends what to whom, and never what comes
+//! of it, so it is true from the beat's start.
+
+use lockstep_core::lab::Names;
+use lockstep_core::lab::view::{MessageKind, MessageView};
+use lockstep_core::sim::node_set::NodeSet;
+
+use super::{Beat, Kind};
+use crate::shared::hop::Hop;
+use crate::shared::run::Run;
+use crate::shared::words::messages::paper_name;
+use crate::shared::words::{Language, columns, plural, say, tr, words};
+
+/// The length above which a line is shortened, in columns.
+const MAX_COLUMNS: usize = 44;
+/// The most nodes that a line names in one list.
+const MAX_NAMED: usize = 4;
+/// The most kinds of messages that a line names.
+const MAX_KINDS: usize = 3;
+
+/// Returns the word that a message carries.
+pub(crate) fn word(language: Language, run: &Run, hop: &Hop) -> String {
+    let own = words(run.scene.layout.lab).hop(language, run.session.names(), hop);
+    own.unwrap_or_else(|| kind_word(language, run, &hop.message).to_owned())
+}
+
+/// Returns the word for all messages of one's kind.
+fn kind_word(language: Language, run: &Run, message: &MessageView) -> &'static str {
+    let (lab, kind) = (run.scene.layout.lab, message.kind);
+    let of_raft = match kind {
+        _ if !lab.has_raft() => None,
+        MessageKind::Accepted => Some(tr!(language, "ack", context = "message")),
+        _ => paper_name(kind).or_else(|| language.message_word(kind)),
+    };
+    of_raft.unwrap_or_else(|| language.message_in(lab, kind, message.kind_name))
+}
+
+/// Lists the different words that the messages of a wave carry.
+pub(crate) fn of_wave(language: Language, run: &Run, beat: &Beat) -> Vec<String> {
+    let mut found = Vec::new();
+    for word in beat.hops.iter().filter(|it| it.is_named).map(|it| word(language, run, it)) {
+        if !found.contains(&word) {
+            found.push(word);
+        }
+    }
+    found
+}
+
+/// Returns a beat's name, for a place that has no room for its line.
+pub(crate) fn name(language: Language, run: &Run, beat: &Beat) -> String {
+    match beat.kind {
+        Kind::Timeout(_) => tr!(language, "timeout", context = "beat").to_owned(),
+        Kind::Wave => language.enumerated(of_wave(language, run, beat)),
+        Kind::Layer(layer) => words(run.scene.lab).layer(language, layer)[0].to_owned(),
+        Kind::Skipped { count, .. } => say!(language, "{count} more", context = "beats"),
+    }
+}
+
+/// Returns a beat's line.
+pub(crate) fn line(language: Language, run: &Run, beat: &Beat) -> String {
+    let names = run.session.names();
+    match beat.kind {
+        Kind::Timeout(nodes) => {
+            let told = beat.note.as_ref().filter(|_| nodes.len() == 1);
+            let told = told.and_then(|event| language.event(names, event));
+            let (count, nodes) = (nodes.len(), listed(language, names, nodes));
+            let plain = || plural!(language, count, "{nodes} times out", "{nodes} time out");
+            told.filter(|it| !it.is_empty()).map_or_else(plain, |it| main_clause(language, &it))
+        }
+        Kind::Wave => {
+            let parts = Part::all(language, run, beat);
+            let join = |clause: &dyn Fn(&Part) -> String| {
+                language.with_semicolons(parts.iter().take(MAX_KINDS).map(clause))
+            };
+            let whole = join(&|part| part.clause(language, run));
+            let is_short = parts.len() == 1 || columns(&whole) <= MAX_COLUMNS;
+            if is_short { whole } else { join(&|part| part.arrow(language, names)) }
+        }
+        Kind::Layer(layer) => words(run.scene.lab).layer(language, layer)[1].to_owned(),
+        Kind::Skipped { count, are_repeats: true } => {
+            plural!(language, count, "{count} repeat is skipped", "{count} repeats are skipped")
+        }
+        Kind::Skipped { count, are_repeats: false } => {
+            plural!(language, count, "{count} beat is skipped", "{count} beats are skipped")
+        }
+    }
+}
+
+/// Shortens the sentence of a trace event by the reason after its colon. An aside at its end names
+/// the mechanism, and stays.
+fn main_clause(language: Language, sentence: &str) -> String {
+    let sentence = sentence.trim_end_matches(['.', '。']);
+    let Some((clause, reason)) = sentence.split_once([':', '：']) else { return sentence.into() };
+    let aside = reason.strip_suffix([')', '）']).and_then(|it| it.rsplit_once(['(', '（']));
+    aside.map_or_else(|| clause.into(), |(_, aside)| language.with_aside(clause, &aside))
+}
+
+/// The messages of one kind in a wave.
+struct Part {
+    kind: MessageKind,
+    what: String,
+    senders: NodeSet,
+    receivers: NodeSet,
+    /// Whether each sender sends to the others.
+    is_all_to_all: bool,
+}
+
+impl Part {
+    /// Lists the parts of a wave, in the order of sending.
+    fn all(language: Language, run: &Run, beat: &Beat) -> Vec<Self> {
+        let mut kinds: Vec<Vec<&Hop>> = Vec::new();
+        for hop in &beat.hops {
+            match kinds.iter_mut().find(|it| it[0].message.kind_name == hop.message.kind_name) {
+                Some(hops) => hops.push(hop),
+                None => kinds.push(vec![hop]),
+            }
+        }
+        let part = |hops: Vec<&Hop>| {
+            let (first, what) = (&hops[0].message, word(language, run, hops[0]));
+            let is_common = hops.iter().all(|hop| word(language, run, hop) == what);
+            let senders: NodeSet = hops.iter().map(|hop| hop.message.id.from).collect();
+            Self {
+                kind: first.kind,
+                what: if is_common { what } else { kind_word(language, run, first).to_owned() },
+                senders,
+                receivers: hops.iter().map(|hop| hop.message.id.to).collect(),
+                is_all_to_all: beat.is_all_to_all(),
+            }
+        };
+        kinds.into_iter().map(part).collect()
+    }
+
+    /// Says who sends it to whom. Raft's elections have verbs of their own.
+    fn clause(&self, language: Language, run: &Run) -> String {
+        let (names, count, what) = (run.session.names(), self.senders.len(), &self.what);
+        let nodes = listed(language, names, self.senders);
+        let to = listed(language, names, self.receivers);
+        match Some(self.kind).filter(|_| run.scene.layout.lab.has_raft()) {
+            Some(MessageKind::VoteRequest) => {
+                plural!(language, count, "{nodes} asks for votes", "{nodes} ask for votes")
+            }
+            Some(MessageKind::VoteGranted) if self.receivers.len() == 1 => {
+                plural!(language, count, "{nodes} votes for {to}", "{nodes} vote for {to}")
+            }
+            _ if self.is_all_to_all => say!(language, "{nodes} send “{what}” to the others"),
+            _ => plural!(
+                language,
+                count,
+                "{nodes} sends “{what}” to {to}",
+                "{nodes} send “{what}” to {to}"
+            ),
+        }
+    }
+
+    /// Says the same in less room: "yes: n2, n3 → n5".
+    fn arrow(&self, language: Language, names: Names) -> String {
+        let [from, to] = [self.senders, self.receivers].map(|nodes| match nodes.len() as usize {
+            ..=MAX_NAMED => language.enumerated(labels(language, names, nodes)),
+            _ => listed(language, names, nodes),
+        });
+        language.with_label(&self.what, &format!("{from} → {to}"))
+    }
+}
+
+fn labels(language: Language, names: Names, nodes: NodeSet) -> Vec<String> {
+    nodes.iter().map(|node| language.node_label(names.name(node))).collect()
+}
+
+/// Names some nodes, or counts them if they are many.
+fn listed(language: Language, names: Names, nodes: NodeSet) -> String {
+    let count = nodes.len() as usize;
+    if count > MAX_NAMED {
+        return plural!(language, count, "{count} node", "{count} nodes");
+    }
+    language.listed(&labels(language, names, nodes))
+}
