@@ -36,6 +36,8 @@ pub enum Look {
     Table { of_directory: bool },
     /// Shows the transient states too, or only the four stable ones.
     Transient(bool),
+    /// Shows the whole diagram of the four states on a phone, or only their row.
+    Whole(bool),
     /// Picks a stable state, which may answer a story's question.
     State(CacheState),
     /// Selects a cell of the table.

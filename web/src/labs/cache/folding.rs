@@ -1,4 +1,5 @@
-//! Chooses the caches, homes and lines that a story of the whole system draws.
+//! Chooses the caches, homes and lines that a story of the whole system draws, and folds the
+//! diagram of the four states in a phone's free play.
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, Lab, NodeName};
@@ -11,7 +12,7 @@ use lockstep_core::sim::process::NodeId;
 use crate::labs::cache::geometry::CachePlaces;
 use crate::labs::cache::own;
 use crate::labs::cache::picture::Picture;
-use crate::shared::geometry::Layout;
+use crate::shared::geometry::{Form, Layout};
 use crate::shared::run::{Run, Selection};
 use crate::shared::table::Own;
 
@@ -24,6 +25,8 @@ pub struct Folding {
     pub(super) homes: Vec<u8>,
     /// The line that is shown alone.
     pub(super) only_line: Option<u8>,
+    /// Whether the four states are one row, with only the arrows that are taken.
+    pub(super) is_row: bool,
 }
 
 impl Folding {
@@ -61,7 +64,7 @@ impl Folding {
         };
         let caches = view.caches.iter().filter(|it| !takes_part(it)).map(|it| it.node.0).collect();
         let homes = view.homes.iter().filter(|it| !has_line(it)).map(|it| it.node.0).collect();
-        Some(Self { caches, homes, only_line }).filter(|it| it.caches.len() < view.caches.len())
+        Some(Self { caches, homes, ..folding }).filter(|it| it.caches.len() < view.caches.len())
     }
 }
 
@@ -72,6 +75,7 @@ pub(super) fn update(run: &mut Run) {
     let folding = may_fold.then(|| Folding::of(run, places.picture)).flatten();
     let folding = folding.unwrap_or_else(|| Folding {
         only_line: (!run.draws(Part::Unused)).then(|| sole_line(run).unwrap_or(run.focus.line)),
+        is_row: has_row(run) && run.focus.picture.is_none(),
         ..Folding::default()
     });
     if folding != places.folding {
@@ -82,6 +86,14 @@ pub(super) fn update(run: &mut Run) {
             run.refresh();
         }
     }
+}
+
+/// Tells whether the states are one row unless the user chooses the whole diagram. The messages
+/// get its room. A story's captions speak of the diagram, and by hand no message flies.
+pub(super) fn has_row(run: &Run) -> bool {
+    let Run { scene, .. } = run;
+    let is_free_play = !run.is_told() && run.captions.is_empty() && !scene.view.manual;
+    is_free_play && scene.lab == Lab::Cache && scene.layout.form == Form::Narrow
 }
 
 /// Tells whether a cache is down or paused, or has a faulty link.

@@ -1,6 +1,7 @@
 //! Tests of the picture with all states, and of the cache lab's details.
 
 use lockstep_core::analysis::landmark::Landmark;
+use lockstep_core::lab::Lab;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::registry::OwnLandmark;
@@ -8,15 +9,17 @@ use lockstep_core::scenario::gallery::{CacheStory, Story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 
-use crate::app::action::Action;
+use crate::app::action::{Action, Page, Window};
 use crate::app::model::Model;
 use crate::app::update::driver::{
     apply, assert_says, attributes, click, count, file_at, go_to, show, touch, words,
 };
+use crate::app::update::playground;
 use crate::app::update::tests::of_lab;
 use crate::app::view::rendered::Rendered;
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::tests::UPGRADE;
+use crate::shared::geometry::Form;
 use crate::shared::words::Language;
 use crate::tools::inspect::Tab;
 use crate::tools::{branches, search};
@@ -202,4 +205,19 @@ fn an_unvisited_branch_is_drawn_when_compared_and_has_a_translated_name() {
     assert!(count(&model, ".line.other .lanes path[d]") > 3);
     assert_eq!(count(&model, ".difference"), 1);
     assert_eq!(words(&model, ".line.other .branch-name"), other);
+}
+
+#[test]
+fn on_a_phone_the_states_are_one_row_and_leave_their_room_to_the_messages() {
+    let mut model = playground::opened(Lab::Cache);
+    model.run.player.pause();
+    let form = Action::Page(Page::Window(Window::Form(Form::Narrow)));
+    apply(&mut model, form);
+    ["read", "read", "write"].iter().for_each(|key| playground::press(&mut model, key));
+    let arrows = |model: &Model| Rendered::of(model).attributes("[data-arrow]", "data-arrow");
+    let flight = |model: &Model| model.run.scene.layout.cache().unwrap().flight;
+    assert_eq!(arrows(&model), ["SM", "SI"]);
+    assert!(flight(&model) >= 125.0, "{}", flight(&model));
+    click(&mut model, of_lab(Look::Whole(true)));
+    assert_eq!(arrows(&model).len(), 10);
 }

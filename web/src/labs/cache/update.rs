@@ -9,6 +9,7 @@ use lockstep_core::scenario::show::Picture;
 use lockstep_core::scenario::{Cursor, Scenario};
 
 use crate::labs::cache::coherence::{Look, variant};
+use crate::labs::cache::folding;
 use crate::labs::cache::form::{AccessForm, LONGEST_VALUE};
 use crate::labs::cache::seen::Seen;
 use crate::labs::{Changed, Labs, Request};
@@ -19,6 +20,7 @@ use crate::shared::run::stories;
 
 pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
     let lines = changed.run.session.config().cache().map_or(0, |cache| cache.lines);
+    let has_row = folding::has_row(changed.run);
     let focus = &mut changed.run.focus;
     match look {
         Look::Line(line) if line < lines => focus.line = line,
@@ -39,7 +41,8 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
             focus.mark = None;
         }
         Look::Transient(true) => focus.picture = Some(Picture::AllStates),
-        Look::Transient(false) => focus.picture = Some(Picture::States),
+        Look::Transient(false) => focus.picture = (!has_row).then_some(Picture::States),
+        Look::Whole(is_whole) => focus.picture = is_whole.then_some(Picture::States),
         Look::State(state) => return vec![Request::Answer(state.name())],
         Look::Cell(cell) => focus.mark = Some(OwnLandmark::Cell(cell)),
         Look::Example(cell) => return example(changed.run, cell).into_iter().collect(),

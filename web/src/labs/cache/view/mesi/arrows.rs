@@ -56,6 +56,9 @@ impl Takers {
 
 /// Draws all arrows. The lit ones come last, so that nothing covers their labels.
 pub(super) fn all(language: Language, plan: Plan, tokens: &[Token], has_exclusive: bool) -> Item {
+    if plan.is_row {
+        return in_row(plan, tokens);
+    }
     let (mut plain, mut lit) = (Vec::new(), Vec::new());
     // A small diagram has no room for the labels of the dashed diagonals, nor for any label that is
     // near a lit diagonal or a hit.
@@ -82,6 +85,15 @@ pub(super) fn all(language: Language, plan: Plan, tokens: &[Token], has_exclusiv
     let hit = |state| Some(hit(language, plan, state, &Takers::of(tokens, (state, state))?));
     lit.extend([M, E, S].into_iter().filter_map(hit));
     list([list(plain), list(lit)])
+}
+
+/// Draws only the lit arrows, without labels. The sentence and the cards say who takes them.
+fn in_row(plan: Plan, tokens: &[Token]) -> Item {
+    list(ARROWS.into_iter().chain([M, E, S].map(|it| (it, it))).filter_map(|ends| {
+        let is_of_other = Takers::of(tokens, ends)?.transition.cause == Cause::Other;
+        let class = classes!("mesi-arrow", "lit", is_of_other.then_some("other"));
+        Some(drawn(class, ends, shaft(plan.arrow(ends.0, ends.1)), (10.0, 5.0), Item::default()))
+    }))
 }
 
 fn plain_arrow(plan: Plan, ends: Ends, text: Option<&str>) -> Item {
@@ -125,7 +137,7 @@ fn hit(language: Language, plan: Plan, state: CacheState, takers: &Takers) -> It
 }
 
 fn shaft(lane: Lane) -> [Point; 3] {
-    [lane.from, lane.at(0.5), lane.to]
+    [lane.from, lane.via.unwrap_or(lane.at(0.5)), lane.to]
 }
 
 fn drawn(class: Classes, ends: Ends, points: [Point; 3], head: (f64, f64), label: Item) -> Item {

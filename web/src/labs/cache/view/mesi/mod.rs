@@ -25,6 +25,7 @@ use crate::labs::{Action, Shown};
 use crate::shared::geometry::{Area, Point};
 use crate::shared::picture::{Font, Handlers, Item, Role, fitted, group, list, rect, text};
 use crate::shared::ui::Page;
+use crate::shared::words::Language;
 
 /// Draws the diagram of the chosen line into `area`. For a screen reader it is one image: the
 /// cards and a question's buttons offer all that can be tapped in it.
@@ -36,7 +37,8 @@ pub(super) fn diagram(
 ) -> Item {
     let (language, has_exclusive) = (page.language, cache.variant.exclusive);
     let tokens = tokens::of(shown.run, cache);
-    let plan = Plan { area, seats: tokens.len() };
+    let is_row = shown.run.scene.layout.cache().is_some_and(|places| places.folding.is_row);
+    let plan = Plan { area, seats: tokens.len(), is_row };
     let said = tokens
         .iter()
         .map(|it| format!("{} {}", it.name, state_label(it.state, has_exclusive, false)));
@@ -56,6 +58,25 @@ pub(super) fn diagram(
 
 fn state_box(page: &Page<Action>, plan: Plan, state: CacheState) -> Item {
     let (area, language) = (plan.state(state), page.language);
+    let content =
+        if plan.is_row { name(language, area, state) } else { head(language, plan, state) };
+    let body = rect("body", Area { left: 0.0, top: 0.0, ..area }, 12.0).role(Role::Body);
+    group(classes!("mesi-state", state_class(state.name())), [body].into_iter().chain(content))
+        .at(Point::new(area.left, area.top))
+        .with("data-state", state.name())
+        .on(Handlers::sending(page, Look::State(state).into()))
+}
+
+/// Writes a state's name alone.
+fn name(language: Language, area: Area, state: CacheState) -> Vec<Item> {
+    let at = Point::new(area.width / 2.0, 13.0);
+    let forms = [state_name(language, state), state.name()];
+    vec![fitted("state-name", at, Font::BOLD.sized(13.0), &forms, area.width - 6.0)]
+}
+
+/// Draws a state's letter, name and meaning.
+fn head(language: Language, plan: Plan, state: CacheState) -> Vec<Item> {
+    let area = plan.state(state);
     let (tile, size, name, meaning) = match plan.is_roomy() {
         true => {
             (Area::new(8.0, 7.0, 32.0, 32.0), 21.0, Point::new(46.0, 16.0), Point::new(46.0, 33.0))
@@ -65,8 +86,7 @@ fn state_box(page: &Page<Action>, plan: Plan, state: CacheState) -> Item {
         }
     };
     let (said, end) = (state_name(language, state), area.width - 3.0);
-    let parts = [
-        rect("body", Area { left: 0.0, top: 0.0, ..area }, 12.0).role(Role::Body),
+    vec![
         rect("", tile, tile.width / 5.0).role(Role::Sign),
         text("", tile.centre(), Font::BOLD.sized(size), state.name()),
         text("state-name", name, Font::BOLD.sized(15.0).start().shrunk(said, end - name.x), said),
@@ -77,9 +97,5 @@ fn state_box(page: &Page<Action>, plan: Plan, state: CacheState) -> Item {
             &language.state_meaning(state),
             end - meaning.x,
         ),
-    ];
-    group(classes!("mesi-state", state_class(state.name())), parts)
-        .at(Point::new(area.left, area.top))
-        .with("data-state", state.name())
-        .on(Handlers::sending(page, Look::State(state).into()))
+    ]
 }

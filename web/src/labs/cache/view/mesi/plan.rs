@@ -1,6 +1,7 @@
 //! The geometry of the four states: their boxes, the arrows between them, and the tokens' seats.
 //!
-//! M and E are at the top, S and I at the bottom. Each cache has the same seat in every box.
+//! M and E are at the top, S and I at the bottom. Each cache has the same seat in every box. In a
+//! row, the boxes are small, and the arrows are arcs below them.
 
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 
@@ -21,12 +22,19 @@ const LEAST_PITCH: f64 = 22.0;
 /// The gap between a box and the end of an arrow.
 const GAP: f64 = 4.0;
 
+/// The order of the boxes in a row, in which most arrows join neighbours.
+const ROW: [CacheState; 4] = [E, M, S, I];
+/// The height of a box's name in a row, and that of the arcs below it.
+const ROW_HEAD: f64 = 23.0;
+const ARCS: f64 = 36.0;
+
 /// The places of a diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Plan {
     pub(super) area: Area,
     /// The number of caches.
     pub(super) seats: usize,
+    pub(super) is_row: bool,
 }
 
 impl Plan {
@@ -37,6 +45,11 @@ impl Plan {
 
     /// Returns the box of a stable state.
     pub(super) fn state(self, state: CacheState) -> Area {
+        if self.is_row {
+            let column = (0..).zip(ROW).find(|(_, it)| *it == state).map_or(0, |(nth, _)| nth);
+            let row = Area { height: self.area.height - ARCS, ..self.area.inset(-3.0, 0.0) };
+            return row.column(column, 4).inset(3.0, 0.0);
+        }
         let Area { left, top, width, height } = self.area;
         // A low diagram keeps room for two lines of labels between its boxes.
         let highest = (height / 2.0 - 25.0).clamp(HEAD + 25.0, 100.0);
@@ -53,7 +66,8 @@ impl Plan {
     /// Returns the centre of a cache's seat in a state, and the radius of a token.
     pub(super) fn seat(self, state: CacheState, cache: usize) -> (Point, f64) {
         let area = self.state(state);
-        let (width, height) = (area.width - 6.0, area.height - HEAD - 3.0);
+        let head = if self.is_row { ROW_HEAD } else { HEAD };
+        let (width, height) = (area.width - 6.0, area.height - head - 3.0);
         let fitting = usize::try_from(whole((width / LEAST_PITCH).floor())).unwrap_or(1);
         let rows = self.seats.div_ceil(fitting.max(1)).max(1);
         let columns = self.seats.div_ceil(rows).max(1);
@@ -62,12 +76,21 @@ impl Plan {
         let (across, down) = ((width / columns).min(44.0), height / rows);
         let x = area.middle() + across * (column + 0.5 - columns / 2.0);
         let radius = (across.min(down) / 2.0 - 3.0).clamp(10.5, 16.0);
-        (Point::new(x, area.top + HEAD + down * (row + 0.5)), radius)
+        (Point::new(x, area.top + head + down * (row + 0.5)), radius)
     }
 
     /// Returns the line of an arrow.
     pub(super) fn arrow(self, from: CacheState, to: CacheState) -> Lane {
         let (one, other) = (self.state(from), self.state(to));
+        if self.is_row {
+            // An arc leaves and enters a box on the side of the other. A hit returns to its own.
+            let apart = other.middle() - one.middle();
+            let lean = if from == to { -14.0 } else { 14_f64.copysign(apart) };
+            let [from, to] = [(one, lean), (other, -lean)]
+                .map(|(area, lean)| Point::new(area.middle() + lean, area.bottom() + GAP / 2.0));
+            let depth = ARCS * (0.85 + 0.3 * apart.abs() / self.area.width);
+            return Lane { from, to, via: Some(from.towards(to, 0.5).shifted(0.0, depth)) };
+        }
         let (is_rightwards, is_downwards) = (one.left < other.left, one.top < other.top);
         let xs = match is_rightwards {
             true => [one.left + one.width, other.left],
@@ -103,7 +126,7 @@ mod tests {
     fn seats_stay_in_their_box_and_arrows_cross_no_box() {
         for (width, height) in [(319.0, 215.0), (352.0, 220.0), (520.0, 310.0), (660.0, 360.0)] {
             for seats in 2..=8 {
-                let plan = Plan { area: Area::new(0.0, 0.0, width, height), seats };
+                let plan = Plan { area: Area::new(0.0, 0.0, width, height), seats, is_row: false };
                 let (boxes, what) = ([M, E, S, I].map(|it| plan.state(it)), format!("{plan:?}"));
                 assert_apart(&boxes, (width, height), &what);
                 let token = |cache| {
