@@ -11,6 +11,7 @@ use lockstep_core::scenario::{Cursor, Problem, Scenario, Wrong};
 use lockstep_core::sim::choice::Ignored;
 use lockstep_core::sim::process::NodeId;
 
+use crate::app::features::beats::KeysAtResult;
 use crate::app::features::drafts::Drafting;
 use crate::app::features::figure::Figures;
 use crate::app::features::saved_screen;
@@ -149,6 +150,7 @@ pub struct PerRun {
     /// The runs that changes of the configuration have replaced.
     pub versions: Option<Box<Versions>>,
     pub steps: Steps,
+    pub keys_at_result: Option<KeysAtResult>,
     /// The server that joins the cluster once a replay has reached the cursor.
     pub joining: Option<NodeId>,
     pub metrics: Metrics,
@@ -182,6 +184,7 @@ impl PerRun {
             moves: Moves::default(),
             versions: None,
             steps: Steps::default(),
+            keys_at_result: None,
             joining: None,
             metrics: Metrics::default(),
             futures: Futures::default(),

@@ -175,6 +175,7 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     effects.extend(narrate(model, before));
     features::beats::keep_up(model);
     features::beats::find_those_of_last_move(model);
+    features::beats::foresee_keys(model);
     effects.extend(features::history::ask(model));
     effects
 }

@@ -67,7 +67,12 @@ pub(crate) fn is_free_play(model: &Model) -> bool {
 /// Lists the keys of the open run. An embedded page has those that its controls allow, and a
 /// chapter's task those that it names.
 pub(crate) fn of(model: &Model, page: &Context) -> Vec<Drawn> {
-    let mut keys = if applies(model) { play::keys(&model.run, page.language) } else { Vec::new() };
+    let at_result = model.per_run.keys_at_result.as_ref();
+    let mut keys = match at_result {
+        _ if !applies(model) => Vec::new(),
+        Some(foreseen) => foreseen.keys.clone(),
+        None => play::keys(&model.run, page.language),
+    };
     let task = model.story.as_ref().and_then(Telling::task);
     keys.retain(|key| {
         let is_possible = match &key.action {
@@ -78,10 +83,8 @@ pub(crate) fn of(model: &Model, page: &Context) -> Vec<Drawn> {
     });
     let is_allowed = |key: &Drawn| model.run.window.embed.is_none_or(|it| key.tap().is_allowed(it));
     let keys = keys.into_iter().map(Drawn::from).filter(is_allowed);
-    // While a move plays, a key first skips to its result, where it may apply again.
-    let player = &model.run.player;
-    let skips = player.is_playing_beats() && player.way().is_none_or(|way| way.step().is_none());
-    let tap = |key: Drawn| match skips && model.run.beats().is_some() {
+    // While a move plays, a key first skips to its result.
+    let tap = |key: Drawn| match at_result.is_some() && key.action.is_ok() {
         true => Drawn { action: Ok(Action::Beats(SkipAndPress(key.name.clone()))), ..key },
         false => key,
     };

@@ -64,7 +64,7 @@ pub(crate) fn add(
         for word in words::of_wave(language, run, beat) {
             let own =
                 left.iter().enumerate().filter(|(_, it)| words::word(language, run, it) == word);
-            let size = (WORD.width(&word) + 2.0 * RADIUS + 12.0, 2.0 * RADIUS + 2.0);
+            let size = tag_size(&word);
             match own.map(|(nth, hop)| Some((nth, room.take(lane(hop), size)?))).find_map(|it| it) {
                 Some((nth, area)) => {
                     tags.push(tag(*index, area, Some(&word)));
@@ -77,6 +77,7 @@ pub(crate) fn add(
         left.truncate(if beat.is_all_to_all() { usize::from(left.len() == hops.len()) } else { 6 });
         bare.extend(left.into_iter().map(|hop| (*index, lane(hop))));
     }
+    tags.extend(timeout(run, beats, language, &mut room).filter(|_| !run.is_told()));
     for (index, lane) in bare {
         tags.extend(room.take(lane, (2.0 * RADIUS, 2.0 * RADIUS)).map(|it| tag(index, it, None)));
     }
@@ -98,6 +99,26 @@ pub(crate) fn add(
         Role::Above => *item = std::mem::take(&mut tags),
         _ => {}
     });
+}
+
+/// Draws the tag of the last timeout so far, beside its node if there is room.
+fn timeout(run: &Run, beats: &Beats, language: Language, room: &mut Room) -> Option<Item> {
+    let past = beats.list.iter().enumerate().filter(|(_, beat)| beat.start <= run.scene.moment);
+    let (index, beat, node) = past.rev().find_map(|(index, beat)| match beat.kind {
+        Kind::Timeout(nodes) => Some((index, beat, nodes.iter().next()?)),
+        _ => None,
+    })?;
+    let (word, at) = (words::name(language, run, beat), run.scene.layout.place(node.index()));
+    let size = tag_size(&word);
+    let reach = 2.0 * (run.scene.layout.radius + size.0 / 2.0 + 8.0);
+    let ways = [(-reach, 0.0), (reach, 0.0), (0.0, -reach / 2.0), (0.0, reach / 2.0)];
+    let area =
+        ways.into_iter().find_map(|(x, y)| room.take(Lane::straight(at, at.shifted(x, y)), size));
+    Some(tag(index, area?, Some(&word)))
+}
+
+fn tag_size(word: &str) -> (f64, f64) {
+    (WORD.width(word) + 2.0 * RADIUS + 12.0, 2.0 * RADIUS + 2.0)
 }
 
 /// Lists the last waves with their indexes, and those of their messages that fly no more.

@@ -14,7 +14,7 @@ use crate::app::features::{autoplay, steps};
 use crate::app::model::Model;
 use crate::app::update;
 use crate::app::view::move_keys::Drawn;
-use crate::labs::play;
+use crate::labs::play::{self, Key};
 pub(crate) use crate::player::beats::Action;
 use crate::player::playback::update as playback;
 use crate::screens::screen::Screen;
@@ -22,6 +22,34 @@ use crate::screens::story::Telling;
 use crate::shared::run::beats::{self, Beats};
 use crate::shared::run::player::way::Destination;
 use crate::shared::run::{Play, Run};
+use crate::shared::words::Language;
+
+/// The lab's keys at the result of the move that plays, with the end and the language for which
+/// they were listed. A tap skips to that result, so the row shows these.
+#[derive(Debug)]
+pub struct KeysAtResult {
+    valid: (u64, Moment, Language),
+    pub(crate) keys: Vec<Key>,
+}
+
+/// Lists those keys when a move begins to play, and forgets them when it stops.
+pub(crate) fn foresee_keys(model: &mut Model) {
+    let (run, language) = (&model.run, model.preferences.language);
+    let plays =
+        run.player.is_playing_beats() && run.player.way().is_none_or(|it| it.step().is_none());
+    let end = run.player.played_move().map(|played| played.end.at);
+    let end = run.beats().filter(|beats| plays && !beats.is_busy).map(|it| end.unwrap_or(it.to));
+    let valid = end.map(|end| (run.session.revision(), end, language));
+    if valid == model.per_run.keys_at_result.as_ref().map(|it| it.valid) {
+        return;
+    }
+    model.per_run.keys_at_result = valid.map(|valid| {
+        let mut session = run.session.clone();
+        session.go(Goal::Moment(valid.1));
+        let result = Run { focus: run.focus, ..run.with_session(session, run.window.form) };
+        KeysAtResult { valid, keys: play::keys(&result, language) }
+    });
+}
 
 /// Finds the beats that have led to a story's step, and forgets those that the cursor has left.
 pub(crate) fn keep_up(model: &mut Model) {

@@ -50,7 +50,7 @@ fn an_election_has_three_beats_and_leaves_its_path() {
     press(&mut model, "partition");
     let expected = ["1: n4 times out", "2: n4 asks for votes", "3: n3 and n5 vote for n4"];
     assert_eq!(lines(&model), expected);
-    assert_eq!(texts(&model, ".path-word"), ["RequestVote", "yes"]);
+    assert_eq!(texts(&model, ".path-word"), ["RequestVote", "yes", "timeout"]);
     assert_eq!(count(&model, ".path-cross"), 2, "n1 and n2 are cut off");
     playground::idle(&mut model, 1_000_000);
     assert_eq!(count(&model, ".path-shaft"), 6, "it stays while the run goes on");
@@ -106,6 +106,15 @@ fn a_quick_hand_gets_the_same_lesson_as_a_slow_one() {
     act(&mut quick, [Any::Beats(Skip)]);
     assert_eq!(quick.run.session.choices(), slow.run.session.choices());
     assert_eq!(headline(&quick), headline(&slow));
+}
+
+#[test]
+fn while_a_move_plays_the_keys_say_what_they_will_do_at_its_result() {
+    let mut model = opened(Lab::Cache);
+    tap(&mut model, "read");
+    let meanwhile = texts(&model, ".move-keys button");
+    act(&mut model, [Any::Beats(Skip)]);
+    assert_eq!(meanwhile, texts(&model, ".move-keys button"));
 }
 
 #[test]
