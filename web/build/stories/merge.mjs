@@ -14,8 +14,8 @@
  * @typedef {{ start: string, leaves: Set<string>, versions: Version[] }} Place The children of several versions that become one element.
  */
 
-/** The classes of the elements in which versions may differ: the drawings with their texts, the caption, and Share. */
-const SLOT = / class="(stage|thin|saying|unseen picture-text|time|lane-legend|primary share)[ "]/;
+/** The classes of the elements in which versions may differ: the drawings with their texts, the caption, the beats, and Share. */
+const SLOT = / class="(stage|thin|saying|beats-room|unseen picture-text|time|lane-legend|primary share)[ "]/;
 /** The start tags of the elements whose versions can share some of their children. */
 const CONTAINER = /^<(svg|g|ul)[ >]/;
 const TOKEN = /<(?:[^>"]|"[^"]*")*>|[^<]+/g;

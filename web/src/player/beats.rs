@@ -2,18 +2,19 @@
 
 use yew::prelude::*;
 
-use crate::shared::geometry::Form;
+use crate::shared::geometry::Font;
 use crate::shared::run::Run;
 use crate::shared::run::beats::{Beats, tone, words};
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::number::whole;
-use crate::shared::words::{Language, columns, tr};
+use crate::shared::words::{Language, tr};
 
-/// The columns of text that all chips may have together, at a desk and on a phone.
-const MAX_COLUMNS: [usize; 2] = [96, 54];
-/// The room of a chip's number and margins, in the same unit.
-const CHIP_COLUMNS: usize = 5;
+/// The size of a chip's text and the room of its number and margins, in pixels: in a narrow strip,
+/// and in a wide one. `beats.css` has the same.
+const CHIP_PX: [[f64; 2]; 2] = [[12.0, 29.0], [13.0, 40.0]];
+/// The widest strip that is narrow.
+const NARROW_PX: f64 = 384.0;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
@@ -27,12 +28,13 @@ pub enum Action {
     SkipAndPress(AttrValue),
 }
 
-/// Draws the strip. A chip shows its words once its beat has begun, so none gives the end away.
-pub(crate) fn strip(run: &Run, beats: &Beats, page: &Page<Action>) -> Html {
+/// Draws the strip, with `room_px` for its chips. A chip shows its words once its beat has begun,
+/// so none gives the end away.
+pub(crate) fn strip(run: &Run, beats: &Beats, room_px: f64, page: &Page<Action>) -> Html {
     let (language, now) = (page.language, run.session.moment());
     let current = beats.current(now);
     let lines = Vec::from_iter(beats.list.iter().map(|beat| words::line(language, run, beat)));
-    let texts = texts(run, beats, &lines, language);
+    let texts = texts(run, beats, &lines, room_px, language);
     let chip = |(index, (line, text)): (usize, (&String, String))| {
         let (beat, number) = (&beats.list[index], index + 1);
         let has_begun = Some(index) <= current;
@@ -45,8 +47,7 @@ pub(crate) fn strip(run: &Run, beats: &Beats, page: &Page<Action>) -> Html {
                 <button
                     class={classes!(tone(index), (!has_begun).then_some("to-come"))}
                     aria-current={is_current.then_some("step")}
-                    aria-label={has_begun.then(|| language.with_label(&number, line))}
-                    title={(has_begun && text != *line).then(|| line.clone())}
+                    title={has_begun.then(|| line.clone())}
                     onclick={page.on::<MouseEvent>(Action::Play(index))}
                 >
                     if is_current {
@@ -71,7 +72,7 @@ pub(crate) fn strip(run: &Run, beats: &Beats, page: &Page<Action>) -> Html {
         <div class="beats" role="group" aria-label={tr!(language, "Beats")}>
             <ol>{ for lines.iter().zip(texts).enumerate().map(chip) }</ol>
             if !run.window.reduced_motion {
-                <button class="once-more" aria-label={label} {onclick}>
+                <button class="once-more" {onclick}>
                     { icon(sign) }
                     <span>{ label }</span>
                 </button>
@@ -80,16 +81,29 @@ pub(crate) fn strip(run: &Run, beats: &Beats, page: &Page<Action>) -> Html {
     }
 }
 
-/// Chooses the chips' texts: the lines if all have room, or else the names, or else none.
-fn texts(run: &Run, beats: &Beats, lines: &[String], language: Language) -> Vec<String> {
-    let is_narrow = run.window.form == Form::Narrow || run.window.is_figure();
+/// Chooses the chips' texts: the lines if all have room, or else the names, or else only the name
+/// of the beat that plays.
+fn texts(
+    run: &Run,
+    beats: &Beats,
+    lines: &[String],
+    room_px: f64,
+    language: Language,
+) -> Vec<String> {
+    let [size, chip_px] = CHIP_PX[usize::from(room_px > NARROW_PX)];
     let fits = |texts: &[String]| {
-        let all: usize = texts.iter().map(|text| columns(text) + CHIP_COLUMNS).sum();
-        all <= MAX_COLUMNS[usize::from(is_narrow)]
+        let widths = texts.iter().map(|text| Font::PLAIN.sized(size).width(text) + chip_px);
+        widths.sum::<f64>() <= room_px
     };
     if fits(lines) {
         return lines.to_vec();
     }
-    let names = Vec::from_iter(beats.list.iter().map(|beat| words::name(language, run, beat)));
+    let mut names = Vec::from_iter(beats.list.iter().map(|beat| words::name(language, run, beat)));
+    if !fits(&names) {
+        let now = run.session.moment();
+        let playing = beats.current(now).filter(|_| beats.go_on_at(now));
+        let others = names.iter_mut().enumerate().filter(|(index, _)| Some(*index) != playing);
+        others.for_each(|(_, name)| name.clear());
+    }
     if fits(&names) { names } else { vec![String::new(); names.len()] }
 }

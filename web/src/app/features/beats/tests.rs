@@ -26,7 +26,7 @@ fn texts(model: &Model, selector: &str) -> Vec<String> {
 
 /// Lists the lines of the beats that have begun.
 fn lines(model: &Model) -> Vec<String> {
-    Rendered::of(model).attributes(CHIPS, "aria-label")
+    Rendered::of(model).attributes(CHIPS, "title")
 }
 
 /// Taps a key as the row draws it, and does not wait.
@@ -48,14 +48,14 @@ fn play_until(model: &mut Model, holds: impl Fn(&Model) -> bool) {
 fn an_election_has_three_beats_and_leaves_its_path() {
     let mut model = opened(Lab::Raft);
     press(&mut model, "partition");
-    let expected = ["1: n4 times out", "2: n4 asks for votes", "3: n3 and n5 vote for n4"];
+    let expected = ["n4 times out", "n4 asks for votes", "n3 and n5 vote for n4"];
     assert_eq!(lines(&model), expected);
     assert_eq!(texts(&model, ".path-word"), ["RequestVote", "yes", "timeout"]);
     assert_eq!(count(&model, ".path-cross"), 2, "n1 and n2 are cut off");
     playground::idle(&mut model, 1_000_000);
     assert_eq!(count(&model, ".path-shaft"), 6, "it stays while the run goes on");
     press(&mut model, "write");
-    assert_eq!(lines(&model)[0], "1: c1 sends “write x=1” to n1");
+    assert_eq!(lines(&model)[0], "c1 sends “write x=1” to n1");
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn a_chip_gets_its_words_when_its_beat_begins() {
     let mut model = opened(Lab::Paxos);
     tap(&mut model, "propose");
     play_until(&mut model, |it| lines(it).len() == 2);
-    assert_eq!(count(&model, ".beats .to-come:not([aria-label], [title])"), 3);
+    assert_eq!(count(&model, ".beats .to-come:not([title])"), 3);
     assert_eq!(texts(&model, ".beat-line"), ["n2 and n3 send “promise” to n1"]);
     assert!(count(&model, ".track") > 0 && count(&model, ".path-shaft") == 0);
 }
