@@ -12,22 +12,27 @@ const FOLDER = new URL("../../docs/pictures/", import.meta.url);
 const SCALE = 1.5;
 const QUALITY = 50;
 // How long a moving picture shows each frame, in milliseconds.
-const FRAME_MS = 160;
+const FRAME_MS = 80;
+// How long it shows its first frame and its last.
+const HOLDS_MS = [1_500, 4_000];
 
 // Each brings the page to what is to be seen.
 const PICTURES = {
+  election: {
+    window: { width: 1180, height: 660, font: "noto", fresh: true, autoplay: true },
+    show: (page) => open(page, { fragment: "#lab=raft" }),
+    filmedKey: "crash",
+  },
+  // An order has gone round the stopped leader.
   demo: {
     window: { width: 1180, height: 660, font: "noto", fresh: true },
-    show: (page) => open(page, { fragment: "#demo", told: true }),
-    // The steps of an order and of the crash.
-    moving: [
-      [5, 11],
-      [26, 31],
-    ],
+    themes: ["light"],
+    show: (page) => open(page, { fragment: "#demo&step=31", told: true }),
   },
   // Two leaders take a write each, and only the majority's commits it.
   playground: {
     window: { width: 1180, height: 660, font: "noto", fresh: true, autoplay: true },
+    themes: ["light"],
     async show(page) {
       await open(page, { fragment: "#lab=raft" });
       for (const key of ["partition", "write", "write"]) {
@@ -66,7 +71,7 @@ async function capture(page) {
 
 const still = async (page) => Buffer.from(await capture(page), "base64");
 
-// Runs in the page. Replaces the browser's frames by those of `nextFrame`, which answers with the sentence on the screen.
+// Runs in the page. Replaces the browser's frames by those of `nextFrame`, which tells whether a move still plays.
 function takeOverFrames() {
   const { requestAnimationFrame } = globalThis;
   const waiting = [];
@@ -76,7 +81,7 @@ function takeOverFrames() {
     now_ms += after_ms;
     waiting.splice(0).forEach((draw) => draw(now_ms));
     await new Promise((resolve) => setTimeout(resolve));
-    return globalThis.lockstep.state().travelling ? "" : document.querySelector("#sentence").textContent;
+    return Boolean(document.querySelector(".beats .to-come, .beats [aria-current]"));
   };
   globalThis.releaseFrames = () => {
     globalThis.lockstep.pause();
@@ -85,8 +90,8 @@ function takeOverFrames() {
   };
 }
 
-// Films stretches of the demo, each from its first step to its last.
-async function film(page, stretches) {
+// Presses a lab's key, and films the move up to its result.
+async function film(page, key) {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   const clip = { ...(await page.locator("body").boundingBox()), scale: 1 };
   // The harness would wait for frames after each call.
@@ -94,28 +99,21 @@ async function film(page, stretches) {
   const run = async (expression) => (await browser.send("Runtime.evaluate", { expression, awaitPromise: true })).result.value;
   await run(`(${takeOverFrames})()`);
   const frames = [];
-  for (const [first, last] of stretches) {
-    await run(`lockstep.open("demo&step=${first}")`);
-    const sentences = new Set();
-    for (;;) {
-      // A frame of the page covers at most 100 ms.
-      const sentence = await run(`nextFrame(${FRAME_MS / 2}).then(() => nextFrame(${FRAME_MS / 2}))`);
-      if (!sentence) continue;
-      if (sentences.add(sentence).size > last - first + 1) break;
-      const { data } = await browser.send("Page.captureScreenshot", { format: "png", clip });
-      frames.push({ png: data, duration_ms: FRAME_MS });
-    }
-  }
+  const shoot = async (duration_ms) => frames.push({ png: (await browser.send("Page.captureScreenshot", { format: "png", clip })).data, duration_ms });
+  await shoot(HOLDS_MS[0]);
+  await run(`document.querySelector("[data-key=${key}]").dispatchEvent(new MouseEvent("click", { bubbles: true, detail: 1 }))`);
+  while (await run(`nextFrame(${FRAME_MS})`)) await shoot(FRAME_MS);
+  await shoot(HOLDS_MS[1]);
   await run("releaseFrames()");
   return animate(page, frames, QUALITY);
 }
 
-for (const [name, { window, show, moving, themes = ["light", "dark"] }] of Object.entries(PICTURES)) {
+for (const [name, { window, show, filmedKey, themes = ["light", "dark"] }] of Object.entries(PICTURES)) {
   for (const theme of themes) {
     test(`${name}, ${theme}`, () =>
       withPage({ ...window, theme }, async (page) => {
         await show(page);
-        const picture = await (moving ? film : still)(page, moving);
+        const picture = await (filmedKey ? film : still)(page, filmedKey);
         await mkdir(FOLDER, { recursive: true });
         await writeFile(new URL(`${name}-${theme}.webp`, FOLDER), picture);
         console.log(`docs/pictures/${name}-${theme}.webp: ${picture.length} bytes`);

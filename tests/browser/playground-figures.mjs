@@ -1,4 +1,4 @@
-// Measures free play: the time from a tap on a key to the frame that answers it, and frames before and after a long idle play.
+// Measures free play: the time from a tap on a key to the frame that answers it, the frames of its beats, and frames before and after a long idle play.
 // This is a benchmark, not a test.
 // usage: node playground-figures.mjs ADDRESS-OF-THE-PAGE [MINUTES-OF-IDLE-PLAY] [PATH-OF-CHROMIUM]
 
@@ -8,6 +8,7 @@ const [, , url, minutes = "10", executablePath = "/usr/bin/chromium"] = process.
 const LABS = "raft locks queue cache detectors system paxos pbft commit quorums generals".split(" ");
 const ROUNDS = 5;
 const FRAMES = 300;
+const FEW_FRAMES = 10;
 
 const flags = ["--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking"];
 const browser = await chromium.launch({ executablePath, args: flags });
@@ -35,14 +36,22 @@ async function tap() {
   return performance.now() - start_ms;
 }
 
+const busyMs = async () => 1000 * ((await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration")?.value ?? NaN);
+
+/** Lists the main thread's mean CPU time per frame for each few frames, until the move has played. */
+async function beatFramesMs() {
+  const times_ms = [];
+  while (await page.evaluate(() => Boolean(document.querySelector(".beats .to-come, .beats [aria-current]")))) times_ms.push(await frameMs(FEW_FRAMES));
+  return times_ms;
+}
+
 /** Returns the main thread's mean CPU time per frame. */
-async function frameMs() {
-  const busyMs = async () => 1000 * ((await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration")?.value ?? NaN);
+async function frameMs(frames = FRAMES) {
   const before = await busyMs();
   await page.evaluate(async (frames) => {
     for (let frame = 0; frame < frames; frame += 1) await new Promise(requestAnimationFrame);
-  }, FRAMES);
-  return ((await busyMs()) - before) / FRAMES;
+  }, frames);
+  return ((await busyMs()) - before) / frames;
 }
 
 await page.goto(`${url}#lab=raft`);
@@ -51,6 +60,7 @@ for (const lab of LABS) {
   const times_ms = [];
   for (let round = 0; round < ROUNDS; round += 1) times_ms.push(await openLab(lab).then(() => page.evaluate(tap)));
   console.log(`${lab}: a tap takes ${median(times_ms).toFixed(0)} ms in the median, and ${Math.max(...times_ms).toFixed(0)} ms at most`);
+  console.log(`${lab}: a frame of its beats takes ${median(await beatFramesMs()).toFixed(1)} ms in the median`);
 }
 
 // The run is measured again from its start at the end, because the machine's speed may have changed meanwhile.

@@ -13,6 +13,11 @@ const load = async (page) => {
 
 const node = (page, name) => page.locator(`.stage [data-node=${name}]`);
 
+async function showDetails(page) {
+  await show(page, "view");
+  await page.getByRole("button", { name: "Logs and other details" }).click();
+}
+
 // Opens the View menu, and returns the buttons of the layers.
 async function layers(page) {
   await show(page, "view");
@@ -22,6 +27,8 @@ async function layers(page) {
 test("a crash is seen across the picture, and in each layer alone", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await load(page);
+    assert.equal(await page.locator(".pulses").count(), 0);
+    await showDetails(page);
     await node(page, "n3").click();
     await pressEntry(page, "Crash");
     await seek(page, 4);
@@ -63,6 +70,7 @@ test("an order shows where its time went, and what it waits for", () =>
     const choices = [{ at: "1s", client: "c1", run }, { at: "1.015s", crash: "n3" }];
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ lockstep: 1, lab: "system", seed: 3, until: "6s", choices }));
     await seek(page, 2.2);
+    await showDetails(page);
     assert.match(await page.locator(".order-status").textContent(), /c1-1.*waits for queue: n3 is down/);
     const times = await page.locator(".stage-heading").allTextContents();
     const [lock, price, , queue, worker] = times.map((text) => Number(/([\d.]+) ms/.exec(text)?.[1] ?? 0));

@@ -4,10 +4,14 @@ use std::rc::Rc;
 
 use lockstep_core::scenario::show::{Detail, Parts, Show};
 use lockstep_core::sim::time::Moment;
+use yew::prelude::*;
 
-use crate::labs::{arrange, page};
+use crate::labs::{Action, arrange, page};
 use crate::player::map;
+use crate::shared::geometry::STAGES;
 use crate::shared::run::Run;
+use crate::shared::ui::Page;
+use crate::shared::words::tr;
 
 /// Puts the picture of a story's step on the stage. The reader's own choice lasts until the next
 /// step that names a picture.
@@ -30,12 +34,30 @@ pub(crate) fn show_step(run: &mut Run, place: (usize, Moment)) {
     arrange(run);
 }
 
-/// Lays the picture out again if the step that is told leaves other parts out.
+/// Lays the picture out again if the step that is told, or free play, leaves other parts out.
 pub(crate) fn leave_out(run: &mut Run) {
     let step = run.captions.get(run.focus.step.unwrap_or(0)).filter(|_| run.is_told());
-    let without = step.and_then(|step| step.show.as_ref()).map_or(Parts::NONE, |it| it.without);
+    let details = || STAGES.of(run.scene.layout.lab).fine_parts().iter().copied().collect();
+    let without = match step.and_then(|step| step.show.as_ref()) {
+        Some(show) => show.without,
+        None if run.is_free_play() => run.focus.without.unwrap_or_else(details),
+        None => Parts::NONE,
+    };
     if std::mem::replace(&mut run.window.without, without) != without {
         run.lay_out_like(&Rc::clone(&run.scene.layout));
+    }
+}
+
+/// Draws the switch for the parts that free play leaves out, if there are any.
+pub(crate) fn details_switch(run: &Run, page: &Page<Action>) -> Html {
+    let are_shown = run.focus.without.is_some();
+    let onclick = page.on::<MouseEvent>(Action::Details(!are_shown));
+    html! {
+        if run.is_free_play() && !STAGES.of(run.scene.layout.lab).fine_parts().is_empty() {
+            <button class="button" aria-pressed={are_shown.to_string()} {onclick}>
+                { tr!(page.language, "Logs and other details") }
+            </button>
+        }
     }
 }
 

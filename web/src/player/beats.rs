@@ -15,6 +15,8 @@ use crate::shared::words::{Language, tr};
 const CHIP_PX: [[f64; 2]; 2] = [[12.0, 29.0], [13.0, 40.0]];
 /// The widest strip that is narrow.
 const NARROW_PX: f64 = 384.0;
+/// The most chips that fit a phone. More can be scrolled.
+const MAX_IN_ROW: usize = 9;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
@@ -70,7 +72,7 @@ pub(crate) fn strip(run: &Run, beats: &Beats, room_px: f64, page: &Page<Action>)
     let onclick = page.on::<MouseEvent>(action);
     html! {
         <div class="beats" role="group" aria-label={tr!(language, "Beats")}>
-            <ol>{ for lines.iter().zip(texts).enumerate().map(chip) }</ol>
+            <ol class={(lines.len() > MAX_IN_ROW).then_some("many")}>{ for lines.iter().zip(texts).enumerate().map(chip) }</ol>
             if !run.window.reduced_motion {
                 <button class="once-more" {onclick}>
                     { icon(sign) }

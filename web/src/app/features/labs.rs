@@ -1,6 +1,7 @@
 //! The labs on the page: their requests.
 
 use lockstep_core::scenario::Caption;
+use lockstep_core::scenario::show::Parts;
 use lockstep_core::sim::transaction::Transaction;
 
 use crate::app::action::{Action as PageAction, Page};
@@ -55,6 +56,10 @@ impl Model {
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     if let Action::Plan(plan) = action {
         return autoplay::plan::carry_out(model, plan);
+    }
+    if let Action::Details(are_shown) = action {
+        model.run.focus.without = are_shown.then_some(Parts::NONE);
+        return Vec::new();
     }
     if let Action::Sweep(action) = action {
         let asked = labs::sweep::update(&mut model.labs.sweep, action);

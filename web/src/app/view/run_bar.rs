@@ -12,6 +12,7 @@ use crate::app::view::{
     picker, steps, story_frame, timeline_card,
 };
 use crate::labs;
+use crate::labs::picture_choice::details_switch;
 use crate::player::interventions::Command;
 use crate::player::interventions::view::network_menu;
 use crate::player::map;
@@ -248,6 +249,7 @@ fn view_menu(model: &Model, page: &Context) -> Html {
             if model.run.window.embed.is_none() {
                 { switches(model, page) }
                 { metrics::view::button(model.per_run.metrics.is_open, &page.of(Action::Metrics)) }
+                { details_switch(&model.run, &of_labs) }
                 { labs::page(model.run.scene.lab).layers(&model.run, &of_labs) }
             }
             { legend }

@@ -1,5 +1,5 @@
 //! Chooses the caches, homes and lines that a story of the whole system draws, and folds the
-//! diagram of the four states in a phone's free play.
+//! diagram of the four states in a phone's free play and in a figure.
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::{Choice, Lab, NodeName};
@@ -89,11 +89,10 @@ pub(super) fn update(run: &mut Run) {
 }
 
 /// Tells whether the states are one row unless the user chooses the whole diagram. The messages
-/// get its room. A story's captions speak of the diagram, and by hand no message flies.
+/// get its room.
 pub(super) fn has_row(run: &Run) -> bool {
-    let Run { scene, .. } = run;
-    let is_free_play = !run.is_told() && run.captions.is_empty() && !scene.view.manual;
-    is_free_play && scene.lab == Lab::Cache && scene.layout.form == Form::Narrow
+    let is_simplified = run.is_free_play() || run.window.is_figure();
+    is_simplified && run.scene.lab == Lab::Cache && run.scene.layout.form == Form::Narrow
 }
 
 /// Tells whether a cache is down or paused, or has a faulty link.

@@ -5,6 +5,7 @@ use std::fmt::Debug;
 use lockstep_core::lab::declared::{Label, NodeView, Shape, Value};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
+use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -47,6 +48,11 @@ pub trait Drawing: Debug + Sync {
     /// Returns the place of a wave from all servers to all, if the picture draws that as one band.
     fn band(&self, _: &Layout) -> Option<Area> {
         None
+    }
+
+    /// Lists the parts that free play leaves out, until the user asks for them.
+    fn fine_parts(&self) -> &'static [Part] {
+        &[]
     }
 
     /// Returns the headline above the stage, and a remark.

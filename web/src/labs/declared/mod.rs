@@ -23,6 +23,7 @@ mod words;
 use lockstep_core::lab::declared::{Label, Manifest, Shape};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
+use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
@@ -82,6 +83,10 @@ impl<D: Drawing> LabStage for DeclaredPage<D> {
 
     fn band(&self, layout: &Layout) -> Option<Area> {
         self.1.band(layout)
+    }
+
+    fn fine_parts(&self) -> &'static [Part] {
+        self.1.fine_parts()
     }
 
     fn draws_liars(&self) -> bool {

@@ -4,6 +4,7 @@
 //! row take an arc through the band above it.
 
 use lockstep_core::lab::Names;
+use lockstep_core::scenario::show::{Part, Parts};
 
 use crate::shared::geometry::lane::shifted;
 use crate::shared::geometry::{
@@ -15,6 +16,10 @@ use crate::shared::table::Own;
 const MARGIN: f64 = 4.0;
 /// The height for which the parts of a replica's card are placed.
 pub(super) const CARD_HEIGHT: f64 = 134.0;
+/// The same for a brief card.
+pub(super) const BRIEF_HEIGHT: f64 = 94.0;
+/// The most replicas whose cards are wide enough to be brief.
+const MAX_BRIEF: u8 = 4;
 /// The least width of the summary between the clients. With less room it is a line at the bottom.
 const SUMMARY_WIDTH: f64 = 250.0;
 pub(super) const SUMMARY_LINE: f64 = 16.0;
@@ -24,6 +29,8 @@ pub(super) const SUMMARY_LINE: f64 = 16.0;
 pub(super) struct Places {
     /// The height of the band above each row of replicas.
     band: f64,
+    /// Whether the cards have no log, and their outcome in the title. The messages get the room.
+    pub(super) are_brief: bool,
     /// The band through which the replicas vote, if it touches each of them.
     pub(super) votes: Option<Area>,
     /// The area that says which number and view the cards show.
@@ -41,20 +48,26 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     let is_wide = room.form == Form::Wide;
     let (servers, clients) = (f64::from(names.servers), f64::from(names.clients));
     let least_width = (servers * 122.0).max(clients * 150.0).max(520.0);
-    let (width, height) = if is_wide { room.filled(least_width, LOWEST) } else { room.upright() };
+    // Brief cards are as wide as full ones.
+    let upright = Room { without: Parts::NONE, ..room }.upright();
+    let (width, height) = if is_wide { room.filled(least_width, LOWEST) } else { upright };
     let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, if is_wide { 58.0 } else { 50.0 });
     let (client_cards, between) = place_clients(names.clients, top, is_wide);
     let start = client_cards.iter().map(|card| card.bottom()).fold(0.0, f64::max);
     let line = if between.is_some() { 0.0 } else { SUMMARY_LINE };
     let free = height - start - line - MARGIN;
+    let are_brief = room.without.contains(Part::Logs) && names.servers <= MAX_BRIEF;
+    let share = if are_brief { BRIEF_HEIGHT / CARD_HEIGHT } else { 1.0 };
     let (in_row, card_height, band) = if is_wide {
-        let card_height = (0.68 * free).clamp(CARD_HEIGHT, 190.0);
+        let card_height = share * (0.68 * free).clamp(CARD_HEIGHT, 190.0);
         (names.servers, card_height, (free - card_height).min(130.0))
     } else {
         // A card of half the width has its labels beside its seats, and so can be lower.
         let (in_row, least_height) = if names.servers == 4 { (2, 116.0) } else { (3, 128.0) };
         let pitch = free / f64::from(names.servers.div_ceil(in_row));
-        let card_height = (0.66 * pitch).clamp(least_height, 190.0).round();
+        let card_height = (0.66 * pitch).clamp(least_height, 190.0);
+        let card_height =
+            if are_brief { (share * card_height).max(BRIEF_HEIGHT) } else { card_height }.round();
         (in_row, card_height, (pitch - card_height).max(20.0))
     };
     let first_row = Area { top: start + band, height: card_height, ..top };
@@ -69,7 +82,7 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
         others: cards.into_iter().map(Area::card).collect(),
         speakers: Some(names.servers.into()),
         has_own_clients: true,
-        own: Some(Own::new(Places { band, votes, summary })),
+        own: Some(Own::new(Places { band, are_brief, votes, summary })),
         ..frame
     }
 }

@@ -31,6 +31,7 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
 use lockstep_core::labs::pbft::phases::Beginning;
 use lockstep_core::labs::pbft::picture::Board;
+use lockstep_core::scenario::show::Part;
 use yew::prelude::*;
 
 pub use crate::labs::pbft::dictionary::WORDS;
@@ -65,6 +66,10 @@ impl Drawing for Seats {
 
     fn band(&self, layout: &Layout) -> Option<Area> {
         geometry::places(layout)?.votes
+    }
+
+    fn fine_parts(&self) -> &'static [Part] {
+        &[Part::Logs]
     }
 
     fn first_config(&self) -> Option<LabConfig> {

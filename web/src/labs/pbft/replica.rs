@@ -9,7 +9,7 @@ use lockstep_core::labs::pbft::picture::{ReplicaCard, ReplicaState, Round, Tag};
 use crate::labs::declared::node::{card_of, clear_of_badge, tone};
 use crate::labs::declared::shapes::{SMALL, heading, plate, strip, write};
 use crate::labs::declared::state;
-use crate::labs::pbft::geometry::CARD_HEIGHT;
+use crate::labs::pbft::geometry::{self, BRIEF_HEIGHT, CARD_HEIGHT};
 use crate::labs::pbft::request::chip;
 use crate::labs::pbft::situation::{Situation, executed};
 use crate::labs::pbft::twin;
@@ -25,6 +25,8 @@ use crate::shared::words::{say, tr, words};
 
 /// The distance from a card's edge to its contents.
 const INSET: f64 = 6.0;
+/// The least width of a title that stands beside the outcome.
+const NAME_WIDTH: f64 = 56.0;
 /// The widths of a row's label and count, where they stand beside its seats.
 const LABEL_WIDTH: f64 = 51.0;
 const COUNT_WIDTH: f64 = 27.0;
@@ -42,7 +44,9 @@ pub(super) fn card(
     let Situation { language, view, .. } = situation;
     let node = &view.declared_nodes()[card.node.index()];
     let liar = view.liars.iter().find(|liar| liar.node == card.node);
-    let scale = area.height / CARD_HEIGHT;
+    let is_brief = geometry::places(&shown.run.scene.layout).is_some_and(|it| it.are_brief);
+    let height = if is_brief { BRIEF_HEIGHT } else { CARD_HEIGHT };
+    let scale = area.height / height;
     let part = |top: f64, height: f64| Area {
         top: area.top + top * scale,
         height: height * scale,
@@ -51,13 +55,34 @@ pub(super) fn card(
     // A crash erases the votes of others, but its own commit shows that it was prepared.
     let round = situation.round(&card.own);
     let was_prepared = !node.up && round.is_some_and(|it| it.commits[card.node.index()].is_some());
+    let mut first = clear_of_badge(figure, part(3.0, 19.0));
+    let size = (0.72 * first.height).min(first.width / 10.0);
+    let (class, achieved) = outcome(situation, card, liar);
     let content = match (&card.twin, liar.and_then(|liar| liar.sides.as_ref())) {
-        (Some(second), Some(sides)) => {
-            twin::halves(situation, node.name, [&card.own, second], sides, part(23.0, 106.0))
+        (Some(second), Some(sides)) => twin::halves(
+            situation,
+            node.name,
+            [&card.own, second],
+            sides,
+            part(23.0, height - 28.0),
+        ),
+        _ if is_brief => {
+            let size = 12.0 * scale.min(1.1);
+            let width = Font::BOLD.sized(size).width(&achieved) + 6.0;
+            let width = width.min(first.width - NAME_WIDTH * scale);
+            let place = Area { left: first.right() - width, width, ..first }.inset(0.0, 1.0);
+            first.width -= width + 3.0;
+            let votes = votes(situation, round, was_prepared, part(23.0, 68.0));
+            list([votes, outcome_plate(class, &achieved, place, size)])
         }
         _ => list([
             votes(situation, round, was_prepared, part(22.0, 68.0)),
-            outcome(situation, card, liar, part(92.0, 19.0)),
+            outcome_plate(
+                class,
+                &achieved,
+                part(92.0, 19.0),
+                (12.5 * scale).min(0.125 * (area.width - 7.0)),
+            ),
             log(situation, &card.own, part(114.0, 16.0)),
         ]),
     };
@@ -65,8 +90,7 @@ pub(super) fn card(
     let (look, _) = state(language, Lab::Pbft, node);
     let lead = if card.own.view < situation.view_number() { Lead::Stale } else { Lead::Current };
     let figure = Node { lead: (look == LaneState::Leader).then_some(lead), ..figure };
-    let first = clear_of_badge(figure, part(3.0, 19.0));
-    let title = title(situation, node, card, liar.is_some(), timer, first);
+    let title = title(situation, node, card, liar.is_some(), timer, (first, size));
     let content = content.class((!node.up).then_some("faded"));
     shown.node(page, figure, [title, content]).class(tone(look)).class(liar.map(|_| "lying"))
 }
@@ -79,7 +103,7 @@ fn title(
     card: &ReplicaCard,
     is_lying: bool,
     timer: Option<String>,
-    area: Area,
+    (area, size): (Area, f64),
 ) -> Item {
     let (language, own) = (situation.language, &card.own);
     let is_running = node.up && !node.paused;
@@ -95,7 +119,6 @@ fn title(
         _ if is_behind => ("quiet", say!(language, "view {view}")),
         _ => ("", String::new()),
     };
-    let size = (0.72 * area.height).min(area.width / 10.0);
     let font = Font { is_bold: is_lying, ..Font::PLAIN.sized((size - 1.0).max(SMALL)).end() };
     let timer = timer.filter(|_| note.is_empty());
     let long = timer.as_ref().map(|left| language.with_label(tr!(language, "timer"), left));
@@ -107,7 +130,7 @@ fn title(
             rest,
             size + 1.0,
             &node.name.to_string(),
-            &[long.as_deref().unwrap_or(role), short],
+            &[long.as_deref().unwrap_or(role), short, ""],
         ),
         write(class, area, font, &[&note]),
     ])
@@ -172,22 +195,21 @@ fn votes(situation: Situation<'_>, round: Option<&Round>, was_prepared: bool, ar
     ])
 }
 
-/// Draws a replica's progress, or the way in which it alters its messages.
+/// Tells a replica's progress, or the way in which it alters its messages, with a class.
 fn outcome(
     situation: Situation<'_>,
     card: &ReplicaCard,
     liar: Option<&LiarView>,
-    area: Area,
-) -> Item {
-    let (class, words) =
-        match liar.filter(|liar| !liar.towards.is_empty()).and_then(|liar| liar.edit) {
-            Some(edit) => ("untrue", situation.language.edit(edit).to_owned()),
-            None => situation.outcome(card),
-        };
+) -> (&'static str, String) {
+    match liar.filter(|liar| !liar.towards.is_empty()).and_then(|liar| liar.edit) {
+        Some(edit) => ("untrue", situation.language.edit(edit).to_owned()),
+        None => situation.outcome(card),
+    }
+}
+
+fn outcome_plate(class: &'static str, words: &str, area: Area, size: f64) -> Item {
     let area = area.inset(-2.5, 0.0);
-    let words =
-        write("", area, Font::BOLD.sized((0.66 * area.height).min(0.125 * area.width)), &[&words]);
-    plate("achieved", area, 5.0, words).class(class)
+    plate("achieved", area, 5.0, write("", area, Font::BOLD.sized(size), &[words])).class(class)
 }
 
 /// Draws the requests that a replica has executed under the latest numbers. A tick stands for

@@ -258,6 +258,8 @@ pub enum Action {
     Request(RequestForm),
     /// Injects a fault at a moment that is yet to come.
     Plan(Plan),
+    /// Shows or hides the parts that free play leaves out.
+    Details(bool),
     Sweep(SweepAction),
     Search(search::Action),
     Interventions(interventions::Action),

@@ -1,7 +1,7 @@
 //! The layouts of the whole system and of its layers, and the lanes of its messages and links.
 
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Lab, Names, Session};
+use lockstep_core::lab::{Lab, Names, NodeName, Session};
 use lockstep_core::labs::system::timing::Stage;
 
 use crate::labs::brokers::ring;
@@ -26,7 +26,7 @@ pub(super) fn plan(layout: &Layout) -> Option<&Plan> {
 
 /// Lays out the whole picture.
 pub(super) fn whole_system(names: Names, room: Room, told: bool) -> Layout {
-    let plan = Plan::new(names, room);
+    let plan = Plan::new(names, room, told);
     Layout {
         width: plan.size.0,
         height: plan.size.1,
@@ -90,15 +90,28 @@ pub(super) fn alone(
 /// an arc, on a side of its own for each direction.
 pub(super) fn way(layout: &Layout, message: &MessageView) -> Option<Lane> {
     let plan = plan(layout)?;
-    let end = |node: usize| match (plan.machines.get(node), layers::of(message)) {
-        (Some(machine), Lab::Raft) if message.entries > 0 => machine.log.centre(),
+    let is_sale = [message.from, message.to].contains(&NodeName::Store);
+    let junction = match layers::of(message) {
+        Lab::Locks => plan.junction(if is_sale { Stage::Sale } else { Stage::Lock }),
+        Lab::Cache => plan.junction(Stage::Price),
+        // The order goes on from the last junction.
+        _ => plan.junction(Stage::Sale),
+    };
+    let end = |(node, name): (usize, NodeName)| match (plan.machines.get(node), layers::of(message))
+    {
+        // A shop's messages leave where its order is.
+        _ if let (NodeName::Client(_), Some(junction)) = (name, junction) => junction,
+        (Some(machine), Lab::Raft) if message.entries > 0 && machine.log.width > 0.0 => {
+            machine.log.centre()
+        }
+        (Some(_), Lab::Raft) if message.entries > 0 => plan.station(Stage::Lock, node),
         (Some(machine), Lab::Raft | Lab::Detectors) => machine.ring.centre(),
         (_, Lab::Cache) => plan.station(Stage::Price, node),
         (_, Lab::Brokers) => plan.station(Stage::Queue, node),
         _ => plan.station(Stage::Lock, node),
     };
     let nodes = [message.id.from.index(), message.id.to.index()];
-    let [from, to] = nodes.map(end);
+    let [from, to] = [(nodes[0], message.from), (nodes[1], message.to)].map(end);
     let [start, goal] = [from, to].map(|point| plan.split(point));
     let via = match nodes.map(|node| node < plan.machines.len()) {
         [true, true] => {

@@ -4,7 +4,6 @@ use lockstep_core::labs::system::SystemView;
 use lockstep_core::labs::system::route::{FailedTry, Setback};
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
-use lockstep_core::sim::process::NodeId;
 
 use crate::labs::system::plan::Plan;
 use crate::shared::geometry::{Area, Point};
@@ -12,6 +11,8 @@ use crate::shared::words::number::tenths;
 
 /// The radius of the line's corners.
 const CORNER: f64 = 11.0;
+/// The distance between an errand and the stub of a failed try.
+const STUB_DROP: f64 = 5.0;
 
 /// The way of an order, in the units of a plan.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,6 +23,8 @@ pub(super) struct Journey {
     pub(super) line: Vec<Point>,
     /// The stations that the order has passed.
     pub(super) passed: Vec<(Stage, Point)>,
+    /// The corners of each errand from a [spine](Plan::spine) to the node that has served it.
+    pub(super) errands: Vec<[Point; 3]>,
     /// Each failed try, with the corners of its stub.
     pub(super) stubs: Vec<(FailedTry, [Point; 4])>,
 }
@@ -38,7 +41,9 @@ pub(super) fn reach(system: &SystemView, order: &OrderView) -> Option<Stage> {
     };
     match order.timing.stage {
         Some(stage) => Some(stage),
-        None if route.deliveries > route.handovers && is_packed() => Some(Stage::Worker),
+        None if route.deliveries > route.handovers.max(order.parcels) && is_packed() => {
+            Some(Stage::Worker)
+        }
         None if order.parcels > 0 => None,
         None => {
             let spent_us = order.timing.spent_us(0);
@@ -55,6 +60,56 @@ fn tag_of(system: &SystemView, order: &OrderView, tags: Area) -> Point {
     tags.column(nth, if system.shop.stock.len() > 2 { 3 } else { 2 }).centre()
 }
 
+/// Returns the point at which a node serves a stage of an order that has come so far. A hit visits
+/// no machine, and neither does a price from another shop's cache.
+fn served(
+    plan: &Plan,
+    (system, order): (&SystemView, &OrderView),
+    stage: Stage,
+    reach: Option<Stage>,
+) -> Option<Point> {
+    if stage == Stage::Sale {
+        let has_begun = reach == Some(stage) || order.timing.spent_us(0)[stage as usize] > 0;
+        return has_begun.then_some(plan.store().port);
+    }
+    let node = order.route.node(stage)?.index();
+    match (plan.machines.get(node), stage) {
+        (Some(machine), Stage::Price) => {
+            let tag = tag_of(system, order, machine.tags);
+            Some(match plan.spine {
+                Some(_) => Point::new(tag.x, plan.station(stage, node).y),
+                None => plan.point(plan.split(tag).0, machine.rail),
+            })
+        }
+        (Some(_), _) | (None, Stage::Worker) => Some(plan.station(stage, node)),
+        (None, _) => None,
+    }
+}
+
+/// Returns the corners of the way to a point, which crosses the flow at the `turn` with this index.
+fn leg(plan: &Plan, from: Point, turn: usize, to: Point) -> [Point; 3] {
+    let corner = |end: Point| plan.point(plan.turns[turn], plan.split(end).1);
+    [corner(from), corner(to), to]
+}
+
+/// Returns the corners of a failed try's stub, which leaves the line at or after `from`.
+fn stub(plan: &Plan, from: Point, failed: FailedTry) -> [Point; 4] {
+    let (stage, machine) = (failed.stage, plan.machines.get(failed.node.index()));
+    let mut end = plan.station(stage, failed.node.index());
+    if let Some(junction) = plan.junction(stage) {
+        // It runs just below the errand that went on to another node.
+        let start = junction.shifted(0.0, STUB_DROP);
+        end.y = end.y.max(start.y) + if machine.is_some() { 2.0 * STUB_DROP } else { 0.0 };
+        return [start, start, Point::new(end.x, start.y), end];
+    }
+    if let (Stage::Lock, Some(machine)) = (stage, machine) {
+        let [ring, pulses] = [machine.ring, machine.pulses].map(|it| plan.split(it.centre()).0);
+        end = plan.point(ring.max(pulses), machine.rail);
+    }
+    let [first, second, _] = leg(plan, from, stage as usize, end);
+    [from, first, second, end]
+}
+
 impl Journey {
     /// Traces the order of the shop on node `shop`. The ticket has covered the fraction `progress`
     /// of the way to its present station.
@@ -65,53 +120,37 @@ impl Journey {
         progress: f64,
     ) -> Self {
         let (reach, route) = (reach(system, order), &order.route);
-        let mut at = plan.station(Stage::Lock, shop);
-        let mut journey = Self { reach, line: vec![at], passed: Vec::new(), stubs: Vec::new() };
-        let leg = |from: Point, turn: usize, to: Point| {
-            let corner = |end: Point| plan.point(plan.turns[turn], plan.split(end).1);
-            [corner(from), corner(to), to]
-        };
+        let mut line = vec![plan.station(Stage::Lock, shop)];
+        line.extend(plan.spine.map(|across| plan.point(plan.split(line[0]).0, across)));
+        let mut journey =
+            Self { reach, line, passed: Vec::new(), errands: Vec::new(), stubs: Vec::new() };
         let mut last_leg = 0;
         for stage in Stage::ALL {
             // The ticket stands for a node that is being asked again.
             let asked = route.node(stage).filter(|_| reach == Some(stage));
             let is_over = |it: &&FailedTry| it.why != Setback::NoAnswer || Some(it.node) != asked;
             for failed in route.failed.iter().filter(|it| it.stage == stage).filter(is_over) {
-                let mut end = plan.station(stage, failed.node.index());
-                if let (Stage::Lock, Some(machine)) =
-                    (stage, plan.machines.get(failed.node.index()))
-                {
-                    let [ring, pulses] =
-                        [machine.ring, machine.pulses].map(|it| plan.split(it.centre()).0);
-                    end = plan.point(ring.max(pulses), machine.rail);
-                }
-                let [first, second, _] = leg(at, stage as usize, end);
-                journey.stubs.push((*failed, [at, first, second, end]));
+                journey.stubs.push((*failed, stub(plan, journey.end(), *failed)));
             }
-            // A hit visits no machine, and neither does a price from another shop's cache.
-            let node = route.node(stage).map(NodeId::index);
-            let node = node.filter(|node| stage == Stage::Worker || *node < plan.machines.len());
-            let is_sale = stage == Stage::Sale
-                && (reach == Some(stage) || order.timing.spent_us(0)[stage as usize] > 0);
-            let station = node.map(|node| match plan.machines.get(node) {
-                Some(machine) if stage == Stage::Price => {
-                    plan.point(plan.split(tag_of(system, order, machine.tags)).0, machine.rail)
-                }
-                _ => plan.station(stage, node),
-            });
-            if let Some(station) = station.or(is_sale.then_some(plan.store().port)) {
-                last_leg = journey.line.len() - 1;
-                journey.line.extend(leg(at, stage as usize, station));
+            let served = served(plan, (system, order), stage, reach);
+            let is_hit = stage == Stage::Price && route.is_hit;
+            let junction = plan.junction(stage).filter(|_| served.is_some() || is_hit);
+            if let Some(station) = junction.or(served) {
+                last_leg = if journey.passed.is_empty() { 0 } else { journey.line.len() - 1 };
+                journey.line.extend(leg(plan, journey.end(), stage as usize, station));
                 journey.passed.push((stage, station));
-                at = station;
             }
+            // The errand leaves once the ticket has reached its junction.
+            let ends = junction.zip(served).filter(|_| reach != Some(stage) || progress >= 1.0);
+            let errand = |(from, to): (Point, Point)| [from, Point::new(to.x, from.y), to];
+            journey.errands.extend(ends.map(errand));
             if reach == Some(stage) {
                 break;
             }
         }
         if reach.is_none() {
             last_leg = journey.line.len() - 1;
-            journey.line.extend(leg(at, Stage::ALL.len(), plan.post().port));
+            journey.line.extend(leg(plan, journey.end(), Stage::ALL.len(), plan.post().port));
         } else {
             journey.passed.pop();
         }

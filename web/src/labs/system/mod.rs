@@ -36,6 +36,7 @@ use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
 use lockstep_core::lab::{Lab, LabConfig, NodeName, Session};
 use lockstep_core::labs::system::SystemView;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::transaction::Transaction;
@@ -108,6 +109,10 @@ impl LabStage for SystemPage {
 
     fn is_busy(&self, session: &Session, _: &LabView) -> bool {
         verbs::has_rush(session)
+    }
+
+    fn fine_parts(&self) -> &'static [Part] {
+        &[Part::Terms, Part::Heartbeats, Part::Logs, Part::Leases, Part::States, Part::Times]
     }
 
     fn names_partition(&self) -> bool {

@@ -17,7 +17,7 @@ use crate::labs::system::journey::Journey;
 use crate::labs::system::update::Sight;
 use crate::labs::system::{geometry, orders, own};
 use crate::screens::story;
-use crate::shared::geometry::Form;
+use crate::shared::geometry::{Area, Form, Point};
 use crate::shared::run::Origin;
 
 /// Opens a run with an order, a deadlock, a crashed worker and a crashed leader.
@@ -47,6 +47,7 @@ fn eventful() -> Model {
     );
     let mut model = page();
     open_file(&mut model, &file);
+    act(&mut model, [of_lab(crate::labs::Action::Details(true))]);
     model
 }
 
@@ -115,6 +116,27 @@ fn the_line_goes_round_a_stopped_machine_and_a_hit_visits_none() {
     assert_eq!((shipped.passed.len(), shipped.end()), (5, plan.post().port));
     assert!(journey(8_500).0.passed.iter().all(|(stage, _)| *stage != Stage::Price));
     assert!(text_at(&mut model, 8_500, "[data-layer=cache]").ends_with("from a cache · hit"));
+}
+
+#[test]
+fn on_a_phone_the_plain_line_passes_beside_the_machines_and_its_errand_passes_a_stopped_one() {
+    let mut model = eventful();
+    model.run.window.form = Form::Narrow;
+    act(&mut model, [of_lab(crate::labs::Action::Details(false))]);
+    let order = followed(&mut model, 4_000);
+    let scene = &model.run.scene;
+    let plan = geometry::plan(&scene.layout).unwrap();
+    let journey = Journey::of(plan, (own(&scene.view), &order), 5, 1.0);
+    let machine_at = |at: Point| {
+        plan.machines.iter().position(|it| it.front.contains(Area::around(at, (0.0, 0.0))))
+    };
+    assert!(journey.line.iter().all(|corner| machine_at(*corner).is_none()));
+    let served = Vec::from_iter(journey.errands.iter().map(|[.., end]| machine_at(*end)));
+    assert_eq!(served, [Some(1), Some(1), None], "n2 has the lock and the price");
+    assert_eq!(machine_at(journey.stubs[0].1[3]), Some(2), "n3 has not answered");
+    let page = Rendered::of(&model);
+    assert_eq!(page.texts(".passed-tick").len(), 5);
+    assert!(page.texts(".pulses, .log-cells, .price-tag.is-invalid text").is_empty());
 }
 
 #[test]

@@ -37,7 +37,7 @@ pub(crate) fn look(run: &mut Run, sight: Sight) -> Option<Request> {
     run.selection.take_if(|one| matches!(one, Selection::Node(node) if node.index() >= cast));
     // Lines and transactions mean something else in each layer.
     if layout.lab != run.scene.layout.lab {
-        run.focus = Focus { step: run.focus.step, ..Focus::default() };
+        run.focus = Focus { step: run.focus.step, without: run.focus.without, ..Focus::default() };
     }
     run.scene.layout = layout.into();
     run.refresh();

@@ -15,6 +15,7 @@ mod faults;
 mod labels;
 pub(crate) mod liars;
 pub(crate) mod links;
+mod listing;
 pub(crate) mod log_table;
 mod losses;
 mod lost;

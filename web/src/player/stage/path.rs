@@ -3,9 +3,9 @@
 use lockstep_core::lab::view::MessageView;
 use yew::prelude::*;
 
-use crate::player::stage::band;
 use crate::player::stage::drawn::arrow;
 use crate::player::stage::message::way;
+use crate::player::stage::{band, listing};
 use crate::shared::geometry::placement::Obstacle;
 use crate::shared::geometry::{Area, Font, Lane, Point};
 use crate::shared::hop::{Hop, Outcome};
@@ -22,10 +22,10 @@ const MAX_TOLD_ARROWS: usize = 10;
 /// The places on an arrow that a tag tries, as shares of its length.
 const SHARES: [f64; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
 /// The radius of a tag's number.
-const RADIUS: f64 = 9.0;
+pub(super) const RADIUS: f64 = 9.0;
 /// The length and half the width of an arrowhead.
 const HEAD: (f64, f64) = (8.0, 3.5);
-const WORD: Font = Font::PLAIN.start();
+pub(super) const WORD: Font = Font::PLAIN.start();
 
 /// Adds the path up to the cursor to a picture, in its [places](Role::Below). Tags keep off all
 /// else, and off the messages if the run `is_still`.
@@ -39,7 +39,7 @@ pub(crate) fn add(
     let Some(beats) = run.beats() else { return };
     let waves = finished(run, beats);
     let arrows: usize = waves.iter().map(|(_, _, hops)| hops.len()).sum();
-    if waves.is_empty() || run.is_told() && arrows > MAX_TOLD_ARROWS {
+    if run.is_told() && (waves.is_empty() || arrows > MAX_TOLD_ARROWS) {
         return;
     }
     let layout = &*run.scene.layout;
@@ -49,7 +49,12 @@ pub(crate) fn add(
         Lane::straight(from, to)
     };
     let mut room = Room::of(picture, layout.bounds(), is_still);
-    let mut tags = Vec::new();
+    let lanes = Vec::from_iter(waves.iter().flat_map(|(_, _, hops)| hops).map(|hop| lane(hop)));
+    let listed = listing::draw(picture, layout.bounds(), &lanes, &lines(run, beats, language));
+    room.taken.extend(listed.iter().map(|it| Obstacle { area: it.1, is_round: false, cost: 0.0 }));
+    // The list has the words, so the arrows need only their numbers.
+    let has_words = listed.is_none();
+    let mut tags = Vec::from_iter(listed.map(|(listed, _)| listed));
     // Words choose first, because they need more room.
     let mut bare = Vec::new();
     for (index, beat, hops) in &waves {
@@ -61,7 +66,7 @@ pub(crate) fn add(
         };
         let best = (0..left.len()).max_by_key(|nth| rank(left[*nth])).unwrap_or(0);
         left.swap(0, best);
-        for word in words::of_wave(language, run, beat) {
+        for word in words::of_wave(language, run, beat).into_iter().filter(|_| has_words) {
             let own =
                 left.iter().enumerate().filter(|(_, it)| words::word(language, run, it) == word);
             let size = tag_size(&word);
@@ -77,7 +82,9 @@ pub(crate) fn add(
         left.truncate(if beat.is_all_to_all() { usize::from(left.len() == hops.len()) } else { 6 });
         bare.extend(left.into_iter().map(|hop| (*index, lane(hop))));
     }
-    tags.extend(timeout(run, beats, language, &mut room).filter(|_| !run.is_told()));
+    if has_words && !run.is_told() && !waves.is_empty() {
+        tags.extend(timeout(run, beats, language, &mut room));
+    }
     for (index, lane) in bare {
         tags.extend(room.take(lane, (2.0 * RADIUS, 2.0 * RADIUS)).map(|it| tag(index, it, None)));
     }
@@ -99,6 +106,12 @@ pub(crate) fn add(
         Role::Above => *item = std::mem::take(&mut tags),
         _ => {}
     });
+}
+
+/// Lists the lines of the beats that have begun. A story has its caption instead.
+fn lines(run: &Run, beats: &Beats, language: Language) -> Vec<String> {
+    let begun = beats.list.iter().filter(|beat| beat.start <= run.scene.moment && !run.is_told());
+    begun.map(|beat| words::line(language, run, beat)).collect()
 }
 
 /// Draws the tag of the last timeout so far, beside its node if there is room.
@@ -156,13 +169,14 @@ fn stroke(lane: Lane, outcome: Outcome) -> Item {
 fn tag(index: usize, area: Area, word: Option<&str>) -> Item {
     let centre = Point::new(area.left + area.height / 2.0, area.centre().y);
     let said = word.map(|word| text("path-word", centre.shifted(RADIUS + 4.0, 0.0), WORD, word));
-    let parts = [
-        word.map(|_| rect("path-pill", area, area.height / 2.0)).into(),
-        disc("path-disc", centre, RADIUS),
-        text("path-number", centre, Font::PLAIN, &(index + 1).to_string()),
-        said.into(),
-    ];
-    group(tone(index), parts)
+    let pill = word.map(|_| rect("path-pill", area, area.height / 2.0));
+    group(tone(index), [pill.into(), number(index, centre), said.into()])
+}
+
+/// Draws the number of the beat at an index.
+pub(super) fn number(index: usize, centre: Point) -> Item {
+    let digits = text("path-number", centre, Font::PLAIN, &(index + 1).to_string());
+    list([disc("path-disc", centre, RADIUS), digits])
 }
 
 /// The parts of a picture that a tag must not cover.

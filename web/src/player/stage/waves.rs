@@ -21,7 +21,7 @@ pub(crate) fn played(run: &Run, language: Language) -> Option<Played> {
     let now = run.scene.moment;
     let beats = run.beats().filter(|it| run.player.is_playing_beats() && !it.list.is_empty())?;
     let current = beats.current(now).map(|index| beats.list[index].kind);
-    if matches!(current, Some(Kind::Layer(_) | Kind::Skipped { .. })) {
+    if matches!(current, Some(Kind::Layer(_) | Kind::Skipped(_))) {
         return None;
     }
     let is_apart =

@@ -162,10 +162,11 @@ fn at_step(step: usize, language: Language) -> Rendered {
 #[test]
 fn the_picture_names_the_log_and_has_no_word_that_was_not_explained() {
     let tags = |step| at_step(step, Language::ENGLISH).texts(".price-tag").concat();
-    let (before, after) = (tags(7), tags(21));
+    let (before, after) = (tags(7), tags(27));
     assert!(before.contains("12") && !before.contains(char::is_alphabetic), "{before}");
     assert!(after.contains("S 5"), "{after}");
-    assert!(at_step(7, Language::ENGLISH).text("[data-node=n1] .log-cells").contains("log"));
+    assert!(at_step(7, Language::ENGLISH).texts(".log-cells").is_empty(), "no caption needs a log");
+    assert!(at_step(27, Language::ENGLISH).text("[data-node=n1] .log-cells").contains("log"));
     let stopped = at_step(27, Language::ENGLISH).text("[data-node=n3]");
     assert!(stopped.contains("down") && !stopped.contains("cup"), "{stopped}");
 }

@@ -5,6 +5,7 @@ use std::fmt::Debug;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Event, Lab, Session};
+use lockstep_core::scenario::show::Part;
 
 use crate::shared::geometry::{Area, Lane, Layout, Room};
 use crate::shared::hop::{Followed, Hop};
@@ -62,6 +63,11 @@ pub trait LabStage: Debug + Sync {
     /// Tells whether so much goes on that a move has no beats.
     fn is_busy(&self, _: &Session, _: &LabView) -> bool {
         false
+    }
+
+    /// Lists the parts that free play leaves out, until the user asks for them.
+    fn fine_parts(&self) -> &'static [Part] {
+        &[]
     }
 
     /// Tells whether the picture omits the link between two nodes, and the messages on it.

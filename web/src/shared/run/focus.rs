@@ -5,7 +5,7 @@
 
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::registry::OwnLandmark;
-use lockstep_core::scenario::show::{Part, Picture, Show};
+use lockstep_core::scenario::show::{Part, Parts, Picture, Show};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
@@ -33,6 +33,8 @@ pub struct Focus {
     pub wants_shared: bool,
     /// The picture that the reader has chosen in place of the step's or the lab's own.
     pub picture: Option<Picture>,
+    /// The parts that the reader wants left out of free play, in place of the lab's details.
+    pub without: Option<Parts>,
     /// The node that the reader wants that picture to be about.
     pub subject: Option<NodeId>,
     /// The node whose opinion of the subject the reader wants to see.
@@ -62,7 +64,13 @@ impl Run {
         (show.layer.unwrap_or(self.scene.lab) == self.scene.layout.lab).then_some(show)
     }
 
-    /// Tells whether the picture has a part, which it has unless the story's step leaves it out.
+    /// Tells whether the picture may be simplified for its beats. Captions could speak of any part
+    /// of it, and by hand no message flies.
+    pub(crate) fn is_free_play(&self) -> bool {
+        !self.is_told() && self.captions.is_empty() && !self.scene.view.manual
+    }
+
+    /// Tells whether the picture has a part, which a story's step or free play may leave out.
     pub(crate) const fn draws(&self, part: Part) -> bool {
         !self.window.without.contains(part)
     }

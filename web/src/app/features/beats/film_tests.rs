@@ -43,7 +43,10 @@ fn film(model: &mut Model) -> Vec<String> {
         frames += 1;
         frame(model);
     }
-    faults.extend((frames > MAX_FRAMES).then(|| format!("it takes {frames} frames")));
+    // Only repeats may be skipped, so a story's step without them takes the time that it needs.
+    let may_be_long = model.run.is_told() && !has_repeats(&beats);
+    faults
+        .extend((frames > MAX_FRAMES && !may_be_long).then(|| format!("it takes {frames} frames")));
     let session = &model.run.session;
     let first = session.steps_before(session.current_branch(), beats.from);
     let events = session.events(first + 1, session.steps().max(first + 1));
@@ -56,6 +59,19 @@ fn film(model: &mut Model) -> Vec<String> {
         }
     }
     faults
+}
+
+/// Tells whether two beats in a row have only timeouts and kinds of messages that others have too.
+fn has_repeats(beats: &Beats) -> bool {
+    let kinds = |beat: &Beat| match beat.kind {
+        Kind::Timeout(_) => vec!["timeout"],
+        _ => beat.hops.iter().map(|hop| hop.message.kind_name).collect(),
+    };
+    let all = Vec::from_iter(beats.list.iter().map(kinds));
+    (1..all.len().saturating_sub(2)).any(|at| {
+        let others = [all[..at].concat(), all[at + 2..].concat()].concat();
+        all[at..at + 2].concat().iter().all(|kind| others.contains(kind))
+    })
 }
 
 /// Lists the messages in flight whose word stands in a band.
@@ -92,7 +108,7 @@ fn haste(beats: &Beats, beat: &Beat, named: &[(MessageId, String)]) -> Option<&'
         names.len() >= MIN_NAMED_FRAMES && names.iter().all(|name| *name == names[0])
     };
     let is_skipped = |time_us: u64| {
-        let mut skipped = beats.list.iter().filter(|it| matches!(it.kind, Kind::Skipped { .. }));
+        let mut skipped = beats.list.iter().filter(|it| matches!(it.kind, Kind::Skipped(_)));
         skipped.any(|it| it.start.time_us < time_us && it.start > beat.start)
     };
     match beat.kind {

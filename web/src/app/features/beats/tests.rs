@@ -50,7 +50,6 @@ fn an_election_has_three_beats_and_leaves_its_path() {
     press(&mut model, "partition");
     let expected = ["n4 times out", "n4 asks for votes", "n3 and n5 vote for n4"];
     assert_eq!(lines(&model), expected);
-    assert_eq!(texts(&model, ".path-word"), ["RequestVote", "yes", "timeout"]);
     assert_eq!(count(&model, ".path-cross"), 2, "n1 and n2 are cut off");
     playground::idle(&mut model, 1_000_000);
     assert_eq!(count(&model, ".path-shaft"), 6, "it stays while the run goes on");
@@ -84,6 +83,42 @@ fn an_endless_duel_says_that_its_repeats_are_skipped() {
     let mut said =
         beats.list.iter().map(|it| beats::words::line(model.preferences.language, run, it));
     assert!(said.any(|line| line.ends_with(" repeats are skipped")), "{:?}", beats.list);
+}
+
+#[test]
+fn a_beat_is_skipped_only_if_one_of_its_kind_is_shown() {
+    let model = visited("story=far-leader&step=3");
+    let (run, beats) = (&model.run, model.run.beats().unwrap());
+    let names = beats.list.iter().map(|it| beats::words::name(model.preferences.language, run, it));
+    let expected = "entry|heartbeat|ok|take over|vote?|yes|write x=2|redirect|3 more|answer";
+    assert_eq!(Vec::from_iter(names).join("|"), expected);
+}
+
+#[test]
+fn a_picture_with_a_free_area_lists_the_lines_there() {
+    let mut model = opened(Lab::Paxos);
+    press(&mut model, "propose");
+    assert_eq!(texts(&model, ".beat-list .path-word"), lines(&model));
+    assert_eq!(count(&model, ".path-pill"), 0, "the arrows have only numbers");
+    let mut model = opened(Lab::Pbft);
+    press(&mut model, "write");
+    let words = ["request", "pre-prepare", "prepare", "commit", "reply"];
+    assert_eq!(
+        (count(&model, ".beat-list"), texts(&model, ".path-word")),
+        (0, words.map(String::from).into())
+    );
+}
+
+#[test]
+fn free_play_leaves_out_details_until_they_are_asked_for() {
+    for (lab, detail) in [(Lab::Pbft, "[data-number]"), (Lab::System, ".log-cells")] {
+        let mut model = opened(lab);
+        let key = playground::keys(&model)[0].name;
+        press(&mut model, key);
+        assert_eq!(count(&model, detail), 0, "{lab:?}");
+        act(&mut model, [Any::from(crate::labs::Action::Details(true))]);
+        assert!(count(&model, detail) > 0, "{lab:?}");
+    }
 }
 
 #[test]

@@ -1,7 +1,7 @@
-//! The plan of a phone, in which machines are columns and the order flows downwards.
+//! The full plan of a phone, in which machines are columns and the order flows downwards.
 
 use lockstep_core::lab::Names;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Parts;
 
 use super::{FIGURE, Machine, Plan, Shape, Spot};
 use crate::labs::system::geometry::ENLARGED;
@@ -11,10 +11,6 @@ use crate::shared::geometry::{Area, Point, Room};
 const HEIGHT: f64 = 403.0;
 /// The width of the headings.
 const LEFT: f64 = 66.0;
-/// Their width without the stages' times.
-const SLIM_LEFT: f64 = 60.0;
-/// The top and the bottom of the heartbeats and logs, which a plain picture closes up.
-const BAND: (f64, f64) = (84.0, 136.0);
 /// The gap between two columns.
 const GAP: f64 = 4.0;
 /// The zoom of figures.
@@ -24,16 +20,16 @@ const MIN_NOTE: f64 = 50.0;
 /// The diameter of a server's ring.
 const RING: f64 = 31.0;
 
-pub(super) fn plan(names: Names, room: Room) -> Plan {
+/// Returns the size that gives the picture the scale of the layers' own.
+pub(super) fn size(room: Room) -> (f64, f64) {
+    let (width, height) = Room { without: Parts::NONE, ..room }.upright();
+    (width * ENLARGED, (height * ENLARGED).max(HEIGHT))
+}
+
+pub(super) fn plan(names: Names, (width, height): (f64, f64)) -> Plan {
     let Names { servers, clients, producers: shops, .. } = names;
-    let (width, height) = room.upright();
-    let is_plain = [Part::Heartbeats, Part::Logs].iter().all(|it| room.without.contains(*it));
-    let (scale, band) = if is_plain { (1.0, BAND.1 - BAND.0) } else { (ENLARGED, 0.0) };
-    let least_height = if is_plain { 0.0 } else { HEIGHT };
-    let (width, height) = (width * scale, (height * scale).max(least_height));
-    let y = |y: f64| (y - if y >= BAND.1 { band } else { 0.0 }) * height / (HEIGHT - band);
-    let left = if room.without.contains(Part::Times) { SLIM_LEFT } else { LEFT };
-    let columns = Area::new(left, 0.0, width - left - 7.0 + GAP, 0.0);
+    let y = |y: f64| y * height / HEIGHT;
+    let columns = Area::new(LEFT, 0.0, width - LEFT - 7.0 + GAP, 0.0);
     let workers = clients - shops;
     let card = |base: Point, width: f64| {
         Area::new(base.x - width / 2.0, base.y - FIGURE * ZOOM - 1.0, width, FIGURE * ZOOM + 3.0)
@@ -43,10 +39,8 @@ pub(super) fn plan(names: Names, room: Room) -> Plan {
         Area::new(left, top, if room < MIN_NOTE { 0.0 } else { room }, 0.0)
     };
     let worker = |nth: u8| {
-        // A plain picture is narrower, and its workers' notes need the same room.
-        let (van, indent) = if is_plain { (54.0, 21.0) } else { (60.0, 34.0) };
-        let slot = Area { width: columns.width - van, ..columns }.column(nth, workers);
-        let base = Point::new(slot.left + indent, y(365.0));
+        let slot = Area { width: columns.width - 60.0, ..columns }.column(nth, workers);
+        let base = Point::new(slot.left + 34.0, y(365.0));
         let note = note(slot, base.x + 20.0, base.y - 25.0);
         Spot { base, zoom: ZOOM, port: base.shifted(-25.0, -14.0), note, card: card(base, 34.0) }
     };
@@ -58,7 +52,7 @@ pub(super) fn plan(names: Names, room: Room) -> Plan {
         Spot { base, zoom: ZOOM, port: Point::new(base.x, y(46.0)), note, card: card(base, 52.0) }
     };
     let mut spots: Vec<Spot> = (0..workers).map(worker).chain((0..shops).map(shop)).collect();
-    let base = Point::new(left + 66.0, y(262.0) + 14.0);
+    let base = Point::new(LEFT + 66.0, y(262.0) + 14.0);
     spots.push(Spot {
         base,
         zoom: 0.7,
@@ -69,38 +63,37 @@ pub(super) fn plan(names: Names, room: Room) -> Plan {
     let base = Point::new(width - 32.0, y(365.0));
     let (port, note) = (Point::new(base.x, y(372.0)), Area::new(0.0, 0.0, 0.0, 0.0));
     spots.push(Spot { base, zoom: ZOOM, port, note, card: card(base, 56.0) });
-    let heading = |top: f64, height: f64| Area::new(2.0, y(top), left - 3.0, y(height));
+    let heading = |top: f64, height: f64| Area::new(2.0, y(top), LEFT - 3.0, y(height));
     Plan {
         shape: Shape::Columns,
         size: (width, height),
         has_labels: true,
-        machines: (0..servers)
-            .map(|nth| machine(columns.column(nth, servers), &y, is_plain))
-            .collect(),
+        spine: None,
+        machines: (0..servers).map(|nth| machine(columns.column(nth, servers), &y)).collect(),
         spots,
         turns: [46.0, 190.0, 243.0, 279.0, 326.0, 372.0].map(y),
         headings: [
             heading(6.0, 40.0),
             heading(59.0, 29.0),
             heading(89.0, 32.0),
-            if is_plain { heading(148.0, 34.0) } else { heading(136.0, 46.0) },
+            heading(136.0, 46.0),
             heading(190.0, 46.0),
             heading(242.0, 40.0),
             heading(283.0, 42.0),
-            heading(if is_plain { 316.0 } else { 329.0 }, 40.0),
+            heading(329.0, 40.0),
             Area::new(width - 84.0, height - 7.0, 82.0, 0.0),
         ],
         status: Area::new(2.0, height - 21.0, width - 48.0, 0.0),
     }
 }
 
-fn machine(column: Area, y: &dyn Fn(f64) -> f64, is_plain: bool) -> Machine {
+fn machine(column: Area, y: &dyn Fn(f64) -> f64) -> Machine {
     let width = column.width - GAP;
     let card = |top: f64, bottom: f64| Area::new(column.left, y(top), width, y(bottom) - y(top));
     // The line and its stations run down the right edge.
     let part = |top: f64, bottom: f64| card(top, bottom).inset(8.0, 0.0).shifted(-4.0, 0.0);
     let ring = Area::around(Point::new(column.left + 19.0, y(70.0)), (RING, RING));
-    let (role, pulses) = if width > 100.0 || is_plain {
+    let (role, pulses) = if width > 100.0 {
         (
             Area::new(ring.right() + 3.0, ring.top + 9.0, width - RING - 11.0, 13.0),
             part(86.0, 113.0),

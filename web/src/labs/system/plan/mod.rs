@@ -5,11 +5,13 @@
 
 mod columns;
 mod rows;
+mod spine;
 #[cfg(test)]
 mod tests;
 
 use lockstep_core::lab::Names;
 use lockstep_core::labs::system::timing::Stage;
+use lockstep_core::scenario::show::Part;
 
 use crate::shared::geometry::{Area, Form, Point, Room};
 
@@ -73,6 +75,9 @@ pub(super) struct Plan {
     pub(super) size: (f64, f64),
     /// Whether the parts of a machine have room for labels.
     pub(super) has_labels: bool,
+    /// The position across the flow of a line that passes beside the machines. Without one, the
+    /// line runs through each machine that serves the order.
+    pub(super) spine: Option<f64>,
     pub(super) machines: Vec<Machine>,
     /// The other nodes in the kernel's order: workers, shops, the store and the post.
     pub(super) spots: Vec<Spot>,
@@ -85,11 +90,24 @@ pub(super) struct Plan {
     pub(super) status: Area,
 }
 
+/// Tells whether the machines need no room for heartbeats and logs.
+fn is_plain(room: Room) -> bool {
+    [Part::Heartbeats, Part::Logs].iter().all(|it| room.without.contains(*it))
+}
+
 impl Plan {
-    pub(super) fn new(names: Names, room: Room) -> Self {
+    /// Lays out the picture of a story, which `is_told`, or of the laboratory.
+    pub(super) fn new(names: Names, room: Room, is_told: bool) -> Self {
+        // A story's pictures have one scale. A figure, which has no key, has only plain ones.
+        let keeps_scale = is_told && !room.without.contains(Part::Key);
+        let columns = |names, room| match (is_plain(room), keeps_scale) {
+            (true, false) => spine::plan(names, room.upright()),
+            (true, true) => spine::plan(names, columns::size(room)),
+            (false, _) => columns::plan(names, columns::size(room)),
+        };
         match (room.form, room.size_px) {
             (Form::Wide, Some([width, _])) if width >= MIN_COLUMNS_PX && !room.is_flat() => {
-                columns::plan(names, room)
+                columns(names, room)
             }
             (Form::Wide, Some(size @ [..=MAX_MINIATURE_PX, _]))
             | (Form::Narrow, Some(size @ [300..=MAX_MINIATURE_PX, ..=MAX_STRIP_PX])) => {
@@ -99,7 +117,7 @@ impl Plan {
             (Form::Narrow, Some([width, _])) if width >= MIN_LANDSCAPE_PX && room.is_flat() => {
                 rows::plan(names, room)
             }
-            (Form::Narrow, _) => columns::plan(names, room),
+            (Form::Narrow, _) => columns(names, room),
         }
     }
 
@@ -116,6 +134,12 @@ impl Plan {
     pub(super) fn split(&self, point: Point) -> (f64, f64) {
         let Point { x, y } = self.point(point.x, point.y);
         (x, y)
+    }
+
+    /// Returns the point on the spine from which the errand of a stage leaves, if it has one.
+    pub(super) fn junction(&self, stage: Stage) -> Option<Point> {
+        let is_errand = matches!(stage, Stage::Lock | Stage::Price | Stage::Sale);
+        Some(self.point(self.turns[stage as usize], self.spine.filter(|_| is_errand)?))
     }
 
     /// Returns the place of a node that is not a machine.
@@ -141,7 +165,11 @@ impl Plan {
             Stage::Price | Stage::Sale => machine.tags,
             Stage::Queue | Stage::Worker => machine.queue,
         };
-        self.point(self.split(part.centre()).0, machine.rail)
+        match (self.spine, stage) {
+            (Some(_), Stage::Lock) => Point::new(part.left + 16.5, part.top - 4.0),
+            (Some(_), Stage::Price) => Point::new(part.middle(), part.top - 1.0),
+            _ => self.point(self.split(part.centre()).0, machine.rail),
+        }
     }
 
     /// Lists the area of each node, in the kernel's order.

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::Names;
 
-use super::{FIGURE, Machine, Plan, Shape, Spot};
+use super::{FIGURE, Machine, Plan, Shape, Spot, is_plain};
 use crate::shared::geometry::room::LEAST_SCALE;
 use crate::shared::geometry::{Area, Point, Room};
 
@@ -37,6 +37,8 @@ struct Grid {
     worker: f64,
     post: f64,
     turns: [f64; 6],
+    /// The edges of the headings of the machines, the lock, the price, the sale and the queue.
+    headings: [f64; 6],
     /// The greatest zoom of figures.
     zoom: f64,
     /// The width that the positions add up to.
@@ -55,8 +57,21 @@ const DESK: Grid = Grid {
     worker: 916.0,
     post: 1_022.0,
     turns: [108.0, 550.0, 697.0, 719.0, 868.0, 972.0],
+    headings: [132.0, 308.0, 544.0, 682.0, 776.0, 876.0],
     zoom: 1.0,
     width: FULL.0,
+};
+
+/// The desk's grid without heartbeats and logs.
+const PLAIN: Grid = Grid {
+    front: [122.0, 610.0],
+    log: [0.0; 2],
+    locks: [312.0, 452.0],
+    tags: [472.0, 600.0],
+    back: [710.0, 858.0],
+    turns: [108.0, 462.0, 640.0, 684.0, 868.0, 972.0],
+    headings: [132.0, 312.0, 476.0, 632.0, 740.0, 886.0],
+    ..DESK
 };
 
 const MINIATURE: Grid = Grid {
@@ -71,6 +86,7 @@ const MINIATURE: Grid = Grid {
     worker: 349.0,
     post: 408.0,
     turns: [58.0, 165.0, 252.0, 264.0, 325.0, 377.0],
+    headings: [0.0; 6],
     zoom: 0.64,
     width: 438.0,
 };
@@ -86,7 +102,7 @@ pub(super) fn plan(names: Names, room: Room) -> Plan {
     let legible = (width / MIN_WIDTH).min(height / least).clamp(LEAST_SCALE, 1.0);
     let scale = (width / FULL.0).min(height / FULL.1).max(legible);
     let size = ((width / scale).clamp(MIN_WIDTH, MAX_WIDTH), (height / scale).max(least).min(most));
-    arrange(names, &DESK, Shape::Rows, size, HEAD)
+    arrange(names, if is_plain(room) { &PLAIN } else { &DESK }, Shape::Rows, size, HEAD)
 }
 
 /// Lays out the miniature for a room of this size in pixels.
@@ -142,22 +158,24 @@ fn arrange(names: Names, grid: &Grid, shape: Shape, size: (f64, f64), top: f64) 
         Area::new(left * stretch, top, (right - left) * stretch, height)
     };
     let title = |edges| heading(edges, 0.0, HEAD - 2.0);
+    let [machines, lock, price, sale, queue, worker] = grid.headings;
     Plan {
         shape,
         size,
         has_labels,
+        spine: None,
         machines: (0..servers).map(|nth| machine(grid, row(nth), stretch, has_labels)).collect(),
         spots,
         turns: grid.turns.map(|x| x * stretch),
         headings: [
             title([16.0, 118.0]),
-            heading([132.0, 302.0], 0.0, 21.0),
-            heading([132.0, 302.0], 21.0, 19.0),
-            title([308.0, 536.0]),
-            title([544.0, 678.0]),
-            title([682.0, 772.0]),
-            title([776.0, 870.0]),
-            title([876.0, 974.0]),
+            heading([machines, lock - 6.0], 0.0, 21.0),
+            heading([machines, lock - 6.0], 21.0, 19.0),
+            title([lock, price - 8.0]),
+            title([price, sale - 4.0]),
+            title([sale, queue - 4.0]),
+            title([queue, worker - 6.0]),
+            title([worker, 974.0]),
             title([982.0, 1_067.0]),
         ],
         status: Area::new(16.0 * stretch, rows.bottom() + 17.0, base.x - 80.0, 0.0),

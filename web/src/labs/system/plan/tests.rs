@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::{LabConfig, Names};
 use lockstep_core::labs::system::config::Size;
+use lockstep_core::scenario::show::Part;
 
 use super::{Plan, Shape};
 use crate::shared::geometry::area::assert_apart;
@@ -28,9 +29,11 @@ fn all_sizes() -> Vec<Names> {
 fn nodes_and_the_parts_of_machines_stay_apart_in_every_size_and_room() {
     let more = [[360, 340], [390, 442], [390, 600]].map(|size| room(Form::Narrow, size));
     let small = [room(Form::Wide, [270, 160]), room(Form::Wide, [320, 500])];
-    for room in Room::samples().chain(more).chain(small) {
+    let without = [Part::Heartbeats, Part::Logs].into_iter().collect();
+    let rooms = Room::samples().chain(more).chain(small);
+    for room in rooms.flat_map(|room| [room, Room { without, ..room }]) {
         for names in all_sizes() {
-            let (plan, what) = (Plan::new(names, room), format!("{names:?}, {room:?}"));
+            let (plan, what) = (Plan::new(names, room, false), format!("{names:?}, {room:?}"));
             let cards = plan.machines.iter().flat_map(|it| [it.front, it.back]);
             let cards: Vec<_> = cards.chain(plan.spots.iter().map(|it| it.card)).collect();
             assert_apart(&cards, plan.size, &what);
@@ -54,7 +57,7 @@ fn a_story_has_text_of_14_pixels_on_a_desk_and_of_11_on_a_phone() {
         (Form::Narrow, [390, 600], 11.0),
     ] {
         for names in all_sizes() {
-            let size = Plan::new(names, room(form, [width, height])).size;
+            let size = Plan::new(names, room(form, [width, height]), true).size;
             let scale = (f64::from(width) / size.0).min(f64::from(height) / size.1);
             assert!(12.0 * scale >= least_px, "{names:?} in {width} × {height}: {scale}");
         }
@@ -72,6 +75,6 @@ fn the_room_chooses_the_shape() {
         (Form::Narrow, [390, 250], Shape::Columns),
         (Form::Narrow, [820, 260], Shape::Rows),
     ] {
-        assert_eq!(Plan::new(names, room(form, size_px)).shape, shape);
+        assert_eq!(Plan::new(names, room(form, size_px), true).shape, shape);
     }
 }

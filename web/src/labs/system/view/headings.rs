@@ -84,14 +84,14 @@ impl Picture<'_> {
             self.order.map_or(0, |it| it.timing.spent_us(self.view.time_us)[stage as usize]);
         let is_hit = stage == Stage::Price && self.order.is_some_and(|order| order.route.is_hit);
         let is_current = self.order.is_some_and(|order| order.timing.stage == Some(stage));
+        let has_times = self.shown.run.draws(Part::Times);
         let (class, time) = match time_us {
-            _ if !self.shown.run.draws(Part::Times) => ("", String::new()),
-            _ if is_current => ("is-current", language.duration(time_us)),
+            _ if is_current && has_times => ("is-current", language.duration(time_us)),
             _ if is_hit => {
                 ("is-done", tr!(language, "hit", context = "in the shop's own cache").to_owned())
             }
-            0 => ("", String::new()),
-            _ => ("is-done", language.duration(time_us)),
+            1.. if has_times => ("is-done", language.duration(time_us)),
+            _ => ("", String::new()),
         };
         let about = match (about, time.as_str()) {
             _ if is_upright => String::new(),
@@ -102,6 +102,7 @@ impl Picture<'_> {
         // In columns, the number stands beside the time, and in rows beside the title.
         let (x, y, indents) =
             if is_upright { (7.0, 27.0, (0.0, 17.0)) } else { (9.5, 10.5, (24.0, 0.0)) };
+        let indents = if has_times { indents } else { (0.0, 0.0) };
         let indent = if about.is_empty() && !is_upright { indents.0 } else { indents.1 };
         let parts = [
             self.number(stage, Point::new(area.left + x, area.top + y), class),

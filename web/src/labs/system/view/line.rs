@@ -23,6 +23,7 @@ use crate::shared::words::tr;
 const MAX_DOTS: usize = 4;
 /// The greatest width of the ticket's text.
 const MAX_TICKET: f64 = 66.0;
+const TICK: &str = "M-4 0l3 3 5-6";
 const TAG_ICON: &str = "M-5 6v-8l3-4h4l3 4v8z";
 const COIN_ICON: &str = "M-6-3v6a6 2.5 0 0 0 12 0v-6a6 2.5 0 0 0-12 0a6 2.5 0 0 0 12 0";
 const ENVELOPE_ICON: &str = "M-7-5h14v10h-14zM-7-5l7 6 7-6";
@@ -35,6 +36,8 @@ impl Picture<'_> {
         let line = |(_, journey): (_, &Journey)| {
             let stubs: String =
                 journey.stubs.iter().map(|(_, corners)| journey::path(corners)).collect();
+            let errands: String = journey.errands.iter().map(|it| journey::path(it)).collect();
+            let ends = journey.errands.iter().map(|[.., end]| disc("order-start", *end, 3.5));
             // In columns, the line runs through the machines' badges, which must stay on top.
             let machines = self.view.servers.iter().zip(&self.plan.machines);
             let badges = machines.filter(|_| self.is_upright()).filter_map(|(server, place)| {
@@ -45,6 +48,8 @@ impl Picture<'_> {
             });
             list([
                 path("order-stub", stubs),
+                path("order-line is-errand", errands),
+                list(ends),
                 path("order-line", journey::path(&journey.line)),
                 disc("order-start", journey.line[0], 5.5),
                 list(badges),
@@ -59,7 +64,7 @@ impl Picture<'_> {
                 .passed
                 .iter()
                 .filter(|(_, at)| !pill.contains(Area::around(*at, (0.0, 0.0))));
-            let passed = passed.map(|(stage, at)| self.number(*stage, *at, "is-done"));
+            let passed = passed.map(|(stage, at)| self.passed(*stage, *at));
             let failed = journey.stubs.iter().map(|(failed, [.., end])| self.failed(*failed, *end));
             list([list(passed), list(failed), ticket])
         };
@@ -70,6 +75,15 @@ impl Picture<'_> {
             group("order-status", (self.plan.shape != Shape::Miniature).then(status)),
         ];
         group("order", parts)
+    }
+
+    /// Marks a station that the order has passed: with the number of its heading, or else a tick.
+    fn passed(&self, stage: Stage, at: Point) -> Item {
+        if self.shown.run.draws(Part::Times) {
+            return self.number(stage, at, "is-done");
+        }
+        let parts = [disc("", Point::ORIGIN, 9.0).role(Role::Sign), path("passed-tick", TICK)];
+        group("stage-number is-done", parts).at(at)
     }
 
     /// Draws the number of a stage on a disc.
@@ -92,6 +106,7 @@ impl Picture<'_> {
         let followed = self.order.map(|order| &order.name);
         for order in &self.system.shop.under_way {
             let station = match (order.stage, order.node) {
+                (stage, _) if let Some(junction) = plan.junction(stage) => junction,
                 (Stage::Sale, _) => plan.store().port,
                 (stage, Some(node)) => plan.station(stage, node.index()),
                 (_, None) => continue,
@@ -103,6 +118,7 @@ impl Picture<'_> {
                     (plan.split(station), 17.0 + 11.0 * real(ahead as u64));
                 // Before the store, the line runs across the flow.
                 let at = match order.stage {
+                    _ if plan.spine == Some(across) => plan.point(along - back, across),
                     Stage::Sale if self.is_upright() => plan.point(plan.turns[2], across + back),
                     Stage::Sale => plan.point(plan.turns[2], across - back),
                     _ => plan.point(along - back, across),
@@ -176,7 +192,7 @@ impl Picture<'_> {
     fn hint(&self) -> Item {
         let hint = tr!(self.language, "Place an order to see where its time goes.");
         let hint = || self.text("minor", self.plan.status, Font::PLAIN.start(), &[hint]);
-        (!self.shown.run.scene.layout.told).then(hint).into()
+        (!self.shown.run.is_told() && self.shown.run.draws(Part::Times)).then(hint).into()
     }
 
     /// Says what the order waits for, and why. On a phone the reason has a line of its own, which

@@ -4,6 +4,7 @@
 use lockstep_core::lab::{LabView, NodeName};
 use lockstep_core::labs::system::SystemView;
 use lockstep_core::labs::system::view::OrderView;
+use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::system::journey::Journey;
@@ -44,8 +45,10 @@ pub(crate) fn picture(shown: &Shown<'_>, page: &Page<Action>) -> Item {
     let (view, system, order) = (&*scene.view, own(&scene.view), orders::featured(shown));
     let journey = order.and_then(|order| {
         let since_us = order.timing.since_us;
-        // At a story's step, the ticket does not rest between two stations.
-        let has_arrived = shown.is_still && scene.layout.told && view.time_us > order.began_us;
+        // At a story's step and at a move's result, the ticket does not rest between two stations.
+        let is_result = shown.run.beats().is_some_and(|beats| !beats.go_on_at(scene.moment));
+        let rests = shown.is_still && (scene.layout.told || is_result);
+        let has_arrived = rests && view.time_us > order.began_us;
         let progress = fraction(since_us, since_us + TRAVEL_US, view.time_us);
         let shop = shown.run.session.names().id(order.shop)?.index();
         Some(Journey::of(plan, (system, order), shop, if has_arrived { 1.0 } else { progress }))
@@ -73,7 +76,8 @@ impl Picture<'_> {
         };
         let headings = (self.plan.shape != Shape::Miniature).then(|| self.headings());
         let nodes = list((0..).map(NodeId).zip(&self.system.shop.nodes).map(node));
-        group("system", [headings.into(), nodes, self.band(), self.line()])
+        let band = self.shown.run.draws(Part::Logs).then(|| self.band());
+        group("system", [headings.into(), nodes, band.into(), self.line()])
     }
 
     pub(super) fn is_upright(&self) -> bool {

@@ -29,7 +29,17 @@ impl Picture<'_> {
             Some("S") => ("st-s", "S"),
             _ => ("is-invalid", "I"),
         };
-        let mut price = copy.and_then(|copy| copy.words.first()).map(ToString::to_string);
+        let price = copy.and_then(|copy| copy.words.first()).map(ToString::to_string);
+        self.tag_with(class, letter, price, area)
+    }
+
+    fn tag_with(
+        &self,
+        class: &'static str,
+        letter: &str,
+        mut price: Option<String>,
+        area: Area,
+    ) -> Item {
         let too_long = price.take_if(|price| !Font::BOLD.fits(price, area.width));
         let cut = 0.24 * area.height.min(area.width);
         let [x, y, side, top, cut] =
@@ -93,14 +103,20 @@ impl Picture<'_> {
             let place = Area { left: area.left + pitch * f64::from(nth), width: pitch, ..area };
             let named = copy.filter(|_| remark.is_none());
             let name = named.map_or("", |it| self.language.item(&stock[usize::from(it.line)].name));
-            // Names are wider than narrow tags, and spread to the right.
-            let below = place.shifted((32.0 - pitch).max(0.0) * f64::from(nth), 0.0);
+            // Names are wider than narrow tags, and spread to where the card has room.
+            let from = if self.plan.spine.is_some() { 0.8 } else { 0.0 };
+            let below = place.shifted((32.0 - pitch).max(0.0) * (f64::from(nth) - from), 0.0);
             let shape = Area::around(place.centre(), (pitch.min(36.0) - 2.0, place.height));
-            let has_tag = copy.is_some() || self.shown.run.draws(Part::States);
-            list([
-                has_tag.then(|| self.tag(copy, shape)).into(),
-                self.label("", below, Font::PLAIN, &[name]),
-            ])
+            let tag = if copy.is_some() || self.shown.run.draws(Part::States) {
+                self.tag(copy, shape)
+            } else if item(nth.into()) == self.item && self.has_served(index) {
+                // The home has only passed the price on, so its tag is an outline.
+                let price = self.order.and_then(|order| order.price).map(|it| it.to_string());
+                self.tag_with("is-invalid", "", price, shape)
+            } else {
+                Item::default()
+            };
+            list([tag, self.label("", below, Font::PLAIN, &[name])])
         };
         let more = self.more(area, area.left + pitch * real(count as u64), hidden.count());
         let tags = list((0..).zip(copies()).map(tag));
@@ -117,12 +133,17 @@ impl Picture<'_> {
             let (said, short) = (say!(language, "wants {price}"), format!("{price}?"));
             return Some(self.label("busy", area, Font::BOLD, &[&said, &short]));
         }
-        let has_served = self.copy(index, self.item).is_none()
-            && self.order.is_some_and(|it| it.route.node(Stage::Price) == Some(cache.node));
         let item = language.item(&self.system.shop.stock[self.item].name);
         let (said, short) = (say!(language, "home of {item}"), tr!(language, "home"));
-        (self.is_home(index, self.item) && (has_served || self.is_about_cache()))
+        (self.is_home(index, self.item) && (self.has_served(index) || self.is_about_cache()))
             .then(|| self.label("minor", area, Font::PLAIN, &[&said, short]))
+    }
+
+    /// Tells whether a machine has served the order's price without a copy of its own.
+    fn has_served(&self, index: usize) -> bool {
+        let node = Some(self.view.servers[index].node);
+        self.copy(index, self.item).is_none()
+            && self.order.is_some_and(|order| order.route.node(Stage::Price) == node)
     }
 
     fn is_home(&self, index: usize, item: usize) -> bool {

@@ -72,11 +72,8 @@ pub(crate) enum Kind {
     Wave,
     /// All the waves of one layer, in a lab that is composed of others.
     Layer(u8),
-    /// This many beats, which are played quickly. `are_repeats` if each is like one that is shown.
-    Skipped {
-        count: usize,
-        are_repeats: bool,
-    },
+    /// This many repeats of other beats, which are played quickly.
+    Skipped(usize),
 }
 
 /// The function that derives beats, which comes with the viewer chunk.

@@ -1,56 +1,82 @@
-//! Skips beats until the rest can be played in the time of a move. No beat is squeezed.
+//! Skips repeated beats until the rest can be played in the time of a move. No beat is squeezed,
+//! and none is skipped unless one of its kind is shown.
+
+use std::ops::Range;
 
 use lockstep_core::sim::time::Moment;
 
 use super::timing::{MAX_MS, pace};
 use super::{Beat, Kind};
 
-/// The most beats that are listed, which is as many as a phone has room for.
+/// The number of beats above which repeats are skipped, however quick they are.
 const MAX_BEATS: usize = 8;
+/// The fewest beats that are worth skipping, since the skip is a beat too.
+const MIN_SKIPPED: usize = 2;
 
-/// Replaces as few beats as it must by one that says how many they are. It prefers a run of
-/// repeats, and keeps the last beats, which bring the result.
-pub(super) fn skip(beats: Vec<Beat>, from: Moment, to: Moment) -> Vec<Beat> {
-    let fits = |it: &[Beat]| it.len() <= MAX_BEATS && pace(it, from, to).lasts_ms() <= MAX_MS;
-    if fits(&beats) {
-        return beats;
-    }
-    let cuts = (2..MAX_BEATS.min(beats.len())).rev().flat_map(|kept| {
-        // The most even cut comes first.
-        let mut heads = Vec::from_iter(1..kept);
-        heads.sort_by_key(|head| (2 * head).abs_diff(kept));
-        heads.into_iter().map(move |head| (head, kept - head))
-    });
-    let mut fitting = cuts.map(|cut| without_middle(&beats, cut)).filter(|it| fits(it)).peekable();
-    let fallback = fitting.peek().cloned();
-    let is_of_repeats = |it: &Beat| matches!(it.kind, Kind::Skipped { are_repeats: true, .. });
-    fitting.find(|it| it.iter().any(is_of_repeats)).or(fallback).unwrap_or_default()
+/// What two beats have in common if one repeats the other.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Trait {
+    Timeout,
+    Message(&'static str),
+    Layer(u8),
 }
 
-/// Keeps a number of beats at each end, and puts one in the place of the others.
-fn without_middle(beats: &[Beat], (first, last): (usize, usize)) -> Vec<Beat> {
-    let (head, rest) = beats.split_at(first);
-    let (middle, tail) = rest.split_at(rest.len() - last);
-    let are_repeats = middle.iter().all(|it| head.iter().chain(tail).any(|kept| repeats(it, kept)));
-    let end = middle[middle.len() - 1].end;
+/// Replaces runs of repeats, the longest first, by one beat each that says how many they are. The
+/// first beat stays, and so does the last, which brings the result.
+pub(super) fn skip(mut beats: Vec<Beat>, from: Moment, to: Moment) -> Vec<Beat> {
+    let fits = |it: &[Beat]| it.len() <= MAX_BEATS && pace(it, from, to).lasts_ms() <= MAX_MS;
+    while !fits(&beats) {
+        let Some(run) = longest_run(&beats) else { break };
+        // The shortest part of the run that is enough leaves the most to see.
+        let spared = (0..=MAX_BEATS.min(run.len() - MIN_SKIPPED)).rev();
+        let mut parts = spared.map(|it| run.start + it / 2..run.end - it.div_ceil(2));
+        let enough = parts.find(|part| fits(&without(&beats, part.clone())));
+        beats = without(&beats, enough.unwrap_or(run));
+    }
+    beats
+}
+
+/// Finds the longest run of beats whose traits all occur outside it too.
+fn longest_run(beats: &[Beat]) -> Option<Range<usize>> {
+    let traits = Vec::from_iter(beats.iter().map(traits));
+    // The first and the last beat that has each trait.
+    let mut spans: Vec<(Trait, usize, usize)> = Vec::new();
+    for (index, own) in traits.iter().enumerate() {
+        for one in own {
+            match spans.iter_mut().find(|span| span.0 == *one) {
+                Some(span) => span.2 = index,
+                None => spans.push((*one, index, index)),
+            }
+        }
+    }
+    let run = |start: usize| {
+        let lost = spans.iter().filter(|(_, first, _)| *first >= start).map(|(.., last)| *last);
+        start..lost.min().unwrap_or(usize::MAX).min(beats.len() - 1)
+    };
+    let runs = (1..beats.len()).map(run).filter(|run| run.len() >= MIN_SKIPPED);
+    runs.max_by_key(Range::len)
+}
+
+fn traits(beat: &Beat) -> Vec<Trait> {
+    match beat.kind {
+        Kind::Timeout(_) => vec![Trait::Timeout],
+        Kind::Wave => beat.hops.iter().map(|hop| Trait::Message(hop.message.kind_name)).collect(),
+        Kind::Layer(layer) => vec![Trait::Layer(layer)],
+        Kind::Skipped(_) => Vec::new(),
+    }
+}
+
+/// Puts one beat in the place of some in the middle.
+fn without(beats: &[Beat], run: Range<usize>) -> Vec<Beat> {
+    let (head, middle, tail) = (&beats[..run.start], &beats[run.clone()], &beats[run.end..]);
+    let count = |beat: &Beat| if let Kind::Skipped(count) = beat.kind { count } else { 1 };
     let skipped = Beat {
-        kind: Kind::Skipped { count: middle.len(), are_repeats },
-        start: middle[0].start.max(head[first - 1].end).min(tail[0].start),
-        end,
+        kind: Kind::Skipped(middle.iter().map(count).sum()),
+        start: middle[0].start.max(head[head.len() - 1].end).min(tail[0].start),
+        end: middle[middle.len() - 1].end,
         hops: Vec::new(),
         changes: Vec::new(),
         note: None,
     };
     head.iter().chain([&skipped]).chain(tail).cloned().collect()
-}
-
-/// Tells whether a beat begins with a kind of message that the `other` has too.
-fn repeats(beat: &Beat, other: &Beat) -> bool {
-    match (beat.kind, other.kind) {
-        (Kind::Timeout(_), Kind::Timeout(_)) => true,
-        (Kind::Wave, Kind::Wave) => {
-            other.hops.iter().any(|hop| hop.message.kind_name == beat.hops[0].message.kind_name)
-        }
-        (kind, other) => kind == other,
-    }
 }

@@ -10,7 +10,7 @@ use crate::shared::hop::{Hop, Outcome};
 use crate::shared::run::player::pace::Pace;
 use crate::shared::words::number::real;
 
-/// The longest time for all beats of a move.
+/// The longest time for all beats of a move, unless too few of them are repeats.
 pub(super) const MAX_MS: f64 = 12_000.0;
 /// The flight of a message that carries a name.
 const FLIGHT_MS: f64 = 900.0;
@@ -25,9 +25,9 @@ const CHANGE_MS: f64 = 400.0;
 /// The gap between two arrivals that a node counts, and the most for all gaps of a wave.
 const GAP_MS: f64 = 150.0;
 const GAPS_MS: f64 = 750.0;
-/// The longest wait for the first timeout, and the longest of the other waits.
-const TIMEOUT_MS: f64 = 1_500.0;
-const WAIT_MS: f64 = 500.0;
+/// The longest wait for the first timeout, and the longest of the other waits: as a rule, and among
+/// beats that would otherwise take too long.
+const WAITS_MS: [[f64; 2]; 2] = [[1_500.0, 500.0], [300.0, 50.0]];
 /// The shortest and the longest time for a way without beats.
 const QUIET_MS: [f64; 2] = [900.0, 2_000.0];
 /// The simulated microseconds that a short wait plays in a millisecond.
@@ -46,6 +46,11 @@ pub(super) fn pace(beats: &[Beat], from: Moment, to: Moment) -> Pace {
         let ms = real(to.time_us - from.time_us) / (10.0 * WAIT_RATE);
         return Pace::even(from.time_us, to.time_us, ms.clamp(QUIET_MS[0], QUIET_MS[1]));
     }
+    let usual = with_waits(beats, from, to, WAITS_MS[0]);
+    if usual.lasts_ms() <= MAX_MS { usual } else { with_waits(beats, from, to, WAITS_MS[1]) }
+}
+
+fn with_waits(beats: &[Beat], from: Moment, to: Moment, [timeout_ms, wait_ms]: [f64; 2]) -> Pace {
     let (demands, holds) = (demands(beats, from), holds(beats));
     let ends = demands.iter().flat_map(|it| [it.from_us, it.to_us]);
     let mut times_us = Vec::from_iter(ends.chain(holds.iter().map(|(at, _)| at.time_us)));
@@ -60,7 +65,7 @@ pub(super) fn pace(beats: &[Beat], from: Moment, to: Moment) -> Pace {
             let rate = covering.map(|it| it.ms / real(it.to_us - it.from_us)).reduce(f64::max);
             let is_awaited = timeout.is_some_and(|beat| beat.start.time_us == time_us);
             let (length, longest) =
-                (real(time_us - before_us), if is_awaited { TIMEOUT_MS } else { WAIT_MS });
+                (real(time_us - before_us), if is_awaited { timeout_ms } else { wait_ms });
             ms += rate.map_or((length / WAIT_RATE).min(longest), |rate| rate * length);
             knots.push((ms, Moment { time_us, taken: 0 }));
         }
@@ -87,7 +92,7 @@ fn demands(beats: &[Beat], from: Moment) -> Vec<Demand> {
             Kind::Timeout(_) => continue,
             Kind::Wave => FLIGHT_MS,
             Kind::Layer(_) => LAYER_MS,
-            Kind::Skipped { .. } => SKIPPED_MS,
+            Kind::Skipped(_) => SKIPPED_MS,
         };
         demand(beat.start.time_us, next.time_us, ms);
         for hop in beat.hops.iter().filter(|hop| hop.is_named) {

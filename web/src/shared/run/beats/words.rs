@@ -24,12 +24,15 @@ pub(crate) fn word(language: Language, run: &Run, hop: &Hop) -> String {
     own.unwrap_or_else(|| kind_word(language, run, &hop.message).to_owned())
 }
 
-/// Returns the word for all messages of one's kind.
+/// Returns the word for all messages of one's kind. A story has plain words for Raft's, since its
+/// reader may not know the paper's yet.
 fn kind_word(language: Language, run: &Run, message: &MessageView) -> &'static str {
     let (lab, kind) = (run.scene.layout.lab, message.kind);
     let of_raft = match kind {
         _ if !lab.has_raft() => None,
+        MessageKind::Accepted if run.is_told() => Some(tr!(language, "ok", context = "message")),
         MessageKind::Accepted => Some(tr!(language, "ack", context = "message")),
+        _ if run.is_told() => language.message_word(kind),
         _ => paper_name(kind).or_else(|| language.message_word(kind)),
     };
     of_raft.unwrap_or_else(|| language.message_in(lab, kind, message.kind_name))
@@ -52,7 +55,7 @@ pub(crate) fn name(language: Language, run: &Run, beat: &Beat) -> String {
         Kind::Timeout(_) => tr!(language, "timeout", context = "beat").to_owned(),
         Kind::Wave => language.enumerated(of_wave(language, run, beat)),
         Kind::Layer(layer) => words(run.scene.lab).layer(language, layer)[0].to_owned(),
-        Kind::Skipped { count, .. } => say!(language, "{count} more", context = "beats"),
+        Kind::Skipped(count) => say!(language, "{count} more", context = "beats"),
     }
 }
 
@@ -77,11 +80,8 @@ pub(crate) fn line(language: Language, run: &Run, beat: &Beat) -> String {
             if is_short { whole } else { join(&|part| part.arrow(language, names)) }
         }
         Kind::Layer(layer) => words(run.scene.lab).layer(language, layer)[1].to_owned(),
-        Kind::Skipped { count, are_repeats: true } => {
+        Kind::Skipped(count) => {
             plural!(language, count, "{count} repeat is skipped", "{count} repeats are skipped")
-        }
-        Kind::Skipped { count, are_repeats: false } => {
-            plural!(language, count, "{count} beat is skipped", "{count} beats are skipped")
         }
     }
 }
