@@ -10,7 +10,7 @@ use lockstep_core::raft::message::Message;
 use crate::labs::system::layers;
 use crate::shared::hop::{Followed, Hop};
 use crate::shared::ui::kinds::{Group, look};
-use crate::shared::words::{Language, tr};
+use crate::shared::words::{Language, say};
 
 /// Returns the stage of an order that a message begins, if any. Its answers follow unnamed.
 pub(super) fn follows(hop: &Hop) -> Followed {
@@ -36,14 +36,14 @@ fn acquires(hop: &Hop) -> bool {
 }
 
 /// Returns the name and the line of a layer's beat.
-pub(super) fn words(language: Language, layer: u8) -> [&'static str; 2] {
+pub(super) fn words(language: Language, layer: u8, [from, to]: [&str; 2]) -> [String; 2] {
     let stage = Stage::ALL[usize::from(layer)];
     let line = match stage {
-        Stage::Lock => tr!(language, "The shop asks for the item's lock"),
-        Stage::Price => tr!(language, "A cache fetches the price"),
-        Stage::Sale => tr!(language, "The shop sends the sale to the store"),
-        Stage::Queue => tr!(language, "The shop sends the order to the queue"),
-        Stage::Worker => tr!(language, "The queue hands an order to a worker"),
+        Stage::Lock => say!(language, "{from} asks {to} for the item's lock"),
+        Stage::Price => say!(language, "{from} asks {to} for the price"),
+        Stage::Sale => say!(language, "{from} sends the sale to the store"),
+        Stage::Queue => say!(language, "{from} sends the order to the queue on {to}"),
+        Stage::Worker => say!(language, "{from} hands the order to {to}"),
     };
-    [language.order_stage(stage), line]
+    [language.order_stage(stage).to_owned(), line]
 }

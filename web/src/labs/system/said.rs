@@ -17,8 +17,8 @@ pub(crate) struct SystemWords;
 pub(crate) static WORDS: SystemWords = SystemWords;
 
 impl LabWords for SystemWords {
-    fn layer(&self, language: Language, layer: u8) -> [&'static str; 2] {
-        super::beats::words(language, layer)
+    fn layer(&self, language: Language, layer: u8, ends: [&str; 2]) -> [String; 2] {
+        super::beats::words(language, layer, ends)
     }
 
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {

@@ -237,7 +237,7 @@ fn a_tap_stops_a_machine_and_the_demo_can_be_resumed() {
         watch(&mut model, 1);
         sentence(&model).contains("3 shipped")
     };
-    assert!((0..60).find(has_shipped).is_some(), "{}", sentence(&model));
+    assert!((0..70).find(has_shipped).is_some(), "{}", sentence(&model));
     let shown = Rendered::of(&model);
     assert!(shown.text(".asked").starts_with("You crashed n3."));
     assert!(shown.text("#sentence").contains("3 shipped"), "{}", shown.text("#sentence"));

@@ -42,9 +42,9 @@ pub trait LabWords: Sync {
         None
     }
 
-    /// Returns the name and the line of a layer's beat.
-    fn layer(&self, _: Language, _layer: u8) -> [&'static str; 2] {
-        [""; 2]
+    /// Returns the name and the line of a layer's beat, in which one node turns to some others.
+    fn layer(&self, _: Language, _layer: u8, _ends: [&str; 2]) -> [String; 2] {
+        Default::default()
     }
 
     /// Returns the name of the state that a lane's colour stands for.

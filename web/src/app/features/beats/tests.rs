@@ -68,10 +68,15 @@ fn a_chip_gets_its_words_when_its_beat_begins() {
 }
 
 #[test]
-fn an_order_has_one_beat_for_each_layer() {
+fn an_order_has_one_beat_for_each_layer_and_another_for_a_second_try() {
     let mut model = opened(Lab::System);
     press(&mut model, "order");
     assert_eq!(texts(&model, ".beats li span"), ["lock", "price", "sale", "queue", "worker"]);
+    press(&mut model, "crash");
+    press(&mut model, "order");
+    let tries =
+        ["c1 asks n1 for the item's lock", "c1 times out", "c1 asks n2 and n3 for the item's lock"];
+    assert_eq!(lines(&model)[..3], tries);
 }
 
 #[test]
@@ -119,6 +124,13 @@ fn free_play_leaves_out_details_until_they_are_asked_for() {
         act(&mut model, [Any::from(crate::labs::Action::Details(true))]);
         assert!(count(&model, detail) > 0, "{lab:?}");
     }
+}
+
+#[test]
+fn a_message_that_is_lost_as_it_leaves_has_a_beat() {
+    let mut model = opened(Lab::Generals);
+    press(&mut model, "last");
+    assert_eq!(lines(&model)[2], "“confirmation 2” from n1 to n2 is lost");
 }
 
 #[test]

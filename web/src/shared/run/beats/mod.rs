@@ -70,6 +70,8 @@ pub(crate) enum Kind {
     /// A timer has expired on these nodes.
     Timeout(NodeSet),
     Wave,
+    /// A message is lost before it has flown.
+    Loss,
     /// All the waves of one layer, in a lab that is composed of others.
     Layer(u8),
     /// This many repeats of other beats, which are played quickly.

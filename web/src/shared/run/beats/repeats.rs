@@ -60,7 +60,9 @@ fn longest_run(beats: &[Beat]) -> Option<Range<usize>> {
 fn traits(beat: &Beat) -> Vec<Trait> {
     match beat.kind {
         Kind::Timeout(_) => vec![Trait::Timeout],
-        Kind::Wave => beat.hops.iter().map(|hop| Trait::Message(hop.message.kind_name)).collect(),
+        Kind::Wave | Kind::Loss => {
+            beat.hops.iter().map(|hop| Trait::Message(hop.message.kind_name)).collect()
+        }
         Kind::Layer(layer) => vec![Trait::Layer(layer)],
         Kind::Skipped(_) => Vec::new(),
     }

@@ -18,7 +18,7 @@ const FLIGHT_MS: f64 = 900.0;
 const LAYER_MS: f64 = 1_600.0;
 /// All skipped beats.
 const SKIPPED_MS: f64 = 1_200.0;
-/// The hold after a timeout, and before an entry is replaced.
+/// The hold after a timeout or a loss, and before an entry is replaced.
 const HOLD_MS: f64 = 800.0;
 /// The hold after a wave that has changed something, if nothing else is in flight.
 const CHANGE_MS: f64 = 400.0;
@@ -89,7 +89,7 @@ fn demands(beats: &[Beat], from: Moment) -> Vec<Demand> {
         // A beat's line is read until the next begins.
         let next = beats.get(index + 1).map_or(beat.end, |next| next.start.min(beat.end));
         let ms = match beat.kind {
-            Kind::Timeout(_) => continue,
+            Kind::Timeout(_) | Kind::Loss => continue,
             Kind::Wave => FLIGHT_MS,
             Kind::Layer(_) => LAYER_MS,
             Kind::Skipped(_) => SKIPPED_MS,
@@ -111,7 +111,7 @@ fn holds(beats: &[Beat]) -> Vec<(Moment, f64)> {
     let is_in_flight = |at: Moment| hops().any(|it| it.message.sent_us < at.time_us && at < it.end);
     let mut holds = Vec::new();
     for beat in beats {
-        if matches!(beat.kind, Kind::Timeout(_)) {
+        if matches!(beat.kind, Kind::Timeout(_) | Kind::Loss) {
             holds.push((beat.start, HOLD_MS));
         } else if beat.kind == Kind::Wave && !beat.changes.is_empty() && !is_in_flight(beat.end) {
             holds.push((beat.end, CHANGE_MS));

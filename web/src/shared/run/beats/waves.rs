@@ -47,6 +47,9 @@ pub(super) fn group(run: &Run, links: &[Link], from: Moment, to: Moment) -> Vec<
             {
                 Kind::Wave
             }
+            (Source::Message(hop), _) if drawn.contains(&hop.message.id) && is_loss(hop, from) => {
+                Kind::Loss
+            }
             _ => continue,
         };
         // An answer goes back to the sender of its cause.
@@ -59,6 +62,9 @@ pub(super) fn group(run: &Run, links: &[Link], from: Moment, to: Moment) -> Vec<
         let answers =
             asked.and_then(|asked| groups.iter().position(|it| it.links.contains(&asked)));
         let place = groups.iter().rposition(|group| group.takes(kind, link, answers, links));
+        // After a timeout, a layer's second try is a beat of its own.
+        let is_timeout = |group: &Group| matches!(group.beat.kind, Kind::Timeout(_));
+        let place = place.filter(|at| kind == Kind::Wave || !groups[*at..].iter().any(is_timeout));
         let place = place.unwrap_or_else(|| {
             groups.push(Group::new(kind, link, answers, from));
             groups.len() - 1
@@ -97,10 +103,16 @@ fn has_flown(hop: &Hop, from: Moment) -> bool {
     id.from != id.to && flown_us > 1 && is_far
 }
 
+/// Tells whether a message is sent and lost after a moment.
+fn is_loss(hop: &Hop, from: Moment) -> bool {
+    hop.outcome == Outcome::Lost && hop.message.sent_us > from.time_us
+}
+
 impl Group {
     fn new(kind: Kind, link: &Link, answers: Option<usize>, from: Moment) -> Self {
         let (start, note) = match &link.what {
             Source::Timer(note) => (link.start, note.clone()),
+            Source::Message(hop) if kind == Kind::Loss => (hop.end, None),
             // The step that sends a wave still belongs to the beat before it.
             _ => (Moment { time_us: link.start.max(from).time_us + 1, taken: 0 }, None),
         };
@@ -111,7 +123,9 @@ impl Group {
     /// Tells whether a link, which `answers` some group, belongs to this one.
     fn takes(&self, kind: Kind, link: &Link, answers: Option<usize>, links: &[Link]) -> bool {
         let Some(hop) = link.hop().filter(|_| kind == Kind::Wave) else {
-            return matches!(kind, Kind::Layer(_)) && kind == self.beat.kind;
+            let is_with_it = matches!(kind, Kind::Layer(_))
+                || kind == Kind::Loss && self.beat.start.time_us == link.start.time_us;
+            return is_with_it && kind == self.beat.kind;
         };
         let is_sibling = answers.is_some() && answers == self.answers;
         let is_like = |other: &Hop| {

@@ -53,8 +53,9 @@ pub(crate) fn of_wave(language: Language, run: &Run, beat: &Beat) -> Vec<String>
 pub(crate) fn name(language: Language, run: &Run, beat: &Beat) -> String {
     match beat.kind {
         Kind::Timeout(_) => tr!(language, "timeout", context = "beat").to_owned(),
+        Kind::Loss => tr!(language, "lost", context = "beat: a message").to_owned(),
         Kind::Wave => language.enumerated(of_wave(language, run, beat)),
-        Kind::Layer(layer) => words(run.scene.lab).layer(language, layer)[0].to_owned(),
+        Kind::Layer(layer) => of_layer(language, run, beat, layer)[0].clone(),
         Kind::Skipped(count) => say!(language, "{count} more", context = "beats"),
     }
 }
@@ -79,11 +80,25 @@ pub(crate) fn line(language: Language, run: &Run, beat: &Beat) -> String {
             let is_short = parts.len() == 1 || columns(&whole) <= MAX_COLUMNS;
             if is_short { whole } else { join(&|part| part.arrow(language, names)) }
         }
-        Kind::Layer(layer) => words(run.scene.lab).layer(language, layer)[1].to_owned(),
+        Kind::Loss => {
+            let [nodes, to] = beat.ends().map(|nodes| listed(language, names, nodes));
+            let what = word(language, run, &beat.hops[0]);
+            say!(language, "“{what}” from {nodes} to {to} is lost")
+        }
+        Kind::Layer(layer) => of_layer(language, run, beat, layer)[1].clone(),
         Kind::Skipped(count) => {
             plural!(language, count, "{count} repeat is skipped", "{count} repeats are skipped")
         }
     }
+}
+
+/// Returns the name and the line of a layer's beat. They tell what its first sender does.
+fn of_layer(language: Language, run: &Run, beat: &Beat, layer: u8) -> [String; 2] {
+    let (names, from) = (run.session.names(), beat.hops[0].message.id.from);
+    let ids = beat.hops.iter().map(|hop| hop.message.id).filter(|id| id.from == from);
+    let ends = [NodeSet::of(from), ids.map(|id| id.to).collect()];
+    let [from, to] = ends.map(|nodes| listed(language, names, nodes));
+    words(run.scene.lab).layer(language, layer, [&from, &to])
 }
 
 /// Shortens the sentence of a trace event by the reason after its colon. An aside at its end names
