@@ -197,7 +197,9 @@ impl Viewer for WholeViewer {
         // The path could answer a question.
         let is_asking =
             shown.step.is_some_and(|it| it.ask.is_some() && it.at == shown.run.scene.moment);
-        if !is_asking && !shown.run.player.is_playing_beats() {
+        let (run, now) = (shown.run, shown.run.scene.moment);
+        let plays = run.player.is_playing_beats() && run.beats().is_some_and(|it| it.go_on_at(now));
+        if !is_asking && !plays {
             stage::path::add(picture, shown.run, shown.language, divide, shown.is_still);
         }
     }

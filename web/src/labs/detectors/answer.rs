@@ -90,6 +90,9 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
             let belief = say!(language, "{observer} hears nothing, and declares {node} failed.");
             Answer::result(sentences([belief, truth]))
         }
+        Some(_) if opinions.iter().any(|it| it.opinion >= Opinion::Failed) => Answer::pending(
+            after_fault(say!(language, "{observer}'s detectors disagree on {node}.")),
+        ),
         Some(_) => Answer::pending(after_fault(say!(
             language,
             "{observer} cannot see that, and has not declared {node} failed.",

@@ -50,7 +50,8 @@ pub(crate) fn add(
     };
     let mut room = Room::of(picture, layout.bounds(), is_still);
     let lanes = Vec::from_iter(waves.iter().flat_map(|(_, _, hops)| hops).map(|hop| lane(hop)));
-    let listed = listing::draw(picture, layout.bounds(), &lanes, &lines(run, beats, language));
+    let listed =
+        listing::draw(picture, layout.beside_table(), &lanes, &lines(run, beats, language));
     room.taken.extend(listed.iter().map(|it| Obstacle { area: it.1, is_round: false, cost: 0.0 }));
     // The list has the words, so the arrows need only their numbers.
     let has_words = listed.is_none();

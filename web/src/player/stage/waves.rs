@@ -16,13 +16,15 @@ use crate::shared::words::Language;
 pub(crate) type Played = Vec<(MessageId, Option<AttrValue>)>;
 
 /// Lists the messages of the waves that have begun. Returns `None` if all messages are drawn: when
-/// no beats play, and in those that stand for many waves.
+/// no beats play, in skipped ones, and in a layer's unless the picture is plain.
 pub(crate) fn played(run: &Run, language: Language) -> Option<Played> {
     let now = run.scene.moment;
     let beats = run.beats().filter(|it| run.player.is_playing_beats() && !it.list.is_empty())?;
     let current = beats.current(now).map(|index| beats.list[index].kind);
-    if matches!(current, Some(Kind::Layer(_) | Kind::Skipped(_))) {
-        return None;
+    match current {
+        Some(Kind::Layer(_)) if !run.is_plain() => return None,
+        Some(Kind::Skipped(_)) => return None,
+        _ => {}
     }
     let is_apart =
         |beat: &&Beat| beat.start <= now && band::area(&run.scene.layout, beat).is_none();

@@ -44,7 +44,8 @@ fn film(model: &mut Model) -> Vec<String> {
         frame(model);
     }
     // Only repeats may be skipped, so a story's step without them takes the time that it needs.
-    let may_be_long = model.run.is_told() && !has_repeats(&beats);
+    let may_be_long =
+        model.run.is_told() && !has_repeats(&beats, model.run.session.names().servers);
     faults
         .extend((frames > MAX_FRAMES && !may_be_long).then(|| format!("it takes {frames} frames")));
     let session = &model.run.session;
@@ -62,8 +63,11 @@ fn film(model: &mut Model) -> Vec<String> {
 }
 
 /// Tells whether two beats in a row have only timeouts and kinds of messages that others have too.
-fn has_repeats(beats: &Beats) -> bool {
+fn has_repeats(beats: &Beats, servers: u8) -> bool {
     let kinds = |beat: &Beat| match beat.kind {
+        Kind::Timeout(nodes) if nodes.iter().any(|node| node.0 < servers) => {
+            vec!["server's timeout"]
+        }
         Kind::Timeout(_) => vec!["timeout"],
         _ => beat.hops.iter().map(|hop| hop.message.kind_name).collect(),
     };

@@ -134,6 +134,36 @@ fn a_message_that_is_lost_as_it_leaves_has_a_beat() {
 }
 
 #[test]
+fn the_backups_are_seen_to_time_out_before_they_change_the_view() {
+    let mut model = opened(Lab::Pbft);
+    press(&mut model, "crash");
+    press(&mut model, "write");
+    let lines = lines(&model);
+    let place = |line| lines.iter().position(|it| it.contains(line)).expect(line);
+    assert!(place("n2, n3 and n4 time out") < place("“view change”"));
+    assert!(place("prepare: n3, n4 → the others") < place("“reply”"));
+}
+
+#[test]
+fn each_detector_has_its_name_on_its_chip() {
+    let mut model = opened(Lab::Detectors);
+    model.run.window.form = Form::Narrow;
+    tap(&mut model, "crash");
+    play_until(&mut model, |it| lines(it).len() == 2);
+    assert_eq!(headline(&model), "n2 is down. n1's detectors disagree on n2.");
+    assert_eq!(texts(&model, ".beats li span"), ["φ", "φ Akka", "timeout"]);
+}
+
+#[test]
+fn the_list_keeps_off_the_logs_while_the_run_goes_on() {
+    let mut model = opened(Lab::Raft);
+    model.run.resize([1_248, 464]);
+    press(&mut model, "crash");
+    assert!(model.run.player.is_playing());
+    assert_eq!((count(&model, ".beat-list"), &*texts(&model, ".path-word")[0]), (0, "RequestVote"));
+}
+
+#[test]
 fn a_rush_has_no_beats_and_keeps_its_pace() {
     let mut model = opened(Lab::System);
     tap(&mut model, "rush");

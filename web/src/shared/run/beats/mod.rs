@@ -90,7 +90,8 @@ pub fn derive(run: &Run, from: Moment, to: Moment) -> Beats {
     let is_busy = chains.is_none();
     let (list, pace, end) = match chains {
         Some((chains, end)) => {
-            let list = repeats::skip(waves::group(run, &chains, from, to), from, to);
+            let list = waves::group(run, &chains, from, to);
+            let list = repeats::skip(list, run.session.names().servers, from, to);
             let pace = timing::pace(&list, from, to);
             (list, pace, end)
         }

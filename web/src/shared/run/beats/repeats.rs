@@ -9,24 +9,31 @@ use super::timing::{MAX_MS, pace};
 use super::{Beat, Kind};
 
 /// The number of beats above which repeats are skipped, however quick they are.
-const MAX_BEATS: usize = 8;
+const MAX_BEATS: usize = 9;
 /// The fewest beats that are worth skipping, since the skip is a beat too.
 const MIN_SKIPPED: usize = 2;
 
 /// What two beats have in common if one repeats the other.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Trait {
-    Timeout,
+    /// The timeouts of servers are one kind, and those of other nodes another.
+    Timeout {
+        is_of_server: bool,
+    },
     Message(&'static str),
     Layer(u8),
 }
 
 /// Replaces runs of repeats, the longest first, by one beat each that says how many they are. The
-/// first beat stays, and so does the last, which brings the result.
-pub(super) fn skip(mut beats: Vec<Beat>, from: Moment, to: Moment) -> Vec<Beat> {
+/// first beat stays, and so does the last, which brings the result. Beats whose kind has been seen
+/// go before those whose kind is still to come.
+pub(super) fn skip(mut beats: Vec<Beat>, servers: u8, from: Moment, to: Moment) -> Vec<Beat> {
     let fits = |it: &[Beat]| it.len() <= MAX_BEATS && pace(it, from, to).lasts_ms() <= MAX_MS;
     while !fits(&beats) {
-        let Some(run) = longest_run(&beats) else { break };
+        let traits = Vec::from_iter(beats.iter().map(|beat| traits(beat, servers)));
+        let Some(run) = longest_run(&traits, true).or_else(|| longest_run(&traits, false)) else {
+            break;
+        };
         // The shortest part of the run that is enough leaves the most to see.
         let spared = (0..=MAX_BEATS.min(run.len() - MIN_SKIPPED)).rev();
         let mut parts = spared.map(|it| run.start + it / 2..run.end - it.div_ceil(2));
@@ -36,9 +43,8 @@ pub(super) fn skip(mut beats: Vec<Beat>, from: Moment, to: Moment) -> Vec<Beat> 
     beats
 }
 
-/// Finds the longest run of beats whose traits all occur outside it too.
-fn longest_run(beats: &[Beat]) -> Option<Range<usize>> {
-    let traits = Vec::from_iter(beats.iter().map(traits));
+/// Finds the longest run of beats whose traits all occur outside it too, or even `before` it.
+fn longest_run(traits: &[Vec<Trait>], before: bool) -> Option<Range<usize>> {
     // The first and the last beat that has each trait.
     let mut spans: Vec<(Trait, usize, usize)> = Vec::new();
     for (index, own) in traits.iter().enumerate() {
@@ -50,16 +56,19 @@ fn longest_run(beats: &[Beat]) -> Option<Range<usize>> {
         }
     }
     let run = |start: usize| {
-        let lost = spans.iter().filter(|(_, first, _)| *first >= start).map(|(.., last)| *last);
-        start..lost.min().unwrap_or(usize::MAX).min(beats.len() - 1)
+        let new = spans.iter().filter(|(_, first, _)| *first >= start);
+        let kept = new.map(|(_, first, last)| if before { *first } else { *last });
+        start..kept.min().unwrap_or(usize::MAX).min(traits.len() - 1)
     };
-    let runs = (1..beats.len()).map(run).filter(|run| run.len() >= MIN_SKIPPED);
+    let runs = (1..traits.len()).map(run).filter(|run| run.len() >= MIN_SKIPPED);
     runs.max_by_key(Range::len)
 }
 
-fn traits(beat: &Beat) -> Vec<Trait> {
+fn traits(beat: &Beat, servers: u8) -> Vec<Trait> {
     match beat.kind {
-        Kind::Timeout(_) => vec![Trait::Timeout],
+        Kind::Timeout(nodes) => {
+            nodes.iter().map(|node| Trait::Timeout { is_of_server: node.0 < servers }).collect()
+        }
         Kind::Wave | Kind::Loss => {
             beat.hops.iter().map(|hop| Trait::Message(hop.message.kind_name)).collect()
         }

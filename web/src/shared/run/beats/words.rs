@@ -4,6 +4,7 @@
 use lockstep_core::lab::Names;
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::sim::node_set::NodeSet;
+use lockstep_core::sim::process::NodeId;
 
 use super::{Beat, Kind};
 use crate::shared::hop::Hop;
@@ -52,7 +53,12 @@ pub(crate) fn of_wave(language: Language, run: &Run, beat: &Beat) -> Vec<String>
 /// Returns a beat's name, for a place that has no room for its line.
 pub(crate) fn name(language: Language, run: &Run, beat: &Beat) -> String {
     match beat.kind {
-        Kind::Timeout(_) => tr!(language, "timeout", context = "beat").to_owned(),
+        Kind::Timeout(_) => {
+            // A lab's line may name the timer, in an aside.
+            let line = line(language, run, beat);
+            let timer = aside(&line).map(str::to_owned);
+            timer.unwrap_or_else(|| tr!(language, "timeout", context = "beat").to_owned())
+        }
         Kind::Loss => tr!(language, "lost", context = "beat: a message").to_owned(),
         Kind::Wave => language.enumerated(of_wave(language, run, beat)),
         Kind::Layer(layer) => of_layer(language, run, beat, layer)[0].clone(),
@@ -106,8 +112,12 @@ fn of_layer(language: Language, run: &Run, beat: &Beat, layer: u8) -> [String; 2
 fn main_clause(language: Language, sentence: &str) -> String {
     let sentence = sentence.trim_end_matches(['.', '。']);
     let Some((clause, reason)) = sentence.split_once([':', '：']) else { return sentence.into() };
-    let aside = reason.strip_suffix([')', '）']).and_then(|it| it.rsplit_once(['(', '（']));
-    aside.map_or_else(|| clause.into(), |(_, aside)| language.with_aside(clause, &aside))
+    aside(reason).map_or_else(|| clause.into(), |aside| language.with_aside(clause, &aside))
+}
+
+/// Returns the words in the parentheses that end a text.
+fn aside(text: &str) -> Option<&str> {
+    Some(text.strip_suffix([')', '）'])?.rsplit_once(['(', '（'])?.1)
 }
 
 /// The messages of one kind in a wave.
@@ -134,12 +144,17 @@ impl Part {
             let (first, what) = (&hops[0].message, word(language, run, hops[0]));
             let is_common = hops.iter().all(|hop| word(language, run, hop) == what);
             let senders: NodeSet = hops.iter().map(|hop| hop.message.id.from).collect();
+            let receivers: NodeSet = hops.iter().map(|hop| hop.message.id.to).collect();
+            let reaches_others = |from: NodeId| {
+                let own = hops.iter().map(|hop| hop.message.id).filter(|id| id.from == from);
+                own.map(|id| id.to).collect::<NodeSet>().with(from) == receivers
+            };
             Self {
                 kind: first.kind,
                 what: if is_common { what } else { kind_word(language, run, first).to_owned() },
                 senders,
-                receivers: hops.iter().map(|hop| hop.message.id.to).collect(),
-                is_all_to_all: beat.is_all_to_all(),
+                receivers,
+                is_all_to_all: beat.is_all_to_all() || senders.iter().all(reaches_others),
             }
         };
         kinds.into_iter().map(part).collect()
@@ -173,6 +188,7 @@ impl Part {
             ..=MAX_NAMED => language.enumerated(labels(language, names, nodes)),
             _ => listed(language, names, nodes),
         });
+        let to = if self.is_all_to_all { tr!(language, "the others").to_owned() } else { to };
         language.with_label(&self.what, &format!("{from} → {to}"))
     }
 }
