@@ -99,13 +99,23 @@ impl Picture<'_> {
         let copies = || (0..count).map(|nth| self.copy(index, item(nth)));
         let has_others = copies().flatten().any(|copy| usize::from(copy.line) != self.item);
         let remark = self.remark(index, area).filter(|_| !has_others);
+        // Beside a spine, there is room for one name: that of the order's item, if it has a tag.
+        let lines = copies().flatten().map(|copy| copy.line).filter(|_| self.plan.spine.is_some());
+        let only = lines.max_by_key(|line| usize::from(*line) == self.item);
         let tag = |(nth, copy): (u8, Option<&CopyView>)| {
             let place = Area { left: area.left + pitch * f64::from(nth), width: pitch, ..area };
-            let named = copy.filter(|_| remark.is_none());
+            let named =
+                copy.filter(|copy| remark.is_none() && only.is_none_or(|it| it == copy.line));
             let name = named.map_or("", |it| self.language.item(&stock[usize::from(it.line)].name));
-            // Names are wider than narrow tags, and spread to where the card has room.
-            let from = if self.plan.spine.is_some() { 0.8 } else { 0.0 };
-            let below = place.shifted((32.0 - pitch).max(0.0) * (f64::from(nth) - from), 0.0);
+            // Names are wider than narrow tags. One alone stays within the card, and several spread
+            // to the right.
+            let below = if only.is_some() {
+                let width = Font::PLAIN.width(name).min(area.width);
+                let left = (place.middle() - width / 2.0).min(area.right() - width).max(area.left);
+                Area { left, width, ..area }
+            } else {
+                place.shifted((32.0 - pitch).max(0.0) * f64::from(nth), 0.0)
+            };
             let shape = Area::around(place.centre(), (pitch.min(36.0) - 2.0, place.height));
             let tag = if copy.is_some() || self.shown.run.draws(Part::States) {
                 self.tag(copy, shape)
