@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::shared::geometry::Font;
+use crate::shared::geometry::{Font, Form};
 use crate::shared::run::Run;
 use crate::shared::run::beats::{Beats, tone, words};
 use crate::shared::ui::Page;
@@ -15,8 +15,6 @@ use crate::shared::words::{Language, tr};
 const CHIP_PX: [[f64; 2]; 2] = [[12.0, 29.0], [13.0, 40.0]];
 /// The widest strip that is narrow.
 const NARROW_PX: f64 = 384.0;
-/// The most chips that fit a phone. More can be scrolled.
-const MAX_IN_ROW: usize = 9;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
@@ -37,6 +35,7 @@ pub(crate) fn strip(run: &Run, beats: &Beats, room_px: f64, page: &Page<Action>)
     let current = beats.current(now);
     let lines = Vec::from_iter(beats.list.iter().map(|beat| words::line(language, run, beat)));
     let texts = texts(run, beats, &lines, room_px, language);
+    let scrolls = (!fit(&texts, room_px)).then_some("scrolls");
     let chip = |(index, (line, text)): (usize, (&String, String))| {
         let (beat, number) = (&beats.list[index], index + 1);
         let has_begun = Some(index) <= current;
@@ -72,7 +71,7 @@ pub(crate) fn strip(run: &Run, beats: &Beats, room_px: f64, page: &Page<Action>)
     let onclick = page.on::<MouseEvent>(action);
     html! {
         <div class="beats" role="group" aria-label={tr!(language, "Beats")}>
-            <ol class={(lines.len() > MAX_IN_ROW).then_some("many")}>{ for lines.iter().zip(texts).enumerate().map(chip) }</ol>
+            <ol class={scrolls}>{ for lines.iter().zip(texts).enumerate().map(chip) }</ol>
             if !run.window.reduced_motion {
                 <button class="once-more" {onclick}>
                     { icon(sign) }
@@ -83,8 +82,8 @@ pub(crate) fn strip(run: &Run, beats: &Beats, room_px: f64, page: &Page<Action>)
     }
 }
 
-/// Chooses the chips' texts: the lines if all have room, or else the names, or else only the name
-/// of the beat that plays.
+/// Chooses the chips' texts: the lines if all have room, or else the names. If those have none,
+/// only the beat that plays has its name. At the result a finger can scroll through all of them.
 fn texts(
     run: &Run,
     beats: &Beats,
@@ -92,20 +91,22 @@ fn texts(
     room_px: f64,
     language: Language,
 ) -> Vec<String> {
-    let [size, chip_px] = CHIP_PX[usize::from(room_px > NARROW_PX)];
-    let fits = |texts: &[String]| {
-        let widths = texts.iter().map(|text| Font::PLAIN.sized(size).width(text) + chip_px);
-        widths.sum::<f64>() <= room_px
-    };
-    if fits(lines) {
+    if fit(lines, room_px) {
         return lines.to_vec();
     }
     let mut names = Vec::from_iter(beats.list.iter().map(|beat| words::name(language, run, beat)));
-    if !fits(&names) {
-        let now = run.session.moment();
+    let now = run.session.moment();
+    if !fit(&names, room_px) && (beats.go_on_at(now) || run.window.form == Form::Wide) {
         let playing = beats.current(now).filter(|_| beats.go_on_at(now));
         let others = names.iter_mut().enumerate().filter(|(index, _)| Some(*index) != playing);
         others.for_each(|(_, name)| name.clear());
     }
-    if fits(&names) { names } else { vec![String::new(); names.len()] }
+    names
+}
+
+/// Tells whether chips with these texts fit a width.
+fn fit(texts: &[String], room_px: f64) -> bool {
+    let [size, chip_px] = CHIP_PX[usize::from(room_px > NARROW_PX)];
+    let widths = texts.iter().map(|text| Font::PLAIN.sized(size).width(text) + chip_px);
+    widths.sum::<f64>() <= room_px
 }

@@ -14,20 +14,37 @@ const MARGIN: f64 = 5.0;
 const ARROW_PARTS: u8 = 12;
 
 /// Draws the list as low in the picture as it covers nothing, and returns its area too. `arrows`
-/// are those of the path.
+/// are those of the path. If the `lines` have no room, the `brief` ones try one column and two.
 pub(super) fn draw(
     picture: &Item,
     bounds: Area,
     arrows: &[Lane],
-    lines: &[String],
+    [lines, brief]: &[Vec<String>; 2],
 ) -> Option<(Item, Area)> {
-    let widest = lines.iter().map(|line| WORD.width(line)).reduce(f64::max)?;
-    let width = widest + 2.0 * RADIUS + 3.0 * MARGIN + 2.0;
-    let height = PITCH * real(lines.len() as u64) + MARGIN;
-    let area = free_area(&taken(picture, arrows), bounds.inset(2.0, 2.0), (width, height))?;
+    let taken = taken(picture, arrows);
+    let forms = [(lines, 1), (brief, 1), (brief, 2)];
+    forms.into_iter().find_map(|(lines, columns)| in_columns(lines, columns, &taken, bounds))
+}
+
+fn in_columns(
+    lines: &[String],
+    count: usize,
+    taken: &[Area],
+    bounds: Area,
+) -> Option<(Item, Area)> {
+    let rows = lines.len().div_ceil(count);
+    let columns = Vec::from_iter(lines.chunks(rows.max(1)));
+    let width_of = |column: &&[String]| {
+        let widest = column.iter().map(|line| WORD.width(line)).fold(0.0, f64::max);
+        widest + 2.0 * (RADIUS + MARGIN)
+    };
+    let width = columns.iter().map(width_of).reduce(|all, one| all + one)? + MARGIN + 2.0;
+    let height = PITCH * real(rows as u64) + MARGIN;
+    let area = free_area(taken, bounds.inset(2.0, 2.0), (width, height))?;
     let line = |(index, line): (usize, &String)| {
-        let y = area.top + MARGIN / 2.0 + PITCH * (real(index as u64) + 0.5);
-        let centre = Point::new(area.left + MARGIN + RADIUS, y);
+        let left = area.left + columns[..index / rows].iter().map(width_of).sum::<f64>();
+        let y = area.top + MARGIN / 2.0 + PITCH * (real((index % rows) as u64) + 0.5);
+        let centre = Point::new(left + MARGIN + RADIUS, y);
         let said = text("path-word", centre.shifted(RADIUS + MARGIN, 0.0), WORD, line);
         group(tone(index), [number(index, centre), said])
     };

@@ -13,7 +13,7 @@ use crate::shared::picture::{Item, Role, disc, group, list, path, rect, text};
 use crate::shared::run::Run;
 use crate::shared::run::beats::{Beat, Beats, Kind, tone, words};
 use crate::shared::words::Language;
-use crate::shared::words::number::{fraction, tenths, whole};
+use crate::shared::words::number::{fraction, real, tenths, whole};
 
 /// The most waves that stay. They are the last ones.
 const MAX_WAVES: usize = 6;
@@ -44,7 +44,12 @@ pub(crate) fn add(
     }
     let layout = &*run.scene.layout;
     let lane = |hop: &Hop| flown(run, divide, &hop.message);
-    let along = |band: Area| {
+    // The waves of a band share its length, in their order.
+    let banded = Vec::from_iter(waves.iter().filter(|it| band::area(layout, it.1).is_some()));
+    let along = |band: Area, index: usize| {
+        let width = band.width / real(banded.len() as u64);
+        let before = real(banded.iter().filter(|it| it.0 < index).count() as u64);
+        let band = Area { left: band.left + before * width, width, ..band };
         let [from, to] = [band.left, band.right()].map(|x| Point::new(x, band.centre().y));
         Lane::straight(from, to)
     };
@@ -60,7 +65,8 @@ pub(crate) fn add(
     let mut bare = Vec::new();
     for (index, beat, hops) in &waves {
         let mut left = hops.clone();
-        let lane = |hop: &Hop| band::area(layout, beat).map_or_else(|| lane(hop), along);
+        let lane =
+            |hop: &Hop| band::area(layout, beat).map_or_else(|| lane(hop), |it| along(it, *index));
         // A word stands on the longest arrow that arrives.
         let rank = |hop: &Hop| {
             (hop.outcome != Outcome::Lost, whole(lane(hop).from.distance(lane(hop).to)))
@@ -109,10 +115,10 @@ pub(crate) fn add(
     });
 }
 
-/// Lists the lines of the beats that have begun. A story has its caption instead.
-fn lines(run: &Run, beats: &Beats, language: Language) -> Vec<String> {
+/// Lists the lines of the beats that have begun, in full and in brief. A story has its caption.
+fn lines(run: &Run, beats: &Beats, language: Language) -> [Vec<String>; 2] {
     let begun = beats.list.iter().filter(|beat| beat.start <= run.scene.moment && !run.is_told());
-    begun.map(|beat| words::line(language, run, beat)).collect()
+    [words::line, words::brief].map(|say| begun.clone().map(|it| say(language, run, it)).collect())
 }
 
 /// Draws the tag of the last timeout so far, beside its node if there is room.

@@ -105,6 +105,12 @@ fn a_picture_with_a_free_area_lists_the_lines_there() {
     press(&mut model, "propose");
     assert_eq!(texts(&model, ".beat-list .path-word"), lines(&model));
     assert_eq!(count(&model, ".path-pill"), 0, "the arrows have only numbers");
+    let mut model = opened(Lab::Quorums);
+    model.run.window.form = Form::Narrow;
+    model.run.resize([390, 428]);
+    press(&mut model, "write");
+    press(&mut model, "read");
+    assert_eq!(texts(&model, ".beat-list .path-word")[0], "request: c1 → n3", "there is less room");
     let mut model = opened(Lab::Pbft);
     press(&mut model, "write");
     let words = ["request", "pre-prepare", "prepare", "commit", "reply"];
@@ -161,6 +167,17 @@ fn the_list_keeps_off_the_logs_while_the_run_goes_on() {
     press(&mut model, "crash");
     assert!(model.run.player.is_playing());
     assert_eq!((count(&model, ".beat-list"), &*texts(&model, ".path-word")[0]), (0, "RequestVote"));
+}
+
+#[test]
+fn a_phone_names_the_beat_that_plays_and_at_the_result_scrolls_through_all_names() {
+    let mut model = opened(Lab::Commit);
+    model.run.window.form = Form::Narrow;
+    tap(&mut model, "transfer");
+    play_until(&mut model, |it| lines(it).len() == 3);
+    assert_eq!(texts(&model, ".beats > ol:not(.scrolls) span"), ["prepare"]);
+    act(&mut model, [Any::Beats(Skip)]);
+    assert_eq!(count(&model, ".beats > .scrolls span"), 6);
 }
 
 #[test]

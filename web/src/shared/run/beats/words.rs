@@ -79,12 +79,10 @@ pub(crate) fn line(language: Language, run: &Run, beat: &Beat) -> String {
         }
         Kind::Wave => {
             let parts = Part::all(language, run, beat);
-            let join = |clause: &dyn Fn(&Part) -> String| {
-                language.with_semicolons(parts.iter().take(MAX_KINDS).map(clause))
-            };
-            let whole = join(&|part| part.clause(language, run));
+            let clauses = parts.iter().take(MAX_KINDS).map(|part| part.clause(language, run));
+            let whole = language.with_semicolons(clauses);
             let is_short = parts.len() == 1 || columns(&whole) <= MAX_COLUMNS;
-            if is_short { whole } else { join(&|part| part.arrow(language, names)) }
+            if is_short { whole } else { brief(language, run, beat) }
         }
         Kind::Loss => {
             let [nodes, to] = beat.ends().map(|nodes| listed(language, names, nodes));
@@ -96,6 +94,15 @@ pub(crate) fn line(language: Language, run: &Run, beat: &Beat) -> String {
             plural!(language, count, "{count} repeat is skipped", "{count} repeats are skipped")
         }
     }
+}
+
+/// Returns a beat's line in its shortest form.
+pub(crate) fn brief(language: Language, run: &Run, beat: &Beat) -> String {
+    if beat.kind != Kind::Wave {
+        return line(language, run, beat);
+    }
+    let parts = Part::all(language, run, beat).into_iter().take(MAX_KINDS);
+    language.with_semicolons(parts.map(|part| part.arrow(language, run.session.names())))
 }
 
 /// Returns the name and the line of a layer's beat. They tell what its first sender does.
