@@ -3,7 +3,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { animate } from "./animation.mjs";
-import { open, settled, site, waitFor, withPage } from "./harness.mjs";
+import { open, seek, settled, site, waitFor, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
 
 const FOLDER = new URL("../../docs/pictures/", import.meta.url);
@@ -20,7 +20,11 @@ const HOLDS_MS = [1_500, 4_000];
 const PICTURES = {
   election: {
     window: { width: 1180, height: 660, font: "noto", fresh: true, autoplay: true },
-    show: (page) => open(page, { fragment: "#lab=raft" }),
+    async show(page) {
+      await open(page, { fragment: "#lab=raft" });
+      // After the next heartbeat, the timers lie so far apart that only one server stands.
+      await seek(page, 0.26);
+    },
     filmedKey: "crash",
   },
   // An order has gone round the stopped leader.
