@@ -20,7 +20,7 @@ use crate::shared::picture::{
 use crate::shared::run;
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
-use crate::shared::ui::kinds::look;
+use crate::shared::ui::kinds::{is_routine, look};
 use crate::shared::words::number::{fraction, real};
 
 /// A lab's function that draws a message with its label and width, in place of the pill. The
@@ -58,7 +58,7 @@ pub(crate) struct Mark {
     pub(crate) shift: f64,
     /// The offset downwards, which keeps it clear of other messages on its link.
     pub(crate) lift: f64,
-    /// Whether it is dimmed because another transaction is highlighted.
+    /// Whether it is dimmed as background, or because another transaction is highlighted.
     pub(crate) dim: bool,
     /// The part of its lane that it will fly.
     pub(crate) reach: Lane,
@@ -87,6 +87,7 @@ impl Mark {
             self.held.then_some("held"),
             self.doomed.then_some("doomed"),
             self.dim.then_some("dim"),
+            is_routine(self.kind).then_some("routine"),
         );
         let tail = line("tail", Lane::straight(Point::ORIGIN, self.tail));
         group(class, [tail, button]).role(Role::Message(Box::new(self.reach)))

@@ -20,6 +20,7 @@ use crate::shared::geometry::{Area, Form, Lane, Layout, Point, flight};
 use crate::shared::picture::{Item, Role, group, line, list, path, raw, signs, svg};
 use crate::shared::run::{Run, Selection};
 use crate::shared::ui::Page;
+use crate::shared::ui::kinds::is_routine;
 use crate::shared::words::events::called;
 use crate::shared::words::number::{fraction, tenths};
 use crate::shared::words::tr;
@@ -249,6 +250,13 @@ impl Stage<'_> {
         played.any(|it| !message.held && it.iter().all(|(id, _)| *id != message.id))
     }
 
+    /// Tells whether a message is a heartbeat or a poll while free play goes on between two moves.
+    fn is_calm(&self, message: &MessageView) -> bool {
+        let run = self.run;
+        let is_idle = run.player.is_playing() && self.own.details.played.is_none();
+        is_idle && run.is_free_play() && is_routine(message.kind) && !message.held
+    }
+
     fn flight<'m>(&self, message: &'m MessageView) -> Flight<'m> {
         let says = match &self.own.details.played {
             // A lab's own shape is more than a label.
@@ -301,7 +309,7 @@ impl Stage<'_> {
             says,
             shape: (own.shape)(message),
             lift,
-            dim: (own.is_dim)(message) || run.is_quiet_way(),
+            dim: (own.is_dim)(message) || run.is_quiet_way() || self.is_calm(message),
             reach: lane.until(fraction(message.sent_us, message.due_us, end_us)),
         };
         group(named, [mark.draw(page)]).key(message.name.to_string()).at(at)

@@ -181,6 +181,18 @@ fn a_phone_names_the_beat_that_plays_and_at_the_result_scrolls_through_all_names
 }
 
 #[test]
+fn heartbeats_are_dim_while_nothing_else_happens_but_not_when_paused() {
+    let mut model = opened(Lab::Raft);
+    press(&mut model, "crash");
+    while model.run.scene.view.messages.is_empty() {
+        frame(&mut model);
+    }
+    assert!(count(&model, ".message") > 0 && count(&model, ".message:not(.dim)") == 0);
+    model.run.player.pause();
+    assert_eq!(count(&model, ".message.dim"), 0);
+}
+
+#[test]
 fn a_rush_has_no_beats_and_keeps_its_pace() {
     let mut model = opened(Lab::System);
     tap(&mut model, "rush");
