@@ -145,7 +145,11 @@ fn change(model: &mut Model, wanted: Wanted) -> Vec<Effect> {
     let mut effects = story::visit_laboratory(model);
     let (mut versions, present) = (take_versions(model), model.scenario());
     let was_draft = model.per_run.drafting.kind.is_some();
-    let (version, left_out) = versions.change(&model.run, present, wanted);
+    let (run, has_steps) = (&model.run, autoplay::is_on(model));
+    let replay = |old: &Session, wanted: &Wanted| {
+        if has_steps { steps::lesson::replay(run, old, wanted) } else { replay(old, wanted) }
+    };
+    let (version, left_out) = versions.change(run, present, wanted, replay);
     effects.extend(reopen(model, versions, version));
     if left_out > 0 {
         effects.extend(say(model, Notice::LeftOut(left_out)));

@@ -19,6 +19,7 @@ use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::lab::{Lab, LabConfig, Names, NodeName, Session};
 use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::brokers::view::{MessageItem, MessageState};
 use lockstep_core::registry::messages::OwnMessageView;
 use lockstep_core::scenario::show::Show;
 use lockstep_core::sim::process::NodeId;
@@ -276,8 +277,15 @@ impl LabPage for BrokersPage {
     }
 
     fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
-        let messages = own(moved.now).messages.iter();
-        messages.flat_map(|it| [it.state as u64, it.works.into()]).collect()
+        let view = own(moved.now);
+        let is_up = |name: &NodeName| view.brokers.iter().any(|it| it.name == *name && it.up);
+        let is_stranded = |it: &MessageItem| {
+            it.state == MessageState::Waiting
+                && !it.copies.is_empty()
+                && !it.copies.iter().any(is_up)
+        };
+        let messages = view.messages.iter();
+        messages.flat_map(|it| [it.state as u64, it.works.into(), is_stranded(it).into()]).collect()
     }
 
     fn awaits_key(&self, view: &LabView) -> bool {

@@ -45,7 +45,9 @@ pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
         return Vec::new();
     };
     let mut accounts = before.participants.iter().zip(&now.participants);
-    let is_locked = now.participants.iter().any(|it| it.doubt.is_some());
+    let has_doubt = |scene: &Scene| scene.participants.iter().any(|it| it.doubt.is_some());
+    // The decision may be on its way to a participant.
+    let is_locked = has_doubt(now) && moved.stays(|later| later.picture().is_some_and(has_doubt));
     [is_locked, accounts.any(|(was, is)| was.balance != is.balance)].map(u64::from).into()
 }
 

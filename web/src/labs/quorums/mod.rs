@@ -86,6 +86,17 @@ impl Drawing for Replicas {
         answer::of(language, moved)
     }
 
+    /// Tells whether a move other than a write has repaired a copy.
+    fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
+        let [before, now] = [moved.before, moved.now].map(LabView::picture::<Board>);
+        let boards = before.zip(now).filter(|(was, is)| was.last_write == is.last_write);
+        let repaired = |(was, is): (&Board, &Board)| {
+            let mut columns = was.columns.iter().zip(&is.columns);
+            columns.any(|(was, is)| is.has_last_write && !was.has_last_write)
+        };
+        vec![boards.is_some_and(repaired).into()]
+    }
+
     fn head(&self, language: Language, lab: Lab, view: &LabView) -> (String, String) {
         let Some(board) = view.picture::<Board>() else { return Default::default() };
         let last = board.rows.last().map(|row| {

@@ -33,7 +33,7 @@ pub(crate) mod words;
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
-use lockstep_core::lab::{Lab, LabConfig, NodeName, Session};
+use lockstep_core::lab::{Choice, Lab, LabConfig, NodeName, Session};
 use lockstep_core::labs::system::SystemView;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::show::Part;
@@ -158,9 +158,15 @@ impl LabPage for SystemPage {
     }
 
     fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
-        let shop = &own(moved.now).shop;
-        let stock = shop.stock.iter().flat_map(|it| [it.sold.into(), it.price.into()]);
-        stock.chain([shop.shipped]).collect()
+        // The numbers of a rush are a matter of chance, so only a move's own sales count.
+        if verbs::has_rush(moved.session) || matches!(moved.choices, [Choice::Set { .. }]) {
+            return Vec::new();
+        }
+        let [before, now] = [moved.before, moved.now].map(|view| &own(view).shop);
+        let items = before.stock.iter().zip(&now.stock);
+        let stock =
+            items.flat_map(|(was, is)| [is.sold.abs_diff(was.sold), is.price.abs_diff(was.price)]);
+        stock.map(u64::from).chain([now.shipped.abs_diff(before.shipped)]).collect()
     }
 
     /// Draws no legend, because the picture has its own labels.

@@ -237,13 +237,25 @@ pub(crate) fn parted(names: Names) -> impl Iterator<Item = NodeId> {
     nodes.filter(move |node| has_homes || takes_side(names.name(*node)))
 }
 
-/// Returns the partition that separates a node from all others.
+/// Returns the partition that separates a node from all others. It replaces the partition that
+/// stands, so it keeps the sides of that one.
 pub(crate) fn cut_off(run: &Run, node: NodeId) -> Result<Choice, Reason> {
-    let others: Vec<_> = parted(run.session.names()).filter(|other| *other != node).collect();
-    if others.is_empty() {
+    let (names, cuts) = (run.session.names(), &run.scene.view.cuts);
+    let is_cut = |from: NodeId, to: NodeId| cuts.contains(&(names.name(from), names.name(to)));
+    let standing = run.applied().iter().rev().find_map(|(_, choice)| match choice {
+        Choice::Partition(sides) => Some(sides),
+        _ => None,
+    });
+    let stands = |sides: &&Vec<Vec<NodeId>>| matches!(&sides[..], [one, other, ..] if one.iter().any(|it| other.iter().any(|to| is_cut(*it, *to))));
+    let mut sides =
+        standing.filter(stands).cloned().unwrap_or_else(|| vec![parted(names).collect()]);
+    sides.iter_mut().for_each(|side| side.retain(|other| *other != node));
+    sides.retain(|side| !side.is_empty());
+    if sides.is_empty() {
         return Err(Reason::NobodyElse);
     }
-    Ok(Choice::Partition(vec![vec![node], others]))
+    sides.insert(0, vec![node]);
+    Ok(Choice::Partition(sides))
 }
 
 /// Returns the choice that gives a server an administrator's instruction.

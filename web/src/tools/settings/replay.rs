@@ -11,12 +11,13 @@ use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::renaming::renamed;
 use lockstep_core::lab::session::Move;
-use lockstep_core::lab::{Choice, LabConfig, Session};
+use lockstep_core::lab::{Choice, LabConfig, Names, Session};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::network::MessageId;
-use lockstep_core::sim::process::TimerKind;
+use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::run::Goal;
 
+use crate::player::interventions::update::parted;
 use crate::tools::settings::edit::bounds;
 
 /// The run that is wanted in place of the open one.
@@ -36,8 +37,11 @@ impl Wanted {
     }
 
     /// Translates a choice of the session `old`. Returns `None` if it names what this run lacks.
-    fn translated(&self, old: &Session, choice: &Choice) -> Option<Choice> {
-        let mut choice = renamed(choice, old.names(), self.config.names())?;
+    pub(crate) fn translated(&self, old: &Session, choice: &Choice) -> Option<Choice> {
+        let mut choice = match choice {
+            Choice::Partition(sides) => parting(sides, old.names(), self.config.names())?,
+            _ => renamed(choice, old.names(), self.config.names())?,
+        };
         let applies = self.config.allows(&choice) && !self.overrules(&choice);
         if let Choice::Set { setting, value } = &mut choice {
             *value = bounds(&self.config, AnySetting::numbered(*setting)?).clamp(*value);
@@ -46,10 +50,22 @@ impl Wanted {
     }
 }
 
+/// Translates a partition. It goes on without the nodes that are gone, and new ones join its
+/// largest side. Returns `None` if only one side is left.
+fn parting(sides: &[Vec<NodeId>], from: Names, to: Names) -> Option<Choice> {
+    let side =
+        |side: &Vec<NodeId>| Vec::from_iter(side.iter().filter_map(|it| to.id(from.name(*it))));
+    let mut sides = Vec::from_iter(sides.iter().map(side).filter(|side| !side.is_empty()));
+    let largest = sides.iter_mut().max_by_key(|side| side.len())?;
+    largest.extend(parted(to).filter(|node| from.id(to.name(*node)).is_none()));
+    largest.sort_unstable();
+    (sides.len() > 1).then_some(Choice::Partition(sides))
+}
+
 /// The result of a replay.
 #[derive(Debug)]
 pub(crate) struct Replayed {
-    /// The run. It has a cursor only if it ends in the manual mode, and then at its last move.
+    /// The run. It has a cursor only if the old one's time does not stand for it.
     pub(crate) scenario: Scenario,
     /// The number of moves and scripted choices of which nothing applies.
     pub(crate) left_out: usize,

@@ -9,7 +9,7 @@ use lockstep_core::sim::time::Moment;
 
 use crate::shared::run::{Origin, Run};
 use crate::tools::moves::History;
-use crate::tools::settings::replay::{Replayed, Wanted, replay};
+use crate::tools::settings::replay::{Replayed, Wanted};
 
 /// The earlier and the undone versions of the open run.
 #[derive(Debug, Default)]
@@ -41,13 +41,14 @@ struct Change {
 }
 
 impl Versions {
-    /// Records the open run, whose scenario is `present`. Returns the run that replaces it, and the
-    /// number of moves that it leaves out.
+    /// Records the open run, whose scenario is `present`. Returns the run that `replay` puts in its
+    /// place, and the number of moves that it leaves out.
     pub(crate) fn change(
         &mut self,
         run: &Run,
         present: Scenario,
         mut wanted: Wanted,
+        replay: impl FnOnce(&Session, &Wanted) -> Replayed,
     ) -> (Version, usize) {
         let present = self.version(run, present);
         let source = match self.last_change(&run.session) {
@@ -119,15 +120,17 @@ impl Versions {
     }
 }
 
-/// Gives a replayed run the view of the `present` one. It opens at the same time, or by hand at its
-/// last move.
+/// Gives a replayed run the view of the `present` one. It opens at its own cursor, or else at the
+/// same time.
 fn in_place_of(present: &Scenario, run: &Run, replayed: Scenario) -> Scenario {
     // Steps are counted differently in each run, so only the time is shared.
     let now = run.session.moment();
     let at = if now == Moment::START { now } else { Moment::after(now.time_us) };
-    let cursor = replayed.cursor.filter(|_| run.session.is_manual());
-    let cursor = cursor.or(Some(Cursor { branch: 0, at }));
-    let scenario = Scenario { cursor, until_us: present.until_us, ..replayed };
+    let cursor = replayed.cursor.filter(|_| run.session.is_manual() || !run.session.was_manual());
+    let cursor = cursor.unwrap_or(Cursor { branch: 0, at });
+    let last = replayed.choices.last().map_or(cursor.at, |(at, _)| cursor.at.max(*at));
+    let until_us = present.until_us.max(last.time_us);
+    let scenario = Scenario { cursor: Some(cursor), until_us, ..replayed };
     if scenario.config.lab() != present.config.lab() {
         return scenario;
     }

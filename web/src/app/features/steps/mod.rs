@@ -5,9 +5,11 @@
 //!
 //! - `walk`: the search for the steps' results;
 //! - `outcome`: a result as a value;
+//! - `lesson`: the same steps under another configuration;
 //! - `what_if`: the first step that ends differently under another configuration;
 //! - `story`: the steps as a story.
 
+pub(crate) mod lesson;
 mod outcome;
 pub(crate) mod story;
 #[cfg(test)]
@@ -107,6 +109,12 @@ fn show(model: &mut Model, index: usize) {
     autoplay::extend(model, end.time_us);
     model.run.player.pause();
     playback::set_out(&mut model.run, Goal::Moment(end));
+}
+
+/// Plays a step, and pauses at its result.
+fn play(model: &mut Model, index: usize) {
+    autoplay::extend(model, end_of(model, index).time_us);
+    autoplay::replaying::play(model, index, false);
 }
 
 /// Returns the moment of a step's result, or that of the next move if it comes first.

@@ -10,9 +10,9 @@ use crate::shared::run::Run;
 use crate::shared::words::Language;
 
 /// A step's outcome, without the names and numbers in its sentence.
-#[derive(Debug, PartialEq)]
+#[derive(Debug, Default, PartialEq)]
 pub(super) struct Outcome {
-    failed_checks: usize,
+    pub(super) failed_checks: usize,
     /// Whether a request is blocked, or the servers can serve none.
     is_stuck: bool,
     /// The end of the step's request to the store, if it has made one.
@@ -22,25 +22,25 @@ pub(super) struct Outcome {
 }
 
 impl Outcome {
-    /// Reads the outcome of the last move at the cursor. Returns `None` if the next move has come
-    /// before its result.
-    pub(super) fn of(run: &Run, is_cut_short: bool) -> Option<Self> {
+    /// Reads the outcome of the last move at the cursor, and tells whether that is its result.
+    pub(super) fn of(run: &Run) -> (Self, bool) {
         let answer = play::answer_at(run, Language::ENGLISH, &run.session, &run.scene.view);
-        let moved = play::moved(run, &run.session, &run.scene.view)?;
-        if is_cut_short && answer.as_ref().is_some_and(|it| !it.is_result) {
-            return None;
-        }
+        let is_result = answer.as_ref().is_none_or(|it| it.is_result);
+        let Some(moved) = play::moved(run, &run.session, &run.scene.view) else {
+            return (Self::default(), is_result);
+        };
         let mut claims = answer.iter().flat_map(|it| &it.claims);
         let reply = moved.choices.iter().find_map(|choice| {
             let Choice::Operate { node, .. } = choice else { return None };
             let last = moved.now.clients.iter().find(|it| it.node == *node)?.last.as_ref()?;
             Some((last.outcome, last.answer.clone()))
         });
-        Some(Self {
+        let outcome = Self {
             failed_checks: run.scene.checks.iter().filter_map(|it| it.verdict.failure()).count(),
             is_stuck: claims.any(|it| matches!(it, Claim::Blocked(_) | Claim::Serves(false))),
             reply,
             facts: page(run.scene.lab).facts(&moved),
-        })
+        };
+        (outcome, is_result)
     }
 }

@@ -45,7 +45,7 @@ fn make(model: &mut Model, action: crate::player::interventions::Action) {
 /// Changes a setting, and returns the line below the sentence once all steps are compared.
 fn change(model: &mut Model, action: settings::Action) -> String {
     play(model, Action::Settings(action));
-    while model.is_reading {
+    while model.is_reading || model.run.player.plays_move() {
         frame(model);
     }
     Rendered::of(model).texts(".difference span").concat()
@@ -193,16 +193,84 @@ fn pre_vote_spares_an_election_and_switching_back_restores_it() {
     assert_eq!(headline(model), said);
 }
 
-#[test]
-fn a_change_that_alters_no_step_still_ends_at_a_result() {
-    let model = &mut opened(Lab::Raft);
+/// Opens a lab, paused, so that each move is made at the last one's result.
+fn paused(lab: Lab) -> Model {
+    let mut model = opened(lab);
     model.run.player.pause();
-    tap(model, &PARTITION);
-    // The election now takes longer than the pause before the second move.
-    let line =
-        "Step 1 was not compared, because the next move cuts it short. The others end as before.";
-    assert_eq!(set(model, "pre_vote", 1), line);
-    assert_says(&headline(model), "steps down");
+    model
+}
+
+#[test]
+fn a_move_that_was_made_at_a_result_waits_for_the_new_one() {
+    for (keys, last) in [(&PARTITION[..], "steps down"), (&["write", "crash"], "is elected")] {
+        let model = &mut paused(Lab::Raft);
+        tap(model, keys);
+        let line = set(model, "pre_vote", 1);
+        assert_eq!(
+            line,
+            "Replayed with this change, each step ends as before.",
+            "{}",
+            headline(model)
+        );
+        assert_says(&headline(model), last);
+    }
+}
+
+#[test]
+fn a_move_after_a_pause_keeps_its_distance() {
+    let model = &mut paused(Lab::Detectors);
+    tap(model, &["pause"]);
+    crate::app::update::tests::seek(model, model.run.scene.moment.time_us + 300_000);
+    tap(model, &["pause"]);
+    assert_says(&set(model, "timeout", 2_000), "n1 hears nothing, and declares n2 failed.");
+    assert_eq!(Rendered::of(model).text("[aria-current=step]"), "1 Pause n2");
+    assert!(!headline(model).contains("declares"), "{}", headline(model));
+}
+
+#[test]
+fn the_first_step_that_differs_is_played() {
+    let model = &mut paused(Lab::Brokers);
+    tap(model, &["send"]);
+    make(model, Make(vec![Choice::Crash(NodeId(0))]));
+    tap(model, &["take"]);
+    act(model, [Action::Settings(settings::Action::Step(Counted::Named("copies"), 1))]);
+    while !model.run.player.plays_move() {
+        assert!(model.is_reading, "nothing is played");
+        frame(model);
+    }
+    while model.run.player.plays_move() {
+        frame(model);
+    }
+    assert_eq!(Rendered::of(model).text("[aria-current=step]"), "2 Crash n1");
+}
+
+#[test]
+fn a_partition_survives_another_number_of_servers() {
+    for servers in [4, 6] {
+        let model = &mut paused(Lab::Raft);
+        tap(model, &["partition"]);
+        change(model, settings::Action::Step(Counted::Servers, servers));
+        let Choice::Partition(sides) = &model.run.session.choices()[0].1 else { panic!() };
+        assert_eq!([sides[0].len(), sides[1].len()], [2, usize::try_from(servers).unwrap() - 2]);
+    }
+}
+
+#[test]
+fn cuts_add_up() {
+    let model = &mut paused(Lab::Raft);
+    make(model, CutOff(NodeId(4)));
+    make(model, CutOff(NodeId(3)));
+    assert_says(&headline(model), "n4 and n5 are cut off.");
+    tap(model, &["partition"]);
+    make(model, CutOff(N3));
+    assert_says(&headline(model), "n3 is cut off.");
+}
+
+#[test]
+fn a_stale_copy_is_a_difference() {
+    let model = &mut paused(Lab::Quorums);
+    tap(model, &["crash", "write", "crash", "read", "read"]);
+    assert_says(&set(model, "read_repair", 2), "With “Read repair");
 }
 
 #[test]

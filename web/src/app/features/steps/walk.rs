@@ -4,6 +4,7 @@
 //! works in slices of simulation steps, and remembers only values, never a session.
 
 use lockstep_core::lab::Session;
+use lockstep_core::lab::session::Move;
 use lockstep_core::scenario::Wording;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -27,8 +28,9 @@ const SLICE_STEPS: u64 = 1_000;
 #[derive(Debug)]
 pub(super) struct StepEnd {
     pub(super) at: Moment,
-    /// It is `None` if the next move has come first.
-    pub(super) outcome: Option<Outcome>,
+    /// Whether the next move has come before the result.
+    pub(super) is_cut_short: bool,
+    pub(super) outcome: Outcome,
 }
 
 /// A walk through the moves of one branch.
@@ -63,6 +65,25 @@ impl Walk {
             walk.advance();
         }
         walk
+    }
+
+    /// Makes one more move in the copy, and returns its moment and that of its result.
+    pub(super) fn make(&mut self, made: &Move) -> (Moment, Moment) {
+        self.run.session.go(Goal::Moment(made.at));
+        let (at, index) = (self.run.session.moment(), self.moves.len());
+        self.run.session.redo(&Move { at, choices: made.choices.clone() });
+        self.moves.push(at);
+        // The next move may come before this result, and must not fork the run.
+        let moved = self.run.session.clone();
+        self.reach(index, &mut { u64::MAX });
+        self.run.session = moved;
+        (at, self.ends[index].at)
+    }
+
+    /// Returns the first moment after the copy's last choice.
+    pub(super) fn last_choice(&self) -> Moment {
+        let last = self.moves.len().checked_sub(1);
+        last.map_or(Moment::START, |index| self.run.session.end_of_move(index))
     }
 
     /// Returns the copy's cursor.
@@ -132,7 +153,8 @@ impl Walk {
         self.search = end.rest;
         if end.rest.is_none() {
             self.run.refresh();
-            self.ends.push(StepEnd { at, outcome: Outcome::of(&self.run, Some(at) == next) });
+            let (outcome, is_result) = Outcome::of(&self.run);
+            self.ends.push(StepEnd { at, is_cut_short: Some(at) == next && !is_result, outcome });
         }
     }
 

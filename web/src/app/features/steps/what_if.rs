@@ -1,18 +1,21 @@
 //! The first step that ends differently after a change of the configuration.
 //!
-//! A replay keeps the moments of the moves, so those identify a step in both runs. A link carries
+//! A replay keeps the order of the moves, so that identifies a step in both runs. A link carries
 //! the replaced run. A released link does not, so its reader's comparison is with a guess: the
 //! value that the lab opens with.
 //!
 //! Two results are compared by their outcomes, which are values: failed checks, claims, replies and
 //! the lab's `facts`. Sentences are never compared.
 
-use lockstep_core::lab::Session;
+use std::mem::discriminant;
+
 use lockstep_core::lab::session::Move;
+use lockstep_core::lab::{Choice, Session};
 use lockstep_core::scenario::{Before, Scenario};
 
+use super::lesson::PAUSE_US;
 use super::walk::Walk;
-use super::{Steps, are_shown, begun, end_of, show, validity};
+use super::{Steps, are_shown, begun, end_of, play, show, validity};
 use crate::app::features::autoplay;
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
@@ -27,9 +30,11 @@ use crate::tools::settings::replay::{Wanted, replay};
 pub(crate) struct WhatIf {
     /// The walk through the replaced run. It stops at the step that ends differently.
     pub(crate) before: Walk,
+    /// For each step, the index of the same step in the replaced run.
+    pairs: Vec<Option<usize>>,
     /// The replaced run's moves that no longer apply, with their indexes.
     pub(crate) left_out: Vec<(usize, Move)>,
-    /// The steps that have no outcome in one of the runs, because the next move has come first.
+    /// The steps that cannot be compared, because the next move has come in mid-flight.
     pub(crate) cut_short: Vec<usize>,
     pub(crate) finding: Finding,
     pub(crate) source: Source,
@@ -59,22 +64,44 @@ pub(crate) enum Finding {
 /// Begins to compare the open run with the one that it has just replaced. Returns `false` if there
 /// are no steps to compare.
 pub(crate) fn begin(model: &mut Model, before: Session, source: Source) -> bool {
-    let (old, new) = (before.moves(), model.run.session.moves());
+    let old = before.moves();
     let is_same_lab = before.config().lab() == model.run.scene.lab;
     if old.is_empty() || !is_same_lab || before.was_manual() || !autoplay::is_on(model) {
         return false;
     }
-    let is_gone =
-        |(_, made): &(usize, Move)| new.binary_search_by_key(&made.at, |it| it.at).is_err();
-    let left_out = old.into_iter().enumerate().filter(is_gone).collect();
+    let pairs = pairs(&before, &model.run.session);
+    let mut kept = pairs.iter().flatten().peekable();
+    let left_out =
+        old.into_iter().enumerate().filter(|it| kept.next_if_eq(&&it.0).is_none()).collect();
     // The replaced run of a bug hunt would give the bug away.
     let is_sent = source != Source::Guessed && model.per_run.quiz.is_none();
     let sent = is_sent.then(|| Box::new(Before::capture(&before)));
     let (before, finding) = (Walk::new(&model.run, before), Finding::Comparing(0));
-    let what_if = WhatIf { before, left_out, cut_short: Vec::new(), finding, source };
+    let what_if = WhatIf { before, pairs, left_out, cut_short: Vec::new(), finding, source };
     let (valid, what_if) = (validity(model), Some(Box::new(what_if)));
     model.per_run.steps = Steps { valid, before: sent, what_if, ..Steps::default() };
     true
+}
+
+/// Finds each move of `new` in `old`, by its kind and its nodes. Either run may lack some.
+fn pairs(old: &Session, new: &Session) -> Vec<Option<usize>> {
+    let kinds = |session: &Session| {
+        let kind = |made: &Move| {
+            let choice = &made.choices[made.choices.len() - 1];
+            // A partition has other nodes in another cluster.
+            let nodes = if let Choice::Partition(_) = choice { Vec::new() } else { choice.nodes() };
+            (discriminant(choice), nodes.first().map(|node| session.names().name(*node)))
+        };
+        Vec::from_iter(session.moves().iter().map(kind))
+    };
+    let (old, new, mut next) = (kinds(old), kinds(new), 0);
+    let pair = |(index, kind)| {
+        let spare = (old.len() - next).saturating_sub(new.len() - index);
+        let found = (next..old.len()).take(spare + 1).find(|at| old[*at] == kind);
+        next = found.map_or(next, |at| at + 1);
+        found
+    };
+    new.iter().copied().enumerate().map(pair).collect()
 }
 
 /// Lists the variables that the run begins with at other values than its lab opens with, each with
@@ -130,15 +157,22 @@ impl WhatIf {
     /// Compares the steps from `first` on, as far as `budget` allows.
     fn compare(&mut self, now: &mut Walk, first: usize, budget: &mut u64) -> Finding {
         for index in first..now.moves.len() {
-            let Ok(old_index) = self.before.moves.binary_search(&now.moves[index]) else {
-                continue;
-            };
+            let Some(old_index) = self.pairs[index] else { continue };
             if !(self.before.reach(old_index, budget) && now.reach(index, budget)) {
                 return Finding::Comparing(index);
             }
-            match (&self.before.ends[old_index].outcome, &now.ends[index].outcome) {
-                (Some(was), Some(is)) if was != is => return Finding::Differs(index),
-                (Some(_), Some(_)) => {}
+            let ends = [(&self.before, old_index), (&*now, index)].map(|(walk, index)| {
+                let end = &walk.ends[index];
+                let is_in_flight =
+                    end.is_cut_short && end.at.time_us - walk.moves[index].time_us < PAUSE_US;
+                (&end.outcome, is_in_flight)
+            });
+            match ends {
+                [(was, _), (is, _)] if was.failed_checks != is.failed_checks => {
+                    return Finding::Differs(index);
+                }
+                [(was, false), (is, false)] if was != is => return Finding::Differs(index),
+                [(_, false), (_, false)] => {}
                 _ => self.cut_short.push(index),
             }
         }
@@ -163,7 +197,7 @@ pub(super) fn keep_up(model: &mut Model, budget: &mut u64) -> bool {
     what_if.finding = what_if.compare(Steps::walk(walk, run), first, budget);
     let (finding, is_own) = (what_if.finding, what_if.source == Source::Own);
     match finding {
-        Finding::Differs(index) if is_own => show(model, index),
+        Finding::Differs(index) if is_own => play(model, index),
         // The step at the cursor may take longer than it did.
         Finding::Same if is_own && !run.player.is_playing() => {
             let is_early = |it: &usize| model.run.session.moment() < end_of(model, *it);

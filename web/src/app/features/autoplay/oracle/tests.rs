@@ -4,7 +4,7 @@ use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::sim::process::NodeId;
 
 use super::walk::Tally;
-use super::{replay, walk};
+use super::{replay, walk, what_if};
 use crate::app::action::Action;
 use crate::app::features::autoplay::case_tests::{cache_with_leases, make, node, three_phase};
 use crate::app::update::playground::{opened, press};
@@ -88,6 +88,15 @@ mod long {
         let mut tally = Tally::default();
         for lab in Lab::with_protocol().filter(|lab| lab.name() != "example") {
             chosen_seeds(4, 230).for_each(|seed| walk::in_lab(lab, seed, &mut tally));
+        }
+        tally.judge();
+    }
+
+    #[test]
+    fn no_comparison_of_what_if_is_refuted() {
+        let mut tally = what_if::Tally::default();
+        for lab in Lab::with_protocol().filter(|lab| lab.name() != "example") {
+            chosen_seeds(24, 190).for_each(|seed| what_if::in_lab(lab, seed, &mut tally));
         }
         tally.judge();
     }
