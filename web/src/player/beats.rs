@@ -1,8 +1,10 @@
 //! The strip of beats: a numbered chip for each, and a button that skips or repeats them all.
 
+use std::ops::Range;
+
 use yew::prelude::*;
 
-use crate::shared::geometry::{Font, Form};
+use crate::shared::geometry::Font;
 use crate::shared::run::Run;
 use crate::shared::run::beats::{Beats, tone, words};
 use crate::shared::ui::Page;
@@ -13,6 +15,8 @@ use crate::shared::words::{Language, tr};
 /// The size of a chip's text and the room of its number and margins, in pixels: in a narrow strip,
 /// and in a wide one. `beats.css` has the same.
 const CHIP_PX: [[f64; 2]; 2] = [[12.0, 29.0], [13.0, 40.0]];
+/// The room of a chip that has only its number.
+const BARE_PX: f64 = 29.0;
 /// The widest strip that is narrow.
 const NARROW_PX: f64 = 384.0;
 
@@ -34,9 +38,12 @@ pub(crate) fn strip(run: &Run, beats: &Beats, room_px: f64, page: &Page<Action>)
     let (language, now) = (page.language, run.session.moment());
     let current = beats.current(now);
     let lines = Vec::from_iter(beats.list.iter().map(|beat| words::line(language, run, beat)));
-    let texts = texts(run, beats, &lines, room_px, language);
-    let scrolls = (!fit(&texts, room_px)).then_some("scrolls");
-    let chip = |(index, (line, text)): (usize, (&String, String))| {
+    // Of more beats than have room, the earliest give way.
+    let most = usize::try_from(whole((room_px / BARE_PX).floor())).unwrap_or(0).max(1);
+    let first = (current.unwrap_or(0) + 1).saturating_sub(most);
+    let shown = first..lines.len().min(first + most);
+    let texts = texts(run, beats, &lines, (shown.clone(), room_px), language);
+    let chip = |((index, line), text): ((usize, &String), String)| {
         let (beat, number) = (&beats.list[index], index + 1);
         let has_begun = Some(index) <= current;
         let is_current = Some(index) == current && beats.go_on_at(now);
@@ -71,7 +78,7 @@ pub(crate) fn strip(run: &Run, beats: &Beats, room_px: f64, page: &Page<Action>)
     let onclick = page.on::<MouseEvent>(action);
     html! {
         <div class="beats" role="group" aria-label={tr!(language, "Beats")}>
-            <ol class={scrolls}>{ for lines.iter().zip(texts).enumerate().map(chip) }</ol>
+            <ol>{ for shown.map(|index| (index, &lines[index])).zip(texts).map(chip) }</ol>
             if !run.window.reduced_motion {
                 <button class="once-more" {onclick}>
                     { icon(sign) }
@@ -82,24 +89,30 @@ pub(crate) fn strip(run: &Run, beats: &Beats, room_px: f64, page: &Page<Action>)
     }
 }
 
-/// Chooses the chips' texts: the lines if all have room, or else the names. If those have none,
-/// only the beat that plays has its name. At the result a finger can scroll through all of them.
+/// Chooses the texts of the chips that are `shown`: the lines if all have room, or else the names.
+/// If those have none, only the beat that plays has its name, and at the result the first few do.
 fn texts(
     run: &Run,
     beats: &Beats,
     lines: &[String],
-    room_px: f64,
+    (shown, room_px): (Range<usize>, f64),
     language: Language,
 ) -> Vec<String> {
-    if fit(lines, room_px) {
-        return lines.to_vec();
+    if fit(&lines[shown.clone()], room_px) {
+        return lines[shown].to_vec();
     }
-    let mut names = Vec::from_iter(beats.list.iter().map(|beat| words::name(language, run, beat)));
     let now = run.session.moment();
-    if !fit(&names, room_px) && (beats.go_on_at(now) || run.window.form == Form::Wide) {
-        let playing = beats.current(now).filter(|_| beats.go_on_at(now));
-        let others = names.iter_mut().enumerate().filter(|(index, _)| Some(*index) != playing);
+    let playing = beats.current(now).filter(|_| beats.go_on_at(now));
+    let name = |index: usize| words::name(language, run, &beats.list[index]);
+    let mut names = Vec::from_iter(shown.clone().map(name));
+    if playing.is_some() && !fit(&names, room_px) {
+        let others = shown.zip(&mut names).filter(|(index, _)| Some(*index) != playing);
         others.for_each(|(_, name)| name.clear());
+    }
+    for last in (0..names.len()).rev() {
+        if !fit(&names, room_px) {
+            names[last].clear();
+        }
     }
     names
 }

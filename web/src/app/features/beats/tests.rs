@@ -170,14 +170,19 @@ fn the_list_keeps_off_the_logs_while_the_run_goes_on() {
 }
 
 #[test]
-fn a_phone_names_the_beat_that_plays_and_at_the_result_scrolls_through_all_names() {
+fn a_phone_names_the_beat_that_plays_and_at_the_result_as_many_as_have_room() {
     let mut model = opened(Lab::Commit);
     model.run.window.form = Form::Narrow;
     tap(&mut model, "transfer");
     play_until(&mut model, |it| lines(it).len() == 3);
-    assert_eq!(texts(&model, ".beats > ol:not(.scrolls) span"), ["prepare"]);
+    assert_eq!(texts(&model, ".beats li span"), ["prepare"]);
     act(&mut model, [Any::Beats(Skip)]);
-    assert_eq!(count(&model, ".beats > .scrolls span"), 6);
+    assert_eq!(texts(&model, ".beats li span"), ["transfer", "prepared"]);
+
+    let mut model = visited("story=incident-cloudflare-2020&step=5");
+    model.run.window.form = Form::Narrow;
+    let (numbers, all) = (texts(&model, ".beats li b"), model.run.beats().unwrap().list.len());
+    assert!(all > 10 && numbers.len() == 10 && numbers[9] == all.to_string(), "{numbers:?}");
 }
 
 #[test]
