@@ -249,8 +249,11 @@ pub(crate) fn cut_off(run: &Run, node: NodeId) -> Result<Choice, Reason> {
     let stands = |sides: &&Vec<Vec<NodeId>>| matches!(&sides[..], [one, other, ..] if one.iter().any(|it| other.iter().any(|to| is_cut(*it, *to))));
     // A node on no side would reach the one that is cut off.
     let is_whole = |sides: &&Vec<Vec<NodeId>>| parted(names).all(|it| sides.concat().contains(&it));
-    let mut sides =
-        standing.filter(stands).filter(is_whole).cloned().unwrap_or_else(|| vec![parted(names).collect()]);
+    let mut sides = standing
+        .filter(stands)
+        .filter(is_whole)
+        .cloned()
+        .unwrap_or_else(|| vec![parted(names).collect()]);
     sides.iter_mut().for_each(|side| side.retain(|other| *other != node));
     sides.retain(|side| !side.is_empty());
     if sides.is_empty() {
