@@ -173,8 +173,10 @@ impl Report {
             stated(language, headline, &self.lies.clone().unwrap_or_else(own))
         };
         let failed_check = || {
-            let (text, since_us) = run.failed_check(language)?;
-            Some(trouble(Kind::FailedCheck, since_us, text, since_failure()))
+            let told = run.failed_check(language)?;
+            // After a harm, the situation would sound as if all were well.
+            let remark = if told.label.is_empty() { since_failure() } else { told.label };
+            Some(trouble(Kind::FailedCheck, told.time_us, told.sentence, remark))
         };
         let harm_by_liars = || {
             let (_, failure) = main_failure_by_liars(checks)?;

@@ -122,9 +122,9 @@ fn value_name(language: Language, lab: Lab, variable: Variable, value: u64) -> S
     option.map_or_else(|| value.to_string(), |it| words(lab).term(language, it).to_owned())
 }
 
-/// Draws the list of rules to break, which are those of the bug hunt.
+/// Draws the list of rules to break.
 fn rules(page: &Page<Action>, lab: Lab, planted: Option<AnyBug>) -> Option<Html> {
-    let (language, mut bugs) = (page.language, Quiz::guessed(lab));
+    let (language, mut bugs) = (page.language, Quiz::breakable(lab));
     bugs.extend(planted.filter(|it| !bugs.contains(it)));
     let label = tr!(language, "Break a rule");
     let none = if planted.is_some() { tr!(language, "Break no rule") } else { label };

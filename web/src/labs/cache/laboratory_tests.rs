@@ -187,10 +187,11 @@ fn a_broken_connection_is_drawn_between_its_nodes_and_on_their_lanes() {
 fn a_failed_check_is_the_headline_with_the_values_that_show_it() {
     let story = Story::ALL.into_iter().find(|it| it.name() == "cache-bug-swap-on-shared");
     let mut model = at(story.expect("the story exists").json(), 20_000);
-    assert!(!words(&model, "#headline").contains("” fails"));
+    assert!(!words(&model, ".situation").contains("” fails"));
     go_to(&mut model, 200_000);
     let shown = "n2 read x = 0, the last write was 1";
-    assert_eq!(words(&model, "#headline"), format!("“Data value” fails: {shown}"));
+    assert_eq!(words(&model, "#headline"), "n2 has read x = 0, although 1 was written last.");
+    assert_says(&model, ".situation", &format!("“Data value” fails: {shown}"));
     show(&mut model, Tab::Checks);
     assert_says(&model, "#panel .failure", shown);
 }

@@ -13,6 +13,7 @@ use lockstep_core::scenario::gallery::{CacheStory, Story};
 use crate::labs::cache::words::bus::message_name;
 use crate::labs::cache::words::cell_name;
 use crate::shared::hop::Hop;
+use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::queries::Asked;
 use crate::shared::words::stories::tables;
 use crate::shared::words::{LabWords, Language, say, tr};
@@ -22,6 +23,10 @@ pub(crate) struct CacheWords;
 pub(crate) static WORDS: CacheWords = CacheWords;
 
 impl LabWords for CacheWords {
+    fn harm(&self, language: Language, failed: &Failed<'_>) -> Option<Harm> {
+        super::words::harm::of(language, failed)
+    }
+
     fn hop(&self, _: Language, names: Names, hop: &Hop) -> Option<String> {
         let about = hop.message.coherence()?;
         Some(message_name(about.says, about.words.is_some(), names.bus).to_owned())

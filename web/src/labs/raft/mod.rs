@@ -3,6 +3,7 @@
 //! Its `keys` and its `answer` to a move load later: see [`playground`].
 
 mod answer;
+mod harm;
 mod keys;
 pub(crate) mod playground;
 mod reach;
@@ -39,6 +40,7 @@ use crate::shared::hop::Hop;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::state_icon;
+use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::messages::paper_name;
 use crate::shared::words::queries::Asked;
 use crate::shared::words::stories::tables;
@@ -220,6 +222,10 @@ pub(crate) struct RaftWords;
 pub(crate) static WORDS: RaftWords = RaftWords;
 
 impl LabWords for RaftWords {
+    fn harm(&self, language: Language, failed: &Failed<'_>) -> Option<Harm> {
+        harm::of(language, failed)
+    }
+
     fn hop(&self, language: Language, _: Names, hop: &Hop) -> Option<String> {
         let Message::Request { command, .. } = &hop.payload else { return None };
         let Command::Store(operation) = &**command else { return None };

@@ -8,6 +8,7 @@ use lockstep_core::labs::system::lab_of_topic;
 use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 use lockstep_core::scenario::gallery::{Story, SystemStory};
 
+use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::queries::Asked;
 use crate::shared::words::stories::tables;
 use crate::shared::words::{LabWords, Language, tr, words};
@@ -17,6 +18,10 @@ pub(crate) struct SystemWords;
 pub(crate) static WORDS: SystemWords = SystemWords;
 
 impl LabWords for SystemWords {
+    fn harm(&self, language: Language, failed: &Failed<'_>) -> Option<Harm> {
+        super::words::harm::of(language, failed)
+    }
+
     fn layer(&self, language: Language, layer: u8, ends: [&str; 2]) -> [String; 2] {
         super::beats::words(language, layer, ends)
     }

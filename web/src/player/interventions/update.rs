@@ -246,7 +246,10 @@ pub(crate) fn cut_off(run: &Run, node: NodeId) -> Result<Choice, Reason> {
         Choice::Partition(sides) => Some(sides),
         _ => None,
     });
-    let stands = |sides: &&Vec<Vec<NodeId>>| matches!(&sides[..], [one, other, ..] if one.iter().any(|it| other.iter().any(|to| is_cut(*it, *to))));
+    let is_cut_apart = |one: &[NodeId], other: &[NodeId]| {
+        one.iter().any(|from| other.iter().any(|to| is_cut(*from, *to)))
+    };
+    let stands = |sides: &&Vec<Vec<NodeId>>| sides.len() > 1 && is_cut_apart(&sides[0], &sides[1]);
     // A node on no side would reach the one that is cut off.
     let is_whole = |sides: &&Vec<Vec<NodeId>>| parted(names).all(|it| sides.concat().contains(&it));
     let mut sides = standing

@@ -465,7 +465,7 @@ fn figure_8_is_solved_in_21_taps() {
         apply(&mut model, action);
         assert_eq!(solving(&model).moves_left(), left - 1, "{tap}");
     }
-    assert_says(&model, ".exercise-said", "“Leader completeness” fails: n5");
+    assert_says(&model, ".exercise-said", "n5 won without the committed");
     click(&mut model, Any::Exercise(Action::Check));
     assert_says(&model, "html", "The goal is met");
 }

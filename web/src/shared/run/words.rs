@@ -1,14 +1,15 @@
 //! The texts about a run: failed checks, refused actions, and the clients' history.
 
-use lockstep_core::check::Check;
 use lockstep_core::check::linearizability::Verdict;
+use lockstep_core::check::{self, Check};
 use lockstep_core::lab::Names;
 use lockstep_core::lab::view::{OperationView, OutcomeView};
 use lockstep_core::labs::raft::operation_outcome::{Holders, OperationOutcome, State, Turn};
 
 use crate::shared::run::history::Judged;
 use crate::shared::run::{Reason, Run};
-use crate::shared::words::{Language, plural, say, tr, words};
+use crate::shared::words::harm::{Failed, Harm};
+use crate::shared::words::{Language, plural, say, sentences, tr, words};
 
 impl Run {
     /// Says what a failed check has found, if the lab records that.
@@ -16,20 +17,58 @@ impl Run {
         words(self.scene.lab).finding(language, self.session.names(), &self.scene.view, check)
     }
 
-    /// Describes the failure that came first, if a check has failed.
+    /// Describes the failure that matters most, if a check has failed.
     #[must_use]
     pub fn first_failure(&self, language: Language) -> Option<String> {
-        self.failed_check(language).map(|(text, _)| text)
+        self.failed_check(language).map(|told| told.sentence)
     }
 
-    /// Returns that description, with the time of the failure.
-    pub(crate) fn failed_check(&self, language: Language) -> Option<(String, u64)> {
+    /// Tells the first failure that has done harm, or else the first.
+    pub(crate) fn failed_check(&self, language: Language) -> Option<ToldFailure> {
+        let (session, view) = (&self.session, &*self.scene.view);
         let checks = &self.scene.checks;
         let failed = checks.iter().filter_map(|it| Some((it.verdict.failure()?, it.check)));
-        let (failure, check) = failed.min_by_key(|(failure, _)| failure.step)?;
-        let named = || language.first_failure(checks, self.session.names());
-        Some((self.finding(language, check).or_else(named)?, failure.moment.time_us))
+        let (first, check) = failed.min_by_key(|(failure, _)| failure.step)?;
+        if let Some(sentence) = self.finding(language, check) {
+            return Some(ToldFailure {
+                sentence,
+                label: String::new(),
+                time_us: first.moment.time_us,
+            });
+        }
+        // A failure that an assumption excuses is no trouble of this kind.
+        let failed = checks.iter().filter_map(|it| match &it.verdict {
+            check::Verdict::Fails(failure) => {
+                Some(Failed { check: it.check, failure, session, view })
+            }
+            _ => None,
+        });
+        let told = failed.map(|it| (it, words(it.check.lab()).harm(language, &it)));
+        let mut told = Vec::from_iter(told);
+        told.sort_by_key(|(it, _)| it.failure.step);
+        let is_only_possible = |harm: &Option<Harm>| matches!(harm, Some(Harm::Possible(_)));
+        let first = told.iter().position(|(_, harm)| !is_only_possible(harm)).unwrap_or(0);
+        let (Failed { check, failure, .. }, harm) = told.into_iter().nth(first)?;
+        let label = language.failed(check, failure, session.names());
+        let (sentence, label) = match harm {
+            Some(Harm::Done(sentence)) => (sentence, label),
+            Some(Harm::Possible(sentence)) => {
+                let is_harmless = self.violation().is_none();
+                let so_far = is_harmless.then(|| say!(language, "That alone is no harm yet."));
+                (sentences([sentence, so_far.unwrap_or_default()]), label)
+            }
+            None => (label, String::new()),
+        };
+        Some(ToldFailure { sentence, label, time_us: failure.moment.time_us })
     }
+}
+
+/// A failed check in words.
+pub(crate) struct ToldFailure {
+    pub(crate) sentence: String,
+    /// The check's name with its evidence, unless that is the sentence.
+    pub(crate) label: String,
+    pub(crate) time_us: u64,
 }
 
 impl Language {

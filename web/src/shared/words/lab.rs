@@ -12,6 +12,7 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::shared::hop::Hop;
 use crate::shared::table::Table;
+use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::queries::Asked;
 use crate::shared::words::{Language, tr};
 
@@ -151,6 +152,11 @@ pub trait LabWords: Sync {
 
     /// Says in whole sentences what a failed check has found, if the lab's view records that.
     fn finding(&self, _: Language, _: Names, _: &LabView, _: Check) -> Option<String> {
+        None
+    }
+
+    /// Tells a failed check as the harm that it means, if the lab has words for that.
+    fn harm(&self, _: Language, _: &Failed<'_>) -> Option<Harm> {
         None
     }
 

@@ -17,6 +17,7 @@ pub(crate) mod events;
 pub(crate) mod evidence;
 pub(crate) mod file_problems;
 pub(crate) mod findings;
+pub mod harm;
 pub(crate) mod incidents;
 pub(crate) mod joining;
 pub(crate) mod lab;

@@ -31,6 +31,11 @@ pub trait LabQuiz: Sync {
         GUESSED.into_iter().map(AnyBug::Raft).collect()
     }
 
+    /// Returns the bugs that free play offers under "Break a rule".
+    fn breakable(&self) -> Vec<AnyBug> {
+        self.guessed()
+    }
+
     /// Returns a configuration with `bug` planted, and with the features that it needs to show.
     fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig;
 }
@@ -114,6 +119,11 @@ impl Quiz {
     #[must_use]
     pub fn guessed(lab: Lab) -> Vec<AnyBug> {
         LABS.of(lab).guessed()
+    }
+
+    /// Returns the bugs that `lab` offers under "Break a rule".
+    pub(crate) fn breakable(lab: Lab) -> Vec<AnyBug> {
+        LABS.of(lab).breakable()
     }
 
     /// Builds a quiz's scenario. The random number `drawn` selects the bug and the seed.

@@ -9,6 +9,8 @@
 //! - `what_if`: the first step that ends differently under another configuration;
 //! - `story`: the steps as a story.
 
+#[cfg(test)]
+mod harm_tests;
 pub(crate) mod lesson;
 mod outcome;
 pub(crate) mod story;

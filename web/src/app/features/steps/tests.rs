@@ -463,7 +463,7 @@ fn every_variable_and_rule_of_every_lab_can_be_changed() {
             assert!(values.into_iter().all(is_valid), "{it:?}");
             assert!(Story::ALL.iter().any(|story| story.name() == it.story), "{it:?}");
         }
-        for bug in Quiz::guessed(lab) {
+        for bug in Quiz::breakable(lab) {
             let config = count::planting(session.config(), Some(bug)).expect("it can be planted");
             assert_eq!(count::planting(&config, None).as_ref(), Some(session.config()));
         }

@@ -3,6 +3,7 @@
 pub(crate) mod bugs;
 pub(crate) mod checks;
 pub(crate) mod form;
+pub(crate) mod harm;
 pub(crate) mod load;
 mod notes;
 pub(crate) mod promises;

@@ -5,6 +5,7 @@ pub(crate) mod bugs;
 pub(crate) mod bus;
 pub(crate) mod checks;
 pub(crate) mod evidence;
+pub(crate) mod harm;
 pub(crate) mod mesi;
 pub(crate) mod notes;
 pub(crate) mod queries;

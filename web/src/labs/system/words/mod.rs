@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::NodeName;
 
+pub(crate) mod harm;
 pub(crate) mod notes;
 pub(crate) mod queries;
 pub(crate) mod rules;

@@ -109,7 +109,7 @@ fn wait(model: &mut Model, time_us: u64) {
 /// Lists the changes that "What if" offers. A setting is drawn as often as all rules together.
 fn options(model: &Model) -> Vec<settings::Action> {
     let (session, mut options) = (&model.run.session, Vec::new());
-    let bugs = Quiz::guessed(model.run.scene.lab);
+    let bugs = Quiz::breakable(model.run.scene.lab);
     for variable in variables(model.run.scene.lab) {
         let Some((value, bounds)) = count::value(session, variable.counted) else { continue };
         let values = match variable.values {

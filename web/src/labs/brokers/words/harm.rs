@@ -1,0 +1,56 @@
+//! The queue's failed checks as harm.
+
+use lockstep_core::check::Check;
+use lockstep_core::lab::NodeName;
+use lockstep_core::labs::brokers::checks::BrokerCheck;
+
+use crate::shared::words::harm::{Failed, Harm};
+use crate::shared::words::{Language, say};
+
+pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
+    let Check::Broker(check) = failed.check else { return None };
+    let (nodes, message) = (failed.nodes(), failed.failure.index?);
+    Some(match (check, &nodes[..]) {
+        (BrokerCheck::Kept, [] | [NodeName::Server(_)]) => Harm::Done(say!(
+            language,
+            "Message {message} was confirmed as stored, but no broker has it now."
+        )),
+        (BrokerCheck::Kept, [producer]) => Harm::Possible(say!(
+            language,
+            "{producer} was told that message {message} is stored, although too few disks have it."
+        )),
+        (BrokerCheck::DoneByWork, [broker]) => Harm::Done(say!(
+            language,
+            "{broker} counts message {message} as done, although no consumer has processed it."
+        )),
+        (BrokerCheck::DeliveredAgain, [broker]) => Harm::Done(say!(
+            language,
+            "Message {message} is overdue, because {broker} does not deliver it."
+        )),
+        (BrokerCheck::OneHolder, [broker, one, other]) => Harm::Done(say!(
+            language,
+            "{broker} gave message {message} to {other} before the time of {one} had run out."
+        )),
+        (BrokerCheck::StaysDone, [broker @ NodeName::Server(_)]) => Harm::Done(say!(
+            language,
+            "{broker} has delivered message {message} again, although its ack was confirmed."
+        )),
+        (BrokerCheck::StaysDone, [consumer]) => Harm::Possible(say!(
+            language,
+            "{consumer} was told that message {message} is done, although too few disks say so."
+        )),
+        (BrokerCheck::InPlace, []) => Harm::Possible(say!(
+            language,
+            "Message {message} stays off the brokers that the ring names for it."
+        )),
+        (BrokerCheck::GroupInOrder, [broker]) => Harm::Done(say!(
+            language,
+            "{broker} has delivered message {message} before an earlier one of its group was done."
+        )),
+        (BrokerCheck::PutOnce, [broker]) => Harm::Done(say!(
+            language,
+            "{broker} has stored message {message} as new, although that put was known already."
+        )),
+        _ => return None,
+    })
+}

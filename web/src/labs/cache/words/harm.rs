@@ -1,0 +1,31 @@
+//! The caches' failed checks as harm.
+
+use lockstep_core::check::Evidence;
+use lockstep_core::labs::cache::checks::{self, Seen};
+
+use crate::shared::words::harm::{Failed, Harm};
+use crate::shared::words::{Language, say};
+
+pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
+    let Evidence::Cache(evidence) = failed.failure.evidence.as_ref()?;
+    let names = failed.session.names();
+    let shown = language.evidence(failed.failure.line(), evidence, names);
+    Some(match *evidence {
+        checks::Evidence::Value { seen: Seen::Read, node, address, found, written } => {
+            let node = names.name(node);
+            Harm::Done(say!(
+                language,
+                "{node} has read {address} = {found}, although {written} was written last."
+            ))
+        }
+        checks::Evidence::Waits { .. } => {
+            Harm::Done(say!(language, "A processor is stuck: {shown}."))
+        }
+        checks::Evidence::Value { .. } | checks::Evidence::States(_) => {
+            Harm::Possible(say!(language, "A read could now get an old value: {shown}."))
+        }
+        checks::Evidence::Directory { .. } => {
+            Harm::Possible(say!(language, "The next write could miss a copy: {shown}."))
+        }
+    })
+}
