@@ -38,7 +38,11 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
 pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
     let Some(Board::Decree(decree)) = moved.now.picture() else { return Vec::new() };
     let is_chosen = |it: &Letter| decree.chosen.iter().any(|row| proposed(row) == it.name());
-    Letter::ALL.iter().map(|it| is_chosen(it).into()).collect()
+    let has_proposer = |view: &LabView| {
+        view.declared_nodes().iter().any(|it| it.up && is_proposing(view, it.node))
+    };
+    let goes_on = has_proposer(moved.now) && moved.stays(has_proposer);
+    Letter::ALL.iter().map(is_chosen).chain([goes_on]).map(u64::from).collect()
 }
 
 /// Tells whether a server still tries to have a value chosen.

@@ -98,6 +98,8 @@ mod long {
         for lab in Lab::with_protocol().filter(|lab| lab.name() != "example") {
             chosen_seeds(24, 190).for_each(|seed| what_if::in_lab(lab, seed, &mut tally));
         }
+        // In this lesson, a duel goes on after its value is chosen.
+        what_if::in_lab(Lab::Paxos, 5_108, &mut tally);
         tally.judge();
     }
 

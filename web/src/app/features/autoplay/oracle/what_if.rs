@@ -30,8 +30,9 @@ use crate::tools::settings::{self, count};
 const MAX_MOVES: usize = 5;
 /// The pauses between two moves, in a lesson that has any.
 const PAUSES_US: [u64; 3] = [0, 30_000, 400_000];
-/// The time in which the messages of a move land.
+/// The time in which the messages of a move land, and that for which a difference must last.
 const LANDING_US: u64 = 60_000;
+const LASTING_US: u64 = 3_000_000;
 
 /// The counts of a sample, and the lessons whose comparison is refuted.
 #[derive(Default)]
@@ -160,7 +161,12 @@ fn refute(
         if was.checks != is.checks || was.results != is.results {
             return Some(format!("step {} differs: {was:?}, {is:?}", step + 1));
         }
-        if are_states_due && was.states != is.states {
+        // A step that is only slower, as in releasing a lock, is no difference.
+        let lasts = || {
+            settled_states(old, old_results[step], LASTING_US)
+                != settled_states(new, new_results[step], LASTING_US)
+        };
+        if are_states_due && was.states != is.states && lasts() {
             return Some(format!("step {} differs in states: {was:?}, {is:?}", step + 1));
         }
     }
@@ -210,18 +216,17 @@ impl Seen {
         Self {
             checks: failed.map(|it| format!("{:?}", it.check)).collect(),
             results: ended.map(|it| format!("{} {:?}", it.client, it.answer)).collect(),
-            states: settled_states(&session),
+            states: settled_states(&session, moment, LANDING_US),
         }
     }
 }
 
-/// Lists the lasting states once the messages in flight at the cursor have landed, with no further
-/// move. A stale leader steps down by chance, so two leaders count as one.
-fn settled_states(session: &Session) -> Vec<String> {
-    let now = session.moment();
+/// Lists the lasting states some time after a moment, with no further move. A stale leader steps
+/// down by chance, so two leaders count as one.
+fn settled_states(session: &Session, now: Moment, after_us: u64) -> Vec<String> {
     let choices = session.choices().iter().filter(|(at, _)| *at < now).cloned().collect();
     let mut session = Session::open(session.config(), session.seed(), choices);
-    session.go(Goal::Moment(Moment::after(now.time_us + LANDING_US)));
+    session.go(Goal::Moment(Moment::after(now.time_us + after_us)));
     let lanes = session.lanes(0);
     let last = lanes.iter().filter_map(|lane| lane.bands.last().map(Lane::state));
     let mut states = Vec::from_iter(last.filter(is_lasting).map(|it| format!("{it:?}")));
