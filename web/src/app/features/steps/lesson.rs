@@ -6,8 +6,8 @@
 //! - one that was made in mid-flight stays in mid-flight;
 //! - one that was made after a pause keeps its distance, since the pause may be its point.
 
-use lockstep_core::lab::Session;
 use lockstep_core::lab::session::Move;
+use lockstep_core::lab::{LabConfig, Session};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
@@ -22,6 +22,8 @@ pub(super) const PAUSE_US: u64 = 250_000;
 /// The interval at which a new run is examined for its first leader, and the most such probes.
 const PROBE_US: u64 = 10_000;
 const MAX_PROBES: u64 = 200;
+/// The most simulation steps before a lesson's last move. Raft takes about 18 minutes for them.
+const MAX_STEPS: u64 = 200_000;
 
 /// A step in both runs.
 #[derive(Clone, Copy)]
@@ -58,7 +60,7 @@ impl Step {
 /// Replays the current branch of `old`, with the window of the `open` run. The result has the
 /// cursor that stands for that of `old`.
 pub(crate) fn replay(open: &Run, old: &Session, wanted: &Wanted) -> Replayed {
-    if !is_lesson(old) {
+    if !is_lesson(old, &wanted.config) {
         return replay::replay(old, wanted);
     }
     let empty =
@@ -94,10 +96,17 @@ pub(crate) fn replay(open: &Run, old: &Session, wanted: &Wanted) -> Replayed {
     }
 }
 
-/// Tells whether a run has only moves, which were made with time running.
-fn is_lesson(session: &Session) -> bool {
-    let count = session.choices().len();
-    count > 0 && (0..count).all(|index| session.is_by_hand(index)) && !session.was_manual()
+/// Tells whether a run has only moves, which were made with time running, and whether it is quick
+/// to replay under `config` too. Any other replay is left to the player, which works in slices.
+fn is_lesson(old: &Session, config: &LabConfig) -> bool {
+    let Some((last, _)) = old.choices().last() else { return false };
+    let is_quiet = [old.config(), config].iter().all(|it| it.load_us.is_none());
+    let is_same_lab = old.config().lab() == config.lab() && !config.lab().has_program();
+    (0..old.choices().len()).all(|index| old.is_by_hand(index))
+        && is_quiet
+        && is_same_lab
+        && !old.was_manual()
+        && old.steps_before(old.current_branch(), *last) <= MAX_STEPS
 }
 
 /// Returns the step before the first move. If the servers knew a leader at that move, it waits

@@ -1,6 +1,6 @@
 //! Steps, links that tell them, and "What if".
 
-use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::lab::{Choice, Lab, LabConfig};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
@@ -22,6 +22,7 @@ use crate::shared::run::{self, Replay};
 use crate::shared::words::Language;
 use crate::tools::moves;
 use crate::tools::quiz::Quiz;
+use crate::tools::settings::replay::Wanted;
 use crate::tools::settings::{self, count};
 
 const PARTITION: [&str; 4] = ["partition", "write", "write", "partition"];
@@ -253,6 +254,21 @@ fn a_partition_survives_another_number_of_servers() {
         let Choice::Partition(sides) = &model.run.session.choices()[0].1 else { panic!() };
         assert_eq!([sides[0].len(), sides[1].len()], [2, usize::try_from(servers).unwrap() - 2]);
     }
+}
+
+#[test]
+fn under_a_load_the_moves_keep_their_times() {
+    let model = &mut paused(Lab::Raft);
+    tap(model, &["write", "crash"]);
+    let (old, mut config) = (&model.run.session, model.run.session.config().clone());
+    config.features.pre_vote = true;
+    let replayed = |config: &LabConfig| {
+        let wanted = Wanted { config: config.clone(), seed: old.seed(), pinned: Vec::new() };
+        super::lesson::replay(&model.run, old, &wanted).scenario.choices
+    };
+    assert_ne!(replayed(&config), old.choices());
+    config.load_us = Some(100_000);
+    assert_eq!(replayed(&config), old.choices());
 }
 
 #[test]
