@@ -1,6 +1,6 @@
 //! The words of the example lab of `docs/adding-a-lab.md`.
 
-use crate::labs::declared::dictionary::{Dictionary, entry, event, question, statement};
+use crate::labs::declared::dictionary::{Dictionary, entry, event, harm, question, statement};
 use crate::shared::words::text;
 
 /// The lab's words.
@@ -37,5 +37,13 @@ pub const WORDS: Dictionary = Dictionary {
             .about(text!("A finished write, or a later one, is on the disks of a majority.")),
         entry("write_finishes", text!("Writes finish"))
             .about(text!("Once faults stop, the pending write finishes.")),
+        harm(
+            "write_durable",
+            text!("The write of {nodes} has finished, but would not survive a crash."),
+        ),
+        harm(
+            "write_finishes",
+            text!("The faults are over, but the write of {nodes} is still stuck."),
+        ),
     ],
 };

@@ -1,6 +1,7 @@
 //! The sentences that several labs share: for faults, forced timers and refused instructions.
 
 use lockstep_core::lab::{Choice, NodeName, Note, What};
+use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::{NodeId, TimerKind};
@@ -63,7 +64,11 @@ pub(crate) fn of_client(language: Language, moved: &Moved<'_>) -> Option<Answer>
     let NodeName::Client(_) = names.name(node) else { return None };
     let fault = || moved.fault_between(node, NodeSet::first(names.servers).iter());
     Some(Answer::result(match moved.is_repair() {
-        true if let Some(fault) = fault() => fault.stated(language, names),
+        true if let Some(fault) = fault() => {
+            let can_send = !fault.concerns(node);
+            let effect = can_send.then(|| say!(language, "It can send requests again."));
+            sentences([effect.unwrap_or_default(), fault.stated(language, names)])
+        }
         true => say!(language, "It reaches every server, and can send requests again."),
         false => say!(language, "The servers do not need it, and keep their state."),
     }))
@@ -75,7 +80,12 @@ pub(crate) fn refusal(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let (names, events) = (moved.session.names(), moved.last.first_events());
     let event = events.iter().find(|it| matches!(it.what, What::Noted(Note::Unwilling { .. })));
     let event = event.or_else(|| events.iter().find(|it| matches!(it.what, What::Ignored(..))))?;
-    Some(Answer::result(language.event(names, event)?))
+    let needs_commit = matches!(
+        event.what,
+        What::Noted(Note::Unwilling { reason: Unwillingness::NothingCommitted })
+    );
+    let advice = needs_commit.then(|| say!(language, "Write a value first."));
+    Some(Answer::result(sentences([language.event(names, event)?, advice.unwrap_or_default()])))
 }
 
 /// Says which timer a move has made expire, and what its node has done about that.

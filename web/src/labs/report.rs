@@ -21,6 +21,7 @@ use crate::player::interventions::lie;
 use crate::shared::run::history::Judged;
 use crate::shared::run::narration::Narrated;
 use crate::shared::run::small_quorums::failure_by_quorums;
+use crate::shared::run::words::Gravity;
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::joining::{stated, without_reason};
 use crate::shared::words::liars::main_failure_by_liars;
@@ -172,11 +173,13 @@ impl Report {
             };
             stated(language, headline, &self.lies.clone().unwrap_or_else(own))
         };
+        let told = run.failed_check(language);
+        let is_done = told.as_ref().is_none_or(|it| it.gravity == Gravity::Done);
         let failed_check = || {
-            let told = run.failed_check(language)?;
+            let told = told?;
             // After a harm, the situation would sound as if all were well.
-            let remark = if told.label.is_empty() { since_failure() } else { told.label };
-            Some(trouble(Kind::FailedCheck, told.time_us, told.sentence, remark))
+            let remark = if told.remark.is_empty() { since_failure() } else { told.remark };
+            Some(trouble(Kind::FailedCheck, told.at.time_us, told.sentence, remark))
         };
         let harm_by_liars = || {
             let (_, failure) = main_failure_by_liars(checks)?;
@@ -206,7 +209,13 @@ impl Report {
                 why,
             ))
         };
-        let of_checks = failed_check().or_else(harm_by_liars).or_else(small_quorums);
+        // A wrong read is the harm that such a failure has made possible.
+        let of_checks = (!is_done)
+            .then(wrong_read)
+            .flatten()
+            .or_else(failed_check)
+            .or_else(harm_by_liars)
+            .or_else(small_quorums);
         of_checks.or_else(impossible_logs).or_else(wrong_read)
     }
 

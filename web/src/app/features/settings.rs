@@ -28,6 +28,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
             let wanted = Wanted { config, seed: model.run.session.seed(), pinned: Vec::new() };
             keeping_alive(model, |model| change_and_compare(model, wanted))
         }),
+        Action::ShowMe => steps::show_me::begin(model),
         Action::Member(node) => Some(members::toggle(model, node)),
         Action::Aim(pane) => {
             model.dialog = Some(Dialog::Settings(pane));

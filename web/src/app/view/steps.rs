@@ -12,7 +12,7 @@ use crate::tools::moves::words;
 /// Draws the moves of the current branch.
 pub(crate) fn of_moves(model: &Model, page: &Context) -> Html {
     let (run, language, made) = (&model.run, page.language, model.run.session.moves());
-    let name = |index: usize| words::name(language, run.session.names(), &made[index].choices);
+    let name = |index: usize| words::name(language, &run.session, &made[index].choices);
     let send = page.dispatch.reform(Action::Steps);
     Steps { count: made.len(), begun: begun(run), name: &name, caption: None, send, language }
         .draw(run)

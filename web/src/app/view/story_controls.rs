@@ -106,7 +106,7 @@ fn steps(model: &Model, telling: &Telling, page: &Context) -> Html {
         (captions.len(), telling.step(run).map_or(0, |step| step + 1))
     };
     let name = |index: usize| match index.checked_sub(told) {
-        Some(own) => moves::words::name(language, run.session.names(), &made[own].choices),
+        Some(own) => moves::words::name(language, &run.session, &made[own].choices),
         None if index < begun => story::steps::name(run, language, &captions, index),
         // A later step's name could answer a question.
         None => String::new(),

@@ -3,19 +3,21 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::{Lab, LabConfig, NodeName, Session};
+use lockstep_core::lab::{Lab, NodeName, Session};
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
 use crate::app::action::{Action as Any, Open};
+use crate::app::features::steps::show_me;
 use crate::app::features::steps::what_if::{Finding, Source, WhatIf};
 use crate::app::features::{self, members};
 use crate::app::model::Model;
 use crate::app::view::{Context, steppers};
 use crate::labs::register::what_if::{Values, Variable, variables};
 use crate::shared::run::stories;
+use crate::shared::run::words::Gravity;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::{Page, inputs};
 use crate::shared::words::{Language, capitalised, say, sentences, tr, words};
@@ -44,6 +46,7 @@ pub(crate) fn controls(model: &Model, page: &Context) -> Html {
             lab={run.scene.lab}
             values={offered.filter_map(value).collect::<Rc<[_]>>()}
             planted={is_known.then(|| session.config().all_bugs().next())}
+            can_show={show_me::story(model).is_some()}
             members={members::offered(run)}
             is_open={is_roomy && !run.window.projector && !model.has_sheet()}
         />
@@ -58,6 +61,8 @@ struct Props {
     values: Rc<[(Variable, (u64, Bounds))]>,
     /// The first planted bug, if any. It is `None` while the user is to guess that.
     planted: Option<Option<AnyBug>>,
+    /// Whether there are moves that show its harm.
+    can_show: bool,
     /// The servers that can join or leave, each with whether it is a member.
     members: Vec<(NodeId, NodeName, bool)>,
     is_open: bool,
@@ -65,9 +70,9 @@ struct Props {
 
 /// Draws the settings. As a component, it is skipped in frames.
 #[component]
-fn Controls(Props { page, lab, values, planted, members, is_open }: &Props) -> Html {
+fn Controls(Props { page, lab, values, planted, can_show, members, is_open }: &Props) -> Html {
     let mut controls: Vec<_> = values.iter().map(|it| control(page, *lab, it)).collect();
-    controls.extend(planted.and_then(|planted| rules(page, *lab, planted)));
+    controls.extend(planted.and_then(|planted| rules(page, *lab, planted, *can_show)));
     controls.extend((!members.is_empty()).then(|| member_buttons(page, members)));
     let label = tr!(page.language, "What if");
     html! {
@@ -123,7 +128,7 @@ fn value_name(language: Language, lab: Lab, variable: Variable, value: u64) -> S
 }
 
 /// Draws the list of rules to break.
-fn rules(page: &Page<Action>, lab: Lab, planted: Option<AnyBug>) -> Option<Html> {
+fn rules(page: &Page<Action>, lab: Lab, planted: Option<AnyBug>, can_show: bool) -> Option<Html> {
     let (language, mut bugs) = (page.language, Quiz::breakable(lab));
     bugs.extend(planted.filter(|it| !bugs.contains(it)));
     let label = tr!(language, "Break a rule");
@@ -133,7 +138,21 @@ fn rules(page: &Page<Action>, lab: Lab, planted: Option<AnyBug>) -> Option<Html>
         [(none.to_owned(), Action::Plant(None))].into_iter().chain(bugs.iter().map(option));
     let chosen = bugs.iter().position(|it| Some(*it) == planted).map_or(0, |it| it + 1);
     let list = list(page, label, options.collect(), Some(chosen));
-    (!bugs.is_empty()).then(|| html! { <div key="rules" class="variable rules">{ list }</div> })
+    (!bugs.is_empty()).then(|| {
+        html! {
+            <div key="rules" class="variable rules">
+                { list }
+                if can_show {
+                    { show_me_button(page, "button") }
+                }
+            </div>
+        }
+    })
+}
+
+fn show_me_button(page: &Page<Action>, class: &'static str) -> Html {
+    let onclick = page.on::<MouseEvent>(Action::ShowMe);
+    html! { <button {class} {onclick}>{ tr!(page.language, "Show me") }</button> }
 }
 
 /// Draws the buttons that add or remove a member.
@@ -173,19 +192,24 @@ fn list(
 
 /// Draws the line that compares the step at the cursor with the run before a change.
 pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
-    let what_if = features::steps::what_if::shown(model)?;
+    let Some(what_if) = features::steps::what_if::shown(model) else { return offer(model, page) };
     let (language, session) = (page.language, &model.run.session);
     let change = Change::between(what_if.before.session(), session);
     let (text, story) = match what_if.finding {
         Finding::Differs(_) => (earlier_result(what_if, session, language), None),
         _ => (same_run(language, what_if, session, change), change.and_then(Change::story)),
     };
+    let is_harmless = model.run.violation().is_none()
+        && model.run.failed_check(language).is_none_or(|it| it.gravity < Gravity::Done);
+    let can_show = what_if.source == Source::Own && is_harmless && show_me::story(model).is_some();
     let open = |story| Any::Open(Open::Link(ShortLink::to(story).to_string()));
     let back = page.on::<MouseEvent>(Any::Moves(moves::Action::Undo));
     Some(html! {
         <p class="second-line difference" role="status">
             <span>{ sentences([text, left_out(language, what_if)]) }</span>
-            if let Some(story) = story {
+            if can_show {
+                { show_me_button(&page.of(Any::Settings), "") }
+            } else if let Some(story) = story {
                 <button onclick={page.on::<MouseEvent>(open(story))}>
                     { tr!(language, "See where it matters") }
                 </button>
@@ -194,6 +218,19 @@ pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
                 <button onclick={back}>{ tr!(language, "Switch back") }</button>
             }
         </p>
+    })
+}
+
+/// Draws the line that offers moves for a rule which has been broken before the first move.
+fn offer(model: &Model, page: &Context) -> Option<Html> {
+    let is_new = model.run.session.choices().is_empty() && model.per_run.versions.is_some();
+    (is_new && show_me::story(model).is_some()).then(|| {
+        html! {
+            <p class="second-line difference" role="status">
+                <span>{ tr!(page.language, "No move has needed the broken rule yet.") }</span>
+                { show_me_button(&page.of(Any::Settings), "") }
+            </p>
+        }
     })
 }
 
@@ -209,37 +246,39 @@ pub(crate) fn earlier_result(what_if: &WhatIf, now: &Session, language: Language
 #[derive(Clone, Copy)]
 enum Change {
     Variable(Variable),
-    Bug(AnyBug),
+    BrokenRule,
+    RestoredRule,
 }
 
 impl Change {
     fn between(before: &Session, now: &Session) -> Option<Self> {
         let value = |session, it: &Variable| count::value(session, it.counted).map(|it| it.0);
         let mut variables = variables(now.config().lab()).into_iter();
-        let is_new = |bug: &AnyBug| before.config().all_bugs().all(|it| it != *bug);
-        (variables.find(|it| value(before, it) != value(now, it)).map(Self::Variable))
-            .or_else(|| now.config().all_bugs().find(is_new).map(Self::Bug))
+        let bugs = [before, now].map(|it| it.config().all_bugs().next().is_some());
+        (variables.find(|it| value(before, it) != value(now, it)).map(Self::Variable)).or(
+            match bugs {
+                [false, true] => Some(Self::BrokenRule),
+                [true, false] => Some(Self::RestoredRule),
+                _ => None,
+            },
+        )
     }
 
     /// Names the run `before` the change, as in "Without “Pre-vote”".
     fn old_value_label(self, language: Language, before: &Session) -> Option<String> {
-        let Self::Variable(variable) = self else {
-            let is_sound = before.config().all_bugs().next().is_none();
-            return is_sound.then(|| say!(language, "With no rule broken"));
+        let variable = match self {
+            Self::Variable(variable) => variable,
+            Self::BrokenRule => return Some(say!(language, "With no rule broken")),
+            Self::RestoredRule => return Some(say!(language, "With the rule broken")),
         };
         let (value, _) = count::value(before, variable.counted)?;
         Some(with_value(language, before.config().lab(), variable, value))
     }
 
-    /// Returns a story in which the change matters.
-    fn story(self) -> Option<Story> {
-        let plants = |config: LabConfig, bug| config.all_bugs().any(|it| it == bug);
-        Story::ALL.into_iter().find(|story| match self {
-            Self::Variable(variable) => story.name() == variable.story,
-            Self::Bug(bug) => {
-                story.section().lab() == bug.lab() && plants(stories::scenario(*story).config, bug)
-            }
-        })
+    /// Returns a story in which a changed variable matters.
+    const fn story(self) -> Option<Story> {
+        let Self::Variable(variable) = self else { return None };
+        stories::named(variable.story)
     }
 }
 
@@ -290,6 +329,9 @@ fn same_run(
                 "Replayed with {servers} servers from the start, each step ends as before."
             )
         }
+        Some(Change::BrokenRule | Change::RestoredRule) => {
+            say!(language, "Each step ends as before: the broken rule has done no harm so far.")
+        }
         _ => say!(language, "Replayed with this change, each step ends as before."),
     }
 }
@@ -297,10 +339,8 @@ fn same_run(
 /// Names the moves that no longer apply.
 fn left_out(language: Language, what_if: &WhatIf) -> String {
     let named = what_if.left_out.iter().take(MAX_NAMED).map(|(index, made)| {
-        let (number, name) = (
-            index + 1,
-            moves::words::name(language, what_if.before.session().names(), &made.choices),
-        );
+        let (number, name) =
+            (index + 1, moves::words::name(language, what_if.before.session(), &made.choices));
         say!(language, "Step {number}, “{name}”, no longer applies.")
     });
     let count = what_if.left_out.len();

@@ -164,8 +164,13 @@ impl Change<'_> {
     fn aborted(self, transaction: Transaction) -> String {
         let (language, Transaction { id, payer, amount, .. }) = (self.language, transaction);
         let (accounts, all) = (&self.before.participants, transaction.participants());
-        let mut asked = [payer].into_iter().chain(all.intersection(self.coordinated()).iter());
-        let locked = asked.find_map(|node| Some((node, lock(&accounts[node.index()])?)));
+        let locked = self.moved.find(|event, note| {
+            let Note::Own(Own::Declared(note)) = note else { return None };
+            let is_own = note.fields.get("transaction") == Some(&id.into());
+            let mut texts = note.fields.texts(self.moved.session.names()).into_iter();
+            let (_, holder) = texts.find(|(name, _)| *name == "holder").filter(|_| is_own)?;
+            Some((event.node, holder))
+        });
         let absent = all.minus(self.coordinated());
         if let Some((node, other)) = locked {
             let account = self.moved.session.names().name(node);
@@ -263,6 +268,8 @@ impl Change<'_> {
     /// Says what the next transfer can expect.
     fn prospect(self) -> Answer {
         let (language, coordinated) = (self.language, self.coordinated());
+        let acceptors = &self.now.acceptors;
+        let deciders = acceptors.iter().filter(|it| coordinated.contains(it.node)).count();
         if let Some(answer) = fault_words::of_client(language, self.moved) {
             answer
         } else if coordinated.is_empty() {
@@ -275,6 +282,12 @@ impl Change<'_> {
                 _ => say!(language, "The coordinator is still away, so no transfer can commit."),
             };
             Answer::result(text).claiming(Claim::Serves(false))
+        } else if !acceptors.is_empty() && 2 * deciders <= acceptors.len() {
+            let all = acceptors.len();
+            Answer::result(say!(
+                language,
+                "No decision is possible: the coordinator reaches only {deciders} of {all} acceptors."
+            ))
         } else if self.now.participants.iter().all(|it| coordinated.contains(it.node)) {
             Answer::result(say!(language, "Every server can vote on the next transfer."))
         } else {

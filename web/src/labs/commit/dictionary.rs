@@ -1,6 +1,7 @@
 //! The words of the commit lab.
 
 use crate::labs::commit::checks::CHECKS;
+use crate::labs::commit::harm::HARMS;
 use crate::labs::commit::rules::RULES;
 use crate::labs::commit::sentences::SENTENCES;
 use crate::labs::declared::dictionary::{Dictionary, Entry, entry, joined};
@@ -10,9 +11,9 @@ use crate::shared::words::text;
 pub const WORDS: Dictionary = Dictionary {
     name: text!("Commit"),
     subject: text!("Atomic commit"),
-    entries: &joined::<{ TERMS.len() + CHECKS.len() + RULES.len() + SENTENCES.len() }>(&[
-        TERMS, CHECKS, RULES, SENTENCES,
-    ]),
+    entries: &joined::<{ TERMS.len() + CHECKS.len() + HARMS.len() + RULES.len() + SENTENCES.len() }>(
+        &[TERMS, CHECKS, HARMS, RULES, SENTENCES],
+    ),
 };
 
 /// The labels, the settings and the stories.

@@ -15,6 +15,7 @@ mod cards;
 mod checks;
 mod dictionary;
 mod geometry;
+pub(crate) mod harm;
 mod keys;
 mod participant;
 mod rules;

@@ -38,6 +38,10 @@ pub(super) enum Kind {
     Rule,
     /// The heading of the rules that one file implements.
     Heading,
+    /// The sentence of a failed check that has done harm.
+    Harm,
+    /// The sentence of a failed check that only makes harm possible.
+    Risk,
 }
 
 /// Creates the entry for `name`, with its label.
@@ -82,6 +86,19 @@ pub const fn rule(name: &'static str, text: Text) -> Entry {
 #[must_use]
 pub const fn heading(file: &'static str, text: Text) -> Entry {
     Entry { kind: Kind::Heading, ..entry(file, text) }
+}
+
+/// Creates the sentence for a failure of `check` that breaks a promise of the protocol. `{nodes}`
+/// stands for the nodes that the check names.
+#[must_use]
+pub const fn harm(check: &'static str, text: Text) -> Entry {
+    Entry { kind: Kind::Harm, ..entry(check, text) }
+}
+
+/// Creates the sentence for a failure of `check` that only makes [`harm`] possible.
+#[must_use]
+pub const fn risk(check: &'static str, text: Text) -> Entry {
+    Entry { kind: Kind::Risk, ..entry(check, text) }
 }
 
 /// Joins the entries of several files.

@@ -16,6 +16,7 @@ use lockstep_core::sim::time::MILLISECOND_US;
 
 use crate::labs::declared::dictionary::Kind;
 use crate::labs::declared::{Dictionary, manifest};
+use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::queries::Asked;
 use crate::shared::words::stories::StoryTexts;
 use crate::shared::words::{LabWords, Language, say, tr};
@@ -33,19 +34,25 @@ pub struct DeclaredUi {
 /// The sentences of a lab for which a dictionary's placeholders are not enough.
 pub trait Sentences: Debug + Sync {
     /// Describes a trace event. Returns `None` to leave it to the dictionary.
-    fn event(&self, language: Language, node: NodeName, event: &TraceEvent) -> Option<String>;
+    fn event(&self, _: Language, _: NodeName, _: &TraceEvent) -> Option<String> {
+        None
+    }
 
     /// See [`LabWords::is_minor`].
-    fn is_minor(&self, event: &TraceEvent) -> bool;
+    fn is_minor(&self, _: &TraceEvent) -> bool {
+        false
+    }
 
     /// See [`LabWords::finding`].
-    fn finding(
-        &self,
-        language: Language,
-        names: Names,
-        view: &LabView,
-        check: Check,
-    ) -> Option<String>;
+    fn finding(&self, _: Language, _: Names, _: &LabView, _: Check) -> Option<String> {
+        None
+    }
+
+    /// Tells the harm of a failed check with the values of the lab's picture. Returns `None` to
+    /// leave it to the dictionary.
+    fn harm(&self, _: Language, _: &Failed<'_>) -> Option<String> {
+        None
+    }
 }
 
 impl DeclaredUi {
@@ -139,6 +146,17 @@ impl LabWords for DeclaredUi {
         check: Check,
     ) -> Option<String> {
         self.sentences?.finding(language, names, view, check)
+    }
+
+    fn harm(&self, language: Language, failed: &Failed<'_>) -> Option<Harm> {
+        let nodes = failed.nodes().into_iter().map(|it| language.node_label(it));
+        let nodes = language.listed(&Vec::from_iter(nodes));
+        let sentence = |kind| {
+            self.dictionary.filled(language, (kind, failed.check.name()), &[("nodes", &nodes)])
+        };
+        let own = self.sentences.and_then(|own| own.harm(language, failed));
+        let done = own.or_else(|| sentence(Kind::Harm));
+        done.map(Harm::Done).or_else(|| sentence(Kind::Risk).map(Harm::Possible))
     }
 
     fn timer(&self, language: Language, timer: Timer) -> Option<&'static str> {

@@ -6,14 +6,16 @@ use lockstep_core::sim::process::NodeId;
 use crate::labs::detectors::own;
 use crate::player::interventions::Verb;
 use crate::shared::run::Run;
-use crate::shared::words::{Language, text};
+use crate::shared::words::{Language, tr};
 
 /// Lists the verbs of a node.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
-    let verb = |works: bool| {
-        let word = if works { text!("Stall worker") } else { text!("Resume worker") };
-        Verb::new(language.translate(word), node, Order::Work(!works))
-    };
+    let verb = |works: bool| Verb::new(label(language, !works), node, Order::Work(!works));
     let nodes = own(&run.scene.view).nodes.iter();
     nodes.filter(|other| other.node == node).map(|other| verb(other.works)).collect()
+}
+
+/// Names the order after which a node `works`, or does not.
+pub(super) fn label(language: Language, works: bool) -> &'static str {
+    if works { tr!(language, "Resume worker") } else { tr!(language, "Stall worker") }
 }

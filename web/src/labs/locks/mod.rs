@@ -256,7 +256,10 @@ impl LabPage for LocksPage {
     fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
         let locks = own(moved.now);
         let lengths = locks.resources.iter().flat_map(|it| [it.holders.len(), it.queue.len()]);
-        lengths.chain([locks.cycle.len()]).map(|it| it as u64).collect()
+        lengths
+            .chain([locks.cycle.len(), playing::victim(locks).iter().count()])
+            .map(|it| it as u64)
+            .collect()
     }
 
     fn is_under_way(&self, view: &LabView, node: NodeId) -> bool {

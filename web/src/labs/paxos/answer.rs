@@ -26,7 +26,10 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     match moved.now.picture()? {
         Board::Decree(decree) => match moved.choices.iter().find_map(proposal) {
             Some(wish) => {
-                duel(language, moved, decree).or_else(|| to_proposal(language, moved, decree, wish))
+                let proposers =
+                    Vec::from_iter(moved.choices.iter().filter_map(proposal).map(|it| it.0));
+                duel(language, moved, decree, &proposers)
+                    .or_else(|| to_proposal(language, moved, decree, wish))
             }
             None => to_fault(language, moved, decree),
         },
@@ -38,9 +41,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
 pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
     let Some(Board::Decree(decree)) = moved.now.picture() else { return Vec::new() };
     let is_chosen = |it: &Letter| decree.chosen.iter().any(|row| proposed(row) == it.name());
-    let has_proposer = |view: &LabView| {
-        view.declared_nodes().iter().any(|it| it.up && is_proposing(view, it.node))
-    };
+    let has_proposer = |view: &LabView| !rivals(view).is_empty();
     let goes_on = has_proposer(moved.now) && moved.stays(has_proposer);
     Letter::ALL.iter().map(is_chosen).chain([goes_on]).map(u64::from).collect()
 }
@@ -56,10 +57,20 @@ fn needed(decree: &Decree) -> u32 {
     decree.quorums.phase1.max(decree.quorums.phase2)
 }
 
-/// Tells how two proposals that one move has made at once have ended, if they have competed.
-fn duel(language: Language, moved: &Moved<'_>, decree: &Decree) -> Option<Answer> {
+/// Lists the running servers that try to have a value chosen.
+fn rivals(view: &LabView) -> Vec<NodeId> {
+    let running = view.declared_nodes().iter().filter(|it| it.up).map(|it| it.node);
+    running.filter(|node| is_proposing(view, *node)).collect()
+}
+
+/// Tells how the proposals of two servers have ended, if they have competed.
+fn duel(
+    language: Language,
+    moved: &Moved<'_>,
+    decree: &Decree,
+    proposers: &[NodeId],
+) -> Option<Answer> {
     let Some(Board::Decree(before)) = moved.before.picture() else { return None };
-    let proposers: Vec<_> = moved.choices.iter().filter_map(proposal).map(|it| it.0).collect();
     let [one, other] = proposers[..] else { return None };
     if !before.chosen.is_empty()
         || proposers.iter().any(|it| reached(moved.now, *it).len() < needed(decree))
@@ -144,6 +155,9 @@ fn to_fault(language: Language, moved: &Moved<'_>, decree: &Decree) -> Option<An
     let can_end =
         |node| is_proposing(moved.before, node) && reached(moved.now, node).len() >= needed(decree);
     let open = before.ballots.iter().rfind(|row| can_end(row.ballot.server));
+    if let Some(duel) = duel(language, moved, decree, &rivals(moved.before)) {
+        return Some(duel.after(fault));
+    }
     if let Some(wish) = open.and_then(|row| Some((row.ballot.server, row.wanted?))) {
         return to_proposal(language, moved, decree, wish);
     }

@@ -12,6 +12,7 @@ mod columns;
 mod decree;
 mod dictionary;
 mod geometry;
+pub(crate) mod harm;
 mod keys;
 mod log;
 mod nodes;

@@ -31,6 +31,16 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let left = || quorum_left(language, moved, replicas, board.quorum);
     let Some((client, asked)) = store::begun(moved) else {
         let fault = fault_words::stated(language, moved)?;
+        if let Some(answer) = fault_words::of_client(language, moved) {
+            return Some(answer.after(fault));
+        }
+        // The backups may have been waiting for this very replica.
+        let primary = |view: &LabView| view.picture::<Board>().map(|it| it.primary);
+        if let Some(replaced) = replacement(situation, moved) {
+            return Some(Answer::result(replaced).after(fault));
+        } else if !is_led && moved.stays(|later| primary(later) != primary(now)) {
+            return Some(moved.waiting(say!(language, "The view is changing.")).after(fault));
+        }
         let missed = match reached(moved.before, board.primary).len() >= board.quorum {
             true => say!(language, "The backups have not noticed: PBFT has no heartbeats."),
             false => say!(language, "The backups have a quorum, but no primary that reaches it."),

@@ -15,6 +15,7 @@ mod checks;
 mod client;
 mod dictionary;
 mod geometry;
+pub(crate) mod harm;
 mod keys;
 mod labels;
 mod replica;

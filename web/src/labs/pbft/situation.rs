@@ -65,7 +65,7 @@ impl<'a> Situation<'a> {
     }
 
     /// Lists the replicas that are up and have never been faulty.
-    fn honest(self) -> impl Iterator<Item = &'a ReplicaCard> {
+    pub(super) fn honest(self) -> impl Iterator<Item = &'a ReplicaCard> {
         let nodes = self.view.declared_nodes();
         self.board.replicas.iter().filter(|card| !card.is_faulty && nodes[card.node.index()].up)
     }

@@ -2,6 +2,7 @@
 
 use crate::labs::declared::dictionary::{Dictionary, Entry, entry, joined};
 use crate::labs::quorums::checks::CHECKS;
+use crate::labs::quorums::harm::HARMS;
 use crate::labs::quorums::rules::RULES;
 use crate::labs::quorums::sentences::SENTENCES;
 use crate::shared::words::text;
@@ -10,9 +11,9 @@ use crate::shared::words::text;
 pub const WORDS: Dictionary = Dictionary {
     name: text!("Quorums"),
     subject: text!("Replication without a leader"),
-    entries: &joined::<{ TERMS.len() + CHECKS.len() + RULES.len() + SENTENCES.len() }>(&[
-        TERMS, CHECKS, RULES, SENTENCES,
-    ]),
+    entries: &joined::<{ TERMS.len() + CHECKS.len() + HARMS.len() + RULES.len() + SENTENCES.len() }>(
+        &[TERMS, CHECKS, HARMS, RULES, SENTENCES],
+    ),
 };
 
 /// The labels, the settings and the stories.

@@ -8,6 +8,7 @@ mod by_hand;
 mod checks;
 mod dictionary;
 mod geometry;
+pub(crate) mod harm;
 mod keys;
 mod notes;
 mod rules;

@@ -154,6 +154,10 @@ lockstep_core::each_lab!(tables);
 const fn sentences(lab: Lab) -> Option<&'static dyn Sentences> {
     match lab {
         Lab::Code => Some(&crate::labs::code::CodeSentences),
+        Lab::Paxos => Some(&crate::labs::paxos::harm::TwoValues),
+        Lab::Pbft => Some(&crate::labs::pbft::harm::Deception),
+        Lab::Commit => Some(&crate::labs::commit::harm::WrongSum),
+        Lab::Quorums => Some(&crate::labs::quorums::harm::WrongResult),
         _ => None,
     }
 }

@@ -159,10 +159,17 @@ impl LabPage for SystemPage {
 
     fn facts(&self, moved: &Moved<'_>) -> Vec<u64> {
         // The numbers of a rush are a matter of chance, so only a move's own sales count.
-        if verbs::has_rush(moved.session) || matches!(moved.choices, [Choice::Set { .. }]) {
+        let [before, now] = [moved.before, moved.now].map(|view| &own(view).shop);
+        let mut made =
+            moved.session.choices().iter().filter(|(at, _)| *at <= moved.session.moment());
+        let is_draining = made.any(|(_, it)| matches!(it, Choice::Set { .. }))
+            && before.orders.iter().any(|it| it.timing.stage.is_some());
+        if verbs::has_rush(moved.session)
+            || is_draining
+            || matches!(moved.choices, [Choice::Set { .. }])
+        {
             return Vec::new();
         }
-        let [before, now] = [moved.before, moved.now].map(|view| &own(view).shop);
         let items = before.stock.iter().zip(&now.stock);
         let stock =
             items.flat_map(|(was, is)| [is.sold.abs_diff(was.sold), is.price.abs_diff(was.price)]);

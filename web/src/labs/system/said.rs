@@ -1,9 +1,10 @@
 //! The whole-system lab's texts, which load with the lab or with the lazy UI chunk.
 
 use lockstep_core::check::Check;
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::{Lab, Names, NodeName};
+use lockstep_core::lab::{Choice, Lab, LabConfig, Names, NodeName};
+use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::system::lab_of_topic;
 use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 use lockstep_core::scenario::gallery::{Story, SystemStory};
@@ -20,6 +21,16 @@ pub(crate) static WORDS: SystemWords = SystemWords;
 impl LabWords for SystemWords {
     fn harm(&self, language: Language, failed: &Failed<'_>) -> Option<Harm> {
         super::words::harm::of(language, failed)
+    }
+
+    fn step_name(&self, language: Language, config: &LabConfig, choice: &Choice) -> Option<String> {
+        let Choice::Operate { operation: Ask::Cache(Operation::Write(address, price)), .. } =
+            choice
+        else {
+            return None;
+        };
+        let item = config.system()?.items.get(usize::from(address.line.0))?;
+        (*price > item.price).then(|| super::verbs::price_label(language).to_owned())
     }
 
     fn layer(&self, language: Language, layer: u8, ends: [&str; 2]) -> [String; 2] {

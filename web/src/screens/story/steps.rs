@@ -30,7 +30,7 @@ fn last_move(run: &Run, language: Language, from: Moment, to: Moment) -> Option<
     let moves = all.get(first..end)?.iter().filter(|(_, choice)| !is_staging(choice));
     let last_us = moves.clone().next_back()?.0.time_us;
     let together = moves.filter(|(at, _)| at.time_us == last_us).map(|(_, it)| it.clone());
-    Some(words::name(language, run.session.names(), &Vec::from_iter(together)))
+    Some(words::name(language, &run.session, &Vec::from_iter(together)))
 }
 
 fn last_election(run: &Run, language: Language, from: Moment, to: Moment) -> Option<String> {

@@ -5,6 +5,7 @@ use lockstep_core::check::{self, Check};
 use lockstep_core::lab::Names;
 use lockstep_core::lab::view::{OperationView, OutcomeView};
 use lockstep_core::labs::raft::operation_outcome::{Holders, OperationOutcome, State, Turn};
+use lockstep_core::sim::time::Moment;
 
 use crate::shared::run::history::Judged;
 use crate::shared::run::{Reason, Run};
@@ -30,11 +31,8 @@ impl Run {
         let failed = checks.iter().filter_map(|it| Some((it.verdict.failure()?, it.check)));
         let (first, check) = failed.min_by_key(|(failure, _)| failure.step)?;
         if let Some(sentence) = self.finding(language, check) {
-            return Some(ToldFailure {
-                sentence,
-                label: String::new(),
-                time_us: first.moment.time_us,
-            });
+            let (remark, at) = (String::new(), first.moment);
+            return Some(ToldFailure { sentence, remark, at, gravity: Gravity::Done });
         }
         // A failure that an assumption excuses is no trouble of this kind.
         let failed = checks.iter().filter_map(|it| match &it.verdict {
@@ -46,29 +44,50 @@ impl Run {
         let told = failed.map(|it| (it, words(it.check.lab()).harm(language, &it)));
         let mut told = Vec::from_iter(told);
         told.sort_by_key(|(it, _)| it.failure.step);
-        let is_only_possible = |harm: &Option<Harm>| matches!(harm, Some(Harm::Possible(_)));
-        let first = told.iter().position(|(_, harm)| !is_only_possible(harm)).unwrap_or(0);
-        let (Failed { check, failure, .. }, harm) = told.into_iter().nth(first)?;
-        let label = language.failed(check, failure, session.names());
-        let (sentence, label) = match harm {
-            Some(Harm::Done(sentence)) => (sentence, label),
-            Some(Harm::Possible(sentence)) => {
-                let is_harmless = self.violation().is_none();
-                let so_far = is_harmless.then(|| say!(language, "That alone is no harm yet."));
-                (sentences([sentence, so_far.unwrap_or_default()]), label)
-            }
-            None => (label, String::new()),
+        let rank = |harm: &Option<Harm>| match harm {
+            Some(Harm::Done(_)) => 0,
+            Some(Harm::Possible(_)) => 1,
+            None => 2,
         };
-        Some(ToldFailure { sentence, label, time_us: failure.moment.time_us })
+        let (Failed { check, failure, .. }, harm) = told.iter().min_by_key(|it| rank(&it.1))?;
+        let label = language.failed(*check, failure, session.names());
+        let gravity = match harm {
+            Some(Harm::Possible(_)) if told.iter().all(|it| it.1.is_some()) => Gravity::Harmless,
+            Some(Harm::Possible(_)) => Gravity::Unclear,
+            _ => Gravity::Done,
+        };
+        let (sentence, remark) = match (harm, &told[0].1) {
+            (Some(Harm::Done(harm)), Some(Harm::Possible(cause))) => {
+                (harm.clone(), say!(language, "Before that: {cause}"))
+            }
+            (Some(Harm::Possible(cause)), _) if gravity == Gravity::Harmless => {
+                (sentences([cause, &say!(language, "That alone is no harm yet.")]), label)
+            }
+            (Some(Harm::Done(sentence) | Harm::Possible(sentence)), _) => (sentence.clone(), label),
+            (None, _) => (label, String::new()),
+        };
+        Some(ToldFailure { sentence, remark, at: failure.moment, gravity })
     }
 }
 
 /// A failed check in words.
 pub(crate) struct ToldFailure {
     pub(crate) sentence: String,
-    /// The check's name with its evidence, unless that is the sentence.
-    pub(crate) label: String,
-    pub(crate) time_us: u64,
+    /// The rule that was broken first, or else the check's name with its evidence, unless that is
+    /// the sentence.
+    pub(crate) remark: String,
+    pub(crate) at: Moment,
+    pub(crate) gravity: Gravity,
+}
+
+/// The gravity of all failed checks together.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Gravity {
+    /// Each only makes harm possible.
+    Harmless,
+    /// Those that have a sentence only make it possible.
+    Unclear,
+    Done,
 }
 
 impl Language {

@@ -5,7 +5,7 @@ use lockstep_core::lab::declared::Rule;
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::MessageKind;
-use lockstep_core::lab::{Lab, LabView, Names, NodeName};
+use lockstep_core::lab::{Choice, Lab, LabConfig, LabView, Names, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
@@ -152,6 +152,11 @@ pub trait LabWords: Sync {
 
     /// Says in whole sentences what a failed check has found, if the lab's view records that.
     fn finding(&self, _: Language, _: Names, _: &LabView, _: Check) -> Option<String> {
+        None
+    }
+
+    /// Names the step that ends with `choice` as the lab's key does, where the general name differs.
+    fn step_name(&self, _: Language, _: &LabConfig, _: &Choice) -> Option<String> {
         None
     }
 

@@ -1,17 +1,39 @@
 //! The label of a move, and its name as a step.
 
 use lockstep_core::lab::machine::Ask;
-use lockstep_core::lab::{Choice, Names};
+use lockstep_core::lab::{Choice, Names, Session};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::store::Operation;
 
 use crate::shared::words::events::called;
-use crate::shared::words::{Language, capitalised, plural, say};
+use crate::shared::words::{Language, capitalised, plural, say, words};
 
 /// Returns the name of the step that these choices make, such as "Write x=1".
-pub(crate) fn name(language: Language, names: Names, choices: &[Choice]) -> String {
+pub(crate) fn name(language: Language, session: &Session, choices: &[Choice]) -> String {
+    let (names, config, count) = (session.names(), session.config(), choices.len());
     let label = || label(language, names, choices);
+    let lie = |it: &Choice| match it {
+        Choice::Twin { node, .. } | Choice::Tamper { node, .. } => Some(names.name(*node)),
+        _ => None,
+    };
     match choices.last() {
+        Some(choice) if let Some(own) = words(config.lab()).step_name(language, config, choice) => {
+            own
+        }
+        _ if let Some(name) = choices.iter().find_map(lie) => say!(language, "Make {name} lie"),
+        Some(Choice::Lose(_)) if count > 1 => {
+            plural!(language, count, "Lose {count} message", "Lose {count} messages")
+        }
+        Some(choice @ (Choice::Hold(id) | Choice::Duplicate(id))) if count == 1 => {
+            let [from, to] = [id.from, id.to].map(|node| called(names.name(node)));
+            format!("{} {from}→{to}", capitalised(language.choice_icon(choice)))
+        }
+        Some(choice @ (Choice::Cut { .. } | Choice::Heal { .. } | Choice::Link { .. }))
+            if let ([one, other], 1) = (&choice.nodes()[..], count) =>
+        {
+            let [one, other] = [one, other].map(|node| called(names.name(*node)));
+            format!("{} {one}–{other}", capitalised(language.choice_icon(choice)))
+        }
         _ if let [one @ Choice::Operate { .. }, other] = choices
             && one.nodes() != other.nodes() =>
         {

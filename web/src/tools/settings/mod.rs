@@ -60,6 +60,8 @@ pub enum Action {
     Step(Counted, u64),
     /// Replays the run with only this bug planted, or with none.
     Plant(Option<AnyBug>),
+    /// Replaces the moves with some that need the rule that is broken.
+    ShowMe,
     /// Asks the leader to add this server to the cluster, or to remove it.
     Member(NodeId),
     /// Chooses what the form's values are for, and leaves them as they are.

@@ -20,8 +20,10 @@ use crate::app::update::tests::{act, page, seek, settle};
 use crate::app::view::rendered::Rendered;
 use crate::player::interventions::Action::{Call, CutOff, Make};
 use crate::player::interventions::sides::move_across;
+use crate::shared::geometry::stepper::Counted;
 use crate::shared::run::embed::Embed;
 use crate::shared::words::Language;
+use crate::tools::settings::Action::Step;
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
@@ -269,7 +271,10 @@ fn a_change_of_members_is_refused_with_its_reason_and_then_committed() {
     let (instruction, operand) =
         Instruction::Reconfigure { voters, learners: NodeSet::EMPTY }.numbers();
     let change = Choice::Instruct { node: node(model, &leader(model)), instruction, operand };
-    assert_says(&make(model, change.clone()), "refuses: it has committed nothing in its term yet.");
+    assert_says(
+        &make(model, change.clone()),
+        "committed nothing in its term yet. Write a value first.",
+    );
     assert_eq!(model.notice, None);
     press(model, "write");
     assert_says(&make(model, change), "commits the change. The voters are n1, n2, n3 and n4.");
@@ -436,4 +441,78 @@ fn a_client_is_the_subject_of_its_crash() {
     let model = &mut opened(Lab::Pbft);
     assert_says(&at(model, "c1", Choice::Crash), "The servers do not need it");
     assert_says(&at(model, "c1", Choice::Restart), "can send requests again");
+}
+
+#[test]
+fn an_abort_is_blamed_on_a_lock_only_if_one_has_refused_it() {
+    let model = &mut configured("commit", r#""protocol": "replicated""#);
+    press(model, "partition");
+    press(model, "transfer");
+    assert_says(&tap(model, "transfer"), "T2 aborts: no vote came from n3");
+}
+
+#[test]
+fn a_lock_is_answered_and_not_an_older_abort() {
+    let model = &mut opened(Lab::Locks);
+    play(model, Action::Settings(Step(Counted::Named("policy"), 2)));
+    (0..3).for_each(|_| press(model, "lock"));
+    let mut offered = verbs(&model.run, Language::ENGLISH, node(model, "c4")).into_iter();
+    let call = offered.find(|it| it.label == "Lock ledger").unwrap().call;
+    play(model, Action::Interventions(Call(call)));
+    assert_says(&headline(model), "c4 gets an exclusive lock on ledger");
+}
+
+#[test]
+fn a_replica_that_resumes_becomes_the_awaited_primary() {
+    let model = &mut opened(Lab::Pbft);
+    make(model, Choice::Pause(N2));
+    press(model, "crash");
+    press(model, "read");
+    assert_says(&make(model, Choice::Resume(N2)), "made n2 the primary");
+}
+
+#[test]
+fn a_fault_is_answered_by_the_role_of_its_node() {
+    let model = &mut opened(Lab::Brokers);
+    press(model, "send");
+    assert_says(&cut_off(model, "keeper"), "hears no broker, and takes them all for failed");
+
+    let model = &mut opened(Lab::Pbft);
+    make(model, Choice::Pause(N2));
+    assert_says(&at(model, "c2", Choice::Crash), "The servers do not need it");
+    assert_says(&at(model, "c2", Choice::Restart), "can send requests again");
+
+    let model = &mut configured("commit", r#""protocol": "replicated""#);
+    at(model, "a1", Choice::Crash);
+    assert_says(&at(model, "a2", Choice::Crash), "No decision is possible");
+}
+
+#[test]
+fn a_duel_goes_on_after_a_third_server_is_back() {
+    let model = &mut opened(Lab::Paxos);
+    play(model, Action::Settings(Step(Counted::Named("backoff"), 0)));
+    make(model, Choice::Crash(N1));
+    press(model, "duel");
+    assert_says(&make(model, Choice::Restart(N1)), "n1 is back. n2 and n3 duel");
+}
+
+#[test]
+fn a_step_is_named_as_its_key() {
+    for (lab, key) in [(Lab::System, "price"), (Lab::Pbft, "lie"), (Lab::Detectors, "stall")] {
+        let model = &mut opened(lab);
+        let label = keys(model).into_iter().find(|it| it.name == key).unwrap().label;
+        press(model, key);
+        assert_eq!(Rendered::of(model).text(".lesson-steps li"), format!("1 {label}"));
+    }
+}
+
+#[test]
+fn no_order_is_promised_to_a_worker_without_a_broker() {
+    let model = &mut opened(Lab::System);
+    assert_says(&at(model, "w2", Choice::Crash), "It held no order, and w1 can take the next.");
+    at(model, "w2", Choice::Restart);
+    for machine in [N1, N2, N3] {
+        make(model, Choice::Pause(machine));
+    }
+    assert_says(&at(model, "w2", Choice::Crash), "No broker runs");
 }

@@ -1,15 +1,25 @@
 //! A broken rule is told as the harm that it does.
 
+use lockstep_core::check::Verdict;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::sim::time::Moment;
 
+use super::Action::Show;
+use crate::app::action::Action;
 use crate::app::model::Model;
-use crate::app::update::playground::{headline, visited};
+use crate::app::update::playground::{frame, headline, opened, play, press, visited};
 use crate::app::update::tests::seek;
 use crate::app::view::rendered::Rendered;
+use crate::labs::report::Report;
+use crate::shared::run::last_move::MAX_MOVE_US;
+use crate::shared::words::Language;
+use crate::tools::moves;
 use crate::tools::quiz::Quiz;
+use crate::tools::settings::Action::{Plant, ShowMe};
 
 /// Opens a story's run in the laboratory, at a time or else at its end.
 fn run_of(story: Story, time_us: Option<u64>) -> Model {
@@ -62,19 +72,140 @@ fn the_lock_lab_offers_its_own_rules() {
     assert!(Quiz::breakable(Lab::Locks).iter().all(|bug| matches!(bug, AnyBug::Lock(_))));
 }
 
+/// Applies an action, and lets the page come to rest.
+fn rest_after(model: &mut Model, action: impl Into<Action>) {
+    play(model, action);
+    while model.is_moving() || model.is_reading {
+        frame(model);
+    }
+}
+
+fn plant(model: &mut Model, bug: Option<AnyBug>) {
+    rest_after(model, Action::Settings(Plant(bug)));
+}
+
+fn paused(lab: Lab) -> Model {
+    let mut model = opened(lab);
+    model.run.window.reduced_motion = true;
+    model.run.player.pause();
+    model
+}
+
+#[test]
+fn show_me_tells_moves_that_need_the_rule_and_undo_returns() {
+    let model = &mut paused(Lab::Raft);
+    press(model, "crash");
+    let bug = Quiz::breakable(Lab::Raft).into_iter().find(|it| it.name() == "vote_not_persisted");
+    plant(model, bug);
+    assert!(Rendered::of(model).text(".situation").contains("That alone is no harm yet."));
+    assert!(Rendered::of(model).text(".difference").contains("has done no harm so far"));
+    assert_eq!(Rendered::of(model).texts(".difference button"), ["Show me", "Switch back"]);
+    let own = model.run.session.digest();
+
+    rest_after(model, Action::Settings(ShowMe));
+    let page = Rendered::of(model);
+    assert_eq!(page.texts(".lesson-steps li")[..3], ["1 Cut n1–n2", "2 n1's timer", "3 Crash n3"]);
+    assert!(headline(model).starts_with("n1 and n2 have both led term 1"), "{}", headline(model));
+    assert!(page.text(".situation").contains("Before that: n3 voted for n1 without saving"));
+
+    rest_after(model, Action::Moves(moves::Action::Undo));
+    assert_eq!(model.run.session.digest(), own);
+}
+
+#[test]
+fn a_step_lasts_until_its_broken_rule_shows() {
+    let model = &mut paused(Lab::Detectors);
+    let bug =
+        Quiz::breakable(Lab::Detectors).into_iter().find(|it| it.name() == "silent_to_failed");
+    plant(model, bug);
+    assert_eq!(Rendered::of(model).texts(".difference button, .rules button"), ["Show me"; 2]);
+    rest_after(model, Action::Settings(ShowMe));
+    assert_eq!(headline(model), "n2 runs and can be reached, but n1 still distrusts it.");
+    plant(model, None);
+    assert!(Rendered::of(model).text(".difference").starts_with("With the rule broken: n2 runs"));
+}
+
+#[test]
+fn a_lost_message_stays_in_mid_flight_when_the_rule_is_restored() {
+    let model = &mut paused(Lab::Paxos);
+    plant(
+        model,
+        Quiz::breakable(Lab::Paxos).into_iter().find(|it| it.name() == "old_promise_counts"),
+    );
+    play(model, Action::Settings(ShowMe));
+    let moves = model.run.session.moves();
+    plant(model, None);
+    assert_eq!(model.run.session.moves(), moves);
+    assert!(Rendered::of(model).text(".difference").starts_with("With the rule broken: Both"));
+}
+
 mod long {
     use super::*;
 
+    /// Tells whether a check fails in the run, within the time that its last step may take.
+    fn ever_fails(model: &Model) -> bool {
+        let mut session = model.run.session.clone();
+        let last_us = session.choices().last().unwrap().0.time_us;
+        session.go(Goal::Moment(Moment::after(last_us + MAX_MOVE_US)));
+        session.checks().iter().any(|it| matches!(it.verdict, Verdict::Fails(_)))
+    }
+
+    /// The rules whose story ends before the broken rule has done harm. The page says so.
+    const HARMLESS: [&str; 13] = [
+        "leader_drops_entries",
+        "upgrade_keeps_token",
+        "token_per_term",
+        "lease_by_own_clock",
+        "never_given_back",
+        "refutes_equal",
+        "restart_unheard",
+        "removals_forgotten",
+        "repeated_votes_count",
+        "future_view_accepted",
+        "view_timer_starts_early",
+        "view_timeout_never_grows",
+        "old_view_changes_count",
+    ];
+
+    /// Lists the sentences of the steps that report a failure.
+    fn failures(model: &mut Model) -> Vec<String> {
+        let count = model.run.session.moves().len();
+        let tell = |index| {
+            rest_after(model, Action::Steps(Show(index)));
+            let sentence = Report::of(&model.run, Language::ENGLISH).sentence();
+            // An earlier step's failure stays as the remark, and its harm may have grown.
+            let has_failed = model.run.first_failure(Language::ENGLISH).is_some();
+            has_failed.then_some(if sentence.is_failure {
+                sentence.headline
+            } else {
+                sentence.remark
+            })
+        };
+        (0..count).filter_map(tell).collect()
+    }
+
     #[test]
-    fn each_rule_of_these_labs_has_a_sentence_of_harm() {
-        let scenarios = Story::ALL.map(|story| (story, story.scenario().config));
-        for lab in [Lab::Raft, Lab::Cache, Lab::Brokers, Lab::System] {
+    fn show_me_reaches_the_harm_of_every_rule_and_none_with_the_rule_restored() {
+        let mut faults = Vec::new();
+        for lab in Lab::with_protocol() {
             for bug in Quiz::breakable(lab) {
-                let mut stories = scenarios.iter().filter(|it| it.0.name().contains("bug-"));
-                let (story, _) = stories.find(|it| it.1.all_bugs().any(|it| it == bug)).unwrap();
-                let sentence = headline(&run_of(*story, None));
-                assert!(sentence.ends_with('.') && !sentence.contains("” fails"), "{sentence}");
+                let model = &mut paused(lab);
+                plant(model, Some(bug));
+                play(model, Action::Settings(ShowMe));
+                let (told, digest) = (failures(model), model.run.session.digest());
+                let has_harm = told.iter().any(|it| !it.ends_with("no harm yet."));
+                let is_told = !told.is_empty() && told.iter().all(|it| !it.contains("” fails"));
+                plant(model, None);
+                let line = Rendered::of(model).texts(".difference span").concat();
+                let is_sound = !ever_fails(model) && !line.is_empty();
+                plant(model, Some(bug));
+                let is_back = failures(model) == told && model.run.session.digest() == digest;
+                if !(is_told && is_sound && is_back) || has_harm == HARMLESS.contains(&bug.name()) {
+                    faults
+                        .push(format!("{}: {is_sound}, {is_back}: {told:?} / {line}", bug.name()));
+                }
             }
         }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
     }
 }

@@ -70,7 +70,7 @@ pub(crate) fn replay(open: &Run, old: &Session, wanted: &Wanted) -> Replayed {
     for (index, made) in old.moves().into_iter().enumerate() {
         let at = last.place(made.at).max(is.last_choice());
         if old.moment() <= made.at {
-            cursor.get_or_insert(last.place(old.moment()).min(at));
+            cursor.get_or_insert_with(|| last.place(old.moment()).min(at));
         }
         let choices =
             Vec::from_iter(made.choices.iter().filter_map(|it| wanted.translated(old, it)));
@@ -80,7 +80,7 @@ pub(crate) fn replay(open: &Run, old: &Session, wanted: &Wanted) -> Replayed {
             false => is.make(&Move { at, choices }),
         };
         was.reach(index, &mut { u64::MAX });
-        let StepEnd { at: end, is_cut_short, .. } = was.ends[index];
+        let StepEnd { result: end, is_cut_short, .. } = was.ends[index];
         last = Step {
             old_at: made.at,
             old_result: (!is_cut_short).then_some(end),

@@ -7,12 +7,14 @@
 //! - `outcome`: a result as a value;
 //! - `lesson`: the same steps under another configuration;
 //! - `what_if`: the first step that ends differently under another configuration;
+//! - `show_me`: steps that need the rule that is broken;
 //! - `story`: the steps as a story.
 
 #[cfg(test)]
 mod harm_tests;
 pub(crate) mod lesson;
 mod outcome;
+pub(crate) mod show_me;
 pub(crate) mod story;
 #[cfg(test)]
 mod tests;
@@ -36,7 +38,7 @@ use crate::screens::screen::Screen;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::{Reason, Run};
 use crate::shared::words::Language;
-use walk::Walk;
+use walk::{StepEnd, Walk};
 use what_if::{Source, WhatIf};
 
 /// All that is known about the steps of the open run. A move or another branch ends it.
@@ -119,14 +121,15 @@ fn play(model: &mut Model, index: usize) {
     autoplay::replaying::play(model, index, false);
 }
 
-/// Returns the moment of a step's result, or that of the next move if it comes first.
+/// Returns the moment at which a step ends: its result, a later harm, or the next move.
 pub(crate) fn end_of(model: &Model, index: usize) -> Moment {
     let steps = &model.per_run.steps;
     let walk = steps.walk.as_ref().filter(|_| steps.valid == validity(model));
-    let known = walk.and_then(|walk| Some(walk.ends.get(index)?.at));
-    let end = known.unwrap_or_else(|| Walk::through(&model.run, index).moment());
+    let moments = |end: &StepEnd| (end.result, end.at);
+    let known = walk.and_then(|walk| walk.ends.get(index)).map(moments);
+    let (end, last) = known.unwrap_or_else(|| moments(&Walk::through(&model.run, index).ends[0]));
     if model.per_run.exercise.is_none() {
-        return end;
+        return last;
     }
     // A student's next move is made here, and marking flags equal irregular times.
     let whole_us = end.time_us.next_multiple_of(MILLISECOND_US).min(model.run.until_us);

@@ -6,13 +6,16 @@ use lockstep_core::raft::store;
 
 use crate::labs::page;
 use crate::labs::play::{self, Claim};
+use crate::labs::report::Report;
 use crate::shared::run::Run;
+use crate::shared::run::words::Gravity;
 use crate::shared::words::Language;
 
 /// A step's outcome, without the names and numbers in its sentence.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct Outcome {
-    pub(super) failed_checks: usize,
+    /// The number of checks that have failed, once that has done harm.
+    pub(super) harms: usize,
     /// Whether a request is blocked, or the servers can serve none.
     is_stuck: bool,
     /// The end of the step's request to the store, if it has made one.
@@ -25,7 +28,7 @@ impl Outcome {
     /// Reads the outcome of the last move at the cursor, and tells whether that is its result.
     pub(super) fn of(run: &Run) -> (Self, bool) {
         let answer = play::answer_at(run, Language::ENGLISH, &run.session, &run.scene.view);
-        let is_result = answer.as_ref().is_none_or(|it| it.is_result);
+        let is_result = answer.as_ref().is_some_and(|it| it.is_result);
         let Some(moved) = play::moved(run, &run.session, &run.scene.view) else {
             return (Self::default(), is_result);
         };
@@ -35,8 +38,14 @@ impl Outcome {
             let last = moved.now.clients.iter().find(|it| it.node == *node)?.last.as_ref()?;
             Some((last.outcome, last.answer.clone()))
         });
+        let failures = run.scene.checks.iter().filter_map(|it| it.verdict.failure());
+        // A failure that a missing assumption excuses is no trouble.
+        let is_harmless = Report::of(run, Language::ENGLISH).trouble.is_none()
+            || run
+                .failed_check(Language::ENGLISH)
+                .is_some_and(|it| it.gravity == Gravity::Harmless);
         let outcome = Self {
-            failed_checks: run.scene.checks.iter().filter_map(|it| it.verdict.failure()).count(),
+            harms: if is_harmless { 0 } else { failures.count() },
             is_stuck: claims.any(|it| matches!(it, Claim::Blocked(_) | Claim::Serves(false))),
             reply,
             facts: page(run.scene.lab).facts(&moved),

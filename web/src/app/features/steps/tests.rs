@@ -290,6 +290,43 @@ fn a_stale_copy_is_a_difference() {
 }
 
 #[test]
+fn a_deadlock_that_needs_no_tap_and_a_read_after_a_lease_are_differences() {
+    let model = &mut opened(Lab::Locks);
+    tap(model, &["share", "share", "upgrade", "upgrade"]);
+    assert_says(&set(model, "policy", 4), "Tap “Abort c2” to go on.");
+
+    let model = &mut opened(Lab::Cache);
+    tap(model, &["write"]);
+    make(model, Make(vec![Choice::Crash(NodeId(0))]));
+    tap(model, &["read"]);
+    let line = set(model, "cache_lease", 500);
+    assert_eq!(super::begun(&model.run), 3);
+    assert_says(&headline(model), "n2 reads x=0");
+    assert_says(&line, "n2 waits");
+}
+
+#[test]
+fn without_snapshots_the_restart_is_the_step_that_differs() {
+    let model = &mut opened(Lab::Raft);
+    set(model, "snapshot_every", 2);
+    make(model, Make(vec![Choice::Crash(N3)]));
+    tap(model, &["write", "write", "write", "write", "restart"]);
+    assert_says(&set(model, "snapshot_every", 0), "n3 catches up by a snapshot");
+    assert_eq!(super::begun(&model.run), 6);
+}
+
+#[test]
+fn a_commit_keeps_its_reason_until_the_broken_rule_acts() {
+    let model = &mut opened(Lab::Raft);
+    make(model, CutOff(N3));
+    let said = tap(model, &["write", "partition"]);
+    let bug = Quiz::breakable(Lab::Raft).into_iter().find(|it| it.name() == "vote_for_stale_log");
+    change(model, settings::Action::Plant(bug));
+    play(model, Action::Steps(Show(1)));
+    assert_eq!(headline(model), said[0]);
+}
+
+#[test]
 fn a_server_catches_up_by_snapshot() {
     let model = &mut opened(Lab::Raft);
     make(model, Make(vec![Choice::Crash(N3)]));

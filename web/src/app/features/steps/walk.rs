@@ -7,7 +7,7 @@ use lockstep_core::lab::Session;
 use lockstep_core::lab::session::Move;
 use lockstep_core::scenario::Wording;
 use lockstep_core::sim::run::Goal;
-use lockstep_core::sim::time::Moment;
+use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
 
 use super::outcome::Outcome;
 use crate::app::features::autoplay::ending::find_result;
@@ -15,6 +15,8 @@ use crate::app::features::autoplay::scout::MAX_STEPS;
 use crate::labs::report::{Report, Topic};
 use crate::screens::story_editor::notes::worded;
 use crate::shared::run::Run;
+use crate::shared::run::last_move::MAX_MOVE_US;
+use crate::shared::run::narration::has_bug;
 use crate::shared::run::player::way::Search;
 use crate::shared::words::Language;
 use crate::shared::words::joining::stated;
@@ -24,9 +26,12 @@ pub(super) const FRAME_STEPS: u64 = 20_000;
 /// The least cost of a slice in the same unit, for the views that it builds.
 const SLICE_STEPS: u64 = 1_000;
 
-/// The end of a step: its result, or the next move if that has come first.
+/// The end of a step.
 #[derive(Debug)]
 pub(super) struct StepEnd {
+    /// The moment of its result, or that of the next move if it has come first.
+    pub(super) result: Moment,
+    /// The same, or the later moment at which a broken rule shows without another move.
     pub(super) at: Moment,
     /// Whether the next move has come before the result.
     pub(super) is_cut_short: bool,
@@ -77,7 +82,7 @@ impl Walk {
         let moved = self.run.session.clone();
         self.reach(index, &mut { u64::MAX });
         self.run.session = moved;
-        (at, self.ends[index].at)
+        (at, self.ends[index].result)
     }
 
     /// Returns the first moment after the copy's last choice.
@@ -153,9 +158,41 @@ impl Walk {
         self.search = end.rest;
         if end.rest.is_none() {
             self.run.refresh();
-            let (outcome, is_result) = Outcome::of(&self.run);
-            self.ends.push(StepEnd { at, is_cut_short: Some(at) == next && !is_result, outcome });
+            let (mut outcome, is_result) = Outcome::of(&self.run);
+            let (result, is_cut_short) = (at, Some(at) == next && !is_result);
+            let harm = self.later_harm(self.moves[index], next);
+            if let Some(harm) = harm {
+                self.run.session.go(Goal::Moment(harm));
+                self.run.refresh();
+                (outcome, _) = Outcome::of(&self.run);
+            }
+            self.ends.push(StepEnd { result, at: harm.unwrap_or(at), is_cut_short, outcome });
         }
+    }
+
+    /// Finds the moment at which the report comes to tell a failure, or its harm, if that is
+    /// before the `next` move. It looks as far beyond the move that was `made` as an answer does.
+    fn later_harm(&self, made: Moment, next: Option<Moment>) -> Option<Moment> {
+        let (session, last_us) = (&self.run.session, made.time_us + MAX_MOVE_US);
+        let until = next.into_iter().fold(Moment::after(last_us.min(LONGEST_RUN_US)), Moment::min);
+        let mut ahead = (has_bug(session) && session.moment() < until).then(|| session.clone())?;
+        ahead.seek(Goal::Moment(until));
+        ahead.work(FRAME_STEPS);
+        let (mut early, mut late) = (session.steps(), ahead.steps());
+        let mut told_after = |steps| {
+            ahead.go(Goal::Steps(steps));
+            let run = self.run.with_session(ahead.clone(), self.run.window.form);
+            (run.failed_check(Language::ENGLISH).map(|it| it.gravity), ahead.moment())
+        };
+        let (now, (last, mut at)) = (told_after(early).0, told_after(late));
+        while last > now && early + 1 < late {
+            let middle = early.midpoint(late);
+            match told_after(middle) {
+                (gravity, moment) if gravity == last => (late, at) = (middle, moment),
+                _ => early = middle,
+            }
+        }
+        (last > now).then_some(at)
     }
 
     /// Does one slice of the search for the next sentence. The last step's history is checked

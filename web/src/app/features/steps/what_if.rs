@@ -4,7 +4,7 @@
 //! the replaced run. A released link does not, so its reader's comparison is with a guess: the
 //! value that the lab opens with.
 //!
-//! Two results are compared by their outcomes, which are values: failed checks, claims, replies and
+//! Two results are compared by their outcomes, which are values: harm, claims, replies and
 //! the lab's `facts`. Sentences are never compared.
 
 use std::mem::discriminant;
@@ -45,7 +45,7 @@ pub(crate) struct WhatIf {
 pub(crate) enum Source {
     /// The user has made the change. Only then does the cursor go to the difference.
     Own,
-    /// A link or a file has carried it.
+    /// It has come with the open run: in a link, in a file, or with "Show me".
     Sent,
     /// It is guessed, for a released link.
     Guessed,
@@ -164,11 +164,11 @@ impl WhatIf {
             let ends = [(&self.before, old_index), (&*now, index)].map(|(walk, index)| {
                 let end = &walk.ends[index];
                 let is_in_flight =
-                    end.is_cut_short && end.at.time_us - walk.moves[index].time_us < PAUSE_US;
+                    end.is_cut_short && end.result.time_us - walk.moves[index].time_us < PAUSE_US;
                 (&end.outcome, is_in_flight)
             });
             match ends {
-                [(was, _), (is, _)] if was.failed_checks != is.failed_checks => {
+                [(was, _), (is, _)] if was.harms != is.harms => {
                     return Finding::Differs(index);
                 }
                 [(was, false), (is, false)] if was != is => return Finding::Differs(index),

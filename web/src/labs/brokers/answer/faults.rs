@@ -95,6 +95,19 @@ impl Answering<'_> {
         let (language, view) = (self.language, self.moved.now);
         let new = || view.cuts.iter().copied().filter(|it| !self.moved.before.cuts.contains(it));
         let broker = |name: NodeName| self.now.brokers.iter().find(|it| it.name == name);
+        let has_lost = |(from, to)| to == NodeName::Keeper && broker(from).is_some();
+        if progress::brokers(self.now).all(|it| is_cut(view, it.name, NodeName::Keeper))
+            && new().any(has_lost)
+        {
+            let missing = &self.now.keeper.missing;
+            return Some(match progress::brokers(self.now).all(|it| missing.contains(&it.name)) {
+                true => Answer::result(say!(
+                    language,
+                    "The keeper hears no broker, and takes them all for failed."
+                )),
+                false => self.moved.waiting(say!(language, "The keeper hears no broker.")),
+            });
+        }
         let by_timeout = new().find_map(|(from, to)| {
             let effect = if to == NodeName::Keeper {
                 self.broker_gone(broker(from)?)

@@ -3,6 +3,7 @@
 use lockstep_core::check::Check;
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::brokers::checks::BrokerCheck;
+use lockstep_core::labs::brokers::view::MessageState;
 
 use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
@@ -10,7 +11,28 @@ use crate::shared::words::{Language, say};
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
     let Check::Broker(check) = failed.check else { return None };
     let (nodes, message) = (failed.nodes(), failed.failure.index?);
+    // A check keeps only its first failure, so the harm that has followed is read from the view.
+    let suffix = format!("-{message}");
+    let items = failed.view.queue().into_iter().flat_map(|it| &it.messages);
+    let item = match Vec::from_iter(items.filter(|it| it.name.ends_with(&suffix)))[..] {
+        [item] => Some(item),
+        _ => None,
+    };
     Some(match (check, &nodes[..]) {
+        (BrokerCheck::Kept, [producer @ NodeName::Producer(_)])
+            if item.is_some_and(|it| it.state == MessageState::Lost) =>
+        {
+            Harm::Done(say!(
+                language,
+                "Message {message} is lost: {producer} was told that it is stored before enough disks had it."
+            ))
+        }
+        (BrokerCheck::StaysDone, [NodeName::Client(_)]) if item.is_some_and(|it| it.works > 1) => {
+            Harm::Done(say!(
+                language,
+                "Message {message} was processed twice: its ack was confirmed before enough disks had it."
+            ))
+        }
         (BrokerCheck::Kept, [] | [NodeName::Server(_)]) => Harm::Done(say!(
             language,
             "Message {message} was confirmed as stored, but no broker has it now."

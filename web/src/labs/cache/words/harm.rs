@@ -18,6 +18,13 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
                 "{node} has read {address} = {found}, although {written} was written last."
             ))
         }
+        checks::Evidence::Value { seen: Seen::Memory, node, address, found, written } => {
+            let node = names.name(node);
+            Harm::Done(say!(
+                language,
+                "The memory at {node} has lost the write of {address} = {written}, and still has {found}."
+            ))
+        }
         checks::Evidence::Waits { .. } => {
             Harm::Done(say!(language, "A processor is stuck: {shown}."))
         }

@@ -2,6 +2,7 @@
 
 pub(crate) mod bugs;
 pub(crate) mod checks;
+pub(crate) mod harm;
 pub(crate) mod notes;
 pub(crate) mod promises;
 pub(crate) mod queries;

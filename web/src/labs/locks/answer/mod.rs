@@ -55,6 +55,14 @@ fn held(view: &LocksView, client: NodeName) -> Vec<String> {
     view.resources.iter().filter(|it| holds(it, client)).map(|it| it.name.clone()).collect()
 }
 
+/// Tells whether a table has aborted a client's latest attempt, which the client may not know yet.
+fn is_aborted(view: &LocksView, client: &LockerView) -> bool {
+    let mut victims = view.tables.iter().filter_map(|table| table.victim.as_ref());
+    victims.any(|it| {
+        (it.client, it.transaction, it.attempt) == (client.name, client.transaction, client.attempt)
+    })
+}
+
 impl Change<'_> {
     /// Tells a deadlock, and how to go on.
     fn deadlock(self) -> Option<Answer> {
@@ -86,7 +94,9 @@ impl Change<'_> {
         let (language, clients) =
             (self.language, self.before.clients.iter().zip(&self.now.clients));
         let (victim, cause) = clients
-            .filter(|(was, _)| was.is_open || Some(was.node) == asked)
+            .filter(|(was, _)| {
+                was.is_open && !is_aborted(self.before, was) || Some(was.node) == asked
+            })
             .find_map(|(_, client)| Some((client, self.abort_cause(client)?)))?;
         let client = victim.name;
         let fact = match cause {

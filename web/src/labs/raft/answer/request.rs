@@ -125,7 +125,9 @@ impl Request<'_> {
     fn committed(&self) -> String {
         let Self { language, moved, first, .. } = *self;
         let (client, write) = (self.record.client, short_operation(&self.record.operation));
-        let Some(server) = self.last.filter(|it| it.sound) else {
+        // Under a planted bug, the majority is a reason for as long as the checks confirm it.
+        let has_failed = || moved.session.checks().iter().any(|it| it.verdict.failure().is_some());
+        let Some(server) = self.last.filter(|it| it.sound || !has_failed()) else {
             return say!(language, "{client} is told that {write} is committed.");
         };
         let (leader, Reach { some, all, majority }) = (server.name, Reach::of(moved.now, server));

@@ -74,16 +74,24 @@ fn gone(language: Language, moved: &Moved<'_>, name: NodeName) -> Answer {
                 None => service,
             };
         }
-        NodeName::Worker(_) => {
-            match available(moved.now).find(|it| matches!(it, NodeName::Worker(_))) {
-                Some(worker) => say!(language, "The queue can give its orders to {worker}."),
-                None => say!(language, "No worker is left, so orders wait in the queue."),
-            }
-        }
+        NodeName::Worker(_) => without_worker(language, moved, name),
         NodeName::Store => say!(language, "Orders need it to record their sales."),
         NodeName::Post => say!(language, "Packed orders need it to ship."),
         _ => say!(language, "It cannot sell, but the orders in the queue do not need it."),
     })
+}
+
+/// Says what becomes of the orders of a worker that is gone.
+fn without_worker(language: Language, moved: &Moved<'_>, name: NodeName) -> String {
+    let has_broker = available(moved.now).any(|it| matches!(it, NodeName::Server(_)));
+    let consumers = &own(moved.before).queue.consumers;
+    let had_order = consumers.iter().any(|it| it.name == name && !it.pocket.is_empty());
+    match available(moved.now).find(|it| matches!(it, NodeName::Worker(_))) {
+        None => say!(language, "No worker is left, so orders wait in the queue."),
+        Some(_) if !has_broker => say!(language, "No broker runs, so no worker gets an order."),
+        Some(worker) if had_order => say!(language, "The queue can give its orders to {worker}."),
+        Some(worker) => say!(language, "It held no order, and {worker} can take the next."),
+    }
 }
 
 /// Says whether the machines can grant locks.

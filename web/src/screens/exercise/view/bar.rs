@@ -112,10 +112,10 @@ fn player(run: &Run, page: &Page<Action>, is_unfolded: bool) -> Html {
 
 /// Draws the taps of an exercise that is played by hand as the steps.
 fn taps(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
-    let (language, names) = (page.language, run.session.names());
+    let language = page.language;
     let name = |index: usize| {
         let made = solving.moves[solving.taps[index].clone()].iter();
-        moves::words::name(language, names, &Vec::from_iter(made.map(|(_, it)| it.clone())))
+        moves::words::name(language, &run.session, &Vec::from_iter(made.map(|(_, it)| it.clone())))
     };
     let start = solving.moves.first().map_or(run.scene.moment, |(at, _)| *at);
     let send = page.dispatch.reform(move |action| match action {

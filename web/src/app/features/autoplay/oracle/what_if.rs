@@ -5,7 +5,8 @@
 
 #![expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
 
-use lockstep_core::check::LaneState;
+use lockstep_core::check::Assumption::{QuorumsDisjoint, TooManyLiars};
+use lockstep_core::check::{LaneState, Verdict};
 use lockstep_core::lab::session::{Lane, Move};
 use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Lab, NodeName, Session};
@@ -84,7 +85,7 @@ pub(super) fn in_lab(lab: Lab, seed: u64, tally: &mut Tally) {
     let is_restored = model.run.session.digest() == old.digest();
     fault = fault.or((!is_restored).then(|| "Switch back gives another digest".to_owned()));
     let name = |it: &Move| {
-        let name = moves::words::name(Language::ENGLISH, old.names(), &it.choices);
+        let name = moves::words::name(Language::ENGLISH, &old, &it.choices);
         format!("{name} at {} ms", it.at.time_us / 1_000)
     };
     let lesson = Vec::from_iter(old.moves().iter().map(name)).join(", ");
@@ -158,7 +159,14 @@ fn refute(
     for step in (0..same).filter(|it| !what_if.cut_short.contains(it)) {
         let [was, is] = [(old, old_results), (new, &new_results)]
             .map(|(session, at)| Seen::at(session, at[step]));
-        if was.checks != is.checks || was.results != is.results {
+        // A failed check alone need be no harm, if the page says so of that step.
+        let is_excused = || {
+            let mut session = new.clone();
+            session.go(Goal::Moment(new_results[step]));
+            let told = model.run.with_session(session, model.run.window.form);
+            told.first_failure(Language::ENGLISH).is_some_and(|it| it.ends_with("no harm yet."))
+        };
+        if was.checks != is.checks && !is_excused() || was.results != is.results {
             return Some(format!("step {} differs: {was:?}, {is:?}", step + 1));
         }
         // A step that is only slower, as in releasing a lock, is no difference.
@@ -169,6 +177,9 @@ fn refute(
         if are_states_due && was.states != is.states && lasts() {
             return Some(format!("step {} differs in states: {was:?}, {is:?}", step + 1));
         }
+    }
+    if model.run.first_failure(Language::ENGLISH).is_some_and(|it| it.contains("” fails")) {
+        return Some("a failed check has no sentence".to_owned());
     }
     let earlier = (same < count).then(|| what_if.before.sentence(Language::ENGLISH))?;
     let now = Report::of(&model.run, Language::ENGLISH).sentence();
@@ -210,7 +221,11 @@ impl Seen {
         let mut session = session.clone();
         session.go(Goal::Moment(moment));
         let view = session.view(0);
-        let failed = session.checks().into_iter().filter(|it| it.verdict.failure().is_some());
+        let counts = |it: &Verdict| {
+            matches!(it.assumption(), None | Some(TooManyLiars | QuorumsDisjoint))
+                && it.failure().is_some()
+        };
+        let failed = session.checks().into_iter().filter(|it| counts(&it.verdict));
         let last = view.clients.iter().filter_map(|client| client.last.as_ref());
         let ended = last.filter(|it| it.outcome == OutcomeView::Ok);
         Self {

@@ -1,0 +1,52 @@
+//! "Show me": the moves of a planted bug's story, as a lesson of the user's own.
+
+use std::mem::discriminant;
+
+use lockstep_core::lab::{Choice, LabConfig, Session, Timed};
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::{Cursor, Scenario};
+
+use super::Action;
+use super::what_if::{self, Source};
+use crate::app::effect::Effect;
+use crate::app::features::{autoplay, settings};
+use crate::app::model::Model;
+use crate::screens::screen::Screen;
+use crate::shared::run::stories;
+use crate::tools::settings::count;
+
+/// Returns the story of the rule that is broken, if the laboratory can show its moves.
+pub(crate) fn story(model: &Model) -> Option<Story> {
+    let is_free = model.screen == Screen::Laboratory && autoplay::is_on(model);
+    let config = model.run.session.config();
+    let bug = config.all_bugs().next().filter(|_| is_free && !settings::conceals(model))?;
+    let name = ["bug-", &bug.name().replace('_', "-")].concat();
+    let mut stories = Story::ALL.into_iter();
+    stories.find(|it| it.section().lab() == config.lab() && it.name().ends_with(&name))
+}
+
+/// Replaces the run with that lesson, and tells its steps. They are compared with the same moves
+/// under the rule. Undo brings the old run back.
+pub(crate) fn begin(model: &mut Model) -> Option<Vec<Effect>> {
+    let told = stories::scenario(story(model)?);
+    let sound = count::planting(&told.config, None)?;
+    let mut effects = settings::restart(model, lesson(&told, told.config.clone()));
+    what_if::begin(model, lesson(&told, sound), Source::Sent);
+    effects.extend(super::update(model, Action::Tell));
+    Some(effects)
+}
+
+/// Opens a story's choices as moves. Those that do the same to several messages or links at once
+/// are one move.
+fn lesson(told: &Scenario, config: LabConfig) -> Session {
+    let choices = told.choices.clone();
+    let is_joined = |pair: &&[Timed]| {
+        let [(at, one), (next_at, other)] = pair else { return false };
+        let is_plural =
+            one.message().is_some() || matches!(one, Choice::Cut { .. } | Choice::Heal { .. });
+        is_plural && discriminant(one) == discriminant(other) && at.time_us == next_at.time_us
+    };
+    let joined = choices.windows(2).filter(is_joined).map(|it| Cursor { branch: 0, at: it[1].0 });
+    let (joined, by_hand) = (joined.collect(), (0..choices.len()).collect());
+    Scenario { config, seed: told.seed, choices, by_hand, joined, ..Scenario::default() }.open()
+}
