@@ -59,6 +59,28 @@ pub(super) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
                  decide otherwise."
             ))
         }
+        (RaftCheck::ConfigurationSafety | RaftCheck::MajorityDecides, [node], ..) => {
+            Harm::Possible(say!(
+                language,
+                "{node} has decided without a majority, which could decide otherwise."
+            ))
+        }
+        (RaftCheck::PreVoteFirst, [node], Some(term), _) => Harm::Possible(say!(
+            language,
+            "{node} has begun term {term} without the support that it needs, which could depose a working leader."
+        )),
+        (RaftCheck::ChangeAsAsked, [leader], ..) => Harm::Done(say!(
+            language,
+            "{leader} has not changed the members in the way that was asked."
+        )),
+        (RaftCheck::TransferEnds, ..) => Harm::Done(say!(
+            language,
+            "A transfer of leadership has gone wrong, which holds up the clients' writes."
+        )),
+        (RaftCheck::Liveness, ..) => Harm::Done(say!(
+            language,
+            "The faults are over, but the servers do not all follow one leader that commits."
+        )),
         _ => return None,
     })
 }

@@ -140,6 +140,12 @@ fn a_lost_message_stays_in_mid_flight_when_the_rule_is_restored() {
 }
 
 mod long {
+    use std::collections::BTreeSet;
+
+    use lockstep_core::lab::faults::{Demand, draw};
+    use lockstep_tests::faults::played;
+    use lockstep_tests::sample;
+
     use super::*;
 
     /// Tells whether a check fails in the run, within the time that its last step may take.
@@ -148,6 +154,22 @@ mod long {
         let last_us = session.choices().last().unwrap().0.time_us;
         session.go(Goal::Moment(Moment::after(last_us + MAX_MOVE_US)));
         session.checks().iter().any(|it| matches!(it.verdict, Verdict::Fails(_)))
+    }
+
+    #[test]
+    fn each_check_that_a_rule_of_the_menus_fails_under_random_faults_has_a_sentence() {
+        let seeds = if sample::is_long_sample() { 60 } else { 3 };
+        let (open, mut untold) = (paused(Lab::Raft).run, BTreeSet::new());
+        for bug in Lab::with_protocol().flat_map(Quiz::breakable) {
+            let runs = (0..seeds).map(|seed| draw(seed, Demand::of(bug)));
+            for drawn in runs.filter(|it| it.violation().is_some()) {
+                let run = open.with_session(played(drawn.trial), open.window.form);
+                untold.extend(
+                    run.first_failure(Language::ENGLISH).filter(|it| it.contains("” fails")),
+                );
+            }
+        }
+        assert!(untold.is_empty(), "{untold:#?}");
     }
 
     /// The rules whose story ends before the broken rule has done harm. The page says so.

@@ -61,6 +61,10 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
             language,
             "{consumer} was told that message {message} is done, although too few disks say so."
         )),
+        (BrokerCheck::AcksHeeded, [broker, consumer]) => Harm::Done(say!(
+            language,
+            "{broker} has treated the answer of {consumer} to message {message} against its own settings."
+        )),
         (BrokerCheck::InPlace, []) => Harm::Possible(say!(
             language,
             "Message {message} stays off the brokers that the ring names for it."

@@ -1,13 +1,15 @@
 //! The caches' failed checks as harm.
 
-use lockstep_core::check::Evidence;
-use lockstep_core::labs::cache::checks::{self, Seen};
+use lockstep_core::check::{Check, Evidence};
+use lockstep_core::labs::cache::checks::{self, CacheCheck, Seen};
 
 use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Evidence::Cache(evidence) = failed.failure.evidence.as_ref()?;
+    let Some(Evidence::Cache(evidence)) = &failed.failure.evidence else {
+        return without_evidence(language, failed);
+    };
     let names = failed.session.names();
     let shown = language.evidence(failed.failure.line(), evidence, names);
     Some(match *evidence {
@@ -35,4 +37,19 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
             Harm::Possible(say!(language, "The next write could miss a copy: {shown}."))
         }
     })
+}
+
+fn without_evidence(language: Language, failed: &Failed<'_>) -> Option<Harm> {
+    let node = *failed.nodes().first()?;
+    Some(Harm::Possible(match failed.check {
+        Check::Cache(CacheCheck::NoUnexpected) => say!(
+            language,
+            "{node} got a message for which its state has no rule, so a request could get stuck."
+        ),
+        Check::Cache(CacheCheck::LeaseRespected) => say!(
+            language,
+            "{node} has used a copy after its lease had expired, so it could miss a write."
+        ),
+        _ => return None,
+    }))
 }

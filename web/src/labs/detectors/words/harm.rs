@@ -48,6 +48,14 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
             language,
             "{node} has not refuted an accusation with a higher incarnation, so the others could go on believing it."
         )),
+        (DetectorCheck::WindowRight, [node, other]) => Harm::Possible(say!(
+            language,
+            "{node} has learned wrong intervals for the heartbeats of {other}, so φ could judge too early or too late."
+        )),
+        (DetectorCheck::NewsSpread, [node, other]) => Harm::Possible(say!(
+            language,
+            "{node} has not passed on its opinion of {other}, so a wrong one could stay unrefuted."
+        )),
         _ => return None,
     })
 }

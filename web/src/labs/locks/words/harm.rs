@@ -45,6 +45,10 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
             language,
             "{one} and {other} have different lock tables, so a new leader could grant a lock that is held."
         )),
+        (LockCheck::TablesAgree, [server]) => Harm::Possible(say!(
+            language,
+            "The lock table of {server} does not follow from the log, so a new leader could grant a lock that is held."
+        )),
         _ => return None,
     })
 }
