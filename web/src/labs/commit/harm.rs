@@ -66,7 +66,7 @@ impl Sentences for WrongSum {
         let Money { initial, total, pending } = money;
         let sum = total.saturating_add_signed(pending);
         (!money.adds_up()).then(|| {
-            say!(language, "The accounts hold {sum} in all, but began with {initial}: one has not followed the outcome of a transfer.")
+            say!(language, "The accounts hold {sum} in all, but began with {initial}: a transfer was not applied once to each of its accounts.")
         })
     }
 }

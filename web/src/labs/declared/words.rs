@@ -155,8 +155,10 @@ impl LabWords for DeclaredUi {
             self.dictionary.filled(language, (kind, failed.check.name()), &[("nodes", &nodes)])
         };
         let own = self.sentences.and_then(|own| own.harm(language, failed));
-        let done = own.or_else(|| sentence(Kind::Harm));
-        done.map(Harm::Done).or_else(|| sentence(Kind::Risk).map(Harm::Possible))
+        match (own.or_else(|| sentence(Kind::Harm)), sentence(Kind::Risk)) {
+            (Some(harm), Some(cause)) => Some(Harm::Followed { harm, cause }),
+            (harm, cause) => harm.map(Harm::Done).or(cause.map(Harm::Possible)),
+        }
     }
 
     fn timer(&self, language: Language, timer: Timer) -> Option<&'static str> {

@@ -45,7 +45,7 @@ impl Run {
         let mut told = Vec::from_iter(told);
         told.sort_by_key(|(it, _)| it.failure.step);
         let rank = |harm: &Option<Harm>| match harm {
-            Some(Harm::Done(_)) => 0,
+            Some(Harm::Done(_) | Harm::Followed { .. }) => 0,
             Some(Harm::Possible(_)) => 1,
             None => 2,
         };
@@ -57,7 +57,8 @@ impl Run {
             _ => Gravity::Done,
         };
         let (sentence, remark) = match (harm, &told[0].1) {
-            (Some(Harm::Done(harm)), Some(Harm::Possible(cause))) => {
+            (Some(Harm::Done(harm)), Some(Harm::Possible(cause)))
+            | (Some(Harm::Followed { harm, cause }), _) => {
                 (harm.clone(), say!(language, "Before that: {cause}"))
             }
             (Some(Harm::Possible(cause)), _) if gravity == Gravity::Harmless => {

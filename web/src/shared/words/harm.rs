@@ -24,6 +24,8 @@ impl Failed<'_> {
 pub enum Harm {
     /// A promise of the protocol is broken.
     Done(String),
+    /// A rule was broken, and the run shows the harm that has followed.
+    Followed { harm: String, cause: String },
     /// A rule is broken, which only makes harm possible.
     Possible(String),
 }

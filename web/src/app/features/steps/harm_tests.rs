@@ -68,6 +68,13 @@ fn a_broken_rule_is_no_harm_until_harm_follows() {
 }
 
 #[test]
+fn a_harm_that_only_the_picture_shows_keeps_its_cause() {
+    let model = run_of(named("commit-bug-prepared-lost-in-restart"), None);
+    assert!(headline(&model).starts_with("The accounts hold 220 in all, but began with 230"));
+    assert!(Rendered::of(&model).text(".situation").contains("n3 has given up its yes vote"));
+}
+
+#[test]
 fn the_lock_lab_offers_its_own_rules() {
     assert!(Quiz::breakable(Lab::Locks).iter().all(|bug| matches!(bug, AnyBug::Lock(_))));
 }

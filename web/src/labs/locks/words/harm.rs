@@ -17,7 +17,7 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
         )),
         (LockCheck::NoLostWakeUp, [_, client]) => Harm::Done(say!(
             language,
-            "{client} still waits for a lock that it could have, because nobody has woken it."
+            "{client} still waits, although its lock is available: the table has not woken it."
         )),
         (LockCheck::Fairness, [_, client, waiter]) => Harm::Done(say!(
             language,
