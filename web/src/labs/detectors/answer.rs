@@ -112,7 +112,8 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
             language,
             "{node}'s worker is stuck, but {observer} still hears from {node} and takes it for \
              alive.",
-        )),
+        ))
+        .once(moved.elapsed_us() > 2 * view.features.beat_us),
     })
 }
 

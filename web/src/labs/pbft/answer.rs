@@ -76,7 +76,9 @@ fn why_accepted(
 ) -> Option<String> {
     let Situation { language, view, board, .. } = situation;
     let card = board.clients.iter().find(|card| card.node == node)?;
-    let count = card.replies.iter().filter(|reply| **reply == asked.answer).count();
+    let matching = card.replies.iter().filter(|reply| **reply == asked.answer).count();
+    // A client that takes the first reply holds no vote.
+    let count = if card.needed == 1 { 1 } else { matching };
     let differs = |node: NodeId| {
         let reply = &card.replies[node.index()];
         reply.is_some() && *reply != asked.answer

@@ -11,7 +11,7 @@ use crate::labs::declared::reach::{listed, most_reached, quorum_left, reached};
 use crate::labs::declared::store;
 use crate::labs::fault_words;
 use crate::labs::play::{Answer, Claim, Moved};
-use crate::shared::words::{Language, say};
+use crate::shared::words::{Language, say, sentences};
 
 pub(super) fn opening(language: Language) -> String {
     say!(language, "Each replica keeps a copy of x, and none leads. Write x, and then read it.")
@@ -55,7 +55,11 @@ fn why_answered(language: Language, view: &LabView, board: &Board, row: &Row) ->
     } else if fresh == row.quorum {
         say!(language, "The read's quorum overlaps the write's at {overlap}.")
     } else {
-        say!(language, "{stale} had missed the write, but the quorums overlap at {overlap}.")
+        let is_repaired = row.quorum.iter().all(|it| board.columns[it.index()].has_last_write);
+        let repair = is_repaired.then(|| say!(language, "Now it has reached {stale} too."));
+        let reason =
+            say!(language, "{stale} had missed the write, but the quorums overlap at {overlap}.");
+        sentences([reason, repair.unwrap_or_default()])
     }
 }
 

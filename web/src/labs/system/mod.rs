@@ -173,7 +173,12 @@ impl LabPage for SystemPage {
         let items = before.stock.iter().zip(&now.stock);
         let stock =
             items.flat_map(|(was, is)| [is.sold.abs_diff(was.sold), is.price.abs_diff(was.price)]);
-        stock.map(u64::from).chain([now.shipped.abs_diff(before.shipped)]).collect()
+        let charged = now
+            .orders
+            .iter()
+            .filter(|it| before.orders.iter().all(|old| old.name != it.name))
+            .filter_map(|it| it.price);
+        stock.chain(charged).map(u64::from).chain([now.shipped.abs_diff(before.shipped)]).collect()
     }
 
     /// Draws no legend, because the picture has its own labels.

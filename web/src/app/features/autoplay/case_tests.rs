@@ -23,7 +23,8 @@ use crate::player::interventions::sides::move_across;
 use crate::shared::geometry::stepper::Counted;
 use crate::shared::run::embed::Embed;
 use crate::shared::words::Language;
-use crate::tools::settings::Action::Step;
+use crate::tools::quiz::Quiz;
+use crate::tools::settings::Action::{Plant, Step};
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
@@ -515,4 +516,21 @@ fn no_order_is_promised_to_a_worker_without_a_broker() {
         make(model, Choice::Pause(machine));
     }
     assert_says(&at(model, "w2", Choice::Crash), "No broker runs");
+}
+
+#[test]
+fn a_stalled_node_is_heard_only_once_it_has_sent_a_heartbeat() {
+    let model = &mut opened(Lab::Detectors);
+    let before_us = model.run.session.moment().time_us;
+    assert_says(&tap(model, "stall"), "still hears");
+    assert!(model.run.session.moment().time_us > before_us + 100_000);
+}
+
+#[test]
+fn a_client_that_takes_the_first_reply_outvotes_no_liar() {
+    let model = &mut opened(Lab::Pbft);
+    let bug = Quiz::breakable(Lab::Pbft).into_iter().find(|it| it.name() == "first_reply_believed");
+    play(model, Action::Settings(Plant(bug)));
+    press(model, "lie");
+    assert!(!tap(model, "write").contains("outvote"), "{}", headline(model));
 }

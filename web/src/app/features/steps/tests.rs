@@ -286,7 +286,16 @@ fn cuts_add_up() {
 fn a_stale_copy_is_a_difference() {
     let model = &mut paused(Lab::Quorums);
     tap(model, &["crash", "write", "crash", "read", "read"]);
-    assert_says(&set(model, "read_repair", 2), "With “Read repair");
+    assert_says(&set(model, "read_repair", 2), "Now it has reached n3 too.");
+    assert!(!headline(model).contains("reached n3"), "{}", headline(model));
+}
+
+#[test]
+fn an_old_price_is_a_difference_even_if_no_check_fails() {
+    let model = &mut paused(Lab::System);
+    tap(model, &["order", "price", "order"]);
+    let bug = Quiz::breakable(Lab::System).into_iter().find(|it| it.name() == "old_price");
+    assert_says(&change(model, settings::Action::Plant(bug)), "ships for 13");
 }
 
 #[test]
