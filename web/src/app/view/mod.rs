@@ -64,6 +64,7 @@ use lockstep_core::scenario::show::Part;
 use yew::prelude::*;
 
 use crate::app::action::Action;
+use crate::app::features::steps::show_me;
 use crate::app::features::steps::what_if::shown as what_if_shown;
 use crate::app::model::Model;
 use crate::app::parts::{self, lazy_ui, viewer};
@@ -170,7 +171,7 @@ pub(crate) fn laboratory(model: &Model, page: &Context) -> Html {
         window.projector.then_some("large"),
         (!model.run.captions.is_empty()).then_some("captioned"),
         (!model.per_run.timeline.is_folded(&model.run)).then_some("has-lanes"),
-        what_if_shown(model).is_some().then_some("has-difference"),
+        (what_if_shown(model).is_some() || show_me::is_due(model)).then_some("has-difference"),
     );
     let menus = has_lab_sheet(model).then(|| run_bar::in_top_bar(model, page));
     html! {

@@ -223,8 +223,7 @@ pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
 
 /// Draws the line that offers moves for a rule which has been broken before the first move.
 fn offer(model: &Model, page: &Context) -> Option<Html> {
-    let is_new = model.run.session.choices().is_empty() && model.per_run.versions.is_some();
-    (is_new && show_me::story(model).is_some()).then(|| {
+    (show_me::is_due(model) && show_me::story(model).is_some()).then(|| {
         html! {
             <p class="second-line difference" role="status">
                 <span>{ tr!(page.language, "No move has needed the broken rule yet.") }</span>

@@ -172,6 +172,12 @@ fn by_user(language: Language, names: Names, choice: &Choice) -> String {
         Choice::Heal { .. } => say!(language, "You healed {object}."),
         // Translators: {object} is "a message from n1 to n2".
         Choice::Lose(_) => say!(language, "You dropped {object}."),
+        // Translators: {object} is "a message from n1 to n2".
+        Choice::Hold(_) => say!(language, "You held back {object}."),
+        // Translators: {object} is "a message from n1 to n2".
+        Choice::Deliver(_) => say!(language, "You delivered {object}."),
+        // Translators: {object} is "a message from n1 to n2".
+        Choice::Duplicate(_) => say!(language, "You duplicated {object}."),
         Choice::HealAll => say!(language, "You healed all links."),
         Choice::Partition(_) => {
             say!(language, "You partitioned the network.")
@@ -211,7 +217,7 @@ fn object(language: Language, names: Names, choice: &Choice) -> String {
             let arrow = if *both_ways { "↔" } else { "→" };
             format!("{} {arrow} {}", names.name(*from), names.name(*to))
         }
-        Choice::Lose(id) => {
+        Choice::Lose(id) | Choice::Hold(id) | Choice::Deliver(id) | Choice::Duplicate(id) => {
             let (from, to) = (names.name(id.from), names.name(id.to));
             say!(language, "a message from {from} to {to}")
         }

@@ -143,6 +143,7 @@ fn a_lost_message_stays_in_mid_flight_when_the_rule_is_restored() {
     let moves = model.run.session.moves();
     plant(model, None);
     assert_eq!(model.run.session.moves(), moves);
+    assert_eq!(headline(model), "You delivered a message from n2 to n1.");
     assert!(Rendered::of(model).text(".difference").starts_with("With the rule broken: Both"));
 }
 

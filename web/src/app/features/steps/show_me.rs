@@ -12,6 +12,7 @@ use crate::app::effect::Effect;
 use crate::app::features::{autoplay, settings};
 use crate::app::model::Model;
 use crate::screens::screen::Screen;
+use crate::shared::run::narration::has_bug;
 use crate::shared::run::stories;
 use crate::tools::settings::count;
 
@@ -23,6 +24,12 @@ pub(crate) fn story(model: &Model) -> Option<Story> {
     let name = ["bug-", &bug.name().replace('_', "-")].concat();
     let mut stories = Story::ALL.into_iter();
     stories.find(|it| it.section().lab() == config.lab() && it.name().ends_with(&name))
+}
+
+/// Tells whether the user has broken a rule before the first move.
+pub(crate) fn is_due(model: &Model) -> bool {
+    let session = &model.run.session;
+    model.per_run.versions.is_some() && session.choices().is_empty() && has_bug(session)
 }
 
 /// Replaces the run with that lesson, and tells its steps. They are compared with the same moves
