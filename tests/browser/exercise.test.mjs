@@ -54,7 +54,7 @@ const scrollRoom = (page) =>
     return Math.max(...parts.flatMap((it) => [it.scrollHeight - it.clientHeight, it.scrollWidth - it.clientWidth]));
   });
 
-for (const language of variants(["en"], ["id", "zh"])) {
+for (const language of variants(["id"], ["en", "zh"])) {
   test(`the exercises by hand fit a phone without scrolling, and have no text below 11 px: ${language} @quick`, () =>
     withPage({ width: 390, height: 664, fresh: true, language }, async (page) => {
       for (const name of ["blocked-by-hand", "duelling-proposers", "last-to-stand", "figure-8-by-hand"]) {

@@ -24,7 +24,7 @@ const [EVEN, ODD] = [0, 1].map((turn) => NAMES.filter((name) => KINDS.includes(n
 const PHONE = {
   name: "phone",
   size: { width: 390, height: 664, hasTouch: true },
-  sample: [["id", "dejavu", [...EVEN, "system-tour-6c"]], ["zh", "noto", ODD], ["zh", "dejavu", ["pbft-three-replicas", "far-leader"]]],
+  sample: [["id", "dejavu", [...EVEN, "system-tour-6c", "lock-free"]], ["zh", "noto", ODD], ["zh", "dejavu", ["pbft-three-replicas", "far-leader"]]],
 };
 const DESK = {
   name: "desk",

@@ -39,7 +39,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     }
 }
 
-/// Tells whether an account is locked, and whether money has moved.
+/// Tells whether an account is locked, whether money has moved, and whether a read was refused.
 pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
     let [Some(before), Some(now)] = [moved.before, moved.now].map(LabView::picture::<Scene>) else {
         return Vec::new();
@@ -48,7 +48,13 @@ pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
     let has_doubt = |scene: &Scene| scene.participants.iter().any(|it| it.doubt.is_some());
     // The decision may be on its way to a participant.
     let is_locked = has_doubt(now) && moved.stays(|later| later.picture().is_some_and(has_doubt));
-    [is_locked, accounts.any(|(was, is)| was.balance != is.balance)].map(u64::from).into()
+    let is_refused = before.clients.iter().zip(&now.clients).any(|(was, is)| {
+        let mut new = is.answers.iter().filter(|it| !was.answers.contains(it));
+        new.any(|(_, told)| *told == protocol::Answer::Locked)
+    });
+    [is_locked, accounts.any(|(was, is)| was.balance != is.balance), is_refused]
+        .map(u64::from)
+        .into()
 }
 
 /// Returns the transfer that has locked an account.
@@ -128,8 +134,8 @@ impl Change<'_> {
     fn unanswered(self, client: NodeId, payer: NodeId, is_read: bool) -> Answer {
         let (language, moved) = (self.language, self.moved);
         let locked = self.now.participants.get(payer.index()).and_then(lock);
-        if let Some(id) =
-            locked.filter(|id| self.doubters(*id).contains(payer) && self.is_blocked(*id))
+        if let Some(id) = locked
+            .filter(|id| !is_read && self.doubters(*id).contains(payer) && self.is_blocked(*id))
         {
             return self.blocked(id);
         }

@@ -103,8 +103,11 @@ pub(crate) fn add(
                 let arrows = lanes.map(|lane| stroke(lane, Outcome::Arrived));
                 group(class, arrows.chain([band::body(band, *index)]))
             }
-            None => group(class, hops.iter().map(|hop| stroke(lane(hop), hop.outcome)))
-                .class(beat.is_all_to_all().then_some("all-to-all")),
+            None => group(
+                class,
+                hops.iter().map(|hop| stroke(room.short_of_text(lane(hop)), hop.outcome)),
+            )
+            .class(beat.is_all_to_all().then_some("all-to-all")),
         }
     });
     let (mut arrows, mut tags) = (list(arrows), group("path-tags", tags).unspoken());
@@ -189,16 +192,32 @@ pub(super) fn number(index: usize, centre: Point) -> Item {
 /// The parts of a picture that a tag must not cover.
 struct Room {
     taken: Vec<Obstacle>,
+    /// The texts that do not move, which an arrowhead must not cover either.
+    texts: Vec<Obstacle>,
     bounds: Area,
 }
 
 impl Room {
     fn of(picture: &Item, bounds: Area, is_still: bool) -> Self {
-        let parts = picture.placed().into_iter().filter(|part| match part.within.mover {
+        let placed = picture.placed();
+        let parts = placed.iter().filter(|part| match part.within.mover {
             Some((_, Role::Message(_))) => is_still,
             _ => part.text().is_some() || part.item.role != Role::Plain,
         });
-        Self { taken: parts.map(|part| part.obstacle(0.0, 0.0)).collect(), bounds }
+        let texts = placed.iter().filter(|it| it.text().is_some() && it.within.mover.is_none());
+        let (taken, texts) =
+            (parts.map(|it| it.obstacle(0.0, 0.0)), texts.map(|it| it.obstacle(0.0, 0.0)));
+        Self { taken: taken.collect(), texts: texts.collect(), bounds }
+    }
+
+    /// Ends an arrow a little early if its head would lie on a text.
+    fn short_of_text(&self, lane: Lane) -> Lane {
+        let is_clear = |lane: &Lane| {
+            let head = Area::around(lane.to, (HEAD.0, HEAD.0));
+            !self.texts.iter().any(|it| it.is_covered_by(head))
+        };
+        let shorter = [0.95, 0.9, 0.85, 0.8].into_iter().map(|share| lane.until(share));
+        [lane].into_iter().chain(shorter).find(is_clear).unwrap_or(lane)
     }
 
     /// Takes a free area of this size on a lane, as near to its middle as there is one.

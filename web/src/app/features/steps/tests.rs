@@ -291,6 +291,17 @@ fn a_stale_copy_is_a_difference() {
 }
 
 #[test]
+fn a_read_at_a_blocked_account_waits_for_its_answer() {
+    let model = &mut paused(Lab::Commit);
+    for key in ["crash", "read"] {
+        press(model, key);
+    }
+    let bug =
+        Quiz::breakable(Lab::Commit).into_iter().find(|it| it.name() == "read_passes_prepared");
+    assert_says(&change(model, settings::Action::Plant(bug)), "n1 refuses the read");
+}
+
+#[test]
 fn an_old_price_is_a_difference_even_if_no_check_fails() {
     let model = &mut paused(Lab::System);
     tap(model, &["order", "price", "order"]);
