@@ -275,7 +275,10 @@ impl Change<'_> {
     fn prospect(self) -> Answer {
         let (language, coordinated) = (self.language, self.coordinated());
         let acceptors = &self.now.acceptors;
-        let deciders = acceptors.iter().filter(|it| coordinated.contains(it.node)).count();
+        let count = |nodes: NodeSet| acceptors.iter().filter(|it| nodes.contains(it.node)).count();
+        // A participant can take over from the coordinator.
+        let others = self.now.participants.iter().map(|it| count(reached(self.moved.now, it.node)));
+        let deciders = count(coordinated);
         if let Some(answer) = fault_words::of_client(language, self.moved) {
             answer
         } else if coordinated.is_empty() {
@@ -288,11 +291,13 @@ impl Change<'_> {
                 _ => say!(language, "The coordinator is still away, so no transfer can commit."),
             };
             Answer::result(text).claiming(Claim::Serves(false))
-        } else if !acceptors.is_empty() && 2 * deciders <= acceptors.len() {
+        } else if !acceptors.is_empty() && 2 * others.fold(deciders, usize::max) <= acceptors.len()
+        {
             let all = acceptors.len();
             Answer::result(say!(
                 language,
-                "No decision is possible: the coordinator reaches only {deciders} of {all} acceptors."
+                "No decision is possible: the coordinator reaches only {deciders} of {all} \
+                 acceptors."
             ))
         } else if self.now.participants.iter().all(|it| coordinated.contains(it.node)) {
             Answer::result(say!(language, "Every server can vote on the next transfer."))

@@ -7,13 +7,13 @@ use crate::labs::commit::sentences::SENTENCES;
 use crate::labs::declared::dictionary::{Dictionary, Entry, entry, joined};
 use crate::shared::words::text;
 
+const COUNT: usize = TERMS.len() + CHECKS.len() + HARMS.len() + RULES.len() + SENTENCES.len();
+
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {
     name: text!("Commit"),
     subject: text!("Atomic commit"),
-    entries: &joined::<{ TERMS.len() + CHECKS.len() + HARMS.len() + RULES.len() + SENTENCES.len() }>(
-        &[TERMS, CHECKS, HARMS, RULES, SENTENCES],
-    ),
+    entries: &joined::<COUNT>(&[TERMS, CHECKS, HARMS, RULES, SENTENCES]),
 };
 
 /// The labels, the settings and the stories.

@@ -15,19 +15,22 @@ pub(super) const HARMS: &[Entry] = &[
     risk(
         "all_prepared",
         text!(
-            "A transfer commits without a saved yes from {nodes}, so only a part of the money could move."
+            "A transfer commits without a saved yes from {nodes}, so only a part of the money \
+             could move."
         ),
     ),
     risk(
         "vote_kept",
         text!(
-            "{nodes} has given up its yes vote without the decision, although the others may commit."
+            "{nodes} has given up its yes vote without the decision, although the others may \
+             commit."
         ),
     ),
     risk(
         "decision_durable",
         text!(
-            "An outcome was announced without being kept on disk, so a later question could get the opposite answer."
+            "An outcome was announced without being kept on disk, so a later question could get \
+             the opposite answer."
         ),
     ),
     harm(
@@ -47,7 +50,8 @@ pub(super) const HARMS: &[Entry] = &[
     harm(
         "doubt_resolved",
         text!(
-            "The faults are over, but {nodes} does not finish a transfer, which keeps an account locked."
+            "The faults are over, but {nodes} does not finish a transfer, which keeps an account \
+             locked."
         ),
     ),
     harm(
@@ -66,7 +70,11 @@ impl Sentences for WrongSum {
         let Money { initial, total, pending } = money;
         let sum = total.saturating_add_signed(pending);
         (!money.adds_up()).then(|| {
-            say!(language, "The accounts hold {sum} in all, but began with {initial}: a transfer was not applied once to each of its accounts.")
+            say!(
+                language,
+                "The accounts hold {sum} in all, but began with {initial}: a transfer \
+                 was not applied once to each of its accounts."
+            )
         })
     }
 }

@@ -25,7 +25,8 @@ pub(super) const HARMS: &[Entry] = &[
     risk(
         "proposal_safe",
         text!(
-            "{nodes} has proposed without regard to earlier votes, so a second value could be chosen."
+            "{nodes} has proposed without regard to earlier votes, so a second value could be \
+             chosen."
         ),
     ),
     risk(

@@ -172,7 +172,11 @@ impl Drawing for PaxosDrawing {
     }
 
     fn signs(&self, language: Language) -> &'static str {
-        tr!(language, "Ballot 2.3 means round 2 of n3 · hollow: a vote · pale: chosen · ✓ learned")
+        tr!(
+            language,
+            "Ballot 2.3 means round 2 of n3 · hollow: a vote · shaded: chosen · ✓ \
+             learned"
+        )
     }
 
     fn verbs(&self, run: &Run, language: Language, node: NodeId) -> Vec<Verb> {

@@ -7,13 +7,13 @@ use crate::labs::pbft::rules::RULES;
 use crate::labs::pbft::sentences::SENTENCES;
 use crate::shared::words::text;
 
+const COUNT: usize = TERMS.len() + CHECKS.len() + HARMS.len() + RULES.len() + SENTENCES.len();
+
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {
     name: text!("PBFT"),
     subject: text!("Byzantine fault tolerance"),
-    entries: &joined::<{ TERMS.len() + CHECKS.len() + HARMS.len() + RULES.len() + SENTENCES.len() }>(
-        &[TERMS, CHECKS, HARMS, RULES, SENTENCES],
-    ),
+    entries: &joined::<COUNT>(&[TERMS, CHECKS, HARMS, RULES, SENTENCES]),
 };
 
 /// The labels, the settings and the stories.

@@ -19,13 +19,15 @@ pub(super) const HARMS: &[Entry] = &[
     risk(
         "certificate_real",
         text!(
-            "{nodes} has gone on with a request without the messages that justify it, so another could get the same number."
+            "{nodes} has gone on with a request without the messages that justify it, so another \
+             could get the same number."
         ),
     ),
     risk(
         "new_view_right",
         text!(
-            "{nodes} has changed views without proof that all decided requests are kept, so one could be replaced."
+            "{nodes} has changed views without proof that all decided requests are kept, so one \
+             could be replaced."
         ),
     ),
     risk(

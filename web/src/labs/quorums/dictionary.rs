@@ -7,13 +7,13 @@ use crate::labs::quorums::rules::RULES;
 use crate::labs::quorums::sentences::SENTENCES;
 use crate::shared::words::text;
 
+const COUNT: usize = TERMS.len() + CHECKS.len() + HARMS.len() + RULES.len() + SENTENCES.len();
+
 /// The lab's words.
 pub const WORDS: Dictionary = Dictionary {
     name: text!("Quorums"),
     subject: text!("Replication without a leader"),
-    entries: &joined::<{ TERMS.len() + CHECKS.len() + HARMS.len() + RULES.len() + SENTENCES.len() }>(
-        &[TERMS, CHECKS, HARMS, RULES, SENTENCES],
-    ),
+    entries: &joined::<COUNT>(&[TERMS, CHECKS, HARMS, RULES, SENTENCES]),
 };
 
 /// The labels, the settings and the stories.

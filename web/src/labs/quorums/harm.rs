@@ -22,7 +22,8 @@ pub(super) const HARMS: &[Entry] = &[
     harm(
         "siblings_concurrent",
         text!(
-            "{nodes} keeps an old value beside the one that has replaced it, so readers see a false conflict."
+            "{nodes} keeps an old value beside the one that has replaced it, so readers see a \
+             false conflict."
         ),
     ),
     harm(

@@ -67,7 +67,8 @@ pub(super) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
         }
         (RaftCheck::PreVoteFirst, [node], Some(term), _) => Harm::Possible(say!(
             language,
-            "{node} has begun term {term} without the support that it needs, which could depose a working leader."
+            "{node} has begun term {term} without the support that it needs, which could depose a \
+             working leader."
         )),
         (RaftCheck::ChangeAsAsked, [leader], ..) => Harm::Done(say!(
             language,

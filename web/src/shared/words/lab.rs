@@ -155,7 +155,7 @@ pub trait LabWords: Sync {
         None
     }
 
-    /// Names the step that ends with `choice` as the lab's key does, where the general name differs.
+    /// Names the step that ends with `choice` as the lab's key does, if the general name differs.
     fn step_name(&self, _: Language, _: &LabConfig, _: &Choice) -> Option<String> {
         None
     }

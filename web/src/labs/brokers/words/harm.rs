@@ -24,13 +24,15 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
         {
             Harm::Done(say!(
                 language,
-                "Message {message} is lost: {producer} was told that it is stored before enough disks had it."
+                "Message {message} is lost: {producer} was told that it is stored before enough \
+                 disks had it."
             ))
         }
         (BrokerCheck::StaysDone, [NodeName::Client(_)]) if item.is_some_and(|it| it.works > 1) => {
             Harm::Done(say!(
                 language,
-                "Message {message} was processed twice: its ack was confirmed before enough disks had it."
+                "Message {message} was processed twice: its ack was confirmed before enough disks \
+                 had it."
             ))
         }
         (BrokerCheck::Kept, [] | [NodeName::Server(_)]) => Harm::Done(say!(
@@ -63,7 +65,8 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
         )),
         (BrokerCheck::AcksHeeded, [broker, consumer]) => Harm::Done(say!(
             language,
-            "{broker} has treated the answer of {consumer} to message {message} against its own settings."
+            "{broker} has treated the answer of {consumer} to message {message} against its own \
+             settings."
         )),
         (BrokerCheck::InPlace, []) => Harm::Possible(say!(
             language,

@@ -24,7 +24,8 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
             let node = names.name(node);
             Harm::Done(say!(
                 language,
-                "The memory at {node} has lost the write of {address} = {written}, and still has {found}."
+                "The memory at {node} has lost the write of {address} = {written}, and still has \
+                 {found}."
             ))
         }
         checks::Evidence::Waits { .. } => {

@@ -23,7 +23,8 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
         )),
         (DetectorCheck::ReadBeforeBlamed, [node, other]) => Harm::Done(say!(
             language,
-            "{node} has declared {other} failed, while a message from {other} was waiting to be read."
+            "{node} has declared {other} failed, while a message from {other} was waiting to be \
+             read."
         )),
         (DetectorCheck::NewerRevives, [node, other]) => Harm::Done(say!(
             language,
@@ -38,19 +39,23 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
         )),
         (DetectorCheck::OneView, [node, other]) => Harm::Possible(say!(
             language,
-            "{node} and {other} disagree on the incarnation of {other}, so its news could be ignored."
+            "{node} and {other} disagree on the incarnation of {other}, so its news could be \
+             ignored."
         )),
         (DetectorCheck::GreatestCounts, [node, other]) => Harm::Possible(say!(
             language,
-            "{node} does not follow the newest claim about {other}, so it could distrust a living node."
+            "{node} does not follow the newest claim about {other}, so it could distrust a living \
+             node."
         )),
         (DetectorCheck::AccusedObject, [node, ..]) => Harm::Possible(say!(
             language,
-            "{node} has not refuted an accusation with a higher incarnation, so the others could go on believing it."
+            "{node} has not refuted an accusation with a higher incarnation, so the others could \
+             go on believing it."
         )),
         (DetectorCheck::WindowRight, [node, other]) => Harm::Possible(say!(
             language,
-            "{node} has learned wrong intervals for the heartbeats of {other}, so φ could judge too early or too late."
+            "{node} has learned wrong intervals for the heartbeats of {other}, so φ could judge \
+             too early or too late."
         )),
         (DetectorCheck::NewsSpread, [node, other]) => Harm::Possible(say!(
             language,

@@ -35,19 +35,23 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
         }
         (LockCheck::NothingLeftBehind, [_, client]) => Harm::Done(say!(
             language,
-            "The transaction of {client} has ended, but its locks or requests still block the others."
+            "The transaction of {client} has ended, but its locks or requests still block the \
+             others."
         )),
         (LockCheck::TokensGrow, [_, client]) => Harm::Possible(say!(
             language,
-            "{client} got a token that is no higher than an earlier one, so the store could let an old holder write."
+            "{client} got a token that is no higher than an earlier one, so the store could let \
+             an old holder write."
         )),
         (LockCheck::TablesAgree, [one, other]) => Harm::Possible(say!(
             language,
-            "{one} and {other} have different lock tables, so a new leader could grant a lock that is held."
+            "{one} and {other} have different lock tables, so a new leader could grant a lock \
+             that is held."
         )),
         (LockCheck::TablesAgree, [server]) => Harm::Possible(say!(
             language,
-            "The lock table of {server} does not follow from the log, so a new leader could grant a lock that is held."
+            "The lock table of {server} does not follow from the log, so a new leader could grant \
+             a lock that is held."
         )),
         _ => return None,
     })
