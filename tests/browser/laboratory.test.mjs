@@ -89,6 +89,18 @@ test("details and lanes open on request, the picture refits, and the browser rem
     await page.locator(".lane-names").waitFor();
   }));
 
+test("on a phone, three taps show what a broken rule does @quick", () =>
+  withPage({ width: 390, height: 664, folded: true, autoplay: true }, async (page) => {
+    await open(page, { fragment: "#lab=raft" });
+    await button(page, "What if").click();
+    await page.getByLabel("Break a rule").selectOption({ label: "A leader deletes its own log entries (§5.3)" });
+    const offer = page.locator(".difference").getByRole("button", { name: "Show me" });
+    await offer.waitFor();
+    assert.equal(await page.locator(".situation").evaluate((it) => it.scrollHeight - it.clientHeight), 0);
+    await offer.click();
+    await page.locator(".headline", { hasText: "n1 has dropped its own entry 2" }).waitFor();
+  }));
+
 test("both sentences of a comparison are whole, at every size and on the projector", () =>
   withPage({ ...laptop, folded: true, autoplay: true }, async (page) => {
     await open(page);
@@ -106,18 +118,6 @@ test("both sentences of a comparison are whole, at every size and on the project
     await page.keyboard.press("f");
     await page.locator(".page.large").waitFor();
     assert.equal(await hiddenPx(), 0, "projector");
-  }));
-
-test("on a phone, three taps show what a broken rule does @quick", () =>
-  withPage({ width: 390, height: 664, folded: true, autoplay: true }, async (page) => {
-    await open(page, { fragment: "#lab=raft" });
-    await button(page, "What if").click();
-    await page.getByLabel("Break a rule").selectOption({ label: "A leader deletes its own log entries (§5.3)" });
-    const offer = page.locator(".difference").getByRole("button", { name: "Show me" });
-    await offer.waitFor();
-    assert.equal(await page.locator(".situation").evaluate((it) => it.scrollHeight - it.clientHeight), 0);
-    await offer.click();
-    await page.locator(".headline", { hasText: "n1 has dropped its own entry 2" }).waitFor();
   }));
 
 test("the projector has the laboratory's controls and node menu in large type", () =>

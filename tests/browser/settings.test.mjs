@@ -189,7 +189,7 @@ test("two leaders of one term are called that, and a failing check pushes no tab
     await open(page);
     await chooseScenario(page, "bug-vote-twice");
     await seek(page, 0.5);
-    await page.getByText(/n[12] and n[12] have both led term 1, so each could commit other entries\./).waitFor();
+    await page.locator("#headline").getByText(/n[12] and n[12] have both led term 1, so each could commit other entries\./).waitFor();
     await page.locator("#tab-results.alarm").waitFor();
     const [tab, panel] = await Promise.all(
       ["#tab-explore", ".panel"].map((one) => page.locator(one).boundingBox()),
