@@ -8,7 +8,7 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use lockstep_learn::{Book, CHAPTERS, GLOSSARY};
+use lockstep_learn::{Book, CARDS, CHAPTERS, GLOSSARY};
 use lockstep_stories::{LABS, tables};
 
 fn main() {
@@ -17,6 +17,7 @@ fn main() {
     // Watching the whole folder notices new files. A change in it rebuilds the core anyway.
     println!("cargo::rerun-if-changed=../{LABS}");
     println!("cargo::rerun-if-changed=../{CHAPTERS}");
+    println!("cargo::rerun-if-changed=../{CARDS}");
     println!("cargo::rerun-if-changed=../{GLOSSARY}");
     if let Err(error) = write_tables() {
         println!("cargo::error={error}");
@@ -44,6 +45,7 @@ fn write_tables() -> Result<(), Box<dyn Error>> {
     fs::write(out.join("term_forms.rs"), lockstep_learn::forms::table(&book)?)?;
     fs::write(out.join("chapter_titles.rs"), lockstep_learn::tables::titles(&book))?;
     fs::write(out.join("chapter_contents.rs"), lockstep_learn::tables::contents(&book))?;
+    fs::write(out.join("cards.rs"), lockstep_learn::tables::cards(&book))?;
     let outlines = lockstep_learn::tables::outlines(&book, &tables::topics(&labs));
     Ok(fs::write(out.join("chapter_outlines.rs"), outlines)?)
 }

@@ -114,7 +114,8 @@ for (const [width, height, hasTouch] of variants([[390, 844, true]], [[1440, 900
       await load(page);
       await seek(page, 0.15);
       if (hasTouch) await show(page, "details");
-      await showTab(page, "Table");
+      await showTab(page, "Rules");
+      await page.locator(".reference > summary").click();
       await panel(page).getByRole("button", { name: "Enlarge" }).click();
       const dialog = page.getByRole("dialog", { name: "Transition table" });
       const cell = dialog.getByRole("button", { name: /send GetM → SM_AD \(seen\)/ });

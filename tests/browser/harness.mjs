@@ -229,7 +229,7 @@ export async function compareWith(page, name, value) {
 // The sections under each tab of the details: their names in links, and the names that the labs give them.
 const SECTIONS = {
   state: { inspect: ["Inspect"], logs: ["Replicated log", "List", "Opinions"] },
-  protocol: { events: ["Events"], rules: ["Rules", "Table", "Terms"] },
+  protocol: { events: ["Events"], rules: ["Rules"] },
   results: { checks: ["Checks"], clients: ["Clients", "Figures", "Shop"] },
   explore: { notes: ["Notes"], futures: ["Futures"] },
 };

@@ -311,8 +311,8 @@ for (const window of variants([{ width: 390, height: 844, hasTouch: true }], [{ 
 
       await page.keyboard.press("i");
       await showTab(page, "Rules");
-      assert.match(await page.locator(".rules .fired").innerText(), /^n1 A proposer begins a ballot/);
-      await page.locator(".rules li.lit .to-code").first().click();
+      assert.match(await page.locator(".rule-card .pinned").innerText(), /On a request or a timeout, begin a ballot[^]*n1$/);
+      await page.locator(".rule-card .pinned > button").click();
       await page.locator(".code-panel .excerpt", { hasText: "fn begin_ballot(" }).waitFor();
     }));
 }

@@ -126,19 +126,20 @@ test("the rule that just fired is lit, a press goes to its next firing, and its 
   withPage({}, async (page) => {
     await open(page);
     await showTab(page, "Rules");
-    const rule = page.locator(".rules li", { hasText: "not behind: grant the vote" });
-    await rule.locator("button").first().click();
+    const rule = page.locator(".rule-card li", { hasText: "Otherwise vote for it" });
+    await rule.locator("> button").click();
+    await rule.locator(".brief").getByText("voted_for").first().waitFor();
+    const next = rule.getByRole("button", { name: "Go to its next firing" }).last();
+    await next.click();
     const first = await moved(page, 0);
-    await page.waitForSelector(".rules li.lit:has-text('not behind: grant the vote')");
-    await rule.locator("button").first().click();
+    await page.waitForSelector(".rule-card li.lit:has-text('Otherwise vote for it')");
+    await next.click();
     const second = await moved(page, first.state.steps);
     assert.ok(second.state.steps > first.state.steps);
     await assertAccessible(page, ".panel");
-    await rule.locator(".to-code").click();
-    await page.locator(".code-side .brief").getByText("voted_for").first().waitFor();
     await page.locator(".page-menu > button").click();
     await page.getByRole("button", { name: "Projector mode" }).click();
-    const lines = page.locator(".large .code-side .brief .code-lines");
+    const lines = page.locator(".large .rule-card .brief .code-lines").first();
     assert.ok((await lines.evaluate((it) => parseFloat(getComputedStyle(it).fontSize))) >= 18, "a projector shows large code");
   }));
 

@@ -15,14 +15,15 @@ const blocks = [
   { kind: "heading", text: "<Silence>", anchor: "section-1" },
   { kind: "table", rows: [[["Protocol"], ["<Servers>"]], [["Raft"], ["3"]]] },
   { kind: "paragraph", content: ["<b>A ", term(true), term(true), term(false)] },
-  { kind: "figure", text: "An election", story: "split-vote", steps: [4, 4], name: "new", options: "", goal: [] },
-  { kind: "figure", text: "An election", story: "split-vote", steps: [2, 3], options: "&without=terms", goal: [] },
-  { kind: "figure", text: "Win <it>", story: "split-vote", steps: [1, 1], name: "task", options: '&goal=value x is "a"', goal: ["<n1> leads"] },
+  { kind: "figure", text: "An election", story: "split-vote", steps: [4, 4], name: "new", options: "", notes: [] },
+  { kind: "figure", text: "An election", story: "split-vote", steps: [2, 3], options: "&without=terms", notes: [[2, "<Dots>."], [3, "Rings."]] },
+  { kind: "card", lab: "locks", lead: "<Crash>.", groups: [false, true].map((hasExtensions) => ({ name: "<Store>", hasExtensions, lines: [{ content: ["<Save>."], marker: hasExtensions ? null : "raft/apply" }] })) },
+  { kind: "figure", text: "Win <it>", story: "split-vote", steps: [1, 1], name: "task", options: '&goal=value x is "a"', notes: [], task: { goal: ["<n1> leads"], losses: ["<n2> leads."], rule: "<Ask> first." } },
   ...[3, 9].map((step) => ({ kind: "question", text: "<Why>?", story: "split-vote", step, answers: [answer(false), answer(true)] })),
   { kind: "list", isOrdered: false, items: ["#story=split-vote", "#story=bug-vote-twice"].map((address) => [link(address), "：see."]) },
 ];
-const chapters = [["election", 0, true], ["log", null, false], ["locks", 1, true]].map(([slug, beginsPart, isOnShortWay]) => {
-  return { slug, title: TITLE, lead: "Who leads?", words: 400, beginsPart, isOnShortWay, blocks };
+const chapters = [["election", 0, [true, true]], ["log", null, [true, false]], ["locks", 1, [false, true]]].map(([slug, beginsPart, ways]) => {
+  return { slug, title: TITLE, lead: "Who leads?", words: 400, beginsPart, ways, blocks };
 });
 const edition = {
   site: {
@@ -72,7 +73,7 @@ test("each chapter leads to the next, and the last to the exercises", () => {
   assert.deepEqual([0, 2].flatMap((nth) => attributes(chapterAt(nth), ".chapter-end a", "href")), ["../log/", "../../../?lang=id#exercises"]);
 });
 
-test("the short way is offered where it skips a chapter", () => {
+test("a way is offered where it skips a chapter", () => {
   assert.deepEqual([0, 1, 2].map((nth) => attributes(chapterAt(nth), ".chapter-shortcut a", "href")), [["../locks/"], [], []]);
 });
 
@@ -81,9 +82,24 @@ test("a table's cell repeats the header of its column", () => {
 });
 
 test("the list has each chapter, and the glossary leads to the definitions", () => {
-  const { document } = parseHTML(listDocument(edition, [{ patterns: [], cover: "<svg></svg>" }, { patterns: [] }, { patterns: [] }]));
-  assert.deepEqual(attributes(document, "#part-2 + ol a, .chapter-short-way a", "href"), ["election/", "locks/", "locks/"]);
+  const { document } = parseHTML(listDocument(edition));
+  assert.deepEqual(attributes(document, "#part-2 + ol a", "href"), ["locks/"]);
+  assert.deepEqual(attributes(document, "[data-chapter]", "data-ways"), ["0 1", "0", "1"]);
   assert.deepEqual(attributes(document, "[data-chapter] > a, dt > a", "href"), ["election/", "log/", "locks/", "election/#term-leader"]);
-  assert.deepEqual(attributes(document, "[data-chapter]:has(.chapter-cover > svg)", "data-chapter"), ["election"]);
   assert.equal(document.querySelector("dd").textContent, "It <decides>.");
+});
+
+test("a card numbers its rules but not its extensions, and leads to the code and the laboratory", () => {
+  const document = chapterAt(0);
+  const texts = ["p", "h3", "ol > li", "ul > li"].map((selector) => document.querySelector(`.protocol-card ${selector}`).textContent);
+  assert.deepEqual(texts, ["<Crash>.", "<Store>", "<Save>. its code", "<Save>."]);
+  assert.deepEqual(attributes(document, ".protocol-card a, .about-card a", "href"), ["../../../source/raft.html#rule-apply", "../../../?lang=id#lab=locks"]);
+});
+
+test("a figure shows the note of its first step, and a task has its endings", () => {
+  const document = chapterAt(0);
+  const texts = (selector) => [...document.querySelectorAll(selector)].map((it) => it.textContent);
+  assert.deepEqual(texts("[data-is-due]"), ["<Dots>."]);
+  assert.deepEqual(attributes(document, "[data-when]", "data-when"), ["step=2", "step=3", "won", "lost=moves", "lost=0"]);
+  assert.deepEqual(texts("[data-when=won], [data-when='lost=0']"), ["Solved. <Ask> first.", "Not this way. <n2> leads."]);
 });

@@ -46,7 +46,7 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The page's features, from the top to the bottom. Each may import those after it.
-pub const PAGE_ORDER: [&str; 53] = [
+pub const PAGE_ORDER: [&str; 55] = [
     "browser",
     "app",
     "screens/backup",
@@ -72,6 +72,7 @@ pub const PAGE_ORDER: [&str; 53] = [
     "tools/inspect",
     "tools/branches",
     "tools/futures",
+    "tools/cards",
     "tools/code",
     "tools/log_lines",
     "tools/search",
@@ -88,6 +89,7 @@ pub const PAGE_ORDER: [&str; 53] = [
     "player/steps",
     "player/beats",
     "player/map",
+    "player/closeups",
     "player/stage",
     "player/interventions",
     "player/timeline",

@@ -65,12 +65,24 @@
   };
 
   /**
+   * Shows a figure's note on a step, or the ending of its task. Returns that if it is new.
+   * @param {HTMLElement} figure
+   * @param {string | undefined} when
+   */
+  const showNote = (figure, when) =>
+    all(figure, "[data-when]").filter((note) => {
+      const isNew = !note.hasAttribute("data-is-due");
+      return note.toggleAttribute("data-is-due", note.dataset.when === when) && isNew;
+    })[0];
+
+  /**
    * Shows a state of a figure's still.
    * @param {HTMLElement} figure
    * @param {string} state
    */
   const show = (figure, state) => {
     figure.dataset.state = state;
+    showNote(figure, /^step=\d+/.exec(state)?.[0]);
     for (const copy of all(figure, ".with-moves")) copy.remove();
     for (const part of all(figure, "[data-in]")) part.toggleAttribute("data-shown", part.dataset.in?.split(" ").includes(state));
   };
@@ -200,14 +212,18 @@
     step(figure, `step=${link.dataset.step}`);
   };
 
-  /** Ticks the lines of a task's goal that the program reports as met. */
-  const tickGoal = () => {
-    const met = current && drawn === fragment() ? all(current, ".in-figure")[0]?.dataset.met : undefined;
-    if (!current || met === undefined) return;
+  /** Ticks the lines of a task's goal that the program reports as met, and shows the note that it reports as due. */
+  const followProgram = () => {
+    const reported = current && drawn === fragment() ? all(current, ".in-figure")[0]?.dataset : undefined;
+    if (!current || !reported) return;
+    const [{ met }, note] = [reported, showNote(current, reported.when)];
     all(current, ".task-goal > li").forEach((line, nth) => {
       const isNew = !line.hasAttribute("data-done");
       if (line.toggleAttribute("data-done", nth < Number(met)) && isNew) byId("figure-spoken").textContent = line.textContent;
     });
+    if (!note || met === undefined) return;
+    byId("figure-spoken").textContent = note.textContent;
+    note.scrollIntoView({ block: "nearest" });
   };
 
   /** Moves the program to the figure that is seen best, once its own has nearly left the window. Open code would close, and shift the text. */
@@ -260,7 +276,7 @@
     });
   }
   addEventListener("DOMContentLoaded", () => {
-    for (const task of all(document, ".chapter-task")) new MutationObserver(tickGoal).observe(task, { subtree: true, attributeFilter: ["data-met"] });
+    if (byId("app")) new MutationObserver(followProgram).observe(byId("app"), { subtree: true, attributeFilter: ["data-met", "data-when"] });
     drawBlank();
   });
   // The text and the stills come first.

@@ -4,7 +4,10 @@
 
 use crate::translations;
 use anyhow::Result;
-use lockstep_learn::{Answer, Block, Book, Chapter, Figure, Inline, Question, Task, Term};
+use lockstep_learn::card::{Group, Line};
+use lockstep_learn::{
+    Answer, Block, Book, Card, Chapter, Figure, Inline, Question, Task, Term, Way,
+};
 use serde_json::{Map, Value, json};
 
 /// Prints an object with a book for each language's tag.
@@ -22,8 +25,8 @@ fn of_book(book: &Book, word_counts: &[usize]) -> Value {
         let Chapter { slug, title, lead, blocks, .. } = chapter;
         json!({
             "slug": slug, "title": title, "lead": lead, "words": words,
-            "beginsPart": chapter.begins_part(), "isOnShortWay": chapter.is_on_short_way(),
-            "blocks": Vec::from_iter(blocks.iter().map(of_block)),
+            "beginsPart": chapter.begins_part(), "ways": Way::ALL.map(|way| chapter.is_on(way)),
+            "blocks": Vec::from_iter(blocks.iter().map(|block| of_block(book, block))),
         })
     };
     let term = |Term { id, name, definition, .. }: &Term| {
@@ -36,7 +39,7 @@ fn of_book(book: &Book, word_counts: &[usize]) -> Value {
     })
 }
 
-fn of_block(block: &Block) -> Value {
+fn of_block(book: &Book, block: &Block) -> Value {
     match block {
         Block::Heading { text, anchor } => {
             json!({ "kind": "heading", "text": text, "anchor": anchor })
@@ -50,8 +53,9 @@ fn of_block(block: &Block) -> Value {
             let cells = Vec::from_iter(cells.iter().map(|cell| all(&cell.inlines)));
             json!({ "kind": "table", "rows": Vec::from_iter(cells.chunks(*columns)) })
         }
-        Block::Figure(figure) => of_figure(figure, &[]),
-        Block::Task(Task { figure, goal }) => of_figure(figure, goal),
+        Block::Card(lab) => book.cards.iter().find(|it| it.lab == *lab).map(of_card).into(),
+        Block::Figure(figure) => of_figure(figure, None),
+        Block::Task(task) => of_figure(&task.figure, Some(task)),
         Block::Question(Question { text, story, step, answers, .. }) => {
             let answers = Vec::from_iter(answers.iter().map(|Answer { text, reason, is_right }| {
                 json!({ "text": text, "reason": reason, "isRight": is_right })
@@ -63,12 +67,26 @@ fn of_block(block: &Block) -> Value {
     }
 }
 
-fn of_figure(figure: &Figure, goal: &[String]) -> Value {
-    let Figure { description, story, steps, name, options, .. } = figure;
+fn of_card(Card { lab, lead, groups, .. }: &Card) -> Value {
+    let line = |Line { text, ties }: &Line| {
+        let marker = ties.iter().find_map(|tie| tie.marker.as_ref());
+        json!({ "content": all(&text.inlines), "marker": marker })
+    };
+    let group = |Group { name, has_extensions, lines }: &Group| {
+        let lines = Vec::from_iter(lines.iter().map(line));
+        json!({ "name": name, "hasExtensions": has_extensions, "lines": lines })
+    };
+    let groups = Vec::from_iter(groups.iter().map(group));
+    json!({ "kind": "card", "lab": lab, "lead": lead, "groups": groups })
+}
+
+fn of_figure(figure: &Figure, task: Option<&Task>) -> Value {
+    let Figure { description, story, steps, name, options, notes, .. } = figure;
+    let task = task.map(|it| json!({ "goal": it.goal, "losses": it.losses, "rule": it.rule }));
     let steps = [steps.start(), steps.end()];
     json!({
         "kind": "figure", "text": description, "story": story, "steps": steps,
-        "name": name, "options": options, "goal": goal,
+        "name": name, "options": options, "notes": notes, "task": task,
     })
 }
 

@@ -152,10 +152,14 @@ impl<S: StateMachine> Server<S> {
         last_new: Index,
         context: &mut ServerContext<'_, S>,
     ) {
-        let known =
-            if self.bugs.has(Bug::CommitUnmatched) { self.log().last_index() } else { last_new };
-        let learned = leader_commit.min(known);
+        let mut learned = leader_commit.min(last_new);
+        if self.bugs.has(Bug::CommitUnmatched) {
+            learned = leader_commit.min(self.log().last_index());
+        }
+        // The leader has committed more, and this message shows that the logs match that far: raise
+        // the commit index. It never goes back (Raft figure 2).
         if learned > self.commit_index || self.bugs.has(Bug::CommitGoesBack) {
+            // Rule: learn_commit
             self.commit_index = learned;
         }
         self.apply(context);

@@ -395,6 +395,12 @@ impl<S: StateMachine> Server<S> {
         self.heard_us
     }
 
+    /// Returns for how long after [`Self::heard_us`] it refuses votes, if check quorum is on.
+    #[must_use]
+    pub const fn vote_refusal_us(&self) -> u64 {
+        self.vote_refusal_us
+    }
+
     /// Returns the server after a restart: only its disk, settings and planted bugs survive.
     #[must_use]
     pub(super) fn recovered(&self, durable: Durable<S>) -> Self {
@@ -605,6 +611,9 @@ impl<S: StateMachine> Process for Server<S> {
 
     fn recover(&self, stored: &Stored<S>) -> Self {
         match stored {
+            // A restart: follow, with the term, vote and log from the disk. The commit index and
+            // the state are rebuilt from the log (Raft figure 2).
+            // Rule: restart
             Stored::Server(durable) => self.recovered(durable.clone()),
             _ => self.recovered(Durable::default()),
         }

@@ -37,6 +37,18 @@ pub enum Picture {
     Everyone,
     /// Raft's servers in a row, each above its disk.
     Disks,
+    /// The client sessions of Raft's leader, above its log and its state.
+    Sessions,
+    /// The leases of Raft's leaders and the promises of its followers, along real time.
+    Leases,
+    /// The clients' requests as bars, with the instants at which a single copy would run them.
+    History,
+    /// The lists of members that Raft's servers know, with their majorities.
+    Members,
+    /// The replicas' values with their versions, in the quorums of the last operations.
+    Versions,
+    /// One sequence number at each replica of PBFT, with the reports of a view change.
+    Votes,
 }
 
 impl Picture {
@@ -57,7 +69,20 @@ impl Picture {
             Self::Pair => "pair",
             Self::Everyone => "everyone",
             Self::Disks => "disks",
+            Self::Sessions => "sessions",
+            Self::Leases => "leases",
+            Self::History => "history",
+            Self::Members => "members",
+            Self::Versions => "versions",
+            Self::Votes => "votes",
         }
+    }
+
+    /// Tells whether it is a close-up, which draws one subject and no messages.
+    #[must_use]
+    pub const fn is_closeup(self) -> bool {
+        use Picture::{History, Leases, Members, Sessions, Versions, Votes};
+        matches!(self, Sessions | Leases | History | Members | Versions | Votes)
     }
 }
 
@@ -101,7 +126,17 @@ impl Lab {
     #[must_use]
     pub const fn pictures(self) -> &'static [Picture] {
         match self {
-            Self::Raft => &[Picture::Ring, Picture::LogTable, Picture::Disks],
+            Self::Raft => &[
+                Picture::Ring,
+                Picture::LogTable,
+                Picture::Disks,
+                Picture::Sessions,
+                Picture::Leases,
+                Picture::History,
+                Picture::Members,
+            ],
+            Self::Quorums => &[Picture::Versions, Picture::History],
+            Self::Pbft => &[Picture::Votes, Picture::History],
             Self::Locks => &[Picture::Locks, Picture::Servers, Picture::Folded, Picture::Lease],
             Self::Cache => &[Picture::States, Picture::AllStates, Picture::Cards],
             Self::Brokers => &[Picture::Lines, Picture::Ring],

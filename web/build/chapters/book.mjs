@@ -7,24 +7,29 @@ import "../../runtime/paths.js";
  *   | { kind: "link", address: string, content: Inline[] }
  *   | { kind: "term", id: string, isDefinedHere: boolean, content: Inline[] }} Inline
  *
- * @typedef {object} Figure A figure, or with a goal the chapter's task.
+ * @typedef {object} Figure A figure, or the chapter's task.
  * @property {"figure"} kind
  * @property {string} text
  * @property {string} story
  * @property {[first: number, last: number]} steps
  * @property {string | null} name its anchor, unless it is numbered
  * @property {string} options for the program: see web/src/app/features/figure/mod.rs
- * @property {string[]} goal
+ * @property {[step: number, text: string][]} notes they explain the marks of their steps
+ * @property {{ goal: string[], losses: string[], rule: string } | null} task
  *
  * @typedef {{ kind: "question", text: string, story: string, step: number, answers: { text: string, reason: string, isRight: boolean }[] }} Question
  * @typedef {{ kind: "heading", text: string, anchor: string }} Heading
  *
- * @typedef {Figure | Question | Heading
+ * @typedef {{ content: Inline[], marker: string | null }} CardLine `marker` is its first one, as `LAB/NAME`
+ * @typedef {{ kind: "card", lab: string, lead: string, groups: { name: string, hasExtensions: boolean, lines: CardLine[] }[] }} Card
+ *
+ * @typedef {Figure | Question | Heading | Card
  *   | { kind: "paragraph", content: Inline[] }
  *   | { kind: "table", rows: Inline[][][] }
  *   | { kind: "list", isOrdered: boolean, items: Inline[][] }} Block
  *
- * @typedef {{ slug: string, title: string, lead: string, words: number, beginsPart: number | null, isOnShortWay: boolean, blocks: Block[] }} Chapter
+ * @typedef {{ slug: string, title: string, lead: string, words: number, beginsPart: number | null, ways: boolean[], blocks: Block[] }} Chapter
+ *   `ways` says which of the shorter ways include it
  * @typedef {{ id: string, name: string, definition: string, slug: string }} Term `slug` is that of the chapter that defines it
  * @typedef {{ chapters: Chapter[], terms: Term[] }} Book
  */

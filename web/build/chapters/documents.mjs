@@ -19,9 +19,13 @@ import { FORM, QUERY } from "./still.mjs";
 
 const WORDS_PER_MINUTE = 200;
 const MINUTES_PER_FIGURE = 0.75;
+const MINUTES_PER_CARD = 2;
 
 /** @param {Chapter} chapter */
-const minutesOf = (chapter) => Math.ceil(chapter.words / WORDS_PER_MINUTE + figuresOf(chapter).length * MINUTES_PER_FIGURE);
+const minutesOf = (chapter) => {
+  const cards = chapter.blocks.filter(({ kind }) => kind === "card").length;
+  return Math.ceil(chapter.words / WORDS_PER_MINUTE + figuresOf(chapter).length * MINUTES_PER_FIGURE + cards * MINUTES_PER_CARD);
+};
 
 /**
  * Returns the link from a page to a fragment of the first page. A story that has a page of its own opens there.
@@ -91,15 +95,17 @@ const contentsOf = ({ book, words }, open) => {
 };
 
 /**
- * Returns the link to the short way's next chapter, where that skips some.
+ * Returns the link to the next chapter of each way that skips some here.
  * @param {Edition} edition
  * @param {Chapter} chapter
  */
-const shortcutFrom = ({ book, words }, chapter) => {
+const shortcutsFrom = ({ book, words }, chapter) => {
   const later = book.chapters.slice(book.chapters.indexOf(chapter) + 1);
-  const next = later.find((it) => it.isOnShortWay);
-  if (!chapter.isOnShortWay || !next || next === later[0]) return "";
-  return `<p class="chapter-shortcut">${words.shortcut} <a href="../${next.slug}/">${escaped(next.title)}</a></p>`;
+  const shortcuts = chapter.ways.map((isOnWay, way) => {
+    const next = later.find((it) => it.ways[way]);
+    return isOnWay && next && next !== later[0] ? `<p class="chapter-shortcut">${words.shortcuts[way]} <a href="../${next.slug}/">${escaped(next.title)}</a></p>` : "";
+  });
+  return shortcuts.join("");
 };
 
 /**
@@ -119,7 +125,7 @@ export const chapterDocument = (edition, chapter, { stills, patterns }) => {
   const lab = site.stories.find(({ name }) => figuresOf(chapter).some(({ story }) => story === name))?.lab;
   // chapters.js shows this link to a reader who follows a list with this chapter.
   const toList = `<p class="to-list" hidden><a href="${linkTo(edition, slug, "")}">← ${words.toList}</a></p>`;
-  const wayOn = `<div class="chapter-card chapter-end" data-ends="${slug}" data-next-item="${words.nextItem}" data-to-list="${words.toList}"><b>${kicker}</b> <a href="${href}">${heading}</a> <p>${sentence}</p></div>${shortcutFrom(edition, chapter)}${toList}`;
+  const wayOn = `<div class="chapter-card chapter-end" data-ends="${slug}" data-next-item="${words.nextItem}" data-to-list="${words.toList}"><b>${kicker}</b> <a href="${href}">${heading}</a> <p>${sentence}</p></div>${shortcutsFrom(edition, chapter)}${toList}`;
   // handover.js has the program draw for this room, and with the stills' widths of text.
   const room = `<i data-room="${FORM.roomPx.join(" ")}"></i>`;
   const content = `<div class="chapter-layout">
@@ -128,7 +134,7 @@ ${toList}
 <p class="chapter-kicker"><a href="../">${words.place(number, book.chapters.length)}</a> · ${words.duration(minutesOf(chapter))}</p>
 <h1>${title}</h1>
 <p class="chapter-lead">${lead}</p>
-${proseOf(blocks, { terms: book.terms, words, stills, wayOn, linkTo: (fragment) => linkTo(edition, slug, fragment) })}
+${proseOf(blocks, { terms: book.terms, words, stills, wayOn, root: rootOf(pathOf(edition.language, slug)), linkTo: (fragment) => linkTo(edition, slug, fragment) })}
 <div id="app" data-query="?${escaped(QUERY)}" inert></div>
 <p id="figure-status" role="status" data-waits="${words.waits}" data-lacks="${words.lacks}"></p>
 <p id="figure-spoken" class="unseen" aria-live="polite"></p>
@@ -142,33 +148,31 @@ ${contentsOf(edition, chapter)}
 /**
  * Returns the document with the list of chapters and the glossary.
  * @param {Edition} edition
- * @param {import("./draw.mjs").Drawn[]} drawn for each chapter
  */
-export const listDocument = (edition, drawn) => {
+export const listDocument = (edition) => {
   const { shared, language, book, words } = edition;
   const { chapters } = book;
   /** @param {Chapter} chapter */
-  const card = (chapter) => {
-    const nth = chapters.indexOf(chapter);
-    const kicker = `${words.place(nth + 1, chapters.length)} · ${words.duration(minutesOf(chapter))}<span class="is-read"> · ✓ ${words.isRead}</span>`;
-    const cover = drawn[nth].cover ? `<div class="chapter-cover told" aria-hidden="true">${drawn[nth].cover}</div>` : "";
-    const link = `<a href="${chapter.slug}/">${escaped(chapter.title)}</a>`;
-    return `<li class="chapter-card" data-chapter="${chapter.slug}">${cover}<b>${kicker}</b> ${link} <p>${escaped(chapter.lead)}</p></li>`;
+  const row = (chapter) => {
+    const ways = chapter.ways.flatMap((isOnWay, way) => (isOnWay ? [way] : [])).join(" ");
+    const link = `<a href="${chapter.slug}/"><b>${chapters.indexOf(chapter) + 1}</b> <span>${escaped(chapter.title)}</span></a>`;
+    const state = `<span class="is-read">✓<span class="unseen"> ${words.isRead}</span></span> <small>${words.duration(minutesOf(chapter))}</small>`;
+    return `<li data-chapter="${chapter.slug}" data-ways="${ways}">${link} ${state}</li>`;
   };
-  const parts = partsOf(book).map((part, nth) => `<h2 id="part-${nth + 1}">${words.parts[nth]}</h2>\n<ol class="chapter-cards">${part.map(card).join("\n")}</ol>`);
-  const shortWay = chapters.flatMap(({ slug, title, isOnShortWay }, nth) => (isOnShortWay ? [`<a href="${slug}/" aria-label="${nth + 1}: ${escaped(title)}">${nth + 1}</a>`] : []));
+  const parts = partsOf(book).map((part, nth) => `<section><h2 id="part-${nth + 1}">${words.parts[nth]}</h2>\n<ol>${part.map(row).join("\n")}</ol></section>`);
+  // The style sheet hides the chapters that are not on the chosen way.
+  const ways = [words.allChapters, ...words.ways].map((name, nth) => `<label><input type="radio" name="way" ${nth === 0 ? "checked" : `value="${nth - 1}"`}> ${name}</label>`);
   const progress = chapters.map((_, nth) => `<span data-finished="${nth + 1}" hidden>${words.progress(nth + 1, chapters.length)}</span>`);
   const terms = book.terms.toSorted((one, other) => one.name.localeCompare(other.name, language));
   const entries = terms.map(({ id, name, definition, slug }) => `<div id="term-${id}"><dt><a href="${slug}/#term-${id}">${escaped(name)}</a></dt><dd>${escaped(definition)}</dd></div>`);
   const content = `<main class="chapter-text chapter-list">
 <h1>${words.title}</h1>
-<p class="chapter-lead">${words.lead}</p>
+<fieldset class="chapter-ways"><legend class="unseen">${words.wayLabel}</legend>${ways.join("")}</fieldset>
+<div class="chapter-parts">${parts.join("\n")}</div>
 <p class="chapter-progress"><a class="primary" href="${chapters[0].slug}/" data-resume="${words.resume}">${words.start}</a> ${progress.join("")}</p>
-<p class="chapter-short-way">${words.shortWay} <span>${shortWay.join(" ")}</span></p>
-${parts.join("\n")}
+<p class="chapter-lead">${words.lead}</p>
 <h2 id="glossary">${words.glossary}</h2>
 <dl>${entries.join("\n")}</dl>
-<svg class="unseen" aria-hidden="true">${[...new Set(drawn.flatMap(({ patterns }) => patterns))].join("")}</svg>
 </main>`;
   return documentOf(edition, { title: words.title, lead: words.lead, preview: shared.previews.system }, content);
 };

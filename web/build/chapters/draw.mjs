@@ -3,12 +3,11 @@ import { parentPort, workerData } from "node:worker_threads";
 import { open, start } from "../stories/program.mjs";
 import { ANSWERS, texts, verdictsOn } from "../stories/states.mjs";
 import { figuresOf, optionsOf } from "./book.mjs";
-import { FORM, QUERY, coverOf, stillOf } from "./still.mjs";
+import { FORM, QUERY, stillOf } from "./still.mjs";
 
 /**
  * @typedef {object} Drawn The stills of a chapter.
  * @property {string[]} stills one for each figure
- * @property {string} [cover] a picture for the list of chapters
  * @property {string[]} patterns the patterns that their pictures are filled with
  */
 
@@ -38,16 +37,13 @@ const capture = async (figure, id, step) => {
  */
 const drawChapter = async (chapter) => {
   const [stills, patterns] = /** @type {string[][]} */ ([[], []]);
-  let cover;
   for (const figure of figuresOf(chapter)) {
     const steps = [];
     for (let [step] = figure.steps; step <= figure.steps[1]; step++) steps.push(await capture(figure, `step=${step}`, step));
     stills.push(stillOf(steps, await verdictsOn(steps, (id, step) => capture(figure, id, step))));
-    // A question's marks would be out of place in the list.
-    cover ??= coverOf(steps.slice(1).find(({ answers }) => answers.length === 0) ?? steps[0]);
     patterns.push(...(steps.map(({ picture }) => picture).join("").match(/<pattern.*?<\/pattern>/g) ?? []));
   }
-  return { stills, cover, patterns: [...new Set(patterns)] };
+  return { stills, patterns: [...new Set(patterns)] };
 };
 
 await start(folder, language, FORM, QUERY);

@@ -20,7 +20,7 @@ import { wordsIn } from "./words.mjs";
 
 /** The scripts of a chapter's page, in their order. */
 const SCRIPTS = ["start", "paths", "address", "language", "handover", "terms", "chapters", "figures", "stopped"];
-const SHEETS = ["text", "figure"];
+const SHEETS = ["text", "contents", "card", "figure"];
 
 const site = readSite(process.env.TRUNK_STAGING_DIR ?? "");
 const books = /** @type {Record<string, import("./book.mjs").Book>} */ (await json(process.stdin));
@@ -63,7 +63,7 @@ const write = async ([language]) => {
   const edition = { site, shared, language, book: books[language], words: wordsIn(translationsOf(language)) };
   const drawn = await draw(language);
   const chapters = edition.book.chapters.map((chapter, nth) => [pathOf(language, chapter.slug), chapterDocument(edition, chapter, drawn[nth])]);
-  return [[pathOf(language), listDocument(edition, drawn)], ...chapters].map(([path, html]) => {
+  return [[pathOf(language), listDocument(edition)], ...chapters].map(([path, html]) => {
     mkdirSync(join(site.folder, path), { recursive: true });
     writeFileSync(join(site.folder, path, "index.html"), html);
     return path;

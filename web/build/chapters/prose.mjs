@@ -9,6 +9,7 @@ import { anchorOf, figuresOf, optionsOf } from "./book.mjs";
  * @property {import("./book.mjs").Term[]} terms
  * @property {import("./words.mjs").Words} words
  * @property {(fragment: string) => string} linkTo returns the address for a fragment of the first page, such as `#story=split-vote`
+ * @property {string} root the way from the chapter's page to the site's first page
  * @property {string[]} stills one for each figure, or none in the development build
  * @property {string} wayOn the card of the next chapter, which follows the last question
  */
@@ -21,7 +22,7 @@ const COLON = /^\s*[:：]\s*/;
  * @param {import("./book.mjs").Block[]} blocks
  * @param {Setting} setting
  */
-export const proseOf = (blocks, { terms, words, linkTo, stills, wayOn }) => {
+export const proseOf = (blocks, { terms, words, linkTo, root, stills, wayOn }) => {
   const anchored = new Set();
   const figures = figuresOf({ blocks });
 
@@ -61,18 +62,51 @@ export const proseOf = (blocks, { terms, words, linkTo, stills, wayOn }) => {
     return `<table class="chapter-table" role="table"><thead><tr role="row">${headers}</tr></thead><tbody>${body}</tbody></table>`;
   };
 
+  /**
+   * Writes a protocol's card. A style sheet's counter numbers its rules across the groups.
+   * @param {import("./book.mjs").Card} block
+   */
+  const protocol = ({ lab, lead, groups }) => {
+    /** @param {import("./book.mjs").CardLine} rule */
+    const item = ({ content, marker }) => {
+      const code = marker ? ` <a class="to-code" href="${root}source/${marker.replace("/", ".html#rule-")}">${words.code}</a>` : "";
+      return `<li><p>${line(content)}${code}</p></li>`;
+    };
+    const sections = groups.map(({ name, hasExtensions, lines }) => {
+      const tag = hasExtensions ? "ul" : "ol";
+      return `<section><h3>${escaped(name)}</h3><${tag}>${lines.map(item).join("")}</${tag}></section>`;
+    });
+    const more = `<p class="about-card">${words.aboutCard} <a href="${escaped(linkTo(`#lab=${lab}`))}">${words.laboratory}</a></p>`;
+    return `<div class="protocol-card"><p>${escaped(lead)}</p>${sections.join("")}</div>${more}`;
+  };
+
   /** @param {import("./book.mjs").Figure} figure */
   const captionOf = (figure) => {
-    const { text, story, goal } = figure;
-    const whole = `<a href="${escaped(linkTo(`#story=${story}`))}">${words.wholeStory}</a>`;
-    const lines = goal.map((it) => `<li><span class="is-met unseen">${words.isMet}: </span>${escaped(it)}</li>`).join("");
-    return lines ? `<b>${escaped(text)}</b><ol class="task-goal">${lines}</ol>` : `<span><b>${words.figure(figures.indexOf(figure) + 1)}</b> ${escaped(text)}</span> ${whole}`;
+    const { text, story, task, options } = figure;
+    if (!task) return `<span><b>${words.figure(figures.indexOf(figure) + 1)}</b> ${escaped(text)}</span> <a href="${escaped(linkTo(`#story=${story}`))}">${words.wholeStory}</a>`;
+    const lines = task.goal.map((it) => `<li><span class="is-met unseen">${words.isMet}: </span>${escaped(it)}</li>`).join("");
+    const moves = /&moves=(\d+)/.exec(options)?.[1];
+    return `<b>${escaped(text)}</b>${moves ? ` <span class="task-moves">${words.moves(Number(moves))}</span>` : ""}<ol class="task-goal">${lines}</ol>`;
+  };
+
+  /**
+   * Writes the texts of which a figure shows one at a time: the notes on its steps, or the endings of a task. figures.js chooses it.
+   * @param {import("./book.mjs").Figure} figure
+   */
+  const notesOf = ({ steps, notes, task }) => {
+    /** @type {(when: string, html: string) => string} */
+    const note = (when, html) => `<p data-when="${when}"${when === `step=${steps[0]}` ? " data-is-due" : ""}>${html}</p>`;
+    /** @type {(when: string | number, reason: string) => string} */
+    const lost = (when, reason) => note(`lost=${when}`, `<b>${words.isLost}</b> ${reason}`);
+    const endings = task ? [note("won", `<b>${words.isWon}</b> ${escaped(task.rule)}`), lost("moves", words.noMoves), ...task.losses.map((it, nth) => lost(nth, escaped(it)))] : [];
+    const all = [...notes.map(([step, text]) => note(`step=${step}`, escaped(text))), ...endings];
+    return all.length > 0 ? `<div class="figure-notes">${all.join("")}</div>` : "";
   };
 
   /** @param {import("./book.mjs").Figure} block */
   const figure = (block) => {
-    const [caption, still] = [`<figcaption>${captionOf(block)}</figcaption>`, `<div class="still told">${stills[figures.indexOf(block)] ?? ""}</div>`];
-    const [kind, content] = block.goal.length > 0 ? [" chapter-task", caption + still] : ["", still + caption];
+    const [caption, still] = [`<figcaption>${captionOf(block)}</figcaption>`, `<div class="still told">${stills[figures.indexOf(block)] ?? ""}</div>${notesOf(block)}`];
+    const [kind, content] = block.task ? [" chapter-task", caption + still] : ["", still + caption];
     const place = `data-story="${block.story}" data-steps="${block.steps.join("-")}" data-options="${escaped(optionsOf(block))}" data-state="step=${block.steps[0]}"`;
     return `<figure class="chapter-figure${kind}" id="${anchorOf(blocks, block)}" ${place}>${content}</figure>`;
   };
@@ -99,6 +133,7 @@ export const proseOf = (blocks, { terms, words, linkTo, stills, wayOn }) => {
       if (block.kind === "heading") return `<h2 id="${block.anchor}">${escaped(block.text)}</h2>`;
       if (block.kind === "paragraph") return `<p>${line(block.content)}</p>`;
       if (block.kind === "table") return table(block.rows);
+      if (block.kind === "card") return protocol(block);
       if (block.kind === "figure") return figure(block);
       if (block.kind === "question") return question(block) + (block === lastQuestion ? wayOn : "");
       if (block === lastList) return `<ul class="chapter-cards">${block.items.map(card).join("")}</ul>`;

@@ -68,12 +68,6 @@ const picturesOf = (states, last) => {
 };
 
 /**
- * Returns a state's drawing alone.
- * @param {State} state
- */
-export const coverOf = (state) => edited(state.picture, (holder) => holder.replaceChildren(holder.querySelector(".stage") ?? ""));
-
-/**
  * Returns a figure's still. A browser without scripts shows only its last picture and the list of its captions, and paper its first
  * picture too.
  * @param {State[]} steps

@@ -20,8 +20,12 @@ export const wordsIn = (translations) => {
     title: translated("Learn distributed systems"),
     lead: translated("From one server to Raft, a whole system, and consensus in general. Every figure is a real protocol, and you can crash its nodes."),
     parts: [translated("Part 1: Raft"), translated("Part 2: A whole system"), translated("Part 3: Consensus in general")],
-    shortWay: translated("Short of time? These chapters lead straight to the whole system:"),
-    shortcut: translated("Or take the short way to the whole system, and go on with:"),
+    wayLabel: translated("Which chapters?"),
+    allChapters: translated("All sixteen"),
+    ways: [translated("Consensus alone"), translated("Short way to the system")],
+    shortcuts: [translated("For consensus alone, go on with:"), translated("Or take the short way to the whole system, and go on with:")],
+    code: translated("its code"),
+    aboutCard: translated("To see each line light up as it fires, and to break it, open Details › Protocol:"),
     start: translated("Start reading"),
     resume: translated("Continue reading"),
     isRead: translated("Finished"),
@@ -30,6 +34,9 @@ export const wordsIn = (translations) => {
     afterEnd: translated("Now make the protocols fail yourself, in the exercises."),
     wholeStory: translated("Whole story"),
     isMet: translated("Done"),
+    isWon: translated("Solved."),
+    isLost: translated("Not this way."),
+    noMoves: translated("No move is left. Think of this chapter's rules, and start again."),
     isRight: translated("Right."),
     isWrong: translated("Not quite."),
     seeIt: translated("See it happen"),
@@ -43,6 +50,8 @@ export const wordsIn = (translations) => {
     place: (number, count) => translated("Chapter {number} of {count}", { number, count }),
     /** @type {(number: number, count: number) => string} */
     progress: (number, count) => translated("Chapters finished: {number} of {count}", { number, count }),
+    /** @type {(count: number) => string} */
+    moves: (count) => translated("You have {count} moves.", { count }),
     /** @type {(minutes: number) => string} */
     duration: (minutes) => translated("About {minutes} min", { minutes }),
     /** @type {(number: number) => string} */

@@ -5,7 +5,7 @@ use std::slice;
 
 use crate::ending::{self, Question, Task};
 use crate::markdown::{self, Element, Mistake};
-use crate::prose::Prose;
+use crate::prose::{Inline, Prose};
 use crate::{Kind, is_name};
 
 /// A chapter.
@@ -51,6 +51,8 @@ pub enum Block {
     },
     /// A figure.
     Figure(Figure),
+    /// The card of the lab with this name.
+    Card(String),
     /// A figure that the reader plays.
     Task(Task),
     /// A question with its answers.
@@ -72,6 +74,14 @@ pub struct Figure {
     pub name: Option<String>,
     /// The options that the program reads, each after an `&`.
     pub options: String,
+    /// The plain texts that explain its marks, each with the step that shows them.
+    pub notes: Vec<(usize, String)>,
+}
+
+impl Figure {
+    pub(crate) fn texts(&mut self) -> impl Iterator<Item = &mut String> {
+        [&mut self.description].into_iter().chain(self.notes.iter_mut().map(|(_, text)| text))
+    }
 }
 
 impl Block {
@@ -81,7 +91,7 @@ impl Block {
         match self {
             Self::Paragraph(prose) => slice::from_ref(prose),
             Self::List { items, .. } | Self::Table { cells: items, .. } => items,
-            Self::Heading { .. } | Self::Figure(_) | Self::Task(_) | Self::Question(_) => &[],
+            _ => &[],
         }
     }
 
@@ -89,10 +99,12 @@ impl Block {
     fn plain_texts(&mut self) -> Vec<&mut String> {
         match self {
             Self::Heading { text, .. } => vec![text],
-            Self::Figure(figure) => vec![&mut figure.description],
+            Self::Figure(figure) => figure.texts().collect(),
             Self::Task(task) => task.texts().collect(),
             Self::Question(question) => question.texts().collect(),
-            Self::Paragraph(_) | Self::List { .. } | Self::Table { .. } => Vec::new(),
+            Self::Paragraph(_) | Self::List { .. } | Self::Table { .. } | Self::Card(_) => {
+                Vec::new()
+            }
         }
     }
 }
@@ -131,6 +143,15 @@ impl Chapter {
     pub fn figures(&self) -> impl Iterator<Item = &Figure> {
         self.blocks.iter().filter_map(|block| match block {
             Block::Figure(figure) => Some(figure),
+            _ => None,
+        })
+    }
+
+    /// Returns the name of the lab whose card the chapter has.
+    #[must_use]
+    pub fn card(&self) -> Option<&str> {
+        self.blocks.iter().find_map(|block| match block {
+            Block::Card(lab) => Some(lab.as_str()),
             _ => None,
         })
     }
@@ -210,7 +231,7 @@ fn block(line: usize, element: Element, numbered: &mut usize) -> Result<Block, M
             let anchor = id.unwrap_or_else(|| format!("section-{numbered}"));
             Block::Heading { text: text.unmarked()?, anchor }
         }
-        Element::Paragraph(prose) => Block::Paragraph(prose),
+        Element::Paragraph(prose) => card(&prose).unwrap_or(Block::Paragraph(prose)),
         Element::List { is_ordered, items } => Block::List { is_ordered, items },
         Element::Table(rows) => Block::Table { columns: rows[0].len(), cells: rows.concat() },
         Element::Image { address, text } => {
@@ -220,6 +241,12 @@ fn block(line: usize, element: Element, numbered: &mut usize) -> Result<Block, M
             )
         }
     })
+}
+
+/// Reads a paragraph that is only a link to a card's file.
+fn card(prose: &Prose) -> Option<Block> {
+    let [Inline::Link { address, .. }] = &prose.inlines[..] else { return None };
+    Some(Block::Card(address.strip_prefix("../cards/")?.strip_suffix(".md")?.to_owned()))
 }
 
 fn figure(line: usize, description: String, address: &str) -> Option<Figure> {
@@ -233,7 +260,7 @@ fn figure(line: usize, description: String, address: &str) -> Option<Figure> {
     for field in fields {
         match field? {
             ("name", value) if is_name(value) => name = Some(value.to_owned()),
-            (key @ ("picture" | "without" | "keys"), value) => {
+            (key @ ("picture" | "without" | "keys" | "moves"), value) => {
                 options.extend(["&", key, "=", value])
             }
             _ => return None,
@@ -241,5 +268,5 @@ fn figure(line: usize, description: String, address: &str) -> Option<Figure> {
     }
     let is_valid = is_name(story) && (1..=last).contains(&first);
     let (story, steps) = (story.to_owned(), first..=last);
-    is_valid.then_some(Figure { line, description, story, steps, name, options })
+    is_valid.then_some(Figure { line, description, story, steps, name, options, notes: Vec::new() })
 }

@@ -1,5 +1,5 @@
-//! The blocks with which a chapter ends: a task, and questions. Each is written as a figure or a
-//! link, followed by a list.
+//! The blocks that are written as a figure or a link, followed by a list: a figure with notes, and
+//! the task and the questions with which a chapter ends.
 
 use crate::chapter::{Block, Figure};
 use crate::markdown::Mistake;
@@ -7,6 +7,8 @@ use crate::prose::{Inline, Prose};
 
 /// The mark before the right answer.
 const RIGHT: &str = "✓ ";
+/// The mark before a condition with which a task is lost.
+const LOST: &str = "✕ ";
 
 /// A figure with keys, and a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,6 +18,10 @@ pub struct Task {
     pub figure: Figure,
     /// The plain text for each of those conditions.
     pub goal: Vec<String>,
+    /// The plain text for each condition with which the goal is lost.
+    pub losses: Vec<String>,
+    /// The rule that a won task has shown, as plain text.
+    pub rule: String,
 }
 
 /// A question. All its texts are plain.
@@ -46,7 +52,7 @@ pub struct Answer {
 
 impl Task {
     pub(crate) fn texts(&mut self) -> impl Iterator<Item = &mut String> {
-        [&mut self.figure.description].into_iter().chain(&mut self.goal)
+        self.figure.texts().chain(&mut self.goal).chain(&mut self.losses).chain([&mut self.rule])
     }
 
     fn new(mut figure: Figure, items: &[Prose]) -> Result<Self, Mistake> {
@@ -56,10 +62,40 @@ impl Task {
             }
             _ => Err(Mistake::new(item.line, "a line of a goal is like: Text: `condition`")),
         };
-        let (goal, conditions): (_, Vec<_>) = items.iter().map(line).collect::<Result<_, _>>()?;
-        figure.options.extend(["&goal=", &conditions.join(";")]);
-        Ok(Self { figure, goal })
+        let (rule, items) = match items {
+            [lines @ .., last] if matches!(last.inlines[..], [Inline::Strong(_)]) => {
+                (last.plain(), lines)
+            }
+            _ => return Err(Mistake::new(figure.line, "a task's last item is its rule, in bold")),
+        };
+        let lines = items.iter().map(line).collect::<Result<Vec<_>, _>>()?;
+        let (losses, goal): (Vec<_>, Vec<_>) =
+            lines.into_iter().partition(|it| it.0.starts_with(LOST));
+        let [goal, losses] = [("&goal=", goal), ("&lost=", losses)].map(|(key, lines)| {
+            let (texts, conditions): (Vec<_>, Vec<_>) = lines.into_iter().unzip();
+            figure
+                .options
+                .extend([key, &conditions.join(";")].into_iter().filter(|_| !texts.is_empty()));
+            Vec::from_iter(texts.iter().map(|text| text.trim_start_matches(LOST).to_owned()))
+        });
+        Ok(Self { figure, goal, losses, rule })
     }
+}
+
+/// Adds notes to a figure. Each is written as `2: Text`, with the number of its step.
+fn with_notes(mut figure: Figure, items: &[Prose]) -> Result<Figure, Mistake> {
+    for item in items {
+        let text = item.unmarked()?;
+        let note = text.split_once(": ").and_then(|(step, text)| Some((step.parse().ok()?, text)));
+        let Some((step, text)) = note.filter(|(step, _)| figure.steps.contains(step)) else {
+            return Err(Mistake::new(
+                item.line,
+                "a note begins with a step of its figure, like 2:",
+            ));
+        };
+        figure.notes.push((step, text.to_owned()));
+    }
+    Ok(figure)
 }
 
 impl Question {
@@ -91,13 +127,16 @@ fn answer(item: &Prose) -> Result<Answer, Mistake> {
     }
 }
 
-/// Returns `block`, or else the task or question that it forms with the last of `before`, which it
-/// then removes.
+/// Returns `block`, or else the figure, task or question that it forms with the last of `before`,
+/// which it then removes.
 pub(crate) fn joined(before: &mut Vec<Block>, block: Block) -> Result<Block, Mistake> {
     let Block::List { items, .. } = &block else { return Ok(block) };
     let joined = match before.last() {
         Some(Block::Figure(figure)) if figure.options.contains("&keys=") => {
             Block::Task(Task::new(figure.clone(), items)?)
+        }
+        Some(Block::Figure(figure)) if items[0].markdown.starts_with(char::is_numeric) => {
+            Block::Figure(with_notes(figure.clone(), items)?)
         }
         Some(Block::Paragraph(prose))
             if let [Inline::Link { address, .. }] = &prose.inlines[..] =>

@@ -1,8 +1,9 @@
-//! The chapters and their glossary, read from Markdown.
+//! The chapters, their cards and their glossary, read from Markdown.
 //!
 //! Only the build uses this crate, so neither the parser nor the prose is part of the program.
 //! docs/chapters.md describes the files. Each error names its file and line.
 
+pub mod card;
 mod chapter;
 mod ending;
 pub mod forms;
@@ -17,15 +18,19 @@ mod tests;
 use std::fs;
 use std::path::Path;
 
+pub use card::Card;
 pub use chapter::{Block, Chapter, Figure};
 pub use ending::{Answer, Question, Task};
 pub use glossary::Term;
+pub use order::Way;
 pub use prose::{Inline, Prose};
 
 use crate::markdown::Mistake;
 
 /// The folder of the chapters, from the repository's root.
 pub const CHAPTERS: &str = "web/learn/chapters";
+/// The folder of the cards, from the repository's root.
+pub const CARDS: &str = "web/learn/cards";
 /// The glossary's file, from the repository's root.
 pub const GLOSSARY: &str = "web/learn/glossary.md";
 
@@ -42,6 +47,8 @@ pub enum Kind {
     Glossary,
     /// A term's forms, joined by `", "`.
     Forms,
+    /// A text of a card. A line is Markdown with only bold.
+    Card,
 }
 
 impl Kind {
@@ -54,6 +61,7 @@ impl Kind {
             Self::Prose => Some("chapter"),
             Self::Glossary => Some("glossary"),
             Self::Forms => Some("forms of a term"),
+            Self::Card => Some("card"),
         }
     }
 }
@@ -69,22 +77,30 @@ pub struct Text {
     pub path: String,
 }
 
-/// All chapters, with the glossary.
+/// All chapters, with their cards and the glossary.
 #[derive(Clone, Debug)]
 pub struct Book {
     /// The chapters, in the order of their numbers.
     pub chapters: Vec<Chapter>,
+    /// The cards, in the order of their chapters.
+    pub cards: Vec<Card>,
     /// The glossary's terms, in the order of its file.
     pub terms: Vec<Term>,
 }
 
 impl Book {
-    /// Reads the chapters and the glossary of the repository at `root`.
+    /// Reads the chapters, their cards and the glossary of the repository at `root`.
     ///
     /// # Errors
     /// A file is unreadable or malformed, or a chapter uses a term that the glossary lacks.
     pub fn read(root: &Path) -> Result<Self, String> {
-        Self::new(chapters(root)?, glossary(root)?)
+        let book = Self::new(chapters(root)?, glossary(root)?)?;
+        let card = |lab: &str| {
+            let path = format!("{CARDS}/{lab}.md");
+            Card::parse(lab, &path, &read(root, &path)?).map_err(|mistake| mistake.in_file(&path))
+        };
+        let cards = book.chapters.iter().filter_map(Chapter::card).map(card);
+        Ok(Self { cards: cards.collect::<Result<_, _>>()?, ..book })
     }
 
     fn new(chapters: Vec<Chapter>, terms: Vec<Term>) -> Result<Self, String> {
@@ -98,7 +114,7 @@ impl Book {
                 }
             }
         }
-        Ok(Self { chapters, terms })
+        Ok(Self { chapters, cards: Vec::new(), terms })
     }
 
     /// Returns the first chapter that defines the term with this identifier.
@@ -134,6 +150,11 @@ impl Book {
         for chapter in &mut book.chapters {
             let path = chapter.path.clone();
             let translated = chapter.translate(|kind, english| lookup(&path, kind, english));
+            translated.map_err(|mistake| mistake.in_file(&path))?;
+        }
+        for card in &mut book.cards {
+            let path = card.path.clone();
+            let translated = card.translate(|kind, english| lookup(&path, kind, english));
             translated.map_err(|mistake| mistake.in_file(&path))?;
         }
         for term in &mut book.terms {

@@ -1,13 +1,42 @@
-//! The two orders of reading: the whole book in its parts, and the short way through it.
+//! The orders of reading: the whole book in its parts, and the shorter ways through it.
 
 use crate::Chapter;
 
 /// The first chapter of each part. `web/build/chapters/words.mjs` has the parts' titles.
 const PARTS: [&str; 3] = ["one-server", "failures", "paxos"];
 
-/// The chapters of the short way. It has as much of Raft as the whole system needs.
-const SHORT_WAY: [&str; 8] =
-    ["one-server", "election", "log", "failures", "locks", "queue", "caches", "system"];
+/// A selection of chapters that uses no term of the others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Way {
+    /// The protocols of consensus, and their limits.
+    Consensus,
+    /// The whole system, with as much of Raft as it needs.
+    System,
+}
+
+impl Way {
+    /// All ways, in the order of their names in `web/build/chapters/words.mjs`.
+    pub const ALL: [Self; 2] = [Self::Consensus, Self::System];
+
+    const fn slugs(self) -> &'static [&'static str] {
+        match self {
+            Self::Consensus => &[
+                "one-server",
+                "election",
+                "log",
+                "safe-writes",
+                "clients",
+                "membership",
+                "paxos",
+                "limits",
+                "liars",
+            ],
+            Self::System => {
+                &["one-server", "election", "log", "failures", "locks", "queue", "caches", "system"]
+            }
+        }
+    }
+}
 
 impl Chapter {
     /// Returns the index of the part that begins with this chapter.
@@ -16,9 +45,9 @@ impl Chapter {
         PARTS.iter().position(|slug| *slug == self.slug)
     }
 
-    /// Tells whether the short way includes this chapter.
+    /// Tells whether a way includes this chapter.
     #[must_use]
-    pub fn is_on_short_way(&self) -> bool {
-        SHORT_WAY.contains(&self.slug.as_str())
+    pub fn is_on(&self, way: Way) -> bool {
+        way.slugs().contains(&self.slug.as_str())
     }
 }

@@ -1,8 +1,9 @@
-//! Generates the page's tables of the chapters as Rust source. They hold none of the prose.
+//! Generates the page's tables of the chapters as Rust source. They hold the cards, but no prose.
 //!
 //! Each table is an item of its own, so that it lands only in the chunk that reads it.
 
-use crate::{Book, Chapter, Figure, Kind, Term};
+use crate::card::{Group, Line, Tie};
+use crate::{Book, Card, Chapter, Figure, Kind, Term, Way};
 
 /// Generates each chapter's slug and its stories, as an array. An unknown story fails to compile,
 /// with its file and line.
@@ -21,7 +22,7 @@ pub fn outlines(book: &Book, topics: &[Vec<&str>]) -> String {
         format!(
             "Outline {{ slug: {slug:?}, is_on_short_way: {}, stories: &{}, cited: &{}, \
              related: &{} }}",
-            chapter.is_on_short_way(),
+            chapter.is_on(Way::System),
             array(shown(chapter).map(named)),
             array(cited(chapter).map(named)),
             array(related),
@@ -70,6 +71,25 @@ pub fn contents(book: &Book) -> String {
             array(chapter.sections().map(section)),
             array(book.terms.iter().filter(is_defined).map(term)),
         )
+    }))
+}
+
+/// Generates the cards, as an array.
+#[must_use]
+pub fn cards(book: &Book) -> String {
+    let tie = |Tie { marker, bugs }: &Tie| format!("Tie {{ marker: {marker:?}, bugs: &{bugs:?} }}");
+    let line = |line: &Line| {
+        let (text, ties) = (text(Kind::Card, &line.text.markdown), line.ties.iter().map(tie));
+        format!("Line {{ text: {text}, ties: &{} }}", array(ties))
+    };
+    let group = |Group { name, has_extensions, lines }: &Group| {
+        let (name, lines) = (text(Kind::Card, name), array(lines.iter().map(line)));
+        format!("Group {{ name: {name}, has_extensions: {has_extensions}, lines: &{lines} }}")
+    };
+    array(book.cards.iter().map(|Card { lab, title, lead, groups, .. }| {
+        let [title, lead] = [title, lead].map(|english| text(Kind::Card, english));
+        let groups = array(groups.iter().map(group));
+        format!("Card {{ lab: {lab:?}, title: {title}, lead: {lead}, groups: &{groups} }}")
     }))
 }
 

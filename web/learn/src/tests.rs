@@ -23,6 +23,8 @@ const ENDING: &str = "
 
 - n5 is down: `role n5 is down`
 - Another leads: `leader is not nobody`
+- ✕ n5 leads again: `leader is n5`
+- **A majority elects a leader.**
 
 [Why did n5 win?](#story=first-election&step=2)
 
@@ -47,7 +49,7 @@ fn book(chapter: &str, terms: &str) -> Result<Book, String> {
 
 #[test]
 fn a_chapter_has_sections_figures_and_terms() {
-    let Book { chapters, terms } = book(CHAPTER, TERMS).unwrap();
+    let Book { chapters, terms, .. } = book(CHAPTER, TERMS).unwrap();
     let chapter = &chapters[0];
     assert_eq!((&*chapter.title, &*chapter.lead), ("Electing a leader", "Who is in charge?"));
     assert_eq!(Vec::from_iter(chapter.sections()), [("Silence", "section-1")]);
@@ -86,10 +88,11 @@ fn a_list_makes_a_task_of_a_figure_with_keys_and_a_question_of_a_link() {
     let chapter = book(&source, TERMS).unwrap().chapters.remove(0);
     let (task, question) = (chapter.tasks().next().unwrap(), chapter.questions().next().unwrap());
     assert_eq!(task.goal, ["n5 is down", "Another leads"]);
+    assert_eq!([&task.losses[0], &task.rule], ["n5 leads again", "A majority elects a leader."]);
     assert_eq!(task.figure.name.as_deref(), Some("again"));
     assert_eq!(
         task.figure.options,
-        "&keys=crash,restart&goal=role n5 is down;leader is not nobody"
+        "&keys=crash,restart&goal=role n5 is down;leader is not nobody&lost=leader is n5"
     );
     assert_eq!((&*question.text, question.step), ("Why did n5 win?", 2));
     let right = question.answers.iter().find(|it| it.is_right).unwrap();
@@ -98,14 +101,24 @@ fn a_list_makes_a_task_of_a_figure_with_keys_and_a_question_of_a_link() {
     for (old, new, error) in [
         ("`role n5 is down`", "role n5 is down", "2.md:18: a line of a goal is like"),
         ("&name=again", "&title=again", "2.md:16: a figure's address is like"),
+        ("**A majority elects a leader.**", "Done", "2.md:16: a task's last item is its rule"),
         ("{#try}", "{#Try}", "2.md:14: an anchor has only"),
-        ("&step=2", "", "2.md:21: a question links to"),
-        ("✓ ", "", "2.md:21: exactly one answer"),
-        (" All are equally fast.", "", "2.md:23: an answer is like"),
+        ("&step=2", "", "2.md:23: a question links to"),
+        ("✓ ", "", "2.md:23: exactly one answer"),
+        (" All are equally fast.", "", "2.md:25: an answer is like"),
     ] {
         let found = book(&source.replace(old, new), TERMS).unwrap_err();
         assert!(found.starts_with(error), "{found}");
     }
+}
+
+#[test]
+fn a_list_of_steps_after_a_figure_has_its_notes() {
+    let noted =
+        |note| book(&CHAPTER.replace("A [candidate](term:candidate) can lose.", note), TERMS);
+    let chapter = noted("2: A dot is a vote.").unwrap().chapters.remove(0);
+    assert_eq!(chapter.figures().next().unwrap().notes, [(2, "A dot is a vote.".to_owned())]);
+    assert!(noted("4: A dot is a vote.").unwrap_err().starts_with("2.md:12: a note begins with"));
 }
 
 #[test]
@@ -130,19 +143,74 @@ fn each_block_is_translated_alone_and_keeps_its_links() {
     assert!(with_item("一个**[候选者](term:candidate)**落选").unwrap_err().contains("no effect"));
 }
 
+const CARD: &str = "\
+# Raft, whole
+
+Servers may crash.
+
+## Voter
+
+- **On a request**, vote once. `vote: vote_twice vote_not_persisted; paxos/promise`
+
+## Extensions
+
+- **Tuning** fits the timeouts. `: samples_kept`
+";
+
+#[test]
+fn a_line_of_a_card_is_translated_without_its_ties() {
+    let mut card = Card::parse("raft", "raft.md", CARD).unwrap();
+    let ties = Vec::from_iter(card.lines().flat_map(|line| &line.ties));
+    let ties = Vec::from_iter(ties.iter().map(|it| (it.marker.as_deref(), it.bugs.len())));
+    assert_eq!(ties, [(Some("raft/vote"), 2), (Some("paxos/promise"), 0), (None, 1)]);
+    assert_eq!(Vec::from_iter(card.groups.iter().map(|it| it.has_extensions)), [false, true]);
+    let chinese = |english: &str| {
+        (english == "**On a request**, vote once.").then(|| "**收到请求**时，只投一票。".to_owned())
+    };
+    card.translate(|_, english| chinese(english)).unwrap();
+    assert_eq!(card.groups[0].lines[0].text.plain(), "收到请求时，只投一票。");
+}
+
+#[test]
+fn a_mistake_in_a_card_is_named_with_its_line() {
+    for (old, new, error) in [
+        (" `: samples_kept`", "", "raft.md:11: a line ends with its ties"),
+        ("`: samples_kept`", "`:`", "raft.md:11: a tie is like"),
+        ("vote: vote_twice", "vote vote_twice", "raft.md:7: a tie is like"),
+        ("vote once", "*vote* once", "raft.md:7: a line has only plain and bold"),
+        ("## Voter\n", "", "raft.md:6: a group is"),
+    ] {
+        let found = Card::parse("raft", "", &CARD.replace(old, new)).unwrap_err();
+        assert!(found.in_file("raft.md").starts_with(error), "{found:?}");
+    }
+}
+
+#[test]
+fn each_card_is_the_last_section_before_its_chapter_s_task() {
+    let Book { chapters, cards, .. } = published();
+    let labs = Vec::from_iter(cards.iter().map(|card| card.lab.as_str()));
+    assert_eq!(labs, ["raft", "locks", "queue", "cache", "paxos", "commit", "quorums", "pbft"]);
+    for (chapter, card) in chapters.iter().filter(|it| it.card().is_some()).zip(&cards) {
+        assert_eq!(
+            chapter.sections().collect::<Vec<_>>().iter().rev().nth(3),
+            Some(&(&*card.title, "card"))
+        );
+    }
+}
+
 fn published() -> Book {
     Book::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")).unwrap()
 }
 
 #[test]
-fn each_chapter_is_short_and_has_3_to_5_figures() {
+fn each_chapter_is_short_and_has_a_few_figures() {
     for chapter in published().chapters {
         let (words, figures) = (chapter.word_count(), chapter.figures().count());
-        // These two need more words to state every rule that safety depends on.
+        // These two show a failure for each rule that safety depends on.
         let is_long = ["-paxos.md", "-liars.md"].iter().any(|it| chapter.path.ends_with(it));
-        let max_words = if is_long { 1500 } else { 1000 };
+        let (max_words, max_figures) = if is_long { (1500, 7) } else { (1000, 6) };
         assert!((300..=max_words).contains(&words), "{} has {words} words", chapter.path);
-        assert!((3..=5).contains(&figures), "{} has {figures} figures", chapter.path);
+        assert!((3..=max_figures).contains(&figures), "{} has {figures} figures", chapter.path);
     }
 }
 
@@ -193,8 +261,8 @@ fn the_numbered_anchors_are_the_released_ones() {
 }
 
 #[test]
-fn each_term_is_defined_before_its_use_in_both_orders_of_reading() {
-    let Book { chapters, terms } = published();
+fn each_term_is_defined_before_its_use_in_every_order_of_reading() {
+    let Book { chapters, terms, .. } = published();
     let read = |is_read: fn(&Chapter) -> bool| {
         let mut undefined = Vec::from_iter(terms.iter().map(|term| term.id.as_str()));
         for chapter in chapters.iter().filter(|it| is_read(it)) {
@@ -209,14 +277,15 @@ fn each_term_is_defined_before_its_use_in_both_orders_of_reading() {
         undefined
     };
     assert_eq!(read(|_| true), [""; 0], "no chapter defines these");
-    assert!(read(Chapter::is_on_short_way).contains(&"ballot"));
+    assert!(read(|it| it.is_on(Way::System)).contains(&"ballot"));
+    assert!(read(|it| it.is_on(Way::Consensus)).contains(&"deadlock"));
 }
 
 #[test]
 fn the_book_has_three_parts_and_a_short_way_and_the_other_chapters_define_at_most_8_terms() {
     let chapters = published().chapters;
     assert_eq!(Vec::from_iter(chapters.iter().filter_map(Chapter::begins_part)), [0, 1, 2]);
-    let (short, others): (Vec<_>, Vec<_>) = chapters.iter().partition(|it| it.is_on_short_way());
+    let (short, others): (Vec<_>, Vec<_>) = chapters.iter().partition(|it| it.is_on(Way::System));
     assert_eq!(short.len(), 8);
     for chapter in others {
         assert!(chapter.defined_terms().count() <= 8, "{}", chapter.path);

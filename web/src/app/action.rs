@@ -38,6 +38,7 @@ use crate::shared::run::{Play, Selection};
 use crate::shared::worker::Answer;
 use crate::tools::branches;
 use crate::tools::by_hand;
+use crate::tools::cards;
 use crate::tools::code;
 use crate::tools::film;
 use crate::tools::futures;
@@ -290,7 +291,9 @@ impl From<inspect::Action> for Action {
         match action {
             inspect::Action::Show(tab) => Self::Page(Page::Tab(tab)),
             inspect::Action::Code(rule) => Self::Code(code::Action::Choose(rule)),
-            inspect::Action::Search(action) => Self::Search(action),
+            inspect::Action::Cards(cards::Action::Code(action)) => Self::Code(action),
+            inspect::Action::Cards(cards::Action::Search(action))
+            | inspect::Action::Search(action) => Self::Search(action),
             inspect::Action::Interventions(action) => Self::Interventions(action),
             inspect::Action::Futures(action) => Self::Futures(action),
         }

@@ -26,6 +26,7 @@ use crate::app::{features, screen, update, view};
 use crate::labs::Shown;
 use crate::labs::play;
 use crate::labs::report::Sentence;
+use crate::player::closeups::{Closeups, WholeCloseups};
 use crate::player::interventions;
 use crate::player::map;
 use crate::player::stage::log_table;
@@ -133,6 +134,12 @@ pub trait LazyUi: Debug + Sync {
 
     /// Draws the log table into the stage's details, if it has replaced the ring.
     fn add_log_rows(&self, details: &mut Details, shown: &Shown<'_>, page: &Context);
+
+    /// Returns the close-ups.
+    fn closeups(&self) -> &'static dyn Closeups;
+
+    /// Draws the switch of each close-up that the run's lab has.
+    fn closeup_switches(&self, model: &Model, page: &Context) -> Html;
 
     /// Draws the settings beside the keys.
     fn what_if(&self, model: &Model, page: &Context) -> Html;
@@ -384,6 +391,14 @@ impl LazyUi for WholeLazyUi {
 
     fn groups(&self, model: &Model) -> Option<Item> {
         exercise::view::groups(model.per_run.exercise.as_ref()?, &model.run)
+    }
+
+    fn closeups(&self) -> &'static dyn Closeups {
+        &WholeCloseups
+    }
+
+    fn closeup_switches(&self, model: &Model, page: &Context) -> Html {
+        crate::labs::picture_choice::closeup_switches(&model.run, &page.of(Action::from))
     }
 
     fn shares(&self, model: &Model) -> Option<Item> {

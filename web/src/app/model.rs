@@ -49,7 +49,7 @@ use crate::shared::run::{Origin, Player, Reason, Replay, Run, Scene, Surrounding
 use crate::shared::words::Language;
 use crate::tools::branches::Branches;
 use crate::tools::by_hand::ByHand;
-use crate::tools::code::{Excerpts, Viewing};
+use crate::tools::code::{Excerpts, Place, Viewing};
 use crate::tools::film::Film;
 use crate::tools::futures::Futures;
 use crate::tools::inspect::Tab;
@@ -162,6 +162,8 @@ pub struct PerRun {
     pub log_lines: Option<Box<LogLines>>,
     /// The laboratory's viewer of code, if it is open.
     pub code: Option<Viewing>,
+    /// The line of a card whose code is open.
+    pub card_line: Option<Place>,
     /// The screen that the run was opened with, until it has reached its cursor.
     pub saved_screen: Option<Box<SavedScreen>>,
 }
@@ -193,6 +195,7 @@ impl PerRun {
             search: Search::default(),
             log_lines: None,
             code: None,
+            card_line: None,
             saved_screen: None,
         }
     }

@@ -47,6 +47,7 @@ use crate::labs::raft::playground;
 use crate::labs::report::{IMPOSSIBLE_LOGS, ImpossibleLogs};
 use crate::labs::side_panel::{self, SidePanel};
 use crate::labs::{LabPage, PAGES};
+use crate::player::closeups;
 use crate::shared::geometry::STAGES;
 use crate::shared::run::rule::{RuleTexts, TYPED_TEXTS};
 use crate::shared::run::stories::STORIES;
@@ -200,6 +201,7 @@ pub fn install_lazy_ui(parts: &'static LazyUiParts) {
     for panel in parts.side_panels {
         side_panel::LABS.put(panel.lab(), *panel);
     }
+    closeups::install(parts.lazy_ui.closeups());
     let _ = IMPOSSIBLE_LOGS.set(parts.impossible_logs);
     let _ = TYPED_TEXTS.set(parts.rule_texts);
     let _ = LAZY_UI.set(parts.lazy_ui);

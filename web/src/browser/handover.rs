@@ -97,6 +97,7 @@ fn is_complete(model: &Model) -> bool {
     let Some(telling) = &model.story else { return false };
     let needs_lazy_ui = model.per_run.metrics.in_story.is_some()
         || model.run.scene.view.manual
+        || crate::player::closeups::wanted(&model.run).is_some()
         || telling.asks_futures(&model.run);
     let waits = model.arrivals.is_visited() || model.run.session.is_travelling();
     !waits && (!needs_lazy_ui || lazy_ui().is_some())

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use lockstep_core::scenario::show::{Detail, Parts, Show};
+use lockstep_core::scenario::show::{Detail, Parts, Picture, Show};
 use lockstep_core::sim::time::Moment;
 use yew::prelude::*;
 
 use crate::labs::{Action, arrange, page};
-use crate::player::map;
+use crate::player::{closeups, map};
 use crate::shared::geometry::STAGES;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
@@ -39,6 +39,7 @@ pub(crate) fn leave_out(run: &mut Run) {
     let step = run.captions.get(run.focus.step.unwrap_or(0)).filter(|_| run.is_told());
     let details = || STAGES.of(run.scene.layout.lab).fine_parts().iter().copied().collect();
     let without = match step.and_then(|step| step.show.as_ref()) {
+        _ if let (Some(_), Some(without)) = (step, run.focus.without) => without,
         Some(show) => show.without,
         None if run.is_free_play() => run.focus.without.unwrap_or_else(details),
         None => Parts::NONE,
@@ -59,6 +60,22 @@ pub(crate) fn details_switch(run: &Run, page: &Page<Action>) -> Html {
             </button>
         }
     }
+}
+
+/// Draws the switch of each close-up that the run's lab has.
+pub(crate) fn closeup_switches(run: &Run, page: &Page<Action>) -> Html {
+    let switch = |picture: &Picture| {
+        let is_shown = run.scene.layout.closeup == Some(*picture);
+        let onclick = page.on::<MouseEvent>(Action::Closeup((!is_shown).then_some(*picture)));
+        let pressed = is_shown.to_string();
+        html! {
+            <button key={picture.name()} class="button" aria-pressed={pressed} {onclick}>
+                { page.language.picture_name(Some(*picture)) }
+            </button>
+        }
+    };
+    let all = run.scene.lab.pictures().iter().filter(|it| it.is_closeup());
+    html! { <>{ for all.filter(|_| closeups::is_possible(run)).map(switch) }</> }
 }
 
 fn hides_map(run: &Run, step: Option<usize>) -> bool {

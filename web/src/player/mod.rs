@@ -3,6 +3,7 @@
 
 pub(crate) mod bar;
 pub mod beats;
+pub mod closeups;
 pub mod interventions;
 pub mod map;
 pub mod playback;

@@ -2,6 +2,7 @@
 
 pub mod branches;
 pub mod by_hand;
+pub mod cards;
 pub mod code;
 pub mod film;
 pub mod futures;

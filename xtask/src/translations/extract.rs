@@ -58,8 +58,8 @@ impl Message {
 
     /// Returns the subfolder of its catalogues.
     pub(super) fn domain(&self) -> &'static str {
-        let of_chapters =
-            [Kind::Heading, Kind::Prose, Kind::Glossary, Kind::Forms].map(Kind::context);
+        let of_chapters = [Kind::Heading, Kind::Prose, Kind::Glossary, Kind::Forms, Kind::Card]
+            .map(Kind::context);
         if of_chapters.contains(&self.context.as_deref()) {
             CHAPTERS
         } else if self.is_of_story() {

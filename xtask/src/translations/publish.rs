@@ -32,8 +32,10 @@ const VIEWER: &str = "viewer";
 const REST: &str = "rest";
 
 /// The folders whose texts neither a story nor a shared run shows before the lazy UI has loaded.
-const LATER: [&str; 20] = [
+const LATER: [&str; 22] = [
+    "cards",
     "catalogue",
+    "closeups",
     "code_editor",
     "comparison",
     "exercise",
@@ -123,14 +125,16 @@ fn part_of<'a>(
     if first_chunk.is_none_or(|chunk| memmem::find(chunk, stored.as_bytes()).is_some()) {
         return FIRST;
     }
-    // The catalogue's search reads these.
-    if [Kind::Heading, Kind::Glossary].map(Kind::context).contains(&message.context.as_deref()) {
+    // The catalogue's search and the Rules panel read these.
+    let of_book = [Kind::Heading, Kind::Glossary, Kind::Card].map(Kind::context);
+    if of_book.contains(&message.context.as_deref()) {
         return REST;
     }
     let part_of_path = |path: &String| {
         let folders = Vec::from_iter(path.split('/'));
         match folders[..] {
-            [_, "src", "labs", _, folder, ..] | [_, "src", "screens" | "tools", folder, ..]
+            [_, "src", "labs", _, folder, ..]
+            | [_, "src", "screens" | "tools" | "player", folder, ..]
                 if LATER.contains(&folder) =>
             {
                 REST

@@ -501,6 +501,8 @@ impl Consumer {
                     attempts: 0,
                     sent_us: 0,
                 });
+                // The work is done: acknowledge the message, until the broker confirms that.
+                // Rule: finish_work
                 self.send_acks(kernel);
             }
         }

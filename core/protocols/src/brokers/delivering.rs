@@ -227,6 +227,7 @@ impl Broker {
         // Delivery limit reached: the message becomes a dead letter (as in RabbitMQ).
         if self.is_exhausted(&record) {
             self.trace(kernel, Note::DeadLettered(id));
+            // Rule: dead_letter
             return self.set_state(id, State::Dead);
         }
         // Do not requeue the message if another broker owns it now, or if `may_deliver` is false.

@@ -383,6 +383,7 @@ impl Broker {
             // empty or the setting `sync` delayed its writes.
             self.has_lost = self.store.ring.is_none() || self.synced_before(kernel) != Sync::Always;
             self.is_active = !self.has_lost && self.trusts_old_ring(kernel);
+            // Rule: restart
             self.restore(kernel);
         }
         self.send_heartbeat();
@@ -576,6 +577,8 @@ impl Broker {
 
     fn save(&mut self, kernel: &mut Kernel<'_>) {
         if std::mem::take(&mut self.unsaved) {
+            // Put the messages and their states on disk. Later packets wait until they are there.
+            // Rule: persist
             kernel.persist(self.file.clone());
         }
     }

@@ -288,7 +288,9 @@ impl Producer {
             let began_us = kernel.true_now_us();
             let (held_back_us, stored_us) = (began_us - wanted_us, None);
             self.puts.push(Put { content, began_us, held_back_us, stored_us, is_forgotten: false });
+            // Send the message under its own number, and keep it until a broker has stored it.
             self.window.push(put);
+            // Rule: send_put
             self.send(self.window.len() - 1, kernel);
         }
     }

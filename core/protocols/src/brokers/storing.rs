@@ -66,8 +66,10 @@ impl Broker {
                 let passing = Passing { shift, copy: id.copy(), load: self.queue.len() };
                 return self.send(to, Packet::Put { content, attempt, passing });
             }
+            // The owner has this message already: answer the repeat once the copies are stored.
             self.trace(kernel, Note::Deduplicated(id));
             self.puts.insert(id);
+            // Rule: deduplicate
             return self.answer_clients(id);
         }
         // A repeated put outside the window becomes a second message, with the next copy number.

@@ -132,6 +132,8 @@ impl CacheController {
     #[must_use]
     pub fn recovered(&self) -> Self {
         let lines = u8::try_from(self.lines.len()).expect("a memory has at most 64 lines");
+        // A restart: a cache has no disk, so every line is Invalid.
+        // Rule: restart
         Self {
             setup: self.setup,
             store: self.store,

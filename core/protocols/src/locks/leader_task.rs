@@ -214,8 +214,10 @@ impl LeaderTask {
         self.renewed = own_clock.unwrap_or_default();
         self.read = table.journal().len() as u64;
         for (owner, session) in table.sessions() {
-            let begins = !self.bugs.has(Bug::OfficeWithoutLeases);
-            if begins && !self.renewed.of.contains_key(&owner) {
+            // The new leader cannot know when a lease was last renewed: start it again in full
+            // (Burrows §2.9).
+            if !self.renewed.of.contains_key(&owner) && !self.bugs.has(Bug::OfficeWithoutLeases) {
+                // Rule: restart
                 self.renewed.set(owner, now_us);
             }
             if session.waiting.is_some() {

@@ -220,6 +220,9 @@ impl Vault {
         // Without fencing, even an invented token is accepted. Record at most the highest reported
         // token. Otherwise the real holders' tokens would be stale once fencing is switched on.
         let token = access.token.min(shelf.told);
+        // The access is accepted: remember its token, which shuts out earlier holders
+        // (Burrows §2.4).
+        // Rule: accept_access
         shelf.seen = shelf.seen.max(token);
         if access.mode == Mode::Exclusive {
             shelf.seen_exclusive = shelf.seen_exclusive.max(token);

@@ -44,6 +44,18 @@ impl Session {
         self.history.run().world.node(node).clock.rate_ppm()
     }
 
+    /// Returns the time for which a follower still refuses votes because it has heard from a
+    /// leader, and the full length of that time. Both are on its own clock.
+    #[must_use]
+    pub fn vote_refusal_us(&self, id: NodeId) -> Option<(u64, u64)> {
+        let world = &self.history.run().world;
+        let (node, server) = (world.node(id), world.node(id).process.server()?);
+        let refuses = server.settings().features.check_quorum && !server.is_leader();
+        let since_us = node.clock.shows_us(world.now_us()).saturating_sub(server.heard_us()?);
+        let length_us = server.vote_refusal_us();
+        refuses.then(|| (length_us.saturating_sub(since_us), length_us))
+    }
+
     /// Returns the last index up to which a Raft server's log is committed, whether or not the
     /// server knows it.
     #[must_use]

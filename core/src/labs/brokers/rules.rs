@@ -18,6 +18,14 @@ declare! {
         Rebalance = Row::new("rebalance", "handover", "hand_over", ""),
         /// The ledger records a repeated effect only once.
         BookOnce = Row::new("book_once", "ledger", "receive", ""),
+        /// A producer numbers a message, and sends it.
+        SendPut = Row::new("send_put", "producer", "fill_window", "").minor(),
+        /// A broker stores no repeat.
+        Deduplicate = Row::new("deduplicate", "storing", "put", "").minor(),
+        /// A message that was delivered too often is set aside.
+        DeadLetter = Row::new("dead_letter", "delivering", "requeue", "").minor(),
+        /// A consumer acknowledges after its work.
+        FinishWork = Row::new("finish_work", "consumer", "finish", "").minor(),
     }
 }
 
@@ -30,6 +38,10 @@ pub(crate) const fn of(note: &Note) -> Option<Rule> {
         Note::Done(_) => Rule::Acknowledge,
         Note::RingChanged(_) => Rule::Rebalance,
         Note::BookedBefore(_) => Rule::BookOnce,
+        Note::Put(_) => Rule::SendPut,
+        Note::Deduplicated(_) => Rule::Deduplicate,
+        Note::DeadLettered(_) => Rule::DeadLetter,
+        Note::Worked(_) => Rule::FinishWork,
         _ => return None,
     })
 }

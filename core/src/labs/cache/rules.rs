@@ -38,6 +38,18 @@ declare! {
         InvalidateSharers = Row::new("invalidate_sharers", "table/directory", "on_request", ""),
         /// The home makes the owner pass its line to the next writer.
         ForwardWrite = Row::new("forward_write", "table/directory", "on_request", ""),
+        /// The owner gives its copy to the next writer.
+        PassLine = Row::new("pass_line", "table/cache", "on_event", "").minor(),
+        /// A message or an operation waits until the line's request is done.
+        Stall = Row::new("stall", "table/cache", "on_event", "").minor(),
+        /// A cache drops a copy to make room.
+        Evict = Row::new("evict", "table/cache", "on_event", "").minor(),
+        /// The home answers from memory.
+        SupplyLine = Row::new("supply_line", "table/directory", "on_request", "").minor(),
+        /// The home makes the owner serve a reader.
+        ForwardRead = Row::new("forward_read", "table/directory", "on_request", "").minor(),
+        /// The home handles an eviction.
+        TakeBack = Row::new("take_back", "table/directory", "on_request", "").minor(),
     }
 }
 
@@ -45,13 +57,26 @@ declare! {
 pub(crate) const fn of(note: &Note) -> Option<Rule> {
     match *note {
         Note::Moved { from, event, to, .. } => of_cache(from, event, to),
-        Note::DirectoryMoved { from, event: DirectoryEvent::GetM, .. } => match from {
-            DirectoryState::S => Some(Rule::InvalidateSharers),
-            DirectoryState::E | DirectoryState::M => Some(Rule::ForwardWrite),
-            _ => None,
-        },
+        Note::DirectoryMoved { from, event, .. } => of_directory(from, event),
+        Note::Stalled { .. } => Some(Rule::Stall),
         _ => None,
     }
+}
+
+const fn of_directory(from: DirectoryState, event: DirectoryEvent) -> Option<Rule> {
+    use DirectoryEvent::{
+        GetM, GetS, PutEFromOther, PutEFromOwner, PutMFromOther, PutMFromOwner, PutSLast,
+        PutSNotLast,
+    };
+    Some(match (from, event) {
+        (DirectoryState::I, GetS | GetM) | (DirectoryState::S, GetS) => Rule::SupplyLine,
+        (DirectoryState::S, GetM) => Rule::InvalidateSharers,
+        (DirectoryState::E | DirectoryState::M, GetS) => Rule::ForwardRead,
+        (DirectoryState::E | DirectoryState::M, GetM) => Rule::ForwardWrite,
+        (_, PutMFromOwner | PutEFromOwner | PutMFromOther | PutEFromOther) => Rule::TakeBack,
+        (_, PutSLast | PutSNotLast) => Rule::TakeBack,
+        _ => return None,
+    })
 }
 
 const fn of_cache(from: CacheState, event: On, to: CacheState) -> Option<Rule> {
@@ -67,6 +92,8 @@ const fn of_cache(from: CacheState, event: On, to: CacheState) -> Option<Rule> {
         (SM_A, On::LastInvalidateAck, M) => Rule::FinishUpgrade,
         (M, On::Load | On::Store, M) => Rule::UseModified,
         (M | E, On::ForwardGetS, S) => Rule::ShareLine,
+        (M | E, On::ForwardGetM, I) => Rule::PassLine,
+        (M | E | S, On::Replacement, _) => Rule::Evict,
         (E, On::Store, M) => Rule::WriteExclusive,
         _ => return None,
     })

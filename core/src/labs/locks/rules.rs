@@ -21,6 +21,12 @@ declare! {
         ExpireSession = Row::new("expire_session", "step", "expire", ""),
         /// The vault rejects a token below one that it has seen.
         RefuseStaleToken = Row::new("refuse_stale_token", "vault", "refusal", ""),
+        /// The store carries out an access, and remembers its token.
+        AcceptAccess = Row::new("accept_access", "vault", "take", "").minor(),
+        /// A client keeps the token of its grant.
+        HoldLock = Row::new("hold_lock", "client/calls", "record_grant", "").minor(),
+        /// A client whose lease has run out begins again.
+        LoseSession = Row::new("lose_session", "client/calls", "lose_session", "").minor(),
     }
 }
 
@@ -34,6 +40,9 @@ pub(crate) const fn of(note: &Note) -> Option<Rule> {
         Note::Aborted { cause: Cause::Deadlock, .. } => Rule::AbortVictim,
         Note::Expired { .. } => Rule::ExpireSession,
         Note::Stale { .. } => Rule::RefuseStaleToken,
+        Note::Wrote { .. } | Note::Read { .. } => Rule::AcceptAccess,
+        Note::Holds { .. } => Rule::HoldLock,
+        Note::LostSession => Rule::LoseSession,
         _ => return None,
     })
 }

@@ -142,6 +142,7 @@ stories! {
         "paxos-shortest-log",
         "paxos-flexible-quorums",
         "paxos-disjoint-quorums",
+        "paxos-one-round",
     ],
     bugs: [
         "paxos-bug-vote-keeps-promise",

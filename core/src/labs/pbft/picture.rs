@@ -2,7 +2,7 @@
 
 use super::checks::Checks;
 use super::phases::Beginning;
-use super::protocol::{Client, Command, Number, Replica, Seats, Slot, View};
+use super::protocol::{Client, Command, Number, Replica, Seats, Slot, View, ViewChange};
 use crate::lab::declared::Observed;
 use crate::lab::machine::Machine;
 use crate::raft::client::{Client as StoreClient, Outcome};
@@ -32,6 +32,18 @@ pub struct Board {
     pub fork: Option<Fork>,
     /// The beginnings of the latest phases, oldest first.
     pub phases: Vec<Beginning>,
+    /// The latest view change, if there has been one.
+    pub change: Option<Change>,
+}
+
+/// The change to the highest view that an honest replica has entered or asked for.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Change {
+    /// That view.
+    pub view: View,
+    /// The replicas whose view changes it rests on, or so far those that ask for it. Each has the
+    /// requests that it reports as prepared, by their numbers.
+    pub reports: Vec<(NodeId, Vec<(Number, Tag)>)>,
 }
 
 /// A request as the picture names it.
@@ -107,6 +119,8 @@ pub struct Round {
     pub prepares: Vec<Option<Tag>>,
     /// Each replica's commit.
     pub commits: Vec<Option<Tag>>,
+    /// The request that it has last prepared, in any view.
+    pub prepared: Option<Tag>,
     /// The outcome so far.
     pub stage: Stage,
 }
@@ -184,9 +198,30 @@ impl Board {
             clients: clients.filter_map(|(id, client)| client_card(checks, id, client)).collect(),
             fork: checks.oracle.fork.clone(),
             phases: checks.phases.latest.iter().copied().collect(),
+            change: change(checks, world),
             numbers,
         }
     }
+}
+
+fn change(checks: &Checks, world: &Observed<'_, Replica>) -> Option<Change> {
+    let honest =
+        || world.nodes().filter(|it| !checks.faulty.contains(it.id)).map(|it| it.process());
+    let view = honest().map(|replica| replica.view).max().filter(|view| *view > 0)?;
+    let report = |it: &ViewChange| {
+        let prepared =
+            it.prepared.iter().map(|vote| (vote.number, checks.oracle.tag(&vote.command)));
+        (it.author, prepared.collect())
+    };
+    let begun = honest().find_map(|replica| replica.new_view().filter(|it| it.view == view));
+    let reports = match begun {
+        Some(new_view) => new_view.view_changes.iter().map(|it| report(it)).collect(),
+        None => {
+            let asked = world.nodes().filter_map(|node| node.process().view_change());
+            asked.filter(|it| it.view == view).map(report).collect()
+        }
+    };
+    Some(Change { view, reports })
 }
 
 fn state(checks: &Checks, replica: &Replica, numbers: &[Number]) -> ReplicaState {
@@ -219,7 +254,15 @@ pub(super) fn round(checks: &Checks, replica: &Replica, number: Number) -> Round
         None => Stage::Open,
     };
     let told = slot.accepted.as_ref().map(tag);
-    Round { number, told, prepares: seats(&slot.prepares), commits: seats(&slot.commits), stage }
+    let prepared = slot.prepared.as_ref().map(|it| tag(&it.command));
+    Round {
+        number,
+        told,
+        prepared,
+        prepares: seats(&slot.prepares),
+        commits: seats(&slot.commits),
+        stage,
+    }
 }
 
 /// Describes a client's latest request.

@@ -61,6 +61,10 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         model.run.focus.without = are_shown.then_some(Parts::NONE);
         return Vec::new();
     }
+    if let Action::Closeup(picture) = action {
+        model.run.focus.picture = picture;
+        return Vec::new();
+    }
     if let Action::Sweep(action) = action {
         let asked = labs::sweep::update(&mut model.labs.sweep, action);
         return carry_out(model, asked);

@@ -105,7 +105,9 @@ fn a_file_keeps_its_parts_and_refuses_those_of_another_lab() {
 #[test]
 fn every_lab_draws_each_of_its_pictures_without_any_part() {
     for lab in Lab::ALL.into_iter().filter(|lab| !lab.parts().is_empty()) {
-        for picture in lab.pictures().iter().copied().map(Some).chain([None]) {
+        // A close-up has only its subject, and so no part to leave out.
+        let pictures = lab.pictures().iter().copied().filter(|picture| !picture.is_closeup());
+        for picture in pictures.map(Some).chain([None]) {
             let mut scenario = labs::first_story(lab).in_english();
             let mut sizes = Vec::new();
             for without in [&[], lab.parts()].map(|parts| parts.iter().copied().collect()) {

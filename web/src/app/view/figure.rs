@@ -10,7 +10,7 @@ use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::story_frame::Parts;
 use crate::app::view::{self, Context, move_keys, notice};
-use crate::screens::story::{self, Telling, row};
+use crate::screens::story::{self, Ending, Telling, row};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
@@ -26,6 +26,7 @@ pub(crate) fn frame(model: &Model, page: &Context, parts: Parts) -> Html {
         <div
             class={classes!("told", "in-figure", class)}
             data-moved={telling.is_some_and(|it| it.is_left(&model.run)).then_some("")}
+            data-when={telling.and_then(|telling| occasion(telling, &model.run))}
             data-met={task.map(|(_, met)| met.to_string())}
         >
             <div class="picture">{ picture }</div>
@@ -34,6 +35,19 @@ pub(crate) fn frame(model: &Model, page: &Context, parts: Parts) -> Html {
             { notice::shown(model, page) }
         </div>
     }
+}
+
+/// Names the step or the task's ending, for which the chapter may have a note.
+fn occasion(telling: &Telling, run: &Run) -> Option<String> {
+    let Some(task) = telling.task() else {
+        let step = telling.step(run).filter(|_| !telling.is_left(run))?;
+        return Some(format!("step={}", step + 1));
+    };
+    Some(match task.ending? {
+        Ending::Won => "won".to_owned(),
+        Ending::Lost(index) => format!("lost={index}"),
+        Ending::OutOfMoves => "lost=moves".to_owned(),
+    })
 }
 
 /// Draws the words of a task: the answer to the last move, the keys, and the way back.
@@ -47,7 +61,16 @@ fn play(model: &Model, telling: &Telling, page: &Context) -> Html {
     };
     let selected = || row::selected(run, &own, &command);
     let tool = lazy_ui().and_then(|it| it.tool(model, page)).or_else(selected);
-    let keys = || move_keys::row(model, page, move_keys::of(model, page));
+    let is_lost = telling.task().and_then(|task| task.ending).is_some_and(|it| it != Ending::Won);
+    let again = || own.on::<MouseEvent>(story::Action::Back);
+    let keys = || match is_lost {
+        true => html! {
+            <button class="primary again" onclick={again()}>
+                { tr!(page.language, "Start again") }
+            </button>
+        },
+        false => move_keys::row(model, page, move_keys::of(model, page)),
+    };
     html! {
         <>
             <div class="saying" aria-live="polite" aria-busy={run.player.is_moving().to_string()}>
@@ -59,8 +82,9 @@ fn play(model: &Model, telling: &Telling, page: &Context) -> Html {
             <div class="ways">
                 <button
                     class="to-laboratory"
+                    hidden={is_lost}
                     aria-disabled={(!has_moves).to_string()}
-                    onclick={own.on::<MouseEvent>(story::Action::Back)}
+                    onclick={again()}
                 >
                     { tr!(page.language, "Start again") }
                 </button>

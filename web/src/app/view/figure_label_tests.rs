@@ -96,6 +96,31 @@ mod long {
         assert!(counts[counts.len() / 2] <= 25, "{counts:?}");
     }
 
+    /// The stories whose figures miss a limit below. docs/figures.md has their numbers.
+    const CROWDED: [&str; 8] = [
+        "who-can-be-elected",
+        "minority-leader",
+        "conflicting-log",
+        "old-term-counted",
+        "detector-worse-link",
+        "detector-indirect-ping",
+        "queue-next-clockwise",
+        "cache-false-sharing",
+    ];
+
+    #[test]
+    fn no_other_figure_has_a_step_with_more_than_45_labels_or_one_below_13_pixels() {
+        let chapters = chapters();
+        let is_crowded = |figure: &&Figure| {
+            let mut steps = look(figure, Language::ENGLISH).into_iter().map(|it| it.labels);
+            steps.any(|labels| labels.len() > 45 || labels.iter().any(|it| it.1 < 13.0))
+        };
+        let figures = chapters.iter().flat_map(|it| &it.blocks).filter_map(figure_of);
+        let mut crowded = Vec::from_iter(figures.filter(is_crowded).map(|it| it.story.as_str()));
+        crowded.dedup();
+        assert_eq!(crowded, CROWDED);
+    }
+
     #[test]
     fn every_step_of_every_figure_can_be_read_in_every_language() {
         let chapters = chapters();

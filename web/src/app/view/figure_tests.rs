@@ -5,6 +5,7 @@ use std::path::Path;
 use lockstep_core::lab::Choice;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
+use lockstep_core::sim::random::Luck;
 use lockstep_learn::{Chapter, Figure, Prose, Question, Task};
 
 use crate::app::action::{Action, Open, Page, Window};
@@ -15,7 +16,7 @@ use crate::app::update::tests::{act, page, settle};
 use crate::app::update::update;
 use crate::app::view::rendered::{Rendered, offered_actions};
 use crate::player::interventions::{self, Command};
-use crate::screens::story;
+use crate::screens::story::{self, Ending};
 use crate::shared::geometry::Form;
 use crate::shared::run::Surroundings;
 use crate::shared::run::embed::Embed;
@@ -216,11 +217,11 @@ fn each_task_is_solved_with_its_keys_and_not_before_the_last() {
         "crash crash propose",
         "crash transfer crash",
         "crash write crash read",
-        "crash crash write",
+        "crash crash lie",
     ];
     assert_eq!(solutions.len(), chapters().len());
     for (chapter, solution) in chapters().iter().zip(solutions) {
-        let Task { figure, goal } = chapter.tasks().next().unwrap();
+        let Task { figure, goal, .. } = chapter.tasks().next().unwrap();
         let mut model = on_phone(figure, Language::ENGLISH);
         let met = |model: &Model| model.story.as_ref().unwrap().task().unwrap().met;
         let mut taps = Vec::new();
@@ -233,9 +234,49 @@ fn each_task_is_solved_with_its_keys_and_not_before_the_last() {
             taps.push((key, met(&model), sentence(&model)));
         }
         assert_eq!(met(&model), goal.len(), "{}: {taps:#?}", chapter.path);
+        assert_eq!(Rendered::of(&model).texts("[data-when=won]").len(), 1, "{}", chapter.path);
         press(&mut model, story::Action::Back);
         assert_eq!(met(&model), 0, "{}", chapter.path);
     }
+}
+
+/// Opens the task of the chapter with this slug.
+fn task_of(slug: &str) -> Model {
+    let chapter = chapters().into_iter().find(|it| it.slug == slug).unwrap();
+    on_phone(&chapter.tasks().next().unwrap().figure, Language::ENGLISH)
+}
+
+fn ending(model: &Model) -> Option<Ending> {
+    model.story.as_ref()?.task()?.ending
+}
+
+#[test]
+fn a_task_says_when_its_goal_is_lost_and_offers_to_start_again() {
+    for (slug, keys, end) in [
+        ("queue", "take ack", Ending::Lost(0)),
+        ("membership", "partition", Ending::Lost(0)),
+        ("paxos", "propose", Ending::Lost(0)),
+        ("system", "price price", Ending::OutOfMoves),
+    ] {
+        let mut model = task_of(slug);
+        for key in keys.split(' ') {
+            assert_eq!(ending(&model), None, "{slug}");
+            playground::press(&mut model, key);
+            settle(&mut model);
+        }
+        assert_eq!(ending(&model), Some(end), "{slug}");
+        assert_eq!(Rendered::of(&model).texts(".again, [data-key]"), ["Start again"]);
+        press(&mut model, story::Action::Back);
+        assert_eq!(ending(&model), None, "{slug}");
+    }
+}
+
+#[test]
+fn a_partition_in_the_detectors_task_is_not_taken_back_before_it_heals() {
+    let mut model = task_of("failures");
+    playground::press(&mut model, "partition");
+    settle(&mut model);
+    assert_eq!(ending(&model), None);
 }
 
 #[test]
@@ -259,7 +300,12 @@ fn every_link_of_a_chapter_leads_somewhere() {
                 let notice = model.notice.filter(|notice| notice.is_trouble());
                 assert!(notice.is_none(), "{place}: {notice:?}");
             } else {
-                let is_chapter = chapters.iter().any(|it| link == format!("../{}/", it.slug));
+                let is_chapter = chapters.iter().any(|it| {
+                    let anchors = it.sections().map(|(_, anchor)| format!("#{anchor}"));
+                    anchors
+                        .chain([String::new()])
+                        .any(|end| link == format!("../{}/{end}", it.slug))
+                });
                 assert!(is_chapter || link.starts_with("https://"), "{place}");
             }
         }
@@ -268,6 +314,34 @@ fn every_link_of_a_chapter_leads_somewhere() {
 
 mod long {
     use super::*;
+
+    #[test]
+    #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
+    fn ten_random_taps_pass_at_most_one_task_in_five() {
+        let tries = if std::env::var_os("LOCKSTEP_ALL").is_some() { 50 } else { 5 };
+        let (mut passed, mut draws) = (Vec::new(), 0..);
+        for chapter in chapters() {
+            let mut model = task_of(&chapter.slug);
+            let is_passed = |_: &usize| {
+                for draw in draws.by_ref().take(10) {
+                    let keys = &model.story.as_ref().unwrap().task().unwrap().keys;
+                    let nth = Luck::new(1).draw(draw, 0) % keys.len() as u64;
+                    let name = &keys[usize::try_from(nth).unwrap()];
+                    let key = playground::keys(&model).into_iter().find(|key| key.name == name);
+                    if let (Some(Ok(action)), None) = (key.map(|key| key.action), ending(&model)) {
+                        playground::play(&mut model, action);
+                        settle(&mut model);
+                    }
+                }
+                let is_won = ending(&model) == Some(Ending::Won);
+                press(&mut model, story::Action::Back);
+                is_won
+            };
+            passed.push((0..tries).filter(is_passed).count());
+        }
+        println!("passed, of {tries} tries each: {passed:?}");
+        assert!(5 * passed.iter().sum::<usize>() <= tries * passed.len(), "{passed:?}");
+    }
 
     #[test]
     fn every_step_of_every_figure_has_a_picture_and_only_controls_that_work() {

@@ -17,6 +17,7 @@ use crate::shared::words::liars::failure_by_liars;
 use crate::shared::words::number::{digest, grouped, rest_of_seconds};
 use crate::shared::words::tr;
 use crate::tools::branches::{compare, figures, notes};
+use crate::tools::cards;
 use crate::tools::futures;
 use crate::tools::inspect::group::Group;
 use crate::tools::inspect::{Tab, checks, clients, liar, logs, rules, view as inspect};
@@ -88,7 +89,11 @@ pub(crate) fn content(model: &Model, page: &Context) -> Html {
         Tab::Futures => {
             futures::panel::page(&model.per_run.futures, run, &page.of(Action::Futures))
         }
-        Tab::Rules => rules::panel(run, &own),
+        Tab::Rules => {
+            let (open, excerpts) = (model.per_run.card_line, &model.excerpts);
+            let cards = cards::view::Shown { run, firings: &run.firings(), open, excerpts };
+            rules::panel(&own, &cards, lab.reference(&shown, &of_labs))
+        }
         Tab::Checks => html! {
             <>
                 if let Some(quiz) = &model.per_run.quiz {

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::app::action::{Action, Page};
 use crate::app::features;
 use crate::app::model::Model;
+use crate::app::parts::lazy_ui;
 use crate::app::view::{
     Context, about, doors, has_lab_sheet, header, lab_page, lesson, move_keys, named_bugs, panel,
     picker, steps, story_frame, timeline_card,
@@ -248,6 +249,7 @@ fn view_menu(model: &Model, page: &Context) -> Html {
         <Dropdown class="pictures" {name} {label}>
             if model.run.window.embed.is_none() {
                 { switches(model, page) }
+                { lazy_ui().map(|it| it.closeup_switches(model, page)).unwrap_or_default() }
                 { metrics::view::button(model.per_run.metrics.is_open, &page.of(Action::Metrics)) }
                 { details_switch(&model.run, &of_labs) }
                 { labs::page(model.run.scene.lab).layers(&model.run, &of_labs) }

@@ -10,6 +10,7 @@ use crate::app::view::{Context, has_lab_sheet, move_keys, notice, run_bar};
 use crate::labs;
 use crate::labs::Shown;
 use crate::labs::report::Report;
+use crate::player::closeups;
 use crate::player::interventions::{self, Tool};
 use crate::player::stage;
 use crate::player::stage::view::Additions;
@@ -230,6 +231,14 @@ fn composed(
     page: &Context,
     [marks, mut menu]: [Item; 2],
 ) -> (Html, (Item, Area)) {
+    let is_asking = shown.step.is_some_and(|step| step.ask.is_some());
+    let closeups = closeups::loaded().filter(|_| shown.run.scene.layout.closeup.is_some());
+    let own = || page.of(Action::Interventions);
+    if let Some((text, closeup)) =
+        closeups.and_then(|it| it.draw(shown.run, shown.interventions, &own(), is_asking))
+    {
+        return (text, (list([closeup, marks, menu]), shown.run.scene.layout.bounds()));
+    }
     let (lab, lit) = (labs::page(shown.run.scene.layout.lab), shown.lit_transaction());
     let of_lab = page.of(Action::from);
     let mut details = viewer().map(|viewer| viewer.details(shown, page)).unwrap_or_default();

@@ -32,5 +32,9 @@ pub(crate) fn places(shown: &Shown<'_>) -> Vec<Stepper> {
         return vec![stepper];
     }
     let layout = &shown.run.scene.layout;
-    if layout.is_map() { Vec::new() } else { labs::page(layout.lab).steppers(shown) }
+    if layout.is_map() || layout.closeup.is_some() {
+        Vec::new()
+    } else {
+        labs::page(layout.lab).steppers(shown)
+    }
 }

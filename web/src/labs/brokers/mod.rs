@@ -205,12 +205,10 @@ impl LabPage for BrokersPage {
         named(run.session.names(), about(message)?)
     }
 
-    /// Reuses the tabs of Raft's logs, rules and clients for the messages, a glossary and the
-    /// metrics.
+    /// Reuses the tabs of Raft's logs and clients for the messages and the metrics.
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         Some(match tab {
             Tab::Logs => tr!(language, "List", context = "noun"),
-            Tab::Rules => tr!(language, "Terms", context = "list of words"),
             Tab::Clients => tr!(language, "Figures", context = "metrics"),
             _ => language.tab(tab),
         })
@@ -220,11 +218,14 @@ impl LabPage for BrokersPage {
         view::all_figures(language, own(view))
     }
 
+    fn reference(&self, _: &Shown<'_>, page: &Page<Action>) -> Option<(&'static str, Html)> {
+        Some((tr!(page.language, "Terms", context = "list of words"), view::promises(page)))
+    }
+
     fn panel(&self, shown: &Shown<'_>, page: &Page<Action>, tab: Tab) -> Option<Html> {
         let view = own(&shown.run.scene.view);
         match tab {
             Tab::Logs => Some(view::messages(shown, page, view)),
-            Tab::Rules => Some(view::promises(page)),
             Tab::Clients => Some(view::figures(page, view)),
             _ => None,
         }

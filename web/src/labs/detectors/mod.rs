@@ -183,12 +183,11 @@ impl LabPage for DetectorsPage {
         view::label(shown, own(&shown.run.scene.view), message).map(AttrValue::from)
     }
 
-    /// Reuses the tabs of Raft's logs, rules and clients for the nodes' opinions, a glossary and
-    /// each detector's costs.
+    /// Reuses the tabs of Raft's logs and clients for the nodes' opinions and each detector's
+    /// costs.
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         Some(match tab {
             Tab::Logs => tr!(language, "Opinions"),
-            Tab::Rules => tr!(language, "Terms", context = "list of words"),
             Tab::Clients => tr!(language, "Figures", context = "metrics"),
             _ => language.tab(tab),
         })
@@ -198,11 +197,14 @@ impl LabPage for DetectorsPage {
         view::all_figures(language, own(view))
     }
 
+    fn reference(&self, _: &Shown<'_>, page: &Page<Action>) -> Option<(&'static str, Html)> {
+        Some((tr!(page.language, "Terms", context = "list of words"), view::promises(page)))
+    }
+
     fn panel(&self, shown: &Shown<'_>, page: &Page<Action>, tab: Tab) -> Option<Html> {
         let view = own(&shown.run.scene.view);
         match tab {
             Tab::Logs => Some(view::opinions(shown, page, view)),
-            Tab::Rules => Some(view::promises(page)),
             Tab::Clients => Some(view::figures(shown, page, view)),
             _ => None,
         }

@@ -10,6 +10,7 @@ pub(crate) mod rules;
 pub(crate) mod what_if;
 
 use lockstep_core::lab::Lab;
+use lockstep_core::scenario::show::Picture;
 
 #[cfg(test)]
 use crate::labs::LabPage;
@@ -264,6 +265,8 @@ pub enum Action {
     Plan(Plan),
     /// Shows or hides the parts that free play leaves out.
     Details(bool),
+    /// Shows a close-up, or the lab's own picture again.
+    Closeup(Option<Picture>),
     Sweep(SweepAction),
     Search(search::Action),
     Interventions(interventions::Action),

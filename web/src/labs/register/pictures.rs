@@ -22,6 +22,12 @@ impl Language {
             Picture::Pair => tr!(self, "Pair", context = "two nodes"),
             Picture::Everyone => tr!(self, "Everyone", context = "all nodes"),
             Picture::Disks => tr!(self, "Disks", context = "picture"),
+            Picture::Sessions => tr!(self, "Sessions"),
+            Picture::Leases => tr!(self, "Leases and clocks"),
+            Picture::History => tr!(self, "Requests along time"),
+            Picture::Members => tr!(self, "Lists of members"),
+            Picture::Versions => tr!(self, "Versions"),
+            Picture::Votes => tr!(self, "Votes and view change"),
         }
     }
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lockstep_core::analysis::write_path::WritePath;
 use lockstep_core::lab::Choice;
 
+use crate::player::closeups;
 use crate::player::map::costs::Costs;
 use crate::player::map::layout::{Chart, Contents, lay_out};
 use crate::player::map::view::menu::{FIRST_ITEM, TOUCHED_PLACE};
@@ -75,9 +76,13 @@ pub(super) fn has_places(run: &Run) -> bool {
     run.session.names().nodes().any(|(node, _)| run.session.place_of(node).is_some())
 }
 
-/// Chooses the run's picture: the map if it has places, and otherwise the lab's own, with or
-/// without the log table. Call it whenever the cursor or the layout may have changed.
+/// Chooses the run's picture: a close-up if one is wanted, the map if it has places, and otherwise
+/// the lab's own, with or without the log table. Call it whenever the cursor or the layout may have
+/// changed.
 pub(crate) fn arrange(run: &mut Run) {
+    if closeups::arrange(run) {
+        return;
+    }
     let mut map = Map::of(run);
     let is_layer = run.scene.layout.lab != run.scene.lab;
     if map.is_hidden || is_layer || !has_places(run) {

@@ -5,10 +5,9 @@ use crate::shared::picture::{Item, list, signs};
 use crate::shared::run::Run;
 
 /// Draws the marks at the nodes' upper left, where they do not hide a timer that is about to
-/// expire. The home page has none, because its timer rings are full, and neither has a figure,
-/// whose answers are all buttons.
+/// expire. A figure has none, because its answers are all buttons.
 pub(crate) fn marks(telling: &Telling, run: &Run) -> Item {
-    if telling.is_home() || run.window.is_figure() {
+    if run.window.is_figure() {
         return Item::default();
     }
     let layout = &run.scene.layout;

@@ -99,8 +99,23 @@ pub struct Task {
     pub goal: Vec<String>,
     /// The number of those that have.
     pub met: usize,
+    /// The conditions with which the goal is lost.
+    pub losses: Vec<String>,
+    /// The most moves that may be made.
+    pub max_moves: Option<usize>,
+    /// Its ending, once it has one.
+    pub ending: Option<Ending>,
     /// The branch and the moment up to which the run was judged.
     pub judged: Option<(usize, Moment)>,
+}
+
+/// The ending of a task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    Won,
+    /// The loss with this index has occurred.
+    Lost(usize),
+    OutOfMoves,
 }
 
 /// The stages of a question about futures, from the guess to watching one future.

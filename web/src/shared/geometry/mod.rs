@@ -32,6 +32,7 @@ use crate::shared::geometry::lane::shifted;
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::view::MessageView;
+use lockstep_core::scenario::show::Picture;
 
 use crate::shared::words::number::real;
 
@@ -143,6 +144,8 @@ pub struct Layout {
     pub(crate) lab: Lab,
     /// Further geometry, whose type only its owner knows: the lab, the log table or the map.
     pub own: Option<Own>,
+    /// The close-up that it is for, which replaces the lab's own picture.
+    pub(crate) closeup: Option<Picture>,
     /// The routes of a map, which replace the lab's lanes.
     pub(crate) router: Option<Router>,
 }
@@ -207,6 +210,7 @@ impl Layout {
             has_own_clients: false,
             lab: Lab::Raft,
             own: None,
+            closeup: None,
             router: None,
         }
     }

@@ -33,7 +33,7 @@ pub struct Focus {
     pub wants_shared: bool,
     /// The picture that the reader has chosen in place of the step's or the lab's own.
     pub picture: Option<Picture>,
-    /// The parts that the reader wants left out of free play, in place of the lab's details.
+    /// The parts that are left out in place of a step's own, or of the lab's details in free play.
     pub without: Option<Parts>,
     /// The node that the reader wants that picture to be about.
     pub subject: Option<NodeId>,
@@ -90,7 +90,8 @@ impl Run {
         use MessageKind::{Accepted, Heartbeat, VoteGranted, VoteRefused, VoteRequest};
         let (layout, ends) =
             (&self.scene.layout, [message.id.from, message.id.to].map(NodeId::index));
-        STAGES.of(layout.lab).omits(layout, ends)
+        layout.closeup.is_some()
+            || STAGES.of(layout.lab).omits(layout, ends)
             || self.is_plain() && !ends.into_iter().all(|node| layout.shows(node))
             || matches!(message.kind, Heartbeat | Accepted) && !self.draws(Part::Heartbeats)
             || matches!(message.kind, VoteRequest | VoteGranted | VoteRefused)

@@ -8,6 +8,7 @@ pub(crate) mod aftermath;
 pub(crate) mod attribution;
 pub mod beats;
 pub mod embed;
+pub(crate) mod firing;
 pub mod focus;
 pub mod history;
 pub mod last_move;

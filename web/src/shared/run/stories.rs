@@ -5,6 +5,7 @@
 //! build parses the story files instead, so that an edited file shows without regenerating
 //! anything.
 
+use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{self, Story, payloads};
 
@@ -31,6 +32,12 @@ pub(crate) fn scenario(story: Story) -> Scenario {
 /// Returns the first story, which needs only the first chunk.
 pub(crate) fn first() -> Scenario {
     if cfg!(development) { scenario(Story::ALL[0]) } else { gallery::first_in_english() }
+}
+
+/// Finds the story of a lab's planted bug, by the bug's name.
+pub(crate) fn of_bug(lab: Lab, bug: &str) -> Option<Story> {
+    let name = ["bug-", &bug.replace('_', "-")].concat();
+    Story::ALL.into_iter().find(|it| it.section().lab() == lab && it.name().ends_with(&name))
 }
 
 /// Finds a story by its name, at compile time.

@@ -1,27 +1,10 @@
 //! Raft's rules (figure 2), in our own words.
 
 use lockstep_core::lab::cluster::Rule;
-use lockstep_core::lab::cluster::rules::Part;
 
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    /// Returns the heading of a group of rules.
-    #[must_use]
-    pub fn rule_part(self, part: Part) -> &'static str {
-        match part {
-            Part::AllServers => tr!(self, "Every server"),
-            Part::Candidates => tr!(self, "Followers and candidates"),
-            Part::Leaders => tr!(self, "Leaders"),
-            Part::RequestVote => tr!(self, "On RequestVote"),
-            Part::AppendEntries => tr!(self, "On AppendEntries"),
-            Part::Elections => tr!(self, "Advanced: elections"),
-            Part::Membership => tr!(self, "Advanced: membership"),
-            Part::Snapshots => tr!(self, "Advanced: the log"),
-            Part::Clients => tr!(self, "Advanced: clients"),
-        }
-    }
-
     #[must_use]
     pub fn rule(self, rule: Rule) -> &'static str {
         match rule {

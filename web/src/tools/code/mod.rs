@@ -12,6 +12,8 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
+use lockstep_core::lab::Lab;
+
 use crate::shared::run::rule::Rule;
 use crate::tools::code::excerpt::Excerpt;
 
@@ -35,12 +37,18 @@ pub struct Viewing {
     pub(crate) covers_details: bool,
 }
 
+/// A line of a card, by its lab and its index among all lines of that card.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Place(pub(crate) Lab, pub(crate) usize);
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     /// Opens or closes the viewer.
     Show(bool),
     /// Shows this rule in the laboratory.
     Choose(Rule),
+    /// Opens the code of a card's line in its place, or closes it.
+    OpenLine(Option<Place>),
     /// The result of fetching the excerpts.
     Fetched(Excerpts),
 }

@@ -99,6 +99,7 @@ pub(crate) fn side_panel(
 
 fn content(page: &Page<Action>, shown: Option<&Shown>, excerpts: &Excerpts) -> Html {
     let (language, hide) = (page.language, tr!(page.language, "Hide the code"));
+    let retry = Action::Show(true);
     html! {
         <>
             <div class="rule-head">
@@ -113,20 +114,25 @@ fn content(page: &Page<Action>, shown: Option<&Shown>, excerpts: &Excerpts) -> H
                 { icon_button(page, hide, paths::CLOSE, Action::Show(false)) }
             </div>
             if let Some(shown) = shown {
-                <div>{ code(page, shown, excerpts) }</div>
+                <div>{ code(page, (&shown.rule.key(), shown.is_whole), excerpts, retry) }</div>
                 { links(language, shown) }
             }
         </>
     }
 }
 
-/// Draws a rule's excerpt, or says why there is none yet.
-fn code(page: &Page<Action>, shown: &Shown, excerpts: &Excerpts) -> Html {
-    let (language, key) = (page.language, shown.rule.key());
+/// Draws the excerpt of a marker, written as `LAB/NAME`, or says why there is none yet.
+pub(crate) fn code(
+    page: &Page<Action>,
+    (key, is_whole): (&str, bool),
+    excerpts: &Excerpts,
+    retry: Action,
+) -> Html {
+    let language = page.language;
     match excerpts {
         Excerpts::Loaded(all) => {
             let excerpt = all.iter().find(|excerpt| excerpt.rule == key);
-            excerpt.map(|it| lines::excerpt(language, it, shown.is_whole)).unwrap_or_default()
+            excerpt.map(|it| lines::excerpt(language, it, is_whole)).unwrap_or_default()
         }
         Excerpts::Loading => {
             html! { <p class="rule-note awaited">{ tr!(language, "Loading …") }</p> }
@@ -135,7 +141,7 @@ fn code(page: &Page<Action>, shown: &Shown, excerpts: &Excerpts) -> Html {
             <p class="rule-note" role="alert">
                 { tr!(language, "The code could not be loaded.") }
                 { " " }
-                <button class="button" onclick={page.on::<MouseEvent>(Action::Show(true))}>
+                <button class="button" onclick={page.on::<MouseEvent>(retry)}>
                     { tr!(language, "Try again") }
                 </button>
             </p>

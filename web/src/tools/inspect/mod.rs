@@ -18,6 +18,7 @@ pub(crate) mod words;
 
 use crate::player::interventions;
 use crate::shared::run::rule::Rule;
+use crate::tools::cards;
 use crate::tools::futures;
 use crate::tools::search;
 
@@ -28,6 +29,7 @@ pub enum Action {
     Show(Tab),
     /// Shows the code of a rule.
     Code(Rule),
+    Cards(cards::Action),
     Search(search::Action),
     Interventions(interventions::Action),
     Futures(futures::Action),

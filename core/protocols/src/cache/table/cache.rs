@@ -52,6 +52,9 @@ const fn on_event(state: CacheState, event: CacheEvent) -> CacheCell {
 
         // Write pending: enter `M` only with the data and all acknowledgements (table 8.1).
         (IM_AD | IM_A, On::Load | On::Store | On::Replacement) => Cell::Stall,
+        // The home already takes this cache for the owner: a forwarded request waits until the
+        // write is done (table 8.1).
+        // Rule: stall
         (IM_AD | IM_A, On::ForwardGetS | On::ForwardGetM) => Cell::Stall,
         // The data for a write arrives, and no other copy is left: the line is Modified.
         // Rule: take_modified
@@ -91,12 +94,15 @@ const fn on_event(state: CacheState, event: CacheEvent) -> CacheCell {
         // A Modified line is the only copy: reads and writes hit, without a message (table 8.1).
         // Rule: use_modified
         (M, On::Load | On::Store) => go(&[Hit], M),
+        // The cache needs room: send the Modified line home, and wait for the acknowledgement.
+        // Rule: evict
         (M, On::Replacement) => go(&[SendPutM], MI_A),
         // Another cache wants to read: send it the data, update memory, and keep a Shared copy
         // (tables 8.1 and 8.3).
         // Rule: share_line
         (M | E, On::ForwardGetS) => go(&[SendDataToRequester, SendDataToHome], S),
         // Another cache wants to write: send it the data, and keep no copy.
+        // Rule: pass_line
         (M | E, On::ForwardGetM) => go(&[SendDataToRequester], I),
 
         // Exclusive: the only copy, and equal to memory (table 8.3).

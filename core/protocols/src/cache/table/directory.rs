@@ -50,7 +50,8 @@ const fn on_request(state: DirectoryState, event: DirectoryEvent) -> DirectoryCe
         (I | E | M, On::PutSNotLast | On::PutSLast) => go(&[SendPutAck], state),
         (I | E | M, On::PutMFromOther | On::PutEFromOther) => go(&[SendPutAck], state),
 
-        // Shared: memory supplies the data (table 8.2).
+        // Shared: memory supplies the data, and the home records one more sharer (table 8.2).
+        // Rule: supply_line
         (S, On::GetS) => go(&[SendData, AddRequester], S),
         // A cache wants to write a Shared line: tell all sharers to drop their copies, and make the
         // writer its owner.
@@ -63,10 +64,13 @@ const fn on_request(state: DirectoryState, event: DirectoryEvent) -> DirectoryCe
         }
 
         // Owned: memory may be stale, so forward requests to the owner (tables 8.2 and 8.4).
+        // Rule: forward_read
         (E | M, On::GetS) => go(&[ForwardGetS, AddRequester, AddOwner, ClearOwner], S_D),
         // A cache wants to write a line that another owns: tell the owner to pass it on.
         // Rule: forward_write
         (E | M, On::GetM) => go(&[ForwardGetM, SetOwner], M),
+        // The owner evicts its Modified line: store the data in memory, and record no owner.
+        // Rule: take_back
         (E | M, On::PutMFromOwner) => go(&[CopyData, SendPutAck, ClearOwner], I),
         (E, On::PutEFromOwner) => go(&[SendPutAck, ClearOwner], I),
 

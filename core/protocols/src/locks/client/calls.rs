@@ -276,6 +276,8 @@ impl Client {
                 *token = held.token;
             }
         }
+        // The lock is granted: keep its token, which each access must show to the store.
+        // Rule: hold_lock
         self.holds.insert(resource.clone(), held);
         let note = Note::Holds { resource: resource.clone(), token: held.token };
         Self::note(note, context);
@@ -305,7 +307,9 @@ impl Client {
     ) {
         let touched = self.links[link].is_touched();
         let releases = self.current.as_mut().and_then(|current| current.calling(link)).is_some();
+        // The lease has run out, so its locks are lost: begin the transaction again (Burrows §2.8).
         Self::note(Note::LostSession, context);
+        // Rule: lose_session
         self.links[link].end_session();
         if (touched || releases) && self.is_gone(link, (request, answer), context) {
             self.tally.lost += 1;

@@ -75,6 +75,7 @@ impl Participant {
     pub(super) fn start(&self, setup: &Setup, context: &mut Context<'_>) {
         // A participant that restarts in doubt keeps its lock, and asks for the decision (3.1).
         if self.account.lock.is_some() && !setup.bugs.has(Bug::NoRecovery) {
+            // Rule: restart
             context.set_timer(Timer::Decision, setup.decision_timeout_us);
         }
     }
@@ -260,6 +261,9 @@ impl Participant {
     }
 
     pub(super) fn persist(&self, context: &mut Context<'_>) {
+        // Put the lock and the outcomes on disk before any message tells of them (Gray and
+        // Lamport §3.1).
+        // Rule: persist
         context.persist(Disk::Participant(self.account.clone()));
     }
 }

@@ -34,7 +34,10 @@ impl Server {
 
     /// Writes a record. Later messages wait until it is on disk (section 2.5).
     pub(super) fn write(&mut self, record: Record, context: &mut Context<'_>) {
+        // Put each promise and vote on disk before any message tells of it (Paxos Made
+        // Simple §2.5).
         self.disk.journal.push(record);
+        // Rule: persist
         context.persist(self.disk.clone());
     }
 

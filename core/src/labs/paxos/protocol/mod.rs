@@ -237,6 +237,9 @@ impl Process for Server {
         let Self { id, cluster, has_backoff, window, bugs, .. } = *self;
         let mut server =
             Self { has_backoff, window, bugs, disk: disk.clone(), ..Self::of(id, cluster) };
+        // A restart: take the promise and the votes from the disk. A ballot that was under way is
+        // lost (Paxos Made Simple §2.5).
+        // Rule: restart, with may_vote
         disk.journal.iter().for_each(|record| server.replay(record));
         if bugs.has(Bug::StoreNotRebuilt) {
             server.learner.store = Store::default();

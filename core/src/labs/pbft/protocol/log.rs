@@ -106,6 +106,8 @@ impl Replica {
         if is_checkpoint {
             self.plan_snapshot();
         }
+        // Put the record on disk before any message tells of it.
+        // Rule: persist
         context.persist(self.journal.clone());
     }
 

@@ -281,6 +281,9 @@ impl Process for Replica {
         let Self { id, cluster, bugs, reads_from, .. } = *self;
         let mut replica = Self { bugs, reads_from, has_crashed: true, ..Self::of(id, cluster) };
         for record in journal.iter() {
+            // A restart: take each vote and decision from the disk, and execute the decided
+            // requests again.
+            // Rule: restart
             replica.apply(record, None);
             while replica.execute_next().is_some() {}
         }

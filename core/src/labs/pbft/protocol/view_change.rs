@@ -15,6 +15,16 @@ impl Replica {
         all.filter(|it| it.view >= view).map(|it| it.author).collect()
     }
 
+    /// Returns the message with which its latest view began.
+    pub(in crate::labs::pbft) fn new_view(&self) -> Option<&NewView> {
+        self.new_view.as_deref()
+    }
+
+    /// Returns its own view change, while it waits for that view.
+    pub(in crate::labs::pbft) fn view_change(&self) -> Option<&ViewChange> {
+        self.view_change.as_deref()
+    }
+
     /// Returns the view timeout. It doubles with each view that executes nothing, so that it
     /// outgrows the network's delays (section 4.5.2).
     #[must_use]

@@ -95,6 +95,8 @@ impl Server {
 
     /// Writes the disk. Later messages wait until it is synced.
     fn persist(&self, context: &mut Context<'_>) {
+        // Put the copies and the issued versions on disk before any message tells of them.
+        // Rule: persist
         context.persist(self.disk.clone());
     }
 
@@ -224,6 +226,8 @@ impl Process for Server {
 
     fn recover(&self, disk: &Disk) -> Self {
         let Self { id, cluster, settings, bugs, .. } = *self;
+        // A restart: keep the disk. The requests that this server coordinated are lost.
+        // Rule: restart
         Self { settings, bugs, disk: disk.clone(), ..Self::of(id, cluster) }
     }
 }

@@ -16,6 +16,7 @@ use crate::screens::story::Telling;
 use crate::screens::story::code::{Decision, decision};
 use crate::shared::run::rule::Rule;
 use crate::shared::words::Language;
+use crate::tools::cards::view::OPEN_CODE;
 use crate::tools::code::fired::Fired;
 use crate::tools::code::view::{self, BUTTON, PANEL, Shown};
 use crate::tools::code::{self, Excerpts, Viewing};
@@ -26,6 +27,11 @@ pub(crate) fn update(model: &mut Model, action: code::Action) -> Vec<Effect> {
         (code::Action::Fetched(excerpts), _) => {
             model.excerpts = excerpts;
             return Vec::new();
+        }
+        (code::Action::OpenLine(place), _) => {
+            model.per_run.card_line = place;
+            let focus = place.map(|_| Effect::Focus(OPEN_CODE));
+            return focus.into_iter().chain(place.and_then(|_| fetch(model))).collect();
         }
         (code::Action::Show(is_open), Some(telling)) => telling.shows_code = is_open,
         (code::Action::Choose(_), Some(_)) => return Vec::new(),
@@ -38,12 +44,16 @@ pub(crate) fn update(model: &mut Model, action: code::Action) -> Vec<Effect> {
         }
     }
     let is_open = model.story.as_ref().map_or(model.per_run.code.is_some(), |it| it.shows_code);
-    let mut effects = vec![Effect::Focus(if is_open { PANEL } else { BUTTON })];
-    if is_open && model.excerpts == Excerpts::Absent {
+    let focus = Effect::Focus(if is_open { PANEL } else { BUTTON });
+    [focus].into_iter().chain(is_open.then(|| fetch(model)).flatten()).collect()
+}
+
+/// Asks for the excerpts, unless that has been done.
+fn fetch(model: &mut Model) -> Option<Effect> {
+    (model.excerpts == Excerpts::Absent).then(|| {
         model.excerpts = Excerpts::Loading;
-        effects.push(Effect::FetchExcerpts);
-    }
-    effects
+        Effect::FetchExcerpts
+    })
 }
 
 /// Opens the laboratory's viewer in the place of the details and the log lines.

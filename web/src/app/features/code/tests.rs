@@ -6,13 +6,14 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::{Action, Open, Page};
 use crate::app::effect::Effect;
 use crate::app::model::Model;
-use crate::app::update::playground::{opened, press, visited};
+use crate::app::update::playground::{frame, keys, opened, press, visited};
 use crate::app::update::tests::{act, page, settle};
-use crate::app::view::rendered::Rendered;
+use crate::app::view::rendered::{Rendered, offered_actions};
 use crate::player::interventions::Command;
 use crate::screens::story;
 use crate::shared::run::embed::Embed;
 use crate::shared::run::rule::Rule;
+use crate::tools::code::Place;
 use crate::tools::code::excerpt::{Excerpt, Kind, Line, Listing, Role};
 use crate::tools::code::{Action as Code, Excerpts};
 use crate::tools::inspect::Tab;
@@ -90,11 +91,57 @@ fn free_play_shows_the_rule_behind_its_answer_and_offers_the_others() {
 }
 
 #[test]
+fn a_card_s_lines_are_lit_beat_by_beat() {
+    let mut model = opened(Lab::Paxos);
+    model.run.window.reduced_motion = false;
+    let propose = keys(&model).remove(0).action.unwrap();
+    act(&mut model, [Action::Page(Page::Tab(Tab::Rules)), propose.into()]);
+    let (mut firings, mut lit) = (Vec::new(), Vec::new());
+    while model.run.player.plays_move() {
+        frame(&mut model);
+        if std::mem::replace(&mut firings, model.run.firings()) != firings {
+            let page = Rendered::of(&model);
+            lit.push((page.texts(".pinned .number").concat(), page.texts(".lit .number")));
+        }
+    }
+    lit.dedup_by_key(|it| it.0.clone());
+    // The ballot, the promises, the choice of a value, the votes, their count, and the news of it.
+    let main = Vec::from_iter(lit.iter().map(|it| it.0.as_str()));
+    assert_eq!(main, ["4", "9", "6", "10", "7", "3"], "{lit:?}");
+    assert_eq!(lit[1].1, ["1", "9"], "an acceptor saves its promise");
+}
+
+#[test]
+fn a_card_s_line_opens_its_code_and_its_broken_runs() {
+    let mut model = opened(Lab::Raft);
+    act(&mut model, [Action::Page(Page::Tab(Tab::Rules))]);
+    let open = Action::Code(Code::OpenLine(Some(Place(Lab::Raft, 6))));
+    assert!(offered_actions(&model, || "").contains(&open));
+    assert!(act(&mut model, [open]).contains(&Effect::FetchExcerpts));
+    let excerpts = ["paxos/vote", "raft/vote", "raft/refuse_stale_log"].map(excerpt);
+    act(&mut model, [Action::Code(Code::Fetched(Excerpts::Loaded(excerpts.into())))]);
+    let page = Rendered::of(&model);
+    assert!(
+        page.text("[aria-expanded=true] > .wording").starts_with("Refuse too if your last entry")
+    );
+    assert_eq!(page.texts(".rule-card .brief .ran code"), ["raft/refuse_stale_log", "raft/vote"]);
+    assert!(page.text("[href='#story=bug-vote-for-stale-log']").starts_with("Planted bug:"));
+}
+
+#[test]
+fn a_lab_without_a_card_keeps_its_rules() {
+    let mut model = visited("lab=detectors");
+    act(&mut model, [Action::Page(Page::Tab(Tab::Rules))]);
+    let page = Rendered::of(&model);
+    assert!(page.texts(".rule-card").is_empty() && page.text(".reference > summary") == "Terms");
+    assert!(page.texts(".rule-list li")[0].starts_with("A node has been silent"));
+}
+
+#[test]
 fn the_rules_begin_with_the_lab_on_the_stage_and_return_after_their_code() {
     let mut model = visited("lab=locks");
     act(&mut model, [Action::Page(Page::Tab(Tab::Rules))]);
-    let first = Rendered::of(&model).texts(".panel .rules li").remove(0);
-    assert!(first.starts_with("No holder conflicts"), "{first}");
+    assert_eq!(Rendered::of(&model).texts(".rule-card > h3"), ["Locks, whole", "Raft, whole"]);
 
     let rule = Rule::named(Lab::Locks, "find_deadlock").unwrap();
     act(&mut model, [Action::Code(Code::Choose(rule))]);

@@ -7,6 +7,7 @@
 //! | `&figure=2-4` | The steps that the reader can go to. All other options follow it |
 //! | `&picture=disks`, `&without=terms,timers` | Replace those fields of each step's `show` |
 //! | `&keys=write,crash`, `&goal=A;B` | Make the figure a [task] |
+//! | `&moves=3`, `&lost=C;D` | End that task after so many moves, or once a condition holds |
 //!
 //! One program serves all figures of a chapter, and is embedded in the chapter's own document. Each
 //! still has a phone's layout on every screen, so a chapter carries each picture once. The program
@@ -55,7 +56,10 @@ pub(crate) fn open(model: &mut Model, fragment: &str) -> Vec<Effect> {
     };
     let list = |key, comma| Some(option(options, key)?.split(comma).map(str::to_owned).collect());
     let task = list("keys=", ',').zip(list("goal=", ';'));
-    let task = task.map(|(keys, goal)| Box::new(Task { keys, goal, ..Task::default() }));
+    let losses = list("lost=", ';').unwrap_or_default();
+    let max_moves = option(options, "moves=").and_then(|count| count.parse().ok());
+    let task = task
+        .map(|(keys, goal)| Box::new(Task { keys, goal, losses, max_moves, ..Task::default() }));
     let overridden = |step: &Caption| {
         let mut step = step.clone();
         let show = step.show.get_or_insert_default();

@@ -1,6 +1,8 @@
 //! The task with which a chapter ends: a figure with keys, and a goal of conditions as in an
 //! exercise.
 
+use std::slice;
+
 use lockstep_core::analysis::condition::Condition;
 use lockstep_core::analysis::condition::search::{Progress, Search};
 use lockstep_core::lab::Session;
@@ -8,7 +10,7 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 use crate::app::model::Model;
-use crate::screens::story::Role;
+use crate::screens::story::{Ending, Role, Task};
 
 /// Judges the reader's moves whenever the run has come to rest.
 pub(crate) fn keep_up(model: &mut Model) {
@@ -23,7 +25,23 @@ pub(crate) fn keep_up(model: &mut Model) {
     let cursor = Some((run.session.current_branch(), run.session.moment()));
     if rests && std::mem::replace(&mut task.judged, cursor) != cursor {
         task.met = if has_moves { count_met(&run.session, start, &task.goal) } else { 0 };
+        task.ending = has_moves.then(|| ending(&run.session, start, task)).flatten();
     }
+}
+
+/// Returns the ending of a task whose moves have all had their results.
+fn ending(session: &Session, start: Moment, task: &Task) -> Option<Ending> {
+    if task.met == task.goal.len() {
+        return Some(Ending::Won);
+    }
+    let has_occurred = |loss: &String| count_met(session, start, slice::from_ref(loss)) > 0;
+    let moves = session.moves().iter().filter(|it| it.at >= start).count();
+    let is_over = task.max_moves.is_some_and(|max| moves >= max);
+    task.losses
+        .iter()
+        .position(has_occurred)
+        .map(Ending::Lost)
+        .or(is_over.then_some(Ending::OutOfMoves))
 }
 
 /// Counts the conditions that have held one after another, between `start` and the cursor.

@@ -21,9 +21,7 @@ pub(crate) fn story(model: &Model) -> Option<Story> {
     let is_free = model.screen == Screen::Laboratory && autoplay::is_on(model);
     let config = model.run.session.config();
     let bug = config.all_bugs().next().filter(|_| is_free && !settings::conceals(model))?;
-    let name = ["bug-", &bug.name().replace('_', "-")].concat();
-    let mut stories = Story::ALL.into_iter();
-    stories.find(|it| it.section().lab() == config.lab() && it.name().ends_with(&name))
+    stories::of_bug(config.lab(), bug.name())
 }
 
 /// Tells whether the user has broken a rule before the first move.

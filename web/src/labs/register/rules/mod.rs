@@ -1,15 +1,16 @@
 //! The typed labs' rules in words, and the planted bugs that break rules. Both load with the lazy
 //! UI.
 
-use lockstep_core::lab::cluster::Rule as Raft;
 use lockstep_core::labs::brokers::rules::Rule as Queue;
 use lockstep_core::labs::cache::rules::Rule as Cache;
 use lockstep_core::labs::detectors::rules::Rule as Detectors;
 use lockstep_core::labs::locks::rules::Rule as Locks;
 use lockstep_core::labs::system::rules::Rule as Shop;
+use lockstep_core::scenario::gallery::Story;
 
 use crate::shared::run::rule::{Rule, RuleTexts};
 use crate::shared::words::text;
+use crate::tools::cards;
 
 /// The texts of the typed labs' rules.
 pub const RULE_TEXTS: RuleTexts = &[
@@ -38,6 +39,18 @@ pub const RULE_TEXTS: RuleTexts = &[
         Locks::RefuseStaleToken.name(),
         text!("A higher fencing token has been seen already: reject the access."),
     ),
+    (Locks::AcceptAccess.name(), text!("The token is high enough: carry out the access.")),
+    (Locks::HoldLock.name(), text!("The lock is granted: keep its token for each access.")),
+    (Locks::LoseSession.name(), text!("The lease has run out: begin the transaction again.")),
+    (
+        Cache::PassLine.name(),
+        text!("Another cache wants to write: send it the line, and keep none."),
+    ),
+    (Cache::Stall.name(), text!("A request for this line is under way: wait for it.")),
+    (Cache::Evict.name(), text!("The cache needs room: give a copy back to its home.")),
+    (Cache::SupplyLine.name(), text!("No cache owns the line: answer from memory.")),
+    (Cache::ForwardRead.name(), text!("A cache wants to read another's line: ask the owner.")),
+    (Cache::TakeBack.name(), text!("A cache gives its copy back: remove it from the record.")),
     (Cache::ReadMiss.name(), text!("A read finds no copy: ask the home for one.")),
     (Cache::WriteMiss.name(), text!("A write finds no copy: ask the home for the only one.")),
     (Cache::TakeExclusive.name(), text!("No other cache has the line: the copy is Exclusive.")),
@@ -77,6 +90,10 @@ pub const RULE_TEXTS: RuleTexts = &[
         Queue::AcceptPut.name(),
         text!("A new message arrives at its owner: store it, and copy it to the replicas."),
     ),
+    (Queue::SendPut.name(), text!("Number a new message, and send it to its owner.")),
+    (Queue::Deduplicate.name(), text!("This message is stored already: do not store it again.")),
+    (Queue::DeadLetter.name(), text!("A message was delivered too often: set it aside.")),
+    (Queue::FinishWork.name(), text!("The work is done: acknowledge the message.")),
     (Queue::Deliver.name(), text!("Deliver a message, but keep it, hidden from other consumers.")),
     (
         Queue::Redeliver.name(),
@@ -116,41 +133,8 @@ pub const RULE_TEXTS: RuleTexts = &[
     (Shop::ShipOnce.name(), text!("This order has shipped already: send no second parcel.")),
 ];
 
-/// The names of rules, each with the story of a planted bug that breaks it.
+/// The rules of the labs without a card, each with the story of a planted bug that breaks it.
 pub(crate) const BUGS: &[(&str, &str)] = &[
-    (Raft::Vote.name(), "bug-vote-twice"),
-    (Raft::RefuseSecondVote.name(), "bug-vote-twice"),
-    (Raft::RefuseStaleLog.name(), "bug-vote-for-stale-log"),
-    (Raft::HigherTerm.name(), "bug-no-step-down"),
-    (Raft::Heartbeat.name(), "bug-heartbeats-ignored"),
-    (Raft::FollowLeader.name(), "bug-heartbeats-ignored"),
-    (Raft::Commit.name(), "bug-count-when-sent"),
-    (Raft::DoNotCountOldTerm.name(), "bug-commit-old-term"),
-    (Raft::RefuseOldLeader.name(), "bug-silent-to-old-leader"),
-    (Raft::RefuseGap.name(), "bug-no-consistency-check"),
-    (Raft::RemoveConflict.name(), "bug-truncate-always"),
-    (Raft::BackUp.name(), "bug-leader-drops-entries"),
-    (Raft::StepDown.name(), "bug-one-follower-enough"),
-    (Locks::GrantLock.name(), "lock-bug-grant-beside-holders"),
-    (Locks::QueueRequest.name(), "lock-bug-readers-overtake"),
-    (Locks::ReleaseLock.name(), "lock-bug-lost-wake-up"),
-    (Locks::FindDeadlock.name(), "lock-bug-blind-to-queues"),
-    (Locks::AbortVictim.name(), "lock-bug-victim-keeps-locks"),
-    (Locks::ExpireSession.name(), "lock-bug-expire-unchecked"),
-    (Locks::RefuseStaleToken.name(), "lock-bug-vault-forgets-reads"),
-    (Cache::TakeShared.name(), "cache-bug-sharer-forgotten"),
-    (Cache::Upgrade.name(), "cache-bug-shared-written"),
-    (Cache::Invalidate.name(), "cache-bug-ack-sent-home"),
-    (Cache::FinishUpgrade.name(), "cache-bug-invalidations-not-awaited"),
-    (Cache::ShareLine.name(), "cache-bug-owner-keeps-exclusive"),
-    (Cache::InvalidateSharers.name(), "cache-bug-ack-count-short"),
-    (Cache::ForwardWrite.name(), "cache-bug-owner-not-changed"),
-    (Queue::AcceptPut.name(), "queue-bug-one-copy-enough"),
-    (Queue::Deliver.name(), "queue-bug-ack-on-delivery"),
-    (Queue::Redeliver.name(), "queue-bug-never-reclaimed"),
-    (Queue::Acknowledge.name(), "queue-bug-ack-all-before"),
-    (Queue::Rebalance.name(), "queue-bug-give-and-forget"),
-    (Queue::BookOnce.name(), "queue-bug-ledger-forgets"),
     (Detectors::MissHeartbeats.name(), "detector-bug-latest-deadline"),
     (Detectors::HearAgain.name(), "detector-bug-late-beat-revives"),
     (Detectors::AskHelpers.name(), "detector-bug-helper-keeps-ack"),
@@ -163,7 +147,7 @@ pub(crate) const BUGS: &[(&str, &str)] = &[
 
 /// Returns the name of the story in which a planted bug breaks a rule, if there is one.
 pub(crate) fn broken_in(rule: Rule) -> Option<&'static str> {
-    // A declared lab may have a rule with the name of one of Raft's.
-    let is_typed = rule.lab().manifest().is_none();
-    BUGS.iter().find(|(name, _)| is_typed && *name == rule.name()).map(|(_, story)| *story)
+    let listed =
+        BUGS.iter().find(|(name, _)| rule.lab().manifest().is_none() && *name == rule.name());
+    cards::broken_in(rule).map(Story::name).or(listed.map(|(_, story)| *story))
 }

@@ -5,16 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_core::lab::cluster::Rule as RaftRule;
 use lockstep_core::lab::faults::{Demand, Trial, draw};
-use lockstep_core::lab::{Lab, Session};
+use lockstep_core::lab::{Event, Lab, Session};
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
 
 use super::{DECISIONS, Decision};
 use crate::labs::register::rules::BUGS;
+use crate::shared::run::firing::Firing;
 use crate::shared::run::rule::Rule;
 use crate::shared::words::Language;
 use crate::shared::words::stories::shows_bug;
+use crate::tools::cards;
 
 /// The keys of the rules that fire on the way to a step, each with its node.
 type Fired = BTreeSet<(String, String)>;
@@ -23,17 +25,46 @@ fn story(name: &str) -> Story {
     Story::ALL.into_iter().find(|story| story.name() == name).expect(name)
 }
 
-/// Runs a story, and lists the rules that fire between each caption and the one before it.
+/// Lists the markers that have run in the events of one step.
+fn fired_in(session: &Session, events: &[Event]) -> Fired {
+    let (lab, names) = (session.config().lab(), session.names());
+    let key = |it: Firing| (format!("{}/{}", it.lab.name(), it.marker), names.name(it.node));
+    let firings = events.iter().filter_map(|event| Firing::of(lab, names, event)).map(key);
+    let mut fired: Fired = firings.map(|(key, node)| (key, node.to_string())).collect();
+    // A server that applies an entry has learned that it is committed, unless it has done that.
+    if !fires_in(&fired, "raft/commit") && !fires_in(&fired, "raft/install_snapshot") {
+        add_beside(&mut fired, "raft/apply", "raft/learn_commit");
+    }
+    fired
+}
+
+/// Adds a marker that leaves no event, wherever the rule that it accompanies has fired.
+fn add_beside(fired: &mut Fired, rule: &str, marker: &str) {
+    let nodes = Vec::from_iter(fired.iter().filter(|it| it.0 == rule).map(|it| it.1.clone()));
+    fired.extend(nodes.into_iter().map(|node| (marker.to_owned(), node)));
+}
+
+fn by_step(events: &[Event]) -> impl Iterator<Item = &[Event]> {
+    events.chunk_by(|one, other| one.id.step() == other.id.step())
+}
+
+/// Runs a story, and lists the markers that run between each caption and the one before it.
 fn fired(name: &str) -> Vec<Fired> {
     let scenario = story(name).scenario();
-    let (lab, mut session, mut before) = (scenario.config.lab(), scenario.open(), 0);
+    let (mut session, mut before, mut has_leases) = (scenario.open(), 0, false);
     let captions = scenario.captions.iter().filter(|caption| caption.branch == 0);
     let steps = captions.map(|caption| {
         session.go(Goal::Moment(caption.at));
         let first = std::mem::replace(&mut before, session.steps()) + 1;
-        let events = session.events(first, before).into_iter();
-        let node = |node| session.names().name(node).to_string();
-        events.filter_map(|it| Some((Rule::of(lab, &it)?.key(), node(it.node)))).collect()
+        let events = session.events(first, before);
+        let mut fired: Fired = by_step(&events).flat_map(|it| fired_in(&session, it)).collect();
+        // Leases start again with a new leader, and not with the restart of any server.
+        fired.retain(|it| it.0 != "locks/restart");
+        if has_leases {
+            add_beside(&mut fired, "raft/win_election", "locks/restart");
+        }
+        has_leases |= fires_in(&fired, "locks/grant_lock");
+        fired
     });
     steps.collect()
 }
@@ -81,6 +112,11 @@ fn all_rules() -> impl Iterator<Item = Rule> {
     RaftRule::ALL.map(Rule::Raft).into_iter().chain(Rule::typed(Lab::System)).chain(declared)
 }
 
+/// Lists the keys of all rules, and of the markers that only cards name.
+fn all_markers() -> BTreeSet<String> {
+    all_rules().map(Rule::key).chain(cards::markers().map(str::to_owned)).collect()
+}
+
 #[test]
 fn each_rule_has_an_excerpt_of_the_function_that_its_table_names() {
     let pinned = include_str!("../../../../build/source/excerpts.txt").replace('\r', "");
@@ -92,7 +128,8 @@ fn each_rule_has_an_excerpt_of_the_function_that_its_table_names() {
         assert!(listing.starts_with(&source.file), "{key}");
         assert!(function.starts_with(&format!("{}(", source.function)), "{key}");
     }
-    assert_eq!(pinned.matches("\n== ").count(), all_rules().count());
+    let cut = BTreeSet::from_iter(pinned.lines().filter_map(|line| line.strip_prefix("== ")));
+    assert_eq!(cut, all_markers().iter().map(String::as_str).collect());
 }
 
 /// Tells whether a rule fires in a step.
@@ -100,22 +137,22 @@ fn fires_in(step: &Fired, key: &str) -> bool {
     step.iter().any(|(other, _)| other == key)
 }
 
-/// Tells whether a rule fires in a session's last step.
-fn has_just_fired(session: &Session, rule: Rule) -> bool {
-    let events = session.events(session.steps(), session.steps());
-    events.iter().any(|event| Rule::of(rule.lab(), event) == Some(rule))
+/// Tells whether a marker runs in a session's last step.
+fn has_just_fired(session: &Session, key: &str) -> bool {
+    fires_in(&fired_in(session, &session.events(session.steps(), session.steps())), key)
 }
 
-/// Returns the link to the earliest firing of a rule in some random runs.
-fn random_firing(rule: Rule) -> Option<String> {
+/// Returns the link to the earliest firing of a marker in some random runs.
+fn random_firing(key: &str) -> Option<String> {
+    let lab = Lab::ALL.into_iter().find(|lab| key.split('/').next() == Some(lab.name()))?;
     let firing = |seed| {
         let Trial { config, seed, mut choices, end } =
-            draw(seed, Demand { lab: rule.lab(), wild: false, bug: None }).trial;
+            draw(seed, Demand { lab, wild: false, bug: None }).trial;
         let mut session = Session::open(&config, seed, choices.clone());
         session.go(Goal::Moment(end));
         let events = session.events(1, session.steps().min(3_000));
-        let event = events.iter().find(|it| Rule::of(rule.lab(), it) == Some(rule))?;
-        session.go(Goal::Steps(event.id.step()));
+        let step = by_step(&events).find(|it| fires_in(&fired_in(&session, it), key))?;
+        session.go(Goal::Steps(step[0].id.step()));
         let at = session.moment();
         choices.retain(|(made, _)| *made <= at);
         let (cursor, until_us) = (Some(Cursor { branch: 0, at }), at.time_us + 1_000_000);
@@ -124,23 +161,23 @@ fn random_firing(rule: Rule) -> Option<String> {
     (0..600).filter_map(firing).min_by_key(String::len)
 }
 
-/// Finds the first step in which each of these rules fires. A story that shows a rule's code comes
+/// Finds the first step in which each of these markers runs. A story that shows a rule's code comes
 /// first, then one with a planted bug, and then a random run.
-fn find_firings(rules: &[Rule]) -> BTreeMap<String, String> {
+fn find_firings(keys: &[String]) -> BTreeMap<String, String> {
     let mut stories = Story::ALL;
     let shows_code = |story: &Story| DECISIONS.iter().any(|it| it.story == story.name());
     stories.sort_by_key(|story| (shows_bug(*story), !shows_code(story)));
     let mut found = BTreeMap::new();
     for story in stories.into_iter().filter(|story| story.tour_part().is_none()) {
         for (step, fired) in fired(story.name()).iter().enumerate() {
-            for key in rules.iter().map(|rule| rule.key()).filter(|key| fires_in(fired, key)) {
-                found.entry(key).or_insert_with(|| ShortLink { story, step }.to_string());
+            for key in keys.iter().filter(|key| fires_in(fired, key)) {
+                found.entry(key.clone()).or_insert_with(|| ShortLink { story, step }.to_string());
             }
         }
     }
-    for rule in rules {
-        if let Entry::Vacant(missing) = found.entry(rule.key()) {
-            missing.insert(random_firing(*rule).unwrap_or_default());
+    for key in keys {
+        if let Entry::Vacant(missing) = found.entry(key.clone()) {
+            missing.insert(random_firing(key).unwrap_or_default());
         }
     }
     found
@@ -151,20 +188,19 @@ fn each_rule_fires_in_the_step_that_its_source_page_links_to() {
     let file = include_str!("../../../../build/source/firings.json");
     let links: BTreeMap<String, String> = serde_json::from_str(file).unwrap();
     let mut stories = BTreeMap::new();
-    let is_wrong = |rule: &Rule| {
-        let link = links.get(&rule.key()).map_or("", String::as_str);
+    let is_wrong = |key: &String| {
+        let link = links.get(key).map_or("", String::as_str);
         let Some(Ok(link)) = ShortLink::read(link) else {
             let Ok(run) = Scenario::decode(link) else { return true };
             let mut session = run.open();
             session.go(Goal::Moment(run.end()));
-            return !has_just_fired(&session, *rule);
+            return !has_just_fired(&session, key);
         };
         let steps = stories.entry(link.story.name()).or_insert_with(|| fired(link.story.name()));
-        !fires_in(&steps[link.step], &rule.key())
+        !fires_in(&steps[link.step], key)
     };
-    let wrong: Vec<Rule> = all_rules().filter(is_wrong).collect();
-    let keys: Vec<String> = wrong.iter().map(|rule| rule.key()).collect();
-    assert!(wrong.is_empty(), "firings.json lacks {keys:?}. Found: {:#?}", find_firings(&wrong));
+    let wrong = Vec::from_iter(all_markers().into_iter().filter(is_wrong));
+    assert!(wrong.is_empty(), "firings.json lacks {wrong:?}. Found: {:#?}", find_firings(&wrong));
 }
 
 #[test]

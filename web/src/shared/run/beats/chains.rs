@@ -14,6 +14,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
 use crate::shared::hop::{Hop, Outcome};
+use crate::shared::run::firing::Firing;
 use crate::shared::run::narration::is_notable;
 
 /// The most steps that are read.
@@ -44,6 +45,8 @@ pub(super) struct Link {
     /// Whether it is a timer's expiry.
     is_timer: bool,
     pub(super) matters: bool,
+    /// The rules that fire with it.
+    firings: Vec<(Moment, Firing)>,
 }
 
 #[derive(Debug)]
@@ -98,6 +101,21 @@ pub(super) fn read(session: &Session, from: Moment, to: Moment) -> Option<(Vec<L
     None
 }
 
+/// Lists the rules that fire outside the background, in order. Those of a choice that was made just
+/// before `from` come first.
+pub(super) fn firings(session: &Session, from: Moment, links: &[Link]) -> Vec<(Moment, Firing)> {
+    let before = session.steps_before(session.current_branch(), from);
+    let is_choice =
+        session.choices().iter().any(|(at, _)| at.time_us == from.time_us && *at < from);
+    let events = if is_choice { session.events(before, before) } else { Vec::new() };
+    let firing = |event| Some((from, Firing::of(session.config().lab(), session.names(), event)?));
+    let mut firings = Vec::from_iter(events.iter().filter_map(firing));
+    let seen = links.iter().filter(|link| link.matters || !link.is_upkeep && !link.is_load);
+    firings.extend(seen.flat_map(|link| link.firings.iter().copied()));
+    firings.sort_by_key(|(at, _)| *at);
+    firings
+}
+
 struct Chains {
     lab: Lab,
     names: Names,
@@ -120,6 +138,10 @@ impl Chains {
             let place = self.owners.binary_search_by_key(cause, |(id, _)| *id).ok()?;
             Some(self.owners[place].1)
         });
+        let firing = Firing::of(self.lab, self.names, &event).map(|firing| (now, firing));
+        if let (What::Noted(_) | What::Persisted, Some(link)) = (&event.what, cause) {
+            self.links[link].firings.extend(firing);
+        }
         if let What::Noted(note) = &event.what {
             return cause.into_iter().for_each(|link| self.note(link, note, &event));
         }
@@ -144,6 +166,7 @@ impl Chains {
             What::Persisted | What::Synced => return,
             _ => self.begin(Source::Other, node, now, false),
         };
+        self.links[link].firings.extend(firing);
         self.owners.push((event.id, link));
     }
 
@@ -159,6 +182,7 @@ impl Chains {
             is_load,
             is_timer,
             matters,
+            firings: Vec::new(),
         });
         self.links.len() - 1
     }

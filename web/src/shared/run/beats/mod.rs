@@ -28,6 +28,7 @@ use lockstep_core::sim::time::Moment;
 use crate::shared::geometry::STAGES;
 use crate::shared::hop::Hop;
 use crate::shared::run::Run;
+use crate::shared::run::firing::Firing;
 use crate::shared::run::player::pace::Pace;
 
 /// The beats between two moments of a branch.
@@ -39,6 +40,8 @@ pub struct Beats {
     end: Moment,
     /// The beats in the order of their starts.
     pub(crate) list: Vec<Beat>,
+    /// The rules that fire in them, in order.
+    firings: Vec<(Moment, Firing)>,
     /// The pace from the first moment to the last.
     pub(crate) pace: Pace,
     /// Whether the run is under load, and so is played without beats and without a background.
@@ -88,6 +91,8 @@ pub(crate) static DERIVE: OnceLock<Derive> = OnceLock::new();
 pub fn derive(run: &Run, from: Moment, to: Moment) -> Beats {
     let chains = if is_busy(run) { None } else { chains::read(&run.session, from, to) };
     let is_busy = chains.is_none();
+    let firings = chains.iter().flat_map(|(links, _)| chains::firings(&run.session, from, links));
+    let firings = firings.collect();
     let (list, pace, end) = match chains {
         Some((chains, end)) => {
             let list = waves::group(run, &chains, from, to);
@@ -99,7 +104,7 @@ pub fn derive(run: &Run, from: Moment, to: Moment) -> Beats {
             (Vec::new(), Pace::between(&run.session, from, to.time_us), Moment { taken: 0, ..to })
         }
     };
-    Beats { from, to, end, list, pace, is_busy, valid: validity(run) }
+    Beats { from, to, end, list, firings, pace, is_busy, valid: validity(run) }
 }
 
 /// Tells whether the run's lab is under a load at the cursor.
@@ -159,6 +164,16 @@ impl Beats {
     /// Returns the index of the last beat that has begun.
     pub(crate) fn current(&self, now: Moment) -> Option<usize> {
         self.list.iter().rposition(|beat| beat.start <= now)
+    }
+
+    /// Lists what has fired so far in the last beat in which anything has. Returns `None` if `now`
+    /// is not on their way.
+    pub(crate) fn firings(&self, now: Moment) -> Option<Vec<Firing>> {
+        let past = &self.firings[..self.firings.partition_point(|(at, _)| *at <= now)];
+        let beat = past.last().map(|(at, _)| self.current(*at));
+        let of_beat = past.iter().filter(|(at, _)| Some(self.current(*at)) == beat);
+        let is_on_way = !self.is_busy && self.from <= now && now.time_us <= self.to.time_us;
+        is_on_way.then(|| of_beat.map(|(_, firing)| *firing).collect())
     }
 
     /// Finds the beat that a message is in, with its index.
