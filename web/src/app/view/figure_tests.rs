@@ -14,6 +14,7 @@ use crate::app::model::{Model, Preferences};
 use crate::app::update::playground;
 use crate::app::update::tests::{act, page, settle};
 use crate::app::update::update;
+use crate::app::view::move_keys;
 use crate::app::view::rendered::{Rendered, offered_actions};
 use crate::player::interventions::{self, Command};
 use crate::screens::story::{self, Ending};
@@ -203,11 +204,11 @@ fn a_partition_between_cards_is_a_fence_round_those_that_are_cut_off() {
 fn each_task_is_solved_with_its_keys_and_not_before_the_last() {
     let solutions = [
         "crash crash write restart write",
-        "crash crash crash restart",
+        "timeout-n5",
         "partition write partition write",
         "crash write",
         "crash read",
-        "write write partition",
+        "member-n5 crash crash",
         "pause pause",
         "lock lock lock lock",
         "take crash take ack",
@@ -229,8 +230,7 @@ fn each_task_is_solved_with_its_keys_and_not_before_the_last() {
             let shown = Rendered::of(&model);
             assert_eq!(shown.texts(&format!("[data-key={key}]")).len(), 1, "{key}: {taps:#?}");
             assert!(shown.texts("[data-key]").len() <= 3 && met(&model) < goal.len(), "{taps:#?}");
-            playground::press(&mut model, key);
-            settle(&mut model);
+            tap(&mut model, key);
             taps.push((key, met(&model), sentence(&model)));
         }
         assert_eq!(met(&model), goal.len(), "{}: {taps:#?}", chapter.path);
@@ -246,6 +246,14 @@ fn task_of(slug: &str) -> Model {
     on_phone(&chapter.tasks().next().unwrap().figure, Language::ENGLISH)
 }
 
+/// Taps a task's key, and waits for the result.
+#[track_caller]
+fn tap(model: &mut Model, name: &str) {
+    let action = move_keys::named(model, name).expect(name).action.expect(name);
+    playground::play(model, action);
+    settle(model);
+}
+
 fn ending(model: &Model) -> Option<Ending> {
     model.story.as_ref()?.task()?.ending
 }
@@ -254,15 +262,17 @@ fn ending(model: &Model) -> Option<Ending> {
 fn a_task_says_when_its_goal_is_lost_and_offers_to_start_again() {
     for (slug, keys, end) in [
         ("queue", "take ack", Ending::Lost(0)),
-        ("membership", "partition", Ending::Lost(0)),
+        ("election", "timeout-n4", Ending::Lost(0)),
+        ("election", "timeout-n3", Ending::Lost(1)),
+        ("membership", "crash crash", Ending::Lost(0)),
+        ("membership", "member-n4 crash crash", Ending::Lost(0)),
         ("paxos", "propose", Ending::Lost(0)),
         ("system", "price price", Ending::OutOfMoves),
     ] {
         let mut model = task_of(slug);
         for key in keys.split(' ') {
             assert_eq!(ending(&model), None, "{slug}");
-            playground::press(&mut model, key);
-            settle(&mut model);
+            tap(&mut model, key);
         }
         assert_eq!(ending(&model), Some(end), "{slug}");
         assert_eq!(Rendered::of(&model).texts(".again, [data-key]"), ["Start again"]);
@@ -274,8 +284,7 @@ fn a_task_says_when_its_goal_is_lost_and_offers_to_start_again() {
 #[test]
 fn a_partition_in_the_detectors_task_is_not_taken_back_before_it_heals() {
     let mut model = task_of("failures");
-    playground::press(&mut model, "partition");
-    settle(&mut model);
+    tap(&mut model, "partition");
     assert_eq!(ending(&model), None);
 }
 
@@ -327,7 +336,7 @@ mod long {
                     let keys = &model.story.as_ref().unwrap().task().unwrap().keys;
                     let nth = Luck::new(1).draw(draw, 0) % keys.len() as u64;
                     let name = &keys[usize::try_from(nth).unwrap()];
-                    let key = playground::keys(&model).into_iter().find(|key| key.name == name);
+                    let key = move_keys::named(&model, name);
                     if let (Some(Ok(action)), None) = (key.map(|key| key.action), ending(&model)) {
                         playground::play(&mut model, action);
                         settle(&mut model);

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::app::action::Action;
 use crate::app::features::autoplay;
+use crate::app::features::figure::aimed;
 use crate::app::model::Model;
 use crate::app::view::Context;
 use crate::labs;
@@ -64,15 +65,9 @@ pub(crate) fn is_free_play(model: &Model) -> bool {
     model.screen == Screen::Laboratory && applies(model)
 }
 
-/// Lists the keys of the open run. An embedded page has those that its controls allow, and a
-/// chapter's task those that it names.
-pub(crate) fn of(model: &Model, page: &Context) -> Vec<Drawn> {
-    let at_result = model.per_run.keys_at_result.as_ref();
-    let mut keys = match at_result {
-        _ if !applies(model) => Vec::new(),
-        Some(foreseen) => foreseen.keys.clone(),
-        None => play::keys(&model.run, page.language),
-    };
+/// Lists those of a lab's keys that the screen offers. An embedded page has those that its controls
+/// allow, and a chapter's task those that it names.
+fn offered(model: &Model, mut keys: Vec<Key>) -> Vec<Drawn> {
     let task = model.story.as_ref().and_then(Telling::task);
     keys.retain(|key| {
         let is_possible = match &key.action {
@@ -81,14 +76,32 @@ pub(crate) fn of(model: &Model, page: &Context) -> Vec<Drawn> {
         };
         is_possible && task.is_none_or(|task| task.keys.iter().any(|name| name == key.name))
     });
+    let named = task.iter().flat_map(|task| &task.keys);
+    let aimed = named.filter_map(|name| aimed::key(&model.run, model.preferences.language, name));
     let is_allowed = |key: &Drawn| model.run.window.embed.is_none_or(|it| key.tap().is_allowed(it));
-    let keys = keys.into_iter().map(Drawn::from).filter(is_allowed);
+    aimed.chain(keys.into_iter().map(Drawn::from)).filter(is_allowed).collect()
+}
+
+/// Finds a key by its name, as it is at the cursor.
+pub(crate) fn named(model: &Model, name: &str) -> Option<Drawn> {
+    let keys = play::keys(&model.run, model.preferences.language);
+    offered(model, keys).into_iter().find(|key| key.name == name)
+}
+
+/// Lists the keys of the open run.
+pub(crate) fn of(model: &Model, page: &Context) -> Vec<Drawn> {
+    let at_result = model.per_run.keys_at_result.as_ref();
+    let keys = match at_result {
+        _ if !applies(model) => return Vec::new(),
+        Some(foreseen) => foreseen.keys.clone(),
+        None => play::keys(&model.run, page.language),
+    };
     // While a move plays, a key first skips to its result.
     let tap = |key: Drawn| match at_result.is_some() && key.action.is_ok() {
         true => Drawn { action: Ok(Action::Beats(SkipAndPress(key.name.clone()))), ..key },
         false => key,
     };
-    keys.map(tap).collect()
+    offered(model, keys).into_iter().map(tap).collect()
 }
 
 /// Draws the row, unless it is empty.

@@ -161,7 +161,8 @@ pub fn fire(run: &Run, node: NodeId, timer: Timer) -> Result<Choice, Reason> {
     }
 }
 
-fn time_out(view: &LabView, node: NodeId) -> Result<Choice, Reason> {
+/// Returns the choice that makes a server's timer expire.
+pub(crate) fn time_out(view: &LabView, node: NodeId) -> Result<Choice, Reason> {
     let server = server(view, node).ok_or(Reason::SelectServer)?;
     let timer = match (server.election, server.heartbeat) {
         _ if !server.up => return Err(Reason::IsDown),

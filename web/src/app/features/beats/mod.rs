@@ -13,7 +13,7 @@ use crate::app::effect::Effect;
 use crate::app::features::{autoplay, steps};
 use crate::app::model::Model;
 use crate::app::update;
-use crate::app::view::move_keys::Drawn;
+use crate::app::view::move_keys;
 use crate::labs::play::{self, Key};
 pub(crate) use crate::player::beats::Action;
 use crate::player::playback::update as playback;
@@ -124,9 +124,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Skip => skip(model),
         Action::SkipAndPress(name) => {
             skip(model);
-            let keys = play::keys(&model.run, model.preferences.language);
-            let key = keys.into_iter().find(|key| key.name == name);
-            let tap = key.map(|key| Drawn::from(key).tap());
+            let tap = move_keys::named(model, &name).map(|key| key.tap());
             return tap.map(|tap| update::update(model, tap)).unwrap_or_default();
         }
     }

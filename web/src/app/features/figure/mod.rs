@@ -14,6 +14,7 @@
 //! lays its picture out for the size of the stills, whatever the window's size, so nothing moves
 //! when it takes a still's place.
 
+pub(crate) mod aimed;
 pub(crate) mod task;
 
 use std::ops::Range;
