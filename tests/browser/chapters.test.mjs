@@ -47,11 +47,10 @@ test("a figure plays its first step, takes a guess, keeps a crash until it is un
     assert.deepEqual([(await state(page)).time_us, await page.title()], [time_us, title]);
 
     const [task, question] = [page.locator(".chapter-task"), page.locator(".chapter-question").first()];
-    for (const [count, key] of ["crash", "crash", "crash"].entries()) {
-      await shown(task, `[data-key=${key}][aria-disabled=false]`).click();
-      await shown(task, ".node.down").nth(count).waitFor();
-      await shown(task, ".saying[aria-busy=false]").waitFor();
-    }
+    await shown(task, "[data-key=timeout-n3][aria-disabled=false]").click();
+    await shown(task, ".figure-notes > p:has-text('two votes of five')").waitFor();
+    await shown(task, ".again").click();
+    await shown(task, "[data-key=timeout-n5][aria-disabled=false]").click();
     await task.locator(".task-goal > [data-done]").waitFor();
     await question.getByRole("radio").first().check();
     assert.match(await shown(question, "p").innerText(), /^Not quite\./);

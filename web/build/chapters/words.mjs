@@ -51,7 +51,7 @@ export const wordsIn = (translations) => {
     /** @type {(number: number, count: number) => string} */
     progress: (number, count) => translated("Chapters finished: {number} of {count}", { number, count }),
     /** @type {(count: number) => string} */
-    moves: (count) => translated("You have {count} moves.", { count }),
+    moves: (count) => (count === 1 ? translated("You have one move.") : translated("You have {count} moves.", { count })),
     /** @type {(minutes: number) => string} */
     duration: (minutes) => translated("About {minutes} min", { minutes }),
     /** @type {(number: number) => string} */

@@ -9,6 +9,7 @@
 
 use lockstep_core::lab::{Choice, Event, Lab, LabView, Note, Session, What};
 use lockstep_core::scenario::fragment::Fragment;
+use lockstep_core::scenario::show::Parts;
 use lockstep_core::sim::process::NodeId;
 
 pub use crate::labs::claim::{Answer, Claim};
@@ -72,6 +73,8 @@ pub struct Moved<'a> {
     pub now: &'a LabView,
     pub session: &'a Session,
     pub(super) last: &'a LastMove,
+    /// The parts that a chapter's figure leaves out, because its reader may not know them yet.
+    pub(crate) untaught: Parts,
 }
 
 impl Moved<'_> {
@@ -134,7 +137,8 @@ pub(crate) fn keys(run: &Run, language: Language) -> Vec<Key> {
 /// Returns the run's last move, as it stands at the cursor of `session`.
 pub(crate) fn moved<'a>(run: &'a Run, session: &'a Session, now: &'a LabView) -> Option<Moved<'a>> {
     let last = run.last_move.as_deref()?;
-    Some(Moved { choices: &last.choices, before: &last.before, now, session, last })
+    let untaught = if run.window.is_figure() { run.window.without } else { Parts::default() };
+    Some(Moved { choices: &last.choices, before: &last.before, now, session, last, untaught })
 }
 
 /// Returns the lab's answer to the run's last move, as it is at the cursor of `session`.

@@ -183,6 +183,20 @@ fn texts_on_phone(story: &str, step: usize, selector: &str) -> Vec<String> {
 }
 
 #[test]
+fn a_message_that_is_done_without_work_shows_that_no_consumer_has_processed_it() {
+    let labels = |story, step| texts_on_phone(story, step, ".stage text");
+    let count = |it: Vec<String>| it.iter().filter(|label| *label == "0 processed").count();
+    assert_eq!(count(labels("queue-bug-ack-on-delivery", 3)), 2);
+    assert_eq!(count(labels("queue-exactly-once", 5)), 0);
+}
+
+#[test]
+fn the_ring_says_when_its_brokers_have_virtual_nodes() {
+    let text = |step| texts_on_phone("queue-next-clockwise", step, ".stage text").concat();
+    assert!(text(4).contains("Each broker") && !text(1).contains("Each broker"));
+}
+
+#[test]
 fn the_key_of_a_plain_log_says_that_a_filled_entry_is_known_to_be_committed() {
     let key = texts_on_phone("known-to-be-committed", 2, ".samples text");
     assert_eq!(key, ["known to be committed", "stored"]);
@@ -265,7 +279,6 @@ fn a_task_says_when_its_goal_is_lost_and_offers_to_start_again() {
         ("election", "timeout-n4", Ending::Lost(0)),
         ("election", "timeout-n3", Ending::Lost(1)),
         ("membership", "crash crash", Ending::Lost(0)),
-        ("membership", "member-n4 crash crash", Ending::Lost(0)),
         ("paxos", "propose", Ending::Lost(0)),
         ("system", "price price", Ending::OutOfMoves),
     ] {
@@ -279,6 +292,19 @@ fn a_task_says_when_its_goal_is_lost_and_offers_to_start_again() {
         press(&mut model, story::Action::Back);
         assert_eq!(ending(&model), None, "{slug}");
     }
+}
+
+#[test]
+fn a_task_answers_the_move_and_in_taught_words() {
+    let mut model = task_of("one-server");
+    tap(&mut model, "crash");
+    let said = sentence(&model);
+    assert!(said.contains("is the new leader") && !said.contains("heartbeat"), "{said}");
+    let mut model = task_of("limits");
+    for key in ["propose", "crash"] {
+        tap(&mut model, key);
+    }
+    assert!(sentence(&model).contains("is down"), "{}", sentence(&model));
 }
 
 #[test]

@@ -159,7 +159,9 @@ fn to_fault(language: Language, moved: &Moved<'_>, decree: &Decree) -> Option<An
         return Some(duel.after(fault));
     }
     if let Some(wish) = open.and_then(|row| Some((row.ballot.server, row.wanted?))) {
-        return to_proposal(language, moved, decree, wish);
+        // While it goes on, the fault is all that has happened.
+        let answer = to_proposal(language, moved, decree, wish)?;
+        return Some(if answer.is_result { answer } else { answer.after(fault) });
     }
     let servers = NodeSet::first(moved.session.names().servers);
     let is_of_links = moved.before.cuts != moved.now.cuts;

@@ -123,7 +123,10 @@ impl<'a> Picture<'a> {
         let Some(change) = self.counted_change() else {
             // On a phone, it stands below the notes.
             let area = if self.places.is_narrow { area.shifted(0.0, 48.0) } else { area };
-            let hint = || paragraph("rule", area, Font::PLAIN.start(), &[language.ring_hint()]);
+            let ring = &self.view.ring;
+            let points = |broker| ring.points.iter().filter(|it| it.1 == broker).count();
+            let hint = language.ring_hint(ring.shares.iter().all(|share| points(share.0) > 1));
+            let hint = || paragraph("rule", area, Font::PLAIN.start(), &[hint]);
             return self.has_circle().then(hint).into();
         };
         if self.is_stuck() {

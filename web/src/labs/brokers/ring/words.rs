@@ -127,8 +127,11 @@ impl Language {
         }
     }
 
-    /// States the rule of the ring.
-    pub(super) fn ring_hint(self) -> &'static str {
+    /// States the rule of the ring, and whether each broker has virtual nodes.
+    pub(super) fn ring_hint(self, has_virtual_nodes: bool) -> &'static str {
+        if has_virtual_nodes {
+            return tr!(self, "Each broker has many points. The next clockwise owns a message.");
+        }
         tr!(self, "A message belongs to the broker of the next point clockwise.")
     }
 

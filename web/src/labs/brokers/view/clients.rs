@@ -180,9 +180,15 @@ impl Picture<'_> {
                     held.body.strip_prefix(&format!("{} ", short(self.names, &held.message)));
                 format!("“{}”", rest.unwrap_or(&held.body))
             }
-            (_, 0) => String::new(),
+            // Nothing processed is worth a word once a message counts as done without any work.
+            (_, 0) if self.view.metrics.done <= self.works() => String::new(),
             (_, works) => say!(self.language, "{works} processed"),
         }
+    }
+
+    /// Counts the successful attempts of all consumers.
+    fn works(&self) -> u64 {
+        self.view.consumers.iter().map(|consumer| consumer.works).sum()
     }
 
     /// Tells whether a consumer has more time for its message than one visibility timeout.

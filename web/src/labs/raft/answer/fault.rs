@@ -5,6 +5,7 @@ use lockstep_core::lab::{Choice, LabView};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::store::Operation;
+use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
 use super::{have_timers_run, logs, news, standstill};
@@ -59,7 +60,7 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>, choice: &Choice) -> 
 /// Tells an election with the most notable thing about it: the fate of a write, a refused vote, or
 /// else its `cause`.
 fn election(language: Language, moved: &Moved<'_>, leader: &ServerView, cause: String) -> Answer {
-    let elected = Answer::result(elected(language, moved.now, leader));
+    let elected = Answer::result(elected(language, moved, leader));
     let fate = match moved.is_repair() {
         true => change_of_logs(language, moved, leader),
         false => logs::inherited(language, moved, leader),
@@ -118,7 +119,8 @@ fn cause(language: Language, moved: &Moved<'_>, choice: &Choice) -> Option<Strin
 fn stopped(language: Language, moved: &Moved<'_>, server: &ServerView) -> Option<String> {
     let (view, node) = (moved.now, server.name);
     let starts_election = majority_leader(moved.before).is_some_and(|it| it.name == node)
-        && running(view).any(|it| has_majority(view, it));
+        && running(view).any(|it| has_majority(view, it))
+        && !moved.untaught.contains(Part::Heartbeats);
     Some(match (server.up, starts_election) {
         (false, true) => say!(language, "{node} is down, so its heartbeats stop."),
         (false, false) => say!(language, "{node} is down."),
@@ -167,8 +169,12 @@ fn follows(server: &ServerView, leader: &ServerView) -> bool {
     server.leader == Some(leader.name) && server.current_term == leader.current_term
 }
 
-fn elected(language: Language, view: &LabView, server: &ServerView) -> String {
+fn elected(language: Language, moved: &Moved<'_>, server: &ServerView) -> String {
     let (leader, term, voters) = (server.name, server.current_term, &server.members.voters);
+    if moved.untaught.contains(Part::Terms) {
+        return say!(language, "{leader} is the new leader.");
+    }
+    let view = moved.now;
     let has_voted = |it: &&ServerView| {
         (it.current_term, it.voted_for) == (term, Some(leader)) && voters.contains(&it.name)
     };
