@@ -47,6 +47,8 @@ test("a figure plays its first step, takes a guess, keeps a crash until it is un
     assert.deepEqual([(await state(page)).time_us, await page.title()], [time_us, title]);
 
     const [task, question] = [page.locator(".chapter-task"), page.locator(".chapter-question").first()];
+    await task.evaluate((own) => own.scrollIntoView());
+    await live(task);
     await shown(task, "[data-key=timeout-n3][aria-disabled=false]").click();
     await shown(task, ".figure-notes > p:has-text('two votes of five')").waitFor();
     await shown(task, ".again").click();
