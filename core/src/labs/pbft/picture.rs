@@ -39,7 +39,7 @@ pub struct Board {
 /// The change to the highest view that an honest replica has entered or asked for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Change {
-    /// That view.
+    /// The number of the new view.
     pub view: View,
     /// The replicas whose view changes it rests on, or so far those that ask for it. Each has the
     /// requests that it reports as prepared, by their numbers.

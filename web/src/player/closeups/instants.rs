@@ -18,8 +18,8 @@ type Held<'a> = Option<Option<&'a str>>;
 /// An explanation of a history.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Instants {
-    /// The indexes of requests in the order of their instants, each with the rank of the event
-    /// that its instant follows.
+    /// The indexes of requests in the order in which they take effect. Each comes with the position
+    /// of the last event before that instant.
     pub(super) order: Vec<(usize, usize)>,
     /// The reads that no instant explains, given the requests that were answered before them.
     pub(super) impossible: Vec<usize>,

@@ -51,7 +51,7 @@ struct Tie {
     bugs: &'static [&'static str],
 }
 
-/// What a reader can ask of a card.
+/// The actions of a card's buttons.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     Code(code::Action),
