@@ -1,6 +1,7 @@
 //! The path that stays after a move: an arrow for each message of its waves, with numbered tags.
 
 use lockstep_core::lab::view::MessageView;
+use lockstep_core::sim::node_set::NodeSet;
 use yew::prelude::*;
 
 use crate::player::stage::drawn::arrow;
@@ -19,6 +20,8 @@ use crate::shared::words::number::{fraction, real, tenths, whole};
 const MAX_WAVES: usize = 6;
 /// The most arrows in a story's picture, which has a caption of its own to illustrate.
 const MAX_TOLD_ARROWS: usize = 10;
+/// The least length of such an arrow. A shorter one disappears behind its tag.
+const MIN_TOLD_LENGTH: f64 = 44.0;
 /// The places on an arrow that a tag tries, as shares of its length.
 const SHARES: [f64; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86];
 /// The radius of a tag's number.
@@ -38,10 +41,6 @@ pub(crate) fn add(
 ) {
     let Some(beats) = run.beats() else { return };
     let waves = finished(run, beats);
-    let arrows: usize = waves.iter().map(|(_, _, hops)| hops.len()).sum();
-    if run.is_told() && (waves.is_empty() || arrows > MAX_TOLD_ARROWS) {
-        return;
-    }
     let layout = &*run.scene.layout;
     let lane = |hop: &Hop| flown(run, divide, &hop.message);
     // The waves of a band share its length, in their order.
@@ -55,6 +54,9 @@ pub(crate) fn add(
     };
     let mut room = Room::of(picture, layout.bounds(), is_still);
     let lanes = Vec::from_iter(waves.iter().flat_map(|(_, _, hops)| hops).map(|hop| lane(hop)));
+    if run.is_told() && !room.has_space_for(&lanes) {
+        return;
+    }
     let listed =
         listing::draw(picture, layout.beside_table(), &lanes, &lines(run, beats, language));
     room.taken.extend(listed.iter().map(|it| Obstacle { area: it.1, is_round: false, cost: 0.0 }));
@@ -78,6 +80,9 @@ pub(crate) fn add(
                 left.iter().enumerate().filter(|(_, it)| words::word(language, run, it) == word);
             let size = tag_size(&word);
             match own.map(|(nth, hop)| Some((nth, room.take(lane(hop), size)?))).find_map(|it| it) {
+                Some((nth, area)) if run.is_told() && hides(area, left[nth], &waves, lane) => {
+                    return;
+                }
                 Some((nth, area)) => {
                     tags.push(tag(*index, area, Some(&word)));
                     left.remove(nth);
@@ -118,6 +123,18 @@ pub(crate) fn add(
     });
 }
 
+/// Tells whether the tag of a message covers an arrow between two other nodes.
+fn hides(tag: Area, own: &Hop, waves: &[Wave<'_>], lane: impl Fn(&Hop) -> Lane) -> bool {
+    let ends = |hop: &Hop| NodeSet::from_iter([hop.message.id.from, hop.message.id.to]);
+    let mut others = waves.iter().flat_map(|it| &it.2).filter(|hop| ends(hop) != ends(own));
+    others.any(|hop| points(lane(hop)).any(|point| tag.contains(point)))
+}
+
+/// Lists points along the middle of an arrow.
+fn points(lane: Lane) -> impl Iterator<Item = Area> {
+    (3..18).map(move |nth| Area::around(lane.at(f64::from(nth) / 20.0), (0.0, 0.0)))
+}
+
 /// Lists the lines of the beats that have begun, in full and in brief. A story has its caption.
 fn lines(run: &Run, beats: &Beats, language: Language) -> [Vec<String>; 2] {
     let begun = beats.list.iter().filter(|beat| beat.start <= run.scene.moment && !run.is_told());
@@ -144,8 +161,11 @@ fn tag_size(word: &str) -> (f64, f64) {
     (WORD.width(word) + 2.0 * RADIUS + 12.0, 2.0 * RADIUS + 2.0)
 }
 
-/// Lists the last waves with their indexes, and those of their messages that fly no more.
-fn finished<'a>(run: &Run, beats: &'a Beats) -> Vec<(usize, &'a Beat, Vec<&'a Hop>)> {
+/// A wave after its index, and those of its messages that fly no more.
+type Wave<'a> = (usize, &'a Beat, Vec<&'a Hop>);
+
+/// Lists the last waves that have such messages.
+fn finished<'a>(run: &Run, beats: &'a Beats) -> Vec<Wave<'a>> {
     let Run { scene, .. } = run;
     let has_ended = |hop: &&Hop| {
         let MessageView { id, sent_us, .. } = hop.message;
@@ -194,6 +214,8 @@ struct Room {
     taken: Vec<Obstacle>,
     /// The texts that do not move, which an arrowhead must not cover either.
     texts: Vec<Obstacle>,
+    /// Whether a message that is still in flight has a label.
+    has_labels: bool,
     bounds: Area,
 }
 
@@ -207,7 +229,20 @@ impl Room {
         let texts = placed.iter().filter(|it| it.text().is_some() && it.within.mover.is_none());
         let (taken, texts) =
             (parts.map(|it| it.obstacle(0.0, 0.0)), texts.map(|it| it.obstacle(0.0, 0.0)));
-        Self { taken: taken.collect(), texts: texts.collect(), bounds }
+        let has_labels = is_still && placed.iter().any(|it| it.within.is_label);
+        Self { taken: taken.collect(), texts: texts.collect(), has_labels, bounds }
+    }
+
+    /// Tells whether arrows would leave a story's picture plain: they are few, long enough to be
+    /// seen, and cross no text, and no message's label competes with their tags.
+    fn has_space_for(&self, lanes: &[Lane]) -> bool {
+        let is_clear = |lane: &Lane| {
+            lane.from.distance(lane.to) >= MIN_TOLD_LENGTH
+                && !points(*lane).any(|at| self.texts.iter().any(|it| it.area.contains(at)))
+        };
+        !self.has_labels
+            && (1..=MAX_TOLD_ARROWS).contains(&lanes.len())
+            && lanes.iter().all(is_clear)
     }
 
     /// Ends an arrow a little early if its head would lie on a text.

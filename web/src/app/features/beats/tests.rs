@@ -292,6 +292,22 @@ fn a_story_says_its_beats_in_place_of_the_last_caption() {
 }
 
 #[test]
+fn a_story_on_a_phone_has_its_path_only_where_that_crowds_nothing() {
+    for (address, has_path) in [
+        ("one-write&step=3", true),
+        // A message is still in flight, a tag would cover another arrow, an arrow is too short.
+        ("generals-last-lost&step=2", false),
+        ("lock-holder-crash&step=2", false),
+        ("minority-leader&step=3", false),
+    ] {
+        let mut model = visited(&format!("story={address}"));
+        apply(&mut model, Any::Page(Page::Window(Window::Form(Form::Narrow))));
+        assert!(model.run.beats().is_some_and(|beats| !beats.list.is_empty()), "{address}");
+        assert_eq!(count(&model, ".path-shaft") > 0, has_path, "{address}");
+    }
+}
+
+#[test]
 fn a_question_has_no_beats_and_no_path() {
     let mut model = visited("story=paxos-duel&step=2");
     for form in [Form::Wide, Form::Narrow] {
