@@ -94,3 +94,15 @@ test("the demo begins on the first page and links to the chapters, and the tour 
     await shows(page, "6A");
     await waitFor(page, () => globalThis.location.hash === "#tour=6a");
   }));
+
+test("at the end of the first story, the link to chapter 1 fits a phone's bar in two lines", () =>
+  withPage({ width: 360, height: 640, fresh: true }, async (page) => {
+    await open(page, { fragment: "#story=first-election&step=5", told: true });
+    const link = page.locator("a.next");
+    const lines = await link.evaluate((it) => {
+      const range = document.createRange();
+      range.selectNodeContents(it);
+      return range.getBoundingClientRect().height / parseFloat(getComputedStyle(it).lineHeight);
+    });
+    assert.ok(lines < 2.5, `${await link.textContent()}: ${lines} lines`);
+  }));

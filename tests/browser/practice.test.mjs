@@ -1,4 +1,4 @@
-// Practice: a round on a phone with its score and its mistakes, and the same by keyboard.
+// Practice: a round on a phone with its score and its mistakes, the same by keyboard, and problems.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -20,7 +20,7 @@ async function assertInSight(page, locator) {
 test("a round on a phone outlasts a reload and ends with its score, and its mistakes are kept", () =>
   withPage(phone, async (page) => {
     await open(page, { fragment: "#practice", told: true });
-    await button(topic(page, "Locks"), "Start").click();
+    await button(topic(page, "Queue"), "Start").click();
     let wrong = 0;
     for (let number = 1; number <= 10; number += 1) {
       await page.getByText(`Question ${number} of 10`).waitFor();
@@ -49,16 +49,16 @@ test("a round on a phone outlasts a reload and ends with its score, and its mist
     await started(page);
     await page.getByRole("heading", { name: `${10 - wrong} of 10 right` }).waitFor();
     await page.locator(".practice-head").getByRole("button").click();
-    await topic(page, "Locks").getByText(`${10 - wrong} right, ${wrong} wrong`).waitFor();
+    await topic(page, "Queue").getByText(`${10 - wrong} right, ${wrong} wrong`).waitFor();
     await assertAccessible(page);
-    await button(topic(page, "Locks"), "Repeat my mistakes").click();
+    await button(topic(page, "Queue"), "Repeat my mistakes").click();
     await page.getByText(`Question 1 of ${wrong}`).waitFor();
   }));
 
 test("a question is answered by keyboard, and both ways back from its run lead to the same place @quick", () =>
   withPage(laptop, async (page) => {
     await open(page, { fragment: "#practice", told: true });
-    await button(topic(page, "Raft"), "Start").press("Enter");
+    await button(topic(page, "Queue"), "Start").press("Enter");
     await focused(page, "practice-heading");
     await assertAccessible(page);
     await page.keyboard.press("Tab");
@@ -73,4 +73,42 @@ test("a question is answered by keyboard, and both ways back from its run lead t
     }
     await button(page, "Next question").press("Enter");
     await page.getByText("Question 2 of 10").waitFor();
+  }));
+
+test("a problem is ticked by keyboard, and its harm leads back to the same answer @quick", () =>
+  withPage(laptop, async (page) => {
+    await open(page, { fragment: "#problem=raft-win&seed=0", told: true });
+    await focused(page, "practice-heading");
+    await assertAccessible(page);
+    for (const row of await page.locator(".problem").getByRole("checkbox").all()) await row.press("Space");
+    await page.getByRole("button", { name: "Check: n1, n2, n3, n4, n5" }).press("Enter");
+    await focused(page, "practice-next");
+    await assertAccessible(page);
+    const texts = await page.locator(".problem-texts").innerText();
+    await button(page, "See what goes wrong").click();
+    await page.locator("#sentence", { hasText: "Suppose that" }).waitFor();
+    await button(page, "Back to practice").click();
+    assert.equal(await page.locator(".problem-texts").innerText(), texts);
+  }));
+
+test("on a phone, each kind of problem shows its whole picture, with targets of 44 pixels and text of 13", () =>
+  withPage({ ...phone, height: 664 }, async (page) => {
+    await open(page, { fragment: "#practice", told: true });
+    await page.locator(".practice-kinds a").first().waitFor();
+    const kinds = await page.locator(".practice-kinds a").evaluateAll((links) => links.map((link) => link.hash));
+    assert.equal(kinds.length, 10);
+    for (const kind of kinds) {
+      const before = await page.evaluate(() => document.querySelector(".problem h3")?.textContent ?? "");
+      await page.evaluate((hash) => (location.hash = hash), `${kind}&seed=0`);
+      await waitFor(page, (before) => (document.querySelector(".problem h3")?.textContent ?? before) !== before, before);
+      const faults = await page.evaluate(() => {
+        const all = (selector) => [...document.querySelectorAll(selector)];
+        const scrolls = (it) => it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1;
+        const isSmall = (it) => Math.min(it.offsetWidth, it.offsetHeight) < 44;
+        const isFine = (it) => it.textContent.trim() && parseFloat(getComputedStyle(it).fontSize) < 13;
+        const found = [...all(".problem-picture, .problem-texts").filter(scrolls), ...all(".problem button").filter(isSmall), ...all(".problem *").filter(isFine)];
+        return found.map((it) => `${it.className}: ${it.textContent}`);
+      });
+      assert.deepEqual(faults, [], kind);
+    }
   }));

@@ -29,7 +29,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         let own = exercise.for_student(&student);
         let (setting, reason) = (own.settings().first().copied(), "It seemed right.".to_owned());
         let moves = Vec::from_iter(a_move(&own, index, students));
-        let link = own.hand_in(&moves, HandIn { student, reason, setting, tries: 1 }).encode();
+        let link = own
+            .hand_in(&moves, HandIn { student, reason, setting, tries: 1, answers: None })
+            .encode();
         let folder = format!("Student {index}_{}_assignsubmission_onlinetext", 7_000 + index);
         archive.start_file(format!("{folder}/onlinetext.html"), SimpleFileOptions::default())?;
         write!(archive, "<html><body><p>https://example.edu/lockstep/#{link}</p></body></html>")?;

@@ -10,7 +10,7 @@
 pub const MAX_COLUMNS: usize = 100;
 
 /// The modules of the core, from the bottom to the top. Each may import those before it.
-pub const ORDER: [&str; 15] = [
+pub const ORDER: [&str; 16] = [
     "raft",
     "registry",
     "check",
@@ -22,6 +22,7 @@ pub const ORDER: [&str; 15] = [
     "comparison",
     "tuning",
     "exercise",
+    "problems",
     "list",
     "marking",
     "bench",
@@ -46,7 +47,7 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The page's features, from the top to the bottom. Each may import those after it.
-pub const PAGE_ORDER: [&str; 55] = [
+pub const PAGE_ORDER: [&str; 56] = [
     "browser",
     "app",
     "screens/backup",
@@ -55,6 +56,7 @@ pub const PAGE_ORDER: [&str; 55] = [
     "screens/marking",
     "screens/exercise_editor",
     "screens/practice",
+    "screens/problem",
     "screens/story_editor",
     "screens/catalogue",
     "screens/list",

@@ -52,8 +52,13 @@ fn handed_in() -> (Assignment, Scenario) {
     let exercise = exercise(r#""leader is n1", "value x is not 7", "told c1 is ok""#);
     let variant = exercise.variant(STUDENT);
     let moves = lose_answer().into_iter().map(|timed| variant.choice(&timed, exercise.config()));
-    let own =
-        HandIn { student: STUDENT.into(), reason: "<b>x</b>".into(), setting: None, tries: 3 };
+    let own = HandIn {
+        student: STUDENT.into(),
+        reason: "<b>x</b>".into(),
+        setting: None,
+        tries: 3,
+        answers: None,
+    };
     let link = exercise.for_student(STUDENT).hand_in(&moves.collect::<Vec<_>>(), own);
     (exercise, link)
 }

@@ -13,11 +13,13 @@ use lockstep_core::marking::{
     Class, Doubt, Entry, Homework, Judgement, Likeness, ListRefusal, ListRow, ListTable, Outcome,
     Table, Task, code_hand_in, linked_program,
 };
+use lockstep_core::problems::{Answer, Kind, Set, Work};
 use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Problem, Scenario, Wording, Wrong};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::words::English;
 
 /// Links that the page has made with version 1 of both formats. **They never change.**
 const PINNED_LIST: &str = include_str!("../lists/list.txt");
@@ -85,6 +87,7 @@ fn marked(list: &List, text: &str) -> (ListTable, Homework) {
         for link in links {
             let judgement = match &column.task {
                 Task::Exercise(exercise) => Judgement::new(exercise, &link),
+                Task::Problems(set) => Judgement::of_problems(set, &link),
                 Task::Code(test) => {
                     let failure = test.first_failure(&linked_program(&link).unwrap(), 0..test.runs);
                     test.judgement(&link, failure.as_ref())
@@ -94,6 +97,48 @@ fn marked(list: &List, text: &str) -> (ListTable, Homework) {
         }
     }
     (ListTable::new(&mut homework, &class), homework)
+}
+
+/// Answers a set's places in turn, each right or wrong as given.
+fn answers(set: &Set, student: &str, results: &[bool]) -> Scenario {
+    let mut work = Work::default();
+    for is_right in results {
+        let (place, tries) = work.next();
+        let right = set.problem(student, place, tries).deal(None, English).right;
+        work.add(Answer(right.0 ^ u32::from(!is_right)), *is_right);
+    }
+    set.hand_in(student, &work)
+}
+
+#[test]
+fn problems_are_dealt_again_for_the_number_in_the_link() {
+    let set = Set::new(vec![Kind::PaxosValue, Kind::MesiAccess], 3, 1).unwrap();
+    let other = Set::new(vec![Kind::PaxosValue, Kind::MesiAccess], 3, 2).unwrap();
+    let list = List::read(&list([Target::Problems(set.clone())]).link()).unwrap().unwrap();
+    let solved = answers(&set, "101", &[false, true, true, false, true]);
+    assert_eq!(Scenario::from_json(&solved.to_json()).unwrap(), solved);
+    let mut renamed = solved.clone();
+    renamed.hand_in.as_mut().unwrap().student = "104".into();
+    let lines = [
+        ("Ana,101", solved.clone()),
+        ("Bo,102", answers(&set, "102", &[true, false])),
+        ("Cy,103", answers(&set, "999", &[true; 3])),
+        ("Di,104", renamed),
+        ("Ed,105", answers(&other, "105", &[true; 3])),
+    ];
+    let lines = lines.map(|(student, part)| format!("{student},{}\n", link([part])));
+    let (table, homework) = marked(&list, &format!("name,student number,link\n{}", lines.concat()));
+    let result = |name| row(&table, name).cells[0].outcome.name();
+    assert_eq!(
+        ["Ana", "Bo", "Cy", "Di", "Ed"].map(result),
+        ["reached", "not reached", "wrong variant", "not reached", "nothing handed in"]
+    );
+    let csv = table.to_csv(&homework);
+    for part in
+        ["1. 3 problems", "Right: 3 of 3. Tries: 5.", "Right: 1 of 3. Tries: 2.", "number 999"]
+    {
+        assert!(csv.contains(part), "{part}: {csv}");
+    }
 }
 
 fn row<'a>(table: &'a ListTable, label: &str) -> &'a ListRow {

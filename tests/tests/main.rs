@@ -86,6 +86,7 @@ mod pbft;
 mod places;
 mod places_faults;
 mod places_latency;
+mod problems;
 mod progress;
 mod published;
 mod queries;

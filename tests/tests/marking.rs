@@ -30,7 +30,13 @@ fn crash(node: u8, time_us: u64) -> Timed {
 }
 
 fn hand_in(number: &str, moves: &[Timed]) -> Scenario {
-    let own = HandIn { student: number.into(), reason: "Because.".into(), setting: None, tries: 2 };
+    let own = HandIn {
+        student: number.into(),
+        reason: "Because.".into(),
+        setting: None,
+        tries: 2,
+        answers: None,
+    };
     exercise().for_student(number).hand_in(moves, own)
 }
 

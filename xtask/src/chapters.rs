@@ -68,9 +68,9 @@ fn of_block(book: &Book, block: &Block) -> Value {
 }
 
 fn of_card(Card { lab, lead, groups, .. }: &Card) -> Value {
-    let line = |Line { text, ties }: &Line| {
+    let line = |Line { text, ties, problems }: &Line| {
         let marker = ties.iter().find_map(|tie| tie.marker.as_ref());
-        json!({ "content": all(&text.inlines), "marker": marker })
+        json!({ "content": all(&text.inlines), "marker": marker, "problems": problems })
     };
     let group = |Group { name, has_extensions, lines }: &Group| {
         let lines = Vec::from_iter(lines.iter().map(line));

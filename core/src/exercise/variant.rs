@@ -28,7 +28,7 @@ fn student_rng(key: &str) -> Luck {
 
 /// Returns the seed of the student with this key. It is the same in every exercise, so that marking
 /// can tell whose seed a link has.
-pub(super) fn student_seed(key: &str) -> u64 {
+pub(crate) fn student_seed(key: &str) -> u64 {
     student_rng(key).draw(0, 0) >> 32
 }
 

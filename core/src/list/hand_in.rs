@@ -11,6 +11,7 @@
 use super::link::{Kind, check_count, checked_name, pack, unpack};
 use super::{Item, List, MAX_TASKS, Target};
 use crate::format::{Problem, Unit, Wrong};
+use crate::problems::Set;
 use crate::scenario::Scenario;
 use crate::scenario::link::{LONGEST_LINK, LONGEST_PAYLOAD, payload_in};
 
@@ -61,7 +62,13 @@ impl ListHandIn {
     /// Returns a list that opens each of the hand-ins.
     #[must_use]
     pub fn into_list(self) -> List {
-        let item = |part| Item { target: Target::Scenario(Box::new(part)), name: String::new() };
+        let item = |part: Scenario| {
+            // Answers hold no run, so their item is their set.
+            let set =
+                part.hand_in.as_ref().and_then(|it| Set::read(&it.answers.as_ref()?.set)?.ok());
+            let target = set.map_or_else(|| Target::Scenario(Box::new(part)), Target::Problems);
+            Item { target, name: String::new() }
+        };
         List { name: self.name, items: self.parts.into_iter().map(item).collect() }
     }
 

@@ -6,6 +6,7 @@ use crate::exercise::BuiltIn;
 use crate::format::word::shortened;
 use crate::lab::Lab;
 use crate::labs::code::Challenge;
+use crate::problems::Set;
 use crate::scenario::fragment::Fragment;
 use crate::scenario::gallery::{ShortLink, Story, Unknown};
 use crate::scenario::link::has_version;
@@ -38,6 +39,8 @@ pub enum Target {
     Chapter(String),
     /// The free play of a lab.
     Lab(Lab),
+    /// A set of problems, of which each student gets their own.
+    Problems(Set),
 }
 
 impl Target {
@@ -100,6 +103,9 @@ impl Target {
             let find = |name: &str| (!name.is_empty()).then(|| name.to_owned());
             return named.named(find).map(Self::Chapter).map_err(|name| unknown("chapter", &name));
         }
+        if let Some(set) = Set::read(link) {
+            return set.map(Self::Problems);
+        }
         if let Some(address) = Address::read(link) {
             return Ok(match address? {
                 Address::Story(story) => Self::Comparison(story),
@@ -144,6 +150,7 @@ impl Target {
             Self::Scenario(scenario) => scenario.encode(),
             Self::Chapter(slug) => ["learn=", slug].concat(),
             Self::Lab(lab) => ["lab=", lab.name()].concat(),
+            Self::Problems(set) => set.to_string(),
             Self::Script(fragment, _) | Self::Unknown(fragment, _) => fragment.clone(),
         }
     }
@@ -152,7 +159,7 @@ impl Target {
     #[must_use]
     pub fn is_task(&self) -> bool {
         match self {
-            Self::Exercise(_) | Self::Challenge(_) => true,
+            Self::Exercise(_) | Self::Challenge(_) | Self::Problems(_) => true,
             Self::Scenario(scenario) => scenario.exercise.is_some() && scenario.hand_in.is_none(),
             _ => false,
         }

@@ -155,7 +155,7 @@ impl CodeTest {
             .encode(),
         });
         let objection = code.is_none().then_some(Objection::Differs(Difference::Lab));
-        Judgement { objection, moves: None, setting: None, unmet: None, timing: None, code }
+        Judgement { objection, code, ..Judgement::default() }
     }
 }
 

@@ -7,7 +7,9 @@ use super::{CodeTest, Refusal, exercise_in};
 use crate::exercise::Assignment;
 use crate::labs::code::Challenge;
 use crate::list::{List, Target};
+use crate::problems::Set;
 use crate::scenario::Scenario;
+use crate::words::English;
 
 /// The exercises and challenges of a list. They come from the lecturer's link, never from a
 /// student's.
@@ -39,6 +41,8 @@ pub enum Task {
     Exercise(Box<Assignment>),
     /// A test of code.
     Code(CodeTest),
+    /// A set of problems.
+    Problems(Set),
 }
 
 /// The reason why a list cannot be marked against.
@@ -75,6 +79,7 @@ impl Homework {
                 (&Target::Challenge(challenge), _) => {
                     Task::Code(CodeTest::new(challenge, first_seed, runs))
                 }
+                (Target::Problems(set), _) => Task::Problems(set.clone()),
                 (_, Some(it)) => Task::Exercise(Box::new(exercise_in(&it).map_err(refused)?)),
                 (_, None) => continue,
             };
@@ -94,10 +99,17 @@ impl Homework {
         let column =
             Scenario::decode(link).ok().and_then(|link| match Challenge::of(&link.config) {
                 Some(challenge) => self.column_of_code(challenge),
-                None => self.column_of_moves(&link),
+                None => self.column_of_answers(&link).or_else(|| self.column_of_moves(&link)),
             });
         self.known.insert(link.to_owned(), column);
         column
+    }
+
+    fn column_of_answers(&self, link: &Scenario) -> Option<usize> {
+        let answered = Set::read(&link.hand_in.as_ref()?.answers.as_ref()?.set)?.ok()?;
+        self.columns
+            .iter()
+            .position(|it| matches!(&it.task, Task::Problems(set) if *set == answered))
     }
 
     fn column_of_code(&self, challenge: Challenge) -> Option<usize> {
@@ -129,7 +141,7 @@ impl Homework {
 }
 
 impl Column {
-    /// Returns the exercise, unless this is a challenge.
+    /// Returns the exercise, if this is one.
     #[must_use]
     pub fn exercise(&self) -> Option<&Assignment> {
         if let Task::Exercise(exercise) = &self.task { Some(exercise) } else { None }
@@ -148,6 +160,7 @@ impl Column {
             _ if !self.name.trim().is_empty() => self.name.trim(),
             Task::Exercise(exercise) => &exercise.start().title.english,
             Task::Code(test) => test.challenge.name(),
+            Task::Problems(set) => &set.title(English),
         };
         format!("{}. {title}", self.number).trim_end().to_owned()
     }

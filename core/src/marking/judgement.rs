@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use super::CodeJudgement;
+use super::{CodeJudgement, Score};
 use crate::analysis::goal::{Finding, setting_text};
 use crate::exercise::{Assignment, Attempt, Breach, Objection, Review};
 use crate::lab::{Choice, LabConfig, Timed};
@@ -16,7 +16,7 @@ use crate::sim::time::MILLISECOND_US;
 const DETAILS: [&str; 2] = ["by", "one_way"];
 
 /// The verified facts of one link.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Judgement {
     /// The reason why the link cannot count as it is.
     pub objection: Option<Objection>,
@@ -30,6 +30,8 @@ pub struct Judgement {
     pub(super) timing: Option<Vec<(u64, String)>>,
     /// The result of a [test](super::CodeTest) of the link's code.
     pub code: Option<CodeJudgement>,
+    /// The result of the link's answers to a set of problems.
+    pub score: Option<Score>,
 }
 
 /// One move.
@@ -97,15 +99,20 @@ impl Judgement {
             setting: attempt.setting.map(|(setting, value)| setting_text(setting, value)),
             unmet,
             timing,
-            code: None,
+            ..Self::default()
         }
     }
 
-    /// Tells whether the moves reach the goal, or the code passes; `None` if nothing was run.
+    /// Tells whether the moves reach the goal, the code passes, or all answers are right; `None` if
+    /// nothing was run.
     #[must_use]
     pub fn is_reached(&self) -> Option<bool> {
         let has_passed = self.code.as_ref().map(|code| code.failure.is_none());
-        self.unmet.as_ref().map(Vec::is_empty).or(has_passed)
+        self.unmet
+            .as_ref()
+            .map(Vec::is_empty)
+            .or(has_passed)
+            .or(self.score.map(|it| it.right == it.count))
     }
 }
 

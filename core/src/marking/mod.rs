@@ -18,6 +18,7 @@
 //! - `member`: the facts of an entry that can identify a student.
 //! - `name`: the comparison of names.
 //! - `order`: which of two hand-ins is the later one.
+//! - `problems`: homework in problems, which are dealt again.
 //! - `student`: which of a student's links counts.
 //! - `table`: rows, their outcomes and their order.
 
@@ -35,6 +36,7 @@ mod list_table;
 mod member;
 mod name;
 mod order;
+mod problems;
 pub mod read;
 mod student;
 mod table;
@@ -50,4 +52,5 @@ pub use flags::{Doubt, Flag, Likeness};
 pub use homework::{Column, Homework, ListRefusal, Task};
 pub use judgement::{Judgement, Move, UnmetLine};
 pub use list_table::{ListRow, ListTable};
+pub use problems::Score;
 pub use table::{Group, Outcome, Row, Table};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::flags::add_flags;
 use super::student::Student;
-use super::{Claim, Class, CodeJudgement, Doubt, Entry, Flag, Judgement, Missing, Move};
+use super::{Claim, Class, CodeJudgement, Doubt, Entry, Flag, Judgement, Missing, Move, Score};
 use crate::exercise::{Assignment, Breach, Difference, Objection, student_key};
 
 /// The marks of a class.
@@ -131,7 +131,7 @@ impl Table {
     }
 }
 
-/// Returns the row of each student, in their order. Without an exercise, the task is code.
+/// Returns the row of each student, in their order. Without an exercise, the task is code or problems.
 pub(super) fn rows(
     exercise: Option<&Assignment>,
     students: &[Student<'_>],
@@ -148,11 +148,16 @@ pub(super) fn rows(
             (Err(missing), ..) => Outcome::Missing(*missing),
             (Ok(_), None, _) => Outcome::NotMarked,
             (Ok(claim), Some(it), Some(owners)) => outcome(&entry, claim, it, owners),
+            (Ok(claim), Some(it), None) if it.score.is_some() => {
+                outcome(&entry, claim, it, &Owners::default())
+            }
             (Ok(_), Some(judgement), None) => code_outcome(judgement),
         };
         let mut doubts = student.doubts(offer, judgements);
         // Code has no variants, so another number does not change its result.
-        let has_other_number = exercise.is_none() && foreign_number(&entry).is_some();
+        let has_other_number = exercise.is_none()
+            && foreign_number(&entry).is_some()
+            && !matches!(outcome, Outcome::WrongNumber(_));
         doubts.extend(has_other_number.then_some(Doubt::OtherNumber));
         let code = judgement.and_then(|judgement| judgement.code.as_ref());
         doubts.extend(code.filter(|it| it.passes_only_old_test).map(|_| Doubt::OnlyOldTest));
@@ -203,6 +208,12 @@ impl Row {
     #[must_use]
     pub fn code(&self) -> Option<&CodeJudgement> {
         self.judgement.as_ref()?.code.as_ref()
+    }
+
+    /// Returns the result of its answers to a set of problems, if they have been judged.
+    #[must_use]
+    pub fn score(&self) -> Option<Score> {
+        self.judgement.as_ref()?.score
     }
 
     /// Returns the number of moves that the link allows, if its task differs in that.

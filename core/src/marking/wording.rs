@@ -6,7 +6,7 @@ use super::read::{
     MAX_CELLS, MAX_COLUMNS, MAX_ENTRIES, MAX_FILE_BYTES, MAX_SUBMISSIONS, MAX_UNPACKED_BYTES,
     ReadError,
 };
-use super::{Damage, Doubt, Flag, Likeness, ListRow, Missing, Move, Named, Outcome, Row};
+use super::{Damage, Doubt, Flag, Likeness, ListRow, Missing, Move, Named, Outcome, Row, Score};
 use crate::exercise::{Assignment, Breach, Difference};
 use crate::labs::code::search::Answers;
 
@@ -24,9 +24,7 @@ pub fn cause(
     Some(match &row.outcome {
         Outcome::Reached | Outcome::NotReached | Outcome::NotMarked => return None,
         Outcome::Passed | Outcome::Failed | Outcome::NoCode => return code_cause(language, row),
-        Outcome::WrongNumber(None) => {
-            say!(language, "The link was made for number {number}.", number)
-        }
+        Outcome::WrongNumber(None) => other_number(language, row),
         Outcome::WrongNumber(Some(owner)) => say!(
             language,
             "The link was made for number {number}, which belongs to {owner}.",
@@ -53,7 +51,7 @@ pub fn cause(
             breach(language, *it, row.moves().unwrap_or_default(), exercise, a_move)
         }
         Outcome::TooLarge => say!(language, "The moves make the run too large to be judged."),
-        Outcome::NoStudent => say!(language, "The link belongs to no student's variant."),
+        Outcome::NoStudent => no_student(language),
         Outcome::Missing(missing) => return missing_cause(language, row, *missing),
     })
 }
@@ -108,8 +106,26 @@ pub fn code_cause(language: impl Translator, row: &Row) -> Option<String> {
     match row.outcome {
         Outcome::NoCode => Some(say!(language, "The link holds no code.")),
         Outcome::Missing(missing) => missing_cause(language, row, missing),
+        Outcome::WrongNumber(_) => Some(other_number(language, row)),
+        Outcome::NoStudent => Some(no_student(language)),
+        _ if let Some(score) = row.score() => Some(self::score(language, score)),
         _ => Some(row.code()?.failure.as_ref()?.sentence.clone()),
     }
+}
+
+/// Says how many problems are answered right, and in how many tries.
+#[must_use]
+pub fn score(language: impl Translator, Score { right, count, tries }: Score) -> String {
+    say!(language, "Right: {right} of {count}. Tries: {tries}.", right, count, tries)
+}
+
+fn other_number(language: impl Translator, row: &Row) -> String {
+    let number = row.entry.link_number().unwrap_or_default();
+    say!(language, "The link was made for number {number}.", number)
+}
+
+fn no_student(language: impl Translator) -> String {
+    say!(language, "The link belongs to no student's variant.")
 }
 
 fn missing_cause(language: impl Translator, row: &Row, missing: Missing) -> Option<String> {

@@ -186,6 +186,8 @@ pub(crate) enum ExerciseFact {
     /// The student number, the reason and the number of tries.
     HandIn(String, String, u16),
     NamedSetting(#[serde(with = "compact")] u16, u64),
+    /// The address of a set of problems, and the tries and the answer at each place.
+    Answers(String, Vec<(u16, u32)>),
 }
 
 /// A choice in a link: the microseconds since the previous choice, the steps taken at its time, and

@@ -64,6 +64,8 @@ pub enum Part {
     Learners,
     /// The records of a transaction in memory and on disk.
     Records,
+    /// The messages in flight.
+    Messages,
 }
 
 impl Part {
@@ -124,8 +126,8 @@ impl Lab {
     pub const fn parts(self) -> &'static [Part] {
         use Part::{
             Applied, Awaited, Copies, Followers, Graph, Heartbeats, Hits, Keeper, Key, Learners,
-            Leases, Logs, Readings, Records, Roles, Scripts, Servers, StateDiagram, States, Store,
-            Switches, Terms, Timers, Times, Tokens, Unused,
+            Leases, Logs, Messages, Readings, Records, Roles, Scripts, Servers, StateDiagram,
+            States, Store, Switches, Terms, Timers, Times, Tokens, Unused,
         };
         match self {
             Self::Raft => {
@@ -139,7 +141,7 @@ impl Lab {
                 &[Terms, Timers, Followers, Heartbeats, Logs, Leases, States, Times, Key]
             }
             Self::Generals => &[Times],
-            Self::Paxos => &[Learners, Key],
+            Self::Paxos => &[Learners, Key, Messages],
             Self::Commit => &[Records, Times, Key],
             Self::Quorums => &[Readings, Unused],
             _ => &[],

@@ -49,6 +49,12 @@ pub enum Picture {
     Versions,
     /// One sequence number at each replica of PBFT, with the reports of a view change.
     Votes,
+    /// Raft's logs as rows of terms, with the votes of an election.
+    Logs,
+    /// The words of one line in each cache.
+    Words,
+    /// The latest accesses to the locks' store, in their order.
+    Schedule,
 }
 
 impl Picture {
@@ -75,14 +81,20 @@ impl Picture {
             Self::Members => "members",
             Self::Versions => "versions",
             Self::Votes => "votes",
+            Self::Logs => "logs",
+            Self::Words => "words",
+            Self::Schedule => "schedule",
         }
     }
 
     /// Tells whether it is a close-up, which draws one subject and no messages.
     #[must_use]
     pub const fn is_closeup(self) -> bool {
-        use Picture::{History, Leases, Members, Sessions, Versions, Votes};
-        matches!(self, Sessions | Leases | History | Members | Versions | Votes)
+        use Picture::{History, Leases, Logs, Members, Schedule, Sessions, Versions, Votes, Words};
+        matches!(
+            self,
+            Sessions | Leases | History | Members | Versions | Votes | Logs | Words | Schedule
+        )
     }
 }
 
@@ -134,11 +146,18 @@ impl Lab {
                 Picture::Leases,
                 Picture::History,
                 Picture::Members,
+                Picture::Logs,
             ],
             Self::Quorums => &[Picture::Versions, Picture::History],
             Self::Pbft => &[Picture::Votes, Picture::History],
-            Self::Locks => &[Picture::Locks, Picture::Servers, Picture::Folded, Picture::Lease],
-            Self::Cache => &[Picture::States, Picture::AllStates, Picture::Cards],
+            Self::Locks => &[
+                Picture::Locks,
+                Picture::Servers,
+                Picture::Folded,
+                Picture::Lease,
+                Picture::Schedule,
+            ],
+            Self::Cache => &[Picture::States, Picture::AllStates, Picture::Cards, Picture::Words],
             Self::Brokers => &[Picture::Lines, Picture::Ring],
             Self::Detectors => &[Picture::Pair, Picture::Everyone],
             _ => &[],

@@ -13,7 +13,7 @@ use super::link::{LONGEST_LINK, payload_in};
 use super::repair::{sifted, unescaped};
 
 /// The words that an address can begin with.
-const KEYS: [&str; 16] = [
+const KEYS: [&str; 18] = [
     "compare",
     "course",
     "demo",
@@ -27,6 +27,8 @@ const KEYS: [&str; 16] = [
     "logs",
     "marking",
     "practice",
+    "problem",
+    "problems",
     "story",
     "tour",
     "write",

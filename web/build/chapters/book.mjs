@@ -20,7 +20,7 @@ import "../../runtime/paths.js";
  * @typedef {{ kind: "question", text: string, story: string, step: number, answers: { text: string, reason: string, isRight: boolean }[] }} Question
  * @typedef {{ kind: "heading", text: string, anchor: string }} Heading
  *
- * @typedef {{ content: Inline[], marker: string | null }} CardLine `marker` is its first one, as `LAB/NAME`
+ * @typedef {{ content: Inline[], marker: string | null, problems: string | null }} CardLine `marker` is its first one, as `LAB/NAME`, and `problems` an address
  * @typedef {{ kind: "card", lab: string, lead: string, groups: { name: string, hasExtensions: boolean, lines: CardLine[] }[] }} Card
  *
  * @typedef {Figure | Question | Heading | Card

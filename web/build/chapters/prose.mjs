@@ -11,7 +11,7 @@ import { anchorOf, figuresOf, optionsOf } from "./book.mjs";
  * @property {(fragment: string) => string} linkTo returns the address for a fragment of the first page, such as `#story=split-vote`
  * @property {string} root the way from the chapter's page to the site's first page
  * @property {string[]} stills one for each figure, or none in the development build
- * @property {string} wayOn the card of the next chapter, which follows the last question
+ * @property {string} wayOn the card of the next chapter, which follows the last question, or the link to the chapter's problems
  */
 
 /** The colon between an item's link and its sentence, in any language. */
@@ -68,9 +68,10 @@ export const proseOf = (blocks, { terms, words, linkTo, root, stills, wayOn }) =
    */
   const protocol = ({ lab, lead, groups }) => {
     /** @param {import("./book.mjs").CardLine} rule */
-    const item = ({ content, marker }) => {
+    const item = ({ content, marker, problems }) => {
       const code = marker ? ` <a class="to-code" href="${root}source/${marker.replace("/", ".html#rule-")}">${words.code}</a>` : "";
-      return `<li><p>${line(content)}${code}</p></li>`;
+      const practise = problems ? ` <a class="to-code" href="${escaped(linkTo(`#${problems}`))}">${words.practise}</a>` : "";
+      return `<li><p>${line(content)}${code}${practise}</p></li>`;
     };
     const sections = groups.map(({ name, hasExtensions, lines }) => {
       const tag = hasExtensions ? "ul" : "ol";
@@ -128,14 +129,17 @@ export const proseOf = (blocks, { terms, words, linkTo, root, stills, wayOn }) =
   };
 
   const [lastQuestion, lastList] = ["question", "list"].map((wanted) => blocks.findLast(({ kind }) => kind === wanted));
+  /** @type {(inline: Inline) => boolean} */
+  const leadsToProblems = (inline) => typeof inline !== "string" && inline.kind === "link" && inline.address.startsWith("#problem=");
+  const problems = blocks.find((block) => block.kind === "paragraph" && block.content.every(leadsToProblems));
   return blocks
     .map((block) => {
       if (block.kind === "heading") return `<h2 id="${block.anchor}">${escaped(block.text)}</h2>`;
-      if (block.kind === "paragraph") return `<p>${line(block.content)}</p>`;
+      if (block.kind === "paragraph") return block === problems ? `<p class="chapter-problems">${line(block.content)}</p>${wayOn}` : `<p>${line(block.content)}</p>`;
       if (block.kind === "table") return table(block.rows);
       if (block.kind === "card") return protocol(block);
       if (block.kind === "figure") return figure(block);
-      if (block.kind === "question") return question(block) + (block === lastQuestion ? wayOn : "");
+      if (block.kind === "question") return question(block) + (block === lastQuestion && !problems ? wayOn : "");
       if (block === lastList) return `<ul class="chapter-cards">${block.items.map(card).join("")}</ul>`;
       const tag = block.isOrdered ? "ol" : "ul";
       return `<${tag}>${block.items.map((item) => `<li>${line(item)}</li>`).join("")}</${tag}>`;

@@ -25,6 +25,7 @@ export const wordsIn = (translations) => {
     ways: [translated("Consensus alone"), translated("Short way to the system")],
     shortcuts: [translated("For consensus alone, go on with:"), translated("Or take the short way to the whole system, and go on with:")],
     code: translated("its code"),
+    practise: translated("Practise it"),
     aboutCard: translated("To see each line light up as it fires, and to break it, open Details › Protocol:"),
     start: translated("Start reading"),
     resume: translated("Continue reading"),

@@ -40,6 +40,8 @@ pub struct Line {
     pub text: Prose,
     /// The places in the code that it stands for.
     pub ties: Vec<Tie>,
+    /// The address of the problems that practise it, without `#`.
+    pub problems: Option<String>,
 }
 
 /// A marker in the protocol's code, with the planted bugs that break its rule.
@@ -108,11 +110,15 @@ fn line(lab: &str, mut text: Prose) -> Result<Line, Mistake> {
     if !text.inlines.iter().all(|it| matches!(it, Inline::Text(_) | Inline::Strong(_))) {
         return Err(mistake("a line has only plain and bold text"));
     }
+    let (ties, problems) = match ties.split_once("; #") {
+        Some((ties, address)) => (ties, Some(address.to_owned())),
+        None => (&*ties, None),
+    };
     let ties = ties.split(';').map(|written| tie(lab, written)).collect::<Option<_>>();
     let ties = ties.ok_or_else(|| mistake("a tie is like `marker`, `marker: bug` or `: bug`"))?;
     let sentence = text.markdown.split('`').next().unwrap_or_default();
     text.markdown.truncate(sentence.trim_end().len());
-    Ok(Line { text, ties })
+    Ok(Line { text, ties, problems })
 }
 
 fn tie(lab: &str, written: &str) -> Option<Tie> {

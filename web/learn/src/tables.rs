@@ -80,7 +80,7 @@ pub fn cards(book: &Book) -> String {
     let tie = |Tie { marker, bugs }: &Tie| format!("Tie {{ marker: {marker:?}, bugs: &{bugs:?} }}");
     let line = |line: &Line| {
         let (text, ties) = (text(Kind::Card, &line.text.markdown), line.ties.iter().map(tie));
-        format!("Line {{ text: {text}, ties: &{} }}", array(ties))
+        format!("Line {{ text: {text}, ties: &{}, problems: {:?} }}", array(ties), line.problems)
     };
     let group = |Group { name, has_extensions, lines }: &Group| {
         let (name, lines) = (text(Kind::Card, name), array(lines.iter().map(line)));

@@ -40,7 +40,7 @@ fn subject_and_part(model: &Model, language: Language) -> (String, &'static str)
         Screen::Search(text) => (Some(say!(language, "Search: {text}")), ""),
         Screen::Course => (None, tr!(language, "A course in distributed systems")),
         Screen::Exercises => (None, exercise::list::heading(language)),
-        Screen::Practice => (None, tr!(language, "Practice questions")),
+        Screen::Practice | Screen::Problems(_) => (None, tr!(language, "Practice questions")),
         Screen::Marking => (None, tr!(language, "Mark a class")),
         Screen::Comparison(_) => {
             let question = model.comparison.as_ref().map(|it| it.question(language).to_owned());

@@ -16,6 +16,7 @@ pub mod list;
 pub mod marking;
 pub mod paper;
 pub mod practice;
+pub mod problem;
 pub mod recording;
 pub mod screen;
 pub mod side_by_side;

@@ -25,6 +25,8 @@ pub enum Screen {
     /// The list of exercises.
     Exercises,
     Practice,
+    /// Practice, with the problems that this fragment asks for.
+    Problems(String),
     Marking,
     /// The comparison of protocols whose address has this fragment.
     Comparison(String),
@@ -59,6 +61,12 @@ impl Screen {
         )
     }
 
+    /// Tells whether it is practice, at any of its addresses.
+    #[must_use]
+    pub const fn is_practice(&self) -> bool {
+        matches!(self, Self::Practice | Self::Problems(_))
+    }
+
     /// Returns the name in `history.state`. Browsers hold these names, so they never change.
     #[must_use]
     pub const fn name(&self) -> &'static str {
@@ -72,6 +80,7 @@ impl Screen {
             Self::Course => "course",
             Self::Exercises => "exercises",
             Self::Practice => "practice",
+            Self::Problems(_) => "problems",
             Self::Marking => "marking",
             Self::Comparison(_) => "comparison",
             Self::Logs => "logs",
@@ -90,7 +99,9 @@ impl Screen {
                 .into_iter()
                 .chain(form_urlencoded::byte_serialize(text.as_bytes()))
                 .collect(),
-            Self::Comparison(fragment) | Self::List(fragment) => fragment.clone(),
+            Self::Comparison(fragment) | Self::List(fragment) | Self::Problems(fragment) => {
+                fragment.clone()
+            }
             Self::Go(link) if !link.is_empty() => ["go=", link].concat(),
             _ => self.name().to_owned(),
         }
@@ -111,6 +122,7 @@ impl Screen {
             "course" => Some(Self::Course),
             "exercises" => Some(Self::Exercises),
             "practice" => Some(Self::Practice),
+            "problem" | "problems" => Some(Self::Problems(fragment.to_string())),
             "marking" => Some(Self::Marking),
             "logs" => Some(Self::Logs),
             "go" => Some(Self::Go(text.to_owned())),

@@ -92,6 +92,8 @@ pub struct Question {
     pub setting: Option<String>,
     /// Whether the picture is shown before the answer.
     pub shows_picture: bool,
+    /// The number of the next step's sentences that explain the answer; `None` keeps all.
+    pub sentences: Option<u32>,
 }
 
 /// The rule that decided a step.
@@ -227,11 +229,12 @@ impl Listing {
 
 impl Question {
     fn parse(value: &jsonc_parser::ast::Value<'_>) -> Result<Self, Mistake> {
-        let mut fields = Fields::of(value, &["step", "setting", "picture"])?;
+        let mut fields = Fields::of(value, &["step", "setting", "picture", "sentences"])?;
         Ok(Self {
             step: fields.required("step", fields::number)?,
             setting: fields.optional("setting", fields::text)?,
             shows_picture: fields.optional("picture", fields::switch)?.unwrap_or(true),
+            sentences: fields.optional("sentences", fields::number)?,
         })
     }
 }

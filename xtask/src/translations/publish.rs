@@ -32,7 +32,7 @@ const VIEWER: &str = "viewer";
 const REST: &str = "rest";
 
 /// The folders whose texts neither a story nor a shared run shows before the lazy UI has loaded.
-const LATER: [&str; 22] = [
+const LATER: [&str; 23] = [
     "cards",
     "catalogue",
     "closeups",
@@ -49,6 +49,7 @@ const LATER: [&str; 22] = [
     "metrics",
     "paper",
     "practice",
+    "problem",
     "quiz",
     "recording",
     "rules",
@@ -139,7 +140,7 @@ fn part_of<'a>(
             {
                 REST
             }
-            ["core", "logs", ..] | ["core", "src", "marking", ..] => REST,
+            ["core", "logs", ..] | ["core", "src", "marking" | "problems", ..] => REST,
             [_, "src", "labs", folder, ..] => labs.get(folder).map_or(VIEWER, String::as_str),
             _ => VIEWER,
         }

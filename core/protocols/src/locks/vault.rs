@@ -98,6 +98,8 @@ pub struct Vault {
     knows_orders: bool,
     /// The last order that each client has sold. A client works on one order at a time.
     sold: LiteMap<Owner, Sale>,
+    /// Whether the last request has repeated a write. Only pictures read it.
+    has_seen_repeat: bool,
 }
 
 impl Vault {
@@ -112,6 +114,7 @@ impl Vault {
             last: LiteMap::new(),
             knows_orders: false,
             sold: LiteMap::new(),
+            has_seen_repeat: false,
             record: SharedList::default(),
             refused: 0,
         }
@@ -146,6 +149,12 @@ impl Vault {
     #[must_use]
     pub const fn refused(&self) -> u64 {
         self.refused
+    }
+
+    /// Tells whether the last request has repeated a write, which the vault has only confirmed.
+    #[must_use]
+    pub const fn has_seen_repeat(&self) -> bool {
+        self.has_seen_repeat
     }
 
     /// Switches the detection of duplicate orders on or off.
@@ -266,6 +275,7 @@ impl Vault {
         access: &Access,
         context: &mut LockContext<'_, S>,
     ) -> Option<Verdict> {
+        self.has_seen_repeat = access.writes.is_some();
         if let Some((last, verdict)) = self.last.get(&owner)
             && number <= *last
         {
@@ -279,6 +289,7 @@ impl Vault {
             self.last.insert(owner, (number, Verdict::Wrote));
             return Some(Verdict::Wrote);
         }
+        self.has_seen_repeat = false;
         let verdict = self.take(access);
         if let (Some(sale), Verdict::Wrote) = (access.sale, verdict) {
             self.sold.insert(owner, sale);

@@ -8,10 +8,12 @@ use std::path::{Path, is_separator};
 use lockstep_core::comparison::Address;
 use lockstep_core::list::{List, ListHandIn};
 use lockstep_core::marking::linked_scenario;
+use lockstep_core::problems::Request;
 use lockstep_core::scenario::fragment::{Fragment, link_in_file};
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::scenario::json::LONGEST_FILE;
 use lockstep_core::scenario::{Origin, Scenario, Wrong};
+use lockstep_core::words::English;
 
 use crate::failure::Failure;
 use crate::go::Binary;
@@ -141,6 +143,10 @@ fn read_link(argument: &str) -> Result<Scenario, Failure> {
     if let Some(short) = ShortLink::read(argument) {
         let unknown = |unknown| Failure::Input(format!("link: {unknown}"));
         return short.map(ShortLink::scenario).map_err(unknown);
+    }
+    if let Some(request) = Request::read(argument) {
+        let request = request.map_err(|problem| Failure::Input(problem.to_string()))?;
+        return Ok(request.first(1).deal(None, English).scenario);
     }
     match Fragment::read(argument).map(|fragment| fragment.key) {
         Some("exercise") => {

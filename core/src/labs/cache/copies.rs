@@ -95,6 +95,9 @@ pub struct OperationView {
     /// Whether the operation reads or writes a word. Only such operations can miss.
     #[serde(skip)]
     pub is_access: bool,
+    /// The index of that word in the line.
+    #[serde(skip)]
+    pub word: Option<u8>,
 }
 
 /// A lease: the time for which a node may use the copies that it got from a home.
@@ -221,5 +224,6 @@ fn operation_view(operated: &Operated) -> OperationView {
         value,
         hit,
         is_access: operation.address().is_some(),
+        word: operation.address().map(|address| address.word),
     }
 }

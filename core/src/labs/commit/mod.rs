@@ -68,6 +68,8 @@ declare! {
         /// A participant that takes over proposes abort whatever the acceptors report (against
         /// rule P2c of *Paxos Made Simple*).
         VotesIgnored = Named::new("takeover_ignores_votes"),
+        /// A prepared participant commits when it loses touch with the coordinator.
+        CommitsAlone = Named::new("prepared_commits_alone"),
     }
     /// A check.
     Check: Property {
@@ -176,6 +178,7 @@ stories! {
         "commit-bug-commit-applied-twice",
         "commit-bug-vote-deadline-truncated",
         "commit-bug-takeover-ignores-votes",
+        "commit-bug-prepared-commits-alone",
     ],
 }
 

@@ -24,7 +24,7 @@ use crate::labs::locks::protocol::command::{Action, Cause, Edge};
 use crate::labs::locks::protocol::journal::What;
 use crate::labs::locks::protocol::payload::Verdict;
 use crate::labs::locks::protocol::table::LockTable;
-use crate::labs::locks::protocol::vault::Vault;
+use crate::labs::locks::protocol::vault::{Accessed, Vault};
 use crate::labs::locks::protocol::{Owner, Token};
 use crate::raft::Participant;
 use crate::raft::log::{Index, Payload};
@@ -34,7 +34,7 @@ use crate::sim::world::{Node, World};
 
 /// The number of recent journal lines that are searched for the latest abort.
 const LATEST_LINES: usize = 64;
-/// How many of the store's latest accesses are searched for a refusal.
+/// How many of the store's latest accesses are listed, and searched for a refusal.
 const LATEST_ACCESSES: usize = 16;
 
 /// The view of the lock manager.
@@ -205,6 +205,12 @@ pub struct VaultView {
     /// The latest refusal, until that resource is written again.
     #[serde(skip)]
     pub refusal: Option<RefusalView>,
+    /// The latest accesses, oldest first.
+    #[serde(skip)]
+    pub latest: Vec<Accessed>,
+    /// Whether the last request has repeated a write, which the vault has only confirmed.
+    #[serde(skip)]
+    pub has_seen_repeat: bool,
 }
 
 /// An access that the store refused.
@@ -500,20 +506,25 @@ fn vault_view((node, seat): (NodeId, &LabNode), vault: &Vault, names: Names) -> 
         accepted: vault.record().len() as u64 - vault.refused(),
         refused: vault.refused(),
         refusal: refusal(vault, names),
+        latest: latest(vault).cloned().collect(),
+        has_seen_repeat: vault.has_seen_repeat(),
     }
 }
 
+fn latest(vault: &Vault) -> impl Iterator<Item = &Accessed> {
+    vault.record().iter_from(vault.record().len().saturating_sub(LATEST_ACCESSES))
+}
+
 fn refusal(vault: &Vault, names: Names) -> Option<RefusalView> {
-    let record = vault.record();
-    let mut latest = None;
-    for one in record.iter_from(record.len().saturating_sub(LATEST_ACCESSES)) {
+    let mut last = None;
+    for one in latest(vault) {
         if !one.verdict.is_accepted() {
-            latest = Some(one);
+            last = Some(one);
         } else if one.verdict == Verdict::Wrote {
-            latest = latest.filter(|refused| refused.access.resource != one.access.resource);
+            last = last.filter(|refused| refused.access.resource != one.access.resource);
         }
     }
-    let one = latest?;
+    let one = last?;
     let client = names.name(one.owner.node()?);
     Some(RefusalView { client, token: one.access.token, verdict: one.verdict })
 }

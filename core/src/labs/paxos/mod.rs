@@ -68,6 +68,8 @@ declare! {
         VotesCountedByValue = Named::new("votes_counted_by_value"),
         /// After a restart, a server counts its learned slots as applied, but has an empty store.
         StoreNotRebuilt = Named::new("store_not_rebuilt"),
+        /// A proposer keeps its own value, whatever votes the promises report.
+        OwnValueKept = Named::new("own_value_kept"),
     }
     /// A check.
     Check: Property {
@@ -157,6 +159,7 @@ stories! {
         "paxos-bug-first-vote-adopted",
         "paxos-bug-votes-counted-by-value",
         "paxos-bug-store-not-rebuilt",
+        "paxos-bug-own-value-kept",
     ],
 }
 

@@ -35,6 +35,7 @@ pub(in crate::marking) fn task(scenario: &Scenario) -> u64 {
         digest.text(&exercise.task.english);
         exercise.goal.iter().for_each(|line| digest.text(&line.condition));
     }
+    scenario.hand_in.iter().flat_map(|it| &it.answers).for_each(|it| digest.text(&it.set));
     Challenge::of(&scenario.config).iter().for_each(|challenge| digest.text(challenge.name()));
     digest.value()
 }

@@ -1,6 +1,6 @@
 //! Exercises and hand-ins as the facts of a link.
 
-use super::{Exercise, HandIn, MoveKind, Permission, Requirement};
+use super::{Answers, Exercise, HandIn, MoveKind, Permission, Requirement};
 use crate::lab::numbered::AnySetting;
 use crate::registry::facts::ExerciseFact as Fact;
 use crate::scenario::link::{short, wording};
@@ -28,9 +28,10 @@ pub(in crate::scenario) fn exercise_facts(scenario: &Scenario) -> Vec<Fact> {
         facts.extend(vary.value.map(Fact::Value));
         facts.extend(vary.has_common_seed.then_some(Fact::CommonSeed));
     }
-    if let Some(HandIn { student, reason, setting, tries }) = scenario.hand_in.as_deref() {
+    if let Some(HandIn { student, reason, setting, tries, answers }) = scenario.hand_in.as_deref() {
         facts.push(Fact::HandIn(student.clone(), reason.clone(), *tries));
         facts.extend(setting.map(|(setting, value)| Fact::NamedSetting(setting.number(), value)));
+        facts.extend(answers.clone().map(|it| Fact::Answers(it.set, it.places)));
     }
     facts
 }
@@ -60,7 +61,12 @@ pub(in crate::scenario) fn set_exercise(scenario: &mut Scenario, fact: Fact) -> 
         Fact::Value(value) => exercise(scenario).vary.value = Some(value),
         Fact::CommonSeed => exercise(scenario).vary.has_common_seed = true,
         Fact::HandIn(student, reason, tries) => {
-            scenario.hand_in = Some(Box::new(HandIn { student, reason, setting: None, tries }));
+            scenario.hand_in =
+                Some(Box::new(HandIn { student, reason, tries, ..HandIn::default() }));
+        }
+        Fact::Answers(set, places) => {
+            scenario.hand_in.as_mut().ok_or(Wrong::Altered)?.answers =
+                Some(Answers { set, places });
         }
         Fact::NamedSetting(setting, value) => {
             let setting = AnySetting::numbered(setting).ok_or(Wrong::Newer)?;

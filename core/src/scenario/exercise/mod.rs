@@ -28,6 +28,8 @@ pub const MAX_GOAL_LINES: usize = 12;
 pub const MAX_EXERCISE_US: u64 = 60 * SECOND_US;
 /// The longest student number, in characters.
 pub const MAX_STUDENT_CHARS: usize = 40;
+/// The most problems of a set.
+pub const MAX_PROBLEMS: usize = 20;
 /// The longest reason in a hand-in, in characters.
 pub const MAX_REASON_CHARS: usize = 1_000;
 /// The longest condition or description of a goal line, in characters.
@@ -106,6 +108,17 @@ pub struct HandIn {
     pub setting: Option<(AnySetting, u64)>,
     /// The number of attempts that the student reports.
     pub tries: u16,
+    /// The answers, if the task is a set of problems.
+    pub answers: Option<Answers>,
+}
+
+/// A student's answers to a set of problems.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Answers {
+    /// The address of the set.
+    pub set: String,
+    /// For each place from the first on: the number of tries, and the picks of the last as bits.
+    pub places: Vec<(u16, u32)>,
 }
 
 impl Permission {
@@ -165,6 +178,11 @@ impl Scenario {
 
     /// Checks the sizes and bounds of the exercise and the hand-in.
     pub(super) fn check_exercise(&self) -> Result<(), Problem> {
+        let answers = self.hand_in.as_ref().and_then(|it| it.answers.as_ref());
+        if let Some(Answers { set, places }) = answers {
+            check_length("hand_in.problems", set, LONGEST_CAPTION)?;
+            counts("hand_in.answers", places.len(), MAX_PROBLEMS, Unit::Choices)?;
+        }
         if let Some(HandIn { student, reason, setting, .. }) = self.hand_in.as_deref() {
             check_length("hand_in.student", student, MAX_STUDENT_CHARS)?;
             check_length("hand_in.reason", reason, MAX_REASON_CHARS)?;
@@ -178,8 +196,9 @@ impl Scenario {
         }
         let Some(Exercise { task, allow, goal, fewest_moves, vary }) = self.exercise.as_deref()
         else {
-            // Code is handed in for its challenge, and needs no exercise.
-            let needs_exercise = self.hand_in.is_some() && self.config.program().is_none();
+            // Code is handed in for its challenge, and answers for their set.
+            let needs_exercise =
+                self.hand_in.is_some() && self.config.program().is_none() && answers.is_none();
             return if needs_exercise { Err(no_exercise()) } else { Ok(()) };
         };
         counts("exercise.task", task.english.len(), usize::MAX, Unit::Characters)?;

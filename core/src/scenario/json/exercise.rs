@@ -8,9 +8,9 @@ use crate::format::text::duration;
 use crate::format::word::meant;
 use crate::lab::{LabConfig, Names};
 use crate::scenario::exercise::{
-    Allowed, Exercise, HandIn, MoveKind, Permission, Requirement, Variation,
+    Allowed, Answers, Exercise, HandIn, MoveKind, Permission, Requirement, Variation,
 };
-use crate::scenario::{Problem, Wrong};
+use crate::scenario::{Kind, Problem, Wrong};
 use crate::sim::process::NodeId;
 
 pub(super) fn read_exercise(reader: &Reader<'_>, config: &LabConfig) -> Result<Exercise, Problem> {
@@ -94,6 +94,15 @@ pub(super) fn read_hand_in(reader: &Reader<'_>, config: &LabConfig) -> Result<Ha
         let setting = settings::named(&name, config.lab())?;
         hand_in.setting = Some((setting, settings::value(setting, &fields.require("to")?)?));
     }
+    if let Some(set) = fields.get("problems") {
+        let place = |pair: Reader<'_>| {
+            let [tries, answer] = pair.tuple(Kind::List)?;
+            Ok((tries.narrow()?, answer.narrow()?))
+        };
+        let places = fields.require("answers")?.list()?.into_iter().map(place);
+        let places = places.collect::<Result<_, Problem>>()?;
+        hand_in.answers = Some(Answers { set: text(&set)?, places });
+    }
     fields.finish()?;
     Ok(hand_in)
 }
@@ -137,12 +146,14 @@ pub(super) fn write_exercise(exercise: &Exercise, names: Names) -> Value {
     ])
 }
 
-pub(super) fn write_hand_in(HandIn { student, reason, setting, tries }: &HandIn) -> Value {
+pub(super) fn write_hand_in(HandIn { student, reason, setting, tries, answers }: &HandIn) -> Value {
     object([
         ("student", Some(json!(student))),
         ("reason", (!reason.is_empty()).then(|| json!(reason))),
         ("tries", (*tries > 0).then(|| json!(tries))),
         ("setting", setting.map(|(setting, _)| json!(setting.name()))),
         ("to", setting.map(|(setting, value)| settings::spelled(setting, value))),
+        ("problems", answers.as_ref().map(|it| json!(it.set))),
+        ("answers", answers.as_ref().map(|it| json!(it.places))),
     ])
 }

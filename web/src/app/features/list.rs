@@ -140,6 +140,7 @@ fn locate(model: &mut Model, effects: &mut Vec<Effect>) -> bool {
         (Screen::Comparison(address), Target::Comparison(_) | Target::Script(..)) => {
             address == fragment || edited.as_deref() == Some(fragment)
         }
+        (Screen::Problems(address), Target::Problems(_)) => address == fragment,
         _ => shows_run && is_run_of(model, target),
     };
     if is_due && following.locate(&is_open) {
@@ -216,7 +217,9 @@ pub(crate) fn gather(model: &mut Model) -> Vec<Effect> {
             }
         }
         Gathering::Read(texts) => {
-            following.gathering = Gathering::Ready(work::gather(&following.list, student, texts));
+            let answers = |set: &_| model.find.progress.work(set, student);
+            following.gathering =
+                Gathering::Ready(work::gather(&following.list, student, texts, &answers));
         }
         Gathering::Asked | Gathering::Ready(_) => {}
     }

@@ -1,21 +1,23 @@
-//! Practice on the page: its requests, and the run of its current question.
+//! Practice on the page: its requests, and its current question or problem.
 
 use lockstep_core::scenario::gallery::ShortLink;
 
 use crate::app::effect::{Effect, Slot};
-use crate::app::features;
-use crate::app::model::Model;
+use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here, lazy_ui};
-use crate::app::update::{arrival, open};
+use crate::app::update::{arrival, open, say};
+use crate::app::{features, screen};
 use crate::player::playback::update as playback;
-use crate::screens::practice::{self, Action, Practice, Request, Stage};
+use crate::screens::list;
+use crate::screens::practice::{self, Action, Practice, Request, Stage, Watched};
+use crate::screens::problem::Posed;
 use crate::screens::screen::Screen;
-use crate::shared::run::Origin;
 
 /// Applies an action of practice.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let Some(practice) = &mut model.practice else { return Vec::new() };
-    let requests = practice::update::update(practice, &mut model.find.progress, action);
+    let (progress, language) = (&mut model.find.progress, model.preferences.language);
+    let requests = practice::update::update(practice, progress, language, action);
     requests.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
 
@@ -25,7 +27,20 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Remember(record) => vec![Effect::RememberProgress(record)],
         Request::Store(text) => vec![Effect::Store(Slot::Round, text)],
         Request::Focus(id) => vec![Effect::Focus(id)],
+        Request::Recall => vec![Effect::Recall(Slot::Round)],
         Request::Watch(link) => watch(model, link),
+        Request::GoTo(fragment) => vec![Effect::GoTo(fragment)],
+        Request::Assign(set) => {
+            let add = list::Edit::AddAll(vec![list::Target::Problems(set)]);
+            let mut effects = features::list::update(model, list::Action::Edit(add));
+            effects.extend(screen::cover(model, Screen::Exercises));
+            effects
+        }
+        Request::Refuse(problem) => {
+            let mut effects = screen::cover(model, Screen::Practice);
+            effects.extend(say(model, Notice::BadLink(problem)));
+            effects
+        }
     }
 }
 
@@ -42,30 +57,51 @@ fn watch(model: &mut Model, link: ShortLink) -> Vec<Effect> {
     effects
 }
 
-/// Opens the run of the current question once its lab has loaded, after every action.
+/// Follows the page's address, and opens the current item once its lab has loaded, after every
+/// action.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
-    if model.screen != Screen::Practice {
-        if let Some(practice) = &mut model.practice {
-            practice.watched.take_if(|story| model.run.origin != Origin::Gallery(*story));
-        }
+    if !model.screen.is_practice() {
+        follow_visit(model);
         return Vec::new();
     }
-    let mut effects =
-        Vec::from_iter(model.practice.is_none().then_some(Effect::Recall(Slot::Round)));
-    let new = || Practice::new(lazy_ui().map_or(&[], |lazy_ui| lazy_ui.practised()));
-    let mut practice = model.practice.take().unwrap_or_else(|| Box::new(new()));
-    if let Some(link) = practice.awaited() {
-        let part = Part::Lab(link.story.section().lab());
-        if is_here(part) {
-            let Model { run, story, .. } =
-                features::catalogue::told_at(model, link, model.run.window);
-            practice.stage = story.map(|telling| Stage { run, telling });
-        } else if model.arrivals.missed.is_none() {
-            effects.extend(arrival::fetch(model, part));
+    let new = || Box::new(Practice::new(lazy_ui().map_or(&[], |lazy_ui| lazy_ui.practised())));
+    let (practice, student) = (model.practice.get_or_insert_with(new), &model.lists.student);
+    practice.watched.take_if(|watched| *watched != Watched::Leaving);
+    let requests = practice::update::open(practice, &model.find.progress, &model.screen, student);
+    let is_refused = matches!(requests[..], [Request::Refuse(_)]);
+    let mut effects = Vec::from_iter(requests.into_iter().flat_map(|it| carry_out(model, it)));
+    effects.extend(if is_refused { keep_up(model) } else { open_item(model) });
+    effects
+}
+
+/// Keeps the way back to the round for as long as the watched run is open.
+fn follow_visit(model: &mut Model) {
+    let Some(watched) = model.practice.as_mut().map(|it| &mut it.watched) else { return };
+    let run = Watched::Run(model.run.origin, model.run.title.clone());
+    *watched = watched.take().filter(|it| *it == Watched::Leaving || *it == run).and(Some(run));
+}
+
+fn open_item(model: &mut Model) -> Vec<Effect> {
+    let Some(mut practice) = model.practice.take() else { return Vec::new() };
+    let (language, question) = (model.preferences.language, practice.awaited());
+    let labs = practice.labs().chain(question.map(|link| link.story.section().lab()));
+    let missing = labs.map(Part::Lab).find(|part| !is_here(*part));
+    let mut effects = Vec::new();
+    if let Some(part) = missing {
+        if model.arrivals.missed.is_none() {
+            effects = arrival::fetch(model, part);
         }
+    } else if let Some(link) = question {
+        let Model { run, story, .. } = features::catalogue::told_at(model, link, model.run.window);
+        practice.stage = story.map(|telling| Stage { run, telling });
+    } else if let Some((address, given)) = practice.awaited_problem() {
+        practice.posed = Some(Posed::new(address, given, language));
     }
     if let Some(stage) = &mut practice.stage {
         practice::update::arrange(stage, model.run.window);
+    }
+    if let Some(posed) = &mut practice.posed {
+        posed.translate(language);
     }
     model.practice = Some(practice);
     effects

@@ -51,7 +51,7 @@ pub trait LazyScreen: Sync {
 fn part_of_screen(model: &Model) -> Option<Part> {
     match model.screen {
         Screen::Exercise | Screen::ExerciseEditor | Screen::Marking => Some(Part::Classroom),
-        Screen::Practice => Some(Part::Practice),
+        Screen::Practice | Screen::Problems(_) => Some(Part::Practice),
         Screen::Comparison(_) => Some(Part::Comparison),
         Screen::Logs => Some(Part::Recordings),
         Screen::Go(_) => Some(Part::Go),

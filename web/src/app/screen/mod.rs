@@ -77,6 +77,7 @@ const fn abilities(screen: &Screen) -> &'static [Ability] {
         | Screen::Course
         | Screen::Exercises
         | Screen::Practice
+        | Screen::Problems(_)
         | Screen::Marking
         | Screen::Go(_)
         | Screen::List(_) => &[],

@@ -86,6 +86,7 @@ fn is_expected(screen: &Screen, shortcut: Shortcut) -> bool {
         | Screen::Course
         | Screen::Exercises
         | Screen::Practice
+        | Screen::Problems(_)
         | Screen::Marking
         | Screen::Go(_)
         | Screen::List(_) => false,
@@ -100,7 +101,9 @@ fn destination(screen: &Screen, shortcut: Shortcut) -> Option<Screen> {
         }
         (Screen::Story, Shortcut::ByHand) => Screen::Laboratory,
         (Screen::Catalogue, Shortcut::Escape) => Screen::Story,
-        (Screen::Practice | Screen::Marking, Shortcut::Escape) => Screen::Exercises,
+        (Screen::Practice | Screen::Problems(_) | Screen::Marking, Shortcut::Escape) => {
+            Screen::Exercises
+        }
         (cover, Shortcut::Escape) if !cover.shows_run() => Screen::Catalogue,
         _ => return None,
     })
@@ -243,6 +246,7 @@ mod long {
             "course",
             "exercises",
             "practice",
+            "problem=paxos-value&seed=1",
             "marking",
             "compare",
             "logs",

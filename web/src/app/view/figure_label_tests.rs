@@ -97,23 +97,22 @@ mod long {
     }
 
     /// The stories whose figures miss a limit below. docs/figures.md has their numbers.
-    const CROWDED: [&str; 8] = [
-        "who-can-be-elected",
-        "minority-leader",
-        "conflicting-log",
-        "old-term-counted",
-        "detector-worse-link",
-        "detector-indirect-ping",
-        "queue-next-clockwise",
-        "cache-false-sharing",
-    ];
+    const CROWDED: [&str; 3] =
+        ["minority-leader", "detector-indirect-ping", "queue-next-clockwise"];
 
     #[test]
+    #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
     fn no_other_figure_has_a_step_with_more_than_45_labels_or_one_below_13_pixels() {
         let chapters = chapters();
         let is_crowded = |figure: &&Figure| {
-            let mut steps = look(figure, Language::ENGLISH).into_iter().map(|it| it.labels);
-            steps.any(|labels| labels.len() > 45 || labels.iter().any(|it| it.1 < 13.0))
+            let steps = look(figure, Language::ENGLISH).into_iter().map(|it| it.labels);
+            let (mut most, mut least) = (0, f64::MAX);
+            for labels in steps {
+                most = most.max(labels.len());
+                least = labels.iter().fold(least, |least, it| least.min(it.1));
+            }
+            println!("{}: {most} labels, {least:.1} px", figure.story);
+            most > 45 || least < 13.0
         };
         let figures = chapters.iter().flat_map(|it| &it.blocks).filter_map(figure_of);
         let mut crowded = Vec::from_iter(figures.filter(is_crowded).map(|it| it.story.as_str()));

@@ -24,6 +24,7 @@ pub(crate) fn finder(model: &Model, page: &Context) -> Option<Html> {
             catalogue(model, page)
         }
         Screen::Practice
+        | Screen::Problems(_)
         | Screen::Marking
         | Screen::Logs
         | Screen::Go(_)

@@ -105,7 +105,13 @@ pub(crate) fn parts(
     let in_laboratory = matches!(screen, Some(Screen::Laboratory | Screen::CodeEditor));
     let in_exercises = matches!(
         screen,
-        Some(Screen::Exercise | Screen::Exercises | Screen::Practice | Screen::Marking)
+        Some(
+            Screen::Exercise
+                | Screen::Exercises
+                | Screen::Practice
+                | Screen::Problems(_)
+                | Screen::Marking
+        )
     );
     let in_stories = !in_laboratory
         && !in_exercises

@@ -1,20 +1,22 @@
 //! Practice, with the picture and the notice that the page draws for it.
 
+use lockstep_core::problems::Set;
 use yew::prelude::*;
 
 use crate::app::action::Action;
+use crate::app::features;
 use crate::app::model::Model;
 use crate::app::view::{Context, notice, stage_card};
 use crate::labs::Shown;
 use crate::player::interventions::Interventions;
 use crate::screens::catalogue;
+use crate::screens::list::view::hand_in::number_form;
+use crate::screens::practice::view::Additions;
 use crate::screens::practice::{self, Stage};
-use crate::screens::screen::Screen;
 
 /// Draws everything below the bar, if practice is shown.
 pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
-    let is_shown = model.screen == Screen::Practice;
-    let practice = model.practice.as_ref().filter(|_| is_shown)?;
+    let practice = model.practice.as_ref().filter(|_| model.screen.is_practice())?;
     let draw = |Stage { run, telling }: &Stage| {
         let step = telling.step(run).map(|step| telling.steps(run)[step]);
         let interventions = &Interventions::default();
@@ -23,12 +25,16 @@ pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
     };
     let (picture, notice) = (practice.stage.as_ref().map(draw), notice::shown(model, page));
     let own = page.of(Action::Practice);
-    Some(practice::view::view(practice, &model.find.progress, &own, picture, notice))
+    let needs_number =
+        model.lists.student.is_empty() && Set::read(&model.screen.fragment()).is_some();
+    let number_form = needs_number.then(|| number_form(&features::list::picker(model, page)));
+    let additions = Additions { picture, number_form, notice };
+    Some(practice::view::view(practice, &model.find.progress, &own, additions))
 }
 
 /// Draws the way back to the round, in a story that was opened from it.
 pub(crate) fn way_back(model: &Model, page: &Context) -> Option<Html> {
-    model.practice.as_ref()?.watched?;
-    let show = page.click(|| Action::Find(catalogue::Action::Show(Screen::Practice)));
+    let practice = model.practice.as_ref().filter(|it| it.watched.is_some())?;
+    let show = page.on(Action::Find(catalogue::Action::Show(practice.screen())));
     Some(practice::view::way_back(page.language, show))
 }

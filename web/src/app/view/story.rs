@@ -11,7 +11,6 @@ use crate::app::view::main_doors::main_doors;
 use crate::app::view::story_frame::{self, Parts};
 use crate::app::view::{Context, header, stage_card};
 use crate::labs;
-use crate::screens::screen::Screen;
 use crate::screens::story::strip::Texts;
 use crate::screens::story::{Telling, answers, buttons, strip};
 use crate::shared::run::{Origin, Run};
@@ -23,7 +22,7 @@ pub(crate) fn page(model: &Model, telling: &Telling, page: &Context) -> Html {
     if let Some(finder) = lazy_ui().and_then(|lazy_ui| lazy_ui.finder(model, page)) {
         // `asking`: a preview does not give its story's answer away.
         let bar = header::bar(model, page);
-        let explains = matches!(model.screen, Screen::Practice)
+        let explains = model.screen.is_practice()
             && model.practice.as_ref().is_some_and(|practice| practice.is_answered());
         let class = if explains { "page told" } else { "page told asking" };
         return html! { <div {class}>{ bar }{ finder }</div> };

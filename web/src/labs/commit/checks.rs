@@ -95,6 +95,9 @@ pub(super) const CHECKS: &[Entry] = &[
          Simple)."
     ))
     .area(TIMEOUTS),
+    entry("prepared_commits_alone", text!("A prepared participant commits alone"))
+        .about(text!("It gives up after a timeout, though the others may have aborted."))
+        .area(TIMEOUTS),
     // Checks.
     entry("same_outcome", text!("One outcome for all")).about(text!(
         "No transaction both commits and aborts, and no participant changes its outcome."

@@ -21,7 +21,8 @@ const GUTTER_FROM: f64 = 780.0;
 const AMPLE_HEIGHT: f64 = 330.0;
 /// The least height of a pair's two charts on a phone.
 const LEAST_CHARTS: f64 = 194.0;
-/// The same for the charts of probes in a plain picture.
+/// The same in a plain picture, and for its charts of probes.
+const LEAST_PLAIN_CHARTS: f64 = 180.0;
 const LEAST_PROBES: f64 = 231.0;
 /// The width of the column of verdicts.
 const VERDICTS: f64 = 200.0;
@@ -249,8 +250,11 @@ impl Places {
             };
         let fixed = self.head() + self.neck() + AXIS + height;
         // A plain picture is lower, but the lanes of probes need the same room.
-        let is_cramped = self.subject.group().is_some() && !self.without.is_empty();
-        let charts = if is_cramped { LEAST_PROBES } else { LEAST_CHARTS };
+        let charts = match self.subject.group() {
+            _ if self.without.is_empty() => LEAST_CHARTS,
+            Some(_) => LEAST_PROBES,
+            None => LEAST_PLAIN_CHARTS,
+        };
         self.whole.height = self.whole.height.max(fixed + charts);
         self.verdicts = Area::new(8.0, self.whole.height - height, self.whole.width - 12.0, height);
         self.whole.height - fixed

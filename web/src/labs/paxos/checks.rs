@@ -87,4 +87,7 @@ pub(super) const CHECKS: &[Entry] = &[
             "The server still counts its slots as applied. Clients notice only once it leads."
         ))
         .area(LOG),
+    entry("own_value_kept", text!("A proposer keeps its own value"))
+        .about(text!("It ignores the reported votes, one of which may be for a chosen value."))
+        .area(BALLOTS),
 ];

@@ -28,6 +28,9 @@ impl Language {
             Picture::Members => tr!(self, "Lists of members"),
             Picture::Versions => tr!(self, "Versions"),
             Picture::Votes => tr!(self, "Votes and view change"),
+            Picture::Logs => tr!(self, "Terms of entries"),
+            Picture::Words => tr!(self, "Words of a line"),
+            Picture::Schedule => tr!(self, "Order of accesses"),
         }
     }
 
@@ -59,6 +62,7 @@ impl Language {
             Part::Key => tr!(self, "legend", context = "part of a picture"),
             Part::Switches => tr!(self, "switches", context = "part of a picture"),
             Part::Learners => tr!(self, "learned values", context = "part of a picture"),
+            Part::Messages => tr!(self, "messages in flight", context = "part of a picture"),
             Part::Records => {
                 tr!(self, "records in memory and on disk", context = "part of a picture")
             }

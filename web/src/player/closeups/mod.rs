@@ -12,7 +12,10 @@ mod frame;
 mod history;
 mod instants;
 mod leases;
+mod line_words;
+mod logs;
 mod members;
+mod schedule;
 mod sessions;
 mod sheet;
 mod versions;
@@ -54,6 +57,9 @@ const fn closeup(picture: Picture) -> Option<Closeup> {
         Picture::Members => members::CLOSEUP,
         Picture::Versions => versions::CLOSEUP,
         Picture::Votes => votes::CLOSEUP,
+        Picture::Logs => logs::CLOSEUP,
+        Picture::Words => line_words::CLOSEUP,
+        Picture::Schedule => schedule::CLOSEUP,
         _ => return None,
     })
 }

@@ -8,7 +8,7 @@ use std::ops::Range;
 use lockstep_core::lab::NodeName;
 
 use crate::shared::run::Run;
-use crate::shared::words::Language;
+use crate::shared::words::{Language, say};
 
 /// The texts that join two names into one subject, in all languages.
 const JOINTS: [&str; 6] = [", ", " and ", " dan ", ", dan ", "、", " 和 "];
@@ -17,6 +17,16 @@ const JOINTS: [&str; 6] = [", ", " and ", " dan ", ", dan ", "、", " 和 "];
 pub(super) fn mentions(run: &Run, language: Language, words: &str) -> bool {
     let mut rests = run.plain_sentence(language).unwrap_or_default().split(words).skip(1);
     rests.any(|rest| !rest.starts_with(|it: char| it.is_ascii_digit()))
+}
+
+/// Returns the first index of Raft's logs that the sentence beside a plain picture names.
+pub(crate) fn index(run: &Run, language: Language) -> Option<u64> {
+    let is_named = |&first: &u64| {
+        let forms = [say!(language, "entry {first}"), say!(language, "index {first}")];
+        forms.iter().any(|words| mentions(run, language, words))
+    };
+    let view = &run.scene.view;
+    (view.first_index..=view.last_index).filter(|_| run.is_plain()).find(is_named)
 }
 
 /// Returns the first nodes on the stage that a sentence names, and the bytes that name them.

@@ -12,4 +12,6 @@ pub struct Practised {
     pub(crate) setting: Option<Text>,
     /// Whether the picture is shown before the answer.
     pub(crate) shows_picture: bool,
+    /// The number of the next step's sentences that explain the answer. `None`: all.
+    pub(crate) sentences: Option<usize>,
 }

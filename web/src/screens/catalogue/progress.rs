@@ -2,12 +2,16 @@
 //!
 //! Progress is a list of records, which the browser stores as one line: `split-vote` for a story
 //! that was seen, and `split-vote:2=right` or `split-vote:2=wrong` for the latest guess at a step.
-//! `exercise:split-vote` is a solved exercise.
+//! `exercise:split-vote` is a solved exercise, and `problem:raft-vote=right` the latest answer to a
+//! kind of problem. `answers:…` holds one student's work on a lecturer's set.
 //! Records of unknown stories are kept, because another version of the page may have written them.
 
 use std::collections::BTreeSet;
 
+use lockstep_core::exercise::student_key;
+use lockstep_core::problems::{Kind, Set, Work};
 use lockstep_core::scenario::gallery::{ShortLink, Story};
+use lockstep_core::sim::digest::Digest;
 
 use crate::screens::story::Telling;
 use crate::shared::run::Run;
@@ -41,6 +45,14 @@ fn subject(record: &str) -> &str {
 /// Returns the record of an answer at a story's step, whose `number` counts from 1.
 fn answer_record(name: &str, number: usize, is_right: bool) -> String {
     format!("{name}:{number}{}", if is_right { RIGHT } else { WRONG })
+}
+
+/// Returns the subject of a student's work on a set.
+fn work_subject(set: &Set, student: &str) -> String {
+    let mut digest = Digest::new();
+    digest.text(&set.to_string());
+    digest.text(&student_key(student));
+    format!("answers:{:x}", digest.value())
 }
 
 impl Progress {
@@ -100,6 +112,37 @@ impl Progress {
         let asked = subject(&right);
         let found = self.records.iter().find(|record| subject(record) == asked)?;
         Some(*found == right)
+    }
+
+    /// Records the answer to a problem. Returns the new record.
+    pub(crate) fn answer_problem(&mut self, kind: Kind, is_right: bool) -> String {
+        let record = format!("problem:{}{}", kind.name(), if is_right { RIGHT } else { WRONG });
+        self.add(&record);
+        record
+    }
+
+    /// Tells whether the latest answer to a kind of problem was right; `None` if there was none.
+    pub(crate) fn was_problem_right(&self, kind: Kind) -> Option<bool> {
+        Some(self.rest(&format!("problem:{}", kind.name()))? == RIGHT)
+    }
+
+    /// Returns a student's work on a set.
+    pub(crate) fn work(&self, set: &Set, student: &str) -> Work {
+        Work::read(
+            self.rest(&work_subject(set, student)).unwrap_or_default().trim_start_matches('='),
+        )
+    }
+
+    /// Records a student's work on a set. Returns the new record.
+    pub(crate) fn keep_work(&mut self, set: &Set, student: &str, work: &Work) -> String {
+        let record = format!("{}={work}", work_subject(set, student));
+        self.add(&record);
+        record
+    }
+
+    /// Returns all that follows the subject in its record.
+    fn rest(&self, wanted: &str) -> Option<&str> {
+        self.records.iter().find(|record| subject(record) == wanted).map(|it| &it[wanted.len()..])
     }
 
     /// Records that an exercise is solved. Returns the record if it is new.

@@ -37,7 +37,7 @@ pub(crate) fn update(
             *screen = Screen::Story;
             Vec::new()
         }
-        Action::Leave if matches!(screen, Screen::Practice | Screen::Marking) => {
+        Action::Leave if screen.is_practice() || *screen == Screen::Marking => {
             update(find, screen, language, Action::Show(Screen::Exercises))
         }
         Action::Leave => update(find, screen, language, Action::Show(Screen::Catalogue)),

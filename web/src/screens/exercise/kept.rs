@@ -115,7 +115,13 @@ impl Record {
     fn text(&self, assignment: &Assignment, student: &str) -> String {
         let link = |Work { attempt, reason }: &Work| {
             let (student, reason) = (student.to_owned(), reason.clone());
-            let own = HandIn { student, reason, setting: attempt.setting, tries: self.tries };
+            let own = HandIn {
+                student,
+                reason,
+                setting: attempt.setting,
+                tries: self.tries,
+                answers: None,
+            };
             assignment.hand_in(&attempt.moves, own).encode()
         };
         let digests: Vec<String> = self.checked.iter().map(u64::to_string).collect();

@@ -8,7 +8,7 @@ use crate::screens::chapters::Chapter;
 use crate::screens::code_editor;
 use crate::screens::exercise;
 use crate::screens::list::no_chapter;
-use crate::shared::words::{Language, plural, say, tr};
+use crate::shared::words::{Language, plural, say, sentences, tr};
 use crate::tools::saved::link::LONGEST_LINK;
 
 pub(super) fn my_list(language: Language) -> &'static str {
@@ -56,6 +56,7 @@ pub(crate) fn title(language: Language, target: &Target) -> String {
             language.chapter_title(chapter).to_owned()
         }
         Target::Lab(lab) => language.lab(*lab).to_owned(),
+        Target::Problems(set) => set.title(language),
         Target::Chapter(_) | Target::Unknown(..) => say!(language, "Unknown item"),
     };
     if title.is_empty() { say!(language, "Untitled") } else { title }
@@ -81,6 +82,9 @@ pub(super) fn kind(language: Language, target: &Target) -> String {
             return say!(language, "Chapter");
         }
         Target::Chapter(slug) => return unknown(language, &no_chapter(slug)),
+        Target::Problems(set) => {
+            return sentences(set.kinds().iter().map(|it| language.translate_marked(it.title())));
+        }
         Target::Lab(_) => return say!(language, "Free play"),
         Target::Unknown(_, problem) => return unknown(language, problem),
     };

@@ -7,6 +7,7 @@ use lockstep_core::exercise::Assignment;
 use lockstep_core::lab::declared::Program;
 use lockstep_core::list::{List, ListHandIn, Target};
 use lockstep_core::marking::code_hand_in;
+use lockstep_core::problems::{self, Set};
 use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::scenario::{Problem, Scenario};
 
@@ -46,6 +47,11 @@ pub(super) enum Work {
     },
     /// The code is longer than a link may hold.
     LongCode,
+    Problems {
+        right: usize,
+        count: usize,
+        tries: u16,
+    },
 }
 
 /// The storage key of a task's work.
@@ -74,16 +80,35 @@ pub(crate) fn keys(list: &List, student: &str) -> Vec<Key> {
     list.tasks().map(|(_, item)| key(&item.target)).collect()
 }
 
-/// Judges the stored text of each task, and builds the link. The history checkers must be loaded.
-pub(crate) fn gather(list: &List, student: &str, texts: &[String]) -> Gathered {
+/// Judges the stored text of each task, or its `answers`, and builds the link. The history checkers
+/// must be loaded.
+pub(crate) fn gather(
+    list: &List,
+    student: &str,
+    texts: &[String],
+    answers: &dyn Fn(&Set) -> problems::Work,
+) -> Gathered {
     let (mut works, mut parts) = (Vec::new(), Vec::new());
     for ((index, item), text) in list.tasks().zip(texts) {
-        let (work, part) = assess(&item.target, student, text);
+        let (work, part) = match &item.target {
+            Target::Problems(set) => assess_answers(set, student, &answers(set)),
+            target => assess(target, student, text),
+        };
         works.push((index, work));
         parts.extend(part);
     }
     let link = (!parts.is_empty()).then(|| ListHandIn { name: list.name.clone(), parts }.link());
     Gathered { works, link }
+}
+
+fn assess_answers(set: &Set, student: &str, work: &problems::Work) -> (Work, Option<Scenario>) {
+    match work.tries() {
+        0 => (Work::NotStarted, None),
+        tries => {
+            let (right, count) = (work.next().0, set.count());
+            (Work::Problems { right, count, tries }, Some(set.hand_in(student, work)))
+        }
+    }
 }
 
 fn assess(target: &Target, student: &str, text: &str) -> (Work, Option<Scenario>) {

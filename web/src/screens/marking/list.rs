@@ -49,6 +49,7 @@ impl Listed {
         match &self.homework.columns[index].task {
             marking::Task::Exercise(it) => Task::Exercise(Box::new(Exercise::new(*it.clone()))),
             marking::Task::Code(test) => Task::Code(*test),
+            marking::Task::Problems(set) => Task::Problems(set.clone()),
         }
     }
 

@@ -27,6 +27,7 @@ use lockstep_core::marking::read::{Layout, Pick, ReadError, Role};
 use lockstep_core::marking::{
     Class, CodeTest, Group, ListRefusal, Refusal, Table, untranslated_scenario,
 };
+use lockstep_core::problems::Set;
 
 use crate::screens::marking::list::Listed;
 use crate::shared::worker::Answer;
@@ -91,6 +92,8 @@ pub struct Marking {
 enum Task {
     Exercise(Box<Exercise>),
     Code(CodeTest),
+    /// A set of problems, which only a list has.
+    Problems(Set),
 }
 
 /// A built-in task.

@@ -148,9 +148,10 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
         }
         Action::Save => {
             let class = pack(&marking.class);
-            let job = marking.task.as_ref().map(|task| match task {
-                Task::Exercise(exercise) => Job::Export(exercise.link.clone(), class),
-                Task::Code(test) => Job::ExportCode(pack(&PlainTest::from(test)), class),
+            let job = marking.task.as_ref().and_then(|task| match task {
+                Task::Exercise(exercise) => Some(Job::Export(exercise.link.clone(), class)),
+                Task::Code(test) => Some(Job::ExportCode(pack(&PlainTest::from(test)), class)),
+                Task::Problems(_) => None,
             });
             Vec::from_iter(job.map(Request::Work))
         }
@@ -345,6 +346,7 @@ fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<Request> {
             let name = file_name(match marking.task.as_ref()? {
                 Task::Exercise(exercise) => &exercise.assignment.start().title.english,
                 Task::Code(test) => test.challenge.name(),
+                Task::Problems(_) => return None,
             });
             Some(Request::Save { name, text: answer.ok()? })
         }
@@ -378,6 +380,7 @@ fn advance(marking: &mut Marking) -> Option<Request> {
                 begun.unwrap_or_else(|| (unmarked[0].to_owned(), Default::default()));
             Job::Test { test: pack(&PlainTest::from(test)), link, tested: pack(&tested) }
         }
+        Some(Task::Problems(set)) => Job::Judge(set.to_string(), first(MIN_BATCH)),
         Some(Task::Exercise(exercise)) => {
             let (_, results) = marking.progress();
             Job::Judge(exercise.link.clone(), first(MIN_BATCH.max(results.div_ceil(MAX_BATCHES))))
@@ -397,7 +400,7 @@ fn build_table(marking: &mut Marking) {
     marking.table = match &marking.task {
         Some(Task::Exercise(exercise)) => Table::new(&exercise.assignment, &marking.class),
         Some(Task::Code(_)) => Table::of_code(&marking.class),
-        None => Table::default(),
+        Some(Task::Problems(_)) | None => Table::default(),
     };
 }
 

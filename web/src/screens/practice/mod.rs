@@ -1,19 +1,24 @@
-//! Practice before an exam: rounds of ten questions from the stories, with a score.
+//! Practice before an exam: rounds of fresh problems and of the stories' questions, with a score.
 //!
-//! A question is a step of a built-in story, with a setting that makes it stand alone. Its picture
-//! is a run of its own, which the story's code moves on and judges, so the run that the page shows
-//! stays untouched. Results go into the reader's [progress](crate::screens::catalogue::progress),
-//! as the answers given in a story do.
+//! A round comes from a topic, from an address that names kinds of problems, or from a lecturer's
+//! set. A question is a step of a built-in story, with a setting that makes it stand alone. Its
+//! picture is a run of its own, which the story's code moves on and judges, so the run that the page
+//! shows stays untouched. Results go into the reader's
+//! [progress](crate::screens::catalogue::progress), as the answers given in a story do.
 //!
-//! - `pool`: the questions by topic, and the drawing of a round;
+//! - `pool`: the questions and the kinds of problems by topic, and the drawing of a round;
 //! - `question`: the texts of one question;
-//! - `stored`: a round as the text that outlasts a reload;
+//! - `round`: a round's items and results;
+//! - `stored`: a topic's round as the text that outlasts a reload;
 //! - `update`: action handling;
-//! - `view`: the list of topics, a question, and the score;
+//! - `view`: the list of topics, an item, and the score;
 //! - `words`: the texts.
 
 mod pool;
+#[cfg(test)]
+mod problem_tests;
 mod question;
+mod round;
 mod stored;
 #[cfg(test)]
 mod tests;
@@ -21,18 +26,23 @@ pub(crate) mod update;
 pub(crate) mod view;
 mod words;
 
-use lockstep_core::scenario::gallery::{ShortLink, Story};
+use lockstep_core::lab::Lab;
+use lockstep_core::problems::{Address, Answer, Kind, Set};
+use lockstep_core::scenario::gallery::ShortLink;
+use lockstep_core::scenario::{Problem, Wording};
 
 use crate::screens::catalogue::practised::Practised;
 use crate::screens::practice::pool::Pool;
-use crate::screens::practice::question::Question;
-use crate::screens::story::{self, Telling, Verdict};
-use crate::shared::run::Run;
+use crate::screens::practice::round::{Item, Outcome, Round};
+use crate::screens::problem::{self, Posed};
+use crate::screens::screen::Screen;
+use crate::screens::story::{self, Telling};
+use crate::shared::run::{Origin, Run};
 
 const ROUND_LENGTH: usize = 10;
 /// The id of the heading that gets the focus when a view appears.
 const HEADING: &str = "practice-heading";
-/// The id of the button that leads to the next question.
+/// The id of the button that leads to the next item.
 const NEXT: &str = "practice-next";
 
 #[derive(Debug)]
@@ -42,20 +52,23 @@ pub struct Practice {
     round: Option<Round>,
     /// The run of the current question, once its lab has loaded.
     pub(crate) stage: Option<Stage>,
-    /// The story that the student has left the round to watch.
-    pub(crate) watched: Option<Story>,
+    /// The current problem, once its lab has loaded.
+    pub(crate) posed: Option<Posed>,
+    /// The run that the student has left the round to watch.
+    pub(crate) watched: Option<Watched>,
+    /// The address that practice has last been opened at, with the student's number then.
+    opened: Option<(Screen, String)>,
+    /// The kinds that a lecturer has ticked for a set.
+    ticked: Vec<Kind>,
 }
 
-/// A round of questions.
-#[derive(Debug)]
-struct Round {
-    /// The index of its topic.
-    topic: usize,
-    questions: Vec<Question>,
-    /// The verdicts on the questions answered so far.
-    verdicts: Vec<Verdict>,
-    /// The index of the question that is shown. After the last one, the score is shown.
-    position: usize,
+/// The state of a visit from a round to a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Watched {
+    /// The run is about to open.
+    Leaving,
+    /// The run with this origin and title is open.
+    Run(Origin, Wording),
 }
 
 /// A story's run, at a question or at its answer.
@@ -65,77 +78,107 @@ pub(crate) struct Stage {
     pub(crate) telling: Telling,
 }
 
-/// The questions from which a round is drawn.
+/// The purpose of a seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selection {
-    /// All questions of the topic with this index.
+    /// A round on the topic with this index.
     Topic(usize),
-    /// The questions of that topic whose latest answer was wrong.
+    /// A round on those parts of that topic whose latest answer was wrong.
     Mistakes(usize),
-    /// The questions that were answered wrongly in the round just finished.
+    /// A round on the mistakes of the round just finished.
     RoundMistakes,
+    /// The round that the page's address asks for.
+    Asked,
+    /// Another round like the one just finished.
+    Again,
+    /// A lecturer's set, with this many problems.
+    Set(u8),
 }
 
 /// An input to practice.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Asks for a new round.
+    /// Asks for a new round, or a new set.
     Start(Selection),
-    /// Begins that round, with the seed that the browser has drawn.
+    /// Begins it, with the seed that the browser has drawn.
     Drawn(Selection, u64),
     /// Answers the current question, as in its story.
     Answer(story::Action),
-    /// Goes on to the next question, or to the score.
+    Problem(problem::Action),
+    /// Goes on to the next item, or to the score.
     Next,
-    /// Opens the run behind the answer to the question with this index.
+    /// Opens the run behind the answer to the item with this index.
     Watch(usize),
     /// Ends the round and shows the topics.
     Quit,
     /// Resumes the round that this tab has stored as this text, if any.
     Recalled(String),
+    /// Ticks a kind for a lecturer's set, or takes that back.
+    Tick(Kind),
 }
 
 /// Work for the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Draw a seed for a round.
+    /// Draw a seed.
     Draw(Selection),
     /// Store this record of the reader's progress.
     Remember(String),
     /// Store the round as this text, which is empty without a round.
     Store(String),
+    /// Read that text.
+    Recall,
     /// Put the focus on the element with this id.
     Focus(&'static str),
     /// Tell a story at this step, and play the way that leads to it.
     Watch(ShortLink),
+    /// Go to the address with this fragment.
+    GoTo(String),
+    /// Add a set to "My list".
+    Assign(Set),
+    /// Say that the page's address names no problem.
+    Refuse(Problem),
 }
 
 impl Practice {
     pub(crate) fn new(practised: &[Practised]) -> Self {
-        Self { pool: Pool::new(practised), round: None, stage: None, watched: None }
+        let (pool, ticked) = (Pool::new(practised), Vec::new());
+        Self { pool, round: None, stage: None, posed: None, watched: None, opened: None, ticked }
     }
 
     /// Returns the step of the current question or of its answer, if its run is still to be opened.
     pub(crate) fn awaited(&self) -> Option<ShortLink> {
         let round = self.round.as_ref().filter(|_| self.stage.is_none())?;
-        let question = round.questions.get(round.position)?;
+        let Item::Question(question) = round.item()? else { return None };
         Some(if self.is_answered() { question.answered_at() } else { question.link })
     }
 
-    /// Tells whether the current question has been answered.
+    /// Returns the current problem and its answer so far, if it is still to be dealt.
+    pub(crate) fn awaited_problem(&self) -> Option<(Address, Option<Answer>)> {
+        let round = self.round.as_ref().filter(|_| self.posed.is_none())?;
+        let Item::Problem(address) = round.item()? else { return None };
+        let given =
+            if let Some(Outcome::Problem(given, _)) = round.result() { Some(*given) } else { None };
+        Some((*address, given))
+    }
+
+    /// Lists the labs of the round's problems so far.
+    pub(crate) fn labs(&self) -> impl Iterator<Item = Lab> {
+        let lab =
+            |item: &Item| if let Item::Problem(it) = item { Some(it.kind.lab()) } else { None };
+        self.round
+            .iter()
+            .flat_map(|round| round.items.iter().take(round.position + 1))
+            .filter_map(lab)
+    }
+
+    /// Tells whether the current item has been answered.
     pub(crate) fn is_answered(&self) -> bool {
-        self.round.as_ref().is_some_and(|round| round.position < round.verdicts.len())
+        self.round.as_ref().is_some_and(|round| round.result().is_some())
     }
-}
 
-impl Round {
-    /// Lists the questions that were answered wrongly.
-    fn mistakes(&self) -> Vec<ShortLink> {
-        let answered = self.questions.iter().zip(&self.verdicts);
-        answered.filter(|(_, verdict)| !is_right(verdict)).map(|(asked, _)| asked.link).collect()
+    /// Returns the screen that shows the round.
+    pub(crate) fn screen(&self) -> Screen {
+        self.opened.as_ref().map_or(Screen::Practice, |(screen, _)| screen.clone())
     }
-}
-
-fn is_right(verdict: &Verdict) -> bool {
-    verdict.said == verdict.found
 }

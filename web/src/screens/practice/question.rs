@@ -50,9 +50,15 @@ impl Question {
         }
     }
 
-    /// Returns the next step's sentence, without any question that it goes on to ask.
+    /// Returns the next step's text, without the sentences with which the story goes on.
     pub(super) fn explanation(&self, language: Language) -> &str {
-        self.steps.get(self.link.step + 1).map_or("", |step| split(step, language).0)
+        let text = self.steps.get(self.link.step + 1).map_or("", |step| split(step, language).0);
+        let is_stop =
+            |(at, _): &(usize, &str)| !text[at + 1..].starts_with(|it: char| it.is_ascii_digit());
+        let stops = text.match_indices('.').filter(is_stop).chain(text.match_indices('。'));
+        let mut ends = stops.map(|(at, stop)| at + stop.len());
+        let end = self.practised.sentences.and_then(|count| ends.nth(count - 1));
+        &text[..end.unwrap_or(text.len())]
     }
 
     /// Returns the step at which the story answers the question.

@@ -1,62 +1,87 @@
-//! A round as a text, which the tab keeps through a reload.
+//! A topic's round as a text, which the tab keeps through a reload.
 //!
-//! The first line has the position and the topic's English name. Each further line has a question's
-//! short link and, once it is answered, its verdict. Tabs separate the fields.
+//! The first line has the position and the topic's English name. Each further line has an item's
+//! address and, once it is answered, its result. Tabs separate the fields.
 
+use lockstep_core::problems::{Answer, Request};
 use lockstep_core::scenario::Wording;
 
-use crate::screens::practice::Round;
 use crate::screens::practice::pool::{Pool, Topic};
+use crate::screens::practice::round::{Item, Outcome, Round, Source};
 use crate::screens::story::Verdict;
 
 /// The field that says that the run gave the answer, and not the story's author.
 const OF_RUN: &str = "run";
 
 impl Round {
-    pub(super) fn text(&self, topics: &[Topic]) -> String {
-        let mut text = format!("{}\t{}", self.position, topics[self.topic].name.english());
-        for (index, question) in self.questions.iter().enumerate() {
-            text.extend(["\n", &question.link.to_string()]);
-            if let Some(Verdict { is_of_run, said, found }) = self.verdicts.get(index) {
-                text.extend(["\t", if *is_of_run { OF_RUN } else { "" }]);
-                for Wording { english, indonesian } in [said, found] {
-                    text.extend(["\t", english, "\t", indonesian]);
+    /// Returns the text of the round, if it is a topic's.
+    pub(super) fn text(&self, topics: &[Topic]) -> Option<String> {
+        let Source::Topic(topic) = self.source else { return None };
+        let mut text = format!("{}\t{}", self.position, topics[topic].name.english());
+        for (index, item) in self.items.iter().enumerate() {
+            text += &match item {
+                Item::Question(question) => format!("\n{}", question.link),
+                Item::Problem(address) => format!("\n{address}"),
+            };
+            match self.results.get(index) {
+                Some(Outcome::Question(Verdict { is_of_run, said, found })) => {
+                    text.extend(["\t", if *is_of_run { OF_RUN } else { "" }]);
+                    for Wording { english, indonesian } in [said, found] {
+                        text.extend(["\t", english, "\t", indonesian]);
+                    }
                 }
+                Some(Outcome::Problem(Answer(picks), is_right)) => {
+                    text.extend(["\t", &picks.to_string(), "\t", &is_right.to_string()]);
+                }
+                None => {}
             }
         }
-        text
+        Some(text)
     }
 
     /// Parses a stored round. Returns `None` if it is damaged, or if a release has removed its
-    /// topic or one of its questions.
+    /// topic or one of its items.
     pub(super) fn read(text: &str, pool: &Pool) -> Option<Self> {
         let topics = &pool.topics;
         let mut lines = text.split('\n');
         let (position, name) = lines.next()?.split_once('\t')?;
-        let position: usize = position.parse().ok()?;
         let topic = topics.iter().position(|topic| topic.name.english() == name)?;
-        let (mut questions, mut verdicts) = (Vec::new(), Vec::new());
+        let mut round = Self {
+            position: position.parse().ok()?,
+            ..Self::new(Source::Topic(topic), Vec::new())
+        };
         for line in lines {
             let fields: Vec<&str> = line.split('\t').collect();
-            let link = topics[topic].questions.iter().find(|it| it.to_string() == fields[0])?;
-            match fields[1..] {
-                [] => {}
-                [source, said, said_id, found, found_id] if verdicts.len() == questions.len() => {
-                    let (said, found) = (wording(said, said_id), wording(found, found_id));
-                    verdicts.push(Verdict { is_of_run: source == OF_RUN, said, found });
+            let item = match Request::read(fields[0]) {
+                Some(request) => Item::Problem(request.ok()?.first(0)),
+                None => {
+                    let link =
+                        topics[topic].questions.iter().find(|it| it.to_string() == fields[0]);
+                    Item::Question(pool.question(*link?)?)
                 }
-                _ => return None,
+            };
+            if fields.len() > 1 {
+                let is_next = round.results.len() == round.items.len();
+                round.results.push(result(&item, &fields[1..]).filter(|_| is_next)?);
             }
-            questions.push(pool.question(*link)?);
+            round.items.push(item);
         }
-        let is_reached = matches!(verdicts.len().checked_sub(position), Some(0 | 1));
-        (is_reached && !questions.is_empty()).then_some(Self {
-            topic,
-            questions,
-            verdicts,
-            position,
-        })
+        let is_reached = matches!(round.results.len().checked_sub(round.position), Some(0 | 1));
+        (is_reached && !round.items.is_empty()).then_some(round)
     }
+}
+
+fn result(item: &Item, fields: &[&str]) -> Option<Outcome> {
+    Some(match (item, fields) {
+        (Item::Question(_), [source, said, said_id, found, found_id]) => {
+            let (said, found) = (wording(said, said_id), wording(found, found_id));
+            Outcome::Question(Verdict { is_of_run: *source == OF_RUN, said, found })
+        }
+        (Item::Problem(_), [picks, is_right]) => {
+            Outcome::Problem(Answer(picks.parse().ok()?), is_right.parse().ok()?)
+        }
+        _ => return None,
+    })
 }
 
 fn wording(english: &str, indonesian: &str) -> Wording {

@@ -15,9 +15,8 @@ use crate::screens::catalogue::progress::Progress;
 use crate::screens::catalogue::{self, PRACTISED};
 use crate::screens::practice::pool::Pool;
 use crate::screens::practice::question::{Question, steps};
-use crate::screens::practice::{
-    Action, Practice, ROUND_LENGTH, Round, Selection, Stage, is_right, pool,
-};
+use crate::screens::practice::round::{Item, Round, Source};
+use crate::screens::practice::{Action, Practice, ROUND_LENGTH, Selection, Stage, pool};
 use crate::screens::screen::Screen;
 use crate::screens::story::{self, answers::options};
 use crate::shared::geometry::Form;
@@ -37,21 +36,21 @@ fn all_worded() -> Vec<Question> {
     all_questions().into_iter().filter_map(|link| pool.question(link)).collect()
 }
 
-fn practising() -> Model {
+pub(super) fn practising() -> Model {
     let mut model = page();
     act(&mut model, [PageAction::Find(catalogue::Action::Show(Screen::Practice))]);
     model
 }
 
-fn send(model: &mut Model, action: Action) -> Vec<Effect> {
+pub(super) fn send(model: &mut Model, action: Action) -> Vec<Effect> {
     act(model, [PageAction::Practice(action)])
 }
 
-fn practice(model: &Model) -> &Practice {
+pub(super) fn practice(model: &Model) -> &Practice {
     model.practice.as_ref().expect("practice was opened")
 }
 
-fn round(model: &Model) -> &Round {
+pub(super) fn round(model: &Model) -> &Round {
     practice(model).round.as_ref().expect("a round has begun")
 }
 
@@ -60,7 +59,18 @@ fn stage(model: &Model) -> &Stage {
 }
 
 fn links(model: &Model) -> Vec<ShortLink> {
-    round(model).questions.iter().map(|question| question.link).collect()
+    let link = |item: &Item| if let Item::Question(it) = item { Some(it.link) } else { None };
+    round(model).items.iter().filter_map(link).collect()
+}
+
+/// Returns the index of a topic.
+pub(super) fn topic(name: &str) -> usize {
+    Pool::new(PRACTISED).topics.iter().position(|it| it.name.english() == name).expect(name)
+}
+
+/// Begins a round that has only questions.
+fn start_questions(model: &mut Model) {
+    start(model, Selection::Topic(topic("Queue")));
 }
 
 fn names(links: &[ShortLink]) -> Vec<String> {
@@ -69,7 +79,7 @@ fn names(links: &[ShortLink]) -> Vec<String> {
     names
 }
 
-fn start(model: &mut Model, selection: Selection) {
+pub(super) fn start(model: &mut Model, selection: Selection) {
     assert!(send(model, Action::Start(selection)).contains(&Effect::DrawRound(selection)));
     send(model, Action::Drawn(selection, 7));
 }
@@ -91,7 +101,10 @@ fn right_answer(ShortLink { story, step }: ShortLink) -> story::Action {
 
 /// Presses one of the offered answers to the current question.
 fn answer(model: &mut Model, is_right: bool) -> Vec<Effect> {
-    let link = links(model)[round(model).position];
+    let Some(Item::Question(Question { link, .. })) = round(model).item() else {
+        return super::problem_tests::solve(model, is_right);
+    };
+    let link = *link;
     let (right, Stage { run, telling }) = (right_answer(link), stage(model));
     let mut offered = options(telling, run, Language::ENGLISH).into_iter();
     let found = offered.find(|(_, choice)| (*choice == right) == is_right);
@@ -154,6 +167,22 @@ fn every_question_has_at_most_fifty_words_and_opens_with_no_earlier_answer() {
 }
 
 #[test]
+fn no_explanation_leads_on_to_a_branch_or_a_next_step() {
+    for question in all_worded() {
+        let text = question.explanation(Language::ENGLISH);
+        assert!(
+            !["branch", "next story", "Next,", "guess"].iter().any(|it| text.contains(it)),
+            "{text}"
+        );
+    }
+    let cut = all_worded().into_iter().find(|it| it.link.story == Story::LocalRead).unwrap();
+    for language in Language::all() {
+        let text = cut.explanation(language);
+        assert!(text.ends_with(['.', '。']) && !text.contains("ReadIndex"), "{text}");
+    }
+}
+
+#[test]
 fn planted_bugs_are_asked_about_only_in_their_own_topic_in_quorums_and_in_everything() {
     for topic in Pool::new(PRACTISED).topics {
         let has_bugs = topic.questions.iter().any(|link| shows_bug(link.story));
@@ -195,10 +224,10 @@ fn raft_is_divided_and_every_topic_fills_a_round_from_different_stories() {
         let count_stories = |links: &[ShortLink]| {
             links.iter().map(|link| link.story).collect::<std::collections::BTreeSet<_>>().len()
         };
-        let drawn = pool::draw(&topic.questions, &Progress::default(), seed);
+        let drawn = pool::draw(&topic.questions, ROUND_LENGTH, &Progress::default(), seed);
         let mut different = names(&drawn);
         different.dedup();
-        assert_eq!(different.len(), ROUND_LENGTH);
+        assert_eq!(different.len(), ROUND_LENGTH.min(topic.questions.len()));
         assert_eq!(count_stories(&drawn), count_stories(&topic.questions).min(ROUND_LENGTH));
     }
 }
@@ -206,13 +235,16 @@ fn raft_is_divided_and_every_topic_fills_a_round_from_different_stories() {
 #[test]
 fn a_round_prefers_questions_not_yet_answered_right_and_follows_its_seed() {
     let (pool, mut progress) = (all_questions(), Progress::default());
-    assert_ne!(pool::draw(&pool, &progress, 1), pool::draw(&pool, &progress, 2));
+    assert_ne!(
+        pool::draw(&pool, ROUND_LENGTH, &progress, 1),
+        pool::draw(&pool, ROUND_LENGTH, &progress, 2)
+    );
     let (open, known) = pool.split_at(4);
     for link in known {
         progress.answer(*link, true);
     }
     progress.answer(open[0], false);
-    let drawn = pool::draw(&pool, &progress, 1);
+    let drawn = pool::draw(&pool, ROUND_LENGTH, &progress, 1);
     assert!(drawn.len() == ROUND_LENGTH && open.iter().all(|link| drawn.contains(link)));
 }
 
@@ -220,14 +252,14 @@ fn a_round_prefers_questions_not_yet_answered_right_and_follows_its_seed() {
 fn questions_of_one_story_are_asked_in_the_order_of_the_story() {
     let candidates = [0, 1, 2].map(|step| ShortLink { story: Story::SplitVote, step });
     for seed in 0..20 {
-        assert_eq!(pool::draw(&candidates, &Progress::default(), seed), candidates);
+        assert_eq!(pool::draw(&candidates, 3, &Progress::default(), seed), candidates);
     }
 }
 
 #[test]
 fn mistakes_are_repeated_after_the_round_and_on_a_later_day() {
     let (mut model, mut stored) = (practising(), Vec::new());
-    start(&mut model, Selection::Topic(0));
+    start_questions(&mut model);
     let asked = links(&model);
     for index in 0..ROUND_LENGTH {
         send(&mut model, Action::Next);
@@ -235,7 +267,7 @@ fn mistakes_are_repeated_after_the_round_and_on_a_later_day() {
         stored.extend(answer(&mut model, index >= 3));
         send(&mut model, Action::Next);
     }
-    assert_eq!(round(&model).mistakes(), asked[..3]);
+    assert_eq!(round(&model).mistakes().questions, asked[..3]);
     start(&mut model, Selection::RoundMistakes);
     assert_eq!(names(&links(&model)), names(&asked[..3]));
 
@@ -245,11 +277,17 @@ fn mistakes_are_repeated_after_the_round_and_on_a_later_day() {
             later.find.progress.add(&record);
         }
     }
-    assert_eq!(practice(&later).pool.topics[0].answered(&later.find.progress, true).len(), 7);
-    start(&mut later, Selection::Mistakes(0));
+    assert_eq!(
+        practice(&later).pool.topics[topic("Queue")].answered(&later.find.progress, true).len(),
+        7
+    );
+    start(&mut later, Selection::Mistakes(topic("Queue")));
     assert_eq!(names(&links(&later)), names(&asked[..3]));
     answer(&mut later, true);
-    assert_eq!(practice(&later).pool.topics[0].answered(&later.find.progress, false).len(), 2);
+    assert_eq!(
+        practice(&later).pool.topics[topic("Queue")].answered(&later.find.progress, false).len(),
+        2
+    );
 }
 
 #[test]
@@ -265,7 +303,7 @@ fn an_answer_given_in_a_story_counts_in_practice() {
 #[test]
 fn watching_plays_the_way_to_the_answer_and_keeps_the_round_and_the_mistake() {
     let mut model = practising();
-    start(&mut model, Selection::Topic(0));
+    start_questions(&mut model);
     let (link, asked_at) = (links(&model)[0], stage(&model).run.scene.moment);
     answer(&mut model, false);
     let answered_at = stage(&model).run.scene.moment;
@@ -275,21 +313,21 @@ fn watching_plays_the_way_to_the_answer_and_keeps_the_round_and_the_mistake() {
     settle(&mut model);
     assert_eq!(model.run.scene.moment, answered_at);
     act(&mut model, [PageAction::Open(Open::Visit(None, "practice".to_owned()))]);
-    assert!(practice(&model).is_answered() && !is_right(&round(&model).verdicts[0]));
+    assert!(practice(&model).is_answered() && !round(&model).results[0].is_right());
     assert_eq!(model.find.progress.was_right(link), Some(false));
 }
 
 #[test]
 fn the_picture_follows_the_window() {
     let mut model = practising();
-    start(&mut model, Selection::Topic(0));
+    start_questions(&mut model);
     assert_eq!(stage(&model).run.scene.layout.form, Form::Wide);
     act(&mut model, [PageAction::Page(Page::Window(Window::Form(Form::Narrow)))]);
     assert_eq!(stage(&model).run.scene.layout.form, Form::Narrow);
 }
 
 /// Opens practice in a new page, with the round that `effects` stored last.
-fn reloaded(effects: &[Effect]) -> Model {
+pub(super) fn reloaded(effects: &[Effect]) -> Model {
     let stored = effects.iter().rev().find_map(|effect| match effect {
         Effect::Store(Slot::Round, text) => Some(text.clone()),
         _ => None,
@@ -342,13 +380,14 @@ mod long {
             assert!(!question.explanation(language).is_empty(), "{}", question.link);
         }
         let count = questions.len();
-        let whole = Round { topic: 0, questions, verdicts: Vec::new(), position: 0 };
+        let whole =
+            Round::new(Source::Topic(0), questions.into_iter().map(Item::Question).collect());
         model.practice.as_mut().expect("practice was opened").round = Some(whole);
         for _ in 0..count {
             send(&mut model, Action::Next);
             answer(&mut model, true);
         }
-        assert_eq!((round(&model).verdicts.len(), round(&model).mistakes()), (count, Vec::new()));
+        assert_eq!((round(&model).results.len(), round(&model).mistakes().len()), (count, 0));
     }
 
     #[test]
@@ -357,9 +396,16 @@ mod long {
         let everything = practice(&model).pool.topics.len() - 1;
         let mut effects = send(&mut model, Action::Drawn(Selection::Topic(everything), 7));
         let seen = |model: &Model| {
-            let Round { topic, verdicts, position, .. } = round(model);
+            let Round { source, results, position, .. } = round(model);
             let moment = practice(model).stage.as_ref().map(|stage| stage.run.scene.moment);
-            (*topic, links(model), verdicts.clone(), *position, moment)
+            (
+                source.clone(),
+                links(model),
+                results.clone(),
+                *position,
+                moment,
+                practice(model).posed.as_ref().map(|it| it.deal.clone()),
+            )
         };
         for index in 0..ROUND_LENGTH {
             assert_eq!(seen(&reloaded(&effects)), seen(&model));

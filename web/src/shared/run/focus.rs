@@ -91,6 +91,7 @@ impl Run {
         let (layout, ends) =
             (&self.scene.layout, [message.id.from, message.id.to].map(NodeId::index));
         layout.closeup.is_some()
+            || !self.draws(Part::Messages)
             || STAGES.of(layout.lab).omits(layout, ends)
             || self.is_plain() && !ends.into_iter().all(|node| layout.shows(node))
             || matches!(message.kind, Heartbeat | Accepted) && !self.draws(Part::Heartbeats)

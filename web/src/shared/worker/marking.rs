@@ -14,6 +14,7 @@ use lockstep_core::marking::{
     CodeTest, Entry, Homework, Judgement, ListTable, Table, exercise_in, linked_program,
     matching_built_in,
 };
+use lockstep_core::problems::Set;
 use lockstep_core::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 
@@ -35,7 +36,8 @@ pub enum Job {
     /// Find the built-in exercise or the challenge that these links answer; the answer is its name,
     /// or empty.
     Propose(Vec<String>),
-    /// Run links against an exercise; the answer is a list with a [`Judgement`] for each.
+    /// Judge links against an exercise or a set of problems; the answer is a list with a
+    /// [`Judgement`] for each.
     Judge(String, Vec<String>),
     /// Write the table of an exercise and a packed class; the answer is the CSV.
     Export(String, String),
@@ -145,6 +147,9 @@ pub(super) fn answer(language: Language, parts: &[&str], file: Vec<u8>) -> Optio
     Some(match *parts {
         ["read", upload] => pack(&contents(&unpack(upload)?, file)?),
         ["propose", ref links @ ..] => proposal(links).unwrap_or_default().to_owned(),
+        ["judge", link, ref links @ ..] if let Some(Ok(set)) = Set::read(link) => {
+            pack(&Vec::from_iter(links.iter().map(|link| Judgement::of_problems(&set, link))))
+        }
         ["judge", link, ref links @ ..] => {
             let exercise = exercise(link)?;
             pack(&Vec::from_iter(links.iter().map(|link| Judgement::new(&exercise, link))))

@@ -3,6 +3,7 @@
 //! The build generates their table from `web/learn/cards`, which the chapters show too. Each line
 //! names its markers in the protocol's code, and the planted bugs that break it.
 
+pub(crate) mod plain;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
@@ -41,6 +42,8 @@ struct Line {
     /// Its text, with bold parts between `**`.
     text: Text,
     ties: &'static [Tie],
+    /// The address of the problems that practise it.
+    problems: Option<&'static str>,
 }
 
 /// A marker in the code, with the planted bugs that break its rule.
@@ -68,6 +71,14 @@ impl Card {
 
     fn lines(&self) -> impl Iterator<Item = &'static Line> {
         self.groups.iter().flat_map(|group| group.lines)
+    }
+
+    /// Returns the line that has a marker of the card's own lab, after its number.
+    fn line_of(&self, marker: &str) -> Option<(usize, &'static Line)> {
+        let key = [self.lab, "/", marker].concat();
+        (1..)
+            .zip(self.lines())
+            .find(|(_, line)| line.ties.iter().any(|tie| tie.marker == Some(&key)))
     }
 
     fn ties(&self) -> impl Iterator<Item = &'static Tie> {

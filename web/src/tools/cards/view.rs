@@ -86,7 +86,12 @@ fn item(
             </button>
             if is_open {
                 <div id={OPEN_CODE} class="code-panel" tabindex="-1">
-                    { for line.ties.iter().map(|it| tie(page, place, it, shown.excerpts)) }
+                    <div>{ for line.ties.iter().map(|it| tie(page, place, it, shown.excerpts)) }</div>
+                    if let Some(address) = line.problems {
+                        <a class="break-rule" href={format!("#{address}")}>
+                            { tr!(page.language, "Practise it") }
+                        </a>
+                    }
                 </div>
             }
         </li>
@@ -94,7 +99,7 @@ fn item(
 }
 
 /// Draws a text whose bold parts stand between `**`.
-fn with_bold(text: &'static str) -> Html {
+pub(super) fn with_bold(text: &'static str) -> Html {
     let part = |(nth, part): (usize, &'static str)| match nth % 2 {
         0 => html! { <span key={nth}>{ part }</span> },
         _ => html! { <b key={nth}>{ part }</b> },

@@ -1,7 +1,7 @@
 //! Marks the hand-ins for a list, one column after another.
 
 use lockstep_core::list::List;
-use lockstep_core::marking::{Class, Homework, ListTable, Task};
+use lockstep_core::marking::{Class, Homework, Judgement, ListTable, Task};
 
 use super::{code, input, judge};
 use crate::failure::Failure;
@@ -31,6 +31,9 @@ pub(super) fn table(
         class.judgements.extend(match &column.task {
             Task::Exercise(exercise) => judge(exercise, &links, jobs),
             Task::Code(test) => code::judge(test, &links, jobs)?,
+            Task::Problems(set) => {
+                links.iter().map(|it| (it.to_string(), Judgement::of_problems(set, it))).collect()
+            }
         });
     }
     Ok(ListTable::new(homework, &class))

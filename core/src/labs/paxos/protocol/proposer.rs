@@ -154,6 +154,9 @@ impl Server {
     fn select_and_propose(&mut self, candidacy: &Candidacy, slot: Slot, context: &mut Context<'_>) {
         let mut promises = Promises::default();
         for (acceptor, vote) in candidacy.reports(slot) {
+            if self.bugs.has(Bug::OwnValueKept) {
+                break;
+            }
             promises.add(acceptor, Some(vote.clone()));
             if self.bugs.has(Bug::FirstVoteAdopted) {
                 break;

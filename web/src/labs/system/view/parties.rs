@@ -164,6 +164,9 @@ impl Picture<'_> {
             0 if left >= 0 && self.shown.has_restarted(node) => {
                 ("busy", say!(language, "restarted"))
             }
+            0 if left >= 0 && self.system.locks.vault.has_seen_repeat => {
+                ("busy", say!(language, "a repeat was recognized"))
+            }
             0 => (if left < 0 { "bad" } else { "minor" }, stock),
             refused => ("bad", say!(language, "{stock} · {refused} refused")),
         };

@@ -12,7 +12,7 @@ use crate::player::stage::log_table::{Summary, asked, summary};
 use crate::player::stage::subject;
 use crate::shared::geometry::log_table::LogTable;
 use crate::shared::run::{Run, Selection};
-use crate::shared::words::{Language, say};
+use crate::shared::words::Language;
 
 /// All inputs of the table's drawing.
 #[derive(PartialEq, Properties)]
@@ -42,10 +42,6 @@ impl Contents {
         let twin = |node| run.session.twin_server(node, view.first_index);
         let names_peers = run.caption().is_some_and(|step| step.shows(Detail::NextIndex));
         let leader = view.servers.iter().find(|it| Some(it.name) == view.situation.leader);
-        let is_named = |&first: &u64| {
-            let forms = [say!(language, "entry {first}"), say!(language, "index {first}")];
-            forms.iter().any(|words| subject::mentions(run, language, words))
-        };
         let beats = run.beats().into_iter();
         Some(Self {
             language,
@@ -57,7 +53,7 @@ impl Contents {
             asked: asked::at_cursor(run),
             selection: run.selection,
             without: run.window.without,
-            named: (view.first_index..=view.last_index).filter(|_| run.is_plain()).find(is_named),
+            named: subject::index(run, language),
             replaced: beats.flat_map(|beats| beats.replaced(run.scene.moment)).collect(),
         })
     }

@@ -35,7 +35,7 @@ pub(super) fn card(picker: &Picker<'_>, following: &Following) -> Html {
     }
 }
 
-fn number_form(picker: &Picker<'_>) -> Html {
+pub(crate) fn number_form(picker: &Picker<'_>) -> Html {
     let page = &picker.page;
     let label = tr!(page.language, "Your student number");
     let take = tr!(page.language, "Use this number");
@@ -100,6 +100,9 @@ fn sentence(language: Language, work: Work) -> String {
                 "The link has your code as it is now, {lines} line.",
                 "The link has your code as it is now, {lines} lines."
             )
+        }
+        Work::Problems { right, count, tries } => {
+            say!(language, "The link has your answers. Right: {right} of {count}. Tries: {tries}.")
         }
         Work::LongCode => say!(language, "Your code is too long, so it is not in the link."),
     }

@@ -6,7 +6,7 @@
 //! - `panel`: "My list".
 
 pub(crate) mod bar;
-mod hand_in;
+pub(crate) mod hand_in;
 pub(crate) mod page;
 mod panel;
 

@@ -28,6 +28,7 @@ pub(crate) fn page(
         }
         Some(Work::Moves { is_reached, .. }) => is_reached,
         Some(Work::Code { .. }) => is_recorded(index),
+        Some(Work::Problems { right, count, .. }) => right >= count,
         _ => false,
     };
     let (count, done) = (list.items.len(), following.playable(0).filter(|it| is_done(*it)).count());

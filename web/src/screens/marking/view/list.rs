@@ -49,7 +49,12 @@ pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> 
             let is_skipped = cell.outcome == Outcome::Missing(Missing::Nothing);
             let look = if is_skipped { Group::NotMarked } else { look(cell) };
             let content = html! {
-                <div class={class(look)}>{ sign(look) }<span>{ result }</span></div>
+                <>
+                    <div class={class(look)}>{ sign(look) }<span>{ result }</span></div>
+                    if let Some(score) = cell.score() {
+                        <small>{ wording::score(language, score) }</small>
+                    }
+                </>
             };
             let label = language
                 .with_label(&language.with_clause(&row.entry.label(), &headings[index]), &result);

@@ -107,7 +107,9 @@ pub(super) fn watch(
     label: String,
     content: Html,
 ) -> Option<Html> {
-    let link = row.code().map(|code| &*code.run).or(row.link())?;
+    // Answers to problems hold no run.
+    let link =
+        row.code().map(|code| &*code.run).or(row.link()).filter(|_| row.score().is_none())?;
     Some(html! {
         <a
             id={was_watched.then_some(WATCHED)}
@@ -124,7 +126,7 @@ pub(super) fn watch(
 fn chips(row: &Row, task: &Task, language: Language) -> Html {
     let chips = match task {
         Task::Exercise(exercise) => move_chips(row, &exercise.assignment, language),
-        Task::Code(_) => {
+        Task::Code(_) | Task::Problems(_) => {
             let failure = row.code().and_then(|code| code.failure.as_ref());
             let labels = failure.into_iter().flat_map(|it| words::code::chips(language, it));
             labels.map(|label| (label, None)).collect()
@@ -163,7 +165,7 @@ fn remarks(row: &Row, task: &Task, language: Language) -> Html {
             words::row::cause(language, row, &exercise.assignment),
             unmet_lines(row, unmet.unwrap_or_default(), &exercise.assignment, language),
         ),
-        Task::Code(_) => (words::row::code_cause(language, row), Vec::new()),
+        Task::Code(_) | Task::Problems(_) => (words::row::code_cause(language, row), Vec::new()),
     };
     let cause =
         cause.into_iter().chain(is_also_reached.then(|| words::row::reaches_goal(language)));

@@ -62,6 +62,7 @@ pub(super) fn table(marking: &Marking, task: &Task, page: &Page<Action>, is_prin
     let (checked, deeds, [checked_span, claimed_span]) = match task {
         Task::Exercise(_) => (words::CHECKED, words::DEEDS, ["3", "2"]),
         Task::Code(_) => (words::code::CHECKED, words::code::FINDING, ["2", "1"]),
+        Task::Problems(_) => (words::CHECKED, words::code::FINDING, ["3", "2"]),
     };
     html! {
         <div class="card marking-table">

@@ -16,6 +16,7 @@ pub(in crate::screens::marking) fn heading(language: Language, column: &Column) 
         _ if !column.name.trim().is_empty() => &column.name,
         Task::Exercise(exercise) => language.text(&exercise.start().title),
         Task::Code(test) => code_editor::list::title(test.challenge, language),
+        Task::Problems(set) => &set.title(language),
     };
     format!("{}. {title}", column.number)
 }

@@ -65,6 +65,7 @@ pub(super) fn title(language: Language, task: &Task) -> String {
     match task {
         Task::Exercise(exercise) => language.text(&exercise.assignment.start().title).to_owned(),
         Task::Code(test) => code::title(language, test.challenge),
+        Task::Problems(set) => set.title(language),
     }
 }
 

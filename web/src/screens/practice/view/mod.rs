@@ -1,5 +1,7 @@
-//! The views of practice: the list of `topics`, a `question`, and the `score`.
+//! The views of practice: the list of `topics` and of `kinds`, a `question` or a problem, and the
+//! `score`.
 
+mod kinds;
 mod question;
 mod score;
 mod topics;
@@ -8,27 +10,54 @@ use yew::prelude::*;
 
 use crate::screens::catalogue::BODY;
 use crate::screens::catalogue::progress::Progress;
-use crate::screens::practice::{Action, Practice, Round, is_right};
-use crate::screens::story::Verdict;
+use crate::screens::practice::round::{Item, Outcome, Round, Source};
+use crate::screens::practice::{Action, HEADING, NEXT, Practice};
+use crate::screens::problem;
+use crate::screens::screen::Screen;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, Text, text, tr};
 
-/// Draws everything below the bar. `picture` is the drawing of the current question's run.
+/// The parts that the rest of the page draws for practice.
+pub(crate) struct Additions {
+    /// The picture of the current question's run.
+    pub(crate) picture: Option<Html>,
+    /// The form for the student's number, while homework needs one.
+    pub(crate) number_form: Option<Html>,
+    pub(crate) notice: Html,
+}
+
+/// Draws everything below the bar.
 pub(crate) fn view(
     practice: &Practice,
     progress: &Progress,
     page: &Page<Action>,
-    picture: Option<Html>,
-    notice: Html,
+    Additions { picture, number_form, notice }: Additions,
 ) -> Html {
-    let (key, head, body) = match &practice.round {
-        None => ("topics", topics::head(page), topics::list(&practice.pool.topics, progress, page)),
-        Some(round) if round.position == round.questions.len() => {
-            ("score", head(practice, round, page), score::score(round, page))
+    let (key, head, body) = match (&practice.round, number_form) {
+        (None, Some(form)) => {
+            ("number", topics::head(page), html! { <div class="card list-hand-in">{ form }</div> })
         }
-        Some(round) => {
-            let body = question::question(round, practice.stage.as_ref(), page, picture);
-            ("question", head(practice, round, page), body)
+        (None, _) if practice.screen() != Screen::Practice => {
+            ("asked", Html::default(), loading(page))
+        }
+        (None, _) => ("topics", topics::head(page), topics::list(practice, progress, page)),
+        (Some(round), _) => {
+            let (key, body) = match (round.item(), &practice.posed) {
+                (None, _) => ("score", score::score(round, progress, page)),
+                (Some(Item::Question(it)), _) => (
+                    "question",
+                    question::question(round, it, practice.stage.as_ref(), page, picture),
+                ),
+                (Some(Item::Problem(_)), Some(posed)) => {
+                    let ways = ways(round, problem::view::sequel(posed, page.language).0, page);
+                    (
+                        "problem",
+                        problem::view::view(posed, &page.of(Action::Problem), HEADING, ways),
+                    )
+                }
+                (Some(Item::Problem(_)), None) => ("asked", loading(page)),
+            };
+            (key, head(practice, round, page), body)
         }
     };
     html! {
@@ -40,6 +69,31 @@ pub(crate) fn view(
     }
 }
 
+fn loading(page: &Page<Action>) -> Html {
+    html! { <p class="practice-note">{ tr!(page.language, "Loading …") }</p> }
+}
+
+/// Draws the buttons that follow an answer. `watch` is the label of the one that opens a run.
+fn ways(round: &Round, watch: &str, page: &Page<Action>) -> Html {
+    let is_repeated = matches!(round.source, Source::Homework(..))
+        && !round.result().is_some_and(Outcome::is_right);
+    let next = match round.position + 1 == round.items.len() {
+        _ if is_repeated => text!("Try another"),
+        true => text!("Show my score"),
+        false => text!("Next question"),
+    };
+    html! {
+        <div class="practice-ways">
+            <button class="button" onclick={once(page, Action::Watch(round.position))}>
+                { watch }
+            </button>
+            <button id={NEXT} class="primary" onclick={once(page, Action::Next)}>
+                { page.language.translate(next) }
+            </button>
+        </div>
+    }
+}
+
 /// Draws the button that leads from a watched story back to the round.
 pub(crate) fn way_back(language: Language, onclick: Callback<MouseEvent>) -> Html {
     html! {
@@ -47,18 +101,23 @@ pub(crate) fn way_back(language: Language, onclick: Callback<MouseEvent>) -> Htm
     }
 }
 
-/// Draws the topic of a round, and a mark for each of its questions.
+/// Draws the title of a round, and a mark for each of its items.
 fn head(practice: &Practice, round: &Round, page: &Page<Action>) -> Html {
-    let (language, count) = (page.language, round.questions.len());
+    let (language, count) = (page.language, round.items.len());
     let mark = |index: usize| {
-        let verdict = round.verdicts.get(index);
-        let sign = verdict.map(|verdict| if is_right(verdict) { "✓" } else { "✕" });
+        let verdict = round.results.get(index);
+        let sign = verdict.map(|verdict| if verdict.is_right() { "✓" } else { "✕" });
         let class = classes!(verdict.map(class_of), (index == round.position).then_some("current"));
         html! { <span key={index} {class}>{ sign.unwrap_or_default() }</span> }
     };
+    let title = match &round.source {
+        Source::Topic(topic) => practice.pool.topics[*topic].name.text(language),
+        Source::Asked(request) => language.lab(request.kinds[0].lab()).to_owned(),
+        Source::Homework(set, _) => set.title(language),
+    };
     html! {
         <header class="finder-head practice-head">
-            <h2>{ practice.pool.topics[round.topic].name.text(language) }</h2>
+            <h2>{ title }</h2>
             <p>
                 if round.position < count {
                     { language.question_number(round.position + 1, count) }
@@ -70,8 +129,8 @@ fn head(practice: &Practice, round: &Round, page: &Page<Action>) -> Html {
     }
 }
 
-fn class_of(verdict: &Verdict) -> &'static str {
-    if is_right(verdict) { "is-right" } else { "is-wrong" }
+fn class_of(result: &Outcome) -> &'static str {
+    if result.is_right() { "is-right" } else { "is-wrong" }
 }
 
 fn button(page: &Page<Action>, class: &'static str, word: Text, action: Action) -> Html {

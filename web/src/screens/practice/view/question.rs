@@ -2,26 +2,28 @@
 
 use yew::prelude::*;
 
-use crate::screens::practice::view::{button, class_of, once};
-use crate::screens::practice::{Action, HEADING, NEXT, Round, Stage};
+use crate::screens::practice::question::Question;
+use crate::screens::practice::round::{Outcome, Round};
+use crate::screens::practice::view::{class_of, loading, once, ways};
+use crate::screens::practice::{Action, HEADING, Stage};
 use crate::screens::story::answers::options;
 use crate::shared::ui::Page;
 use crate::shared::words::stories::shows_bug;
-use crate::shared::words::{Language, text, tr};
+use crate::shared::words::{Language, tr};
 
 pub(super) fn question(
     round: &Round,
+    question: &Question,
     stage: Option<&Stage>,
     page: &Page<Action>,
     picture: Option<Html>,
 ) -> Html {
-    let is_answered = round.position < round.verdicts.len();
-    let loading = || html! { <p class="practice-note">{ tr!(page.language, "Loading …") }</p> };
+    let is_answered = round.result().is_some();
     html! {
         <div class="practice-question">
             <div class="practice-picture">
-                if is_answered || round.questions[round.position].practised.shows_picture {
-                    <div class="room" inert=true>{ picture.unwrap_or_else(loading) }</div>
+                if is_answered || question.practised.shows_picture {
+                    <div class="room" inert=true>{ picture.unwrap_or_else(|| loading(page)) }</div>
                 } else {
                     <p class="practice-note">
                         { tr!(
@@ -33,9 +35,9 @@ pub(super) fn question(
                 }
             </div>
             <div key={round.position} class="practice-card">
-                { texts(round, page) }
+                { texts(question, round.result(), page.language) }
                 if is_answered {
-                    { ways(round, page) }
+                    { ways(round, tr!(page.language, "Watch the run"), page) }
                 } else {
                     { answers(stage, page) }
                 }
@@ -46,8 +48,7 @@ pub(super) fn question(
 
 /// Draws the setting and the question. The story's title may give the answer away, so it is left
 /// out.
-fn texts(round: &Round, page: &Page<Action>) -> Html {
-    let (question, language) = (&round.questions[round.position], page.language);
+fn texts(question: &Question, result: Option<&Outcome>, language: Language) -> Html {
     html! {
         <section
             class="practice-texts"
@@ -61,8 +62,8 @@ fn texts(round: &Round, page: &Page<Action>) -> Html {
                 <p class="practice-setting">{ question.setting(language) }</p>
                 <h3 id={HEADING} tabindex="-1">{ question.words(language) }</h3>
                 <div role="status">
-                    if let Some(verdict) = round.verdicts.get(round.position) {
-                        <p class={classes!("practice-verdict", class_of(verdict))}>
+                    if let Some(result @ Outcome::Question(verdict)) = result {
+                        <p class={classes!("practice-verdict", class_of(result))}>
                             <b>
                                 { language.verdict_before_caption(
                                     question.link.story.section().lab(),
@@ -90,19 +91,6 @@ fn answers(stage: Option<&Stage>, page: &Page<Action>) -> Html {
     html! {
         <div class="practice-ways practice-answers" role="group" aria-label={label}>
             { for options.into_iter().flatten().map(option) }
-        </div>
-    }
-}
-
-fn ways(round: &Round, page: &Page<Action>) -> Html {
-    let is_last = round.position + 1 == round.questions.len();
-    let next = if is_last { text!("Show my score") } else { text!("Next question") };
-    html! {
-        <div class="practice-ways">
-            { button(page, "button", text!("Watch the run"), Action::Watch(round.position)) }
-            <button id={NEXT} class="primary" onclick={once(page, Action::Next)}>
-                { page.language.translate(next) }
-            </button>
         </div>
     }
 }

@@ -1,26 +1,37 @@
-//! The end of a round: the score, the buttons to continue, and each question with its run.
+//! The end of a round: the score, the buttons to continue, and each item with its run.
 
 use yew::prelude::*;
 
+use crate::screens::catalogue::progress::Progress;
+use crate::screens::practice::round::{Item, Outcome, Round, Source};
 use crate::screens::practice::view::{button, class_of};
-use crate::screens::practice::{Action, HEADING, Round, Selection};
+use crate::screens::practice::{Action, HEADING, Selection};
 use crate::shared::ui::Page;
-use crate::shared::words::text;
+use crate::shared::words::{say, text, tr};
 
-pub(super) fn score(round: &Round, page: &Page<Action>) -> Html {
-    let (all, wrong) = (round.questions.len(), round.mistakes().len());
+pub(super) fn score(round: &Round, progress: &Progress, page: &Page<Action>) -> Html {
+    let (all, wrong, language) = (round.items.len(), round.mistakes().len(), page.language);
     let start = |class, word, selection| button(page, class, word, Action::Start(selection));
     let another = if wrong > 0 { "button" } else { "primary" };
+    let ways = match &round.source {
+        Source::Homework(set, student) => {
+            let tries = progress.work(set, student).tries();
+            html! { <p>{ say!(language, "Tries: {tries}. Hand your answers in from the list's page.") }</p> }
+        }
+        _ => html! {
+            <div class="practice-ways">
+                if wrong > 0 {
+                    { start("primary", text!("Repeat my mistakes"), Selection::RoundMistakes) }
+                }
+                { start(another, text!("Another round"), Selection::Again) }
+            </div>
+        },
+    };
     html! {
         <div class="practice-score">
             <div class="practice-total">
-                <h3 id={HEADING} tabindex="-1">{ page.language.round_score(all - wrong, all) }</h3>
-                <div class="practice-ways">
-                    if wrong > 0 {
-                        { start("primary", text!("Repeat my mistakes"), Selection::RoundMistakes) }
-                    }
-                    { start(another, text!("Another round"), Selection::Topic(round.topic)) }
-                </div>
+                <h3 id={HEADING} tabindex="-1">{ language.round_score(all - wrong, all) }</h3>
+                { ways }
             </div>
             <ol>{ for (0..all).map(|index| row(round, index, page)) }</ol>
         </div>
@@ -28,14 +39,26 @@ pub(super) fn score(round: &Round, page: &Page<Action>) -> Html {
 }
 
 fn row(round: &Round, index: usize, page: &Page<Action>) -> Html {
-    let (question, verdict) = (&round.questions[index], &round.verdicts[index]);
-    let lab = question.link.story.section().lab();
-    let language = page.language;
+    let (language, result) = (page.language, &round.results[index]);
+    let (origin, question) = match &round.items[index] {
+        Item::Question(it) => (language.story(it.link.story).to_owned(), it.words(language)),
+        Item::Problem(it) => (
+            language.lab(it.kind.lab()).to_owned(),
+            language.translate_marked(it.kind.title()).into(),
+        ),
+    };
+    let verdict = match (&round.items[index], result) {
+        (Item::Question(it), Outcome::Question(verdict)) => {
+            language.verdict(it.link.story.section().lab(), verdict)
+        }
+        _ if result.is_right() => tr!(language, "Right.").to_owned(),
+        _ => tr!(language, "Not quite.").to_owned(),
+    };
     html! {
-        <li key={index} class={class_of(verdict)}>
+        <li key={index} class={class_of(result)}>
             <div>
-                <small>{ format!("{}. {}", index + 1, language.story(question.link.story)) }</small>
-                <p>{ question.words(language) }<b>{ language.verdict(lab, verdict) }</b></p>
+                <small>{ format!("{}. {origin}", index + 1) }</small>
+                <p>{ question }<b>{ verdict }</b></p>
             </div>
             { button(page, "button", text!("Watch the run"), Action::Watch(index)) }
         </li>

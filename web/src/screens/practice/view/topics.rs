@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::practice::pool::Topic;
-use crate::screens::practice::view::button;
-use crate::screens::practice::{Action, HEADING, Selection};
+use crate::screens::practice::view::{button, kinds};
+use crate::screens::practice::{Action, HEADING, Practice, Selection};
 use crate::shared::ui::Page;
 use crate::shared::words::{text, tr};
 
@@ -18,19 +18,20 @@ pub(super) fn head(page: &Page<Action>) -> Html {
             <p>
                 { tr!(
                     page.language,
-                    "Choose a topic and answer ten questions. Each can be reasoned out, and a run \
-                     shows the answer.",
+                    "Choose a topic and answer ten questions. Many are problems that the real \
+                     code deals afresh each time.",
                 ) }
             </p>
         </header>
     }
 }
 
-pub(super) fn list(topics: &[Topic], progress: &Progress, page: &Page<Action>) -> Html {
+pub(super) fn list(practice: &Practice, progress: &Progress, page: &Page<Action>) -> Html {
     let card = |(index, topic)| card(index, topic, progress, page);
     html! {
         <div class="practice-topics">
-            <ul>{ for topics.iter().enumerate().map(card) }</ul>
+            <ul>{ for practice.pool.topics.iter().enumerate().map(card) }</ul>
+            { kinds::list(&practice.ticked, progress, page) }
             <p>
                 { tr!(
                     page.language,
@@ -43,7 +44,7 @@ pub(super) fn list(topics: &[Topic], progress: &Progress, page: &Page<Action>) -
 }
 
 fn card(index: usize, topic: &Topic, progress: &Progress, page: &Page<Action>) -> Html {
-    let (name, all) = (topic.name.text(page.language), topic.questions.len());
+    let (name, all) = (topic.name.text(page.language), topic.questions.len() + topic.kinds.len());
     let [right, wrong] = [true, false].map(|is_right| topic.answered(progress, is_right).len());
     let share = |count: usize| format!("{}%", 100 * count / all);
     let start = |class, word, selection| button(page, class, word, Action::Start(selection));

@@ -71,6 +71,9 @@ impl Participant {
         if setup.bugs.has(Bug::AbortsAlone) {
             return self.finish(transaction, Outcome::Aborted, context);
         }
+        if setup.bugs.has(Bug::CommitsAlone) {
+            return self.finish(transaction, Outcome::Committed, context);
+        }
         context.set_timer(Timer::Decision, setup.decision_timeout_us);
         let helpers =
             if setup.is_cooperative { peers(transaction, context) } else { NodeSet::EMPTY };

@@ -1,0 +1,36 @@
+//! Homework in problems. Only the student's number and answers are taken from a link. The set is
+//! the lecturer's, and its problems are dealt again.
+
+use serde::{Deserialize, Serialize};
+
+use super::Judgement;
+use crate::exercise::{Objection, student_key};
+use crate::problems::Set;
+use crate::scenario::Scenario;
+
+/// The result of one link's answers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Score {
+    /// The number of places whose last answer is right.
+    pub right: usize,
+    /// The number of places in the set.
+    pub count: usize,
+    /// The number of answers at all places, as the link claims it.
+    pub tries: u64,
+}
+
+impl Judgement {
+    /// Judges the answers in the link of a [`Claim`](super::Claim). A link without any has none right.
+    #[must_use]
+    pub fn of_problems(set: &Set, link: &str) -> Self {
+        let hand_in = Scenario::decode(link).ok().and_then(|it| it.hand_in).unwrap_or_default();
+        let answers = hand_in.answers.unwrap_or_default();
+        let score = Score {
+            right: set.right_count(&hand_in.student, &answers),
+            count: set.count(),
+            tries: answers.places.iter().map(|(tries, _)| u64::from(*tries)).sum(),
+        };
+        let objection = student_key(&hand_in.student).is_empty().then_some(Objection::NoStudent);
+        Self { objection, score: Some(score), ..Self::default() }
+    }
+}

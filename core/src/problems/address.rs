@@ -1,0 +1,151 @@
+//! The kinds of problems, and their addresses.
+//!
+//! ```text
+//! problem=raft-vote&seed=7     one problem
+//! problem=raft-vote_raft-win   fresh problems of these kinds
+//! ```
+
+use std::fmt;
+
+use lockstep_words::text;
+use strum::VariantArray;
+
+use crate::format::word::{instead, shortened};
+use crate::format::{Problem, Wrong};
+use crate::lab::Lab;
+use crate::scenario::fragment::Fragment;
+use crate::sim::enums::variants;
+
+/// A kind of problem. Seeds are derived from its index: **never reordered.**
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
+pub enum Kind {
+    /// The servers that vote for a candidate.
+    RaftVote,
+    /// The servers that can win an election.
+    RaftWin,
+    /// A follower's reaction to `AppendEntries`.
+    RaftAppend,
+    /// The last entry that a leader may commit.
+    RaftCommit,
+    /// The first read that breaks linearizability.
+    Linearizable,
+    /// The fate of a request for a lock.
+    LockRequest,
+    /// The states and messages that follow an access.
+    MesiAccess,
+    /// The value that a proposer must propose.
+    PaxosValue,
+    /// A participant's decision after a timeout.
+    CommitTimeout,
+    /// The values that a read can return.
+    QuorumRead,
+}
+
+impl Kind {
+    /// All kinds.
+    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
+
+    /// Returns its name, its lab, and its title in English.
+    const fn row(self) -> (&'static str, Lab, &'static str) {
+        match self {
+            Self::RaftVote => ("raft-vote", Lab::Raft, text!("Who votes for this candidate?")),
+            Self::RaftWin => ("raft-win", Lab::Raft, text!("Who can win?")),
+            Self::RaftAppend => ("raft-append", Lab::Raft, text!("Which entries go?")),
+            Self::RaftCommit => ("raft-commit", Lab::Raft, text!("How far may the leader commit?")),
+            Self::Linearizable => ("linearizable", Lab::Raft, text!("Which read is impossible?")),
+            Self::LockRequest => ("lock-request", Lab::Locks, text!("Grant, wait or deadlock?")),
+            Self::MesiAccess => ("mesi-access", Lab::Cache, text!("Which states follow?")),
+            Self::PaxosValue => ("paxos-value", Lab::Paxos, text!("Which value must be proposed?")),
+            Self::CommitTimeout => ("commit-timeout", Lab::Commit, text!("Commit, abort or wait?")),
+            Self::QuorumRead => ("quorum-read", Lab::Quorums, text!("What can this read return?")),
+        }
+    }
+
+    /// Returns its name in addresses.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        self.row().0
+    }
+
+    /// Returns the lab that runs its problems.
+    #[must_use]
+    pub const fn lab(self) -> Lab {
+        self.row().1
+    }
+
+    /// Returns its title in English, which the catalogues have.
+    #[must_use]
+    pub const fn title(self) -> &'static str {
+        self.row().2
+    }
+
+    /// Returns the kind with this name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|kind| kind.name() == name)
+    }
+
+    /// Reads names that are joined by `_`. Each kind may occur once.
+    pub(super) fn all_named(names: &str) -> Option<Vec<Self>> {
+        let kinds: Vec<Self> = names.split('_').map(Self::named).collect::<Option<_>>()?;
+        let is_repeated = |(nth, kind)| kinds[..nth].contains(kind);
+        (!kinds.iter().enumerate().any(is_repeated)).then_some(kinds)
+    }
+
+    /// Joins the names of kinds by `_`.
+    pub(super) fn joined(kinds: &[Self]) -> String {
+        Vec::from_iter(kinds.iter().map(|kind| kind.name())).join("_")
+    }
+}
+
+/// One problem.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Address {
+    /// Its kind.
+    pub kind: Kind,
+    /// The seed from which its situation follows.
+    pub seed: u64,
+}
+
+/// The problems that an address asks for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Request {
+    /// Their kinds: at least one.
+    pub kinds: Vec<Kind>,
+    /// The seed of the first. Without one, the reader draws it.
+    pub seed: Option<u64>,
+}
+
+impl Request {
+    /// Reads an address or its fragment. Returns `None` if it names no problem.
+    #[must_use]
+    pub fn read(link: &str) -> Option<Result<Self, Problem>> {
+        let fragment = Fragment::with_key(link, "problem")?;
+        let unknown = |place, name: &str| Problem::new(place, Wrong::NoSuchName(shortened(name)));
+        let kinds = fragment.named(Kind::all_named).map_err(|name| {
+            unknown("problem", &name).instead(instead(&name, &Kind::ALL.map(Kind::name)))
+        });
+        let seed = fragment.parameter("&seed=", |digits| digits.parse().ok()).transpose();
+        let seed = seed.map_err(|digits| unknown("seed", &digits));
+        Some(kinds.and_then(|kinds| Ok(Self { kinds, seed: seed? })))
+    }
+
+    /// Returns the first problem, with `seed` unless the address has its own.
+    #[must_use]
+    pub fn first(&self, seed: u64) -> Address {
+        Address { kind: self.kinds[0], seed: self.seed.unwrap_or(seed) }
+    }
+}
+
+impl fmt::Display for Request {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "problem={}", Kind::joined(&self.kinds))?;
+        self.seed.map_or(Ok(()), |seed| write!(formatter, "&seed={seed}"))
+    }
+}
+
+impl fmt::Display for Address {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Request { kinds: vec![self.kind], seed: Some(self.seed) }.fmt(formatter)
+    }
+}

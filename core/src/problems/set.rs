@@ -1,0 +1,170 @@
+//! A set of problems as homework, and one student's work on it.
+//!
+//! Each *place* of a set has one kind. Its problem follows from the student's number, the set's
+//! salt, the place and the try, so a wrong answer deals that place afresh. These draws never
+//! change, because marking repeats them.
+//!
+//! ```text
+//! problems=raft-vote_raft-win_10_4711    the kinds, the number of places, and the salt
+//! ```
+
+use std::fmt;
+
+use lockstep_words::{English, Translator, plural};
+
+use super::{Address, Answer, Kind};
+use crate::exercise::student_key;
+use crate::exercise::variant::student_seed;
+use crate::format::word::shortened;
+use crate::format::{Problem, Wrong};
+use crate::scenario::exercise::{Answers, HandIn, MAX_PROBLEMS};
+use crate::scenario::fragment::Fragment;
+use crate::scenario::{Scenario, Wording};
+use crate::sim::random::Luck;
+
+/// A lecturer's set.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Set {
+    kinds: Vec<Kind>,
+    count: u8,
+    salt: u32,
+}
+
+/// A student's last answer at one place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Answered {
+    /// The number of problems that the student has answered there, from 1.
+    pub tries: u16,
+    /// The answer to the last of them.
+    pub answer: Answer,
+    /// Whether the page has found it right. Marking does not read this.
+    pub is_right: bool,
+}
+
+/// A student's answers, from the first place on. Only the last can be wrong.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Work(pub Vec<Answered>);
+
+impl Set {
+    /// Creates a set, unless it has no kind, or a count that is not from 1 to [`MAX_PROBLEMS`].
+    #[must_use]
+    pub fn new(kinds: Vec<Kind>, count: u8, salt: u32) -> Option<Self> {
+        let is_valid = !kinds.is_empty() && (1..=MAX_PROBLEMS).contains(&count.into());
+        is_valid.then_some(Self { kinds, count, salt })
+    }
+
+    /// Reads an address or its fragment. Returns `None` if it names no set.
+    #[must_use]
+    pub fn read(link: &str) -> Option<Result<Self, Problem>> {
+        let read = |name: &str| {
+            let (rest, salt) = name.rsplit_once('_')?;
+            let (kinds, count) = rest.rsplit_once('_')?;
+            Self::new(Kind::all_named(kinds)?, count.parse().ok()?, salt.parse().ok()?)
+        };
+        let set = Fragment::with_key(link, "problems")?.named(read);
+        Some(set.map_err(|name| Problem::new("problems", Wrong::NoSuchName(shortened(&name)))))
+    }
+
+    /// Returns its kinds.
+    #[must_use]
+    pub fn kinds(&self) -> &[Kind] {
+        &self.kinds
+    }
+
+    /// Returns the number of its places.
+    #[must_use]
+    pub const fn count(&self) -> usize {
+        self.count as usize
+    }
+
+    /// Returns its title.
+    #[must_use]
+    pub fn title(&self, language: impl Translator) -> String {
+        let count = self.count;
+        plural!(language, count, "{count} problem", "{count} problems", count)
+    }
+
+    /// Returns a student's problem at a place, after `tries` wrong answers there.
+    #[must_use]
+    pub fn problem(&self, student: &str, place: usize, tries: u16) -> Address {
+        let rng = Luck::new(student_seed(&student_key(student))).stream(self.salt.into());
+        let first = usize::from(rng.draw(0, 0).to_le_bytes()[0]);
+        let seed = rng.stream(place as u64).draw(tries.into(), 0) >> 32;
+        Address { kind: self.kinds[(first + place) % self.kinds.len()], seed }
+    }
+
+    /// Returns the scenario with which a student hands in their work.
+    #[must_use]
+    pub fn hand_in(&self, student: &str, work: &Work) -> Scenario {
+        let places = work.0.iter().map(|it| (it.tries, it.answer.0)).collect();
+        let answers = Some(Answers { set: self.to_string(), places });
+        let own = HandIn {
+            student: student.to_owned(),
+            tries: work.tries(),
+            answers,
+            ..HandIn::default()
+        };
+        let title = Wording::one(self.title(English));
+        Scenario { title, hand_in: Some(own.into()), ..Scenario::default() }
+    }
+
+    /// Deals a student's problems again, and counts those that are answered right. The labs of all
+    /// kinds must be loaded.
+    #[must_use]
+    pub fn right_count(&self, student: &str, answers: &Answers) -> usize {
+        let is_right = |(place, (tries, answer)): &(usize, &(u16, u32))| {
+            let problem = tries.checked_sub(1).map(|tries| self.problem(student, *place, tries));
+            problem.is_some_and(|it| it.deal(None, English).right == Answer(*answer))
+        };
+        answers.places.iter().enumerate().take(self.count()).filter(is_right).count()
+    }
+}
+
+impl fmt::Display for Set {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "problems={}_{}_{}", Kind::joined(&self.kinds), self.count, self.salt)
+    }
+}
+
+impl Work {
+    /// Reads the text that `to_string` has written, as far as it is whole.
+    #[must_use]
+    pub fn read(text: &str) -> Self {
+        let answered = |place: &str| {
+            let (tries, rest) = place.split_once('.')?;
+            let (answer, is_right) = rest.split_once('.')?;
+            let (answer, is_right) = (Answer(answer.parse().ok()?), is_right.parse().ok()?);
+            Some(Answered { tries: tries.parse().ok()?, answer, is_right })
+        };
+        Self(text.split(',').map_while(answered).take(MAX_PROBLEMS).collect())
+    }
+
+    /// Returns the place that is to be answered next, and the number of wrong answers there.
+    #[must_use]
+    pub fn next(&self) -> (usize, u16) {
+        match self.0.last() {
+            Some(last) if !last.is_right => (self.0.len() - 1, last.tries),
+            _ => (self.0.len(), 0),
+        }
+    }
+
+    /// Records the answer to the next problem.
+    pub fn add(&mut self, answer: Answer, is_right: bool) {
+        let (place, tries) = self.next();
+        self.0.truncate(place);
+        self.0.push(Answered { tries: tries.saturating_add(1), answer, is_right });
+    }
+
+    /// Counts the answers at all places.
+    #[must_use]
+    pub fn tries(&self) -> u16 {
+        self.0.iter().fold(0, |sum, it| sum.saturating_add(it.tries))
+    }
+}
+
+impl fmt::Display for Work {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let place = |it: &Answered| format!("{}.{}.{}", it.tries, it.answer.0, it.is_right);
+        formatter.write_str(&Vec::from_iter(self.0.iter().map(place)).join(","))
+    }
+}

@@ -1,0 +1,320 @@
+//! Problems: what each kind promises over many seeds, and that a kind never changes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write as _;
+
+use lockstep_core::problems::{
+    Address, Answer, Cell, Deal, Kind, Part, Request, Row, Sequel, Set, Sheet, Work,
+};
+use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::gallery::Story;
+use lockstep_core::sim::digest::Digest;
+use lockstep_core::sim::run::Goal;
+use lockstep_core::words::English;
+use lockstep_tests::sample;
+
+fn deal(kind: Kind, seed: u64) -> Deal {
+    Address { kind, seed }.deal(None, English)
+}
+
+/// Opens a scenario by its link, and runs it to its end.
+fn replayed(scenario: &Scenario) -> lockstep_core::lab::Session {
+    let opened = Scenario::decode(&scenario.encode()).unwrap();
+    let mut session = opened.open();
+    session.go(Goal::Moment(opened.end()));
+    assert!(opened.is_met_by(&session) && session.ignored().is_empty(), "{}", opened.encode());
+    session
+}
+
+/// The second way to each answer. It uses only what a student sees, and the rules of the cards.
+mod by_card {
+    use super::*;
+
+    pub(super) fn answer(kind: Kind, sheet: &Sheet) -> Answer {
+        let rows = Vec::from_iter(sheet.board.rows.iter().filter(|it| it.part != Part::Heading));
+        let named = |name: &str| {
+            Answer::of(
+                sheet.picks.iter().position(|it| it == name).expect(name).try_into().unwrap(),
+            )
+        };
+        match kind {
+            Kind::RaftVote => picks(&rows[1..], |it| end(it) <= end(rows[0])),
+            Kind::RaftWin => {
+                picks(&rows, |it| rows.iter().filter(|voter| end(voter) <= end(it)).count() >= 3)
+            }
+            Kind::RaftAppend => {
+                append(&rows[0].cells, &rows[1].cells).unwrap_or(named("It refuses"))
+            }
+            Kind::RaftCommit => {
+                let is_safe = |entry: &&Cell| {
+                    let copies = rows.iter().filter(|it| it.cells.len() > entry.column.into());
+                    copies.count() >= 3
+                        && sheet.setting.contains(&format!("leads term {},", entry.text))
+                };
+                rows[0]
+                    .cells
+                    .iter()
+                    .rfind(is_safe)
+                    .map_or(named("None"), |it| Answer::of(it.pick.unwrap()))
+            }
+            Kind::Linearizable => impossible_read(&rows).map_or(named("None"), Answer::of),
+            Kind::LockRequest => named(lock(sheet)),
+            Kind::MesiAccess => {
+                mesi(&rows, &sheet.question).iter().flat_map(|it| named(it).picks()).collect()
+            }
+            Kind::PaxosValue => {
+                let votes = rows.iter().map(|it| &it.cells[0]).filter(|it| it.pick.is_some());
+                named(&votes.max_by_key(|it| &it.detail).unwrap().text["voted ".len()..])
+            }
+            Kind::CommitTimeout => {
+                let has = |text: &str| rows.iter().any(|it| it.cells[0].text == text);
+                named(match () {
+                    () if has("has committed") => "Commit",
+                    () if has("has aborted") || has("has not voted") => "Abort",
+                    () => "Wait",
+                })
+            }
+            Kind::QuorumRead => {
+                let size: usize = sheet.setting["R = ".len()..][..1].parse().unwrap();
+                let copies = || rows.iter().map(|it| &it.cells[0]);
+                let can_win =
+                    |it: &&Cell| copies().filter(|other| other.detail <= it.detail).count() >= size;
+                copies().filter(can_win).filter_map(|it| it.pick).collect()
+            }
+        }
+    }
+
+    fn picks(rows: &[&Row], is_picked: impl Fn(&Row) -> bool) -> Answer {
+        rows.iter().filter(|it| is_picked(it)).filter_map(|it| it.pick).collect()
+    }
+
+    fn end(row: &Row) -> (Option<&String>, usize) {
+        (row.cells.last().map(|it| &it.text), row.cells.len())
+    }
+
+    /// Returns the entries that a follower removes, or `None` if it refuses.
+    fn append(sent: &[Cell], log: &[Cell]) -> Option<Answer> {
+        let own = |cell: &Cell| log.get(usize::from(cell.column)).map(|it| it.text == cell.text);
+        own(&sent[0]).filter(|matches| *matches)?;
+        let first = sent.iter().find(|it| own(it) == Some(false)).map_or(u8::MAX, |it| it.column);
+        Some(log.iter().filter(|it| it.column >= first).filter_map(|it| it.pick).collect())
+    }
+
+    /// Narrows the time in which the write can have taken effect, read by read.
+    fn impossible_read(rows: &[&Row]) -> Option<u8> {
+        let write = &rows[0].cells[0];
+        let (mut after, mut before) = (write.column, write.column + write.span);
+        let mut reads = Vec::from_iter(rows[1..].iter().flat_map(|it| &it.cells));
+        reads.sort_by_key(|it| it.column + it.span);
+        let first = reads.into_iter().find(|read| {
+            match read.text.ends_with('2') {
+                true => before = before.min(read.column + read.span),
+                false => after = after.max(read.column),
+            }
+            after >= before
+        });
+        first?.pick
+    }
+
+    fn lock(sheet: &Sheet) -> &'static str {
+        let words = Vec::from_iter(sheet.question.split([' ', '.']));
+        // Each resource's holders and then its waiters: the client, the mode, and whether it waits.
+        let mut lines: Vec<(&str, Vec<(&str, &str, bool)>)> = Vec::new();
+        for row in &sheet.board.rows {
+            lines.extend((row.part == Part::Heading).then(|| (&*row.name, Vec::new())));
+            let clients = row.cells.iter().map(|it| (&*it.text, &*it.detail, it.is_open));
+            lines.last_mut().unwrap().1.extend(clients);
+        }
+        lines.iter_mut().find(|it| it.0 == words[7]).unwrap().1.push((words[0], words[4], true));
+        let blockers = |client: &str| {
+            let mut found = Vec::new();
+            for (_, line) in &lines {
+                let Some(place) = line.iter().position(|it| it.0 == client && it.2) else {
+                    continue;
+                };
+                let conflicts =
+                    line[..place].iter().filter(|it| [it.1, line[place].1] != ["shared"; 2]);
+                found.extend(conflicts.map(|it| it.0));
+            }
+            found
+        };
+        let mut awaited = blockers(words[0]);
+        for _ in 0..3 {
+            awaited.extend(Vec::from_iter(awaited.iter().flat_map(|it| blockers(it))));
+        }
+        match awaited[..] {
+            [] => "Granted",
+            _ if awaited.contains(&words[0]) => "Deadlock",
+            _ => "It waits",
+        }
+    }
+
+    fn mesi(rows: &[&Row], question: &str) -> Vec<String> {
+        let (node, is_write) = (&question[..2], question.contains("writes"));
+        let states = Vec::from_iter(rows[..3].iter().map(|it| (&*it.name, &*it.cells[0].text)));
+        let other_has =
+            |letters: &str| states.iter().any(|it| it.0 != node && letters.contains(it.1));
+        let next = |(name, state): &(&str, &str)| match (*name == node, is_write, *state) {
+            (true, true, _) => format!("{name} M"),
+            (true, false, _) if !other_has("SEM") => format!("{name} E"),
+            (false, true, _) | (false, false, "I") => format!("{name} I"),
+            _ => format!("{name} S"),
+        };
+        let asks = !states.contains(&(node, "E"));
+        let messages = [
+            ("GetS", !is_write),
+            ("GetM", is_write && asks),
+            ("Fwd", other_has("EM")),
+            ("Inv", is_write && other_has("S")),
+        ];
+        let sent = messages.into_iter().filter(|it| it.1).map(|it| it.0.to_owned());
+        states.iter().map(next).chain(sent).collect()
+    }
+}
+
+#[test]
+fn addresses_are_read_as_they_are_written() {
+    for kind in Kind::ALL {
+        let address = Address { kind, seed: u64::MAX };
+        let link = format!("https://example.org/lockstep/#{address}");
+        assert_eq!(Request::read(&link).unwrap().unwrap().first(0), address);
+    }
+    let set = Set::new(Kind::ALL.into(), 20, u32::MAX).unwrap();
+    assert_eq!(Set::read(&set.to_string()), Some(Ok(set)));
+    let refusal = |link| Request::read(link).unwrap().unwrap_err().to_string();
+    assert!(refusal("problem=raft-voet").contains("raft-vote"));
+    assert!(refusal("problem=raft-vote&seed=-1").starts_with("seed"));
+    for set in ["raft-vote_0_1", "raft-vote_21_1", "raft-vote_raft-vote_5_1", "5_1", ""] {
+        assert!(Set::read(&format!("problems={set}")).unwrap().is_err(), "{set}");
+    }
+}
+
+#[test]
+fn each_student_place_and_try_has_a_problem_of_its_own_which_never_changes() {
+    let set = Set::new(vec![Kind::RaftVote, Kind::PaxosValue], 4, 9).unwrap();
+    let cases = [("7", 0, 0), ("8", 0, 0), ("7", 1, 0), ("7", 0, 1)];
+    let problems =
+        cases.map(|(student, place, tries)| set.problem(student, place, tries).to_string());
+    assert_eq!(
+        problems,
+        [
+            "problem=raft-vote&seed=3446095506",
+            "problem=raft-vote&seed=2908826176",
+            "problem=paxos-value&seed=3334766203",
+            "problem=raft-vote&seed=3168140929"
+        ]
+    );
+    assert_eq!(set.problem("0-07", 1, 0), set.problem("7", 1, 0));
+}
+
+#[test]
+fn work_is_stored_as_text_and_a_damaged_end_is_dropped() {
+    let mut work = Work::default();
+    for is_right in [false, true, false] {
+        work.add(Answer(5), is_right);
+    }
+    assert_eq!((work.next(), work.tries()), ((1, 1), 3));
+    assert_eq!(Work::read(&format!("{work},x")), work);
+}
+
+/// Holds the answers and the runs of 50 seeds. Marking deals a released kind again, so its line in
+/// `tests/links/problems.txt` never changes.
+#[test]
+fn a_kind_never_changes() {
+    let mut lines = String::new();
+    for kind in Kind::ALL {
+        let mut digest = Digest::new();
+        for Deal { right, scenario, .. } in (0..50).map(|seed| deal(kind, seed)) {
+            digest.word(right.0.into());
+            digest.word(replayed(&scenario).digest());
+        }
+        writeln!(lines, "{} {:016x}", kind.name(), digest.value()).unwrap();
+    }
+    assert_eq!(lines, include_str!("../links/problems.txt"));
+}
+
+mod long {
+    use super::*;
+
+    /// Returns the answer of a student who ticks every row, and lets no cache lose its copy.
+    fn bold(sheet: &Sheet, right: Answer) -> Answer {
+        let pick = |row: &Row| match &row.cells[..] {
+            [now, next @ ..] if row.part == Part::Choice => {
+                let is_subject = sheet.question.starts_with(&row.name);
+                let is_picked = |it: &&Cell| {
+                    if is_subject { right.has(it.pick.unwrap()) } else { it.text == now.text }
+                };
+                next.iter().find(is_picked)?.pick
+            }
+            _ => row.pick,
+        };
+        Some(sheet.board.rows.iter().filter_map(pick).collect())
+            .filter(|it| *it != Answer::NONE)
+            .unwrap_or(right)
+    }
+
+    #[test]
+    #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
+    fn the_card_agrees_no_check_fails_and_no_fixed_answer_does_well() {
+        // A quarter of the seeds would leave the share of an answer to chance.
+        let (seeds, replays) = (200, sample::runs(200));
+        for kind in Kind::ALL {
+            let (mut answers, mut situations) = (BTreeMap::new(), BTreeSet::new());
+            for seed in 0..seeds {
+                let Deal { sheet, right, scenario, .. } = deal(kind, seed);
+                assert_eq!(by_card::answer(kind, &sheet), right, "{kind:?} {seed}: {sheet:#?}");
+                assert!(scenario.expect.is_empty(), "{kind:?} {seed}: {:?}", scenario.expect);
+                if seed < replays {
+                    replayed(&scenario);
+                }
+                *answers.entry(right).or_insert(0) += 1;
+                situations.insert(format!("{:?}{}{}", sheet.board, sheet.setting, sheet.question));
+            }
+            let best = answers.into_values().max().unwrap();
+            println!("{}: {} situations, best fixed answer {best}", kind.name(), situations.len());
+            assert!(2 * best <= seeds, "{kind:?}: {best}");
+        }
+    }
+
+    #[test]
+    #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
+    fn every_wrong_answer_has_a_lesson_whose_run_replays() {
+        for kind in Kind::ALL {
+            let (mut played, mut wrong) = (0, 0);
+            for seed in 0..sample::runs(24) {
+                let Deal { sheet, right, .. } = deal(kind, seed);
+                let toggled = |pick| match sheet.nothing {
+                    Some(_) if !sheet.buttons.contains(&pick) => {
+                        Answer(right.0 ^ Answer::of(pick).0)
+                    }
+                    _ => Answer::of(pick),
+                };
+                let picks = 0..sheet.picks.len().try_into().unwrap();
+                for given in
+                    picks.map(toggled).chain([bold(&sheet, right)]).filter(|it| *it != right)
+                {
+                    let lesson = Address { kind, seed }.deal(Some(given), English).lesson.unwrap();
+                    wrong += 1;
+                    match &lesson.sequel {
+                        Some(Sequel::Harm(run) | Sequel::Proof(run)) => {
+                            played += 1;
+                            assert_eq!(run.captions.len(), 2);
+                            replayed(run);
+                        }
+                        Some(Sequel::Bug(bug)) => {
+                            let name = format!("bug-{}", bug.replace('_', "-"));
+                            assert!(
+                                Story::ALL.iter().any(|it| it.name().ends_with(&name)),
+                                "{bug}"
+                            );
+                        }
+                        None => assert!(!lesson.remark.is_empty()),
+                    }
+                }
+            }
+            println!("{}: {played} of {wrong} wrong answers are played", kind.name());
+            // A history is over when its question is asked, so no answer can act on it.
+            assert_eq!(played == 0, kind == Kind::Linearizable, "{kind:?}");
+        }
+    }
+}
