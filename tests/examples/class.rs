@@ -1,5 +1,6 @@
 //! Writes a Moodle archive with different hand-ins of a built-in exercise, for measuring how fast
 //! it is marked: `cargo run -p lockstep-tests --example class -- NAME STUDENTS OUT.zip`.
+//! NAME can also be the address of a set of problems, which every student then solves.
 //!
 //! Each student makes one simple move, if the exercise allows one, at a time of their own. Marking
 //! runs a link to its end whether or not it reaches the goal, so wrong answers cost as much as
@@ -11,8 +12,10 @@ use std::io::Write;
 
 use lockstep_core::exercise::{Assignment, BuiltIn};
 use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::problems::{Set, Work};
 use lockstep_core::scenario::exercise::{HandIn, MoveKind};
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
+use lockstep_core::words::English;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
@@ -22,22 +25,39 @@ fn main() -> Result<(), Box<dyn Error>> {
         return Err("usage: class NAME STUDENTS OUT.zip".into());
     };
     let students: u64 = students.parse()?;
-    let exercise = BuiltIn::named(name).ok_or("unknown exercise")?.assignment();
+    let set = Set::read(name).transpose()?;
+    let exercise = BuiltIn::named(name).map(BuiltIn::assignment);
     let mut archive = ZipWriter::new(File::create(path)?);
     for index in 0..students {
         let student = (2_301_140_000 + index).to_string();
-        let own = exercise.for_student(&student);
-        let (setting, reason) = (own.settings().first().copied(), "It seemed right.".to_owned());
-        let moves = Vec::from_iter(a_move(&own, index, students));
-        let link = own
-            .hand_in(&moves, HandIn { student, reason, setting, tries: 1, answers: None })
-            .encode();
+        let link = match (&set, &exercise) {
+            (Some(set), _) => solved(set, &student),
+            (_, Some(exercise)) => attempted(exercise, student, index, students),
+            _ => return Err("unknown exercise".into()),
+        };
         let folder = format!("Student {index}_{}_assignsubmission_onlinetext", 7_000 + index);
         archive.start_file(format!("{folder}/onlinetext.html"), SimpleFileOptions::default())?;
         write!(archive, "<html><body><p>https://example.edu/lockstep/#{link}</p></body></html>")?;
     }
     archive.finish()?;
     Ok(())
+}
+
+/// Returns the link of a student who answers each problem right.
+fn solved(set: &Set, student: &str) -> String {
+    let mut work = Work::default();
+    for place in 0..set.count() {
+        work.add(set.problem(student, place, 0).deal(None, English).right, true);
+    }
+    set.hand_in(student, &work).encode()
+}
+
+/// Returns the link of a student who makes one move.
+fn attempted(exercise: &Assignment, student: String, index: u64, students: u64) -> String {
+    let own = exercise.for_student(&student);
+    let (setting, reason) = (own.settings().first().copied(), "It seemed right.".to_owned());
+    let moves = Vec::from_iter(a_move(&own, index, students));
+    own.hand_in(&moves, HandIn { student, reason, setting, tries: 1, answers: None }).encode()
 }
 
 fn a_move(own: &Assignment, index: u64, students: u64) -> Option<Timed> {

@@ -123,10 +123,11 @@ pub const DECLARED_LABS: &[&str] = &["paxos", "commit", "pbft", "code", "quorums
 
 /// The registries: the only files and folders outside the labs' own that name labs.
 /// `docs/adding-a-lab.md` says what to write into each.
-pub const REGISTRIES: [&str; 10] = [
+pub const REGISTRIES: [&str; 12] = [
     "core/src/bench",
     "core/src/compat",
     "core/src/labs/mod.rs",
+    "core/src/problems/kinds/mod.rs",
     "core/src/registry",
     "core/src/scenario/gallery/mod.rs",
     "core/src/bin/lockstep/bench.rs",
@@ -134,6 +135,7 @@ pub const REGISTRIES: [&str; 10] = [
     "web/src/labs/mod.rs",
     "web/src/labs/register",
     "web/src/main.rs",
+    "web/src/player/closeups/register",
 ];
 
 /// What the core does without: it has no clock, does no I/O, and nothing in it may differ between

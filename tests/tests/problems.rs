@@ -145,7 +145,7 @@ mod by_card {
         match awaited[..] {
             [] => "Granted",
             _ if awaited.contains(&words[0]) => "Deadlock",
-            _ => "It waits",
+            _ => "It just waits",
         }
     }
 

@@ -1,6 +1,7 @@
 //! Lists: stories, exercises and links in a lecturer's order, handed out as one link.
 //!
-//! A list's exercises, challenges and sets of problems are its *tasks*. A student hands them in together.
+//! A list's exercises, challenges and sets of problems are its *tasks*. A student hands them in
+//! together.
 //!
 //! - `hand_in`: one student's hand-ins for a list, and their link.
 //! - `link`: the list's link.

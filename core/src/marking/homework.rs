@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use lockstep_words::English;
+
 use super::{CodeTest, Refusal, exercise_in};
 use crate::exercise::Assignment;
 use crate::labs::code::Challenge;
 use crate::list::{List, Target};
 use crate::problems::Set;
 use crate::scenario::Scenario;
-use crate::words::English;
 
 /// The exercises and challenges of a list. They come from the lecturer's link, never from a
 /// student's.

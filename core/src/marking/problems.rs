@@ -20,7 +20,8 @@ pub struct Score {
 }
 
 impl Judgement {
-    /// Judges the answers in the link of a [`Claim`](super::Claim). A link without any has none right.
+    /// Judges the answers in the link of a [`Claim`](super::Claim). A link without any has none
+    /// right.
     #[must_use]
     pub fn of_problems(set: &Set, link: &str) -> Self {
         let hand_in = Scenario::decode(link).ok().and_then(|it| it.hand_in).unwrap_or_default();

@@ -131,7 +131,8 @@ impl Table {
     }
 }
 
-/// Returns the row of each student, in their order. Without an exercise, the task is code or problems.
+/// Returns the row of each student, in their order. Without an exercise, the task is code or
+/// problems.
 pub(super) fn rows(
     exercise: Option<&Assignment>,
     students: &[Student<'_>],

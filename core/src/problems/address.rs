@@ -1,4 +1,4 @@
-//! The kinds of problems, and their addresses.
+//! The addresses of problems.
 //!
 //! ```text
 //! problem=raft-vote&seed=7     one problem
@@ -7,78 +7,12 @@
 
 use std::fmt;
 
-use lockstep_words::text;
-use strum::VariantArray;
-
+use super::Kind;
 use crate::format::word::{instead, shortened};
 use crate::format::{Problem, Wrong};
-use crate::lab::Lab;
 use crate::scenario::fragment::Fragment;
-use crate::sim::enums::variants;
-
-/// A kind of problem. Seeds are derived from its index: **never reordered.**
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
-pub enum Kind {
-    /// The servers that vote for a candidate.
-    RaftVote,
-    /// The servers that can win an election.
-    RaftWin,
-    /// A follower's reaction to `AppendEntries`.
-    RaftAppend,
-    /// The last entry that a leader may commit.
-    RaftCommit,
-    /// The first read that breaks linearizability.
-    Linearizable,
-    /// The fate of a request for a lock.
-    LockRequest,
-    /// The states and messages that follow an access.
-    MesiAccess,
-    /// The value that a proposer must propose.
-    PaxosValue,
-    /// A participant's decision after a timeout.
-    CommitTimeout,
-    /// The values that a read can return.
-    QuorumRead,
-}
 
 impl Kind {
-    /// All kinds.
-    pub const ALL: [Self; Self::VARIANTS.len()] = variants();
-
-    /// Returns its name, its lab, and its title in English.
-    const fn row(self) -> (&'static str, Lab, &'static str) {
-        match self {
-            Self::RaftVote => ("raft-vote", Lab::Raft, text!("Who votes for this candidate?")),
-            Self::RaftWin => ("raft-win", Lab::Raft, text!("Who can win?")),
-            Self::RaftAppend => ("raft-append", Lab::Raft, text!("Which entries go?")),
-            Self::RaftCommit => ("raft-commit", Lab::Raft, text!("How far may the leader commit?")),
-            Self::Linearizable => ("linearizable", Lab::Raft, text!("Which read is impossible?")),
-            Self::LockRequest => ("lock-request", Lab::Locks, text!("Grant, wait or deadlock?")),
-            Self::MesiAccess => ("mesi-access", Lab::Cache, text!("Which states follow?")),
-            Self::PaxosValue => ("paxos-value", Lab::Paxos, text!("Which value must be proposed?")),
-            Self::CommitTimeout => ("commit-timeout", Lab::Commit, text!("Commit, abort or wait?")),
-            Self::QuorumRead => ("quorum-read", Lab::Quorums, text!("What can this read return?")),
-        }
-    }
-
-    /// Returns its name in addresses.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        self.row().0
-    }
-
-    /// Returns the lab that runs its problems.
-    #[must_use]
-    pub const fn lab(self) -> Lab {
-        self.row().1
-    }
-
-    /// Returns its title in English, which the catalogues have.
-    #[must_use]
-    pub const fn title(self) -> &'static str {
-        self.row().2
-    }
-
     /// Returns the kind with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {

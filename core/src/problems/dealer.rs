@@ -106,7 +106,11 @@ impl Lesson {
 
     /// Returns the lesson of an answer whose harm only the story of a bug shows.
     pub(super) fn like_bug(bug: &'static str, language: impl Translator) -> Self {
-        let remark = say!(language, "No harm shows in this run. Another run shows the danger.");
+        let remark = say!(
+            language,
+            "Your answer does no visible harm here, but another run shows what such a mistake \
+                 can do."
+        );
         Self { remark, sequel: Some(Sequel::Bug(bug)) }
     }
 

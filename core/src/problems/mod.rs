@@ -8,10 +8,10 @@
 //! **A released kind never changes**, because marking deals it again. A better dealer gets a new
 //! name. Only the wording may change.
 //!
-//! - `address`: the kinds' names, and the address of a problem.
+//! - `address`: the address of a problem.
 //! - `board`: the picture, as plain values.
 //! - `dealer`: what all kinds share.
-//! - `kinds`: a dealer for each kind.
+//! - `kinds`: the register of kinds, and a dealer for each.
 //! - `rng`: a dealer's random draws.
 //! - `script`: a run that is written step by step.
 //! - `set`: a lecturer's set of problems, and a student's answers to it.
@@ -24,12 +24,14 @@ mod rng;
 mod script;
 mod set;
 
-pub use address::{Address, Kind, Request};
+pub use address::{Address, Request};
 pub use board::{Board, Cell, Part, Row};
+pub use kinds::Kind;
 pub use set::{Answered, Set, Work};
 
+use lockstep_words::Translator;
+
 use crate::scenario::Scenario;
-use crate::words::Translator;
 
 /// A problem, in one language.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -199,8 +199,8 @@ impl Dealer for Doubt {
             },
             setting: say!(
                 language,
-                "Four servers take part in a transfer. {node} has voted yes, but no decision has \
-                 come. It asks the others, and finds them like this.",
+                "A transfer has a coordinator and four participants. {node} has voted yes, but \
+                 has heard no outcome. It asks the others, and finds them like this.",
                 node
             ),
             question: say!(language, "What does {node} do?", node),

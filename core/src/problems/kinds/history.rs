@@ -68,7 +68,8 @@ fn send(script: &mut Script, ends: [NodeId; 2], operation: Operation, delays_ms:
     script.ask(client, operation);
 }
 
-/// Plays the requests. A read goes to the leader, or to a follower that has not heard of the commit.
+/// Plays the requests. A read goes to the leader, or to a follower that has not heard of the
+/// commit.
 fn play(rng: &mut Rng) -> Script {
     let mut config = config(Lab::Raft);
     (config.servers, config.clients, config.features.reads) = (3, 3, Reads::Local);
@@ -211,10 +212,10 @@ impl Dealer for History {
             },
             setting: say!(
                 language,
-                "At first, x = 1. Each bar lasts from a request to its answer. A to D are reads \
-                 of x, with their results. Servers answer reads without asking anybody."
+                "At first, x = 1. A to D are reads of x, with their results. To be linearizable, \
+                 each request must take effect at one instant of its bar."
             ),
-            question: say!(language, "Tap the first read whose result is not linearizable."),
+            question: say!(language, "Going from A to D, tap the first read that cannot."),
             picks: picks
                 .into_iter()
                 .chain([say!(language, "None", context = "no entry or read")])
@@ -232,7 +233,8 @@ impl Dealer for History {
 
     fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
         if given.has(NONE) {
-            return Lesson::like_bug("read_without_quorum", language);
+            let remark = say!(language, "Another run shows how a read can return an old value.");
+            return Lesson { remark, ..Lesson::like_bug("read_without_quorum", language) };
         }
         Lesson::remark(match given > dealt.right {
             true => say!(language, "An earlier read is already impossible."),

@@ -152,8 +152,9 @@ impl Dealer for Promises {
             board: Board { columns: 1, rows: nodes.map(row).collect() },
             setting: say!(
                 language,
-                "{proposer} wants {wish}. A majority has promised its ballot {ballot}, and each \
-                 promise reports that server's last vote.",
+                "{proposer} wants {wish}, and a majority has promised it ballot {ballot}. Each \
+                 promise reports a last vote. Ballot 2.4 would be round 2 of n4: the round counts \
+                 first.",
                 proposer,
                 wish,
                 ballot

@@ -135,8 +135,8 @@ impl Dealer for Replicas {
             board: Board { columns: 1, rows: REPLICAS.iter().zip(copies).map(row).collect() },
             setting: say!(
                 language,
-                "R = {r} and W = {w}. The write of {value} is stuck: it reaches no more replicas. \
-                 Now a read gets replies from any {r} of the five.",
+                "R = {r} and W = {w}. The write of {value} is stuck: its messages to the other \
+                 replicas are lost. Now a read gets replies from any {r} of the five.",
                 r,
                 w,
                 value
@@ -148,7 +148,8 @@ impl Dealer for Replicas {
             verdict: say!(language, "The read can return: {values}.", values),
             reason: say!(
                 language,
-                "A stored value can win if at least {r} replicas have its version or a lower one.",
+                "The read returns the newest value that it hears. So a value can win if {r} \
+                 replicas have nothing newer.",
                 r
             ),
             rule: "write_back",

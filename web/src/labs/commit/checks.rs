@@ -5,6 +5,7 @@ use crate::shared::words::{Text, text};
 
 // The areas of the bugs.
 const TIMEOUTS: Text = text!("Timeouts");
+const DOUBT: Text = text!("Participants in doubt");
 const RESTARTS: Text = text!("Restarts and disks");
 const MESSAGES: Text = text!("Lost or repeated messages");
 const VOTES: Text = text!("Votes and locks");
@@ -18,7 +19,7 @@ pub(super) const CHECKS: &[Entry] = &[
     .about(text!(
         "It gives up after a timeout, though the others may have committed (MySQL bug 12161)."
     ))
-    .area(TIMEOUTS),
+    .area(DOUBT),
     entry(
         "prepared_lost_in_restart",
         text!("A restart loses the yes vote"),
@@ -94,10 +95,10 @@ pub(super) const CHECKS: &[Entry] = &[
         "A participant proposes abort though commit may be chosen (against rule P2c of Paxos Made \
          Simple)."
     ))
-    .area(TIMEOUTS),
+    .area(DOUBT),
     entry("prepared_commits_alone", text!("A prepared participant commits alone"))
         .about(text!("It gives up after a timeout, though the others may have aborted."))
-        .area(TIMEOUTS),
+        .area(DOUBT),
     // Checks.
     entry("same_outcome", text!("One outcome for all")).about(text!(
         "No transaction both commits and aborts, and no participant changes its outcome."

@@ -5,6 +5,7 @@ use crate::shared::words::{Text, text};
 
 // The areas of the bugs.
 const BALLOTS: Text = text!("Competing ballots");
+const VALUE: Text = text!("The proposed value");
 const RESTARTS: Text = text!("Restarts and disks");
 const LOG: Text = text!("Slots of the log");
 
@@ -78,7 +79,7 @@ pub(super) const CHECKS: &[Entry] = &[
         .area(RESTARTS),
     entry("first_vote_adopted", text!("The first reported vote is adopted"))
         .about(text!("Only the vote of the highest ballot is safe to adopt. From MIT 6.5840."))
-        .area(BALLOTS),
+        .area(VALUE),
     entry("votes_counted_by_value", text!("Votes are added up across ballots"))
         .about(text!("Votes from different ballots choose nothing. From MIT 6.5840."))
         .area(BALLOTS),
@@ -89,5 +90,5 @@ pub(super) const CHECKS: &[Entry] = &[
         .area(LOG),
     entry("own_value_kept", text!("A proposer keeps its own value"))
         .about(text!("It ignores the reported votes, one of which may be for a chosen value."))
-        .area(BALLOTS),
+        .area(VALUE),
 ];

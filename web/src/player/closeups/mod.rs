@@ -12,10 +12,9 @@ mod frame;
 mod history;
 mod instants;
 mod leases;
-mod line_words;
 mod logs;
 mod members;
-mod schedule;
+mod register;
 mod sessions;
 mod sheet;
 mod versions;
@@ -26,6 +25,7 @@ use std::sync::OnceLock;
 use lockstep_core::scenario::show::{Part, Parts, Picture};
 use yew::prelude::*;
 
+use self::register::closeup;
 use self::sheet::Sheet;
 use crate::player::interventions::{Action, Interventions};
 use crate::shared::geometry::{Area, Body, Form, Layout, Point, Room};
@@ -47,21 +47,6 @@ struct Closeup {
     places: fn(&Run, Area) -> Vec<Body>,
     /// Its parts. A screen reader gets the texts of each as one line.
     draw: fn(&Sheet<'_>) -> Vec<Item>,
-}
-
-const fn closeup(picture: Picture) -> Option<Closeup> {
-    Some(match picture {
-        Picture::Sessions => sessions::CLOSEUP,
-        Picture::Leases => leases::CLOSEUP,
-        Picture::History => history::CLOSEUP,
-        Picture::Members => members::CLOSEUP,
-        Picture::Versions => versions::CLOSEUP,
-        Picture::Votes => votes::CLOSEUP,
-        Picture::Logs => logs::CLOSEUP,
-        Picture::Words => line_words::CLOSEUP,
-        Picture::Schedule => schedule::CLOSEUP,
-        _ => return None,
-    })
 }
 
 /// The close-ups, which earlier chunks call indirectly.

@@ -2,8 +2,8 @@
 //!
 //! A round comes from a topic, from an address that names kinds of problems, or from a lecturer's
 //! set. A question is a step of a built-in story, with a setting that makes it stand alone. Its
-//! picture is a run of its own, which the story's code moves on and judges, so the run that the page
-//! shows stays untouched. Results go into the reader's
+//! picture is a run of its own, which the story's code moves on and judges, so the run that the
+//! page shows stays untouched. Results go into the reader's
 //! [progress](crate::screens::catalogue::progress), as the answers given in a story do.
 //!
 //! - `pool`: the questions and the kinds of problems by topic, and the drawing of a round;

@@ -17,20 +17,6 @@ use crate::shared::words::text;
 /// two more are added.
 const MAX_PROBLEMS: usize = 8;
 
-/// Returns the name of a story on a kind's subject. The kind belongs to that story's topics.
-const fn story_of(kind: Kind) -> &'static str {
-    match kind {
-        Kind::RaftVote | Kind::RaftWin => "first-election",
-        Kind::RaftAppend | Kind::RaftCommit => "log-repair",
-        Kind::Linearizable => "local-read",
-        Kind::LockRequest => "lock-opposite-order",
-        Kind::MesiAccess => "cache-silent-upgrade",
-        Kind::PaxosValue => "paxos-chosen",
-        Kind::CommitTimeout => "commit-blocks",
-        Kind::QuorumRead => "quorums-meet",
-    }
-}
-
 /// All questions, and their topics.
 #[derive(Debug)]
 pub(super) struct Pool {
@@ -72,7 +58,7 @@ impl Pool {
         let questions: Vec<_> = practised.iter().filter_map(linked).collect();
         let topic = |Subject { name, stories }| {
             let links = questions.iter().map(|(link, _)| *link);
-            let has = |kind: &Kind| stories.iter().any(|story| story.name() == story_of(*kind));
+            let has = |kind: &Kind| stories.iter().any(|story| story.name() == kind.story());
             let questions = links.filter(|link| stories.contains(&link.story)).collect();
             Topic { name, questions, kinds: Kind::ALL.into_iter().filter(has).collect() }
         };
@@ -122,8 +108,8 @@ impl Pool {
     }
 }
 
-/// Draws `count` questions in random order. Prefers those that have not been answered right, and among
-/// those, questions from different stories.
+/// Draws `count` questions in random order. Prefers those that have not been answered right, and
+/// among those, questions from different stories.
 pub(super) fn draw(
     candidates: &[ShortLink],
     count: usize,

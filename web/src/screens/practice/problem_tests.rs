@@ -72,7 +72,7 @@ fn an_address_opens_its_problem_and_two_more() {
     let model = opened("problem=raft-vote&seed=0");
     let addresses = problems(&model);
     assert_eq!((addresses.len(), addresses[0]), (3, Address { kind: Kind::RaftVote, seed: 0 }));
-    assert_says(&model, "#practice-heading", "Tap every server that votes for n3.");
+    assert_says(&model, "#practice-heading", "Tap every other server that votes for n3.");
     assert_eq!(count(&model, ".problem-row[role=checkbox]"), 4);
     let kinds = problems(&opened("problem=raft-vote_raft-win")).into_iter().map(|it| it.kind);
     assert!(kinds.eq([Kind::RaftVote, Kind::RaftWin, Kind::RaftVote]));
@@ -104,7 +104,11 @@ fn a_wrong_answer_is_played_where_it_does_harm_and_the_round_waits() {
     give(&mut model, Answer::from_iter([0, 3]));
     assert_eq!(Rendered::of(&model).texts(".problem-row.is-wrong > b"), ["n4 "]);
     assert_eq!(count(&model, ".problem-row.is-missed"), 2);
-    assert_says(&model, "blockquote", "Refuse too if your last entry has a higher term");
+    assert_says(
+        &model,
+        "blockquote",
+        "Also refuse a candidate if your last entry has a higher term",
+    );
 
     let mut model = opened("problem=paxos-value&seed=0");
     give(&mut model, Answer::of(1));
@@ -114,6 +118,37 @@ fn a_wrong_answer_is_played_where_it_does_harm_and_the_round_waits() {
     assert_says(&model, ".page", "Back to practice");
     visit(&mut model, "problem=paxos-value&seed=0");
     assert!(practice(&model).is_answered() && !posed(&model).is_right());
+}
+
+#[test]
+fn a_pick_that_was_left_out_is_marked_and_the_mark_explained() {
+    let mut model = opened("problem=linearizable&seed=8201");
+    give(&mut model, Answer::of(4));
+    assert_eq!(
+        [".problem-board .is-missed", ".problem .is-right"].map(|it| count(&model, it)),
+        [1, 0]
+    );
+    assert_says(&model, ".problem-verdict", "+ marks what you should have tapped.");
+}
+
+#[test]
+fn the_run_of_an_answered_problem_does_not_ask_again() {
+    let mut model = opened("problem=lock-request&seed=8201");
+    solve(&mut model, true);
+    watch(&mut model);
+    assert_says(&model, ".page", "Back to practice");
+    assert!(!Rendered::of(&model).texts(".page").concat().contains("Just show me"));
+}
+
+#[test]
+fn a_lesson_names_the_mistake_that_was_made() {
+    let mut model = opened("problem=raft-append&seed=8201");
+    give(&mut model, Answer::of(2));
+    assert_says(&model, ".problem-lesson", "They must go too.");
+
+    let mut model = opened("problem=mesi-access&seed=8201");
+    give(&mut model, Answer::from_iter([1, 5, 10, 12]));
+    assert_says(&model, ".problem-lesson", "must be the only one");
 }
 
 #[test]

@@ -90,8 +90,8 @@ fn control(
     class.push(match (is_picked, is_right) {
         _ if !posed.is_answered => None,
         (true, false) => Some("is-wrong"),
-        (false, true) if is_set => Some("is-missed"),
-        (_, true) => Some("is-right"),
+        (false, true) => Some("is-missed"),
+        (true, true) => Some("is-right"),
         (false, false) => None,
     });
     html! {

@@ -80,6 +80,13 @@ impl Posed {
         self.is_answered && self.picked == self.deal.right
     }
 
+    /// Tells whether the answer leaves out a pick that the picture offers.
+    fn has_missed_box(&self) -> bool {
+        let missed = self.deal.right.minus(self.picked);
+        let mut rows = self.deal.sheet.board.rows.iter();
+        rows.any(|row| picks(row).picks().chain(row.pick).any(|pick| missed.has(pick)))
+    }
+
     fn answer(&mut self, given: Answer, language: Language) -> Answer {
         *self = Self::new(self.address, Some(given), language);
         given

@@ -27,9 +27,19 @@ pub(crate) fn view(posed: &Posed, page: &Page<Action>, heading: &'static str, wa
                 }
             </div>
             <div class="practice-card">
-                <section class="problem-texts" tabindex="0" aria-label={tr!(language, "Situation and question")}>
-                    <p class="practice-setting" hidden={posed.is_answered || posed.shows_card}>{ setting }</p>
-                    <h3 id={heading} class={classes!(posed.is_answered.then_some("unseen"))} tabindex="-1">
+                <section
+                    class="problem-texts"
+                    tabindex="0"
+                    aria-label={tr!(language, "Situation and question")}
+                >
+                    <p class="practice-setting" hidden={posed.is_answered || posed.shows_card}>
+                        { setting }
+                    </p>
+                    <h3
+                        id={heading}
+                        class={classes!(posed.is_answered.then_some("unseen"))}
+                        tabindex="-1"
+                    >
                         { question }
                     </h3>
                     <div role="status">if posed.is_answered { { verdict(posed, language) } }</div>
@@ -96,6 +106,9 @@ fn verdict(posed: &Posed, language: Language) -> Html {
         <>
             <p class={classes!("problem-verdict", class)}>
                 <b>{ word }{ " " }{ verdict }</b>{ " " }{ reason }
+                if posed.has_missed_box() {
+                    { " " }{ tr!(language, "+ marks what you should have tapped.") }
+                }
             </p>
             if let Some(Lesson { remark, .. }) = &posed.deal.lesson {
                 <p class="problem-lesson">{ remark }</p>
@@ -116,6 +129,11 @@ pub(crate) fn sequel(posed: &Posed, language: Language) -> (&'static str, String
         {
             (harm, format!("story={}", story.name()))
         }
-        _ => (watch, posed.deal.scenario.encode()),
+        _ => {
+            // The student has answered, so the story does not ask again.
+            let mut run = posed.deal.scenario.clone();
+            run.captions[0].ask = None;
+            (watch, run.encode())
+        }
     }
 }

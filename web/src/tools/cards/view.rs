@@ -86,7 +86,9 @@ fn item(
             </button>
             if is_open {
                 <div id={OPEN_CODE} class="code-panel" tabindex="-1">
-                    <div>{ for line.ties.iter().map(|it| tie(page, place, it, shown.excerpts)) }</div>
+                    <div>
+                        { for line.ties.iter().map(|it| tie(page, place, it, shown.excerpts)) }
+                    </div>
                     if let Some(address) = line.problems {
                         <a class="break-rule" href={format!("#{address}")}>
                             { tr!(page.language, "Practise it") }

@@ -178,7 +178,8 @@ impl Dealer for Append {
             setting: say!(
                 language,
                 "{follower} gets this AppendEntries from its leader, {leader}. Each box shows a \
-                 term. The dashed one names the entry before the new ones, if there are any.",
+                 term. {leader} expects {follower} to hold the dashed entry. Any after it are \
+                 new.",
                 follower,
                 leader
             ),
@@ -204,6 +205,15 @@ impl Dealer for Append {
                     language,
                     "Your answer is too cautious. It breaks nothing, but a follower that refuses \
                      a matching message never catches up."
+                ));
+            }
+            Answer::NONE
+                if given != Answer::NONE && given.picks().next() == right.picks().next() =>
+            {
+                return Lesson::remark(say!(
+                    language,
+                    "The entries after a conflict were appended to a wrong log, so the leader has \
+                     none of them. They must go too."
                 ));
             }
             extra if extra == Answer::NONE || right.has(REFUSES) => "no_consistency_check",

@@ -141,7 +141,7 @@ fn later_loss<D: Dealer>(
 /// Returns the row of indexes.
 fn heading(columns: u8, language: impl Translator) -> Row {
     let indexes = (0..columns).map(|column| Cell::new(column, column + 1));
-    Row::new(say!(language, "Log", context = "of a server"), indexes).part(Part::Heading)
+    Row::new(say!(language, "Index", context = "of a log's entries"), indexes).part(Part::Heading)
 }
 
 /// Returns the boxes of a log.

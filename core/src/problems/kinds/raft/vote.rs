@@ -58,7 +58,7 @@ impl Dealer for Vote {
             pick: Some(voter.0),
             result: match end(&logs[voter.index()]).0 {
                 _ if right.has(voter.0) => say!(language, "votes", context = "verb"),
-                own if own > last_term => say!(language, "refuses: higher term"),
+                own if own > last_term => say!(language, "refuses: higher last term"),
                 _ => say!(language, "refuses: longer log"),
             },
             ..compared(script, logs, voter)
@@ -77,7 +77,11 @@ impl Dealer for Vote {
                 candidate,
                 term
             ),
-            question: say!(language, "Tap every server that votes for {candidate}.", candidate),
+            question: say!(
+                language,
+                "Tap every other server that votes for {candidate}.",
+                candidate
+            ),
             picks: names(script, 0..COUNT),
             nothing: Some(say!(language, "nobody")),
             verdict: match *right {
@@ -86,8 +90,8 @@ impl Dealer for Vote {
             },
             reason: say!(
                 language,
-                "Its log ends in term {last_term}, at index {index}. Length counts only if the \
-                 last terms are equal.",
+                "The candidate's log ends in term {last_term}, at index {index}. Length counts \
+                 only if the last terms are equal.",
                 last_term,
                 index
             ),

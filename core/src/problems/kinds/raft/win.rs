@@ -37,6 +37,8 @@ impl Dealer for Win {
         if aimed.picks().count() != count || aimed == by_length {
             return None;
         }
+        let term = |node| script.about("term", node);
+        assert!(SERVERS.iter().all(|it| term(it) == term(NodeId(0))), "the setting says so");
         script.freeze();
         let election = |candidate| {
             let (mut script, name) = (script.frozen(), script.name(candidate).to_string());
@@ -64,7 +66,8 @@ impl Dealer for Win {
             board: Board { columns: longest(logs), rows: rows.collect() },
             setting: say!(
                 language,
-                "Each box shows an entry's term. There is no leader, and every message arrives."
+                "Each box shows an entry's term. All servers are now in the same term. None \
+                 leads, and every message arrives."
             ),
             question: say!(language, "Tap every server that wins if it is the first to time out."),
             picks: names(script, 0..COUNT),

@@ -121,9 +121,7 @@ fn a_card_s_line_opens_its_code_and_its_broken_runs() {
     let excerpts = ["paxos/vote", "raft/vote", "raft/refuse_stale_log"].map(excerpt);
     act(&mut model, [Action::Code(Code::Fetched(Excerpts::Loaded(excerpts.into())))]);
     let page = Rendered::of(&model);
-    assert!(
-        page.text("[aria-expanded=true] > .wording").starts_with("Refuse too if your last entry")
-    );
+    assert!(page.text("[aria-expanded=true] > .wording").starts_with("Also refuse a candidate"));
     assert_eq!(page.texts(".rule-card .brief .ran code"), ["raft/refuse_stale_log", "raft/vote"]);
     assert!(page.text("[href='#story=bug-vote-for-stale-log']").starts_with("Planted bug:"));
 }

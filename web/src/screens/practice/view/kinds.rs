@@ -51,7 +51,9 @@ pub(super) fn list(ticked: &[Kind], progress: &Progress, page: &Page<Action>) ->
             <h3>{ tr!(language, "Problems by kind") }</h3>
             <ul>{ for Kind::ALL.into_iter().map(row) }</ul>
             <p>{ label }</p>
-            <div class="practice-ways" role="group" aria-label={label}>{ for COUNTS.map(assign) }</div>
+            <div class="practice-ways" role="group" aria-label={label}>
+                { for COUNTS.map(assign) }
+            </div>
         </section>
     }
 }

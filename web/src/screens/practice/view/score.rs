@@ -16,7 +16,8 @@ pub(super) fn score(round: &Round, progress: &Progress, page: &Page<Action>) -> 
     let ways = match &round.source {
         Source::Homework(set, student) => {
             let tries = progress.work(set, student).tries();
-            html! { <p>{ say!(language, "Tries: {tries}. Hand your answers in from the list's page.") }</p> }
+            let text = say!(language, "Tries: {tries}. Hand your answers in from the list's page.");
+            html! { <p>{ text }</p> }
         }
         _ => html! {
             <div class="practice-ways">

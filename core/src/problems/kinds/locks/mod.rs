@@ -188,13 +188,10 @@ impl Dealer for Table {
             ),
         };
         let request = match facts.request.mode {
-            "x" => say!(
-                language,
-                "{client} asks for an exclusive lock on {resource}.",
-                client,
-                resource
-            ),
-            _ => say!(language, "{client} asks for a shared lock on {resource}.", client, resource),
+            "x" => {
+                say!(language, "{client} wants an exclusive lock on {resource}.", client, resource)
+            }
+            _ => say!(language, "{client} wants a shared lock on {resource}.", client, resource),
         };
         Sheet {
             board: Board { columns: 3, rows },
@@ -205,7 +202,7 @@ impl Dealer for Table {
             question: language.sentences(&[request, say!(language, "What happens?")]),
             picks: vec![
                 say!(language, "Granted"),
-                say!(language, "It waits"),
+                say!(language, "It just waits"),
                 say!(language, "Deadlock"),
             ],
             buttons: vec![GRANT, WAIT, DEADLOCK],

@@ -109,7 +109,11 @@ impl Case {
                 "supply_line",
             ),
             Self::ReadOfShared => (
-                say!(language, "The line has no owner, so the directory answers by itself."),
+                say!(
+                    language,
+                    "Other caches share the line, so the new copy is Shared too. There is no owner \
+                     to ask."
+                ),
                 "supply_line",
             ),
             Self::ReadOfOwned => (
@@ -226,7 +230,11 @@ impl Dealer for Access {
             true => say!(language, "{node} writes x.", node),
             false => say!(language, "{node} reads x.", node),
         };
-        let key = say!(language, "Fwd is a forwarded request, and Inv an invalidation.");
+        let key = say!(
+            language,
+            "The states are Invalid, Shared, Exclusive and Modified. Fwd is a forwarded request, \
+             and Inv an invalidation."
+        );
         Sheet {
             board: Board { columns: 5, rows: rows.collect() },
             setting: key,
@@ -234,7 +242,7 @@ impl Dealer for Access {
                 setting,
                 say!(
                     language,
-                    "Tap each cache's next state, and the messages that are sent, if any."
+                    "Tap each cache's final state, and any of the four messages that is sent."
                 ),
             ]),
             picks,
@@ -269,17 +277,22 @@ impl Dealer for Access {
         let Some((owner, reader)) = owner.zip(reader) else {
             return Lesson::like_bug(bug, language);
         };
+        let remark = say!(
+            language,
+            "An Exclusive or Modified copy must be the only one. Another run shows why."
+        );
+        let by_story = Lesson { remark, ..Lesson::like_bug(bug, language) };
         let mut script = dealt.script.frozen();
         script.say(say!(language, "Suppose that the copies get the states that you have tapped."));
         script.plant(bug);
         access(&mut script, node, case.is_write());
         if states(&script) != Some(given) {
-            return Lesson::like_bug(bug, language);
+            return by_story;
         }
         access(&mut script, NodeId(owner), true);
         access(&mut script, NodeId(reader), false);
         if script.session.answer("check data_value") != "fails" {
-            return Lesson::like_bug(bug, language);
+            return by_story;
         }
         let [owner, reader] = [owner, reader].map(|it| script.name(NodeId(it)));
         let harm = say!(

@@ -2,8 +2,8 @@
 
 use lockstep_core::labs::cache::view::{CacheNodeView, CacheView};
 
-use super::Closeup;
-use super::sheet::{Sheet, band, chip, write};
+use crate::player::closeups::Closeup;
+use crate::player::closeups::sheet::{Sheet, band, chip, write};
 use crate::shared::geometry::{Area, Body, OFF_STAGE, Point};
 use crate::shared::picture::signs::Outage;
 use crate::shared::picture::{Font, Item, Role, list, rect};

@@ -6,8 +6,8 @@ use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::protocol::vault::Accessed;
 use lockstep_core::sim::process::NodeId;
 
-use super::Closeup;
-use super::sheet::{Sheet, arrow, band, discs, write};
+use crate::player::closeups::Closeup;
+use crate::player::closeups::sheet::{Sheet, arrow, band, discs, write};
 use crate::shared::geometry::{Area, Body, OFF_STAGE, Point};
 use crate::shared::picture::signs::Outage;
 use crate::shared::picture::{Font, Item, Role, group, list, rect};
