@@ -97,7 +97,12 @@ test("the demo begins on the first page and links to the chapters, and the tour 
 
 test("at the end of the first story, the link to chapter 1 fits a phone's bar in two lines", () =>
   withPage({ width: 360, height: 640, fresh: true }, async (page) => {
-    await open(page, { fragment: "#story=first-election&step=5", told: true });
+    await open(page, { told: true });
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    for (const step of [2, 3, 4, 5]) {
+      await page.locator("button.next").click();
+      await page.getByText(`${step} of 5`).first().waitFor();
+    }
     const link = page.locator("a.next");
     const lines = await link.evaluate((it) => {
       const range = document.createRange();

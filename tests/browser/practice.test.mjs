@@ -24,12 +24,14 @@ test("a round on a phone outlasts a reload and ends with its score, and its mist
     let wrong = 0;
     for (let number = 1; number <= 10; number += 1) {
       await page.getByText(`Question ${number} of 10`).waitFor();
-      await page.locator(".asking .practice .stage").waitFor();
+      const note = page.getByText("The picture would give the answer away");
+      await page.locator(".asking .practice .stage").or(note).waitFor();
       await assertInSight(page, answers(page).last());
-      const room = await page.locator(".room").boundingBox();
+      const room = (await note.isVisible()) ? null : await page.locator(".room").boundingBox();
+      if (!room) assert.ok((await note.boundingBox()).height < 150, "the note leaves its room to the question");
       await answers(page).last().click();
       await assertInSight(page, page.locator(".practice-verdict"));
-      assert.deepEqual(await page.locator(".room").boundingBox(), room, "the picture keeps its place");
+      if (room) assert.deepEqual(await page.locator(".room").boundingBox(), room, "the picture keeps its place");
       assert.equal(await page.locator(".asking").count(), 0, "the picture hides nothing any more");
       wrong += await page.locator(".practice-verdict.is-wrong").count();
       if (number === 3) {
@@ -77,7 +79,7 @@ test("a question is answered by keyboard, and both ways back from its run lead t
 
 test("a problem is ticked by keyboard, and its harm leads back to the same answer @quick", () =>
   withPage(laptop, async (page) => {
-    await open(page, { fragment: "#problem=raft-win&seed=0", told: true });
+    await open(page, { fragment: "#problem=raft-win&seed=8201", told: true });
     await focused(page, "practice-heading");
     await assertAccessible(page);
     for (const row of await page.locator(".problem").getByRole("checkbox").all()) await row.press("Space");

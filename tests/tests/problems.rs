@@ -117,9 +117,10 @@ mod by_card {
     }
 
     fn lock(sheet: &Sheet) -> &'static str {
+        type Place<'a> = (&'a str, &'a str, bool);
         let words = Vec::from_iter(sheet.question.split([' ', '.']));
         // Each resource's holders and then its waiters: the client, the mode, and whether it waits.
-        let mut lines: Vec<(&str, Vec<(&str, &str, bool)>)> = Vec::new();
+        let mut lines: Vec<(&str, Vec<Place<'_>>)> = Vec::new();
         for row in &sheet.board.rows {
             lines.extend((row.part == Part::Heading).then(|| (&*row.name, Vec::new())));
             let clients = row.cells.iter().map(|it| (&*it.text, &*it.detail, it.is_open));

@@ -33,7 +33,9 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Assign(set) => {
             let add = list::Edit::AddAll(vec![list::Target::Problems(set)]);
             let mut effects = features::list::update(model, list::Action::Edit(add));
-            effects.extend(screen::cover(model, Screen::Exercises));
+            effects.extend(screen::cover(model, Screen::Catalogue));
+            let unfold = list::Edit::Start(String::new(), Vec::new());
+            effects.extend(features::list::update(model, list::Action::Edit(unfold)));
             effects
         }
         Request::Refuse(problem) => {

@@ -17,7 +17,6 @@ use crate::app::view::rendered::Rendered;
 use crate::screens::list::{self, Stored};
 use crate::screens::problem::Action::{Card, Check, Pick};
 use crate::screens::problem::Posed;
-use crate::screens::screen::Screen;
 use crate::shared::words::Language;
 
 fn visit(model: &mut Model, fragment: &str) {
@@ -191,7 +190,8 @@ fn a_lecturer_adds_the_ticked_kinds_to_their_list() {
     start(&mut model, Selection::Set(10));
     let fragments = Vec::from_iter(model.lists.own().items.iter().map(|it| it.target.fragment()));
     assert_eq!(fragments, ["problems=raft-vote_paxos-value_10_7"]);
-    assert_eq!(model.screen, Screen::Exercises);
+    assert_says(&model, ".my-list", "10 problems");
+    assert_says(&model, ".my-list", "Copy one link");
 }
 
 #[test]
