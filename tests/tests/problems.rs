@@ -126,7 +126,7 @@ mod by_card {
             let clients = row.cells.iter().map(|it| (&*it.text, &*it.detail, it.is_open));
             lines.last_mut().unwrap().1.extend(clients);
         }
-        lines.iter_mut().find(|it| it.0 == words[7]).unwrap().1.push((words[0], words[4], true));
+        lines.iter_mut().find(|it| it.0 == words[6]).unwrap().1.push((words[0], words[3], true));
         let blockers = |client: &str| {
             let mut found = Vec::new();
             for (_, line) in &lines {
@@ -282,7 +282,8 @@ mod long {
     fn every_wrong_answer_has_a_lesson_whose_run_replays() {
         for kind in Kind::ALL {
             let (mut played, mut wrong) = (0, 0);
-            for seed in 0..sample::runs(24) {
+            // In some kinds few wrong answers do harm at once, so a quarter of the seeds has none.
+            for seed in 0..24 {
                 let Deal { sheet, right, .. } = deal(kind, seed);
                 let toggled = |pick| match sheet.nothing {
                     Some(_) if !sheet.buttons.contains(&pick) => {
