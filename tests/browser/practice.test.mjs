@@ -91,6 +91,10 @@ test("a problem is ticked by keyboard, and its harm leads back to the same answe
     await page.locator("#sentence", { hasText: "Suppose that" }).waitFor();
     await button(page, "Back to practice").click();
     assert.equal(await page.locator(".problem-texts").innerText(), texts);
+
+    await page.evaluate(() => (location.hash = "#problem=raft-append&seed=0"));
+    const { width } = await button(page, "Check: removes nothing").boundingBox();
+    assert.ok(width > 200, "the longest button has room for one line");
   }));
 
 test("on a phone, each kind of problem shows its whole picture, with targets of 44 pixels and text of 13", () =>
