@@ -94,9 +94,12 @@ const WALKS = {
     await check("catalogue");
     await go(page, "#practice", ".practice-topics");
     await check("topics");
-    await press(page, "Start");
-    await page.locator(".practice .stage").waitFor();
+    // This topic has only questions from stories.
+    await page.locator(".practice-topics li", { hasText: "Queue" }).getByRole("button", { name: "Start" }).click();
+    await page.locator(".practice .stage, .practice-picture > .practice-note").waitFor();
     await check("practice");
+    await go(page, "#problem=raft-vote&seed=0", ".problem-board");
+    await check("problem");
   },
   async menus(page, check) {
     await speedMenu(page, check);
