@@ -85,7 +85,7 @@ pub struct Lesson {
 /// A run that follows a wrong answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sequel {
-    /// That very answer, played where it does harm.
+    /// A run in which the node acts on the wrong answer, and harm follows.
     Harm(Box<Scenario>),
     /// A run that does what the answer rules out.
     Proof(Box<Scenario>),
