@@ -1,7 +1,7 @@
 // Writes code as HTML: an excerpt, with the elements of web/src/tools/code/lines.rs, and a protocol's page.
 import { escaped } from "../stories/words.mjs";
-import { highlighted, textOf } from "./highlight.mjs";
-import { MARKER } from "./rows.mjs";
+import { highlighted, sliced, textOf } from "./highlight.mjs";
+import { INDENT, MARKER } from "./rows.mjs";
 
 /**
  * @typedef {import("./excerpts.mjs").Line} Line
@@ -15,6 +15,14 @@ const CLASSES = { marked: ' class="ran"', dim: ' class="dim"' };
 const BUG = "The real code, with the switch of a planted bug";
 /** The opening bracket of a call with arguments. A long line may break after it. */
 const BEFORE_ARGUMENTS = /[\w!]\((?!\))/g;
+/** The sign that begins a line of a comment. */
+const COMMENT = /^\/\/[/!]? ?/;
+/** The start of a comment's line that does not continue the line before: an item of a list, or a row of a table. */
+const ITEM = /^([-*|]|\d+\.) /;
+/** The deepest indentation, in levels, that source.css has a rule for. */
+const MAX_COMMENT_DEPTH = 6;
+/** The id of the index of files. */
+const CONTENTS = "contents";
 /** The files that a reader looks for first. */
 const OPENING = /(?:^|\/)(?:lib|mod)\.rs$/;
 
@@ -55,18 +63,51 @@ export const excerptMarkup = ({ brief, functions }) => {
 export const anchorOf = (name, line) => (line ? `${name}-L${line}` : name);
 
 /**
+ * Groups a file's lines: those of a comment's paragraph stand together, and every other line alone.
+ * @param {string} text
+ */
+const paragraphs = (text) => {
+  /** @type {{ number: number, depth: number, sign: string, parts: import("./highlight.mjs").Part[] }[][]} */
+  const all = [];
+  let [mayJoin, isInSample] = [false, false];
+  for (const [index, line] of highlighted(text.trimEnd()).entries()) {
+    const depth = Math.floor(Math.max(textOf(line).search(/\S/), 0) / INDENT);
+    const parts = sliced(line, depth * INDENT);
+    const sign = (parts[0]?.[0] === "comment" && COMMENT.exec(parts[0][1])?.[0]) || "";
+    const words = sign && textOf(parts).slice(sign.length);
+    const isFence = words.startsWith("```");
+    isInSample = isInSample !== isFence;
+    const isProse = words !== "" && !isFence && !isInSample && !MARKER.test(textOf(parts));
+    if (!(isProse && mayJoin && all.at(-1)?.[0].sign === sign && !ITEM.test(words.trimStart()))) all.push([]);
+    // A sample within a comment is code, and keeps its lines.
+    all[all.length - 1].push({ number: index + 1, depth, sign: isInSample ? "" : sign, parts });
+    mayJoin = isProse;
+  }
+  return all;
+};
+
+/**
  * Returns a file's section. Each line is an anchor, and each marker links to a run.
+ *
+ * A phone lets a comment's paragraph flow as one text. So the paragraph is an element, whose class gives its depth, and the signs of
+ * its later lines are elements that can be hidden. Indentation is by tabs, which a phone makes narrower.
  * @param {File} file
  * @param {(rule: string) => string | undefined} runOf
  */
 const section = ({ name, path, text }, runOf) => {
-  const lines = highlighted(text.trimEnd()).map((parts, index) => {
-    const [id, rule] = [anchorOf(name, index + 1), MARKER.exec(textOf(parts).trim())?.[1]];
-    const run = rule && runOf(rule);
-    const code = rule ? `<mark id="rule-${rule}">${coloured(parts)}${run ? ` <a href="${run}">See it fire</a>` : ""}</mark>` : coloured(parts);
-    return `<span id="${id}"><a href="#${id}" tabindex="-1" aria-hidden="true"></a>${code}\n</span>`;
+  const blocks = paragraphs(text).map((paragraph) => {
+    const lines = paragraph.map(({ number, depth, sign, parts }, nth) => {
+      const [id, rule] = [anchorOf(name, number), MARKER.exec(textOf(parts))?.[1]];
+      const run = rule && runOf(rule);
+      const own = nth > 0 ? `<i><span>${sign}</span>${escaped(textOf(parts).slice(sign.length))}</i>` : coloured(parts);
+      const code = rule ? `<mark id="rule-${rule}">${own}${run ? ` <a href="${run}">See it fire</a>` : ""}</mark>` : own;
+      return `<span id="${id}"><a href="#${id}" tabindex="-1" aria-hidden="true"></a>${"\t".repeat(depth)}${code}\n</span>`;
+    });
+    const [{ sign, depth }] = paragraph;
+    return sign ? `<span class="d${Math.min(depth, MAX_COMMENT_DEPTH)}">${lines.join("")}</span>` : lines[0];
   });
-  return `<section id="${name}"><h2>${name} <small>${path}</small></h2><pre tabindex="0">${lines.join("")}</pre></section>`;
+  const heading = `<header><h2>${name} <small>${path}</small></h2><a href="#${CONTENTS}">All files</a></header>`;
+  return `<section id="${name}">${heading}<pre tabindex="0">${blocks.join("")}</pre></section>`;
 };
 
 /**
@@ -87,6 +128,6 @@ export const sourceMarkup = (files, runOf) => {
     return `<div><dt>${link(file)}</dt><dd>${rules.join(", ") || "An overview"}</dd></div>`;
   });
   const others = `<div><dt>Other files</dt><dd>${ordered.filter((file) => rank(file) === 2).map(link).join(", ")}</dd></div>`;
-  const contents = `<nav class="source-contents" aria-label="Files and their rules"><dl>${items.join("\n")}${others}</dl></nav>`;
-  return `${contents}\n${ordered.map((file) => section(file, runOf)).join("\n")}`;
+  const contents = `<nav id="${CONTENTS}" class="source-contents" aria-label="Files and their rules"><dl>${items.join("\n")}${others}</dl></nav>`;
+  return `${contents}\n<div>${ordered.map((file) => section(file, runOf)).join("\n")}</div>`;
 };
