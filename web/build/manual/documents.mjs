@@ -1,10 +1,13 @@
 // Writes the documents of the manual and of the protocols' source. They are in English, and need no program.
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
+import { barOf } from "../chapters/bar.mjs";
+import { wordsIn } from "../chapters/words.mjs";
 import { allExcerpts, firings, protocols } from "../source/files.mjs";
 import { excerptMarkup, sourceMarkup } from "../source/markup.mjs";
 import { INDEX, linker, published, relative, sources } from "./links.mjs";
 import { plain, proseOf } from "./prose.mjs";
+import { searchIndex } from "./search.mjs";
 
 /**
  * @typedef {object} Frame All that the pages share.
@@ -17,6 +20,8 @@ import { plain, proseOf } from "./prose.mjs";
 
 /** The page that earlier versions linked to for Go. */
 const GO_PAGE = "go-manual.html";
+/** The released pages that have become part of another one, which has their anchors. */
+export const MERGED = { "manual/lists.html": "manual/homework.html", "manual/marking.html": "manual/homework.html" };
 /** The pages name index.html, because not every host has an index for folders. */
 const [FIRST_PAGE, CHAPTERS, MANUAL, GUIDE] = ["index.html", "learn/index.html", "manual/index.html", "manual/code.html"];
 /** The fewest sections of a page that lists them. */
@@ -27,6 +32,11 @@ let theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light
 try { theme = localStorage["lockstep/theme"] ?? theme; } catch { /* The browser stores nothing for this site. */ }
 document.documentElement.dataset.theme = theme;
 }</script>`;
+/** The script that takes a search to the first page. Its prefix puts the manual first: see web/src/screens/catalogue/manual.rs. */
+const SEARCH = `<script>addEventListener("submit", (event) => {
+event.preventDefault();
+location.assign(event.target.action + "=" + encodeURIComponent("manual: " + event.target.elements.text.value));
+});</script>`;
 const POLICY = "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
 
 /**
@@ -37,12 +47,17 @@ const POLICY = "default-src 'none'; style-src 'self'; img-src 'self' data:; base
  */
 const documentOf = ({ sheet, icon, logo, slash }, { page, title, kind }, content) => {
   /** @type {(address: string, text: string) => string} */
-  const tab = (address, text) => `<a href="${relative(page, address)}"${address === page ? ' aria-current="page"' : ""}>${text}</a>`;
+  const tab = (address, text) => `<a class="lab" href="${relative(page, address)}"${address === page ? ' aria-current="page"' : ""}>${text}</a>`;
+  /** @type {(fragment: string) => string} */
+  const linkTo = (fragment) => relative(page, FIRST_PAGE + fragment);
+  const field = '<input name="text" type="search" required aria-label="Search the manual" placeholder="Search the manual" autocapitalize="none">';
+  const tools = `<div class="manual-tools"><nav class="site-tabs" aria-label="Manual">${tab(MANUAL, "Manual")}${tab(GUIDE, "Code")}</nav>
+<form role="search" action="${linkTo("#find")}">${field}</form></div>`;
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
-${page === MANUAL ? slash : ""}${THEME}
+${page === MANUAL ? slash : ""}${THEME}${SEARCH}
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${plain(title)} · Lockstep</title>
@@ -50,8 +65,7 @@ ${icon}
 <link rel="stylesheet" href="${relative(page, sheet)}">
 </head>
 <body>
-<header><a href="${relative(page, FIRST_PAGE)}">${logo}Lockstep</a>
-<nav aria-label="Lockstep">${tab(CHAPTERS, "Chapters")}${tab(MANUAL, "Manual")}${tab(GUIDE, "Code")}</nav></header>
+${barOf({ logo, words: wordsIn({}), linkTo, chapters: relative(page, CHAPTERS) }, tools)}
 <main class="${kind}">
 ${content}
 </main>
@@ -59,6 +73,22 @@ ${content}
 </html>
 `;
 };
+
+/**
+ * Returns the document at an old address, which leads to the same anchor of the new page.
+ * @param {string} link
+ */
+const forwardingDocument = (link) => `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<script>location.replace("${link}" + location.hash);</script>
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<link rel="icon" href="data:,">
+<title>Moved · Lockstep</title>
+<main><p>This page has <a href="${link}">moved</a>.</p></main>
+</html>
+`;
 
 /**
  * Lists the sections of a long page, before the first of them.
@@ -71,7 +101,8 @@ const withContents = ({ html, headings }) => {
 };
 
 /**
- * Returns the documents by their paths in the site, and the files to be copied there by their paths in the repository.
+ * Returns the documents by their paths in the site, the files to be copied there by their paths in the repository, and the index
+ * for the search.
  * @param {string} root the repository
  * @param {Frame} frame
  */
@@ -84,6 +115,8 @@ export const documents = (root, frame) => {
   const pages = new Map();
   /** @type {Map<string, string>} */
   const titles = new Map();
+  /** @type {[string, string][]} */
+  const searched = [];
 
   const texts = [...own].filter(([file]) => file.endsWith(".md"));
   for (const [file, page] of [...texts, ["docs/go.md", GO_PAGE]]) {
@@ -99,6 +132,7 @@ export const documents = (root, frame) => {
     };
     const prose = proseOf(readFileSync(join(root, file), "utf8"), { linkTo, excerptOf });
     titles.set(file, prose.headings[0].html);
+    if (page !== GO_PAGE) searched.push([relative(MANUAL, page), prose.html]);
     pages.set(page, documentOf(frame, { page, title: prose.headings[0].html, kind: "prose" }, file === INDEX ? prose.html : withContents(prose)));
   }
 
@@ -107,8 +141,9 @@ export const documents = (root, frame) => {
     const title = `${plain(titles.get(file) ?? lab)}: the code`;
     const about = `This is the code that runs in the page. <a href="${relative(page, own.get(file) ?? MANUAL)}">The lab's page</a> has its sources and
 checks, and <a href="${relative(page, GUIDE)}">the guide to the code</a> explains what all protocols share.`;
-    const content = `<h1>${title}</h1>\n<p>${about}</p>\n${sourceMarkup(files, (rule) => runOf(page, `${lab}/${rule}`))}`;
+    const content = `<header><h1>${title}</h1>\n<p>${about}</p></header>\n${sourceMarkup(files, (rule) => runOf(page, `${lab}/${rule}`))}`;
     pages.set(page, documentOf(frame, { page, title, kind: "source" }, content));
   }
-  return { pages, copies: [...own].filter(([file]) => posix.extname(file) !== ".md") };
+  for (const [old, page] of Object.entries(MERGED)) if (!pages.has(old)) pages.set(old, forwardingDocument(relative(old, page)));
+  return { pages, copies: [...own].filter(([file]) => posix.extname(file) !== ".md"), index: searchIndex(searched) };
 };
