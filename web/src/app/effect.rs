@@ -105,6 +105,8 @@ pub enum Effect {
     Fetch(Part),
     /// Fetch the excerpts of the protocols' code.
     FetchExcerpts,
+    /// Fetch the index of the manual.
+    FetchManual,
     /// Fetch all texts of the published language with this tag.
     FetchLanguage(String),
     /// Store the user's choice of the published language with this tag.

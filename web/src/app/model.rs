@@ -572,7 +572,9 @@ impl Model {
             || self.run.watch.is_pending()
             || self.per_run.branches.is_comparing()
             || is_looking(self);
-        let loads = self.arrivals.is_loading() || matches!(self.excerpts, Excerpts::Loading);
+        let loads = self.arrivals.is_loading()
+            || matches!(self.excerpts, Excerpts::Loading)
+            || self.find.is_loading();
         self.is_travelling() || loads || catches_up && !self.run.player.is_playing()
     }
 

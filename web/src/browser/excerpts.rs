@@ -30,7 +30,11 @@ pub(super) fn fetch(dispatch: Callback<Action>) {
 }
 
 async fn read() -> Option<Vec<Excerpt>> {
-    let response = JsFuture::from(request(&worker::file("excerpts.json"))).await.ok()?;
-    let json = JsFuture::from(response.unchecked_into::<Response>().json()).await.ok()?;
-    serde_wasm_bindgen::from_value(json).ok()
+    serde_wasm_bindgen::from_value(read_json(&worker::file("excerpts.json")).await?).ok()
+}
+
+/// Fetches and parses a file. Returns `None` if it does not come, or is not JSON.
+pub(super) async fn read_json(address: &str) -> Option<JsValue> {
+    let response = JsFuture::from(request(address)).await.ok()?;
+    JsFuture::from(response.unchecked_into::<Response>().json()).await.ok()
 }

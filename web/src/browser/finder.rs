@@ -7,7 +7,8 @@ use web_sys::{Document, Element, HtmlElement, KeyboardEvent};
 use crate::screens::catalogue::FIELD;
 
 /// The selector of the hits that are not folded away.
-const HITS: &str = ".found-chapter, .hit-list > div .found-story, .hit-list > [open] .found-story";
+const HITS: &str = ".found-chapter, .found-section, \
+                    .hit-list > div .found-story, .hit-list > [open] .found-story";
 
 /// Handles a key. Returns `false` to leave it to the page's usual shortcuts.
 pub(crate) fn takes(event: &KeyboardEvent) -> bool {

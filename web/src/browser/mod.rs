@@ -16,6 +16,7 @@ mod focus;
 pub mod go;
 mod handover;
 pub(crate) mod hidden_run;
+mod manual;
 pub mod measure;
 pub mod memory;
 mod probe;

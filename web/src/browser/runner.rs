@@ -16,8 +16,8 @@ use crate::browser::measure::Measure;
 use crate::browser::surroundings::KEYS_OFF;
 use crate::browser::worker::WebWorker;
 use crate::browser::{
-    address, backup, camera, chores, excerpts, files, memory, surroundings, texts, visits, work,
-    worker, writing,
+    address, backup, camera, chores, excerpts, files, manual, memory, surroundings, texts, visits,
+    work, worker, writing,
 };
 use crate::screens::backup::Task;
 use crate::screens::marking;
@@ -181,6 +181,7 @@ impl Runner {
             | Effect::Fetch(_)
             | Effect::ShowSentence => {}
             Effect::FetchExcerpts => excerpts::fetch(self.dispatch.clone()),
+            Effect::FetchManual => manual::fetch(self.dispatch.clone()),
             Effect::FetchLanguage(tag) => texts::fetch_language(tag, self.dispatch.clone()),
             Effect::RememberLanguage(tag) => texts::remember(&tag),
             Effect::ReadCatalogues(files) => texts::read_catalogues(&files, &self.dispatch),

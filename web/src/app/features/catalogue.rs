@@ -49,6 +49,8 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Read(chapter, anchor) => {
             vec![Effect::OpenPage(features::chapters::pages(model).passage(chapter, anchor))]
         }
+        Request::OpenPage(path) => vec![Effect::OpenPage(path)],
+        Request::FetchManual => vec![Effect::FetchManual],
         Request::Focus(id) => vec![Effect::Focus(id)],
         Request::Copy(lines) => {
             let (first, pages) = (&model.saved.address, features::chapters::pages(model));

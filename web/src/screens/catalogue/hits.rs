@@ -329,6 +329,18 @@ impl Hits {
         }
     }
 
+    /// Tells whether something is about the search, and does not just mention its words.
+    pub(super) fn has_answer(&self) -> bool {
+        // A lab's name and "All stories" list stories without a query.
+        let is_listing = self.query.words().next().is_none() && !self.best.is_empty();
+        let has_others = self.count_with_links() > self.stories().count();
+        let is_asked = |it: &IndexedStory| self.query.is_in(&it.question);
+        is_listing
+            || has_others
+            || self.absent.is_some()
+            || Index::of(self.query.language).stories().any(is_asked)
+    }
+
     /// Counts the catalogue's entries that are shown at once.
     pub(super) fn count(&self) -> usize {
         count(&self.best) + self.ranking.stories.len() + self.others.len()

@@ -11,6 +11,7 @@
 //! - `query`: the typed query, and the texts that it matches;
 //! - `hits`: the search results and their order;
 //! - `chapter_hits`: the chapters among the results;
+//! - `manual`: the manual's sections among the results;
 //! - `ranking`: the order of the results for a whole question;
 //! - `links`: the results that lead to the editor and to the view of logs;
 //! - `absent`: the subjects that no story covers;
@@ -26,6 +27,9 @@ mod entry;
 mod hints;
 mod hits;
 mod links;
+pub mod manual;
+#[cfg(test)]
+mod manual_tests;
 pub mod practised;
 pub mod progress;
 mod query;
@@ -43,6 +47,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::screens::catalogue::hits::Hits;
+use crate::screens::catalogue::manual::{Manual, SectionHits};
 use crate::screens::catalogue::progress::Progress;
 pub(crate) use crate::screens::catalogue::register::PRACTISED;
 pub(crate) use crate::screens::catalogue::subjects::{Subject, SubjectName, subjects};
@@ -65,6 +70,9 @@ pub(crate) fn outages(language: Language) -> &'static str {
 #[derive(Debug, Default)]
 pub struct Find {
     hits: Hits,
+    manual: Manual,
+    /// The manual's sections that the search has found.
+    sections: SectionHits,
     /// Whether a link's search has no full match, and is still to be repeated in Indonesian.
     /// Released versions searched both languages, so their links can have Indonesian words.
     pub(crate) awaits_indonesian: bool,
@@ -80,12 +88,26 @@ pub struct Find {
     pub chapters: Read,
 }
 
+impl Find {
+    /// Tells whether the manual's index is on its way.
+    pub(crate) const fn is_loading(&self) -> bool {
+        matches!(self.manual, Manual::Loading)
+    }
+
+    /// Counts the results that are shown at once.
+    fn count(&self) -> usize {
+        self.hits.count_with_links() + self.sections.all().count()
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     /// Shows a screen that covers the run.
     Show(Screen),
     /// The text in the search field has changed.
     Type(String),
+    /// The manual's index has arrived, or its fetch has failed.
+    Fetched(Option<&'static manual::Index>),
     /// Goes up one level: from a search or the course to the overview, and from there to the story.
     Leave,
     /// Previews a result that is hovered or focused.
@@ -124,6 +146,10 @@ pub enum Request {
     GoTo(String),
     /// Leave for a chapter's page, at this anchor if there is one.
     Read(Chapter, Option<String>),
+    /// Leave for the page at this path of the site.
+    OpenPage(String),
+    /// Fetch the manual's index.
+    FetchManual,
     /// Put the focus on the element of this id.
     Focus(&'static str),
     /// Copy lines of text, some of them followed by a link.

@@ -94,6 +94,11 @@ impl Words {
         Self::with_synonyms(text, &synonyms)
     }
 
+    /// Returns the words of a text without replacing synonyms.
+    pub(super) fn as_typed(text: &str) -> Self {
+        Self::with_synonyms(text, &[])
+    }
+
     fn with_synonyms(text: &str, synonyms: &[(&str, &str)]) -> Self {
         let text: String = text.to_lowercase().chars().map(narrowed).collect();
         let mut text = text.replace('φ', "phi").replace("isation", "ization");

@@ -83,7 +83,7 @@ pub(super) struct Ranking {
     pub(super) unknown: Vec<String>,
 }
 
-const fn real(count: usize) -> f64 {
+pub(super) const fn real(count: usize) -> f64 {
     number::real(count as u64)
 }
 
@@ -99,7 +99,7 @@ pub(super) fn telling(words: &Words, language: Language) -> Vec<&str> {
 }
 
 /// Reduces a word to the part that its forms share: "commit" for "commits" and "committed".
-fn root(word: &str) -> &str {
+pub(super) fn root(word: &str) -> &str {
     if is_wide_word(word) {
         return word;
     }

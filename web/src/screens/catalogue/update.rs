@@ -2,6 +2,7 @@
 
 use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::hits::Hits;
+use crate::screens::catalogue::manual::{Manual, SectionHits, without_prefix};
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::catalogue::register::WEEKS;
 use crate::screens::catalogue::{Action, Address, BODY, Find, Request, links, shelves};
@@ -18,7 +19,11 @@ pub(crate) fn update(
 ) -> Vec<Request> {
     match action {
         Action::Show(shown) => {
-            let is_search = matches!(shown, Screen::Search(_));
+            let is_search =
+                matches!(&shown, Screen::Search(text) if without_prefix(text).is_none());
+            if matches!(find.manual, Manual::Absent) {
+                find.manual = Manual::Unasked;
+            }
             show(find, screen, language, shown);
             find.awaits_indonesian = is_search && find.hits.is_partial && !language.is_indonesian();
             // The pressed control is gone, so the focus needs a new place.
@@ -27,10 +32,16 @@ pub(crate) fn update(
             if let Some(story) = find.returned_from {
                 requests.push(Request::Focus(story.name()));
             }
+            requests.extend(fetch_manual(find, screen));
             requests
         }
         Action::Type(text) => {
             show(find, screen, language, Screen::search(&text));
+            fetch_manual(find, screen).into_iter().collect()
+        }
+        Action::Fetched(index) => {
+            find.manual = index.map_or(Manual::Absent, Manual::Loaded);
+            search_manual(find, screen);
             Vec::new()
         }
         Action::Leave if *screen == Screen::Catalogue => {
@@ -48,6 +59,9 @@ pub(crate) fn update(
         Action::Play(story) => {
             find.played = Some(story);
             vec![Request::Play(story)]
+        }
+        Action::PlayChosen if find.chosen.is_none() && find.sections.leader().is_some() => {
+            find.sections.leader().map(|it| Request::OpenPage(it.path())).into_iter().collect()
         }
         Action::PlayChosen if find.chosen.is_none() && !find.hits.chapters.best.is_empty() => {
             let hit = find.hits.chapters.best[0];
@@ -124,15 +138,40 @@ pub(crate) fn try_indonesian(find: &mut Find, screen: &Screen, indonesian: Langu
         // The page's language has been searched too, so `cover` need not repeat that.
         find.hits = Hits { language: find.hits.language, ..hits };
         find.chosen = find.hits.choice();
+        search_manual(find, screen);
     }
 }
 
 fn show(find: &mut Find, screen: &mut Screen, language: Language, shown: Screen) {
     find.awaits_indonesian = false;
     find.hits = match &shown {
-        Screen::Search(text) => Hits::of(language, text),
+        Screen::Search(text) => Hits::of(language, without_prefix(text).unwrap_or(text)),
         _ => Hits::default(),
     };
     find.chosen = find.hits.choice();
     *screen = shown;
+    search_manual(find, screen);
+}
+
+/// Asks for the manual's index if a search is shown, and it has not been asked for.
+fn fetch_manual(find: &mut Find, screen: &Screen) -> Option<Request> {
+    matches!((find.manual, screen), (Manual::Unasked, Screen::Search(_))).then(|| {
+        find.manual = Manual::Loading;
+        Request::FetchManual
+    })
+}
+
+/// Adds the manual's sections to the search that is shown. If they lead, no story is chosen.
+fn search_manual(find: &mut Find, screen: &Screen) {
+    find.sections = match (find.manual, screen) {
+        (Manual::Loaded(index), Screen::Search(text)) => {
+            let mut found = index.search(find.hits.language, text, find.hits.has_answer());
+            found.leads |= find.hits.count_with_links() == 0 && find.hits.absent.is_none();
+            found
+        }
+        _ => SectionHits::default(),
+    };
+    if find.sections.leader().is_some() {
+        find.chosen = None;
+    }
 }

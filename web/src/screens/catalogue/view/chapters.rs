@@ -51,7 +51,8 @@ pub(super) fn hits(context: &Context<'_>) -> Html {
             Place::Term(term) => language
                 .with_label(language.translate(term.name), &language.translate(term.definition)),
         };
-        let chosen = (nth == 0 && find.chosen.is_none()).then_some("chosen-story");
+        let is_first = nth == 0 && find.sections.leader().is_none();
+        let chosen = (is_first && find.chosen.is_none()).then_some("chosen-story");
         let href = site::address_of(&pages.passage(chapter, place.anchor()));
         let link = html! {
             <a class={classes!("found-other", "found-chapter", chosen)} {href}>

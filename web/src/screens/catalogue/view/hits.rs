@@ -12,7 +12,9 @@ use crate::screens::catalogue::register::comparisons;
 use crate::screens::catalogue::shelves::{self, Group};
 use crate::screens::catalogue::view::entry::{link, ticked, title};
 use crate::screens::catalogue::view::progress::mark;
-use crate::screens::catalogue::view::{Context, button, chapters, follow, logs, no_hits, own_code};
+use crate::screens::catalogue::view::{
+    Context, button, chapters, follow, logs, manual, no_hits, own_code,
+};
 use crate::screens::exercise;
 use crate::shared::run::stories;
 use crate::shared::ui::Page;
@@ -25,7 +27,8 @@ const MAX_UNKNOWN: usize = 2;
 pub(super) fn hits(context: &Context<'_>, text: &str, picture: Option<Html>) -> Html {
     let Context { find, page, .. } = context;
     let (Hits { query, best, mentions, bugs, .. }, language) = (&find.hits, page.language);
-    if find.hits.count_with_links() == 0 {
+    let leads = find.sections.leader().is_some();
+    if find.hits.count_with_links() == 0 && !leads {
         return no_hits::no_hits(context, text);
     }
     let fold = |listed: &Listed, summary: String| {
@@ -38,12 +41,18 @@ pub(super) fn hits(context: &Context<'_>, text: &str, picture: Option<Html>) -> 
     html! {
         <div class="results">
             <div class="hit-list">
+                if leads {
+                    { manual::hits(context) }
+                }
                 { chapters::hits(context) }
                 { own_code::hit(query, page) }
                 { groups(context, best) }
                 { ranking(context, text) }
                 { logs::hit(query, page) }
                 { others(context) }
+                if !leads {
+                    { manual::hits(context) }
+                }
                 { fold(mentions, language.more_mentions(count(mentions))) }
                 { fold(bugs, language.planted_bugs(count(bugs))) }
             </div>

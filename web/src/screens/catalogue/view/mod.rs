@@ -10,6 +10,7 @@ mod exercises;
 mod hits;
 mod index;
 mod logs;
+mod manual;
 mod no_hits;
 mod overview;
 mod own_code;
@@ -102,7 +103,7 @@ fn head(find: &Find, text: &str, page: &Page<Action>) -> Html {
     let onsubmit = page.submit(Action::PlayChosen);
     let clear = tr!(language, "Clear the search");
     let is_typed = !text.is_empty();
-    let found = if is_typed { language.found(find.hits.count_with_links()) } else { String::new() };
+    let found = if is_typed { language.found(find.count()) } else { String::new() };
     html! {
         <div class="finder-head search-head">
             <h2><label for={FIELD}>{ tr!(language, "What do you want to see?") }</label></h2>

@@ -6,7 +6,7 @@ use crate::screens::catalogue::Action;
 use crate::screens::catalogue::absent::Absent;
 use crate::screens::catalogue::hints::hint;
 use crate::screens::catalogue::view::hits::ranked;
-use crate::screens::catalogue::view::{Context, to_search, to_view};
+use crate::screens::catalogue::view::{Context, manual, to_search, to_view};
 use crate::screens::screen::Screen;
 use crate::shared::ui::Page;
 use crate::shared::words::tr;
@@ -26,6 +26,10 @@ pub(super) fn no_hits(context: &Context<'_>, text: &str) -> Html {
             if !find.hits.near.is_empty() {
                 <h4>{ tr!(page.language, "Nearest in Lockstep") }</h4>
                 <ul class="nearest">{ for near }</ul>
+            }
+            if find.sections.all().next().is_some() {
+                <h4>{ manual::heading(page.language) }</h4>
+                <div class="nearest">{ manual::list(context) }</div>
             }
             { to_view(page, "button", Screen::Catalogue, browse.into()) }
         </div>
