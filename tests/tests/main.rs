@@ -74,6 +74,7 @@ mod never_met;
 mod odds;
 mod operation_outcome;
 mod outages;
+mod overrule;
 mod own_code;
 mod paper_5_1;
 mod paper_5_2;

@@ -173,6 +173,24 @@ mod by_card {
     }
 }
 
+/// Returns the remark on an answer that is given by the names of its picks, if it does harm.
+fn harm(kind: Kind, seed: u64, names: &[&str]) -> Option<String> {
+    let picks = deal(kind, seed).sheet.picks;
+    let pick = |name: &&str| u8::try_from(picks.iter().position(|it| it == name).unwrap()).unwrap();
+    let given = names.iter().map(pick).collect();
+    let lesson = Address { kind, seed }.deal(Some(given), English).lesson.unwrap();
+    let Some(Sequel::Harm(run)) = lesson.sequel else { return None };
+    assert!(!run.expect.is_empty(), "a check fails");
+    replayed(&run);
+    Some(lesson.remark)
+}
+
+#[test]
+fn an_answer_is_played_although_no_planted_bug_gives_it() {
+    let remark = harm(Kind::MesiAccess, 8201, &["n1 S", "n2 S", "n3 E", "GetS"]).unwrap();
+    assert!(remark.contains("n1 does not hear of the write by n3"), "{remark}");
+}
+
 #[test]
 fn addresses_are_read_as_they_are_written() {
     for kind in Kind::ALL {
@@ -300,6 +318,9 @@ mod long {
                     match &lesson.sequel {
                         Some(Sequel::Harm(run) | Sequel::Proof(run)) => {
                             played += 1;
+                            let is_proof = matches!(lesson.sequel, Some(Sequel::Proof(_)));
+                            let waits = lesson.remark.contains("forever");
+                            assert!(is_proof || waits || !run.expect.is_empty(), "{kind:?} {seed}");
                             assert_eq!(run.captions.len(), 2);
                             replayed(run);
                         }

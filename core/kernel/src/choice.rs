@@ -14,6 +14,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::decision::Decision;
 use super::digest::{Digest, Encode};
 use super::disk::DiskSpeed;
 use super::enums::variant_name;
@@ -199,6 +200,15 @@ pub enum Choice<O> {
         /// The timer's number.
         timer: u8,
     },
+    /// A decision that the reader makes for a node.
+    Overrule {
+        /// The node.
+        node: NodeId,
+        /// The decision, which [`Process::overrule`](crate::process::Process::overrule) executes.
+        decision: Decision,
+        /// The decision's number, or 0 if it needs none.
+        operand: u32,
+    },
 }
 
 /// The reason why a choice was ignored. The variant's index is part of the digest: **variants are
@@ -298,6 +308,7 @@ impl<O> Choice<O> {
             | Self::ClockJump { node, .. }
             | Self::Operate { node, .. }
             | Self::Locate { node, .. }
+            | Self::Overrule { node, .. }
             | Self::Instruct { node, .. } => vec![*node],
             Self::Cut { from, to, .. }
             | Self::Heal { from, to, .. }
@@ -464,6 +475,7 @@ impl<O> Choice<O> {
             Self::Disk { .. } => 28,
             Self::Manual(_) => 29,
             Self::FireTwin { .. } => 30,
+            Self::Overrule { .. } => 31,
         }
     }
 }
@@ -528,6 +540,11 @@ impl<O: Encode> Encode for Choice<O> {
                 node(at);
                 digest.word(u64::from(*instruction));
                 digest.word(*operand);
+            }
+            Self::Overrule { node: at, decision, operand } => {
+                node(at);
+                digest.word(*decision as u64);
+                digest.word(u64::from(*operand));
             }
             Self::Link { from, to, both_ways, settings } => {
                 node(from);

@@ -118,6 +118,7 @@ impl<P: Process> World<P> {
                 .or_else(|| self.fired_by(choice).is_none().then_some(Refusal::TimerStopped)),
             Choice::Operate { node, .. }
             | Choice::Instruct { node, .. }
+            | Choice::Overrule { node, .. }
             | Choice::Twin { node, .. } => runs(node),
             Choice::Tamper { node, .. } => is_up(node),
             Choice::AtPlace { place, action } => self.refusal_at(place, *action),
@@ -226,7 +227,9 @@ impl<P: Process> World<P> {
                 }
             }
             Choice::Set { setting, value } => self.set(*setting, *value, event),
-            Choice::Instruct { node, .. } => self.instruct(*node, choice, event),
+            Choice::Instruct { node, .. } | Choice::Overrule { node, .. } => {
+                self.instruct(*node, choice, event)
+            }
             Choice::Luck(seed) => self.draw_from(*seed),
             Choice::Link { from, to, both_ways, settings } => {
                 self.behave(*from, *to, *settings);
@@ -318,13 +321,20 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// Passes an instruction to a node. A refusal is known only after the call, so it is emitted as
-    /// a separate event.
+    /// Passes an instruction or a decision to a node. A refusal is known only after the call, so it
+    /// is emitted as a separate event.
     fn instruct(&mut self, node: NodeId, choice: &Choice<P::Operation>, event: EventId) {
-        let Choice::Instruct { instruction, operand, .. } = *choice else { return };
         let mut willing = false;
         self.call(node, event, |process, _, context| {
-            willing = process.instruct(instruction, operand, context);
+            willing = match *choice {
+                Choice::Instruct { instruction, operand, .. } => {
+                    process.instruct(instruction, operand, context)
+                }
+                Choice::Overrule { decision, operand, .. } => {
+                    process.overrule(decision, operand, context)
+                }
+                _ => false,
+            };
         });
         if !willing {
             self.ignore(node, &[event], choice.clone(), Refusal::Unwilling);

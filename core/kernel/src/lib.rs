@@ -118,7 +118,8 @@
 //! Protocols can add reliable delivery on top of datagrams ([`reliable`]) or of streams that break
 //! ([`resumption`]). The [`world`] holds all of this and executes steps, and a [`monitor`] observes
 //! it from outside. Protocol rules can be broken on purpose ([`planted`]), and saved runs keep the
-//! rules they were recorded with ([`rules`]). Any node can be made to lie ([`liar`]).
+//! rules they were recorded with ([`rules`]). Any node can be made to lie ([`liar`]), and a reader
+//! can make a [`decision`] for one.
 //! In the [`manual`] mode, messages and timers wait for the user.
 //! Nodes can be far apart ([`place`], [`geography`]), and connections can take a [`detour`].
 //!
@@ -135,6 +136,7 @@ pub mod choice;
 pub mod clock;
 pub mod compare;
 pub mod connection;
+pub mod decision;
 pub mod density;
 pub mod detour;
 pub mod digest;

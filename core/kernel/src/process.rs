@@ -15,6 +15,7 @@ use std::hash::Hash;
 use serde::{Deserialize, Serialize};
 
 use super::clock::Clock;
+use super::decision::Decision;
 use super::digest::Encode;
 use super::event::EventId;
 use super::liar::Edit;
@@ -130,6 +131,16 @@ pub trait Process: Clone + Eq + Hash + Debug {
         &mut self,
         _instruction: u8,
         _operand: u64,
+        _context: &mut Context<'_, Self>,
+    ) -> bool {
+        false
+    }
+
+    /// Executes a reader's decision. Returns `false` if it does not apply to the node now.
+    fn overrule(
+        &mut self,
+        _decision: Decision,
+        _operand: u32,
         _context: &mut Context<'_, Self>,
     ) -> bool {
         false

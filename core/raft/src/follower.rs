@@ -70,13 +70,19 @@ impl<S: StateMachine> Server<S> {
         if !self.recognizes(leader, (term, round), is_heartbeat, context) {
             return;
         }
+        let last_new = previous_index + entries.len() as Index;
+        if let Some(removed) = self.told_to_remove.take() {
+            self.store_as_told(removed, (previous_index, &entries), context);
+            self.learn_commit(leader_commit, last_new, context);
+            let result = AppendResult::Matched(last_new);
+            return self.answer(leader, Message::Appended { term, result, round }, context);
+        }
         // Consistency check: the entry before the new ones must have the same term here as in the
         // leader's log (Raft §5.3; figure 2, step 2). Entries in the snapshot are committed, so
         // they always match.
         let matches = previous_index < self.log().base().index
             || self.log().term_at(previous_index) == Some(previous_term);
         let result = if matches || self.bugs.has(Bug::NoConsistencyCheck) {
-            let last_new = previous_index + entries.len() as Index;
             self.store(previous_index, entries, context);
             if !is_heartbeat || !self.bugs.has(Bug::CommitNeedsEntries) {
                 self.learn_commit(leader_commit, last_new, context);

@@ -57,7 +57,7 @@
 //! - [`host`]: a server and a non-server node on one machine; [`timer`] and [`stored`]: the timers
 //!   and the disk contents of all nodes.
 //! - [`setting`], [`instruction`] and [`bug`]: optional features, administrator commands, and
-//!   planted bugs.
+//!   planted bugs; `overrule`: a reader's decisions for a server.
 //!
 //! # Reading the code
 //!
@@ -92,6 +92,7 @@ pub mod membership;
 pub mod message;
 pub mod note;
 pub mod old;
+mod overrule;
 pub mod party;
 pub mod progress;
 pub mod quorum;

@@ -7,6 +7,7 @@
 use std::fmt::Debug;
 use std::hash::Hash;
 
+use lockstep_kernel::decision::Decision;
 use lockstep_kernel::liar::Edit;
 use lockstep_kernel::process::NodeId;
 #[cfg(doc)]
@@ -69,6 +70,11 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
 
     /// Handles an operation from a user or a script. Returns `false` if the node refuses it.
     fn operate(&mut self, ask: S::Ask, context: &mut ServerContext<'_, S>) -> bool;
+
+    /// Executes a reader's decision. See [`Process::overrule`].
+    fn overrule(&mut self, _: Decision, _operand: u32, _: &mut ServerContext<'_, S>) -> bool {
+        false
+    }
 
     /// Changes a setting. Numbers from [`OWN`](super::state_machine::OWN) on belong to the state
     /// machine, lower ones to Raft.

@@ -7,6 +7,7 @@
 
 use std::rc::Rc;
 
+use lockstep_kernel::decision::Decision;
 use lockstep_kernel::event::EventId;
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::numbers::picked;
@@ -188,6 +189,8 @@ pub struct Server<S: StateMachine> {
     pub(super) effects: u64,
     /// The last read answered without a log entry since the server started.
     pub(super) served: Option<Served>,
+    /// The entries that a reader has told this server to remove at its leader's next message.
+    pub(super) told_to_remove: Option<u32>,
 }
 
 impl<S: StateMachine> Server<S> {
@@ -240,6 +243,7 @@ impl<S: StateMachine> Server<S> {
             sessions,
             effects,
             served: None,
+            told_to_remove: None,
         }
     }
 
@@ -603,6 +607,15 @@ impl<S: StateMachine> Process for Server<S> {
     ) -> bool {
         Instruction::from_numbers(instruction, operand)
             .is_some_and(|instruction| self.handle_instruction(instruction, context))
+    }
+
+    fn overrule(
+        &mut self,
+        decision: Decision,
+        operand: u32,
+        context: &mut ServerContext<'_, S>,
+    ) -> bool {
+        self.handle_decision(decision, operand, context)
     }
 
     fn durable(&self) -> Stored<S> {

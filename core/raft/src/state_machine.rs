@@ -15,6 +15,7 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use std::rc::Rc;
 
+use lockstep_kernel::decision::Decision;
 use lockstep_kernel::digest::Encode;
 use lockstep_kernel::numbers::first;
 use lockstep_kernel::process::NodeId;
@@ -124,6 +125,12 @@ pub trait StateMachine: Clone + Eq + Hash + Debug {
     /// Tells whether the machine detects duplicates of this command itself, so that it needs no
     /// client session (dissertation §6.3).
     fn remembers(_command: &Self::Command) -> bool {
+        false
+    }
+
+    /// Takes a reader's decision for this one copy of the machine. Returns `false` if it does not
+    /// apply.
+    fn overrule(&mut self, _decision: Decision) -> bool {
         false
     }
 }

@@ -136,6 +136,7 @@ pub const fn is_fault(event: &Event) -> bool {
         | Choice::Plant { planted: false, .. }
         | Choice::Set { .. }
         | Choice::Instruct { .. }
+        | Choice::Overrule { .. }
         | Choice::StopLying(_)
         | Choice::Locate { .. }
         | Choice::Luck(_) => false,

@@ -8,6 +8,7 @@ use crate::lab::{Choice, Lab, LabConfig, LabView, NodeName, Session};
 use crate::raft::participant::Timer;
 use crate::scenario::show::{Part, Parts, Picture, Show};
 use crate::scenario::{Caption, Cursor, Expected, Scenario};
+use crate::sim::decision::Decision;
 use crate::sim::network::LinkSettings;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
@@ -160,6 +161,16 @@ impl Script {
     pub(super) fn set_bug(&mut self, name: &str, planted: bool) {
         let bug = AnyBug::named(name).expect("a dealer names a bug that exists").number();
         self.act(Choice::Plant { bug, planted });
+    }
+
+    /// Makes a decision for a node.
+    pub(super) fn overrule(&mut self, node: NodeId, decision: Decision, operand: u32) {
+        self.act(Choice::Overrule { node, decision, operand });
+    }
+
+    /// Tells whether the check with this name fails.
+    pub(super) fn fails(&self, check: &str) -> bool {
+        self.session.answer(&format!("check {check}")) == "fails"
     }
 
     pub(super) fn view(&self) -> LabView {

@@ -86,6 +86,20 @@ impl Lab {
         self.manifest().map_or(&[], |manifest| manifest.edits)
     }
 
+    /// Returns the decisions that a reader can make for a node of this lab.
+    #[must_use]
+    pub const fn decisions(self) -> &'static [crate::sim::decision::Decision] {
+        use crate::sim::decision::Decision::{
+            Accept, Commit, Exclusive, Grant, Invalid, Modified, Shared,
+        };
+        match self {
+            Self::Raft => &[Commit, Accept],
+            Self::Locks => &[Grant],
+            Self::Cache => &[Invalid, Shared, Exclusive, Modified],
+            _ => &[],
+        }
+    }
+
     /// Returns the other labs whose protocols run in this one, besides Raft. Their parts must be
     /// loaded with it.
     #[must_use]

@@ -546,7 +546,7 @@ pub(crate) static RELEASES: [Release; 8] = [
         // A check that has stopped inspecting the run does not hold. An excuse names neither an
         // old fault nor that of a client which the work does not need.
         has_more_overdue: true,
-        added: &["before", "problems"],
+        added: &["before", "overrule", "problems"],
     },
 ];
 

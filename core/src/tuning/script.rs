@@ -76,6 +76,7 @@ const fn kind(choice: &Choice) -> Kind {
         | Choice::FireTwin { .. }
         | Choice::Manual(_)
         | Choice::Instruct { .. }
+        | Choice::Overrule { .. }
         | Choice::Luck(_) => Kind::RunSpecific,
     }
 }

@@ -21,10 +21,11 @@ mod leasing;
 mod moving;
 mod operations;
 
+use lockstep_kernel::decision::Decision;
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::process::NodeId;
 
-use super::address::{Line, Words};
+use super::address::{Line, Word, Words};
 use super::assignment::Assignment;
 use super::event::CacheEvent;
 use super::lease::{MAX_HOMES, Session};
@@ -200,6 +201,24 @@ impl CacheController {
     /// of a small system, uses this to merge states that differ only in transaction numbers.
     pub const fn number_from(&mut self, count: u32) {
         self.transactions = count;
+    }
+
+    /// Gives the copy of the first line the state and the value that a reader has decided, and
+    /// tells nobody. Returns `false` while the line or the processor is busy.
+    pub fn overrule(&mut self, decision: Decision, value: Word) -> bool {
+        let (line, is_busy) = (Line(0), self.asked.is_some() || !self.lines[0].state.is_stable());
+        let state = match decision {
+            _ if is_busy => return false,
+            Decision::Invalid => CacheState::I,
+            Decision::Shared => CacheState::S,
+            Decision::Exclusive => CacheState::E,
+            Decision::Modified => CacheState::M,
+            _ => return false,
+        };
+        self.line_mut(line).words.set(0, value);
+        self.recency.touch(line);
+        self.enter(line, state);
+        true
     }
 
     fn line_mut(&mut self, line: Line) -> &mut CachedLine {

@@ -22,6 +22,7 @@ pub use links::LinkLayer;
 pub use packet::{Packet, Timer};
 pub use storage::StoreNode;
 
+use lockstep_kernel::decision::Decision;
 use lockstep_kernel::process::{Context, NodeId, Process};
 
 use super::address::{MAX_LINES, MAX_WORDS};
@@ -331,6 +332,21 @@ impl Process for Node {
         self.before_event(context);
         let taken = match self {
             Self::Cache(cache) => cache.operate(operation, context.true_now_us()),
+            Self::Home(_) | Self::Bus(_) | Self::Store(_) => false,
+        };
+        self.after_event(context);
+        taken
+    }
+
+    fn overrule(
+        &mut self,
+        decision: Decision,
+        value: u32,
+        context: &mut Context<'_, Self>,
+    ) -> bool {
+        self.before_event(context);
+        let taken = match self {
+            Self::Cache(cache) => cache.controller.overrule(decision, value),
             Self::Home(_) | Self::Bus(_) | Self::Store(_) => false,
         };
         self.after_event(context);

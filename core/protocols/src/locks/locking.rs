@@ -45,7 +45,7 @@ impl Step<'_> {
 
     fn grant_or_queue(&mut self, place: Place, asked: Waiter) -> Answer {
         let owner = asked.owner;
-        if !self.is_grantable(place, &asked) {
+        if !std::mem::take(&mut self.table.is_told_to_grant) && !self.is_grantable(place, &asked) {
             // A client that does not want to wait (a script's `try`) is refused before any deadlock
             // policy applies.
             if asked.patience == Patience::None {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lockstep_kernel::decision::Decision;
 use lockstep_kernel::numbers::picked;
 use lockstep_kernel::process::NodeId;
 use lockstep_raft::state_machine::{self, Duties, Effects, Origin, StateMachine};
@@ -26,6 +27,11 @@ impl StateMachine for LockTable {
     type Parcel = Payload;
     type Steward = LeaderTask;
     type Note = Note;
+
+    fn overrule(&mut self, decision: Decision) -> bool {
+        self.is_told_to_grant |= decision == Decision::Grant;
+        decision == Decision::Grant
+    }
 
     fn apply(&mut self, origin: &Origin, command: &Command, effects: &mut Effects<Self>) -> Answer {
         let from = own_origin(origin);

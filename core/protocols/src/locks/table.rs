@@ -56,6 +56,8 @@ pub struct LockTable {
     pub(super) journal: SharedList<Happening>,
     /// The vault (the fenced store) to which issued tokens are reported, if any.
     pub(super) vault: Option<NodeId>,
+    /// Whether a reader has decided that the next request is granted.
+    pub(super) is_told_to_grant: bool,
 }
 
 impl LockTable {

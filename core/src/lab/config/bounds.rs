@@ -94,6 +94,7 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
         | Choice::Deliver(_)
         | Choice::Crash(_)
         | Choice::StopLying(_)
+        | Choice::Overrule { .. }
         | Choice::DestroyDisk(_)
         | Choice::Disk { .. }
         | Choice::Restart(_)

@@ -12,8 +12,8 @@ impl LabConfig {
         lab.setup().usual()
     }
 
-    /// Tells whether this lab has the operation, bug, setting, instruction, lie or place of a
-    /// choice.
+    /// Tells whether this lab has the operation, bug, setting, instruction, decision, lie or place
+    /// of a choice.
     #[must_use]
     pub fn has(&self, choice: &Choice) -> bool {
         let lab = self.lab();
@@ -24,6 +24,7 @@ impl LabConfig {
                 AnySetting::numbered(*setting).is_none_or(|setting| setting.is_of(lab))
             }
             Choice::Instruct { .. } => lab.has_raft(),
+            Choice::Overrule { decision, .. } => lab.decisions().contains(decision),
             Choice::Disk { .. } => lab.has_disks(),
             Choice::Twin { .. } | Choice::StopLying(_) | Choice::FireTwin { .. } => lab.can_lie(),
             Choice::Tamper { edit, .. } => lab.edits().contains(edit),

@@ -11,6 +11,7 @@ use crate::raft::Participant;
 use crate::raft::message::Message;
 use crate::raft::note::Note;
 use crate::raft::participant::{Stored, Timer};
+use crate::sim::decision::Decision;
 use crate::sim::liar::Edit;
 use crate::sim::process::{NodeId, Output, OutputOf, Process, TimerKind};
 
@@ -157,6 +158,10 @@ impl<G: ProtocolAdapter + 'static> OwnParty for G {
     fn operate(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
         let Some(operation) = G::operation(ask) else { return false };
         context.nested(output::<G>, |context| Process::operate(self, operation, context))
+    }
+
+    fn overrule(&mut self, decision: Decision, operand: u32, context: &mut Context<'_>) -> bool {
+        context.nested(output::<G>, |context| Process::overrule(self, decision, operand, context))
     }
 
     fn setting(&self, setting: u16) -> Option<u64> {

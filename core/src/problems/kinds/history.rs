@@ -227,7 +227,7 @@ impl Dealer for History {
                 _ => say!(language, "Read {letter} cannot return 1.", letter),
             },
             reason,
-            rule: "take_command",
+            rule: "hold_read",
         }
     }
 

@@ -24,7 +24,7 @@ impl Language {
             }
             RaftCheck::LeaderAppendOnly => [
                 tr!(self, "Leader append-only"),
-                tr!(self, "A leader never overwrites or deletes entries in its log. §5.3"),
+                tr!(self, "While a server leads, its log only grows. §5.3"),
             ],
             RaftCheck::LogMatching => [
                 tr!(self, "Log matching"),

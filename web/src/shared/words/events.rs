@@ -175,6 +175,10 @@ impl Language {
                 let node = name(node);
                 say!(self, "{node} stops lying.")
             }
+            Choice::Overrule { node, .. } => {
+                let node = name(node);
+                say!(self, "{node} acts on your answer.")
+            }
             Choice::AtPlace { place, action } => self.at_place(*place, *action),
             Choice::Locate { node, place } => self.located(name(node), *place),
             Choice::Cut { from, to, both_ways } => {
@@ -336,6 +340,7 @@ impl Language {
             Choice::Operate { .. } => {
                 tr!(self, "operation", context = "intervention")
             }
+            Choice::Overrule { .. } => tr!(self, "your answer", context = "intervention"),
             Choice::Plant { .. } => tr!(self, "bug", context = "intervention"),
             Choice::AtPlace { action, .. } => self.place_action(*action),
             Choice::Locate { .. } => tr!(self, "move", context = "intervention"),

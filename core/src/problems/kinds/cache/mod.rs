@@ -1,6 +1,8 @@
 //! Which states and messages follow this access? The misconceptions: a lone reader gets Shared, the
 //! other copies stay as they are, and every write needs a message.
 
+mod lesson;
+
 use lockstep_words::{Translator, say};
 
 use crate::lab::Lab;
@@ -255,53 +257,6 @@ impl Dealer for Access {
     }
 
     fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
-        let Self { node, case, .. } = dealt.facts;
-        let state = |node: u8| (I..=M).find(|it| given.has(4 * node + it)).unwrap_or(I);
-        let given = [0, 1, 2].map(state);
-        let owner = (0..COUNT).find(|it| given[usize::from(*it)] >= E);
-        let reader = (0..COUNT).find(|it| Some(*it) != owner && given[usize::from(*it)] != I);
-        if picks(given, []).minus(dealt.right) == Answer::NONE {
-            return Lesson::remark(say!(language, "Your states are right, but not your messages."));
-        }
-        if case == Case::LoneRead
-            && given.map(|it| if it == S { E } else { it })
-                == states(&dealt.script).unwrap_or(given)
-        {
-            return Lesson::remark(say!(
-                language,
-                "Your answer is too cautious. It breaks nothing, but a write would then need a \
-                 message."
-            ));
-        }
-        let bug = if case.is_write() { "shared_written" } else { "owner_keeps_exclusive" };
-        let Some((owner, reader)) = owner.zip(reader) else {
-            return Lesson::like_bug(bug, language);
-        };
-        let remark = say!(
-            language,
-            "An Exclusive or Modified copy must be the only one. Another run shows why."
-        );
-        let by_story = Lesson { remark, ..Lesson::like_bug(bug, language) };
-        let mut script = dealt.script.frozen();
-        script.say(say!(language, "Suppose that the copies get the states that you have tapped."));
-        script.plant(bug);
-        access(&mut script, node, case.is_write());
-        if states(&script) != Some(given) {
-            return by_story;
-        }
-        access(&mut script, NodeId(owner), true);
-        access(&mut script, NodeId(reader), false);
-        if script.session.answer("check data_value") != "fails" {
-            return by_story;
-        }
-        let [owner, reader] = [owner, reader].map(|it| script.name(NodeId(it)));
-        let harm = say!(
-            language,
-            "With your answer, {owner} writes without a message, and {reader} then reads the old \
-             value.",
-            owner,
-            reader
-        );
-        Lesson::harm::<Self>(script, harm)
+        lesson::of(dealt, given, language)
     }
 }

@@ -14,6 +14,7 @@ use crate::problems::script::{Script, config};
 use crate::problems::{Answer, Board, Cell, Lesson, Part, Row, Sheet};
 use crate::raft::participant::Timer;
 use crate::scenario::show::Picture;
+use crate::sim::decision::Decision;
 use crate::sim::process::NodeId;
 
 const SERVER: NodeId = NodeId(0);
@@ -215,12 +216,21 @@ impl Dealer for Table {
 
     fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
         let Dealt { facts, right, .. } = dealt;
+        let (mut script, client) = (dealt.script.frozen(), facts.name);
         if given.has(GRANT) {
-            let overtakes = facts.blockers(facts.name, true).is_empty();
-            return Lesson::like_bug(
-                if overtakes { "readers_overtake" } else { "grant_beside_holders" },
+            let Some(holder) = facts.blockers(client, true).pop() else {
+                return Lesson::like_bug("readers_overtake", language);
+            };
+            script.say(say!(language, "Suppose that the server grants {client} the lock.", client));
+            script.overrule(SERVER, Decision::Grant, 0);
+            send(&mut script, facts.request);
+            let harm = say!(
                 language,
+                "With your answer, {client} and {holder} hold conflicting locks at the same time.",
+                client,
+                holder
             );
+            return Lesson::harm::<Self>(script, harm);
         }
         if !right.has(DEADLOCK) {
             return Lesson::remark(say!(
@@ -229,7 +239,6 @@ impl Dealer for Table {
                  for no reason."
             ));
         }
-        let (mut script, client) = (dealt.script.frozen(), facts.name);
         script.say(say!(language, "Suppose that the server just lets {client} wait.", client));
         let setting = AnySetting::named("detect_every").expect("the lab has this setting");
         script.act(Choice::Set { setting: setting.number(), value: setting.bounds().high });

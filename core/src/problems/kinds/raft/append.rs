@@ -15,6 +15,7 @@ use crate::problems::script::Script;
 use crate::problems::{Answer, Board, Cell, Lesson, Part, Row, Sheet};
 use crate::raft::participant::Timer;
 use crate::scenario::show::Picture;
+use crate::sim::decision::Decision;
 use crate::sim::network::MessageId;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -82,6 +83,12 @@ impl Append {
         let differs = |it: &u8| self.log[usize::from(*it)] != self.sent[usize::from(*it)];
         let first = (self.before..length(&self.log).min(length(&self.sent))).find(differs);
         first.into_iter().flat_map(|first| first..length(&self.log)).collect()
+    }
+
+    /// Tells whether an entry would stay behind a removed one that the message does not replace.
+    fn leaves_gap(&self, removed: Answer) -> bool {
+        let mut free = removed.picks().filter(|it| !(self.before..length(&self.sent)).contains(it));
+        free.any(|free| (free..length(&self.log)).any(|it| !removed.has(it)))
     }
 
     /// Returns the follower's entries that are gone if it cuts its log after the entry before.
@@ -198,46 +205,39 @@ impl Dealer for Append {
     }
 
     fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
-        let Dealt { facts: Self { message, .. }, right, .. } = dealt;
-        let bug = match given.minus(*right) {
-            _ if given.has(REFUSES) => {
-                return Lesson::remark(say!(
-                    language,
-                    "Your answer is too cautious. It breaks nothing, but a follower that refuses \
-                     a matching message never catches up."
-                ));
-            }
-            Answer::NONE
-                if given != Answer::NONE && given.picks().next() == right.picks().next() =>
-            {
-                return Lesson::remark(say!(
-                    language,
-                    "The entries after a conflict were appended to a wrong log, so the leader has \
-                     none of them. They must go too."
-                ));
-            }
-            extra if extra == Answer::NONE || right.has(REFUSES) => "no_consistency_check",
-            _ => "truncate_always",
-        };
+        let Dealt { facts: facts @ Self { message, .. }, right, .. } = dealt;
+        if given.has(REFUSES) {
+            return Lesson::remark(say!(
+                language,
+                "Your answer is too cautious. It breaks nothing, but a follower that refuses a \
+                 matching message never catches up."
+            ));
+        }
+        if facts.leaves_gap(given) {
+            return Lesson::remark(say!(
+                language,
+                "Your answer would leave a gap in the log. An entry can go only with all after it."
+            ));
+        }
         let (mut script, follower) = (dealt.script.frozen(), dealt.script.name(message.to));
         script.say(say!(
             language,
             "Suppose that {follower} does what you have answered.",
             follower
         ));
-        script.plant(bug);
-        let is_played = deliver(&mut script, *message) == Some(given);
-        let harm = match right.has(REFUSES) {
-            true => divergence(script, *message, language),
-            false => later_loss::<Self>(&script, message.from, language),
-        };
-        harm.filter(|_| is_played).unwrap_or_else(|| Lesson::like_bug(bug, language))
+        script.overrule(message.to, Decision::Accept, given.0);
+        script.act(Choice::Deliver(*message));
+        script.settle();
+        let keeps_too_much = right.has(REFUSES) || given.minus(*right) == Answer::NONE;
+        let bug = if keeps_too_much { "no_consistency_check" } else { "truncate_always" };
+        divergence(script.copy(), *message, language)
+            .or_else(|| later_loss::<Self>(&script, message.from, language))
+            .unwrap_or_else(|| Lesson::like_bug(bug, language))
     }
 }
 
 /// Commits a write. Returns the lesson if the follower then applies another entry than its leader.
 fn divergence(mut script: Script, message: MessageId, language: impl Translator) -> Option<Lesson> {
-    script.settle();
     write(&mut script, message.from);
     script.fire(message.from, Timer::Heartbeat);
     script.settle();

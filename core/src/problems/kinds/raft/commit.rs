@@ -13,6 +13,7 @@ use crate::problems::script::Script;
 use crate::problems::{Answer, Board, Cell, Lesson, Part, Row, Sheet};
 use crate::raft::participant::Timer;
 use crate::scenario::show::Picture;
+use crate::sim::decision::Decision;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
@@ -177,20 +178,17 @@ impl Dealer for Commit {
                  ok, and forever if a follower is down."
             ));
         }
-        if index > facts.confirmed_by(2) {
-            return Lesson::like_bug("count_when_sent", language);
-        }
-        let mut script = dealt.script.frozen();
+        let bug = if index > facts.confirmed_by(2) { "count_when_sent" } else { "commit_old_term" };
+        let mut script = dealt.script.copy();
+        script.overrule(facts.leader, Decision::Commit, index.into());
+        script.wait_ms(1);
         script.say(say!(
             language,
             "Suppose that {leader} commits up to entry {index}.",
             leader,
             index
         ));
-        script.plant("commit_old_term");
-        script.wait_ms(1);
-        let is_played = commit_index(&script, facts.leader) == Some(index);
-        let harm = later_loss::<Self>(&script, facts.leader, language).filter(|_| is_played);
-        harm.unwrap_or_else(|| Lesson::like_bug("commit_old_term", language))
+        later_loss::<Self>(&script, facts.leader, language)
+            .unwrap_or_else(|| Lesson::like_bug(bug, language))
     }
 }

@@ -1,0 +1,97 @@
+//! The harm of wrong states: a stale copy, or a write that is never written back.
+
+use lockstep_words::{Translator, say};
+
+use super::{Access, COUNT, Case, E, I, M, S, States, X, access, picks, states};
+use crate::lab::Choice;
+use crate::lab::machine::Ask;
+use crate::labs::cache::protocol::operation::Operation;
+use crate::problems::dealer::Dealt;
+use crate::problems::script::Script;
+use crate::problems::{Answer, Lesson};
+use crate::sim::decision::Decision;
+use crate::sim::process::NodeId;
+
+/// The decision that gives each state.
+const DECISIONS: [Decision; 4] =
+    [Decision::Invalid, Decision::Shared, Decision::Exclusive, Decision::Modified];
+
+/// Finds out what a wrong answer does.
+pub(super) fn of(dealt: &Dealt<Access>, given: Answer, language: impl Translator) -> Lesson {
+    let Access { node, case, .. } = dealt.facts;
+    let given = [0, 1, 2].map(|nth| (I..=M).find(|it| given.has(4 * nth + it)).unwrap_or(I));
+    let right = states(&dealt.script).unwrap_or(given);
+    if picks(given, []).minus(dealt.right) == Answer::NONE {
+        return Lesson::remark(say!(language, "Your states are right, but not your messages."));
+    }
+    if case == Case::LoneRead && given.map(|it| if it == S { E } else { it }) == right {
+        return Lesson::remark(say!(
+            language,
+            "Your answer is too cautious. It breaks nothing, but a write would then need a message."
+        ));
+    }
+    let mut script = played(dealt, (right, given));
+    script.say(say!(language, "Suppose that the copies get the states that you have tapped."));
+    let caches = || (0..COUNT).map(NodeId);
+    let owner = caches().find(|it| given[it.index()] >= E);
+    let writer = owner.or(case.is_write().then_some(node));
+    let reader = caches().find(|it| Some(*it) != writer && given[it.index()] != I);
+    let harm = match (writer, reader) {
+        (Some(writer), Some(reader)) => {
+            if owner.is_some() {
+                access(&mut script, writer, true);
+            }
+            access(&mut script, reader, false);
+            let [writer, reader] = [writer, reader].map(|it| script.name(it));
+            say!(
+                language,
+                "With your answer, {reader} does not hear of the write by {writer}, and reads the \
+                 old value.",
+                reader,
+                writer
+            )
+        }
+        _ if case.is_write() && given[node.index()] != M => {
+            let reader = NodeId((node.0 + 1) % COUNT);
+            script.ask(node, Operation::Evict(X.line));
+            script.settle();
+            access(&mut script, reader, false);
+            let [writer, reader] = [node, reader].map(|it| script.name(it));
+            say!(
+                language,
+                "With your answer, {writer} drops its copy without writing it back, and {reader} \
+                 reads the old value.",
+                writer,
+                reader
+            )
+        }
+        _ => String::new(),
+    };
+    match script.fails("data_value") {
+        true => Lesson::harm::<Access>(script, harm),
+        false if case.is_write() => Lesson::like_bug("write_back_without_data", language),
+        false => Lesson::like_bug("owner_keeps_exclusive", language),
+    }
+}
+
+/// Returns the run after the access, in which the caches have the `given` states. Only the cache
+/// that has made the access knows its value.
+fn played(dealt: &Dealt<Access>, (right, given): (States, States)) -> Script {
+    let mut script = dealt.script.copy();
+    let [old, new] = [&dealt.script.frozen(), &script].map(last_written);
+    for node in (0..COUNT).map(NodeId).filter(|it| given[it.index()] != right[it.index()]) {
+        let value = if node == dealt.facts.node { new } else { old };
+        script.overrule(node, DECISIONS[usize::from(given[node.index()])], value);
+    }
+    script.wait_ms(1);
+    script
+}
+
+/// Returns the value of a run's last write.
+fn last_written(script: &Script) -> u32 {
+    let written = |(_, choice): &(_, Choice)| match choice {
+        Choice::Operate { operation: Ask::Cache(Operation::Write(_, value)), .. } => Some(*value),
+        _ => None,
+    };
+    script.session.choices().iter().rev().find_map(written).unwrap_or(0)
+}
