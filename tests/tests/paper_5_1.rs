@@ -15,7 +15,7 @@ use lockstep_tests::messages::{
 };
 use lockstep_tests::server::{HEARTBEAT_US, TestServer};
 
-/// "Five is a typical number, which allows the system to tolerate two failures."
+/// With two of five servers down, the other three still work.
 #[test]
 fn five_servers_tolerate_two_failures() {
     let (mut cluster, leader) = Cluster::of_five(1);
@@ -43,7 +43,7 @@ fn two_servers_of_five_elect_nobody_and_commit_nothing() {
     assert_eq!(cluster.leaders(), []);
 }
 
-/// "In normal operation there is exactly one leader and all of the other servers are followers."
+/// A cluster without faults has one leader, and everybody else follows it.
 #[test]
 fn in_normal_operation_there_is_one_leader_and_all_others_follow() {
     let (mut cluster, leader) = Cluster::of_five(2);
@@ -55,8 +55,7 @@ fn in_normal_operation_there_is_one_leader_and_all_others_follow() {
     }
 }
 
-/// "Followers are passive: they issue no requests on their own but simply respond to requests from
-/// leaders and candidates."
+/// A follower only answers. It never sends a request.
 #[test]
 fn followers_issue_no_requests_and_respond_to_those_of_leaders_and_candidates() {
     let (mut server, started) = TestServer::lucky(3, disk(1, None, &[1]), 1);
@@ -71,8 +70,7 @@ fn followers_issue_no_requests_and_respond_to_those_of_leaders_and_candidates() 
     }
 }
 
-/// "The leader handles all client requests (if a client contacts a follower, the follower redirects
-/// it to the leader)."
+/// Only the leader takes commands. A follower tells the client who leads.
 #[test]
 fn a_follower_redirects_a_client_to_the_leader() {
     let mut server = TestServer::follower(5, 3, &[]);
@@ -84,7 +82,7 @@ fn a_follower_redirects_a_client_to_the_leader() {
     assert!(server.log().is_empty());
 }
 
-/// The same sentence: a candidate knows no leader, and does not take the command itself.
+/// The same rule: a candidate knows no leader, and does not take the command itself.
 #[test]
 fn a_candidate_refuses_a_client_and_names_no_leader() {
     let mut server = TestServer::candidate(5, 4, &[]);
@@ -93,7 +91,7 @@ fn a_candidate_refuses_a_client_and_names_no_leader() {
     assert!(server.log().is_empty());
 }
 
-/// The same sentence, as its client sees it: it follows the redirection.
+/// The same rule, as its client sees it: it follows the redirection.
 #[test]
 fn a_client_that_is_redirected_asks_the_leader() {
     let mut client = TestServer::client();
@@ -103,7 +101,7 @@ fn a_client_that_is_redirected_asks_the_leader() {
     assert_eq!(asked.receivers(), [N3]);
 }
 
-/// The same sentence: where no leader is named, the client tries another server.
+/// The same rule: where no leader is named, the client tries another server.
 #[test]
 fn a_client_that_is_refused_tries_another_server() {
     let mut client = TestServer::client();
@@ -114,7 +112,7 @@ fn a_client_that_is_refused_tries_another_server() {
     assert_eq!(client.time_out(Timer::Retry).receivers(), [N2]);
 }
 
-/// "Terms are numbered with consecutive integers."
+/// Each new term is the one before it plus 1.
 #[test]
 fn terms_are_numbered_with_consecutive_integers() {
     let mut server = TestServer::of(3);
@@ -124,7 +122,7 @@ fn terms_are_numbered_with_consecutive_integers() {
     }
 }
 
-/// "Each term begins with an election, in which one or more candidates attempt to become leader."
+/// The first thing that happens in a term is that somebody campaigns.
 #[test]
 fn each_term_begins_with_an_election() {
     let mut server = TestServer::follower(3, 4, &[]);
@@ -133,7 +131,7 @@ fn each_term_begins_with_an_election() {
     assert!(matches!(server.server().role(), Role::Candidate { .. }));
 }
 
-/// "If a candidate wins the election, then it serves as leader for the rest of the term."
+/// An elected server keeps its office until a later term begins.
 #[test]
 fn the_winner_of_an_election_leads_for_the_rest_of_the_term() {
     let mut server = TestServer::leader(3, 2, &[]);
@@ -148,8 +146,7 @@ fn the_winner_of_an_election_leads_for_the_rest_of_the_term() {
     assert!(!server.server().is_leader());
 }
 
-/// "In some situations an election will result in a split vote. In this case the term will end with
-/// no leader; a new term (with a new election) will begin shortly."
+/// If nobody gets a majority, the term stays leaderless, and the candidates try the next one.
 #[test]
 fn after_a_split_vote_a_new_term_begins_with_a_new_election() {
     let config = LabConfig { servers: 4, clients: 0, ..LabConfig::default() };
@@ -170,8 +167,7 @@ fn after_a_split_vote_a_new_term_begins_with_a_new_election() {
     assert!(cluster.view().situation.term >= 2);
 }
 
-/// "Different servers may observe the transitions between terms at different times, and in some
-/// situations a server may not observe an election or even entire terms."
+/// A server that was out of touch can jump over several terms.
 #[test]
 fn a_server_may_not_observe_entire_terms() {
     let mut server = TestServer::follower(5, 1, &[]);
@@ -179,7 +175,7 @@ fn a_server_may_not_observe_entire_terms() {
     assert_eq!((server.server().current_term(), server.server().leader()), (7, Some(N3)));
 }
 
-/// "Each server stores a current term number, which increases monotonically over time."
+/// A server's term can only rise.
 #[test]
 fn the_current_term_never_falls() {
     let old = [request_vote(3, (9, 9)), heartbeat(3, (0, 0), 0), granted(3), matched(3, 0)];
@@ -196,8 +192,7 @@ fn the_current_term_never_falls() {
     }
 }
 
-/// The same sentence, "stores": the term is on disk before anybody hears of it, and survives a
-/// crash.
+/// The same rule: the term is on disk before anybody hears of it, and survives a crash.
 #[test]
 fn the_current_term_survives_a_crash() {
     let mut server = TestServer::follower(3, 1, &[]);
@@ -210,8 +205,7 @@ fn the_current_term_survives_a_crash() {
     assert_eq!(server.server().current_term(), 6);
 }
 
-/// "Current terms are exchanged whenever servers communicate": every message between servers
-/// carries its sender's.
+/// Every message between servers carries its sender's term.
 #[test]
 fn every_message_between_servers_carries_the_current_term() {
     let mut follower = TestServer::follower(3, 4, &[]);
@@ -227,8 +221,7 @@ fn every_message_between_servers_carries_the_current_term() {
     assert!(sent.iter().all(|(_, message)| message.term() == Some(4)), "{sent:?}");
 }
 
-/// "If one server's current term is smaller than the other's, then it updates its current term to
-/// the larger value."
+/// A server that sees a higher term adopts it.
 #[test]
 fn a_server_updates_its_term_to_a_larger_one() {
     for message in newer(8) {
@@ -243,8 +236,7 @@ fn a_server_updates_its_term_to_a_larger_one() {
     }
 }
 
-/// "If a candidate or leader discovers that its term is out of date, it immediately reverts to
-/// follower state."
+/// A higher term ends a campaign or a leadership at once: the server becomes a follower.
 #[test]
 fn a_candidate_or_leader_whose_term_is_out_of_date_reverts_to_follower() {
     for message in newer(6) {
@@ -256,7 +248,7 @@ fn a_candidate_or_leader_whose_term_is_out_of_date_reverts_to_follower() {
     }
 }
 
-/// The same sentence: what was a leader waits for the next one like any follower.
+/// The same rule: what was a leader waits for the next one like any follower.
 #[test]
 fn a_leader_that_reverts_to_follower_has_an_election_timer_again() {
     let (mut server, elected) = TestServer::elected(3, 5, &[]);
@@ -274,7 +266,7 @@ fn a_server_that_updates_its_term_has_not_voted_in_it() {
     assert_eq!(server.tell(N3, request_vote(6, (0, 0))).sent, [(N3, granted(6))]);
 }
 
-/// "If a server receives a request with a stale term number, it rejects the request."
+/// A request from a past term gets a refusal.
 #[test]
 fn a_request_with_a_stale_term_is_rejected() {
     let servers = [
@@ -293,8 +285,8 @@ fn a_request_with_a_stale_term_is_rejected() {
     }
 }
 
-/// "RequestVote RPCs are initiated by candidates during elections, and AppendEntries RPCs are
-/// initiated by leaders to replicate log entries and to provide a form of heartbeat."
+/// Only candidates send `RequestVote`. Only leaders send `AppendEntries`, with entries or as a
+/// heartbeat.
 #[test]
 fn candidates_request_votes_and_leaders_append_entries() {
     let mut server = TestServer::follower(3, 1, &[1]);
@@ -312,8 +304,8 @@ fn candidates_request_votes_and_leaders_append_entries() {
     assert!(replicated.sent.iter().all(|(_, message)| carries_one(message)));
 }
 
-/// "Servers retry RPCs if they do not receive a response in a timely manner": a candidate asks
-/// again those that have not answered, and nobody else.
+/// An unanswered request is repeated: a candidate asks again those that have not answered, and
+/// nobody else.
 #[test]
 fn a_candidate_asks_again_who_has_not_answered() {
     let mut server = TestServer::follower(5, 1, &[1]);
@@ -326,7 +318,7 @@ fn a_candidate_asks_again_who_has_not_answered() {
     assert_eq!(again.delay_us(Timer::Heartbeat), Some(HEARTBEAT_US));
 }
 
-/// The same sentence: a leader sends again what was not answered.
+/// The same rule: a leader sends again what was not answered.
 #[test]
 fn a_leader_sends_again_entries_that_were_not_answered() {
     let mut server = TestServer::leader(3, 2, &[]);
@@ -348,7 +340,7 @@ fn a_leader_sends_again_entries_that_were_not_answered() {
     assert_eq!(carried, [(N2, 0, 1), (N3, 1, 0)]);
 }
 
-/// "And they issue RPCs in parallel for best performance."
+/// A server sends to all others at once, without waiting for one reply after another.
 #[test]
 fn requests_are_issued_in_parallel() {
     let everybody = [N2, N3, N4, N5];

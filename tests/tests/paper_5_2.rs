@@ -16,8 +16,7 @@ use lockstep_tests::messages::{
 };
 use lockstep_tests::server::{ELECTION_MAX_US, ELECTION_MIN_US, HEARTBEAT_US, TestServer};
 
-/// "Raft uses a heartbeat mechanism to trigger leader election": they come, and nobody campaigns;
-/// they stop, and somebody does.
+/// While heartbeats come, nobody campaigns. When they stop, somebody does.
 #[test]
 fn no_election_while_heartbeats_come_and_one_when_they_stop() {
     let (mut cluster, leader) = Cluster::of_five(3);
@@ -31,8 +30,7 @@ fn no_election_while_heartbeats_come_and_one_when_they_stop() {
     assert_ne!(next, leader);
 }
 
-/// "When servers start up, they begin as followers": the first time, and after a crash, whatever
-/// they were.
+/// A server starts as a follower: the first time, and after a crash, whatever it was.
 #[test]
 fn servers_start_up_as_followers() {
     let (server, started) = TestServer::lucky(3, disk(4, Some(N1), &[1, 4]), 1);
@@ -46,8 +44,7 @@ fn servers_start_up_as_followers() {
     }
 }
 
-/// "A server remains in follower state as long as it receives valid RPCs from a leader or
-/// candidate": each such message sets its election timer anew.
+/// A follower restarts its election timer when it hears from the leader or grants a vote.
 #[test]
 fn valid_requests_of_a_leader_or_candidate_set_the_election_timer_anew() {
     let valid = [
@@ -66,9 +63,8 @@ fn valid_requests_of_a_leader_or_candidate_set_the_election_timer_anew() {
     }
 }
 
-/// The same sentence, "valid": an old leader, a candidate that gets no vote, or an answer to
-/// nobody's question does not keep a follower waiting (figure 2: "without receiving AppendEntries
-/// RPC from current leader or granting vote to candidate").
+/// The same rule, for other messages: an old leader, a candidate that gets no vote, or an answer to
+/// nobody's question does not keep a follower waiting (figure 2).
 #[test]
 fn other_messages_do_not_set_the_election_timer_anew() {
     let invalid = [
@@ -88,8 +84,7 @@ fn other_messages_do_not_set_the_election_timer_anew() {
     assert_eq!(voted.tell(N2, request_vote(3, (1, 1))).timers, []);
 }
 
-/// "Leaders send periodic heartbeats (AppendEntries RPCs that carry no log entries) to all
-/// followers in order to maintain their authority."
+/// At each heartbeat interval, the leader sends every follower an empty `AppendEntries`.
 #[test]
 fn a_leader_sends_periodic_heartbeats_to_all_followers() {
     let (mut server, elected) = TestServer::elected(5, 2, &[1]);
@@ -102,8 +97,7 @@ fn a_leader_sends_periodic_heartbeats_to_all_followers() {
     }
 }
 
-/// "If a follower receives no communication over a period of time called the election timeout, then
-/// it assumes there is no viable leader and begins an election to choose a new leader."
+/// A follower whose election timer expires takes the leader for dead, and campaigns.
 #[test]
 fn a_follower_that_hears_nothing_begins_an_election() {
     let mut server = TestServer::follower(3, 2, &[]);
@@ -113,8 +107,7 @@ fn a_follower_that_hears_nothing_begins_an_election() {
     assert_eq!(server.server().leader(), None);
 }
 
-/// "To begin an election, a follower increments its current term and transitions to candidate
-/// state."
+/// A campaign moves the server to the next term, as a candidate.
 #[test]
 fn to_begin_an_election_a_follower_increments_its_term_and_becomes_a_candidate() {
     let mut server = TestServer::follower(3, 2, &[]);
@@ -125,8 +118,7 @@ fn to_begin_an_election_a_follower_increments_its_term_and_becomes_a_candidate()
     assert_eq!(written, Some((3, Some(N1))));
 }
 
-/// "It then votes for itself and issues RequestVote RPCs in parallel to each of the other servers
-/// in the cluster."
+/// A candidate gives itself its vote, and asks all others for theirs at once.
 #[test]
 fn a_candidate_votes_for_itself_and_requests_the_votes_of_all_others() {
     let mut server = TestServer::follower(5, 2, &[1, 2]);
@@ -137,8 +129,8 @@ fn a_candidate_votes_for_itself_and_requests_the_votes_of_all_others() {
     assert_eq!(server.tell(N2, request_vote(3, (2, 9))).sent, [(N2, denied(3))]);
 }
 
-/// "A candidate continues in this state until one of three things happens": (a) and (b) below end
-/// it; votes that are no majority and what comes from the past do not.
+/// A campaign lasts until it is won, lost or timed out. Votes that are no majority and messages
+/// from the past do not end it.
 #[test]
 fn a_candidate_stays_one_until_the_election_is_decided() {
     let mut server = TestServer::candidate(5, 5, &[1]);
@@ -158,8 +150,7 @@ fn a_candidate_stays_one_until_the_election_is_decided() {
     }
 }
 
-/// "A candidate wins an election if it receives votes from a majority of the servers in the full
-/// cluster for the same term."
+/// To win, a candidate needs more than half of all servers to vote for it in one term.
 #[test]
 fn a_candidate_wins_with_the_votes_of_a_majority() {
     for servers in 1..=9_u8 {
@@ -174,7 +165,7 @@ fn a_candidate_wins_with_the_votes_of_a_majority() {
     }
 }
 
-/// The same sentence: one voter's vote counts once, however often it arrives, and a denial never.
+/// The same rule: one voter's vote counts once, however often it arrives, and a denial never.
 #[test]
 fn votes_are_counted_by_voter() {
     let mut server = TestServer::candidate(5, 1, &[]);
@@ -187,7 +178,7 @@ fn votes_are_counted_by_voter() {
     assert!(!server.server().is_leader());
 }
 
-/// The same sentence, "for the same term": a vote of an earlier campaign does not count.
+/// The same rule: a vote of an earlier campaign does not count.
 #[test]
 fn a_vote_of_an_earlier_term_does_not_count() {
     let mut server = TestServer::candidate(3, 1, &[]);
@@ -198,7 +189,7 @@ fn a_vote_of_an_earlier_term_does_not_count() {
     assert!(server.server().is_leader());
 }
 
-/// The same sentence: the refusal of an earlier request, which comes late from a voter that has
+/// The same rule: the refusal of an earlier request, which comes late from a voter that has
 /// seen the new term, is no answer to the new request, whose vote still counts.
 #[test]
 fn the_answer_to_an_earlier_request_does_not_stand_for_the_present_one() {
@@ -210,9 +201,9 @@ fn the_answer_to_an_earlier_request_does_not_stand_for_the_present_one() {
     assert!(server.server().is_leader());
 }
 
-/// The same sentence: whoever alone makes the majority still counts its own vote only once it is on
-/// disk (figure 2: "updated on stable storage before responding"), else it could lead its term a
-/// second time after a crash, with another log.
+/// The same rule: a server that is a majority by itself still counts its own vote only once it is
+/// on disk (figure 2). Otherwise it could lead its term a second time after a crash, with another
+/// log.
 #[test]
 fn the_only_server_leads_once_its_own_vote_is_on_disk() {
     let config = LabConfig { servers: 1, clients: 1, ..LabConfig::default() };
@@ -248,8 +239,7 @@ fn the_only_server_does_not_lead_on_an_earlier_vote() {
     assert_eq!((cluster.leaders(), cluster.server(N1).current_term), (vec![N1], 2));
 }
 
-/// "Each server will vote for at most one candidate in a given term, on a first-come-first-served
-/// basis."
+/// A server has one vote per term, and the first suitable candidate to ask gets it.
 #[test]
 fn a_server_votes_for_the_first_candidate_of_a_term_and_for_no_other() {
     let mut server = TestServer::follower(5, 1, &[1]);
@@ -262,7 +252,7 @@ fn a_server_votes_for_the_first_candidate_of_a_term_and_for_no_other() {
     assert_eq!(server.tell(N3, request_vote(3, (1, 1))).sent, [(N3, granted(3))]);
 }
 
-/// The same sentence, across a crash: the vote is on disk before the candidate hears of it.
+/// The same rule, across a crash: the vote is on disk before the candidate hears of it.
 #[test]
 fn a_vote_is_remembered_across_a_crash() {
     // Whether the server learns of the term together with the candidate, or knew it before.
@@ -276,7 +266,7 @@ fn a_vote_is_remembered_across_a_crash() {
     }
 }
 
-/// The same sentence: a crash before the vote is on disk takes the answer with it.
+/// The same rule: a crash before the vote is on disk takes the answer with it.
 #[test]
 fn a_vote_that_was_not_on_disk_was_never_sent() {
     let mut server = TestServer::follower(5, 1, &[]);
@@ -286,8 +276,7 @@ fn a_vote_that_was_not_on_disk_was_never_sent() {
     assert_eq!(server.tell(N3, request_vote(2, (0, 0))).sent, [(N3, granted(2))]);
 }
 
-/// "The majority rule ensures that at most one candidate can win the election for a particular
-/// term": two candidates of one term, and only one wins.
+/// Two majorities share a voter, so of two candidates of one term, only one wins.
 #[test]
 fn at_most_one_candidate_wins_a_term() {
     for seed in 0..20 {
@@ -305,8 +294,7 @@ fn at_most_one_candidate_wins_a_term() {
     }
 }
 
-/// "Once a candidate wins an election, it becomes leader. It then sends heartbeat messages to all
-/// of the other servers to establish its authority and prevent new elections."
+/// The winner announces itself with heartbeats at once, before anybody else campaigns.
 #[test]
 fn a_new_leader_sends_heartbeats_to_all_others_at_once() {
     let mut server = TestServer::candidate(5, 3, &[1, 2]);
@@ -316,10 +304,7 @@ fn a_new_leader_sends_heartbeats_to_all_others_at_once() {
     assert_eq!(elected.sent, [N2, N3, N4, N5].map(|node| (node, heartbeat(3, (2, 2), 0))));
 }
 
-/// "While waiting for votes, a candidate may receive an AppendEntries RPC from another server
-/// claiming to be leader. If the leader's term (included in its RPC) is at least as large as the
-/// candidate's current term, then the candidate recognizes the leader as legitimate and returns to
-/// follower state."
+/// A candidate that hears from a leader of its own or a later term gives up, and follows it.
 #[test]
 fn a_candidate_recognizes_a_leader_of_its_own_or_a_later_term() {
     for term in [5, 6] {
@@ -335,8 +320,7 @@ fn a_candidate_recognizes_a_leader_of_its_own_or_a_later_term() {
     }
 }
 
-/// "If the term in the RPC is smaller than the candidate's current term, then the candidate rejects
-/// the RPC and continues in candidate state."
+/// A candidate refuses a leader of a past term, and goes on campaigning.
 #[test]
 fn a_candidate_rejects_a_leader_of_an_earlier_term_and_goes_on() {
     let mut server = TestServer::candidate(3, 5, &[1]);
@@ -347,8 +331,7 @@ fn a_candidate_rejects_a_leader_of_an_earlier_term_and_goes_on() {
     assert!(server.server().is_leader());
 }
 
-/// "If many followers become candidates at the same time, votes could be split so that no candidate
-/// obtains a majority."
+/// Simultaneous candidates can share the votes so that none of them wins.
 #[test]
 fn candidates_of_the_same_time_split_the_vote() {
     let config = LabConfig { servers: 3, clients: 0, ..LabConfig::default() };
@@ -361,8 +344,7 @@ fn candidates_of_the_same_time_split_the_vote() {
     assert!(servers.iter().all(|server| server.role == RoleView::Candidate && server.votes == 1));
 }
 
-/// "When this happens, each candidate will time out and start a new election by incrementing its
-/// term and initiating another round of RequestVote RPCs."
+/// After a split vote, a candidate's timer expires, and it asks for votes in the next term.
 #[test]
 fn a_candidate_without_a_majority_times_out_and_starts_a_new_election() {
     let mut server = TestServer::candidate(5, 5, &[1]);
@@ -376,8 +358,7 @@ fn a_candidate_without_a_majority_times_out_and_starts_a_new_election() {
     assert!(!server.server().is_leader());
 }
 
-/// "Raft uses randomized election timeouts to ensure that split votes are rare and that they are
-/// resolved quickly": three campaigns at once, and still a leader soon.
+/// Random timeouts break the tie: three campaigns at once, and still a leader soon.
 #[test]
 fn a_split_vote_is_resolved_quickly() {
     let mut terms = Vec::new();
@@ -395,7 +376,7 @@ fn a_split_vote_is_resolved_quickly() {
     assert!(terms[25] == 2 && terms[49] < 10, "{terms:?}");
 }
 
-/// "Election timeouts are chosen randomly from a fixed interval (e.g., 150–300ms)."
+/// Each election timeout is a random draw between the minimum and the maximum.
 #[test]
 fn election_timeouts_are_random_within_the_interval() {
     let mut server = TestServer::follower(3, 1, &[]);
@@ -410,8 +391,7 @@ fn election_timeouts_are_random_within_the_interval() {
     assert!(delays.iter().all(|delay_us| inside.contains(delay_us)));
 }
 
-/// "This spreads out the servers so that in most cases only a single server will time out; it wins
-/// the election and sends heartbeats before any other servers time out."
+/// Usually one timer expires well before the others, and its server is elected unopposed.
 #[test]
 fn in_most_cases_a_single_server_times_out_and_wins() {
     // As in §9.3 a round trip is short beside the spread of the timeouts.
@@ -426,8 +406,7 @@ fn in_most_cases_a_single_server_times_out_and_wins() {
     assert!(count > 80, "{count} of 100 first elections were decided in term 1");
 }
 
-/// "Each candidate restarts its randomized election timeout at the start of an election, and it
-/// waits for that timeout to elapse before starting the next election."
+/// Each campaign draws a new timeout, and the next campaign waits for it.
 #[test]
 fn a_candidate_restarts_its_election_timeout_at_the_start_of_each_election() {
     let mut server = TestServer::follower(3, 1, &[]);

@@ -15,7 +15,7 @@ use lockstep_tests::messages::{
 };
 use lockstep_tests::server::TestServer;
 
-/// "Once a leader has been elected, it begins servicing client requests."
+/// An elected leader takes commands from clients.
 #[test]
 fn a_leader_services_client_requests() {
     let (mut cluster, _) = Cluster::of_five(4);
@@ -25,8 +25,7 @@ fn a_leader_services_client_requests() {
     assert_eq!(answers[1].answer, Some(Answer::Value(Some("1".into()))));
 }
 
-/// "The leader appends the command to its log as a new entry, then issues AppendEntries RPCs in
-/// parallel to each of the other servers to replicate the entry."
+/// A command becomes an entry at the end of the leader's log, and goes to all followers at once.
 #[test]
 fn a_leader_appends_the_command_and_sends_it_to_all_others() {
     let mut server = TestServer::leader(5, 2, &[1]);
@@ -47,9 +46,8 @@ fn a_leader_appends_the_command_and_sends_it_to_all_others() {
     }
 }
 
-/// "Each log entry stores a state machine command along with the term number when the entry was
-/// received by the leader", and an index that "identifies its position in the log" (and, to answer
-/// it, the client and its request).
+/// An entry has an index, a command and the term of the leader that created it. It also names the
+/// client and its request, for the answer.
 #[test]
 fn an_entry_stores_the_command_and_the_term_at_its_index() {
     let mut server = TestServer::leader(3, 4, &[1, 3]);
@@ -60,8 +58,7 @@ fn an_entry_stores_the_command_and_the_term_at_its_index() {
     assert_eq!((entry.proposal.client, entry.proposal.request), (Some(C1), 7));
 }
 
-/// "When the entry has been safely replicated, the leader applies the entry to its state machine
-/// and returns the result of that execution to the client."
+/// Once an entry is committed, the leader runs its command and sends the client the result.
 #[test]
 fn a_leader_applies_a_replicated_entry_and_answers_the_client() {
     let mut server = TestServer::leader(5, 1, &[]);
@@ -75,7 +72,7 @@ fn a_leader_applies_a_replicated_entry_and_answers_the_client() {
     assert_eq!(server.tell(N4, matched(1, 1)).to(C1), Vec::<&Message>::new());
 }
 
-/// The same sentence: "the result of that execution", not of the first one.
+/// The same rule: each command gets its own result, not that of the first one.
 #[test]
 fn the_answer_is_the_result_of_the_execution() {
     let mut server = TestServer::leader(3, 1, &[]);
@@ -86,7 +83,7 @@ fn the_answer_is_the_result_of_the_execution() {
     assert_eq!(effects.to(C1), [&applied(2, Answer::Value(Some("9".into())))]);
 }
 
-/// The same sentence: only the leader answers.
+/// The same rule: only the leader answers.
 #[test]
 fn a_follower_does_not_answer_clients() {
     let mut server = TestServer::follower(3, 1, &[]);
@@ -95,7 +92,7 @@ fn a_follower_does_not_answer_clients() {
     assert_eq!(effects.receivers(), [N2]);
 }
 
-/// The same sentence, as its client sees it.
+/// The same rule, as its client sees it.
 #[test]
 fn a_client_records_the_result_that_the_leader_returns() {
     let mut client = TestServer::client();
@@ -105,9 +102,8 @@ fn a_client_records_the_result_that_the_leader_returns() {
     assert_eq!(record.last().map(|last| &last.outcome), Some(&Outcome::Ok(Answer::Value(None))));
 }
 
-/// "If followers crash or run slowly, or if network packets are lost, the leader retries
-/// AppendEntries RPCs indefinitely (even after it has responded to the client) until all followers
-/// eventually store all log entries."
+/// The leader never gives up on a follower that lacks entries, whether it is down, slow or losing
+/// messages. An answer to the client does not end the retries.
 #[test]
 fn a_leader_retries_until_all_followers_store_all_entries() {
     let (mut cluster, leader) = Cluster::of_five(5);
@@ -131,7 +127,7 @@ fn a_leader_retries_until_all_followers_store_all_entries() {
     });
 }
 
-/// The same sentence, on the bench: twenty heartbeats without an answer, and it still tries; the
+/// The same rule, on the bench: twenty heartbeats without an answer, and it still tries; the
 /// answered client makes no difference.
 #[test]
 fn a_leader_retries_indefinitely_even_after_it_answered_the_client() {
@@ -152,8 +148,7 @@ fn a_leader_retries_indefinitely_even_after_it_answered_the_client() {
     assert_eq!(beat.to(N3).into_iter().map(carries).collect::<Vec<_>>(), [0]);
 }
 
-/// "A log entry is committed once the leader that created the entry has replicated it on a majority
-/// of the servers."
+/// A leader commits an entry of its own when more than half of the servers have a copy.
 #[test]
 fn an_entry_is_committed_once_a_majority_stores_it() {
     for servers in 1..=9_u8 {
@@ -167,7 +162,7 @@ fn an_entry_is_committed_once_a_majority_stores_it() {
     }
 }
 
-/// The same sentence: a follower that answers twice has one copy.
+/// The same rule: a follower that answers twice has one copy.
 #[test]
 fn copies_are_counted_by_server() {
     let mut server = TestServer::leader(5, 1, &[]);
@@ -178,7 +173,7 @@ fn copies_are_counted_by_server() {
     assert_eq!(server.commit_index(), 0);
 }
 
-/// The same sentence: the leader's own copy is one only when it is on its disk.
+/// The same rule: the leader's own copy is one only when it is on its disk.
 #[test]
 fn a_leader_counts_its_own_copy_once_it_is_on_disk() {
     let mut server = TestServer::leader(3, 1, &[]);
@@ -189,7 +184,7 @@ fn a_leader_counts_its_own_copy_once_it_is_on_disk() {
     assert_eq!(server.commit_index(), 1);
 }
 
-/// The same sentence, from the follower's side: it answers when the entries are on its disk.
+/// The same rule, from the follower's side: it answers when the entries are on its disk.
 #[test]
 fn a_follower_answers_once_the_entries_are_on_disk() {
     let mut server = TestServer::follower(3, 1, &[]);
@@ -200,8 +195,7 @@ fn a_follower_answers_once_the_entries_are_on_disk() {
     assert_eq!(server.log(), [1]);
 }
 
-/// "This also commits all preceding entries in the leader's log, including entries created by
-/// previous leaders."
+/// A commit covers the whole log up to that entry, whichever leaders wrote it.
 #[test]
 fn committing_an_entry_commits_all_preceding_entries() {
     let mut server = TestServer::leader(3, 3, &[1, 1, 2]);
@@ -211,9 +205,7 @@ fn committing_an_entry_commits_all_preceding_entries() {
     assert_eq!(server.value("x").as_deref(), Some("3@2"));
 }
 
-/// "The leader keeps track of the highest index it knows to be committed, and it includes that
-/// index in future AppendEntries RPCs (including heartbeats) so that the other servers eventually
-/// find out."
+/// Every `AppendEntries`, even an empty one, tells the follower the leader's commit index.
 #[test]
 fn a_leader_includes_its_commit_index_in_all_that_it_sends() {
     let mut server = TestServer::leader(3, 1, &[]);
@@ -229,7 +221,7 @@ fn a_leader_includes_its_commit_index_in_all_that_it_sends() {
     assert_eq!(more.to(N2).into_iter().map(commit).collect::<Vec<_>>(), [(1, 1)]);
 }
 
-/// The same sentence: the highest one, which never falls.
+/// The same rule: the highest one, which never falls.
 #[test]
 fn the_commit_index_never_falls() {
     let mut leader = TestServer::leader(5, 1, &[]);
@@ -248,8 +240,7 @@ fn the_commit_index_never_falls() {
     assert_eq!(follower.commit_index(), 2);
 }
 
-/// "Once a follower learns that a log entry is committed, it applies the entry to its local state
-/// machine (in log order)."
+/// A follower runs committed entries on its state machine, by rising index.
 #[test]
 fn a_follower_applies_what_it_learns_to_be_committed_in_log_order() {
     let mut server = TestServer::follower(3, 2, &[]);
@@ -261,7 +252,7 @@ fn a_follower_applies_what_it_learns_to_be_committed_in_log_order() {
     assert_eq!((server.server().last_applied(), server.value("x").as_deref()), (3, Some("3@2")));
 }
 
-/// The same sentence: what is applied is not applied again.
+/// The same rule: what is applied is not applied again.
 #[test]
 fn an_entry_is_applied_once() {
     let mut server = TestServer::leader(3, 1, &[]);
@@ -275,8 +266,7 @@ fn an_entry_is_applied_once() {
     assert_eq!(server.value("x").as_deref(), Some("aa"));
 }
 
-/// "Raft guarantees that committed entries are durable and will eventually be executed by all of
-/// the available state machines."
+/// A committed entry is never lost, and every running server applies it sooner or later.
 #[test]
 fn committed_entries_are_executed_by_all_available_state_machines() {
     let (mut cluster, leader) = Cluster::of_five(6);
@@ -291,7 +281,7 @@ fn committed_entries_are_executed_by_all_available_state_machines() {
     });
 }
 
-/// The same sentence, "durable": all servers crash, and what was answered is still there.
+/// The same rule: all servers crash, and what was answered is still there.
 #[test]
 fn committed_entries_survive_a_crash_of_all_servers() {
     let (mut cluster, _) = Cluster::of_five(6);
@@ -307,8 +297,7 @@ fn committed_entries_survive_a_crash_of_all_servers() {
     assert_eq!(last.answer, Some(Answer::Value(Some("1".into()))));
 }
 
-/// "A leader creates at most one entry with a given log index in a given term, and log entries
-/// never change their position in the log."
+/// A leader uses each index once in its term, and never moves an entry.
 #[test]
 fn a_leader_creates_one_entry_for_each_index_of_its_term() {
     let mut server = TestServer::leader(3, 2, &[1]);
@@ -324,7 +313,7 @@ fn a_leader_creates_one_entry_for_each_index_of_its_term() {
     }
 }
 
-/// The same sentence on a follower: what comes twice is stored once.
+/// The same rule on a follower: what comes twice is stored once.
 #[test]
 fn entries_that_come_again_change_nothing() {
     let mut server = TestServer::follower(3, 2, &[]);
@@ -339,8 +328,7 @@ fn entries_that_come_again_change_nothing() {
     assert_eq!(before.entry(1), Some(&entry(1, 1)));
 }
 
-/// "When sending an AppendEntries RPC, the leader includes the index and term of the entry in its
-/// log that immediately precedes the new entries."
+/// An `AppendEntries` says, by index and term, after which entry its entries belong.
 #[test]
 fn a_leader_names_the_entry_that_precedes_the_new_ones() {
     let mut server = TestServer::leader(3, 5, &[1, 4, 4]);
@@ -357,8 +345,7 @@ fn a_leader_names_the_entry_that_precedes_the_new_ones() {
     assert_eq!(sent.to(N2).into_iter().map(precedes).collect::<Vec<_>>(), [(5, 4)]);
 }
 
-/// "A new entry can be replicated with a single round of RPCs to a majority of the cluster; and a
-/// single slow follower will not impact performance."
+/// A commit takes one round trip to the fastest majority, so one slow follower delays nothing.
 #[test]
 fn one_round_to_a_majority_commits_and_a_slow_follower_does_not_matter() {
     let config = LabConfig { servers: 3, ..LabConfig::default() };

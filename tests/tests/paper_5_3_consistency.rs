@@ -35,8 +35,7 @@ fn sent_to(effects: &Effects, node: NodeId) -> ((Term, Index), usize) {
     }
 }
 
-/// "If the follower does not find an entry in its log with the same index and term, then it refuses
-/// the new entries."
+/// A follower takes new entries only if it has the entry before them, with the right term.
 #[test]
 fn a_follower_refuses_entries_whose_predecessor_it_does_not_have() {
     for previous in [(2, 2), (1, 3), (2, 3), (3, 7)] {
@@ -64,8 +63,7 @@ fn a_follower_takes_entries_whose_predecessor_it_has() {
     }
 }
 
-/// "Whenever AppendEntries returns successfully, the leader knows that the follower's log is
-/// identical to its own log up through the new entries."
+/// A successful reply proves that both logs agree as far as that message reached.
 #[test]
 fn after_a_success_the_leader_knows_that_the_follower_has_the_entries() {
     let mut server = TestServer::leader(3, 2, &[1, 1]);
@@ -78,7 +76,7 @@ fn after_a_success_the_leader_knows_that_the_follower_has_the_entries() {
     assert_eq!((server.progress(N2).match_index, server.progress(N3).match_index), (2, 0));
 }
 
-/// "Up through the new entries": a follower says how far it was compared, not how long its log is.
+/// The same rule: a follower says how far it was compared, not how long its log is.
 #[test]
 fn a_follower_answers_for_what_was_compared_only() {
     let mut server = TestServer::follower(3, 3, &[1, 1, 2, 2]);
@@ -86,9 +84,7 @@ fn a_follower_answers_for_what_was_compared_only() {
     assert_eq!(server.tell(N2, append(3, (1, 1), &[1], 0)).sent, [(N2, matched(3, 2))]);
 }
 
-/// "The leader handles inconsistencies by forcing the followers' logs to duplicate its own. This
-/// means that conflicting entries in follower logs will be overwritten with entries from the
-/// leader's log."
+/// Where two logs differ, the leader's wins: its entries replace the follower's.
 #[test]
 fn conflicting_entries_in_a_followers_log_are_overwritten() {
     let mut server = TestServer::follower(3, 4, &[1, 1, 2, 2, 3]);
@@ -99,8 +95,7 @@ fn conflicting_entries_in_a_followers_log_are_overwritten() {
     assert_eq!(written.log.last_term(), 4);
 }
 
-/// "Delete any entries in the follower's log after that point" where they conflict; and only there
-/// (figure 2: "if an existing entry conflicts with a new one").
+/// A follower cuts its log only at an entry that conflicts, and keeps all that agree (figure 2).
 #[test]
 fn entries_that_do_not_conflict_are_kept() {
     let mut server = TestServer::follower(3, 3, &[1, 1, 2, 2]);
@@ -110,11 +105,9 @@ fn entries_that_do_not_conflict_are_kept() {
     assert_eq!(server.log(), [1, 1, 2, 2]);
 }
 
-/// Figure 7: "A follower may be missing entries that are present on the leader, it may have extra
-/// entries that are not present on the leader, or both. Missing and extraneous entries in a log may
-/// span multiple terms." The leader for term 8 makes all of them like its own, and needs no special
-/// action to do so: "It just begins normal operation, and the logs automatically converge in
-/// response to failures of the AppendEntries consistency check."
+/// Figure 7: followers whose logs are too short, too long or both, by one term or several. The
+/// leader of term 8 makes all of them like its own. It needs no repair procedure: ordinary
+/// `AppendEntries` and their refusals are enough.
 #[test]
 fn all_logs_of_figure_7_converge_to_the_leaders() {
     let preset = |log: &[Term]| Preset {
@@ -142,8 +135,7 @@ fn all_logs_of_figure_7_converge_to_the_leaders() {
     });
 }
 
-/// "The leader maintains a nextIndex for each follower, which is the index of the next log entry
-/// the leader will send to that follower."
+/// The leader remembers, for each follower, where to go on sending: its `nextIndex`.
 #[test]
 fn a_leader_sends_each_follower_the_entries_from_its_next_index_on() {
     let mut server = TestServer::leader(3, 2, &[1, 1]);
@@ -156,8 +148,7 @@ fn a_leader_sends_each_follower_the_entries_from_its_next_index_on() {
     assert_eq!(sent_to(&beat, N3), ((1, 2), 1));
 }
 
-/// "When a leader first comes to power, it initializes all nextIndex values to the index just after
-/// the last one in its log."
+/// A new leader first assumes that no follower lacks anything.
 #[test]
 fn a_new_leader_sets_every_next_index_just_after_its_last_entry() {
     let mut server = TestServer::leader(3, 5, &[1, 4, 4]);
@@ -177,7 +168,7 @@ fn a_new_leader_sets_every_next_index_just_after_its_last_entry() {
     }
 }
 
-/// "After a rejection, the leader decrements nextIndex and retries the AppendEntries RPC."
+/// A refusal makes the leader try again from an earlier index.
 #[test]
 fn after_a_rejection_the_leader_lowers_next_index_and_retries() {
     let mut server = TestServer::leader(3, 5, &[1, 4, 4]);
@@ -189,7 +180,7 @@ fn after_a_rejection_the_leader_lowers_next_index_and_retries() {
     assert_eq!(server.progress(N2).next_index, 2);
 }
 
-/// The same sentence: each rejection counts once, however often the network delivers it.
+/// The same rule: each rejection counts once, however often the network delivers it.
 #[test]
 fn a_rejection_that_comes_again_is_ignored() {
     let mut server = TestServer::leader(3, 5, &[1, 4, 4]);
@@ -210,9 +201,8 @@ fn a_refusal_because_of_the_term_lowers_nothing() {
     assert_eq!((effects.sent, server.progress(N2).next_index), (vec![], 4));
 }
 
-/// "Eventually nextIndex will reach a point where the leader and follower logs match. When this
-/// happens, AppendEntries will succeed, which removes any conflicting entries in the follower's log
-/// and appends entries from the leader's log (if any)."
+/// The leader goes back until the follower accepts. From that index on, the leader's entries
+/// replace the follower's.
 #[test]
 fn next_index_reaches_the_point_where_the_logs_match() {
     for log in FOLLOWERS {
@@ -242,8 +232,7 @@ fn exchange(leader: &mut TestServer, follower: &mut TestServer) -> usize {
     count
 }
 
-/// "Once AppendEntries succeeds, the follower's log is consistent with the leader's, and it will
-/// remain that way for the rest of the term."
+/// A follower that has accepted once does not diverge from this leader again.
 #[test]
 fn a_follower_stays_consistent_for_the_rest_of_the_term() {
     let mut leader = TestServer::leader(7, 8, LEADER);
@@ -256,8 +245,7 @@ fn a_follower_stays_consistent_for_the_rest_of_the_term() {
     }
 }
 
-/// "When rejecting an AppendEntries request, the follower can include the term of the conflicting
-/// entry and the first index it stores for that term."
+/// A refusal says which term is in the way, and where that term begins in the follower's log.
 #[test]
 fn a_rejection_names_the_conflicting_term_and_its_first_index() {
     let mut server = TestServer::follower(3, 5, &[1, 2, 2, 2, 3]);
@@ -275,8 +263,8 @@ fn a_rejection_by_a_log_that_is_too_short_says_where_it_ends() {
     assert_eq!(rejected.sent, [(N2, conflict(5, 9, None, 3))]);
 }
 
-/// "With this information, the leader can decrement nextIndex to bypass all of the conflicting
-/// entries in that term": to the follower's first entry of it, where the leader has none.
+/// The leader then skips the whole term: it goes back to the follower's first entry of it, if the
+/// leader has none.
 #[test]
 fn a_leader_bypasses_all_entries_of_a_term_that_it_does_not_have() {
     let mut server = TestServer::leader(3, 8, LEADER);
@@ -286,7 +274,7 @@ fn a_leader_bypasses_all_entries_of_a_term_that_it_does_not_have() {
     assert_eq!(sent_to(&retry, N2), ((1, 3), 7));
 }
 
-/// The same sentence: to just after its own last entry of that term, where it has some.
+/// The same rule: to just after its own last entry of that term, where it has some.
 #[test]
 fn a_leader_bypasses_to_its_own_last_entry_of_the_conflicting_term() {
     let mut server = TestServer::leader(3, 8, LEADER);
@@ -297,8 +285,7 @@ fn a_leader_bypasses_to_its_own_last_entry_of_the_conflicting_term() {
     assert_eq!(sent_to(&retry, N2), ((5, 6), 4));
 }
 
-/// "One AppendEntries RPC will be required for each term with conflicting entries, rather than one
-/// RPC per entry."
+/// So the number of retries grows with the conflicting terms, not with their entries.
 #[test]
 fn one_message_for_each_term_with_conflicting_entries() {
     let rounds = FOLLOWERS.map(|log| {
@@ -311,8 +298,7 @@ fn one_message_for_each_term_with_conflicting_entries() {
     assert_eq!(rounds, [2, 2, 1, 1, 3, 3]);
 }
 
-/// "The follower's log … send the follower all of the leader's entries after that point": in
-/// batches, the next one when the last was answered.
+/// A follower gets everything that it lacks: in batches, the next one when the last was answered.
 #[test]
 fn a_follower_far_behind_is_sent_all_entries_batch_by_batch() {
     let long = vec![1; 2 * MAX_ENTRIES as usize + 3];
@@ -353,7 +339,7 @@ fn a_leader_has_one_batch_at_a_time_on_its_way_to_a_follower() {
     assert_eq!(sent_to(&server.tell(N2, matched(1, 1)), N2), ((1, 1), 2));
 }
 
-/// "A leader never overwrites or deletes entries in its own log."
+/// While a server leads, its log only grows.
 #[test]
 fn a_leader_never_overwrites_or_deletes_entries_in_its_own_log() {
     let mut server = TestServer::leader(3, 5, &[1, 4, 4]);
@@ -373,7 +359,7 @@ fn a_leader_never_overwrites_or_deletes_entries_in_its_own_log() {
     assert_eq!(first.proposal.command().map(|held| &**held), Some(&command(1, 1)));
 }
 
-/// The same sentence over a whole run with a follower whose log conflicts.
+/// The same rule over a whole run with a follower whose log conflicts.
 #[test]
 fn a_leader_keeps_its_log_while_it_repairs_anothers() {
     let (mut cluster, old) = Cluster::of_five(8);

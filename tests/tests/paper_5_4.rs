@@ -16,8 +16,8 @@ use lockstep_tests::messages::{
 };
 use lockstep_tests::server::TestServer;
 
-/// §5.4.1: "Log entries only flow in one direction, from leaders to followers": nothing but
-/// `AppendEntries` carries them, and only a leader sends that.
+/// §5.4.1: a leader never takes entries from others. Nothing but `AppendEntries` carries them, and
+/// only a leader sends that.
 #[test]
 fn entries_flow_only_from_leaders_to_followers() {
     let carries = |message: &Message| matches!(message, Message::AppendEntries { .. });
@@ -31,8 +31,7 @@ fn entries_flow_only_from_leaders_to_followers() {
     assert!(!sent.iter().any(|(_, message)| carries(message)));
 }
 
-/// §5.4.1: "Raft uses the voting process to prevent a candidate from winning an election unless its
-/// log contains all committed entries."
+/// §5.4.1: a server that lacks a committed entry cannot collect enough votes.
 #[test]
 fn a_server_without_the_committed_entries_cannot_win() {
     let (mut cluster, leader) = Cluster::of_five(9);
@@ -57,7 +56,7 @@ fn a_server_without_the_committed_entries_cannot_win() {
     assert_ne!(next, behind);
 }
 
-/// §5.4.1: "A candidate must contact a majority of the cluster in order to be elected."
+/// §5.4.1: a candidate that reaches only a minority is not elected.
 #[test]
 fn a_candidate_in_a_minority_is_not_elected() {
     let config = LabConfig { clients: 0, ..LabConfig::default() };
@@ -70,7 +69,7 @@ fn a_candidate_in_a_minority_is_not_elected() {
     assert!(cluster.server(N1).current_term > 3, "it campaigned all the time");
 }
 
-/// §5.4.1: "The RPC includes information about the candidate's log."
+/// §5.4.1: a `RequestVote` carries the index and term of the candidate's last entry.
 #[test]
 fn a_request_for_a_vote_says_where_the_candidates_log_ends() {
     for (log, last) in [(&[][..], (0, 0)), (&[1], (1, 1)), (&[1, 3, 3], (3, 3))] {
@@ -89,8 +88,7 @@ fn votes(log: &[Term], last: (Term, u64)) -> bool {
     answer == [(N2, granted(9))]
 }
 
-/// §5.4.1: "The voter denies its vote if its own log is more up-to-date than that of the
-/// candidate."
+/// §5.4.1: a candidate whose log is behind the voter's gets no vote.
 #[test]
 fn a_voter_denies_its_vote_if_its_own_log_is_more_up_to_date() {
     assert!(!votes(&[1], (0, 0)));
@@ -98,15 +96,14 @@ fn a_voter_denies_its_vote_if_its_own_log_is_more_up_to_date() {
     assert!(votes(&[], (1, 1)));
 }
 
-/// §5.4.1: "If the logs have last entries with different terms, then the log with the later term is
-/// more up-to-date."
+/// §5.4.1: logs are compared by their last terms first, and the higher one is ahead.
 #[test]
 fn the_log_with_the_later_last_term_is_more_up_to_date() {
     assert!(!votes(&[1, 3], (2, 9)));
     assert!(votes(&[1, 2, 2, 2], (3, 1)));
 }
 
-/// §5.4.1: "If the logs end with the same term, then whichever log is longer is more up-to-date."
+/// §5.4.1: between equal last terms, length decides.
 #[test]
 fn with_the_same_last_term_the_longer_log_is_more_up_to_date() {
     assert!(!votes(&[1, 2, 2], (2, 2)));
@@ -122,8 +119,7 @@ fn a_denied_vote_is_not_a_vote() {
     assert_eq!(server.tell(N3, request_vote(3, (2, 2))).sent, [(N3, granted(3))]);
 }
 
-/// §5.4.2: "A leader knows that an entry from its current term is committed once that entry is
-/// stored on a majority of the servers."
+/// §5.4.2: for an entry of the leader's own term, a majority of copies is enough to commit.
 #[test]
 fn an_entry_of_the_current_term_is_committed_once_a_majority_stores_it() {
     let mut server = TestServer::leader(5, 2, &[1]);
@@ -134,8 +130,7 @@ fn an_entry_of_the_current_term_is_committed_once_a_majority_stores_it() {
     assert_eq!(server.commit_index(), 2);
 }
 
-/// §5.4.2: "If a leader crashes before committing an entry, future leaders will attempt to finish
-/// replicating the entry."
+/// §5.4.2: a new leader goes on spreading the uncommitted entries that it has inherited.
 #[test]
 fn a_later_leader_finishes_replicating_an_entry() {
     let config = LabConfig {
@@ -152,9 +147,7 @@ fn a_later_leader_finishes_replicating_an_entry() {
     });
 }
 
-/// §5.4.2: "A leader cannot immediately conclude that an entry from a previous term is committed
-/// once it is stored on a majority of servers." "Raft never commits log entries from previous terms
-/// by counting replicas."
+/// §5.4.2: for an inherited entry, a majority of copies is not enough to commit.
 #[test]
 fn entries_of_previous_terms_are_not_committed_by_counting_replicas() {
     let mut server = TestServer::leader(5, 4, &[1, 2]);
@@ -164,8 +157,7 @@ fn entries_of_previous_terms_are_not_committed_by_counting_replicas() {
     assert_eq!((server.commit_index(), server.server().last_applied()), (0, 0));
 }
 
-/// §5.4.2: "Once an entry from the current term has been committed in this way, then all prior
-/// entries are committed indirectly because of the Log Matching Property."
+/// §5.4.2: inherited entries commit together with the first entry of the leader's own term.
 #[test]
 fn an_entry_of_the_current_term_commits_all_prior_entries() {
     let mut server = TestServer::leader(5, 4, &[1, 2]);
@@ -180,8 +172,7 @@ fn an_entry_of_the_current_term_commits_all_prior_entries() {
     assert_eq!((server.commit_index(), server.value("x").as_deref()), (3, Some("2@2")));
 }
 
-/// §5.4.2: "Log entries retain their original term numbers when a leader replicates entries from
-/// previous terms."
+/// §5.4.2: a leader passes inherited entries on unchanged, without giving them its own term.
 #[test]
 fn replicated_entries_keep_their_original_terms() {
     let mut leader = TestServer::leader(3, 7, &[1, 3, 5]);
@@ -269,9 +260,8 @@ fn presets<const N: usize>(logs: [&[Term]; N]) -> Vec<(NodeId, Preset)> {
     (0..).map(NodeId).zip(logs.map(preset)).collect()
 }
 
-/// §5.4.3: "The voter must have accepted the committed entry from leaderT before voting for
-/// leaderU; otherwise it would have rejected the AppendEntries request from leaderT (its current
-/// term would have been higher than T)."
+/// §5.4.3: a vote raises the voter's term, so from then on it refuses the old leader's entries. If
+/// it has a committed entry of that leader, it had it when it voted.
 #[test]
 fn a_voter_rejects_entries_of_an_earlier_leader() {
     let mut server = TestServer::follower(3, 2, &[1]);
@@ -281,7 +271,7 @@ fn a_voter_rejects_entries_of_an_earlier_leader() {
     assert_eq!((server.log(), server.commit_index()), (vec![1], 0));
 }
 
-/// §5.4.3: "Followers only remove entries if they conflict with the leader."
+/// §5.4.3: a follower loses an entry only where the leader's log says otherwise.
 #[test]
 fn followers_remove_entries_only_if_they_conflict() {
     let mut server = TestServer::follower(3, 3, &[1, 2, 2]);
@@ -302,10 +292,8 @@ fn followers_remove_entries_only_if_they_conflict() {
     assert_eq!(server.log(), [1, 4]);
 }
 
-/// §5.4.3: "At the time a server applies a log entry to its state machine, its log must be
-/// identical to the leader's log up through that entry and the entry must be committed": it applies
-/// what the leader has committed, and of that only what was compared (figure 2: the minimum of
-/// leaderCommit and the index of the last new entry).
+/// §5.4.3: a follower applies what the leader has committed, and of that only what was compared
+/// with the leader's log (figure 2).
 #[test]
 fn a_follower_applies_only_what_is_committed_and_was_compared() {
     let mut server = TestServer::follower(3, 3, &[1, 2, 2, 2]);
@@ -317,8 +305,8 @@ fn a_follower_applies_only_what_is_committed_and_was_compared() {
     assert_eq!((server.commit_index(), server.value("x").as_deref()), (3, Some("3@3")));
 }
 
-/// §5.4.3: "Raft requires servers to apply entries in log index order": every state machine sees
-/// the same commands in the same order, also one that comes back from a crash.
+/// §5.4.3: every state machine sees the same commands in the same order, also one that comes back
+/// from a crash.
 #[test]
 fn servers_apply_the_same_entries_in_the_same_order() {
     let (mut cluster, leader) = Cluster::of_five(10);

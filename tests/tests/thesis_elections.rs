@@ -41,8 +41,8 @@ fn told_to_campaign(effects: &Effects, node: NodeId) -> bool {
     effects.to(node).iter().any(|message| matches!(message, Message::TimeoutNow { .. }))
 }
 
-/// §9.6: "In the Pre-Vote algorithm, a candidate only increments its term if it first learns from a
-/// majority of the cluster that they would be willing to grant the candidate their votes."
+/// §9.6: with pre-vote, a server first asks who would elect it. Its term rises only after a
+/// majority says yes.
 #[test]
 fn a_candidate_increments_its_term_only_if_a_majority_would_vote_for_it() {
     let mut server = TestServer::follower(5, 2, &[1, 2]).with(Setting::PreVote, 1);
@@ -71,7 +71,7 @@ fn a_candidate_increments_its_term_only_if_a_majority_would_vote_for_it() {
     assert!(server.server().is_leader());
 }
 
-/// The same sentence: who only asks, asks again as long as it has no answer, and begins anew with
+/// The same rule: who only asks, asks again as long as it has no answer, and begins anew with
 /// the next timeout, in the same term.
 #[test]
 fn a_question_without_an_answer_is_asked_again() {
@@ -84,7 +84,7 @@ fn a_question_without_an_answer_is_asked_again() {
     assert_eq!(server.server().current_term(), 2);
 }
 
-/// The same sentence: consent to another term's election is none to this one's.
+/// The same rule: consent to another term's election is none to this one's.
 #[test]
 fn consent_to_an_earlier_election_does_not_count() {
     let mut server = TestServer::follower(3, 2, &[1]).with(Setting::PreVote, 1);
@@ -99,7 +99,7 @@ fn consent_to_an_earlier_election_does_not_count() {
     assert_eq!(*server.server().role(), Role::Follower);
 }
 
-/// The same sentence, in brackets: "if the candidate's log is sufficiently up-to-date".
+/// The same rule: a server whose log is behind gets a no.
 #[test]
 fn nobody_would_vote_for_a_stale_log() {
     for (last, answer) in [
@@ -114,8 +114,8 @@ fn nobody_would_vote_for_a_stale_log() {
     }
 }
 
-/// The same brackets: "and the voters have not received heartbeats from a valid leader for at least
-/// a baseline election timeout".
+/// The same rule: a voter says no until the leader has been silent for the shortest election
+/// timeout.
 #[test]
 fn nobody_would_vote_while_it_hears_from_a_leader() {
     let mut server = TestServer::follower(3, 2, &[1]);
@@ -130,7 +130,7 @@ fn nobody_would_vote_while_it_hears_from_a_leader() {
     assert_eq!(leader.tell(N2, pre_vote(3, (1, 1))).sent, [(N2, would_not_vote(2, 3))]);
 }
 
-/// The same sentence: nor would anybody vote in a term that it has reached already; whoever asks
+/// The same rule: nor would anybody vote in a term that it has reached already; whoever asks
 /// hears which term that is.
 #[test]
 fn nobody_would_vote_in_a_term_that_has_passed() {
@@ -142,7 +142,7 @@ fn nobody_would_vote_in_a_term_that_has_passed() {
     assert_eq!(server.tell(N2, pre_vote(6, (1, 1))).sent, [(N2, would_vote(5, 6))]);
 }
 
-/// The same sentence: whoever says what it would do, does nothing: it gives no vote, takes over no
+/// The same rule: whoever says what it would do, does nothing: it gives no vote, takes over no
 /// term and waits no longer for a leader.
 #[test]
 fn to_be_asked_changes_nothing() {
@@ -157,8 +157,7 @@ fn to_be_asked_changes_nothing() {
     assert_eq!(*server.server(), before);
 }
 
-/// §9.6: "While a server is partitioned, it won't be able to increment its term, since it can't
-/// receive permission from a majority of the cluster."
+/// §9.6: a server that is cut off gets no majority in its pre-vote, so its term stays.
 #[test]
 fn a_server_that_is_cut_off_does_not_increment_its_term() {
     let features = Features { pre_vote: true, ..Features::default() };
@@ -168,10 +167,8 @@ fn a_server_that_is_cut_off_does_not_increment_its_term() {
     assert_ne!(server.role, RoleView::Follower, "it has been asking");
 }
 
-/// §9.6: "Then, when it rejoins the cluster, it still won't be able to increment its term, since
-/// the other servers will have been receiving regular heartbeats from the leader. Once the server
-/// receives a heartbeat from the leader itself, it will return to the follower state (in the same
-/// term)."
+/// §9.6: when it is back, the others still hear the leader, and say no. The next heartbeat makes it
+/// a follower again, and no term has changed.
 #[test]
 fn a_server_that_rejoins_returns_to_follower_state_in_the_same_term() {
     let features = Features { pre_vote: true, ..Features::default() };
@@ -192,9 +189,8 @@ fn a_server_that_rejoins_returns_to_follower_state_in_the_same_term() {
     assert_eq!((bench.server().current_term(), bench.server().leader()), (2, Some(N2)));
 }
 
-/// §9.6, of Raft without pre-vote: "When a server is partitioned … it will soon increment its term
-/// to start an election", and when it is back, "this will force the cluster leader to step down,
-/// and a new election will have to take place".
+/// §9.6, without pre-vote: a server that is cut off campaigns in ever higher terms. When it is
+/// back, its term deposes the leader and causes a needless election.
 #[test]
 fn without_pre_vote_a_server_that_rejoins_forces_an_election() {
     let (mut cluster, leader, cut_off) = cut_off_and_back(Features::default());
@@ -208,8 +204,8 @@ fn without_pre_vote_a_server_that_rejoins_forces_an_election() {
     assert!(cluster.server(leader).current_term >= raised, "it had to follow into that term");
 }
 
-/// §6.2: "A leader in Raft steps down if an election timeout elapses without a successful round of
-/// heartbeats to a majority of its cluster."
+/// §6.2: a leader that has had no replies from a majority for a whole election timeout becomes a
+/// follower.
 #[test]
 fn a_leader_that_hears_from_no_majority_steps_down() {
     for (check_quorum, answers, leads) in
@@ -234,7 +230,7 @@ fn a_leader_that_hears_from_no_majority_steps_down() {
     }
 }
 
-/// The same sentence: "this allows clients to retry their requests with another server".
+/// The same rule: its clients are then free to look for the real leader.
 #[test]
 fn a_leader_that_stepped_down_sends_its_clients_away() {
     let mut server = TestServer::leader(3, 2, &[1]).with(Setting::CheckQuorum, 1);
@@ -245,7 +241,7 @@ fn a_leader_that_stepped_down_sends_its_clients_away() {
     assert_eq!(server.log(), [1]);
 }
 
-/// The same sentence, in a cluster: the leader that was cut off with a client does not keep it
+/// The same rule, in a cluster: the leader that was cut off with a client does not keep it
 /// waiting, and there are never two leaders for long.
 #[test]
 fn a_leader_that_is_cut_off_leads_no_longer() {
@@ -261,8 +257,8 @@ fn a_leader_that_is_cut_off_leads_no_longer() {
     }
 }
 
-/// §6.2: "Followers keep track of the leader's identity so that they can redirect or proxy clients.
-/// They must discard this information when starting a new election or when the term changes."
+/// §6.2: a follower remembers who leads, to tell clients. It forgets that when it campaigns or its
+/// term rises.
 #[test]
 fn followers_discard_the_leaders_identity_with_its_term() {
     let follower = || {
@@ -284,8 +280,8 @@ fn followers_discard_the_leaders_identity_with_its_term() {
     }
 }
 
-/// §4.2.3: "If a server receives a RequestVote request within the minimum election timeout of
-/// hearing from a current leader, it does not update its term or grant its vote." We let it answer.
+/// §4.2.3: for the shortest election timeout after it hears from the leader, a server gives a
+/// candidate no vote and keeps its own term. We let it answer.
 #[test]
 fn a_server_that_hears_from_a_leader_does_not_update_its_term_or_grant_its_vote() {
     for message in [heartbeat(2, (1, 1), 0), append(2, (1, 1), &[2], 0), append(2, (9, 9), &[9], 0)]
@@ -303,7 +299,7 @@ fn a_server_that_hears_from_a_leader_does_not_update_its_term_or_grant_its_vote(
     }
 }
 
-/// The same sentence, of the leader itself: it does not let itself be deposed so either.
+/// The same rule, of the leader itself: it does not let itself be deposed so either.
 #[test]
 fn a_leader_does_not_step_down_for_a_request_for_a_vote() {
     let mut server = TestServer::leader(3, 2, &[1]).with(Setting::CheckQuorum, 1);
@@ -315,8 +311,7 @@ fn a_leader_does_not_step_down_for_a_request_for_a_vote() {
     assert!(!server.server().is_leader(), "without the rule it would");
 }
 
-/// §4.2.3: "This does not affect normal elections, where each server waits at least a minimum
-/// election timeout before starting an election."
+/// §4.2.3: after a real failure this costs nothing, because no election timer expires sooner.
 #[test]
 fn a_server_that_has_not_heard_from_a_leader_for_long_votes() {
     let mut server = TestServer::follower(3, 2, &[1]).with(Setting::CheckQuorum, 1);
@@ -337,8 +332,8 @@ fn a_server_that_comes_up_waits_before_it_votes() {
     assert_eq!(server.tell(N3, request_vote(3, (1, 1))).sent, [(N3, granted(3))]);
 }
 
-/// §4.2.3: "Those RequestVote requests can include a special flag to indicate this behavior": "I
-/// have permission to disrupt the leader—it told me to!"
+/// §4.2.3: a candidate that the leader has asked to take over marks its requests, and voters then
+/// consider them although they hear the leader.
 #[test]
 fn a_request_that_the_leader_asked_for_is_answered_as_if_there_were_none() {
     let mut follower = TestServer::follower(3, 2, &[1]).with(Setting::CheckQuorum, 1);
@@ -360,7 +355,7 @@ fn permission_does_not_stand_for_an_up_to_date_log() {
     assert_eq!(asked.sent, [(N3, denied(3))]);
 }
 
-/// §3.10, step 1: "The prior leader stops accepting new client requests."
+/// §3.10, step 1: during a transfer, the leader takes no commands.
 #[test]
 fn a_leader_that_hands_over_takes_no_requests() {
     let mut server = TestServer::leader(3, 2, &[1]);
@@ -371,9 +366,8 @@ fn a_leader_that_hands_over_takes_no_requests() {
     assert_eq!(server.log(), [1]);
 }
 
-/// §3.10, step 2: "The prior leader fully updates the target server's log to match its own, using
-/// the normal log replication mechanism", and step 3: "The prior leader sends a TimeoutNow request
-/// to the target server."
+/// §3.10, steps 2 and 3: the leader sends the target the entries that it lacks, as to any follower,
+/// and only then `TimeoutNow`.
 #[test]
 fn a_leader_updates_the_targets_log_and_then_tells_it_to_campaign() {
     let mut server = TestServer::leader(3, 2, &[1]);
@@ -396,9 +390,8 @@ fn a_leader_updates_the_targets_log_and_then_tells_it_to_campaign() {
     assert!(!told_to_campaign(&server.tell(N3, matched(2, 1)), N2), "whoever else has news");
 }
 
-/// §3.10, step 3: "This request has the same effect as the target server's election timer firing:
-/// the target server starts a new election (incrementing its term and becoming a candidate)." It
-/// does not ask before (§9.6), and says that it was told to (§4.2.3).
+/// §3.10, step 3: on `TimeoutNow`, the target campaigns in the next term without waiting for its
+/// timer. It does not ask before (§9.6), and says that it was told to (§4.2.3).
 #[test]
 fn the_target_starts_a_new_election_at_once() {
     let mut server =
@@ -413,7 +406,7 @@ fn the_target_starts_a_new_election_at_once() {
     assert_eq!(next.sent, [N2, N3].map(|node| (node, pre_vote(4, (1, 1)))));
 }
 
-/// The same sentence: it is the leader of the present term that may ask, and nobody who leads, or
+/// The same rule: it is the leader of the present term that may ask, and nobody who leads, or
 /// campaigns already, needs to be told.
 #[test]
 fn a_request_of_an_earlier_term_starts_no_election() {
@@ -426,9 +419,8 @@ fn a_request_of_an_earlier_term_starts_no_election() {
     }
 }
 
-/// §3.10: "Its next message to the prior leader will include its new term number, causing the prior
-/// leader to step down. At this point, leadership transfer is complete." In a cluster it takes less
-/// than an election timeout, with whatever is switched on.
+/// §3.10: the old leader sees the target's higher term and becomes a follower, which ends the
+/// transfer. In a cluster it takes less than an election timeout, with whatever is switched on.
 #[test]
 fn a_transfer_moves_leadership_without_an_election_timeout() {
     for features in [Features::default(), Features::full()] {
@@ -449,9 +441,8 @@ fn a_transfer_moves_leadership_without_an_election_timeout() {
     }
 }
 
-/// §3.10: "It is also possible for the target server to fail; in this case, the cluster must resume
-/// client operations. If leadership transfer does not complete after about an election timeout, the
-/// prior leader aborts the transfer and resumes accepting client requests."
+/// §3.10: a dead target must not block the cluster. After about an election timeout, the leader
+/// gives up the transfer and takes commands again.
 #[test]
 fn a_transfer_that_does_not_complete_is_given_up() {
     let mut server = TestServer::leader(3, 2, &[1]);

@@ -43,9 +43,7 @@ fn in_between() -> TestServer {
     server
 }
 
-/// "When the leader receives a request to change the configuration from Cold to Cnew, it stores the
-/// configuration for joint consensus as a log entry and replicates that entry using the normal Raft
-/// mechanism."
+/// A change begins with an entry for the joint configuration, which travels like any other.
 #[test]
 fn the_leader_stores_the_joint_configuration_as_an_entry() {
     let mut server = leader();
@@ -56,8 +54,8 @@ fn the_leader_stores_the_joint_configuration_as_an_entry() {
     assert_eq!(told.to(N2), [&append_these(2, (2, 2), vec![entry], 2)]);
 }
 
-/// §6.2: "a leader steps down if an election timeout elapses without a successful round of
-/// heartbeats to a majority": it elapses from when the new servers were added, too.
+/// §6.2: check quorum gives members an election timeout to reply. For new servers, that time counts
+/// from when they were added.
 #[test]
 fn new_servers_have_an_election_timeout_to_answer_for_the_first_time() {
     let mut server = leader();
@@ -73,15 +71,14 @@ fn new_servers_have_an_election_timeout_to_answer_for_the_first_time() {
     assert!(!server.server().is_leader(), "a majority of the old servers is not enough");
 }
 
-/// "Log entries are replicated to all servers in both configurations."
+/// The leader sends its entries to the old servers and to the new ones.
 #[test]
 fn entries_are_replicated_to_the_servers_of_both_configurations() {
     let mut server = in_between();
     assert_eq!(server.time_out(Timer::Heartbeat).receivers(), [N2, N3, N4, N5, N6]);
 }
 
-/// "Agreement (for elections and entry commitment) requires separate majorities from both the old
-/// and new configurations": for commitment.
+/// A commit needs a majority of the old servers and a majority of the new ones.
 #[test]
 fn entries_are_committed_by_majorities_of_both_configurations() {
     let mut server = in_between();
@@ -102,7 +99,7 @@ fn entries_are_committed_by_majorities_of_both_configurations() {
     assert_eq!(server.commit_index(), 3);
 }
 
-/// The same, for elections; and "any server from either configuration may serve as leader".
+/// The same, for elections. The winner can be an old server or a new one.
 #[test]
 fn a_leader_of_either_configuration_is_elected_by_majorities_of_both() {
     let between = |me: NodeId| {
@@ -134,9 +131,8 @@ fn a_leader_of_either_configuration_is_elected_by_majorities_of_both() {
     assert!(!server.server().is_leader());
 }
 
-/// "Once Cold,new has been committed … it is now safe for the leader to create a log entry
-/// describing Cnew and replicate it to the cluster. Again, this configuration will take effect on
-/// each server as soon as it is seen."
+/// When the joint configuration has committed, the leader appends the new one. That too is in force
+/// on a server from the moment it is in the log.
 #[test]
 fn the_leader_goes_on_to_the_new_configuration_by_itself() {
     let mut server = leader();
@@ -149,8 +145,8 @@ fn the_leader_goes_on_to_the_new_configuration_by_itself() {
     assert_eq!(*server.server().configuration(), voters(&[N1, N4, N5]));
     let entry = configured(2, voters(&[N1, N4, N5]));
     assert_eq!(server.server().log().entry(4), Some(&entry));
-    // "When the Cnew entry has been committed under the rules of Cnew, the old configuration is
-    // irrelevant": the others are not even asked.
+    // A majority of the new servers alone commits the new configuration: the others are not even
+    // asked.
     server.tell(N2, matched(2, 4));
     assert_eq!(server.commit_index(), 3);
     assert_eq!(server.time_out(Timer::Heartbeat).receivers(), [N4, N5]);
@@ -186,7 +182,7 @@ fn a_leader_that_is_replaced_with_all_others_leads_until_that_is_committed() {
     assert_eq!((server.commit_index(), server.server().is_leader()), (4, false));
 }
 
-/// "If the leader crashes, a new leader may be chosen under either Cold or Cold,new"; and that one
+/// A crash of the leader does not undo the change: a successor that has the joint configuration
 /// goes on, once it has committed an entry of its own.
 #[test]
 fn the_next_leader_finishes_what_was_begun() {
@@ -204,8 +200,8 @@ fn the_next_leader_finishes_what_was_begun() {
     assert_eq!(*server.server().configuration(), voters(&[N1, N4]));
 }
 
-/// "A leader rejects additional configuration changes when a configuration change is already in
-/// progress (when its latest configuration is not committed or is not a simple majority)."
+/// Changes do not overlap: the leader refuses another while its configuration is uncommitted or
+/// joint.
 #[test]
 fn a_leader_rejects_changes_while_one_is_in_progress() {
     let mut server = leader();
@@ -257,8 +253,7 @@ fn a_leader_in_between_must_hear_from_both_majorities() {
     }
 }
 
-/// "All of the servers … can be replaced at once", and "joint consensus allows the cluster to
-/// continue servicing client requests throughout the configuration change".
+/// One change can swap every server for a new one, and clients are served all the while.
 #[test]
 fn all_servers_are_replaced_at_once() {
     for (seed, features) in [(1, Features::default()), (2, Features::full()), (3, Features::full())]
@@ -286,8 +281,8 @@ fn all_servers_are_replaced_at_once() {
     }
 }
 
-/// "In any case, Cnew cannot make unilateral decisions during this period": the leader crashes
-/// while the joint configuration is only on the new servers, which elect nobody without the old.
+/// The new servers cannot decide alone yet: the leader crashes while the joint configuration is
+/// only on the new servers, which elect nobody without the old.
 #[test]
 fn the_new_servers_alone_decide_nothing_in_between() {
     let features = Features { joint_consensus: true, ..Features::default() };
@@ -311,9 +306,9 @@ fn the_new_servers_alone_decide_nothing_in_between() {
     cluster.ask_until_answered(C, &put("x", "2"));
 }
 
-/// §4.2.2, "it might still be needed": after a crash it does not know whether it is committed that
-/// it was added, and not that it was removed. Then nobody is elected without it, whose log is the
-/// longest.
+/// §4.2.2: a removed server can be the only one that can win. After a crash it does not know
+/// whether it is committed that it was added, and not that it was removed. Then nobody is elected
+/// without it, whose log is the longest.
 #[test]
 fn a_server_that_may_still_be_needed_starts_an_election() {
     let settings = TestServer::settings(3, 1);

@@ -36,8 +36,7 @@ fn leader_with(settings: &[Setting]) -> TestServer {
     server
 }
 
-/// §4.1: "Raft restricts the types of changes that are allowed: only one server can be added or
-/// removed from the cluster at a time."
+/// §4.1: without joint consensus, two configurations in a row differ by a single server.
 #[test]
 fn only_one_server_is_added_or_removed_at_a_time() {
     for (asked, willing) in [
@@ -66,9 +65,7 @@ fn who_does_not_exist_cannot_be_added() {
     assert_eq!(server.log(), [1, 2]);
 }
 
-/// §4.1: "When the leader receives a request to add or remove a server from its current
-/// configuration (Cold), it appends the new configuration (Cnew) as an entry in its log and
-/// replicates that entry using the normal Raft mechanism."
+/// §4.1: a change is an entry that holds the new configuration, and travels like any other.
 #[test]
 fn a_leader_appends_the_new_configuration_and_replicates_it() {
     let mut server = leader();
@@ -87,7 +84,7 @@ fn a_leader_appends_the_new_configuration_and_replicates_it() {
     assert_eq!(server.tell(N4, empty).to(N4), [&append_these(2, (0, 0), all, 2)]);
 }
 
-/// Who does not lead changes nothing (§4.1: "when the leader receives a request").
+/// §4.1: a server that does not lead changes nothing.
 #[test]
 fn only_the_leader_changes_the_configuration() {
     for mut server in [TestServer::follower(3, 2, &[1]), TestServer::candidate(3, 2, &[1])] {
@@ -96,9 +93,8 @@ fn only_the_leader_changes_the_configuration() {
     }
 }
 
-/// §4.1: "The new configuration takes effect on each server as soon as it is added to that server's
-/// log": on the leader, "a majority of the new configuration is used to determine the Cnew entry's
-/// commitment".
+/// §4.1: a configuration is in force from the moment it is in a server's log. So the leader counts
+/// the copies of that very entry among the new members.
 #[test]
 fn a_majority_of_the_new_configuration_commits_it() {
     let mut server = leader();
@@ -116,8 +112,7 @@ fn a_majority_of_the_new_configuration_commits_it() {
     assert_eq!(server.commit_index(), 3);
 }
 
-/// The same sentence: "the Cnew entry is replicated to the Cnew servers". Who was removed hears no
-/// more.
+/// The same rule: the leader sends only to the new members. A removed server hears no more.
 #[test]
 fn a_removed_server_no_longer_receives_heartbeats() {
     let mut server = leader();
@@ -128,8 +123,7 @@ fn a_removed_server_no_longer_receives_heartbeats() {
     assert_eq!(server.time_out(Timer::Heartbeat).receivers(), [N2, N3, N4]);
 }
 
-/// The same sentence, on a follower: "servers do not wait for configuration entries to be
-/// committed, and each server always uses the latest configuration found in its log".
+/// The same rule, on a follower: its newest configuration counts, committed or not.
 #[test]
 fn a_follower_uses_the_latest_configuration_in_its_log() {
     let mut server = TestServer::follower(5, 2, &[1]);
@@ -146,7 +140,7 @@ fn a_follower_uses_the_latest_configuration_in_its_log() {
     assert!(server.server().is_leader());
 }
 
-/// The same sentence, across a crash: the configuration is in the log, and the log on disk.
+/// The same rule, across a crash: the configuration is in the log, and the log on disk.
 #[test]
 fn a_configuration_is_remembered_across_a_crash() {
     let mut server = TestServer::follower(5, 2, &[1]);
@@ -156,9 +150,7 @@ fn a_configuration_is_remembered_across_a_crash() {
     assert_eq!(server.time_out(Timer::Election).receivers(), [N2, N3]);
 }
 
-/// §4.1: "Further configuration changes can be started" once "the Cnew entry is committed": leaders
-/// "avoid overlapping configuration changes … by not beginning a new change until the previous
-/// change's entry has committed".
+/// §4.1: changes do not overlap. The leader takes the next one only after this one commits.
 #[test]
 fn no_change_begins_before_the_one_before_it_is_committed() {
     let mut server = leader();
@@ -172,8 +164,8 @@ fn no_change_begins_before_the_one_before_it_is_committed() {
     assert!(server.instruct(reconfigure(&[N1, N2, N3, N4, N5])).0);
 }
 
-/// §4.1: "A log entry for a configuration change can be removed (if leadership changes); in this
-/// case, a server must be prepared to fall back to the previous configuration in its log."
+/// §4.1: a new leader can overwrite an uncommitted configuration. The one before it is then in
+/// force again.
 #[test]
 fn a_server_falls_back_to_the_previous_configuration_in_its_log() {
     let mut server = TestServer::follower(5, 2, &[1]);
@@ -192,8 +184,8 @@ fn spare() -> TestServer {
     TestServer::set_up(N4, TestServer::settings(4, 3), disk(0, None, &[]), 1).0
 }
 
-/// §4.1: "A server accepts AppendEntries requests from a leader that is not part of the server's
-/// latest configuration. Otherwise, a new server could never be added to the cluster."
+/// §4.1: a server follows a leader even if its configuration does not list that leader. A new
+/// server depends on this, because its log is empty.
 #[test]
 fn a_server_accepts_entries_from_a_leader_outside_its_configuration() {
     let mut server = spare();
@@ -205,8 +197,8 @@ fn a_server_accepts_entries_from_a_leader_outside_its_configuration() {
     assert_eq!(server.tell(N3, append(3, (2, 2), &[3], 0)).sent, [(N3, matched(3, 3))]);
 }
 
-/// §4.1: "A server also grants its vote to a candidate that is not part of the server's latest
-/// configuration (if the candidate has a sufficiently up-to-date log and a current term)."
+/// §4.1: nor does a voter ask whether its configuration lists the candidate. The usual rules about
+/// term and log decide.
 #[test]
 fn a_server_votes_for_a_candidate_outside_its_configuration() {
     let mut server =
@@ -241,8 +233,8 @@ fn a_learner_does_not_campaign() {
     }
 }
 
-/// The correction of 2015: "a leader may not append a new configuration entry until it has
-/// committed an entry from its current term" (Ongaro on raft-dev, 10 July 2015).
+/// The correction of 2015: a new leader must commit something in its own term before it changes the
+/// membership (Ongaro on raft-dev, 10 July 2015).
 #[test]
 fn a_leader_changes_nothing_before_it_has_committed_an_entry_of_its_term() {
     let mut server = TestServer::leader(4, 3, &[1]);
@@ -268,8 +260,8 @@ fn a_blank_entry_opens_the_way_for_a_change() {
     assert!(server.instruct(reconfigure(&[N1, N2])).0);
 }
 
-/// §4.2.1: "A new server joins the cluster as a non-voting member. The leader replicates log
-/// entries to it, but it is not yet counted towards majorities for voting or commitment purposes."
+/// §4.2.1: a new server is a learner at first. It gets the log, but no election or commit counts
+/// it.
 #[test]
 fn a_new_server_joins_as_a_non_voting_member() {
     let mut server = leader_with(&[Setting::CatchUp]);
@@ -286,8 +278,7 @@ fn a_new_server_joins_as_a_non_voting_member() {
     assert!(server.commit_index() >= 3);
 }
 
-/// §4.2.1: "Once the new server has caught up with the rest of the cluster, the reconfiguration can
-/// proceed."
+/// §4.2.1: the learner becomes a voter when it has the leader's log.
 #[test]
 fn a_new_server_votes_once_it_has_caught_up() {
     let mut server = leader_with(&[Setting::CatchUp]);
@@ -306,8 +297,7 @@ fn a_new_server_votes_once_it_has_caught_up() {
     assert_eq!(server.server().log().last_index(), 42);
 }
 
-/// §4.2.1: "The leader should also abort the change if the new server is unavailable or is so slow
-/// that it will never catch up."
+/// §4.2.1: the leader does not wait for ever for a learner that is down or too slow.
 #[test]
 fn a_change_is_given_up_if_the_new_server_does_not_catch_up() {
     let mut server = leader_with(&[Setting::CatchUp]);
@@ -325,10 +315,9 @@ fn a_change_is_given_up_if_the_new_server_does_not_catch_up() {
     assert!(server.instruct(reconfigure(&[N1, N2])).0, "and another change may begin");
 }
 
-/// Figure 4.4(a): "S4 is added, then S3 fails. The cluster should be able to operate normally after
-/// one failure, but it loses availability: it needs three of the four servers to commit a new
-/// entry, but S3 has failed and S4's log is too far behind to append new entries." Caught up first,
-/// it puts nothing at risk.
+/// Figure 4.4(a): a fourth server with an empty log becomes a voter, and then one of the first
+/// three crashes. A commit now needs all three that are left, so it waits for the newcomer. Caught
+/// up first, the newcomer puts nothing at risk.
 #[test]
 fn a_new_server_that_lags_behind_puts_availability_at_risk_unless_it_catches_up_first() {
     for catch_up in [false, true] {
@@ -338,7 +327,7 @@ fn a_new_server_that_lags_behind_puts_availability_at_risk_unless_it_catches_up_
         cluster.wait("a leader", |cluster| cluster.leaders().len() == 1);
         let (leader, client) = (cluster.leaders()[0], NodeId(4));
         cluster.ask_until_answered(client, &put("x", "1"));
-        // "Too far behind": nothing reaches it at all.
+        // Keep the new server behind: nothing reaches it at all.
         cluster.act(Choice::Partition(vec![vec![N1, N2, N3, client], vec![N4]]));
         cluster.instruct(leader, reconfigure(&[N1, N2, N3, N4]));
         cluster.act(Choice::Crash(if leader == N3 { N2 } else { N3 }));
@@ -346,14 +335,14 @@ fn a_new_server_that_lags_behind_puts_availability_at_risk_unless_it_catches_up_
         cluster.ask(client, put("x", "2"));
         cluster.pass(700_000);
         assert_eq!(cluster.server(leader).commit_index > before, catch_up);
-        // "Neither cluster will be available until the new servers' logs are caught up."
+        // Commits resume only when the new server has the log.
         cluster.act(Choice::HealAll);
         cluster.ask_until_answered(client, &put("x", "3"));
     }
 }
 
-/// §4.2.2: "A leader that is removed from the configuration steps down once the Cnew entry is
-/// committed"; until then, "it replicates log entries but does not count itself in majorities".
+/// §4.2.2: a leader that removes itself goes on leading until that change commits, and then steps
+/// down. Meanwhile its own copy does not count.
 #[test]
 fn a_leader_that_is_removed_leads_until_that_is_committed() {
     let mut server = leader();
@@ -385,7 +374,7 @@ fn a_leader_that_is_to_learn_only_steps_down() {
     assert_eq!(server.time_out(Timer::Election).sent, []);
 }
 
-/// The same, "the Cnew entry": what comes before it may be committed without it.
+/// The same rule: the commit of an earlier entry does not make it step down.
 #[test]
 fn a_leader_that_is_removed_does_not_step_down_for_an_earlier_entry() {
     let mut server = leader();
@@ -399,9 +388,8 @@ fn a_leader_that_is_removed_does_not_step_down_for_an_earlier_entry() {
     assert_eq!((server.commit_index(), server.server().is_leader()), (4, false));
 }
 
-/// §4.2.2: "A server that is not part of its own latest configuration should still start new
-/// elections, as it might still be needed until the Cnew entry is committed … It does not count its
-/// own vote in elections unless it is part of its latest configuration."
+/// §4.2.2: a removed server goes on campaigning while its removal is uncommitted. It is no voter,
+/// so it needs a majority without its own vote.
 #[test]
 fn a_removed_server_campaigns_until_that_is_committed_without_counting_its_vote() {
     let removed = and_entry(disk(2, None, &[1, 2]), configured(2, voters(&[N2, N3])));
@@ -419,8 +407,8 @@ fn a_removed_server_campaigns_until_that_is_committed_without_counting_its_vote(
     assert_eq!(server.time_out(Timer::Election).sent, [], "once it is committed, it does not");
 }
 
-/// Figure 4.6, the removal of the leader of two: "S1 should not step down quite yet; it is still
-/// needed as leader", and afterwards the other one serves alone.
+/// Figure 4.6, the removal of the leader of two: it must stay until the other one has the change,
+/// and afterwards the other one serves alone.
 #[test]
 fn the_leader_of_two_is_removed() {
     for seed in 0..10 {
@@ -437,9 +425,8 @@ fn the_leader_of_two_is_removed() {
     }
 }
 
-/// §4.2.3: "Without additional mechanism, servers not in Cnew can disrupt the cluster"; with it,
-/// "while a leader is able to get heartbeats to its cluster, it will not be deposed by larger term
-/// numbers".
+/// §4.2.3: a removed server gets no heartbeats, so it campaigns, and its terms depose the leader.
+/// They do not if voters ignore candidates while they hear from a leader.
 #[test]
 fn a_removed_server_disrupts_the_cluster_unless_servers_stick_to_their_leader() {
     for check_quorum in [false, true] {

@@ -36,8 +36,8 @@ fn ask(server: &mut TestServer, number: u64) -> Effects {
     server.tell(C1, request(number, put("x", "1")))
 }
 
-/// §10.2.1: "The leader may even commit an entry before it has been written to its own disk, if a
-/// majority of followers have written it to their disks; this is still safe."
+/// §10.2.1: a majority of copies on followers' disks commits an entry, even while the leader's own
+/// write is pending.
 #[test]
 fn a_leader_commits_what_a_majority_of_followers_has_written() {
     let mut server = TestServer::leader(3, 2, &[1]);
@@ -49,8 +49,7 @@ fn a_leader_commits_what_a_majority_of_followers_has_written() {
     assert_eq!(server.commit_index(), 2);
 }
 
-/// §10.2.2: "Leaders … send as many entries as are available between the follower's next index and
-/// the end of the log, up to" a limit.
+/// §10.2.2: one message carries all entries that the follower lacks, up to a limit.
 #[test]
 fn a_batch_carries_what_is_available_up_to_a_limit() {
     let mut server = leader(1);
@@ -63,9 +62,8 @@ fn a_batch_carries_what_is_available_up_to_a_limit() {
     assert_eq!(batches(&server.tell(N2, matched(2, 18)), N2), [(19, 3)]);
 }
 
-/// §10.2.2: "To support pipelining, the leader treats the next index for each follower
-/// optimistically; it updates the next index to send immediately after sending the previous entry,
-/// rather than waiting for the previous entry's acknowledgment."
+/// §10.2.2: with a pipeline, the leader counts on success. It moves the next index on when it sends
+/// a batch, not when the reply comes.
 #[test]
 fn a_leader_sends_the_next_batch_before_the_previous_one_is_acknowledged() {
     let mut server = leader(4);
@@ -77,7 +75,7 @@ fn a_leader_sends_the_next_batch_before_the_previous_one_is_acknowledged() {
     assert_eq!(server.commit_index(), 0);
 }
 
-/// The same: "flow control" bounds how many are on their way; what waits goes out together.
+/// The same: the window bounds how many are on their way; what waits goes out together.
 #[test]
 fn no_more_batches_are_on_their_way_than_the_window_allows() {
     for window in [2, 3, 8] {
@@ -110,9 +108,8 @@ fn a_follower_that_has_not_agreed_gets_one_batch_at_a_time() {
     assert_eq!(batches(&ask(&mut server, 3), N2), [(4, 1)]);
 }
 
-/// §10.2.2: "The AppendEntries consistency check guarantees that pipelining is safe; in fact, the
-/// leader can safely send entries in any order." And if it fails, the leader goes back to what the
-/// follower has.
+/// §10.2.2: a batch that comes out of order does no harm, because the follower refuses it. The
+/// leader then goes back to what the follower has.
 #[test]
 fn a_leader_goes_back_where_a_batch_was_lost() {
     let mut server = leader(4);
@@ -130,8 +127,8 @@ fn a_leader_goes_back_where_a_batch_was_lost() {
     assert_eq!(batches(&ask(&mut server, 5), N2), [(6, 1)]);
 }
 
-/// §10.2.2: "If an RPC times out, the leader must decrement its next index back to its original
-/// value to retry": a heartbeat after the last batch shows whether it arrived.
+/// §10.2.2: a lost batch must be sent again, although the next index has moved on. A heartbeat
+/// after the last batch shows whether it arrived.
 #[test]
 fn a_heartbeat_shows_whether_the_last_batch_was_lost() {
     let mut server = leader(4);
@@ -201,8 +198,8 @@ fn a_late_answer_does_not_make_a_leader_stream_what_it_no_longer_has() {
     }
 }
 
-/// "Pipelining … optimizes latency" and throughput over slow links: the same commands are done
-/// sooner, and all servers hold the same; also where the network loses, doubles and reorders.
+/// A pipeline pays over slow links: the same commands are done sooner, and all servers hold the
+/// same; also where the network loses, doubles and reorders.
 #[test]
 fn a_pipeline_is_faster_over_slow_links_and_as_safe() {
     let finish = |pipeline: u64, network: LinkSettings, seed: u64| {

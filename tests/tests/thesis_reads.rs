@@ -58,8 +58,7 @@ fn answer(effects: &Effects) -> Option<&str> {
     })
 }
 
-/// "Thus, it is natural to ask whether these queries can bypass the Raft log": they do, where that
-/// is switched on, and nothing is written.
+/// A read changes nothing, so it needs no entry: where that is switched on, nothing is written.
 #[test]
 fn a_read_bypasses_the_log() {
     for (reads, entries) in [(Reads::Log as u64, 3), (READ_INDEX, 2), (LEASE, 2)] {
@@ -73,8 +72,7 @@ fn a_read_bypasses_the_log() {
     }
 }
 
-/// Step 1: "If the leader has not yet marked an entry from its current term committed, it waits
-/// until it has done so."
+/// Step 1: a new leader holds reads back until it has committed something in its own term.
 #[test]
 fn a_leader_that_has_committed_nothing_in_its_term_waits() {
     let mut server = TestServer::follower(3, 1, &[1, 1])
@@ -91,8 +89,7 @@ fn a_leader_that_has_committed_nothing_in_its_term_waits() {
     assert_eq!((server.commit_index(), answer(&committed)), (3, Some("2@1")));
 }
 
-/// The same: "Raft handles this by having each leader commit a blank no-op entry into the log at
-/// the start of its term."
+/// The same: a no-op entry right after the election gives it something to commit.
 #[test]
 fn a_leader_begins_its_term_with_a_blank_entry() {
     let mut server = TestServer::follower(3, 1, &[1]).with(Setting::BlankEntry, 1);
@@ -126,8 +123,8 @@ fn the_first_read_of_a_term_without_an_entry_goes_through_the_log() {
     assert_eq!(server.log(), [1, 2]);
 }
 
-/// Step 3: "It issues a new round of heartbeats and waits for their acknowledgments from a majority
-/// of the cluster."
+/// Step 3: before it answers, the leader has a majority confirm with fresh heartbeats that it still
+/// leads.
 #[test]
 fn a_read_waits_for_a_new_round_of_heartbeats() {
     let mut server = leader(5, READ_INDEX);
@@ -145,8 +142,7 @@ fn a_read_waits_for_a_new_round_of_heartbeats() {
     assert_eq!(answer(&server.tell(N5, matched_in(round, 2, 2))), Some("1@1"));
 }
 
-/// The same, "new": an acknowledgment of heartbeats from before the read came says nothing about
-/// now.
+/// The same: an acknowledgment of heartbeats from before the read came says nothing about now.
 #[test]
 fn an_acknowledgment_from_before_the_read_does_not_count() {
     let mut server = leader(3, READ_INDEX);
@@ -163,8 +159,7 @@ fn an_acknowledgment_from_before_the_read_does_not_count() {
     assert_eq!((new.to(C1).len(), new.to(NodeId(6)).len()), (0, 1));
 }
 
-/// "It can use a single round of heartbeats for any number of read-only queries that it has
-/// accumulated": what confirms the last one confirms all before it.
+/// Waiting reads share a round: what confirms the last one confirms all before it.
 #[test]
 fn one_acknowledgment_serves_all_reads_before_it() {
     let mut server = leader(3, READ_INDEX);
@@ -198,9 +193,8 @@ fn a_round_is_asked_for_again() {
     assert_eq!(answer(&server.tell(N3, matched_in(round(&again, N3), 2, 2))), Some("1@1"));
 }
 
-/// Steps 2 and 4: "The leader saves its current commit index in a local variable readIndex", and
-/// "waits for its state machine to advance at least as far": what was committed when the read came
-/// is seen, also by a read that came before a write was.
+/// Steps 2 and 4: a read notes the commit index, and is answered when that much is applied. What
+/// was committed when the read came is seen, also by a read that came before a write was.
 #[test]
 fn a_read_sees_at_least_what_was_committed_when_it_came() {
     let mut server = leader(3, READ_INDEX);
@@ -234,8 +228,8 @@ fn a_follower_acknowledges_the_round_it_was_asked_in() {
     }
 }
 
-/// "If the partitioned leader responded to a read-only query without consulting the other servers,
-/// it would return stale results": a leader that learns of a later one turns its readers away.
+/// A deposed leader's state may be old, so a leader that learns of a later one turns its readers
+/// away.
 #[test]
 fn a_leader_that_is_superseded_turns_its_readers_away() {
     let mut server = leader(3, READ_INDEX);
@@ -293,10 +287,8 @@ fn a_leader_that_is_cut_off_answers_no_read() {
     cluster.ask_until_answered(reader, &get("x"));
 }
 
-/// §6.4.1: "Once the leader's heartbeats were acknowledged by a majority of the cluster, the leader
-/// would assume that no other server will become leader for about an election timeout, and it could
-/// extend its lease accordingly. The leader would then reply to read-only queries during that
-/// period without any additional communication."
+/// §6.4.1: a round that a majority has confirmed rules out another leader for about an election
+/// timeout. Within that lease, a read costs no message between servers.
 #[test]
 fn a_leader_with_a_lease_replies_without_communication() {
     let mut server = leader(3, LEASE);
@@ -321,8 +313,8 @@ fn a_leader_without_a_lease_asks() {
     assert_eq!(answer(&server.tell(N3, matched_in(later, 2, 2))), Some("1@1"));
 }
 
-/// Figure 6.3: the lease is extended "to start + election timeout / clock drift bound": it lasts
-/// from when the heartbeats were sent, not from when they were acknowledged.
+/// Figure 6.3: the lease lasts from when the heartbeats were sent, not from when they were
+/// acknowledged.
 #[test]
 fn a_lease_lasts_from_when_its_heartbeats_were_sent() {
     // Whatever the share for clocks is, it ends before a follower would vote for another, and is of
@@ -338,7 +330,7 @@ fn a_lease_lasts_from_when_its_heartbeats_were_sent() {
     }
 }
 
-/// §6.4.1: "A leader would need to expire its lease before transferring leadership."
+/// §6.4.1: a transfer lets another server win early, so the leader gives up its lease first.
 #[test]
 fn a_leader_that_hands_over_uses_no_lease() {
     let mut server = leader(3, LEASE);
@@ -359,10 +351,9 @@ fn a_leader_that_hands_over_uses_no_lease() {
     assert_eq!(answer(&server.tell(N2, matched_in(round(&asked, N2), 2, 2))), Some("1@1"));
 }
 
-/// §6.4.1: "The lease approach assumes a bound on clock drift across servers … If the assumptions
-/// are violated, the system could return arbitrarily stale information." Firing a timer early
-/// violates them: a server that still hears from the leader campaigns while the lease is valid.
-/// This does not count as a failed check.
+/// §6.4.1: a lease is only as good as the clocks, and with bad ones a read can be stale. A timer
+/// that is fired early is such a clock: a server that still hears from the leader campaigns while
+/// the lease is valid. This does not count as a failed check.
 #[test]
 fn a_timer_that_runs_out_early_is_a_clock_that_cannot_be_trusted() {
     let features = Features {

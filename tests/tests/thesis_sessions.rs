@@ -29,9 +29,7 @@ fn leader(sessions: u64) -> TestServer {
     TestServer::leader(3, 2, &[1]).with(Setting::Sessions, sessions)
 }
 
-/// "As described so far, Raft provides at-least-once semantics for clients; the replicated state
-/// machine may apply a command multiple times … Although the client intended for the command to be
-/// executed once, it is executed twice."
+/// Without sessions, Raft cannot tell a retry from a new command, and runs both.
 #[test]
 fn without_sessions_a_command_that_arrives_twice_is_executed_twice() {
     let mut server = leader(0);
@@ -42,10 +40,8 @@ fn without_sessions_a_command_that_arrives_twice_is_executed_twice() {
     assert_eq!(server.server().effects(), 3);
 }
 
-/// "If a server receives a command whose serial number has already been executed, it responds
-/// immediately without re-executing the request." The answer is the one that was given: "the
-/// session tracks the latest serial number processed for the client, along with the associated
-/// response".
+/// A session remembers the client's last number and its answer. A retry gets that answer at once,
+/// and does not run.
 #[test]
 fn a_command_that_was_executed_is_answered_at_once_and_as_before() {
     let mut server = leader(1);
@@ -58,9 +54,8 @@ fn a_command_that_was_executed_is_answered_at_once_and_as_before() {
     assert_eq!((server.log().len(), server.server().effects()), (2, 2));
 }
 
-/// "Commands take effect instantaneously and exactly once according to their first appearance in
-/// the Raft log, since any subsequent appearances are filtered out by the state machines": also
-/// where both are in the log before either is applied.
+/// Of several entries for one command, the first runs and the others are skipped: also where both
+/// are in the log before either is applied.
 #[test]
 fn a_command_takes_effect_with_its_first_appearance_in_the_log() {
     let mut server = leader(1);
@@ -77,8 +72,7 @@ fn a_command_takes_effect_with_its_first_appearance_in_the_log() {
     assert!(all && !committed.to(C1).is_empty(), "{committed:?}");
 }
 
-/// The same on the followers, and on the next leader: "each server's state machine maintains a
-/// session for each client".
+/// The same on the followers, and on the next leader: sessions are part of the replicated state.
 #[test]
 fn the_next_leader_knows_what_was_executed() {
     let mut old = leader(1);
@@ -98,7 +92,7 @@ fn the_next_leader_knows_what_was_executed() {
     assert_eq!(next.value("y").as_deref(), Some("a"));
 }
 
-/// "Each client is given a unique identifier": what one has asked is another's question too.
+/// Numbers count per client: two clients can use the same one.
 #[test]
 fn clients_do_not_share_their_numbers() {
     let mut server = leader(1);
@@ -109,8 +103,8 @@ fn clients_do_not_share_their_numbers() {
     assert_eq!(server.value("y").as_deref(), Some("aa"));
 }
 
-/// "The state machine then discards all responses for lower sequence numbers": a command from
-/// before the client's last one comes late, is not executed, and nobody waits for its answer.
+/// A session forgets older answers: a command from before the client's last one comes late, is not
+/// executed, and nobody waits for its answer.
 #[test]
 fn a_command_from_before_the_clients_last_one_is_not_executed() {
     let mut server = leader(1);
@@ -166,8 +160,8 @@ fn servers_agree_however_their_switches_stand() {
     }
 }
 
-/// The client's side: "since the client receives no acknowledgment, it resubmits the command", to
-/// another server, and with the same serial number.
+/// The client's side: without an answer, it sends the command again, to another server and with the
+/// same serial number.
 #[test]
 fn a_client_without_an_answer_resubmits_with_the_same_number() {
     let mut client = TestServer::client().with(Setting::Retries, 1);

@@ -46,8 +46,7 @@ fn snapshot_sent(effects: &Effects, node: NodeId) -> Option<Index> {
     })
 }
 
-/// "In snapshotting, the entire current system state is written to a snapshot on stable storage,
-/// then the entire log up to that point is discarded."
+/// A server saves its state to disk, and drops the entries that led to that state.
 #[test]
 fn the_state_is_written_and_the_log_up_to_that_point_discarded() {
     let log = [1, 1, 2, 2, 2];
@@ -67,7 +66,7 @@ fn the_state_is_written_and_the_log_up_to_that_point_discarded() {
     assert_eq!(written.log.base().index, 3);
 }
 
-/// "Each server takes snapshots independently, covering just the committed entries in its log."
+/// A server needs no word from the leader to take a snapshot, and leaves uncommitted entries out.
 #[test]
 fn a_snapshot_covers_just_the_committed_entries() {
     let log = [1, 1, 2, 2, 2, 2];
@@ -96,10 +95,8 @@ fn without_the_setting_nothing_is_discarded() {
     assert_eq!((kept(&server), server.server().snapshot()), ((0, vec![1, 1, 2, 2, 2]), None));
 }
 
-/// "Raft also includes a small amount of metadata in the snapshot: the last included index …, and
-/// the last included term …. These are preserved to support the AppendEntries consistency check for
-/// the first log entry following the snapshot, since that entry needs a previous log index and
-/// term."
+/// A snapshot remembers the index and term of its last entry. They stand in for that entry when the
+/// next one is checked.
 #[test]
 fn the_first_entry_after_a_snapshot_is_checked_against_it() {
     // Its log ends where the snapshot that it was sent does.
@@ -136,8 +133,7 @@ fn entries_that_a_snapshot_covers_are_not_stored_again() {
     assert_eq!(kept(&server), (2, vec![3, 3]));
 }
 
-/// "To enable cluster membership changes (Section 6), the snapshot also includes the latest
-/// configuration in the log as of last included index."
+/// A snapshot holds the configuration that was in force at its last entry (§6).
 #[test]
 fn a_snapshot_includes_the_latest_configuration_up_to_its_end() {
     let two = voters(&[N1, N2]);
@@ -154,8 +150,7 @@ fn a_snapshot_includes_the_latest_configuration_up_to_its_end() {
     assert_eq!(server.time_out(Timer::Election).receivers(), [N2]);
 }
 
-/// Dissertation §5.1: "State machines must also serialize the information they keep for providing
-/// linearizability to clients".
+/// Dissertation §5.1: a snapshot holds the sessions too, or a retry could run twice.
 #[test]
 fn a_snapshot_includes_what_the_sessions_know() {
     let mut leader =
@@ -177,8 +172,7 @@ fn a_snapshot_includes_what_the_sessions_know() {
     assert_eq!((next.value("y").as_deref(), next.server().effects()), (Some("a"), 2));
 }
 
-/// A restart begins with the snapshot (dissertation §3.8: a volatile state machine is "recovered
-/// after restarts by reapplying log entries (after applying the latest snapshot)").
+/// A restart loads the snapshot, and then applies the entries after it again (dissertation §3.8).
 #[test]
 fn a_restart_begins_with_the_snapshot() {
     let mut server = TestServer::follower(3, 2, &[1, 1, 2, 2]).with(Setting::SnapshotEvery, 3);
@@ -207,8 +201,7 @@ fn compacted_leader() -> TestServer {
     server
 }
 
-/// "The leader must occasionally send snapshots to followers that lag behind. This happens when the
-/// leader has already discarded the next log entry that it needs to send to a follower."
+/// A follower that needs an entry which the leader has compacted away gets the snapshot instead.
 #[test]
 fn a_leader_sends_a_snapshot_where_it_has_discarded_the_next_entry() {
     for length in [0, 1, 4] {
@@ -239,9 +232,8 @@ fn after_a_snapshot_the_leader_goes_on_with_entries() {
     }
 }
 
-/// "Usually the snapshot will contain new information not already in the recipient's log. In this
-/// case, the follower discards its entire log; it is all superseded by the snapshot and may
-/// possibly have uncommitted entries that conflict with the snapshot."
+/// If the follower's log lacks the snapshot's last entry, the snapshot replaces all of that log,
+/// with any entries that conflict.
 #[test]
 fn a_follower_discards_its_log_for_a_snapshot_that_is_news() {
     let snapshot = snapshot_of(&[1, 1, 3, 3]);
@@ -257,9 +249,8 @@ fn a_follower_discards_its_log_for_a_snapshot_that_is_news() {
     }
 }
 
-/// "If instead the follower receives a snapshot that describes a prefix of its log (due to
-/// retransmission or by mistake), then log entries covered by the snapshot are deleted but entries
-/// following the snapshot are still valid and must be retained." (Figure 13, step 6.)
+/// If the follower's log has the snapshot's last entry, only the part up to there goes. The rest
+/// stays (figure 13, step 6).
 #[test]
 fn a_follower_retains_what_follows_a_snapshot_that_describes_a_prefix() {
     let snapshot = snapshot_of(&[1, 1, 3]);
@@ -270,8 +261,8 @@ fn a_follower_retains_what_follows_a_snapshot_that_describes_a_prefix() {
     assert_eq!((server.commit_index(), server.value("x").as_deref()), (3, Some("3@3")));
 }
 
-/// The same: "covered" is about index *and* term (figure 13, step 6): the entry there may be
-/// another one's.
+/// The same: that entry must match in index *and* term (figure 13, step 6). The entry there may be
+/// another one.
 #[test]
 fn a_follower_does_not_retain_what_follows_another_entry() {
     let mut server = TestServer::follower(3, 9, &[1, 1, 2, 2, 2]);
@@ -279,7 +270,7 @@ fn a_follower_does_not_retain_what_follows_another_entry() {
     assert_eq!(kept(&server), (3, vec![]));
 }
 
-/// The same, "due to retransmission": a snapshot that comes late takes nothing back.
+/// The same: a snapshot that comes late takes nothing back.
 #[test]
 fn a_snapshot_that_comes_late_takes_nothing_back() {
     let snapshot = snapshot_of(&[1, 1, 3]);
@@ -292,8 +283,8 @@ fn a_snapshot_that_comes_late_takes_nothing_back() {
     assert_eq!(late.sent, [(N2, matched(9, 3))]);
 }
 
-/// Figure 13: "1. Reply immediately if term < currentTerm"; else it is a leader's message like any
-/// other: the election timer begins anew, and a candidate returns to follower state (§5.2).
+/// Figure 13, step 1: a snapshot from a past term is refused. Any other is a leader's message like
+/// the rest: the election timer restarts, and a candidate becomes a follower (§5.2).
 #[test]
 fn a_snapshot_of_an_earlier_term_is_refused_and_any_other_is_a_leaders() {
     let snapshot = snapshot_of(&[1, 1, 3]);
@@ -307,8 +298,7 @@ fn a_snapshot_of_an_earlier_term_is_refused_and_any_other_is_a_leaders() {
     assert_eq!(server.server().leader(), Some(N2));
 }
 
-/// Figure 13, step 8: "Reset state machine using snapshot contents (and load snapshot's cluster
-/// configuration)".
+/// Figure 13, step 8: the follower takes both its state and its configuration from the snapshot.
 #[test]
 fn a_follower_loads_the_snapshots_configuration() {
     let mut other = TestServer::follower(3, 9, &[1]).with(Setting::SnapshotEvery, 2);

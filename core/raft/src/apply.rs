@@ -37,14 +37,13 @@ impl<S: StateMachine> Server<S> {
         self.save(context);
     }
 
-    /// Advances the leader's commit index. "If there exists an N such that N > commitIndex, a
-    /// majority of `matchIndex[i]` ≥ N, and `log[N].term` == currentTerm: set commitIndex = N"
-    /// (Raft §5.3, §5.4.2).
+    /// Advances the leader's commit index to the highest entry that a majority stores, provided
+    /// that the entry is of the leader's own term (Raft §5.3, §5.4.2).
     pub(super) fn advance_commit(&mut self, context: &mut ServerContext<'_, S>) {
         let Some(index) = self.last_stored_by_majority() else { return };
         let Some(term) = self.log().term_at(index) else { return };
-        // "Only log entries from the leader's current term are committed by counting replicas"
-        // (Raft §5.4.2).
+        // Entry of an earlier term: a majority of copies does not commit it, because another leader
+        // could still overwrite it (Raft §5.4.2).
         if term != self.current_term() && !self.bugs.has(Bug::CommitOldTerm) {
             context.note(|| Note::DidNotCount { index, term });
             // Rule: do_not_count_old_term, with last_stored_by_majority
@@ -114,8 +113,8 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Applies newly committed entries in order. "If commitIndex > lastApplied: increment
-    /// lastApplied, apply `log[lastApplied]` to state machine" (figure 2).
+    /// Runs each committed entry that is not yet applied on the state machine, in log order
+    /// (figure 2).
     pub(super) fn apply(&mut self, context: &mut ServerContext<'_, S>) {
         // Take a snapshot before applying, not after, so that the simulator's checks see every
         // committed entry before it is compacted.
@@ -148,8 +147,8 @@ impl<S: StateMachine> Server<S> {
             Seen::Last(answer) => (true, Some(answer.clone())),
             Seen::Earlier => (true, None),
         };
-        // Duplicate command: "If it receives a command whose serial number has already been
-        // executed, it responds immediately without re-executing the request" (Raft §8).
+        // Duplicate command: the session has seen this number, so do not run it a second time
+        // (Raft §8).
         let answer = if again {
             let client = session.expect("only a session remembers");
             context.note(|| Note::Skipped { client, request });

@@ -12,19 +12,18 @@ planted_bugs! {
     pub enum Bug {
         /// A follower votes for every candidate, even if it has voted in this term (Raft §5.2).
         VoteTwice = "vote_twice",
-        /// A server does not persist its vote, and forgets it in a crash (Raft §5.2; figure 2:
-        /// "updated on stable storage before responding").
+        /// A server does not persist its vote, and forgets it in a crash. A vote must be on disk
+        /// before the reply leaves (Raft §5.2; figure 2).
         VoteNotPersisted = "vote_not_persisted",
         /// A server votes for a candidate whose log is behind its own (Raft §5.4.1).
         VoteForStaleLog = "vote_for_stale_log",
-        /// A leader deletes its own entries when a follower's log conflicts (Raft §5.3: a leader
-        /// never overwrites or deletes entries in its log).
+        /// A leader deletes its own entries when a follower's log conflicts (Raft §5.3: a leader's
+        /// log may only grow).
         LeaderDropsEntries = "leader_drops_entries",
         /// A follower stores entries without checking the entry before them (Raft §5.3).
         NoConsistencyCheck = "no_consistency_check",
         /// A follower applies the leader's commit index to its whole log, even to entries that were
-        /// not compared or did not match (figure 2: the minimum of leaderCommit and the index of
-        /// the last *new* entry).
+        /// not compared or did not match (figure 2).
         CommitUnmatched = "commit_unmatched",
         /// A leader commits an entry of an earlier term once a majority stores it (Raft §5.4.2,
         /// figure 8).
@@ -67,7 +66,7 @@ planted_bugs! {
         /// leaderCommit > commitIndex).
         CommitGoesBack = "commit_goes_back",
         /// A server does not reply to a leader of a past term, so that leader is not told of the
-        /// new term (figure 2: reply false, with currentTerm).
+        /// new term (figure 2).
         SilentToOldLeader = "silent_to_old_leader",
         /// A leader counts an entry as replicated when it is sent, not when it is acknowledged
         /// (Raft §5.3).

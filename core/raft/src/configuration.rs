@@ -12,9 +12,8 @@
 //!   (`voters`). Its quorums overlap both the old and the new ones. See
 //!   [`Configuration::enter_joint`] and [`Configuration::leave_joint`].
 //!
-//! A *learner* (§4.2.1: "a non-voting member") receives the log but counts towards no quorum. An
-//! outgoing voter that will become a learner stays in `learners_next` until the joint configuration
-//! ends.
+//! A *learner* (§4.2.1) receives the log, but has no vote and counts towards no quorum. An outgoing
+//! voter that will become a learner stays in `learners_next` until the joint configuration ends.
 //!
 //! The rules follow the `confchange` package of etcd's raft, and pass its published test cases. A
 //! configuration is a small plain value; the server decides when it takes effect.
@@ -134,8 +133,8 @@ impl Configuration {
     }
 
     /// Returns the highest index that a quorum stores, or [`Index::MAX`] without voters. In a joint
-    /// configuration, "agreement … requires separate majorities from both the old and new
-    /// configurations" (dissertation §4.3).
+    /// configuration, a quorum is a majority of the old voters together with a majority of the new
+    /// ones (dissertation §4.3).
     #[must_use]
     pub fn committed(&self, match_index: impl Fn(NodeId) -> Index) -> Index {
         let of_new = quorum::committed(self.voters, &match_index);

@@ -28,17 +28,17 @@ use super::timer::Timer;
 const ELECTION_RNG_STREAM: usize = 0;
 
 impl<S: StateMachine> Server<S> {
-    /// Restarts the election timer with a new timeout. "Election timeouts are chosen randomly from
-    /// a fixed interval" (Raft §5.2).
+    /// Restarts the election timer. Each timeout is drawn at random, so that two servers seldom
+    /// campaign at once (Raft §5.2).
     pub(super) fn reset_election_timer(&self, context: &mut ServerContext<'_, S>) {
         let (min_us, max_us) = self.election_us;
         let delay_us = context.random_between(ELECTION_RNG_STREAM, min_us, max_us);
         context.set_timer(Timer::Election, delay_us);
     }
 
-    /// Tells whether this server may start an election. Only voters may, with one exception: "a
-    /// server that is not part of its own latest configuration should still start new elections, as
-    /// it might still be needed until the Cnew entry is committed" (dissertation §4.2.2).
+    /// Tells whether this server may start an election. Only voters may, with one exception: a
+    /// removed server goes on campaigning while its removal is uncommitted, because the others may
+    /// be unable to elect anybody else (dissertation §4.2.2).
     ///
     /// Cnew is the latest configuration. While it is uncommitted, the voters of the previous
     /// configuration may also campaign. Voters of still older configurations may not: a change
@@ -52,8 +52,8 @@ impl<S: StateMachine> Server<S> {
             || index > self.commit_index && before().is_voter(self.id)
     }
 
-    /// Tells whether this server is the leader, or is "within the minimum election timeout of
-    /// hearing from a current leader" (dissertation §4.2.3).
+    /// Tells whether this server is the leader, or has heard from the leader so recently that not
+    /// even the shortest election timeout has passed (dissertation §4.2.3).
     #[must_use]
     pub fn hears_leader(&self, now_us: u64) -> bool {
         let since_us = |heard_us: u64| now_us.saturating_sub(heard_us);
@@ -61,8 +61,8 @@ impl<S: StateMachine> Server<S> {
             || self.heard_us.is_some_and(|heard| since_us(heard) < self.vote_refusal_us)
     }
 
-    /// Requests a vote or pre-vote from every voter that has not replied yet. "Servers retry RPCs
-    /// if they do not receive a response in a timely manner" (Raft §5.1).
+    /// Requests a vote or pre-vote from every voter that has not replied yet. A request or its
+    /// reply can be lost, so the candidate asks again (Raft §5.1).
     pub(super) fn request_votes(&self, context: &mut ServerContext<'_, S>) {
         let (ballots, pre_vote, transfer) = match &self.role {
             Role::PreCandidate { ballots } => (ballots, true, false),
@@ -87,8 +87,8 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Refuses a vote request while this server hears from a leader, and returns `true` if it did.
-    /// "If a server receives a RequestVote request within the minimum election timeout of hearing
-    /// from a current leader, it does not update its term or grant its vote" (dissertation §4.2.3).
+    /// The server also keeps its term, so that the candidate cannot depose a working leader
+    /// (dissertation §4.2.3).
     pub(super) fn sticks_to_leader(
         &self,
         candidate: NodeId,
@@ -166,8 +166,8 @@ impl<S: StateMachine> Server<S> {
         if bugs.has(Bug::VoteTwice) && matches!(self.role, Role::Follower) {
             return self.log_refusal(last, bugs);
         }
-        // Already voted: refuse. "Each server will vote for at most one candidate in a given term,
-        // on a first-come-first-served basis" (Raft §5.2).
+        // Already voted: refuse. A server has one vote per term, and an earlier candidate got it
+        // (Raft §5.2).
         if let Some(other) = self.durable.voted_for
             && other != candidate
         {
@@ -190,8 +190,8 @@ impl<S: StateMachine> Server<S> {
         self.vote_refusal(candidate, request, Bugs::default()).is_none() && !ignores_leader
     }
 
-    /// Applies the election restriction: "the voter denies its vote if its own log is more
-    /// up-to-date than that of the candidate" (Raft §5.4.1).
+    /// Applies the election restriction: a candidate whose log is behind the voter's gets no vote,
+    /// because it may lack a committed entry (Raft §5.4.1).
     fn log_refusal(&self, last: (Term, Index), bugs: Bugs) -> Option<VoteRefusal> {
         let own = (self.log().last_term(), self.log().last_index());
         // The candidate's log is behind this one: refuse. Compare the last entries, first by term

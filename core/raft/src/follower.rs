@@ -22,7 +22,7 @@ impl<S: StateMachine> Server<S> {
         is_heartbeat: bool,
         context: &mut ServerContext<'_, S>,
     ) -> bool {
-        // Past term: refuse. "Reply false if term < currentTerm" (Raft §5.1; figure 2, step 1).
+        // Past term: refuse the entries (Raft §5.1; figure 2, step 1).
         if term < self.current_term() {
             if !self.bugs.has(Bug::SilentToOldLeader) {
                 let (term, result) = (self.current_term(), AppendResult::Stale);
@@ -36,8 +36,8 @@ impl<S: StateMachine> Server<S> {
         if self.is_leader() {
             return false;
         }
-        // "If the leader's term is at least as large as the candidate's current term, then the
-        // candidate recognizes the leader as legitimate and returns to follower state" (Raft §5.2).
+        // The sender leads the current term: follow it. A candidate has lost this election, and
+        // gives up (Raft §5.2).
         // Rule: follow_leader
         self.become_follower(term, Some(leader), context);
         self.heard_us = Some(context.now_us());
@@ -115,8 +115,8 @@ impl<S: StateMachine> Server<S> {
                 // Already in the snapshot or the log: skip the entry.
                 _ if index <= compacted => continue,
                 Some(term) if term == entry.term => continue,
-                // "If an existing entry conflicts with a new one (same index but different terms),
-                // delete the existing entry and all that follow it" (Raft §5.3; step 3).
+                // Conflict: our entry at this index is of another term. Cut the log off from here
+                // on (Raft §5.3; step 3).
                 Some(_) => {
                     // Rule: remove_conflict
                     self.durable.log.truncate_from(index);
@@ -124,7 +124,7 @@ impl<S: StateMachine> Server<S> {
                 }
                 None => {}
             }
-            // "Append any new entries not already in the log" (step 4).
+            // New entry: add it to the end of the log (step 4).
             // Rule: store
             let index = self.durable.log.append(entry);
             self.dirty = true;
@@ -139,8 +139,8 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Builds the refusal for a failed consistency check. "The follower can include the term of the
-    /// conflicting entry and the first index it stores for that term" (Raft §5.3).
+    /// Builds the refusal for a failed consistency check. It tells the leader which term is in the
+    /// way and where that term begins here, so that the leader can skip it (Raft §5.3).
     fn conflict(&self, previous_index: Index) -> AppendResult {
         let term = self.log().term_at(previous_index);
         let index = match term {
@@ -150,8 +150,8 @@ impl<S: StateMachine> Server<S> {
         AppendResult::Conflict { previous_index, term, index }
     }
 
-    /// Advances the commit index and applies entries. "If leaderCommit > commitIndex, set
-    /// commitIndex = min(leaderCommit, index of last new entry)" (figure 2, step 5).
+    /// Advances the commit index to the leader's, and applies entries. It never goes past the last
+    /// entry that this message has shown to match the leader's log (figure 2, step 5).
     fn learn_commit(
         &mut self,
         leader_commit: Index,

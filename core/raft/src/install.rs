@@ -14,8 +14,8 @@ use super::snapshot::Snapshot;
 use super::state_machine::StateMachine;
 
 impl<S: StateMachine> Server<S> {
-    /// Takes a snapshot if enough entries have been applied since the last one. "Each server takes
-    /// snapshots independently, covering just the committed entries in its log" (Raft §7).
+    /// Takes a snapshot if enough entries have been applied since the last one. A server needs no
+    /// word from the leader for this, and leaves uncommitted entries out (Raft §7).
     pub(super) fn take_snapshot(&mut self, context: &mut ServerContext<'_, S>) {
         let every = self.settings.features.snapshot_every;
         let (index, base) = (self.last_applied, self.log().base().index);
@@ -45,8 +45,8 @@ impl<S: StateMachine> Server<S> {
         assert!(self.log().base().index == self.last_applied, "what was applied is in it");
     }
 
-    /// Sends the snapshot. "The leader must occasionally send snapshots to followers that lag
-    /// behind" (Raft §7).
+    /// Sends the snapshot to a follower that needs entries which the leader has discarded
+    /// (Raft §7).
     pub(super) fn send_snapshot(&mut self, to: NodeId, context: &mut ServerContext<'_, S>) {
         let Some(snapshot) = self.durable.snapshot.clone() else {
             unreachable!("entries are dropped for a snapshot only")
@@ -97,7 +97,7 @@ impl<S: StateMachine> Server<S> {
             // Otherwise discard the entire log (step 7).
             self.durable.log = Log::after(base);
         }
-        // "Reset state machine using snapshot contents" (step 8).
+        // Replace the state machine with the snapshot's (step 8).
         self.machine = snapshot.machine.clone();
         self.sessions = snapshot.sessions.clone();
         self.effects = snapshot.effects;

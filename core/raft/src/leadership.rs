@@ -3,9 +3,9 @@
 //! A partitioned leader does not notice the partition by itself. It keeps accepting commands that
 //! it cannot commit, and serving reads that may be stale. So it tracks which members reply.
 //!
-//! - *Check quorum* (dissertation §6.2): "a leader steps down if an election timeout elapses
-//!   without a successful round of heartbeats to a majority of its cluster". After an election or a
-//!   membership change, members get the same time for their first reply.
+//! - *Check quorum* (dissertation §6.2): a leader that has had no replies from a majority for a
+//!   whole election timeout becomes a follower. After an election or a membership change, members
+//!   get the same time for their first reply.
 //! - *Rounds* (dissertation §6.4): to confirm that it still leads, a leader sends every member a
 //!   message with a new *round* number, and waits for a majority to echo that number. A member that
 //!   replies in the leader's term has not yet followed a later leader. The module `reads` waits for
@@ -242,8 +242,8 @@ impl<S: StateMachine> Server<S> {
         Ok(())
     }
 
-    /// Sends `TimeoutNow` once the target has caught up. "The prior leader fully updates the target
-    /// server's log to match its own log", then "sends a TimeoutNow request" (dissertation §3.10).
+    /// Sends `TimeoutNow` once the target has caught up. With all of the leader's entries, the
+    /// target's log cannot cost it a vote (dissertation §3.10).
     pub(super) fn continue_transfer(&mut self, context: &mut ServerContext<'_, S>) {
         let Role::Leader { progress } = &self.role else { return };
         let last_index = self.durable.log.last_index();

@@ -11,8 +11,8 @@
 //!
 //! Compaction drops the entries that a snapshot covers (Raft §7). The log keeps only their
 //! [`Base`]: the last index, term and configuration. The log also tracks the configurations in its
-//! entries, because "a server always uses the latest configuration in its log, regardless of
-//! whether the entry is committed" (Raft §6).
+//! entries, because the newest of them is in force from the moment it is appended, even before it
+//! commits (Raft §6).
 
 use std::fmt::Debug;
 use std::hash::Hash;

@@ -195,8 +195,8 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Aborts a waiting membership change at its deadline. "The leader should also abort the change
-    /// if the new server is unavailable" (dissertation §4.2.1).
+    /// Aborts a waiting membership change at its deadline, so that a new server that is down or too
+    /// slow does not block further changes (dissertation §4.2.1).
     pub(super) fn check_catch_up_deadline(&mut self, context: &mut ServerContext<'_, S>) {
         if let Some(target) = self.leading.target
             && context.now_us() >= target.until_us

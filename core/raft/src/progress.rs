@@ -1,4 +1,4 @@
-//! A leader's replication progress for each server (Raft figure 2, "Volatile state on leaders").
+//! A leader's replication progress for each server: `nextIndex` and `matchIndex` (Raft figure 2).
 //!
 //! Until the leader knows where a follower's log matches its own, it *probes*: it sends one message
 //! at a time. After that, if [`Setting::Pipeline`] is above 1, it *streams*: it sends each batch of
@@ -23,7 +23,7 @@ const _: () = assert!(MAX as u64 == MAX_IN_FLIGHT);
 pub struct Progress {
     /// The next entry to send to it.
     pub next_index: Index,
-    /// The highest entry known to be replicated on it.
+    /// The last index up to which it has confirmed the leader's log.
     pub match_index: Index,
     /// While probing: whether entries or a snapshot are in flight and unanswered.
     pub awaiting: bool,
@@ -85,8 +85,8 @@ impl InFlight {
 }
 
 impl Progress {
-    /// Creates a new leader's progress for a server: "it initializes all nextIndex values to the
-    /// index just after the last one in its log" (Raft §5.3).
+    /// Creates a new leader's progress for a server. The leader first assumes that the server lacks
+    /// nothing, so the next index is one past the end of its own log (Raft §5.3).
     #[must_use]
     pub fn unknown(last_index: Index) -> Self {
         Self { next_index: last_index + 1, ..Self::default() }

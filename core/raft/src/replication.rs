@@ -69,9 +69,8 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Proposes a client's command. "The leader appends the command to its log as a new entry, then
-    /// issues AppendEntries RPCs in parallel to each of the other servers to replicate the entry"
-    /// (Raft §5.3).
+    /// Proposes a client's command: adds an entry for it to the leader's log, and sends that entry
+    /// to all followers at once (Raft §5.3).
     fn propose(
         &mut self,
         client: NodeId,
@@ -333,10 +332,9 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Lowers the follower's next index. "The leader can decrement nextIndex to bypass all of the
-    /// conflicting entries in that term" (Raft §5.3). If the leader also has entries of the
-    /// conflicting term, it resumes after the last of them. Otherwise it resumes at the index that
-    /// the follower reported.
+    /// Lowers the follower's next index by a whole term instead of one entry (Raft §5.3). If the
+    /// leader also has entries of the conflicting term, it resumes after the last of them.
+    /// Otherwise it resumes at the index that the follower reported.
     fn back_up(
         &mut self,
         follower: NodeId,

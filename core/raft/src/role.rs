@@ -80,9 +80,9 @@ impl<S: StateMachine> Server<S> {
         }
     }
 
-    /// Starts a pre-vote. "In the Pre-Vote algorithm, a candidate only increments its term if it
-    /// first learns from a majority of the cluster that they would be willing to grant the
-    /// candidate their votes" (dissertation §9.6).
+    /// Starts a pre-vote: asks the voters whether they would elect this server. Its term stays as
+    /// it is until a majority says yes, so a server that cannot win disturbs nobody
+    /// (dissertation §9.6).
     fn become_pre_candidate(&mut self, context: &mut ServerContext<'_, S>) {
         let (before, term) = (self.current_term(), self.current_term() + 1);
         self.role = Role::PreCandidate { ballots: self.own_ballot(context) };
@@ -106,10 +106,9 @@ impl<S: StateMachine> Server<S> {
         ballots
     }
 
-    /// Starts an election. "To begin an election, a follower increments its current term and
-    /// transitions to candidate state. It then votes for itself and issues RequestVote RPCs in
-    /// parallel to each of the other servers in the cluster" (Raft §5.2). `transfer` is true for a
-    /// leadership transfer.
+    /// Starts an election: the server moves to the next term as a candidate, gives itself its vote,
+    /// and asks all other voters for theirs (Raft §5.2). `transfer` is true for a leadership
+    /// transfer.
     pub(super) fn become_candidate(&mut self, transfer: bool, context: &mut ServerContext<'_, S>) {
         assert!(!self.is_leader(), "a leader has no election timer");
         if transfer {
@@ -134,8 +133,8 @@ impl<S: StateMachine> Server<S> {
         assert!(self.current_term() == term && self.durable.voted_for == Some(self.id));
     }
 
-    /// Becomes the leader. "A candidate wins an election if it receives votes from a majority of
-    /// the servers in the full cluster for the same term" (Raft §5.2).
+    /// Becomes the leader, once a majority of all voters has voted for this server in its current
+    /// term (Raft §5.2).
     pub(super) fn become_leader(
         &mut self,
         ballots: &PerServer<Option<Ballot>>,
@@ -148,8 +147,8 @@ impl<S: StateMachine> Server<S> {
             || Note::BecameLeader { term, votes },
             || granted.map(|ballot| ballot.event).collect(),
         );
-        // "When a leader first comes to power, it initializes all nextIndex values to the index
-        // just after the last one in its log" (Raft §5.3).
+        // Assume that every follower has our whole log. A refusal will correct that guess
+        // (Raft §5.3).
         let mut progress = [Progress::unknown(self.log().last_index()); MAX_SERVERS];
         // The leader's own copy of an entry counts towards a majority only once it is on disk.
         let (synced_term, synced_index) = self.synced;
@@ -168,8 +167,8 @@ impl<S: StateMachine> Server<S> {
             self.append(Proposal::own(Payload::Blank), context);
         }
         self.save(context);
-        // The leader "sends heartbeat messages to all of the other servers to establish its
-        // authority and prevent new elections" (Raft §5.2).
+        // Announce the new leader at once, before another server's election timer expires
+        // (Raft §5.2).
         self.send_heartbeats(context);
         self.send_timed_heartbeats(context);
         self.take_office(context);

@@ -83,7 +83,7 @@ impl Settings {
     }
 }
 
-/// The state that survives a crash (figure 2, "Persistent state on all servers"; Raft §7).
+/// The state that survives a crash (Raft figure 2, §7).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Durable<S: StateMachine> {
     /// The latest term the server has seen.
@@ -412,10 +412,8 @@ impl<S: StateMachine> Server<S> {
         Self { bugs: self.bugs, ..Self::carrying(carried, self.id, self.settings, durable) }
     }
 
-    /// Adopts a higher term from a message. "If one server's current term is smaller than the
-    /// other's, then it updates its current term to the larger value. If a candidate or leader
-    /// discovers that its term is out of date, it immediately reverts to follower state"
-    /// (Raft §5.1).
+    /// Adopts a higher term from a message. A campaign or a leadership belongs to the old term and
+    /// ends with it, so the server becomes a follower (Raft §5.1).
     fn observe_term(
         &mut self,
         from: NodeId,
@@ -482,7 +480,7 @@ impl<S: StateMachine> Server<S> {
     }
 
     /// Persists the durable state if it changed. Call this before sending anything that depends on
-    /// it: the state is "updated on stable storage before responding to RPCs" (figure 2).
+    /// it, so that a crash cannot take back what a reply has promised (figure 2).
     pub(super) fn save(&mut self, context: &mut ServerContext<'_, S>) {
         if !self.dirty {
             return;
@@ -521,7 +519,7 @@ impl<S: StateMachine> Process for Server<S> {
     type Operation = S::Ask;
     type Note = Note<S::Note>;
 
-    /// Starts the server. "When servers start up, they begin as followers" (Raft §5.2).
+    /// Starts the server as a follower, whatever it was before a crash (Raft §5.2).
     fn start(&mut self, context: &mut ServerContext<'_, S>) {
         assert!(matches!(self.role, Role::Follower));
         // A server with a term above 0 may have heard from a leader just before it crashed. Assume

@@ -1,9 +1,8 @@
 //! Snapshots, which replace a prefix of the log with the state that it produced (Raft §7).
 //!
-//! "The entire current system state is written to a snapshot on stable storage, then the entire log
-//! up to that point is discarded." A snapshot holds the last included index and term (for the next
-//! consistency check), the configuration at that index, the state machine *and* the client
-//! sessions.
+//! A server saves its state to disk, and then no longer needs the entries that led to that state. A
+//! snapshot holds the last included index and term (for the next consistency check), the
+//! configuration at that index, the state machine *and* the client sessions.
 //!
 //! A leader that no longer has the next entry a follower needs sends its snapshot instead.
 //!

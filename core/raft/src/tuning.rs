@@ -165,7 +165,7 @@ impl<S: StateMachine> Server<S> {
         if timeout_us > 0 && self.settings.features.tuned_timeouts {
             self.election_us = (timeout_us, 2 * timeout_us);
         }
-        // After hearing from a leader, a server refuses votes for "the minimum election timeout"
+        // After hearing from a leader, a server refuses votes for as long as the shortest timeout
         // (dissertation §4.2.3). Use the tuned minimum here too. Otherwise a follower would notice
         // a crash early, but the others would still refuse to vote for it.
         self.vote_refusal_us = self.election_us.0;

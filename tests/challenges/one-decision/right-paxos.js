@@ -52,7 +52,7 @@ on("prepare", ({ number }, from) => {
 
 on("promise", (m, from) => {
   if (proposal?.number !== m.number || proposal.phase !== 1) return;
-  // Phase 2a: take the value of the highest-numbered proposal among the responses (P2c).
+  // Phase 2a: if the promises report votes, the latest one sets the value (P2c).
   if (m.accepted !== null && m.accepted.number > proposal.highest) {
     proposal.highest = m.accepted.number;
     proposal.value = m.accepted.value;

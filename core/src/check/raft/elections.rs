@@ -1,17 +1,17 @@
 //! Leader stickiness: while a leader is in contact with a majority, no other server is elected
 //! (dissertation §4.2.3, §6.2).
 //!
-//! "If a server receives a `RequestVote` request within the minimum election timeout of hearing
-//! from a current leader, it does not update its term or grant its vote." So a new leader needs a
-//! quorum of voters that had not heard from a leader for that long. The check measures this time on
-//! the simulator's clock, and allows for slightly fast server clocks.
+//! After a server hears from a leader, it refuses to vote until the shortest election timeout has
+//! passed. So a new leader needs a quorum of voters that had not heard from a leader for that long.
+//! The check measures this time on the simulator's clock, and allows for slightly fast server
+//! clocks.
 //!
 //! The check discards the votes of servers that were leading or had just heard from a leader. It
 //! fails if the remaining votes are no quorum. The candidate's own vote always counts: a server may
 //! campaign alone at any time.
 //!
-//! An election after a leadership transfer is exempt (§3.10, "the target server's `RequestVote` …
-//! can be given a special flag").
+//! An election after a leadership transfer is exempt: the leader itself has asked for it, and the
+//! target's `RequestVote` says so (§3.10).
 //!
 //! [`membership`](super::membership) checks elections against the same record of votes.
 

@@ -3,8 +3,7 @@
 //! Servers keep similar state to count votes and replicas. The checks keep their own, so that they
 //! detect a server that miscounts.
 //!
-//! A vote or entry that a reply confirms must already be on its sender's disk (figure 2: "updated
-//! on stable storage before responding to RPCs").
+//! A vote or entry that a reply confirms must already be on its sender's disk (figure 2).
 
 use super::liveness::agree;
 use super::tuning::Echoes;

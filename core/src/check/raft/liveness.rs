@@ -24,9 +24,9 @@
 //! [`settled`](super::settled).
 //!
 //! Members that are down, paused, stalled on a hung disk or partitioned off are *absent*. If the
-//! other members are a majority, they must still settle (§2: "fully functional as long as any
-//! majority of the servers are operational"). This is a separate check,
-//! [`RaftCheck::MajoritySuffices`]. It does not apply during a membership change.
+//! other members are a majority, they must still settle, because Raft needs no more than a majority
+//! to work (§2). This is a separate check, [`RaftCheck::MajoritySuffices`]. It does not apply
+//! during a membership change.
 //!
 //! The guarantee assumes accurate clocks, and a network, disks and timeouts that let elections
 //! succeed. A clock that was set back must first have made up for that. For the slowest link

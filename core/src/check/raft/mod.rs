@@ -60,18 +60,15 @@ type Findings = super::findings::Findings<RaftCheck>;
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum RaftCheck {
-    /// "At most one leader can be elected in a given term." §5.2
+    /// No term has two leaders (§5.2).
     ElectionSafety,
-    /// "A leader never overwrites or deletes entries in its log; it only appends new entries." §5.3
+    /// While a server leads, its log only grows: no entry changes or disappears (§5.3).
     LeaderAppendOnly,
-    /// "If two logs contain an entry with the same index and term, then the logs are identical in
-    /// all entries up through the given index." §5.3
+    /// Two logs that agree on the term at one index agree on every entry up to it (§5.3).
     LogMatching,
-    /// "If a log entry is committed in a given term, then that entry will be present in the logs of
-    /// the leaders for all higher-numbered terms." §5.4
+    /// Every leader has all entries that were committed in earlier terms (§5.4).
     LeaderCompleteness,
-    /// "If a server has applied a log entry at a given index to its state machine, no other server
-    /// will ever apply a different log entry for the same index." §5.4.3
+    /// All servers that apply an entry at some index apply the same one (§5.4.3).
     StateMachineSafety,
     /// Some server was elected. Otherwise the other checks pass vacuously.
     LeaderElected,

@@ -8,8 +8,8 @@
 //! - a pending membership change finishes within [`BOUND`] election timeouts, including its joint
 //!   configuration (dissertation §4.3);
 //! - a change is not aborted once its new servers have caught up (dissertation §4.2.1);
-//! - every member that stores a committed entry applies it (figure 2: "if commitIndex >
-//!   lastApplied"), within [`APPLIED_WITHIN`] election timeouts;
+//! - every member that stores a committed entry applies it (figure 2), within [`APPLIED_WITHIN`]
+//!   election timeouts;
 //! - the leader stays: every heartbeat arrives before a follower's timer expires (§5.2);
 //! - every client is answered, if it waits long enough to find the leader and to have an entry
 //!   stored.

@@ -63,7 +63,7 @@ pub struct PeerView {
     pub name: NodeName,
     /// The next entry to send to it.
     pub next_index: Index,
-    /// The highest entry known to be replicated on it.
+    /// The last index up to which it has confirmed the leader's log.
     pub match_index: Index,
     /// Whether entries to it, or its reply, are in flight.
     pub awaiting: bool,

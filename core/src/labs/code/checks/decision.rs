@@ -25,11 +25,11 @@ impl Decision {
 
     pub(super) fn observe(&mut self, client: NodeId, call: &Call) -> Option<Finding> {
         let Outcome::Answered(server, Some(value)) = &call.outcome else { return None };
-        // Validity: only a proposed value may be chosen.
+        // Validity: the answer is a value that some client has sent.
         if !self.proposed.contains(value) {
             return Some(Finding::NotProposed { client, value: shortened(value, 40) });
         }
-        // Agreement: only a single value is chosen.
+        // Agreement: all answers name the same value.
         let first = self.first.get_or_insert_with(|| (*server, value.clone())).clone();
         (first.1 != *value).then(|| Finding::TwoDecisions([first, (*server, value.clone())]))
     }
