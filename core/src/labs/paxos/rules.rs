@@ -18,11 +18,11 @@ declare! {
         /// Phase 2 needs a quorum of promises.
         CountPromises = Row::new("count_promises", "proposer", "on_promise", "2.2").minor(),
         /// Phase 2a, with a reported vote.
-        Adopt = Row::new("adopt", "proposer", "select_and_propose", "2.2").only(DECREE),
+        Adopt = Row::new("adopt", "synod", "add", "2.2").only(DECREE),
         /// Phase 2a, without a reported vote.
         ProposeOwn = Row::new("propose_own", "proposer", "select_and_propose", "2.2").only(DECREE),
         /// A new leader proposes reported votes again.
-        AdoptInSlot = Row::new("adopt_in_slot", "proposer", "select_and_propose", "3").only(LOG),
+        AdoptInSlot = Row::new("adopt_in_slot", "synod", "add", "3").only(LOG),
         /// A new leader fills a gap with a no-op.
         FillGap = Row::new("fill_gap", "proposer", "select_and_propose", "3").only(LOG),
         /// Fewer votes than a quorum show nothing.

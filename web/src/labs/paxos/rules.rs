@@ -5,6 +5,7 @@ use crate::shared::words::text;
 
 pub(super) const RULES: &[Entry] = &[
     heading("proposer", text!("Proposer")),
+    heading("synod", text!("Proposer")),
     heading("acceptor", text!("Acceptor")),
     heading("leader", text!("Leader")),
     heading("learner", text!("Learner")),

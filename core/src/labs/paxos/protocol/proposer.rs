@@ -174,8 +174,6 @@ impl Server {
         let own = self.wants.map_or(Command::NoOp, Command::Letter);
         // If a promise reports a vote, its value may already be chosen: propose the value of the
         // vote with the highest ballot instead (Paxos Made Simple §2.2).
-        // Rule: adopt, with add, value
-        // Rule: adopt_in_slot, with add, value
         let value = promises.value(own);
         // Votes from earlier ballots do not count, even if they are for the same value.
         let mut voters = NodeSet::EMPTY;

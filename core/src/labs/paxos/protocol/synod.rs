@@ -122,9 +122,13 @@ impl<V: Clone> Promises<V> {
     /// Records the promise of `acceptor`, with the last vote that it reports.
     pub fn add(&mut self, acceptor: NodeId, vote: Option<Vote<V>>) {
         self.acceptors = self.acceptors.with(acceptor);
+        // A reported vote may already be chosen. Keep the one with the highest ballot: the
+        // proposer adopts its value (Paxos Made Simple §2.2).
         if let Some(vote) = vote
             && self.highest.as_ref().is_none_or(|(_, highest)| vote.ballot > highest.ballot)
         {
+            // Rule: adopt, with value
+            // Rule: adopt_in_slot, with value
             self.highest = Some((acceptor, vote));
         }
     }
