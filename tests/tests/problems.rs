@@ -173,24 +173,6 @@ mod by_card {
     }
 }
 
-/// Returns the remark on an answer that is given by the names of its picks, if it does harm.
-fn harm(kind: Kind, seed: u64, names: &[&str]) -> Option<String> {
-    let picks = deal(kind, seed).sheet.picks;
-    let pick = |name: &&str| u8::try_from(picks.iter().position(|it| it == name).unwrap()).unwrap();
-    let given = names.iter().map(pick).collect();
-    let lesson = Address { kind, seed }.deal(Some(given), English).lesson.unwrap();
-    let Some(Sequel::Harm(run)) = lesson.sequel else { return None };
-    assert!(!run.expect.is_empty(), "a check fails");
-    replayed(&run);
-    Some(lesson.remark)
-}
-
-#[test]
-fn an_answer_is_played_although_no_planted_bug_gives_it() {
-    let remark = harm(Kind::MesiAccess, 8201, &["n1 S", "n2 S", "n3 E", "GetS"]).unwrap();
-    assert!(remark.contains("n1 does not hear of the write by n3"), "{remark}");
-}
-
 #[test]
 fn addresses_are_read_as_they_are_written() {
     for kind in Kind::ALL {
@@ -293,6 +275,46 @@ mod long {
             println!("{}: {} situations, best fixed answer {best}", kind.name(), situations.len());
             assert!(2 * best <= seeds, "{kind:?}: {best}");
         }
+    }
+
+    fn does_harm(kind: Kind, seed: u64, given: Answer) -> bool {
+        let lesson = Address { kind, seed }.deal(Some(given), English).lesson.unwrap();
+        matches!(lesson.sequel, Some(Sequel::Harm(run)) if !run.expect.is_empty())
+    }
+
+    #[test]
+    fn every_answer_with_an_owner_beside_another_copy_is_played() {
+        for seed in (0..sample::runs(24)).chain([8201]) {
+            // I, S, E and M are 0 to 3.
+            for states in (0..64_u8).map(|it| [it / 16, it / 4 % 4, it % 4]) {
+                if states.iter().any(|it| *it >= 2)
+                    && states.iter().filter(|it| **it > 0).count() > 1
+                {
+                    let given = (0..).zip(states).map(|(node, it)| 4 * node + it).collect();
+                    assert!(does_harm(Kind::MesiAccess, seed, given), "{seed}: {states:?}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_commit_of_an_entry_that_only_a_minority_stores_is_played() {
+        let mut played = 0;
+        for seed in 0..sample::runs(80) {
+            let Deal { sheet, scenario, .. } = deal(Kind::RaftCommit, seed);
+            let servers = replayed(&scenario).view(16).servers;
+            for cell in &sheet.board.rows[1].cells {
+                let entries = servers.iter().filter_map(|it| it.log.get(usize::from(cell.column)));
+                if entries.filter(|it| it.term.to_string() == cell.text).count() < 3 {
+                    assert!(
+                        does_harm(Kind::RaftCommit, seed, Answer::of(cell.pick.unwrap())),
+                        "{seed}"
+                    );
+                    played += 1;
+                }
+            }
+        }
+        assert!(played > 5, "{played}");
     }
 
     #[test]

@@ -38,18 +38,22 @@ pub(super) fn of(dealt: &Dealt<Access>, given: Answer, language: impl Translator
     let reader = caches().find(|it| Some(*it) != writer && given[it.index()] != I);
     let harm = match (writer, reader) {
         (Some(writer), Some(reader)) => {
+            let mut sentences = Vec::new();
             if owner.is_some() {
+                sentences
+                    .push(say!(language, "An Exclusive or Modified copy must be the only one."));
                 access(&mut script, writer, true);
             }
             access(&mut script, reader, false);
             let [writer, reader] = [writer, reader].map(|it| script.name(it));
-            say!(
+            sentences.push(say!(
                 language,
                 "With your answer, {reader} does not hear of the write by {writer}, and reads the \
                  old value.",
                 reader,
                 writer
-            )
+            ));
+            language.sentences(&sentences)
         }
         _ if case.is_write() && given[node.index()] != M => {
             let reader = NodeId((node.0 + 1) % COUNT);

@@ -230,9 +230,18 @@ impl Dealer for Append {
         script.settle();
         let keeps_too_much = right.has(REFUSES) || given.minus(*right) == Answer::NONE;
         let bug = if keeps_too_much { "no_consistency_check" } else { "truncate_always" };
-        divergence(script.copy(), *message, language)
-            .or_else(|| later_loss::<Self>(&script, message.from, language))
-            .unwrap_or_else(|| Lesson::like_bug(bug, language))
+        let keeps_tail = keeps_too_much && given.picks().next() == right.picks().next();
+        let harm = divergence(script.copy(), *message, language)
+            .or_else(|| later_loss::<Self>(&script, message.from, language));
+        match harm {
+            Some(harm) => harm,
+            None if keeps_tail => Lesson::remark(say!(
+                language,
+                "The entries after a conflict were appended to a wrong log, so the leader has none \
+                 of them. They must go too."
+            )),
+            None => Lesson::like_bug(bug, language),
+        }
     }
 }
 
