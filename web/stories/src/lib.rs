@@ -92,6 +92,8 @@ pub struct Question {
     pub setting: Option<String>,
     /// Whether the picture is shown before the answer.
     pub shows_picture: bool,
+    /// The options that change the picture, as in a chapter's figure.
+    pub figure: String,
     /// The number of the next step's sentences that explain the answer; `None` keeps all.
     pub sentences: Option<u32>,
 }
@@ -229,11 +231,12 @@ impl Listing {
 
 impl Question {
     fn parse(value: &jsonc_parser::ast::Value<'_>) -> Result<Self, Mistake> {
-        let mut fields = Fields::of(value, &["step", "setting", "picture", "sentences"])?;
+        let mut fields = Fields::of(value, &["step", "setting", "picture", "figure", "sentences"])?;
         Ok(Self {
             step: fields.required("step", fields::number)?,
             setting: fields.optional("setting", fields::text)?,
             shows_picture: fields.optional("picture", fields::switch)?.unwrap_or(true),
+            figure: fields.optional("figure", fields::text)?.unwrap_or_default(),
             sentences: fields.optional("sentences", fields::number)?,
         })
     }

@@ -73,13 +73,12 @@ pub fn practice(labs: &[Lab]) -> String {
     let mut rows = String::new();
     for About { name, practice, .. } in stories(labs) {
         for question in practice {
-            let (step, shows_picture, sentences) =
-                (question.step, question.shows_picture, question.sentences);
+            let crate::Question { step, shows_picture, figure, sentences, .. } = question;
             let setting = question.setting.as_ref().map(|text| format!("Some(text!({text:?}))"));
             let setting = setting.as_deref().unwrap_or("None");
             rows += &format!(
                 "Practised {{ story: {name:?}, number: {step}, setting: {setting}, \
-                 shows_picture: {shows_picture}, sentences: {sentences:?} }},\n"
+                 shows_picture: {shows_picture}, figure: {figure:?}, sentences: {sentences:?} }},\n"
             );
         }
     }

@@ -83,18 +83,28 @@ fn follow_visit(model: &mut Model) {
     *watched = watched.take().filter(|it| *it == Watched::Leaving || *it == run).and(Some(run));
 }
 
+/// Opens a question's story at a step, with the picture that the options of `figure` choose.
+pub(crate) fn staged(model: &Model, link: ShortLink, figure: &str) -> Model {
+    let mut staged = features::catalogue::told_at(model, link, model.run.window);
+    if !figure.is_empty() {
+        features::figure::choose_picture(&mut staged.run, figure).expect("a test opens each one");
+        staged.run.focus.forget_picture();
+    }
+    staged
+}
+
 fn open_item(model: &mut Model) -> Vec<Effect> {
     let Some(mut practice) = model.practice.take() else { return Vec::new() };
     let (language, question) = (model.preferences.language, practice.awaited());
-    let labs = practice.labs().chain(question.map(|link| link.story.section().lab()));
+    let labs = practice.labs().chain(question.map(|(link, _)| link.story.section().lab()));
     let missing = labs.map(Part::Lab).find(|part| !is_here(*part));
     let mut effects = Vec::new();
     if let Some(part) = missing {
         if model.arrivals.missed.is_none() {
             effects = arrival::fetch(model, part);
         }
-    } else if let Some(link) = question {
-        let Model { run, story, .. } = features::catalogue::told_at(model, link, model.run.window);
+    } else if let Some((link, figure)) = question {
+        let Model { run, story, .. } = staged(model, link, figure);
         practice.stage = story.map(|telling| Stage { run, telling });
     } else if let Some((address, given)) = practice.awaited_problem() {
         practice.posed = Some(Posed::new(address, given, language));

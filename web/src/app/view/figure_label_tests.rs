@@ -1,13 +1,20 @@
-//! Tests of the labels in the chapters' figures, on a phone. `LOCKSTEP_SHOTS` names a folder for
-//! the markup of each picture, as in `picture_tests`.
+//! Tests of the labels in the chapters' figures and in Practice, on a phone. `LOCKSTEP_SHOTS` names
+//! a folder for the markup of each picture, as in `picture_tests`.
 
+use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_learn::{Block, Figure, Prose};
 use yew::Callback;
 
+use crate::app::features::practice::staged;
+use crate::app::model::Model;
 use crate::app::view::figure_tests::{ROOM_PX, chapters, on_phone, press};
 use crate::app::view::picture_tests::{missing_nodes, shoot};
 use crate::app::view::{rendered, stage_card};
+use crate::screens::catalogue::PRACTISED;
+use crate::screens::catalogue::practised::Practised;
+use crate::screens::practice::{self, Stage};
 use crate::screens::story::{Action, terms};
+use crate::shared::geometry::Form;
 use crate::shared::picture::findings::findings;
 use crate::shared::words::Language;
 
@@ -19,33 +26,36 @@ struct Seen {
     faults: Vec<String>,
 }
 
+/// Looks at the picture of a page, and returns its scale too.
+fn seen(model: &Model, place: &str) -> (Seen, f64) {
+    let (page, lab) = (rendered::context(model, Callback::noop()), model.run.scene.lab);
+    let (mut picture, bounds) = stage_card::picture_of(model, &page);
+    let [width, height] = ROOM_PX.map(f64::from);
+    let scale = (width / bounds.width).min(height / bounds.height);
+    let caption = model.run.caption().map(|it| it.english.clone()).unwrap_or_default();
+    let mut faults = findings(&mut picture, bounds, 11.0 / scale - 0.01);
+    faults.extend(missing_nodes(model, &caption, &mut picture));
+    shoot(model, place, &caption);
+    let texts = picture.placed().into_iter().filter_map(|part| part.text());
+    let labels = Vec::from_iter(texts.map(|it| (it.0.to_owned(), it.1.size * scale)));
+    let terms = labels.iter().flat_map(|(label, _)| terms::in_label(label, lab)).collect();
+    let faults = faults.into_iter().map(|fault| format!("{place}: {fault}")).collect();
+    (Seen { labels, terms, faults }, scale)
+}
+
 /// Looks at each step of a figure.
 fn look(figure: &Figure, language: Language) -> Vec<Seen> {
-    let mut model = on_phone(figure, language);
-    let (lab, mut first_scale) = (model.run.scene.lab, None);
-    let seen = |step: usize| {
+    let (mut model, mut first_scale) = (on_phone(figure, language), None);
+    let at = |step: usize| {
         press(&mut model, Action::To(step - 1));
-        let page = rendered::context(&model, Callback::noop());
-        let (mut picture, bounds) = stage_card::picture_of(&model, &page);
-        let [width, height] = ROOM_PX.map(f64::from);
-        let scale = (width / bounds.width).min(height / bounds.height);
-        let caption = model.run.caption().map(|it| it.english.clone()).unwrap_or_default();
-        let mut faults = findings(&mut picture, bounds, 11.0 / scale - 0.01);
-        faults.extend(missing_nodes(&model, &caption, &mut picture));
-        if (scale - *first_scale.get_or_insert(scale)).abs() > 0.01 {
-            faults.push("the scale has changed".to_owned());
-        }
         let place = format!("{}.{step}.line-{}.{}", figure.story, figure.line, language.tag());
-        shoot(&model, &place, &caption);
-        let texts = picture.placed().into_iter().filter_map(|part| part.text());
-        let labels = Vec::from_iter(texts.map(|it| (it.0.to_owned(), it.1.size * scale)));
-        Seen {
-            terms: labels.iter().flat_map(|(label, _)| terms::in_label(label, lab)).collect(),
-            faults: faults.into_iter().map(|fault| format!("{place}: {fault}")).collect(),
-            labels,
+        let (mut seen, scale) = seen(&model, &place);
+        if (scale - *first_scale.get_or_insert(scale)).abs() > 0.01 {
+            seen.faults.push(format!("{place}: the scale has changed"));
         }
+        seen
     };
-    figure.steps.clone().map(seen).collect()
+    figure.steps.clone().map(at).collect()
 }
 
 const fn figure_of(block: &Block) -> Option<&Figure> {
@@ -118,6 +128,31 @@ mod long {
         let mut crowded = Vec::from_iter(figures.filter(is_crowded).map(|it| it.story.as_str()));
         crowded.dedup();
         assert_eq!(crowded, CROWDED);
+    }
+
+    #[test]
+    fn no_question_of_practice_has_more_than_45_labels_or_one_below_13_pixels() {
+        let mut phone = crate::app::update::tests::page();
+        (phone.run.window.form, phone.run.window.stage_px) = (Form::Narrow, Some(ROOM_PX));
+        let mut faults = Vec::new();
+        for Practised { story, number, figure, .. } in PRACTISED {
+            let story = Story::ALL.into_iter().find(|it| it.name() == *story).unwrap();
+            // The question, and then its answer.
+            for step in [number - 1, *number] {
+                let mut model = staged(&phone, ShortLink { story, step }, figure);
+                let mut stage = Stage { run: model.run, telling: model.story.take().unwrap() };
+                practice::update::arrange(&mut stage, phone.run.window);
+                (model.run, model.story) = (stage.run, Some(stage.telling));
+                let place = format!("{}.q{number}.{}", story.name(), step + 1);
+                let Seen { labels, faults: found, .. } = seen(&model, &place).0;
+                let least = labels.iter().fold(f64::MAX, |least, it| least.min(it.1));
+                if labels.len() > 45 || least < 13.0 {
+                    faults.push(format!("{place}: {} labels, {least:.1} px", labels.len()));
+                }
+                faults.extend(found);
+            }
+        }
+        assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
     }
 
     #[test]

@@ -12,6 +12,8 @@ pub struct Practised {
     pub(crate) setting: Option<Text>,
     /// Whether the picture is shown before the answer.
     pub(crate) shows_picture: bool,
+    /// The options that change the picture, as in a chapter's figure.
+    pub(crate) figure: &'static str,
     /// The number of the next step's sentences that explain the answer. `None`: all.
     pub(crate) sentences: Option<usize>,
 }

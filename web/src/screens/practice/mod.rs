@@ -146,11 +146,13 @@ impl Practice {
         Self { pool, round: None, stage: None, posed: None, watched: None, opened: None, ticked }
     }
 
-    /// Returns the step of the current question or of its answer, if its run is still to be opened.
-    pub(crate) fn awaited(&self) -> Option<ShortLink> {
+    /// Returns the step of the current question or of its answer, and the options of its picture,
+    /// if its run is still to be opened.
+    pub(crate) fn awaited(&self) -> Option<(ShortLink, &'static str)> {
         let round = self.round.as_ref().filter(|_| self.stage.is_none())?;
         let Item::Question(question) = round.item()? else { return None };
-        Some(if self.is_answered() { question.answered_at() } else { question.link })
+        let link = if self.is_answered() { question.answered_at() } else { question.link };
+        Some((link, question.practised.figure))
     }
 
     /// Returns the current problem and its answer so far, if it is still to be dealt.

@@ -359,8 +359,8 @@ fn a_stored_round_that_does_not_fit_is_dropped() {
 #[test]
 fn a_picture_that_would_give_the_answer_away_appears_only_after_the_answer() {
     let mut model = practising();
-    send(&mut model, Action::Recalled("0\tPBFT\nstory=pbft-fast-read".to_owned()));
-    assert_says(&model, "#practice-heading", "Would two matching replies be enough here?");
+    send(&mut model, Action::Recalled("0\tEverything\nstory=cache-bus&step=2".to_owned()));
+    assert_says(&model, ".practice-setting", "Under MESI on a bus");
     assert_eq!(count(&model, ".practice .stage"), 0);
     answer(&mut model, false);
     assert_eq!(count(&model, ".practice .stage"), 1);

@@ -27,7 +27,7 @@ use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::update;
 use crate::screens::story::{Role, Task, Telling};
-use crate::shared::run::Player;
+use crate::shared::run::{Player, Run};
 
 /// The figures of the page. One run serves them all, so a figure with moves is put aside.
 #[derive(Debug, Default)]
@@ -51,27 +51,24 @@ pub(crate) fn open(model: &mut Model, fragment: &str) -> Vec<Effect> {
     let Model { story: Some(telling), run, figures, .. } = model else { return Vec::new() };
     let found = fragment.find("&figure=").filter(|_| run.window.is_figure());
     let Some(options) = found.map(|start| &fragment[start..]) else { return Vec::new() };
-    let (picture, without) = match shown(options, run.scene.lab) {
-        Ok(shown) => shown,
-        Err(problem) => return update::say(model, Notice::BadLink(problem)),
-    };
+    if let Err(problem) = choose_picture(run, options) {
+        return update::say(model, Notice::BadLink(problem));
+    }
     let list = |key, comma| Some(option(options, key)?.split(comma).map(str::to_owned).collect());
     let task = list("keys=", ',').zip(list("goal=", ';'));
     let losses = list("lost=", ';').unwrap_or_default();
     let max_moves = option(options, "moves=").and_then(|count| count.parse().ok());
     let task = task
         .map(|(keys, goal)| Box::new(Task { keys, goal, losses, max_moves, ..Task::default() }));
-    let overridden = |step: &Caption| {
-        let mut step = step.clone();
-        let show = step.show.get_or_insert_default();
-        (show.picture, show.without) = (picture.or(show.picture), without.unwrap_or(show.without));
-        // A task shows no caption, so its picture follows none.
-        if task.is_some() {
-            (step.english, step.indonesian) = Default::default();
-        }
-        step
-    };
-    run.captions = run.captions.iter().map(overridden).collect();
+    // A task shows no caption, so its picture follows none.
+    if task.is_some() {
+        let silent = |step: &Caption| Caption {
+            english: String::new(),
+            indonesian: String::new(),
+            ..step.clone()
+        };
+        run.captions = run.captions.iter().map(silent).collect();
+    }
     if let Some(steps) = steps(options) {
         telling.role = Role::Figure { steps, task };
     }
@@ -86,6 +83,19 @@ pub(crate) fn open(model: &mut Model, fragment: &str) -> Vec<Effect> {
         run.draw(true);
     }
     Vec::new()
+}
+
+/// Gives all steps of a story the picture and the parts that a figure's options ask for.
+pub(crate) fn choose_picture(run: &mut Run, options: &str) -> Result<(), Problem> {
+    let (picture, without) = shown(options, run.scene.lab)?;
+    let overridden = |step: &Caption| {
+        let mut step = step.clone();
+        let show = step.show.get_or_insert_default();
+        (show.picture, show.without) = (picture.or(show.picture), without.unwrap_or(show.without));
+        step
+    };
+    run.captions = run.captions.iter().map(overridden).collect();
+    Ok(())
 }
 
 /// Returns the value after a key such as `keys=`.
