@@ -31,6 +31,11 @@ test("while data is saved, stills step without the program and keep their height
     await page.locator(".chapter-end").scrollIntoViewIfNeeded();
     await page.locator("[data-chapter=election][data-read]").waitFor();
     assert.equal(await page.evaluate(() => localStorage["lockstep/chapters"]), '["election"]');
+    const problems = page.locator(".chapter-problems");
+    await problems.locator(".problem-board").scrollIntoViewIfNeeded();
+    const { x, y } = await problems.locator("button.problem-row").first().boundingBox();
+    const tapped = await page.evaluate(([x, y]) => document.elementFromPoint(x, y).href, [x + 9, y + 9]);
+    assert.match(tapped, /#problem=raft-vote_raft-win&seed=1$/, "a tap on the still opens that problem");
     assert.deepEqual(programs, [], "reading starts no program");
 
     const figure = page.locator("#figure-3");

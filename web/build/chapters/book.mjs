@@ -45,6 +45,17 @@ export const pathOf = (language, slug) => globalThis.lockstepPaths.of("learn", l
 export const figuresOf = ({ blocks }) => blocks.filter((block) => block.kind === "figure");
 
 /**
+ * Finds the paragraph that is only a link to problems, and that link's address.
+ * @param {{ blocks: Block[] }} chapter
+ */
+export const problemsOf = ({ blocks }) =>
+  blocks.flatMap((block) => {
+    const [link, ...rest] = block.kind === "paragraph" ? block.content : [];
+    const isLink = typeof link === "object" && link.kind === "link" && rest.length === 0;
+    return isLink && link.address.startsWith("#problem=") ? [{ block, address: link.address }] : [];
+  })[0];
+
+/**
  * Returns the anchor of a figure. Those without a name are numbered among themselves, so one with a name can be added anywhere.
  * @param {Block[]} blocks
  * @param {Figure} figure

@@ -2,6 +2,7 @@
 import { description } from "../stories/documents.mjs";
 import { ENGLISH, pathOf as storyPathOf, rootOf } from "../stories/site.mjs";
 import { escaped } from "../stories/words.mjs";
+import { barOf } from "./bar.mjs";
 import { figuresOf, partsOf, pathOf } from "./book.mjs";
 import { proseOf } from "./prose.mjs";
 import { FORM, QUERY } from "./still.mjs";
@@ -49,11 +50,12 @@ const documentOf = (edition, { slug, title, lead, preview }, content) => {
   const root = rootOf(pathOf(language, slug));
   /** @type {(elements: string) => string} */
   const rooted = (elements) => elements.replaceAll('href="./', `href="${root}`);
-  /** @type {(fragment: string, text: string) => string} */
-  const tab = (fragment, text) => `<a class="lab" href="${linkTo(edition, slug, fragment)}">${text}</a>`;
   const others = site.languages.filter(([tag]) => tag !== language);
   const translations = others.map(([tag, name]) => `<a lang="${tag}" hreflang="${tag}" href="${root}${pathOf(tag, slug)}">${escaped(name)}</a>`);
   const languages = `<nav class="chapter-languages" aria-label="${words.languages}">${translations.join("")}</nav>`;
+  const menu = `<details class="language-menu"><summary aria-label="${language.toUpperCase()}: ${words.languages}">${language.toUpperCase()}</summary>${languages}</details>`;
+  /** @type {import("./bar.mjs").Bar} */
+  const bar = { logo: site.logo, words, linkTo: (fragment) => linkTo(edition, slug, fragment), chapters: slug ? "../" : "./", inChapters: slug ? "true" : "page" };
   return `<!doctype html>
 <html lang="${language}" data-lang="${language}" data-root="${root}" data-starts-on="lockstep-wanted" ${site.attributes}>
 <head>
@@ -64,13 +66,7 @@ ${rooted(site.sheets.join("\n"))}
 <template id="program">${rooted(site.program)}</template>
 </head>
 <body id="chapter">
-<header class="bar">
-<a class="to-start" href="${linkTo(edition, slug, "")}" aria-label="Lockstep">${site.logo}<span class="brand">Lockstep</span></a>
-<nav class="chapter-tabs" aria-label="Lockstep"><a class="lab" aria-current="${slug ? "true" : "page"}" href="${slug ? "../" : "./"}">${words.chapters}</a>
-${tab("#find", words.stories)}${tab("#exercises", words.exercises)}${tab("#lab=raft", words.laboratory)}</nav>
-${languages}
-<details class="language-menu"><summary aria-label="${language.toUpperCase()}: ${words.languages}">${language.toUpperCase()}</summary>${languages}</details>
-</header>
+${barOf(bar, languages + menu)}
 ${content}
 </body>
 </html>
@@ -113,8 +109,9 @@ const shortcutsFrom = ({ book, words }, chapter) => {
  * @param {Edition} edition
  * @param {Chapter} chapter
  * @param {import("./draw.mjs").Drawn} drawn
+ * @param {string} problem the still of its first problem
  */
-export const chapterDocument = (edition, chapter, { stills, patterns }) => {
+export const chapterDocument = (edition, chapter, { stills, patterns }, problem) => {
   const { site, shared, book, words } = edition;
   const { slug, blocks } = chapter;
   const [title, lead, number] = [escaped(chapter.title), escaped(chapter.lead), book.chapters.indexOf(chapter) + 1];
@@ -134,7 +131,7 @@ ${toList}
 <p class="chapter-kicker"><a href="../">${words.place(number, book.chapters.length)}</a> · ${words.duration(minutesOf(chapter))}</p>
 <h1>${title}</h1>
 <p class="chapter-lead">${lead}</p>
-${proseOf(blocks, { terms: book.terms, words, stills, wayOn, root: rootOf(pathOf(edition.language, slug)), linkTo: (fragment) => linkTo(edition, slug, fragment) })}
+${proseOf(blocks, { terms: book.terms, words, stills, problem, wayOn, root: rootOf(pathOf(edition.language, slug)), linkTo: (fragment) => linkTo(edition, slug, fragment) })}
 <div id="app" data-query="?${escaped(QUERY)}" inert></div>
 <p id="figure-status" role="status" data-waits="${words.waits}" data-lacks="${words.lacks}"></p>
 <p id="figure-spoken" class="unseen" aria-live="polite"></p>

@@ -1,6 +1,7 @@
 // Writes the chapters' pages in each language. web/build/finish.sh calls this, with the output of `cargo xtask chapters` as input.
 //
 // - draw.mjs has the built program draw the figures, as for the stories' pages, and still.mjs joins what it has drawn;
+// - problems.mjs has it draw each chapter's first problem;
 // - prose.mjs and documents.mjs write the HTML.
 //
 // The development build has no stills, which would slow each rebuild down. There, web/runtime/figures.js has the figures drawn.
@@ -20,14 +21,14 @@ import { wordsIn } from "./words.mjs";
 
 /** The scripts of a chapter's page, in their order. */
 const SCRIPTS = ["start", "paths", "address", "language", "handover", "terms", "chapters", "figures", "stopped"];
-const SHEETS = ["text", "contents", "card", "figure"];
+const SHEETS = ["site-bar", "chapter/text", "chapter/contents", "chapter/card", "chapter/figure", "problem-board"];
 
 const site = readSite(process.env.TRUNK_STAGING_DIR ?? "");
 const books = /** @type {Record<string, import("./book.mjs").Book>} */ (await json(process.stdin));
 const hasStills = site.isPublished || process.argv.includes("--stills");
 const shared = {
   script: publishScripts(site, "learn/page.js", SCRIPTS),
-  sheet: publish(site, "learn/page.css", minified(SHEETS.map((name) => readFileSync(`web/style/chapter/${name}.css`)).join("\n"), { loader: "css" })),
+  sheet: publish(site, "learn/page.css", minified(SHEETS.map((name) => readFileSync(`web/style/${name}.css`)).join("\n"), { loader: "css" })),
   previews: publishPreviews(site),
 };
 
@@ -42,14 +43,17 @@ const translationsOf = (language) => {
 };
 
 /**
- * Draws the stills of each chapter.
+ * Has a script draw something for each chapter. Each gets `blank` if the site has no stills.
+ * @template Result
+ * @param {string} script
  * @param {string} language
- * @returns {Promise<import("./draw.mjs").Drawn[]>}
+ * @param {Result} blank
+ * @returns {Promise<Result[]>}
  */
-const draw = async (language) => {
+const draw = async (script, language, blank) => {
   const { chapters } = books[language];
-  if (!hasStills) return chapters.map(() => ({ stills: [], patterns: [] }));
-  const worker = new Worker(new URL("draw.mjs", import.meta.url), { workerData: { folder: site.folder, language, chapters } });
+  if (!hasStills) return chapters.map(() => blank);
+  const worker = new Worker(new URL(script, import.meta.url), { workerData: { folder: site.folder, language, chapters } });
   const [drawn] = await once(worker, "message");
   await worker.terminate();
   return drawn;
@@ -61,8 +65,9 @@ const draw = async (language) => {
  */
 const write = async ([language]) => {
   const edition = { site, shared, language, book: books[language], words: wordsIn(translationsOf(language)) };
-  const drawn = await draw(language);
-  const chapters = edition.book.chapters.map((chapter, nth) => [pathOf(language, chapter.slug), chapterDocument(edition, chapter, drawn[nth])]);
+  const drawn = await draw("draw.mjs", language, /** @type {import("./draw.mjs").Drawn} */ ({ stills: [], patterns: [] }));
+  const problems = await draw("problems.mjs", language, "");
+  const chapters = edition.book.chapters.map((chapter, nth) => [pathOf(language, chapter.slug), chapterDocument(edition, chapter, drawn[nth], problems[nth])]);
   return [[pathOf(language), listDocument(edition)], ...chapters].map(([path, html]) => {
     mkdirSync(join(site.folder, path), { recursive: true });
     writeFileSync(join(site.folder, path, "index.html"), html);

@@ -1,6 +1,6 @@
 // Writes the HTML of a chapter's blocks.
 import { escaped } from "../stories/words.mjs";
-import { anchorOf, figuresOf, optionsOf } from "./book.mjs";
+import { anchorOf, figuresOf, optionsOf, problemsOf } from "./book.mjs";
 
 /**
  * @typedef {import("./book.mjs").Inline} Inline
@@ -11,6 +11,7 @@ import { anchorOf, figuresOf, optionsOf } from "./book.mjs";
  * @property {(fragment: string) => string} linkTo returns the address for a fragment of the first page, such as `#story=split-vote`
  * @property {string} root the way from the chapter's page to the site's first page
  * @property {string[]} stills one for each figure, or none in the development build
+ * @property {string} problem the still of the chapter's first problem, which is empty in the development build
  * @property {string} wayOn the card of the next chapter, which follows the last question, or the link to the chapter's problems
  */
 
@@ -22,7 +23,7 @@ const COLON = /^\s*[:：]\s*/;
  * @param {import("./book.mjs").Block[]} blocks
  * @param {Setting} setting
  */
-export const proseOf = (blocks, { terms, words, linkTo, root, stills, wayOn }) => {
+export const proseOf = (blocks, { terms, words, linkTo, root, stills, problem, wayOn }) => {
   const anchored = new Set();
   const figures = figuresOf({ blocks });
 
@@ -129,13 +130,11 @@ export const proseOf = (blocks, { terms, words, linkTo, root, stills, wayOn }) =
   };
 
   const [lastQuestion, lastList] = ["question", "list"].map((wanted) => blocks.findLast(({ kind }) => kind === wanted));
-  /** @type {(inline: Inline) => boolean} */
-  const leadsToProblems = (inline) => typeof inline !== "string" && inline.kind === "link" && inline.address.startsWith("#problem=");
-  const problems = blocks.find((block) => block.kind === "paragraph" && block.content.every(leadsToProblems));
+  const problems = problemsOf({ blocks })?.block;
   return blocks
     .map((block) => {
       if (block.kind === "heading") return `<h2 id="${block.anchor}">${escaped(block.text)}</h2>`;
-      if (block.kind === "paragraph") return block === problems ? `<p class="chapter-problems">${line(block.content)}</p>${wayOn}` : `<p>${line(block.content)}</p>`;
+      if (block.kind === "paragraph") return block === problems ? `<div class="chapter-problems">${problem}${line(block.content)}</div>${wayOn}` : `<p>${line(block.content)}</p>`;
       if (block.kind === "table") return table(block.rows);
       if (block.kind === "card") return protocol(block);
       if (block.kind === "figure") return figure(block);
