@@ -59,7 +59,8 @@ test("a figure plays its first step, takes a guess, keeps a crash until it is un
     await assertAccessible(page, ".chapter-task, .chapter-question");
     await shown(question, "a").click();
     await shown(page, "#figure-2 .sentence:has-text('two leaders')").waitFor();
-    await shown(figure, ".dot").nth(2).click();
+    // The pointer wakes the figure, so the program's dot may cover the still's by the time of the click.
+    await shown(figure, ".dot").nth(2).click({ force: true });
     await live(figure);
     await waitFor(page, (time_us) => globalThis.lockstep.state().time_us === time_us, time_us);
 

@@ -218,15 +218,14 @@ mod long {
     #[test]
     fn no_sentence_on_the_screen_is_untrue() {
         let seeds = if sample::is_long_sample() { SEEDS } else { 1 };
-        let (mut seen, mut untrue) = (0, Vec::new());
+        // A long sample takes an hour, so it names each walk and stops at the first that fails.
         for (seed, story) in
             (1..=seeds).flat_map(|seed| sample::stories().map(move |it| (seed, it)))
         {
-            let walk = Walk::begin(story, seed).go();
-            assert!(walk.seen > 0, "{}: nothing was said", story.name());
-            seen += walk.seen;
-            untrue.extend(walk.untrue);
+            println!("seed {seed}: {}", story.name());
+            let Walk { seen, untrue, .. } = Walk::begin(story, seed).go();
+            assert!(seen > 0, "nothing was said");
+            assert!(untrue.is_empty(), "{} of {seen}:\n{}", untrue.len(), untrue.join("\n"));
         }
-        assert!(untrue.is_empty(), "{} of {seen}:\n{}", untrue.len(), untrue.join("\n"));
     }
 }
