@@ -89,7 +89,7 @@ cargo xtask translations                    merge the English texts into the cat
 cargo xtask chapters                        print the chapters as JSON, for the build of their pages
 cargo xtask address                         write into README.md and index.html where Lockstep is
                                             published, as Cargo.toml says it
-cargo xtask pictures                        retake the pictures of README.md";
+cargo xtask pictures                        retake the pictures of README.md and the manual";
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

@@ -94,7 +94,7 @@ pub(super) fn on_published_page(group: Group, names: &[String], extent: Extent) 
     Ok(notes(&costs))
 }
 
-/// Takes the pictures of the README.
+/// Takes the pictures of the README and the manual.
 pub(crate) fn pictures() -> Result<()> {
     shell::run(node(&page::folder()?)?.arg("tests/browser/pictures.mjs"))
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::shared::ui::site;
 use crate::shared::words::{Language, say};
 
-/// Draws a link to a page of the manual, such as `marking.html`, or with `""` to its index. The
+/// Draws a link to a page of the manual, such as `stories.html`, or with `""` to its index. The
 /// link opens a new tab, so that the run stays as it is.
 pub(crate) fn link(language: Language, label: &str, page: &str) -> Html {
     let href = site::address_of(&["manual/", page].concat());

@@ -180,7 +180,7 @@ fn footer(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
                 if !marking.inputs.is_empty() {
                     { button(page, "button", words::CLEAR, Action::Clear) }
                 }
-                { manual::link(language, tr!(language, "How marking works"), "marking.html") }
+                { manual::link(language, tr!(language, "How marking works"), "homework.html#mark-an-exercise") }
             </div>
         </footer>
     }
