@@ -26,8 +26,10 @@ const WORDS_PER_MISSING: usize = 3;
 const MIN_SHARE: f64 = 0.4;
 /// The factor for another form of a typed word, or for the rest of an unfinished one.
 const OTHER_FORM_FACTOR: f64 = 0.6;
-/// The fewest letters of an unfinished word.
-const MIN_PREFIX_LETTERS: usize = 3;
+/// The fewest letters of a word that finds longer ones: "embed" finds "embedding".
+const MIN_PREFIX_LETTERS: usize = 5;
+/// The same for the last word, which may be unfinished.
+const MIN_LAST_PREFIX_LETTERS: usize = 3;
 
 /// The words of the manual, and the sections that have them.
 #[derive(Debug, Deserialize, PartialEq, Eq)]
@@ -116,7 +118,8 @@ fn postings(list: &str) -> impl Iterator<Item = (usize, f64)> {
 /// Tells how well a word of the manual matches a typed one, from 0 to 1.
 fn likeness(typed: &str, word: &str, is_last: bool) -> f64 {
     let is_plural = |one: &str, other| one.strip_suffix('s') == Some(other);
-    let is_begun = is_last && typed.len() >= MIN_PREFIX_LETTERS && word.starts_with(typed);
+    let min_letters = if is_last { MIN_LAST_PREFIX_LETTERS } else { MIN_PREFIX_LETTERS };
+    let is_begun = typed.len() >= min_letters && word.starts_with(typed);
     match () {
         () if word == typed || is_plural(word, typed) || is_plural(typed, word) => 1.0,
         () if word.contains('-') || typed.contains('-') => 0.0,

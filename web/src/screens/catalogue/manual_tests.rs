@@ -43,7 +43,9 @@ fn a_section_is_found_by_its_heading_its_words_and_its_flags() {
         ("--wild", "tool.html#flags"),
         ("wild", "faults.html#wild-runs"),
         ("refusing", "limits.html"),
-        ("kiloby", "limits.html"),
+        ("kil", "limits.html"),
+        ("large file", "limits.html"),
+        ("kilob file", "limits.html"),
         ("largest file giraffe", "limits.html"),
         ("ＥＸＩＴ退出", "tool.html#exit-codes"),
     ] {
