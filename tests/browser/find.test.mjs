@@ -1,6 +1,7 @@
 // Finding a story: by topic, by a search, in the course; its short link; and Back, which goes back one view.
 
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { assertAccessible, atStep, choose, goToStep, hasPages, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
@@ -89,6 +90,25 @@ test("a search for a subject that no story covers says so, and how the nearest s
     await page.evaluate(() => (location.hash = "find=dedlock"));
     await link(page, "deadlock").waitFor();
     await assertAccessible(page, ".no-hits");
+  }));
+
+test("a search fetches the manual's index, and the arrows reach its sections", () =>
+  withPage(phone, async (page) => {
+    await open(page, { fragment: "#find", told: true });
+    // The sample replaces the real index for one fetch. A route would cost a page of its own.
+    await page.evaluate((sample) => {
+      const { fetch } = globalThis;
+      globalThis.fetch = async (address, ...rest) => {
+        if (!`${address}`.endsWith("/manual/search.json")) return fetch(address, ...rest);
+        globalThis.fetch = fetch;
+        return new Response(sample);
+      };
+    }, await readFile(new URL("../../web/src/screens/catalogue/manual_sample.json", import.meta.url), "utf8"));
+    await page.getByRole("search").locator("input").pressSequentially("--wild");
+    await page.locator(`.chosen-story[href="${site.url}manual/tool.html#flags"]`).waitFor();
+    await page.keyboard.press("ArrowDown");
+    await waitFor(page, () => document.activeElement.href?.endsWith("manual/faults.html#wild-runs"));
+    await assertAccessible(page, ".hit-list");
   }));
 
 test("ticks in the catalogue and in a search make one list, and a week of the course starts another", () =>

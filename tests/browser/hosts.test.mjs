@@ -70,6 +70,13 @@ for (const [kind, mount] of cases) {
         await page.goto(await page.getByRole("link", { name: "Manual" }).evaluate((link) => link.href));
         await follow(page.getByRole("link", { name: "A guide to the code" }), "A guide to the code");
         await hasStyles();
+        assert.ok((await fetch(`${url}manual/search.json`)).ok);
+        await page.setViewportSize({ width: 390, height: 664 });
+        // A source page has the same style sheet, so showing its content here saves a load.
+        const source = await (await fetch(`${url}source/generals.html`)).text();
+        await page.locator("main").evaluate((main, html) => (main.outerHTML = html), /<main.*<\/main>/s.exec(source)[0]);
+        const ends = await page.locator("html, pre > [class] i").evaluateAll((all) => all.map((it) => Math.max(it.getBoundingClientRect().right, it.scrollWidth)));
+        assert.ok(Math.max(...ends) <= 390, "only code scrolls sideways");
 
         await page.goto(`${url}learn/Election/).?lang=id#section-2.`);
         await page.waitForURL(/\/id\/learn\/election\/(index\.html)?#section-2$/);

@@ -4,17 +4,21 @@ import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
+import { runInNewContext } from "node:vm";
+import { parseHTML } from "linkedom";
 import { BROWSERS } from "../../web/build/browsers.mjs";
-import { documents } from "../../web/build/manual/documents.mjs";
+import { MERGED, documents } from "../../web/build/manual/documents.mjs";
 import { linker, published, sources } from "../../web/build/manual/links.mjs";
+import { MAX_INDEX_BYTES } from "../../web/build/manual/search.mjs";
 import { protocols } from "../../web/build/source/files.mjs";
+import { sourceMarkup } from "../../web/build/source/markup.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const { pages, copies } = documents(root, { sheet: "manual/page.css", icon: "", logo: "", slash: "", repository: "" });
+const { pages, copies, index } = documents(root, { sheet: "manual/page.css", icon: "", logo: "", slash: "", repository: "" });
 const all = (html, pattern) => [...html.matchAll(pattern)].map(([, value]) => value);
+const ids = new Map([...pages].map(([path, html]) => [path, new Set(all(html, / id="([^"]*)"/g))]));
 
 test("every link and picture of every page leads to a file and an anchor of the site", () => {
-  const ids = new Map([...pages].map(([path, html]) => [path, new Set(all(html, / id="([^"]*)"/g))]));
   const files = new Set(["index.html", "learn/index.html", "manual/page.css", ...copies.map(([, path]) => path)]);
   const broken = [...pages].flatMap(([page, html]) => {
     const links = all(html, /<\w[^<>]* (?:href|src|srcset)="([^"]*)"/g).filter((link) => !/^https?:/.test(link));
@@ -26,6 +30,54 @@ test("every link and picture of every page leads to a file and an anchor of the 
     return links.filter((link) => !leads(link)).map((link) => `${page}: ${link}`);
   });
   assert.deepEqual(broken, []);
+});
+
+test("every page and anchor of the released manual leads on", () => {
+  const lines = readFileSync(new URL("released-manual.txt", import.meta.url), "utf8").trim().split(/\r?\n/).slice(1);
+  const lost = lines.map((line) => line.split(" ")).flatMap(([page, ...anchors]) => {
+    const kept = pages.has(page) && ids.get(MERGED[page] ?? page);
+    return kept ? anchors.filter((anchor) => !kept.has(anchor)).map((anchor) => `${page}#${anchor}`) : [page];
+  });
+  assert.deepEqual(lost, [], 'leave <a id="OLD"></a> where the text now is, or add a page to MERGED');
+});
+
+test("the address of a merged page forwards with its anchor", () => {
+  for (const [old, page] of Object.entries(MERGED)) {
+    let link;
+    runInNewContext(all(pages.get(old), /<script>(.*?)<\/script>/gs)[0], { location: { hash: "#results", replace: (it) => (link = it) } });
+    assert.equal(posix.join(posix.dirname(old), link), `${page}#results`);
+  }
+});
+
+test("a page has the site's top bar, whose field leads to the page's search", () => {
+  for (const [page, first] of [["manual/labs/raft.html", "../../index.html"], ["source/generals.html", "../index.html"], ["go-manual.html", "index.html"]]) {
+    const { document } = parseHTML(pages.get(page));
+    const tabs = [...document.querySelectorAll("#site-bar .lab")];
+    assert.deepEqual(tabs.map((it) => it.textContent), ["Chapters", "Stories", "Exercises", "Laboratory", "Manual", "Code"]);
+    assert.equal(tabs[3].getAttribute("href"), `${first}#lab=raft`);
+    let link;
+    const target = { action: document.querySelector("#site-bar form").getAttribute("action"), elements: { text: { value: "a&b" } } };
+    const addEventListener = (_, submit) => submit({ target, preventDefault() {} });
+    runInNewContext(document.querySelectorAll("script")[1].textContent, { addEventListener, location: { assign: (it) => (link = it) } });
+    assert.equal(link, `${first}#find=manual%3A%20a%26b`);
+  }
+});
+
+test("the search's index is small, and leads to every page and only to anchors that exist", () => {
+  assert.ok(Buffer.byteLength(index) <= MAX_INDEX_BYTES, `the index has ${Buffer.byteLength(index)} bytes`);
+  const places = JSON.parse(index).sections.map(([address]) => `manual/${address}`.split("#"));
+  assert.deepEqual(places.filter(([page, anchor]) => anchor && !ids.get(page).has(anchor)), []);
+  assert.deepEqual(new Set(places.map(([page]) => page)), new Set([...published(root).values()].filter((page) => pages.has(page))));
+});
+
+test("a source page keeps every line, and holds the lines of a comment's paragraph together", () => {
+  const lines = ["/// One", "/// <text>.", "///", "/// - An", "///   item.", "/// - Two.", "/// ```", "/// a", "/// b", "/// ```"];
+  lines.push("fn f() {", "    // Act.", "    // Rule: act", "    act(); // Now.", "", "}");
+  const { document } = parseHTML(sourceMarkup([{ name: "lib.rs", path: "lib.rs", text: lines.join("\n") }], () => undefined));
+  const texts = (selector) => [...document.querySelectorAll(selector)].map((it) => it.textContent.trimEnd().replaceAll("\t", "    "));
+  assert.deepEqual(texts("pre span[id]"), lines);
+  assert.deepEqual(texts("pre > .d0").filter((text) => text.includes("\n")), ["/// One\n/// <text>.", "/// - An\n///   item."]);
+  assert.deepEqual(texts("pre > .d1"), ["    // Act.", "    // Rule: act"]);
 });
 
 test("the guide to the code shows its rules, and each rule's marker links to a run", () => {

@@ -76,15 +76,16 @@ ${content}
 
 /**
  * Returns the document at an old address, which leads to the same anchor of the new page.
+ * @param {Frame} frame
  * @param {string} link
  */
-const forwardingDocument = (link) => `<!doctype html>
+const forwardingDocument = ({ icon }, link) => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <script>location.replace("${link}" + location.hash);</script>
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<link rel="icon" href="data:,">
+${icon}
 <title>Moved · Lockstep</title>
 <main><p>This page has <a href="${link}">moved</a>.</p></main>
 </html>
@@ -144,6 +145,6 @@ checks, and <a href="${relative(page, GUIDE)}">the guide to the code</a> explain
     const content = `<header><h1>${title}</h1>\n<p>${about}</p></header>\n${sourceMarkup(files, (rule) => runOf(page, `${lab}/${rule}`))}`;
     pages.set(page, documentOf(frame, { page, title, kind: "source" }, content));
   }
-  for (const [old, page] of Object.entries(MERGED)) if (!pages.has(old)) pages.set(old, forwardingDocument(relative(old, page)));
+  for (const [old, page] of Object.entries(MERGED)) if (!pages.has(old)) pages.set(old, forwardingDocument(frame, relative(old, page)));
   return { pages, copies: [...own].filter(([file]) => posix.extname(file) !== ".md"), index: searchIndex(searched) };
 };
