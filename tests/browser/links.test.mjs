@@ -105,8 +105,8 @@ test("a link whose lab does not load says so, and opens when it is asked for aga
     complaints.length = 0;
   }));
 
-// Lists the links to the steps of a folder's stories: to the second step of a sample and to the demo's first metrics, or under `--all`
-// to every step of each. Quizzes and questions about futures need the lazy UI, so they are left out.
+// Lists the links to the steps of a folder's stories: to the second step of a sample and to the first picture that loads late, or under
+// `--all` to every step of each. Quizzes and questions about futures need the lazy UI, so they are left out.
 async function stepsIn(folder) {
   const steps = [];
   for (const file of (await readdir(folder)).filter((file) => file.endsWith(".json"))) {
@@ -114,12 +114,12 @@ async function stepsIn(folder) {
     if (quiz) continue;
     const name = file.replace(".json", "");
     for (const [nth, { decided, possible, show }] of choices.flatMap((choice) => choice.say ?? []).entries()) {
-      if (!decided && !possible) steps.push({ name, nth, link: `#story=${name}&step=${nth + 1}`, hasMetrics: show?.metric !== undefined });
+      if (!decided && !possible) steps.push({ name, nth, link: `#story=${name}&step=${nth + 1}`, isLate: show?.metric !== undefined || show?.picture === "logs" });
     }
   }
   if (IS_ALL) return steps;
-  const withMetrics = steps.filter(({ hasMetrics }) => hasMetrics).slice(0, 1);
-  return [...sampleOf(steps.filter(({ nth }) => nth === 1), 3 - withMetrics.length), ...withMetrics];
+  const late = steps.filter(({ isLate }) => isLate).slice(0, 1);
+  return [...sampleOf(steps.filter(({ nth }) => nth === 1), 3 - late.length), ...late];
 }
 
 const WORDS = ".strip";
@@ -137,7 +137,7 @@ const reaches = (page, part, text) =>
 
 const labs = STORY_FOLDERS.map((folder) => ({ name: folder.pathname.split("/").at(-3), folder }));
 
-for (const { name, folder } of sampleOf(labs, 3, ["system"])) {
+for (const { name, folder } of sampleOf(labs, 3, ["system", "raft"])) {
   test(`the viewer tells stories as the whole page does: ${name}`, async () => {
     const steps = await stepsIn(folder);
     assert.ok(steps.length > 0);
@@ -152,13 +152,13 @@ for (const { name, folder } of sampleOf(labs, 3, ["system"])) {
     });
     await withOwnPage(visitor, async (page) => {
       const release = await hold(page, LAZY_UI);
-      for (const { link, words, picture, hasMetrics } of steps) {
+      for (const { link, words, picture, isLate } of steps) {
         await page.goto(site.url + link);
         await reaches(page, WORDS, words);
-        // The lazy UI draws the metrics. Until it has loaded, the lab's picture stands in for them.
-        await (hasMetrics ? page.locator(".picture > .room .stage").waitFor() : reaches(page, PICTURE, picture));
+        // The lazy UI draws metrics and close-ups. Until it has loaded, the lab's picture stands in for them.
+        await (isLate ? page.locator(".picture > .room .stage").waitFor() : reaches(page, PICTURE, picture));
       }
-      const last = steps.findLast(({ hasMetrics }) => hasMetrics);
+      const last = steps.findLast(({ isLate }) => isLate);
       if (!last) return;
       await page.goto(site.url + last.link);
       release();

@@ -109,7 +109,7 @@ const withContents = ({ html, headings }) => {
  */
 export const documents = (root, frame) => {
   const [all, own, runs] = [protocols(root), published(root), firings(root)];
-  const [excerpts, manual] = [allExcerpts(all), { root, places: new Map([...own, ...sources(all)]), repository: frame.repository }];
+  const [excerpts, manual] = [allExcerpts(all), { root, places: new Map([[FIRST_PAGE, FIRST_PAGE], ...own, ...sources(all)]), repository: frame.repository }];
   /** @type {(page: string, key: string) => string | undefined} */
   const runOf = (page, key) => runs[key] && relative(page, `${FIRST_PAGE}#${runs[key].replaceAll("&", "&amp;")}`);
   /** @type {Map<string, string>} */
