@@ -180,7 +180,11 @@ fn footer(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
                 if !marking.inputs.is_empty() {
                     { button(page, "button", words::CLEAR, Action::Clear) }
                 }
-                { manual::link(language, tr!(language, "How marking works"), "homework.html#mark-an-exercise") }
+                { manual::link(
+                    language,
+                    tr!(language, "How marking works"),
+                    "homework.html#marking",
+                ) }
             </div>
         </footer>
     }
