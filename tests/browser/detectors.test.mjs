@@ -75,7 +75,7 @@ for (const [theme, width, height] of variants([["dark", 390, 844]], [["light", 1
 test("what other settings cost is found out while one watches, and can be stopped", () =>
   withPage({ width: 1440, height: 900 }, async (page) => {
     await load(page);
-    await showTab(page, "Figures");
+    await showTab(page, "Statistics");
     const panel = page.getByRole("tabpanel");
     // A worker that does not come is waited for, until nobody wants to.
     await page.route(/worker-.*wasm/, () => {});

@@ -230,7 +230,7 @@ export async function compareWith(page, name, value) {
 const SECTIONS = {
   state: { inspect: ["Inspect"], logs: ["Replicated log", "List", "Opinions"] },
   protocol: { events: ["Events"], rules: ["Rules"] },
-  results: { checks: ["Checks"], clients: ["Clients", "Figures", "Shop"] },
+  results: { checks: ["Checks"], clients: ["Clients", "Statistics", "Shop"] },
   explore: { notes: ["Notes"], futures: ["Futures"] },
 };
 

@@ -270,7 +270,7 @@ test("on a laptop two branches and their figures stand beside each other, and th
     const [own, other] = [await box(page, ".scrubber"), await box(page, ".other .lanes")];
     assert.ok(own.y === other.y && own.x + own.width < other.x, "side by side");
     assert.ok((await box(page, ".stage")).height >= 240);
-    await showTab(page, "Figures");
+    await showTab(page, "Statistics");
     const written = () => page.locator(".beside tr", { hasText: "write-backs" }).locator("td").allInnerTexts();
     await page.locator(".beside .unlike").first().waitFor();
     const [here, there] = await written();

@@ -209,7 +209,7 @@ impl LabPage for BrokersPage {
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         Some(match tab {
             Tab::Logs => tr!(language, "List", context = "noun"),
-            Tab::Clients => tr!(language, "Figures", context = "metrics"),
+            Tab::Clients => tr!(language, "Statistics"),
             _ => language.tab(tab),
         })
     }

@@ -188,7 +188,7 @@ impl LabPage for DetectorsPage {
     fn tab(&self, language: Language, tab: Tab) -> Option<&'static str> {
         Some(match tab {
             Tab::Logs => tr!(language, "Opinions"),
-            Tab::Clients => tr!(language, "Figures", context = "metrics"),
+            Tab::Clients => tr!(language, "Statistics"),
             _ => language.tab(tab),
         })
     }

@@ -148,6 +148,10 @@ fn a_lesson_names_the_mistake_that_was_made() {
     let mut model = opened("problem=mesi-access&seed=8201");
     give(&mut model, Answer::from_iter([1, 5, 10, 12]));
     assert_says(&model, ".problem-lesson", "must be the only one. With your answer, n1 does not");
+
+    let mut model = opened("problem=mesi-access&seed=8201");
+    give(&mut model, Answer::from_iter([0, 4, 10, 12]));
+    assert_says(&model, ".problem-lesson", "a read takes no copy away");
 }
 
 #[test]

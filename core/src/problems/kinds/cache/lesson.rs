@@ -74,7 +74,17 @@ pub(super) fn of(dealt: &Dealt<Access>, given: Answer, language: impl Translator
     match script.fails("data_value") {
         true => Lesson::harm::<Access>(script, harm),
         false if case.is_write() => Lesson::like_bug("write_back_without_data", language),
-        false => Lesson::like_bug("owner_keeps_exclusive", language),
+        false if caches().any(|it| given[it.index()] == I && right[it.index()] != I) => {
+            Lesson::remark(say!(
+                language,
+                "Your answer is too cautious. It breaks nothing, but a read takes no copy away: \
+                 that would only cause another miss."
+            ))
+        }
+        false => Lesson::remark(say!(
+            language,
+            "Your answer does no harm here, but no rule gives these states."
+        )),
     }
 }
 
