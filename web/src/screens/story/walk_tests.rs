@@ -216,6 +216,7 @@ mod long {
     use super::*;
 
     #[test]
+    #[expect(clippy::print_stdout, reason = "a failure shows the last walk")]
     fn no_sentence_on_the_screen_is_untrue() {
         let seeds = if sample::is_long_sample() { SEEDS } else { 1 };
         // A long sample takes an hour, so it names each walk and stops at the first that fails.
