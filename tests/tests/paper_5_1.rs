@@ -45,7 +45,7 @@ fn two_servers_of_five_elect_nobody_and_commit_nothing() {
 
 /// A cluster without faults has one leader, and everybody else follows it.
 #[test]
-fn in_normal_operation_there_is_one_leader_and_all_others_follow() {
+fn a_healthy_cluster_has_one_leader() {
     let (mut cluster, leader) = Cluster::of_five(2);
     for _ in 0..1_000 {
         cluster.pass(5_000);
@@ -57,7 +57,7 @@ fn in_normal_operation_there_is_one_leader_and_all_others_follow() {
 
 /// A follower only answers. It never sends a request.
 #[test]
-fn followers_issue_no_requests_and_respond_to_those_of_leaders_and_candidates() {
+fn a_follower_only_ever_answers() {
     let (mut server, started) = TestServer::lucky(3, disk(1, None, &[1]), 1);
     assert_eq!(started.sent, []);
     let answers = server.tell(N2, append(1, (1, 1), &[1], 0));
@@ -114,7 +114,7 @@ fn a_client_that_is_refused_tries_another_server() {
 
 /// Each new term is the one before it plus 1.
 #[test]
-fn terms_are_numbered_with_consecutive_integers() {
+fn each_term_is_the_last_plus_one() {
     let mut server = TestServer::of(3);
     for term in 1..=5 {
         server.time_out(Timer::Election);
@@ -124,7 +124,7 @@ fn terms_are_numbered_with_consecutive_integers() {
 
 /// The first thing that happens in a term is that somebody campaigns.
 #[test]
-fn each_term_begins_with_an_election() {
+fn no_term_starts_without_a_campaign() {
     let mut server = TestServer::follower(3, 4, &[]);
     server.time_out(Timer::Election);
     assert_eq!(server.server().current_term(), 5);
@@ -169,7 +169,7 @@ fn after_a_split_vote_a_new_term_begins_with_a_new_election() {
 
 /// A server that was out of touch can jump over several terms.
 #[test]
-fn a_server_may_not_observe_entire_terms() {
+fn a_server_can_miss_whole_terms() {
     let mut server = TestServer::follower(5, 1, &[]);
     server.tell(N3, heartbeat(7, (0, 0), 0));
     assert_eq!((server.server().current_term(), server.server().leader()), (7, Some(N3)));
@@ -238,7 +238,7 @@ fn a_server_updates_its_term_to_a_larger_one() {
 
 /// A higher term ends a campaign or a leadership at once: the server becomes a follower.
 #[test]
-fn a_candidate_or_leader_whose_term_is_out_of_date_reverts_to_follower() {
+fn a_higher_term_makes_any_server_a_follower() {
     for message in newer(6) {
         for mut server in [TestServer::candidate(3, 5, &[]), TestServer::leader(3, 5, &[])] {
             let effects = server.tell(N2, message.clone());

@@ -32,7 +32,7 @@ fn no_election_while_heartbeats_come_and_one_when_they_stop() {
 
 /// A server starts as a follower: the first time, and after a crash, whatever it was.
 #[test]
-fn servers_start_up_as_followers() {
+fn a_new_server_is_a_follower() {
     let (server, started) = TestServer::lucky(3, disk(4, Some(N1), &[1, 4]), 1);
     assert_eq!(*server.server().role(), Role::Follower);
     assert!(started.delay_us(Timer::Election).is_some());
@@ -86,7 +86,7 @@ fn other_messages_do_not_set_the_election_timer_anew() {
 
 /// At each heartbeat interval, the leader sends every follower an empty `AppendEntries`.
 #[test]
-fn a_leader_sends_periodic_heartbeats_to_all_followers() {
+fn every_follower_gets_a_heartbeat_in_each_interval() {
     let (mut server, elected) = TestServer::elected(5, 2, &[1]);
     assert_eq!(elected.delay_us(Timer::Heartbeat), Some(HEARTBEAT_US));
     for _ in 0..3 {
@@ -109,7 +109,7 @@ fn a_follower_that_hears_nothing_begins_an_election() {
 
 /// A campaign moves the server to the next term, as a candidate.
 #[test]
-fn to_begin_an_election_a_follower_increments_its_term_and_becomes_a_candidate() {
+fn a_campaign_begins_the_next_term() {
     let mut server = TestServer::follower(3, 2, &[]);
     let effects = server.time_out(Timer::Election);
     assert_eq!(server.server().current_term(), 3);
@@ -393,7 +393,7 @@ fn election_timeouts_are_random_within_the_interval() {
 
 /// Usually one timer expires well before the others, and its server is elected unopposed.
 #[test]
-fn in_most_cases_a_single_server_times_out_and_wins() {
+fn the_first_timer_usually_decides_the_election() {
     // As in §9.3 a round trip is short beside the spread of the timeouts.
     let network = LinkSettings { delay_min_us: 500, delay_max_us: 2_000, ..Default::default() };
     let config = LabConfig { clients: 0, network, ..LabConfig::default() };
@@ -408,7 +408,7 @@ fn in_most_cases_a_single_server_times_out_and_wins() {
 
 /// Each campaign draws a new timeout, and the next campaign waits for it.
 #[test]
-fn a_candidate_restarts_its_election_timeout_at_the_start_of_each_election() {
+fn each_campaign_gets_a_new_timeout() {
     let mut server = TestServer::follower(3, 1, &[]);
     let mut delays = BTreeSet::new();
     for _ in 0..10 {

@@ -105,7 +105,7 @@ fn a_client_records_the_result_that_the_leader_returns() {
 /// The leader never gives up on a follower that lacks entries, whether it is down, slow or losing
 /// messages. An answer to the client does not end the retries.
 #[test]
-fn a_leader_retries_until_all_followers_store_all_entries() {
+fn no_follower_is_left_without_an_entry() {
     let (mut cluster, leader) = Cluster::of_five(5);
     let mut followers = [N1, N2, N3, N4, N5].into_iter().filter(|node| *node != leader);
     let (crashed, cut) = (followers.next().expect("four"), followers.next().expect("four"));
@@ -130,7 +130,7 @@ fn a_leader_retries_until_all_followers_store_all_entries() {
 /// The same rule, on the bench: twenty heartbeats without an answer, and it still tries; the
 /// answered client makes no difference.
 #[test]
-fn a_leader_retries_indefinitely_even_after_it_answered_the_client() {
+fn answering_the_client_does_not_end_the_retries() {
     let mut server = TestServer::leader(3, 1, &[]);
     server.tell(C1, request(1, put("x", "9")));
     assert_eq!(server.tell(N2, matched(1, 1)).to(C1).len(), 1);
@@ -268,7 +268,7 @@ fn an_entry_is_applied_once() {
 
 /// A committed entry is never lost, and every running server applies it sooner or later.
 #[test]
-fn committed_entries_are_executed_by_all_available_state_machines() {
+fn every_running_server_applies_a_committed_entry() {
     let (mut cluster, leader) = Cluster::of_five(6);
     cluster.ask_until_answered(C1, &put("x", "1"));
     cluster.act(Choice::Crash(leader));

@@ -204,7 +204,7 @@ fn a_refusal_because_of_the_term_lowers_nothing() {
 /// The leader goes back until the follower accepts. From that index on, the leader's entries
 /// replace the follower's.
 #[test]
-fn next_index_reaches_the_point_where_the_logs_match() {
+fn backing_up_stops_at_the_last_common_entry() {
     for log in FOLLOWERS {
         let mut leader = TestServer::leader(7, 8, LEADER);
         let mut follower = TestServer::follower(7, 7, log);
@@ -341,7 +341,7 @@ fn a_leader_has_one_batch_at_a_time_on_its_way_to_a_follower() {
 
 /// While a server leads, its log only grows.
 #[test]
-fn a_leader_never_overwrites_or_deletes_entries_in_its_own_log() {
+fn a_leaders_log_only_grows() {
     let mut server = TestServer::leader(3, 5, &[1, 4, 4]);
     let attempts = [
         append(5, (0, 0), &[5], 0),

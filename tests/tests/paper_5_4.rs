@@ -19,7 +19,7 @@ use lockstep_tests::server::TestServer;
 /// §5.4.1: a leader never takes entries from others. Nothing but `AppendEntries` carries them, and
 /// only a leader sends that.
 #[test]
-fn entries_flow_only_from_leaders_to_followers() {
+fn only_a_leader_sends_entries() {
     let carries = |message: &Message| matches!(message, Message::AppendEntries { .. });
     let mut follower = TestServer::follower(3, 2, &[1, 1, 2]);
     let mut sent = follower.tell(N2, request_vote(3, (2, 3))).sent;
@@ -90,7 +90,7 @@ fn votes(log: &[Term], last: (Term, u64)) -> bool {
 
 /// §5.4.1: a candidate whose log is behind the voter's gets no vote.
 #[test]
-fn a_voter_denies_its_vote_if_its_own_log_is_more_up_to_date() {
+fn a_candidate_whose_log_is_behind_gets_no_vote() {
     assert!(!votes(&[1], (0, 0)));
     assert!(votes(&[], (0, 0)));
     assert!(votes(&[], (1, 1)));
@@ -149,7 +149,7 @@ fn a_later_leader_finishes_replicating_an_entry() {
 
 /// §5.4.2: for an inherited entry, a majority of copies is not enough to commit.
 #[test]
-fn entries_of_previous_terms_are_not_committed_by_counting_replicas() {
+fn a_majority_alone_does_not_commit_an_old_entry() {
     let mut server = TestServer::leader(5, 4, &[1, 2]);
     for follower in [N2, N3, N4, N5] {
         server.tell(follower, matched(4, 2));

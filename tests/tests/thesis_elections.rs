@@ -283,7 +283,7 @@ fn followers_discard_the_leaders_identity_with_its_term() {
 /// §4.2.3: for the shortest election timeout after it hears from the leader, a server gives a
 /// candidate no vote and keeps its own term. We let it answer.
 #[test]
-fn a_server_that_hears_from_a_leader_does_not_update_its_term_or_grant_its_vote() {
+fn a_server_that_hears_a_leader_ignores_candidates() {
     for message in [heartbeat(2, (1, 1), 0), append(2, (1, 1), &[2], 0), append(2, (9, 9), &[9], 0)]
     {
         let mut server = TestServer::follower(3, 2, &[1]).with(Setting::CheckQuorum, 1);

@@ -57,7 +57,7 @@ fn a_command_that_was_executed_is_answered_at_once_and_as_before() {
 /// Of several entries for one command, the first runs and the others are skipped: also where both
 /// are in the log before either is applied.
 #[test]
-fn a_command_takes_effect_with_its_first_appearance_in_the_log() {
+fn of_two_copies_in_the_log_the_first_is_executed() {
     let mut server = leader(1);
     server.tell(C1, request(1, swap()));
     server.tell(C1, request(1, swap()));

@@ -48,7 +48,7 @@ fn snapshot_sent(effects: &Effects, node: NodeId) -> Option<Index> {
 
 /// A server saves its state to disk, and drops the entries that led to that state.
 #[test]
-fn the_state_is_written_and_the_log_up_to_that_point_discarded() {
+fn a_snapshot_replaces_the_entries_that_it_covers() {
     let log = [1, 1, 2, 2, 2];
     let mut server = TestServer::follower(3, 2, &log).with(Setting::SnapshotEvery, 3);
     for commit in [2, 3] {
