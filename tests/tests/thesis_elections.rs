@@ -71,8 +71,8 @@ fn a_candidate_increments_its_term_only_if_a_majority_would_vote_for_it() {
     assert!(server.server().is_leader());
 }
 
-/// The same rule: who only asks, asks again as long as it has no answer, and begins anew with
-/// the next timeout, in the same term.
+/// The same rule: a pre-candidate repeats an unanswered request, and starts again at its next
+/// timeout, in the same term.
 #[test]
 fn a_question_without_an_answer_is_asked_again() {
     let mut server = TestServer::follower(3, 2, &[1]).with(Setting::PreVote, 1);

@@ -351,8 +351,8 @@ fn a_leader_that_hands_over_uses_no_lease() {
     assert_eq!(answer(&server.tell(N2, matched_in(round(&asked, N2), 2, 2))), Some("1@1"));
 }
 
-/// §6.4.1: a lease is only as good as the clocks, and with bad ones a read can be stale. A timer
-/// that is fired early is such a clock: a server that still hears from the leader campaigns while
+/// §6.4.1: a lease is only as good as the clocks, and with bad ones a read can be stale. An
+/// early timeout acts like a fast clock: a server that still hears from the leader campaigns while
 /// the lease is valid. This does not count as a failed check.
 #[test]
 fn a_timer_that_runs_out_early_is_a_clock_that_cannot_be_trusted() {

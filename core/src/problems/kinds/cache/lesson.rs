@@ -88,8 +88,8 @@ pub(super) fn of(dealt: &Dealt<Access>, given: Answer, language: impl Translator
     }
 }
 
-/// Returns the run after the access, in which the caches have the `given` states. Only the cache
-/// that has made the access knows its value.
+/// Returns the run after the access, in which the caches have the `given` states. Only the reader
+/// or writer gets the newest value.
 fn played(dealt: &Dealt<Access>, (right, given): (States, States)) -> Script {
     let mut script = dealt.script.copy();
     let [old, new] = [&dealt.script.frozen(), &script].map(last_written);
