@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::show::{Part, Picture, SavedScreen, Show};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
@@ -118,6 +119,21 @@ fn every_lab_draws_each_of_its_pictures_without_any_part() {
             assert!(sizes[1] < sizes[0], "{lab:?} {picture:?}: {sizes:?}");
         }
     }
+}
+
+#[test]
+fn the_order_of_accesses_keeps_both_reads_of_a_lost_update() {
+    let story = Story::ALL.into_iter().find(|it| it.name() == "exam-not-two-phase");
+    let mut scenario = story.unwrap().in_english();
+    let show = Show { picture: Some(Picture::Schedule), ..Show::default() };
+    scenario.captions.iter_mut().for_each(|it| it.show = Some(Box::new(show.clone())));
+    let mut model = visited(&scenario.encode());
+    does(&mut model, Action::Story(To(1)));
+    let texts = Rendered::of(&model).texts(".stage text");
+    let count = |text| texts.iter().filter(|it| it.contains(text)).count();
+    // c2 reads again under its exclusive lock.
+    let counts = ["under a shared lock", "reads stock = 0", "writes stock = 1"].map(count);
+    assert_eq!(counts, [2, 3, 2], "{texts:?}");
 }
 
 #[test]

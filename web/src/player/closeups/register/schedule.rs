@@ -16,11 +16,12 @@ use crate::shared::words::{say, tr};
 
 pub(super) const CLOSEUP: Closeup = Closeup { height: |_| 0.0, places, draw };
 
-/// The distance from the top to the first access, and that between two.
+/// The distance from the top to the first grant, and the height that the grants share.
 const HEAD: f64 = 56.0;
-const PITCH: f64 = 56.0;
-/// The most accesses that are drawn.
-const MAX_ROWS: usize = 4;
+const ROOM: f64 = 224.0;
+/// The height of a grant without its accesses, and that of an access.
+const FRAME: f64 = 28.0;
+const LINE: f64 = 22.0;
 
 /// Returns the part of the sheet that the arrow of time leaves to the clients.
 fn columns(area: Area) -> Area {
@@ -39,23 +40,34 @@ fn places(run: &Run, area: Area) -> Vec<Body> {
     run.session.names().nodes().map(|(node, _)| place(node).unwrap_or(OFF_STAGE)).collect()
 }
 
+fn is_one_grant(one: &Accessed, other: &Accessed) -> bool {
+    (one.owner, one.access.token) == (other.owner, other.access.token)
+}
+
+fn height(grant: &[Accessed]) -> f64 {
+    grant.iter().fold(FRAME, |height, _| height + LINE)
+}
+
+/// Returns as many of the latest accesses as fit.
+fn fitting(mut accesses: &[Accessed]) -> &[Accessed] {
+    while accesses.chunk_by(is_one_grant).map(height).sum::<f64>() > ROOM {
+        accesses = &accesses[1..];
+    }
+    accesses
+}
+
 fn draw(sheet: &Sheet<'_>) -> Vec<Item> {
     let Sheet { run, language, area, is_asking, .. } = *sheet;
     let Some(locks) = run.scene.view.locks() else { return Vec::new() };
-    let all = &locks.vault.latest;
-    let shown = &all[all.len().saturating_sub(MAX_ROWS)..];
+    let shown = fitting(&locks.vault.latest);
     let clients = locks.clients.iter();
     let clients = clients.map(|it| sheet.disc(it.node, Outage::of(it.up, it.paused), None));
     let time = |down: f64| Point::new(area.left + 7.0, area.top + down);
-    let mut parts = vec![list(clients), arrow("quiet", time(HEAD), time(HEAD + 4.0 * PITCH))];
+    let mut parts = vec![list(clients), arrow("quiet", time(HEAD), time(HEAD + ROOM))];
     let mut top = HEAD;
-    let is_one_grant = |one: &Accessed, other: &Accessed| {
-        (one.owner, one.access.token) == (other.owner, other.access.token)
-    };
     for accesses in shown.chunk_by(is_one_grant) {
-        let height = PITCH * f64::from(u8::try_from(accesses.len()).unwrap_or(0));
-        parts.extend(grant(sheet, accesses, band(columns(area), top, height)));
-        top += height;
+        parts.extend(grant(sheet, accesses, band(columns(area), top, height(accesses))));
+        top += height(accesses);
     }
     let resource = shown.last().map(|it| &*it.access.resource);
     let shelf = locks.vault.shelves.iter().find(|it| Some(&*it.resource) == resource);
@@ -65,7 +77,7 @@ fn draw(sheet: &Sheet<'_>) -> Vec<Item> {
             0 => ("", format!("{name} = {value}")),
             _ => ("bad", say!(language, "✕ {name} = {value} after {writes} additions")),
         };
-        write(class, band(area, HEAD + 4.0 * PITCH + 6.0, 20.0), Font::BOLD.sized(15.0), &[&said])
+        write(class, band(area, HEAD + ROOM + 6.0, 20.0), Font::BOLD.sized(15.0), &[&said])
     }));
     parts
 }
@@ -91,10 +103,10 @@ fn grant(sheet: &Sheet<'_>, accesses: &[Accessed], row: Area) -> Option<Item> {
             }
             _ => (say!(language, "is refused by the store"), "✕".to_owned()),
         };
-        let area = band(area.inset(3.0, 0.0), 24.0 + PITCH * f64::from(nth), 20.0);
+        let area = band(area.inset(3.0, 0.0), 21.0 + LINE * f64::from(nth), 20.0);
         write("", area, Font::BOLD.sized(15.0), &[&long, &short])
     };
-    let title = band(area.inset(3.0, 0.0), 5.0, 16.0);
+    let title = band(area.inset(3.0, 0.0), 4.0, 16.0);
     let parts = [
         group("frame", [rect("", area, 8.0).role(Role::Hollow)]),
         write("tinted", title, Font::PLAIN.sized(13.0), &[long, short]),
