@@ -277,20 +277,26 @@ mod long {
         }
     }
 
+    const CAUTIOUS: &str = "Your answer is too cautious. It breaks nothing, but";
+
     fn does_harm(kind: Kind, seed: u64, given: Answer) -> bool {
         let lesson = Address { kind, seed }.deal(Some(given), English).lesson.unwrap();
         matches!(lesson.sequel, Some(Sequel::Harm(run)) if !run.expect.is_empty())
     }
 
     #[test]
-    fn every_answer_with_an_owner_beside_another_copy_is_played() {
+    fn every_answer_with_an_owner_beside_another_copy_or_with_a_copy_too_many_is_played() {
         for seed in (0..sample::runs(24)).chain([8201]) {
+            let right = deal(Kind::MesiAccess, seed).right;
             // I, S, E and M are 0 to 3.
             for states in (0..64_u8).map(|it| [it / 16, it / 4 % 4, it % 4]) {
-                if states.iter().any(|it| *it >= 2)
-                    && states.iter().filter(|it| **it > 0).count() > 1
-                {
-                    let given = (0..).zip(states).map(|(node, it)| 4 * node + it).collect();
+                let has_rival = states.iter().any(|it| *it >= 2)
+                    && states.iter().filter(|it| **it > 0).count() > 1;
+                let given: Answer = (0..).zip(states).map(|(node, it)| 4 * node + it).collect();
+                let mut wrong = given.minus(right).picks().peekable();
+                // Every wrong state is a copy in a cache that should have none.
+                let has_extra = wrong.peek().is_some() && wrong.all(|it| right.has(it / 4 * 4));
+                if has_rival || has_extra {
                     assert!(does_harm(Kind::MesiAccess, seed, given), "{seed}: {states:?}");
                 }
             }
@@ -353,7 +359,7 @@ mod long {
                                 "{bug}"
                             );
                         }
-                        None => assert!(!lesson.remark.is_empty()),
+                        None => assert!(lesson.remark.starts_with(CAUTIOUS), "{kind:?} {seed}"),
                     }
                 }
             }

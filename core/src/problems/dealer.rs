@@ -114,8 +114,13 @@ impl Lesson {
         Self { remark, sequel: Some(Sequel::Bug(bug)) }
     }
 
-    /// Returns a lesson without a run.
-    pub(super) const fn remark(remark: String) -> Self {
+    /// Returns the lesson of an answer that is only too cautious, so that no run can go wrong.
+    pub(super) const fn cautious(remark: String) -> Self {
         Self { remark, sequel: None }
+    }
+
+    /// Puts a sentence that names the mistake before the remark.
+    pub(super) fn after(self, mistake: String, language: impl Translator) -> Self {
+        Self { remark: language.sentences(&[mistake, self.remark]), ..self }
     }
 }

@@ -76,9 +76,9 @@ pub struct Answer(pub u32);
 /// The consequence of a wrong answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lesson {
-    /// One or two sentences on it.
+    /// A few sentences on it.
     pub remark: String,
-    /// The run that shows it.
+    /// The run that shows it. Only an answer that is too cautious has none.
     pub sequel: Option<Sequel>,
 }
 

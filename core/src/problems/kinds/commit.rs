@@ -220,7 +220,7 @@ impl Dealer for Doubt {
     fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
         let (plan, given) = (dealt.facts.plan, given.picks().next().unwrap_or(WAIT));
         if given >= WAIT {
-            return Lesson::remark(say!(
+            return Lesson::cautious(say!(
                 language,
                 "Your answer is too cautious. It breaks nothing, but the account stays locked \
                  until the coordinator is back."

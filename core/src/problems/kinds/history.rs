@@ -212,8 +212,8 @@ impl Dealer for History {
             },
             setting: say!(
                 language,
-                "At first, x = 1. A to D are reads of x, with their results. To be linearizable, \
-                 each request must take effect at one instant of its bar."
+                "At first, x = 1. A to D are reads of x, in the order in which they end. To be \
+                 linearizable, each request must take effect at one instant of its bar."
             ),
             question: say!(language, "Going from A to D, tap the first read that cannot."),
             picks: picks
@@ -232,17 +232,19 @@ impl Dealer for History {
     }
 
     fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
-        if given.has(NONE) {
-            let remark = say!(language, "Another run shows how a read can return an old value.");
-            return Lesson { remark, ..Lesson::like_bug("read_without_quorum", language) };
-        }
-        Lesson::remark(match given > dealt.right {
-            true => say!(language, "An earlier read is already impossible."),
-            false => say!(
+        if given < dealt.right {
+            return Lesson::cautious(say!(
                 language,
-                "The read that you have tapped is possible: a request may take effect at any \
-                 instant of its bar."
-            ),
-        })
+                "Your answer is too cautious. It breaks nothing, but that read is possible: a \
+                 request may take effect at any instant of its bar."
+            ));
+        }
+        let lesson = Lesson::like_bug("read_without_quorum", language);
+        match given.has(NONE) {
+            true => lesson.after(say!(language, "You have let a stale read pass."), language),
+            false => {
+                lesson.after(say!(language, "An earlier read is already impossible."), language)
+            }
+        }
     }
 }

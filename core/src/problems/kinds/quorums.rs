@@ -161,9 +161,10 @@ impl Dealer for Replicas {
         let Some((quorum, value)) = reads.iter().find(|it| !given.has(it.1)) else {
             let pick = given.minus(*right).picks().next().unwrap_or(0).min(2);
             let value = VALUES[usize::from(pick)];
-            return Lesson::remark(say!(
+            return Lesson::cautious(say!(
                 language,
-                "Any {r} replicas include one with a higher version than that of {value}.",
+                "Your answer is too cautious. It breaks nothing, but any {r} replicas include one \
+                 with a higher version than that of {value}.",
                 r,
                 value
             ));

@@ -143,7 +143,15 @@ fn the_run_of_an_answered_problem_does_not_ask_again() {
 fn a_lesson_names_the_mistake_that_was_made() {
     let mut model = opened("problem=raft-append&seed=8201");
     give(&mut model, Answer::of(2));
-    assert_says(&model, ".problem-lesson", "They must go too.");
+    assert_says(&model, ".problem-lesson", "and must go. Your answer does no visible harm here");
+    watch(&mut model);
+    assert_says(&model, "#sentence", "accept a new entry only if the previous entry matches");
+
+    let mut model = opened("problem=mesi-access&seed=8201");
+    let states = posed(&model).deal.right.picks().take(3).collect();
+    give(&mut model, states);
+    assert_says(&model, ".problem-lesson", "Your states are right, but they need GetS.");
+    assert_says(&model, ".practice-ways", "See what goes wrong");
 
     let mut model = opened("problem=mesi-access&seed=8201");
     give(&mut model, Answer::from_iter([1, 5, 10, 12]));

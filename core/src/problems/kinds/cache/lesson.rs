@@ -1,8 +1,8 @@
-//! The harm of wrong states: a stale copy, or a write that is never written back.
+//! The harm of a wrong answer: a stale copy, or a write that is never written back.
 
 use lockstep_words::{Translator, say};
 
-use super::{Access, COUNT, Case, E, I, M, S, States, X, access, picks, states};
+use super::{Access, COUNT, E, FIRST_MESSAGE, I, M, MESSAGES, S, States, X, access, states};
 use crate::lab::Choice;
 use crate::lab::machine::Ask;
 use crate::labs::cache::protocol::operation::Operation;
@@ -16,19 +16,18 @@ use crate::sim::process::NodeId;
 const DECISIONS: [Decision; 4] =
     [Decision::Invalid, Decision::Shared, Decision::Exclusive, Decision::Modified];
 
+/// For each of the [`MESSAGES`], a bug whose story shows what happens without it.
+const OMISSIONS: [&str; 4] =
+    ["invalidation_ignored", "shared_written", "memory_read_while_owned", "sharer_forgotten"];
+
 /// Finds out what a wrong answer does.
 pub(super) fn of(dealt: &Dealt<Access>, given: Answer, language: impl Translator) -> Lesson {
     let Access { node, case, .. } = dealt.facts;
+    let missing = dealt.right.minus(given);
     let given = [0, 1, 2].map(|nth| (I..=M).find(|it| given.has(4 * nth + it)).unwrap_or(I));
     let right = states(&dealt.script).unwrap_or(given);
-    if picks(given, []).minus(dealt.right) == Answer::NONE {
-        return Lesson::remark(say!(language, "Your states are right, but not your messages."));
-    }
-    if case == Case::LoneRead && given.map(|it| if it == S { E } else { it }) == right {
-        return Lesson::remark(say!(
-            language,
-            "Your answer is too cautious. It breaks nothing, but a write would then need a message."
-        ));
+    if given == right {
+        return of_messages(missing, language);
     }
     let mut script = played(dealt, (right, given));
     script.say(say!(language, "Suppose that the copies get the states that you have tapped."));
@@ -36,24 +35,18 @@ pub(super) fn of(dealt: &Dealt<Access>, given: Answer, language: impl Translator
     let owner = caches().find(|it| given[it.index()] >= E);
     let writer = owner.or(case.is_write().then_some(node));
     let reader = caches().find(|it| Some(*it) != writer && given[it.index()] != I);
-    let harm = match (writer, reader) {
-        (Some(writer), Some(reader)) => {
-            let mut sentences = Vec::new();
-            if owner.is_some() {
-                sentences
-                    .push(say!(language, "An Exclusive or Modified copy must be the only one."));
-                access(&mut script, writer, true);
-            }
-            access(&mut script, reader, false);
-            let [writer, reader] = [writer, reader].map(|it| script.name(it));
-            sentences.push(say!(
-                language,
-                "With your answer, {reader} does not hear of the write by {writer}, and reads the \
-                 old value.",
-                reader,
-                writer
-            ));
-            language.sentences(&sentences)
+    let unlisted = caches().find(|it| given[it.index()] != I && right[it.index()] == I);
+    let unasked = say!(language, "Only a cache that asks gets a copy.");
+    let harm = match (writer.zip(reader), unlisted) {
+        (Some((writer, reader)), _) if owner.is_some() => {
+            access(&mut script, writer, true);
+            let rule = say!(language, "An Exclusive or Modified copy must be the only one.");
+            language.sentences(&[rule, stale_read(&mut script, writer, reader, language)])
+        }
+        (Some((writer, reader)), _) => stale_read(&mut script, writer, reader, language),
+        (None, Some(reader)) if !case.is_write() => {
+            access(&mut script, node, true);
+            language.sentences(&[unasked.clone(), stale_read(&mut script, node, reader, language)])
         }
         _ if case.is_write() && given[node.index()] != M => {
             let reader = NodeId((node.0 + 1) % COUNT);
@@ -74,18 +67,58 @@ pub(super) fn of(dealt: &Dealt<Access>, given: Answer, language: impl Translator
     match script.fails("data_value") {
         true => Lesson::harm::<Access>(script, harm),
         false if case.is_write() => Lesson::like_bug("write_back_without_data", language),
+        false if unlisted.is_some() => {
+            Lesson::like_bug("sharer_forgotten", language).after(unasked, language)
+        }
         false if caches().any(|it| given[it.index()] == I && right[it.index()] != I) => {
-            Lesson::remark(say!(
+            Lesson::cautious(say!(
                 language,
                 "Your answer is too cautious. It breaks nothing, but a read takes no copy away: \
                  that would only cause another miss."
             ))
         }
-        false => Lesson::remark(say!(
+        // What is left is a lone reader's copy, as Shared or as Modified.
+        false if given[node.index()] == S => Lesson::cautious(say!(
             language,
-            "Your answer does no harm here, but no rule gives these states."
+            "Your answer is too cautious. It breaks nothing, but a write would then need a message."
+        )),
+        false => Lesson::cautious(say!(
+            language,
+            "Your answer is too cautious. It breaks nothing, but a Modified copy would be written \
+             back although nobody has changed it."
         )),
     }
+}
+
+/// Returns the lesson of right states with wrong messages, of which some may be `missing`.
+fn of_messages(missing: Answer, language: impl Translator) -> Lesson {
+    let Some(nth) = missing.picks().find_map(|it| it.checked_sub(FIRST_MESSAGE)) else {
+        return Lesson::cautious(say!(
+            language,
+            "Your answer is too cautious. It breaks nothing, but these states need fewer messages."
+        ));
+    };
+    let (message, bug) = (MESSAGES[usize::from(nth)], OMISSIONS[usize::from(nth)]);
+    let mistake = say!(language, "Your states are right, but they need {message}.", message);
+    Lesson::like_bug(bug, language).after(mistake, language)
+}
+
+/// Lets a cache read after another's write, and describes the harm if it gets the old value.
+fn stale_read(
+    script: &mut Script,
+    writer: NodeId,
+    reader: NodeId,
+    language: impl Translator,
+) -> String {
+    access(script, reader, false);
+    let [writer, reader] = [writer, reader].map(|it| script.name(it));
+    say!(
+        language,
+        "With your answer, {reader} does not hear of the write by {writer}, and reads the old \
+         value.",
+        reader,
+        writer
+    )
 }
 
 /// Returns the run after the access, in which the caches have the `given` states. Only the reader

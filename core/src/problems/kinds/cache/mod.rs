@@ -234,8 +234,8 @@ impl Dealer for Access {
         };
         let key = say!(
             language,
-            "The states are Invalid, Shared, Exclusive and Modified. Fwd is a forwarded request, \
-             and Inv an invalidation."
+            "The states are Invalid, Shared, Exclusive and Modified. GetS asks to read, GetM to \
+             write. Fwd is a forwarded request, and Inv an invalidation."
         );
         Sheet {
             board: Board { columns: 5, rows: rows.collect() },

@@ -233,7 +233,7 @@ impl Dealer for Table {
             return Lesson::harm::<Self>(script, harm);
         }
         if !right.has(DEADLOCK) {
-            return Lesson::remark(say!(
+            return Lesson::cautious(say!(
                 language,
                 "Your answer is too cautious. It breaks nothing, but a client waits or is aborted \
                  for no reason."

@@ -207,41 +207,42 @@ impl Dealer for Append {
     fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
         let Dealt { facts: facts @ Self { message, .. }, right, .. } = dealt;
         if given.has(REFUSES) {
-            return Lesson::remark(say!(
+            return Lesson::cautious(say!(
                 language,
                 "Your answer is too cautious. It breaks nothing, but a follower that refuses a \
                  matching message never catches up."
             ));
         }
-        if facts.leaves_gap(given) {
-            return Lesson::remark(say!(
-                language,
-                "Your answer would leave a gap in the log. An entry can go only with all after it."
-            ));
-        }
         let (mut script, follower) = (dealt.script.frozen(), dealt.script.name(message.to));
-        script.say(say!(
-            language,
-            "Suppose that {follower} does what you have answered.",
-            follower
-        ));
+        let mut supposed =
+            vec![say!(language, "Suppose that {follower} does what you have answered.", follower)];
+        let has_gap = facts.leaves_gap(given);
+        supposed.extend(has_gap.then(|| say!(language, "Its log then ends at the gap.")));
+        script.say(language.sentences(&supposed));
         script.overrule(message.to, Decision::Accept, given.0);
         script.act(Choice::Deliver(*message));
         script.settle();
-        let keeps_too_much = right.has(REFUSES) || given.minus(*right) == Answer::NONE;
-        let bug = if keeps_too_much { "no_consistency_check" } else { "truncate_always" };
-        let keeps_tail = keeps_too_much && given.picks().next() == right.picks().next();
         let harm = divergence(script.copy(), *message, language)
             .or_else(|| later_loss::<Self>(&script, message.from, language));
-        match harm {
-            Some(harm) => harm,
-            None if keeps_tail => Lesson::remark(say!(
+        let keeps_too_much = right.has(REFUSES) || given.minus(*right) == Answer::NONE;
+        let bug = if keeps_too_much { "no_consistency_check" } else { "truncate_always" };
+        let mistake = if right.has(REFUSES) {
+            say!(
                 language,
-                "The entries after a conflict were appended to a wrong log, so the leader has none \
-                 of them. They must go too."
-            )),
-            None => Lesson::like_bug(bug, language),
-        }
+                "{follower} would accept a message that does not match its log.",
+                follower
+            )
+        } else if has_gap {
+            say!(language, "An entry can go only with all after it, or the log would have a gap.")
+        } else if keeps_too_much {
+            say!(
+                language,
+                "The first conflict and all entries after it belong to a wrong log, and must go."
+            )
+        } else {
+            say!(language, "{follower} would remove an entry that is in no conflict.", follower)
+        };
+        harm.unwrap_or_else(|| Lesson::like_bug(bug, language)).after(mistake, language)
     }
 }
 

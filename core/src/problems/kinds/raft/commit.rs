@@ -172,7 +172,7 @@ impl Dealer for Commit {
         let Dealt { facts, right, .. } = dealt;
         let (index, leader) = (given.picks().next().unwrap_or(0), dealt.script.name(facts.leader));
         if given < *right {
-            return Lesson::remark(say!(
+            return Lesson::cautious(say!(
                 language,
                 "Your answer is too cautious. It breaks nothing, but clients wait longer for their \
                  ok, and forever if a follower is down."

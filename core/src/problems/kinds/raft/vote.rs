@@ -102,7 +102,7 @@ impl Dealer for Vote {
 
     fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
         if given.minus(dealt.right) == Answer::NONE {
-            return Lesson::remark(say!(
+            return Lesson::cautious(say!(
                 language,
                 "Your answer is too cautious. It breaks nothing, but needless refusals can keep \
                  the cluster without a leader."

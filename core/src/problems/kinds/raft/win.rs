@@ -86,7 +86,7 @@ impl Dealer for Win {
     fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
         let mut losers = given.minus(dealt.right).picks().filter(|it| *it < COUNT).peekable();
         if losers.peek().is_none() {
-            return Lesson::remark(say!(
+            return Lesson::cautious(say!(
                 language,
                 "Your answer is too cautious. It breaks nothing, but if only the best log could \
                  win, one crash could stop the cluster."
