@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { RAFT_SECTIONS, choose, goToStep, leaveStory, open, settled, show, showSettings, showTab, withPage } from "./harness.mjs";
 import { STORIES, eachStep, measure, tell } from "./legibility.mjs";
-import { IS_ALL, sampleOf, variants } from "./sample.mjs";
+import { IS_ALL, sampleOf } from "./sample.mjs";
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
 
@@ -416,10 +416,10 @@ test("fields, lines and the text in drawings have enough contrast in both themes
   assertNoFaults(laptop, some(WALKS.story, WALKS.exercise, WALKS.editors), paleParts));
 
 for (const [window, walks] of [
-  [sized(640, 360), [WALKS.story, exerciseByHand, speedMenu]],
+  [sized(640, 360), [WALKS.story, WALKS.exercise, speedMenu]],
   [laptop, [exerciseByHand]],
   [sized(390, 664), [exerciseByHand]],
-  ...variants([], [[sized(320, 256), []]]),
+  [sized(320, 256), [WALKS.exercise]],
 ]) {
   test(`the focus is seen, and wide spacing cuts off no text (${window.width})`, () =>
     assertNoFaults(window, some(...walks), async (page) => [
