@@ -275,9 +275,19 @@ test("on a phone nothing scrolls sideways, targets are large, and the panel is a
     assert.equal(await page.locator(".panel-body").isVisible(), false);
   }));
 
+// Checks that a card's pinned line rests on the panel's edge, and scrolls to its own place. Until then it lies over another line, and
+// axe would measure only the rest of that one.
+async function unpinLine(page) {
+  for (const pinned of await page.locator(".rule-card .pinned").all()) {
+    const gap = await pinned.evaluate((line) => line.closest(".panel-body").getBoundingClientRect().bottom - line.getBoundingClientRect().bottom);
+    assert.ok(Math.abs(gap) < 1, `other lines show in the ${gap} px under the pinned one`);
+    await pinned.evaluate((line) => line.previousElementSibling.scrollIntoView());
+  }
+}
+
 for (const [name, options] of variants(
-  [["on a phone", phone]],
-  [["dark", { width: 1440, height: 900, theme: "dark" }], ["light", { width: 1440, height: 900 }]],
+  [["on a phone", phone], ["dark", { width: 1440, height: 900, theme: "dark" }]],
+  [["light", { width: 1440, height: 900 }]],
 )) {
   test(`in the middle of a run the page is accessible, ${name}`, () =>
     withPage(options, async (page) => {
@@ -288,6 +298,7 @@ for (const [name, options] of variants(
       await seek(page, 1.3);
       for (const name of RAFT_SECTIONS) {
         await showTab(page, name);
+        await unpinLine(page);
         await assertAccessible(page, ".panel");
       }
       await seek(page, 0.062);
