@@ -114,15 +114,18 @@ async function stepsIn(folder) {
     if (quiz) continue;
     const name = file.replace(".json", "");
     for (const [nth, { decided, possible, show }] of choices.flatMap((choice) => choice.say ?? []).entries()) {
-      if (!decided && !possible) steps.push({ name, nth, link: `#story=${name}&step=${nth + 1}`, isLate: show?.metric !== undefined || show?.picture === "logs" });
+      const isCloseup = show?.picture === "logs";
+      if (!decided && !possible) steps.push({ name, nth, link: `#story=${name}&step=${nth + 1}`, isCloseup, isLate: isCloseup || show?.metric !== undefined });
     }
   }
   if (IS_ALL) return steps;
-  const late = steps.filter(({ isLate }) => isLate).slice(0, 1);
+  // A first step has no beats.
+  const late = steps.filter(({ isLate, nth }) => isLate && nth > 0).slice(0, 1);
   return [...sampleOf(steps.filter(({ nth }) => nth === 1), 3 - late.length), ...late];
 }
 
 const WORDS = ".strip";
+const SENTENCE = "#sentence";
 const PICTURE = ".picture";
 
 // Runs in the page. Returns the text of a part. With `expected`, returns it only once it is that text.
@@ -147,14 +150,15 @@ for (const { name, folder } of sampleOf(labs, 3, ["system", "raft"])) {
         await page.evaluate((link) => globalThis.lockstep.open(link), step.link);
         await waitFor(page, () => !globalThis.lockstep.state().travelling);
         await settled(page);
-        [step.words, step.picture] = [await page.evaluate(textOf, [WORDS]), await page.evaluate(textOf, [PICTURE])];
+        [step.words, step.sentence, step.picture] = await Promise.all([WORDS, SENTENCE, PICTURE].map((part) => page.evaluate(textOf, [part])));
       }
     });
     await withOwnPage(visitor, async (page) => {
       const release = await hold(page, LAZY_UI);
-      for (const { link, words, picture, isLate } of steps) {
+      for (const { link, words, sentence, picture, isCloseup, isLate } of steps) {
         await page.goto(site.url + link);
-        await reaches(page, WORDS, words);
+        // A close-up has no messages, and so lacks the beats of the picture that stands in for it.
+        await (isCloseup ? reaches(page, SENTENCE, sentence) : reaches(page, WORDS, words));
         // The lazy UI draws metrics and close-ups. Until it has loaded, the lab's picture stands in for them.
         await (isLate ? page.locator(".picture > .room .stage").waitFor() : reaches(page, PICTURE, picture));
       }
@@ -163,6 +167,7 @@ for (const { name, folder } of sampleOf(labs, 3, ["system", "raft"])) {
       await page.goto(site.url + last.link);
       release();
       await reaches(page, PICTURE, last.picture);
+      await reaches(page, WORDS, last.words);
       await settled(page);
     });
   });
