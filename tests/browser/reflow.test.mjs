@@ -430,8 +430,8 @@ for (const [window, walks] of [
 
 test("at 400 % zoom an exercise can be read and checked", () => assertNoFaults(tiny, [throughExercises("place-five-servers")], tinyFaults));
 
-// A map with bars, a marked server that is down, a marked index of the log, and a bus.
-const COLOURED = ["far-leader", "empty-disk", "one-write", "cache-bus"];
+// A map with bars, a marked server that is down, a marked index of the log and of its close-up, and a bus.
+const COLOURED = ["far-leader", "empty-disk", "one-write", "log-repair", "cache-bus"];
 
 // A question about one layer of the whole system, whose picture is the highest.
 const HIGHEST = "system-tour-6c";
