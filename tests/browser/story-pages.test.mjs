@@ -56,7 +56,7 @@ function assertUnmoved(before, after, message) {
 }
 
 // Noto Sans is narrower than the font whose widths the build takes. DESK leaves the very room for which the build draws.
-for (const window of variants([{ ...DESK, width: 1920, height: 1080, font: "noto" }, DESK], [PHONE, { ...PHONE, width: 360, height: 740, font: "noto" }])) {
+for (const window of variants([{ ...DESK, width: 1920, height: 1080, font: "noto" }, DESK, { ...PHONE, width: 360, height: 740, font: "noto" }], [PHONE])) {
   test(`at ${window.width} × ${window.height}, the program takes over the guess and the focus, and moves nothing`, () =>
     withOwnPage(window, async (page) => {
       const release = await hold(page, isProgram);
