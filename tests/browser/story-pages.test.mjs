@@ -94,7 +94,7 @@ function watchSwap() {
 
 test("the build has drawn what the program draws in a browser", () =>
   withOwnPage(PHONE, async (page) => {
-    for (const { name } of sampleOf(PAGES.filter(({ name }) => name !== "system-demo"), 2, ["cache-bus", "queue-second-consumer", "system-tour-6b"])) {
+    for (const { name } of sampleOf(PAGES.filter(({ name }) => name !== "system-demo"), 4, ["cache-bus", "fatal-restart", "queue-second-consumer", "system-tour-6b"])) {
       const release = await hold(page, isProgram);
       await page.goto(`${pageOf(name, "zh/")}#step=2`);
       // A cache's token glides to its state.

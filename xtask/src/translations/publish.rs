@@ -58,6 +58,9 @@ const LATER: [&str; 23] = [
     "tuning",
 ];
 
+/// The files in those folders that have a button which a story offers.
+const OFFERED: [&str; 2] = ["web/src/tools/futures/form.rs", "web/src/tools/tuning/view/mod.rs"];
+
 /// Writes the folder `texts` into a staged page: a subfolder for each language, and `index.json`
 /// with the languages and parts. Wrong entries are left out.
 pub(crate) fn write(page: &Path) -> Result<()> {
@@ -134,6 +137,7 @@ fn part_of<'a>(
     let part_of_path = |path: &String| {
         let folders = Vec::from_iter(path.split('/'));
         match folders[..] {
+            _ if OFFERED.contains(&path.as_str()) => VIEWER,
             [_, "src", "labs", _, folder, ..]
             | [_, "src", "screens" | "tools" | "player", folder, ..]
                 if LATER.contains(&folder) =>
@@ -184,6 +188,8 @@ mod tests {
         assert_eq!(part("A three-way deadlock"), "locks");
         assert_eq!(part("Two candidates"), VIEWER);
         assert_eq!(part("The MESI table"), VIEWER);
+        assert_eq!(part("When did it go wrong?"), VIEWER);
+        assert_eq!(part("Find better settings"), VIEWER);
         assert_eq!(part("branch\u{4}No fencing"), VIEWER);
         assert_eq!(part("search terms\u{4}split vote, tie, randomized timeout"), REST);
         assert_eq!(part("Electing a leader"), VIEWER);
