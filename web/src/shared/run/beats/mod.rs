@@ -49,8 +49,8 @@ pub struct Beats {
     valid: Validity,
 }
 
-/// The revision of a session, its branch, and whether it is shown as a story.
-type Validity = (u64, usize, bool);
+/// The revision of a session, its branch, and whether it is shown as a story and as a close-up.
+type Validity = (u64, usize, bool, bool);
 
 /// One thing that a viewer can follow.
 #[derive(Clone, Debug)]
@@ -118,7 +118,8 @@ pub(crate) fn tone(index: usize) -> &'static str {
 }
 
 fn validity(run: &Run) -> Validity {
-    (run.session.revision(), run.session.current_branch(), run.is_told())
+    let is_closeup = run.scene.layout.closeup.is_some();
+    (run.session.revision(), run.session.current_branch(), run.is_told(), is_closeup)
 }
 
 impl Run {
