@@ -17,6 +17,7 @@ use std::{env, fs, io};
 
 use ferrocat_po::{PoItem, parse_po};
 use jsonc_parser::ast::Value;
+use jsonc_parser::common::Ranged;
 use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
 
 use crate::fingerprint::Fingerprint;
@@ -134,7 +135,7 @@ fn translated_fields<'a>(text: &str, catalogue: &'a Catalogue) -> Vec<Field<'a>>
                     && let Value::StringLit(english) = &field.value
                     && let Some((english, indonesian)) = catalogue.get_key_value(&*english.value)
                 {
-                    let (start, end) = (field.range.start, field.range.end);
+                    let (start, end) = (field.start(), field.end());
                     fields.push(Field { start, end, english, indonesian });
                 }
                 pending.extend(object.properties.into_iter().map(|field| field.value));

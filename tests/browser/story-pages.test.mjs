@@ -157,7 +157,7 @@ test("if the program never comes, the page says so and can still be read with th
 for (const { name, withBrowser, skip } of browsers) {
   test(`in ${name}, a reader who keeps tapping loses no step when the program arrives`, { skip }, () =>
     withHost(new Map(), async (host) => {
-      const { promise: released, resolve: release } = withResolvers();
+      const { promise: released, resolve: release } = Promise.withResolvers();
       host.broken = async (response) => {
         if (response.req.url.endsWith(".wasm")) await released;
         const file = await fetch(site.url + response.req.url.slice(1));
@@ -180,12 +180,6 @@ for (const { name, withBrowser, skip } of browsers) {
       });
     }),
   );
-}
-
-// Node 20 lacks Promise.withResolvers.
-function withResolvers() {
-  let resolve;
-  return { promise: new Promise((given) => (resolve = given)), resolve };
 }
 
 // Runs in the page. Taps Next up to the last step and each step down to the first, and records the step after each tap.

@@ -16,7 +16,7 @@ const SEED: u64 = 20_000;
 fn old_link(digest: u64) -> String {
     let engine = (0_u8, lockstep_core::scenario::ENGINE_VERSION);
     let facts = (engine, (1_u8, SEED), (18_u8, digest.to_le_bytes()));
-    let payload = postcard::to_allocvec(&(3_u8, facts)).expect("three facts");
+    let payload = postcard::to_vec(&(3_u8, facts)).expect("three facts");
     let mut checksum = Digest::new();
     checksum.word(payload.len() as u64);
     payload.iter().for_each(|byte| checksum.word(u64::from(*byte)));

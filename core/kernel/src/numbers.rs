@@ -129,7 +129,7 @@ mod tests {
         for (number, length) in
             [(0, 1), (127, 1), (128, 1), (254, 1), (255, 2), (300, 2), (u16::MAX, 4)]
         {
-            let written = postcard::to_allocvec(&Written(number, 7)).expect("memory");
+            let written = postcard::to_vec(&Written(number, 7)).expect("memory");
             assert_eq!(written.len(), length + 1, "{number}");
             assert_eq!(postcard::from_bytes(&written), Ok(Written(number, 7)));
         }

@@ -42,7 +42,7 @@ impl std::error::Error for WrongFile {}
 /// # Errors
 /// If `engine` is any other file.
 pub fn metered(engine: &[u8]) -> Result<Vec<u8>, WrongFile> {
-    if format!("{:x}", Sha256::digest(engine)) != SHA256 {
+    if base16ct::lower::encode_string(&Sha256::digest(engine)) != SHA256 {
         return Err(WrongFile);
     }
     Ok(rewritten(engine).expect("the pinned file is valid"))

@@ -5,6 +5,7 @@
 //! payload = one byte, the version 1, then a `Payload` in postcard's encoding
 //! ```
 
+use postcard::{DecodeError, DeserializerError};
 use serde::{Deserialize, Serialize};
 
 use super::{Caption, Comparison, Expectation, Fault, Script, Story};
@@ -86,7 +87,7 @@ impl Script {
         };
         let payload: Payload = match postcard::take_from_bytes(bytes) {
             Ok((payload, [])) => payload,
-            Ok(_) | Err(postcard::Error::DeserializeUnexpectedEnd) => {
+            Ok(_) | Err(DeserializerError::Decode(DecodeError::Pop(_))) => {
                 return Err(at_link(Wrong::Altered));
             }
             Err(_) => return Err(at_link(Wrong::Newer)),
@@ -115,7 +116,7 @@ impl Script {
             captions: captions.into_iter().map(caption).collect(),
             digests: digests.iter().map(|digest| digest.to_le_bytes()).collect(),
         };
-        let bytes = postcard::to_allocvec(&(VERSION, payload)).expect("a payload can be written");
+        let bytes = postcard::to_vec(&(VERSION, payload)).expect("a payload can be written");
         format!("{LINK_PREFIX}{}", written(&bytes))
     }
 }

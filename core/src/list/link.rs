@@ -82,7 +82,7 @@ impl List {
 
 /// Writes a payload as the code of a link.
 pub fn pack(kind: Kind, payload: &impl Serialize) -> String {
-    let body = postcard::to_allocvec(payload).expect("plain values can be written");
+    let body = postcard::to_vec(payload).expect("plain values can be written");
     written(&[&MARKER[..], &[kind as u8, VERSION], &body].concat())
 }
 

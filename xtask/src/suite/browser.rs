@@ -168,7 +168,7 @@ fn node(page: &Path) -> Result<Command> {
     Ok(tests)
 }
 
-/// Returns the files with these names, or all without names. Node 20 knows no patterns.
+/// Returns the files with these names, or all without names.
 ///
 /// A name may be given as `quiz`, `quiz.test.mjs` or `tests/browser/quiz.test.mjs`.
 pub(super) fn files(names: &[String]) -> Result<Vec<PathBuf>> {

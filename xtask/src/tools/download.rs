@@ -73,7 +73,7 @@ impl Release {
         let published = hash_in(&get(&hash_address)?);
         let published = published.with_context(|| format!("{hash_address} is no SHA-256 hash"))?;
         let bytes = get(&address)?;
-        let found = format!("{:x}", Sha256::digest(&bytes));
+        let found = base16ct::lower::encode_string(&Sha256::digest(&bytes));
         ensure!(found == published, "{address} has the hash {found}, and not {published}");
 
         let archive = folder.join("archive.tar.gz");
@@ -139,7 +139,7 @@ mod tests {
             capture(tar.current_dir(&folder).args(["-czf", "tool.tar.gz", "v1"])).unwrap();
             let hash = Sha256::digest(fs::read(folder.join("tool.tar.gz")).unwrap());
             let server = serve::in_background(&folder, "/").unwrap();
-            Self { folder, server, hash: format!("{hash:x}") }
+            Self { folder, server, hash: base16ct::lower::encode_string(&hash) }
         }
 
         fn publish(&self, hash_file: &str) {

@@ -8,8 +8,8 @@ use anyhow::{Context, Result, bail};
 use std::fs;
 use std::path::Path;
 
-/// The oldest Node that runs all packages: wasm-opt, ESLint and the browser's driver.
-const NODE: Version = Version(20, 19, 0);
+/// The oldest Node 26 that runs all packages.
+const NODE: Version = Version(26, 12, 1);
 
 /// Checks for Node and npm, and installs the packages in `node_modules/`.
 pub(super) fn packages() -> Result<()> {
@@ -49,8 +49,8 @@ fn packages_in(folder: &Path) -> Result<()> {
 fn help() -> &'static str {
     advice(
         "Run `brew install node`.",
-        "Run `sudo apt-get install npm`, then `sudo npm install --global node@22 npm@10`.",
-        "Install Node 22 and npm as your system has it.",
+        "Run `sudo apt-get install npm`, then `sudo npm install --global node@26 npm@11`.",
+        "Install Node 26 and npm as your system has it.",
     )
 }
 
@@ -74,6 +74,6 @@ mod tests {
         for range in ranges {
             assert!(range.split("||").any(admits_oldest_node), "{range}");
         }
-        assert!(!"^22.23.4 || >= 26.12.1".split("||").any(admits_oldest_node));
+        assert!(!"^22.23.4 || >= 27.1.0".split("||").any(admits_oldest_node));
     }
 }

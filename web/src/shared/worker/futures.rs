@@ -97,7 +97,7 @@ pub enum Shape {
 /// Encodes a question or a finding as text, to send between the page and the web worker.
 #[must_use]
 pub fn pack(value: &impl Serialize) -> String {
-    URL_SAFE_NO_PAD.encode(postcard::to_allocvec(value).expect("plain values can be written"))
+    URL_SAFE_NO_PAD.encode(postcard::to_vec(value).expect("plain values can be written"))
 }
 
 /// Decodes the result of [`pack`]. Returns `None` if the text is malformed.

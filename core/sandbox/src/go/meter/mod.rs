@@ -54,7 +54,7 @@ pub fn read(file: &[u8]) -> Result<Contents, Refusal> {
     let program = &file[..shape.program_bytes];
     Ok(Contents {
         metered: rewritten(program, &shape)?,
-        hash: format!("{:x}", Sha256::digest(program)),
+        hash: base16ct::lower::encode_string(&Sha256::digest(program)),
         program_bytes: program.len(),
         about: shape.about,
         run: shape.run,
