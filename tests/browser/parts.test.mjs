@@ -144,12 +144,14 @@ test("a shared run asks for all its files before the viewer has come", () =>
     await page.locator(".stage-card .system").first().waitFor();
   }));
 
-test("the first chunk is served as streams, which compress better than the module that they restore", async () => {
-  const [name] = /lockstep-web-[0-9a-f]+_bg\.wasm/.exec(await (await fetch(site.url)).text());
-  const file = await (await fetch(site.url + name)).arrayBuffer();
-  const module = fromStreams(file);
-  assert.ok(WebAssembly.validate(module));
-  assert.ok(gzipSync(file).length < 0.88 * gzipSync(module).length);
+test("the first chunk, the viewer and the laboratory are served as streams, which compress better than their modules", async () => {
+  const [stem] = /lockstep-web-[0-9a-f]+(?=_bg\.wasm)/.exec(await (await fetch(site.url)).text());
+  for (const [name, share] of [["bg", 0.88], ["split_viewer", 0.95], ["split_laboratory", 0.95]]) {
+    const file = await (await fetch(`${site.url}${stem}_${name}.wasm`)).arrayBuffer();
+    const module = fromStreams(file);
+    assert.ok(WebAssembly.validate(module), name);
+    assert.ok(gzipSync(file).length < share * gzipSync(module).length, name);
+  }
 });
 
 test("streams restore any pair of bytes in the code, even if an operand reaches past its end", () => {

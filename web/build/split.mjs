@@ -22,6 +22,8 @@ const PACKED_BYTES = 8_000;
 // The limit for a part that only these chunks need, since no link to a story or a protocol's run waits for them.
 const LATE_PACKED_BYTES = 1_000;
 const LATE = ["lazy_ui", "judge", "classroom", "comparison", "practice", "recordings", "code", "write", "go"];
+// The chunks whose files are rearranged like the first chunk's. A link waits for their download, which outlasts their compiling.
+const REARRANGED = ["viewer", "laboratory"];
 
 const staged = process.env.TRUNK_STAGING_DIR;
 const run = (program, ...options) =>
@@ -36,22 +38,22 @@ const withNumbers = (script, program) => {
   return [script, program].map((text) => text.replace(hashes, number));
 };
 
-// Rearranges the first chunk's file for compression (web/runtime/streams.js).
+// Rearranges a file for compression (web/runtime/streams.js).
 const rearrange = (file) => {
   const module = readFileSync(file);
   const code = sections(module).find(({ kind }) => kind === CODE).content;
   const codeStart = code.byteOffset - module.byteOffset;
   const streams = toStreams(module, codeStart, codeStart + code.length);
-  if (!module.equals(fromStreams(streams.buffer))) throw new Error("the first chunk cannot be restored from its streams");
+  if (!module.equals(fromStreams(streams.buffer))) throw new Error(`${file} cannot be restored from its streams`);
   writeFileSync(file, streams);
 };
 
-// Makes wasm-bindgen's script restore the first chunk before it compiles it.
+// Makes wasm-bindgen's script restore the first chunk before it compiles it, and export `readProgram` to the loader.
 const withRestoring = (script) => {
   const load = "__wbg_load(await module_or_path, imports)";
   if (!script.includes(load)) throw new Error(`the script of wasm-bindgen no longer calls ${load}`);
   const sources = ["pairs.js", "streams.js"].map((name) => readFileSync(new URL(`../runtime/${name}`, import.meta.url), "utf8"));
-  const streams = sources.join("").replace(/^export |^import .*/gm, "");
+  const streams = `${sources.join("").replace(/^export |^import .*/gm, "")}export { readProgram };`;
   return script.replace(load, "WebAssembly.instantiate(await readProgram(await module_or_path), imports)") + streams;
 };
 
@@ -102,7 +104,7 @@ try {
     if (!parted.includes(old)) throw new Error(`the loader of wasm-split has lost its place for ${by}`);
     parted = parted.replaceAll(old, by);
   };
-  replace(`from "./${PROGRAM}.js"`, `from "./${script}"`);
+  replace(`{ initSync } from "./${PROGRAM}.js"`, `{ initSync, readProgram } from "./${script}"`);
   replace('new URL("./', `new URL("./${stem}_`);
   replace("WebAssembly.instantiateStreaming(", "instantiate(");
   // The browser may paint, and listen to the person, between making a part and starting it.
@@ -126,10 +128,16 @@ try {
   parted = parted.replace(/(export const __wasm_split_load_(\w+) = [^]*?\n\s*, \[)/g, '$1() => loadPacked("$2"), ');
   // web/runtime/parts.js asks early for the files that an address is sure to need.
   replace("fetch(new URL(", "fetchPart(new URL(");
-  const filesOf = (...chunks) => {
+  const ownFilesOf = (chunks) => {
     const isNeeded = (name) => !small.includes(name) && usersOf(name).split(", ").some((user) => chunks.includes(user));
-    return JSON.stringify(apart.filter(isNeeded).map((name) => `${stem}_${name}`));
+    return apart.filter(isNeeded).map((name) => `${stem}_${name}`);
   };
+  for (const name of ownFilesOf(REARRANGED)) {
+    rearrange(join(staged, name));
+    const [entry] = parted.match(new RegExp(`${name}"[^]*?instantiate\\(`));
+    replace(entry, entry.replace("instantiate(", "instantiateRestored("));
+  }
+  const filesOf = (...chunks) => JSON.stringify(ownFilesOf(chunks));
   parted += `const OF_LINK = ${filesOf("outline", "viewer")};\n`;
   parted += `const OF_TOUR = ${filesOf("viewer", "locks", "cache", "brokers", "detectors", "system")};\n`;
   // Hosts compress what is called so.

@@ -1,5 +1,5 @@
 // How the parts of the program come. web/build/split.mjs puts this behind the loader that wasm-split writes, and lets that call it.
-/* global OF_LINK, OF_TOUR, lockstepAddress, makeLoad */
+/* global OF_LINK, OF_TOUR, lockstepAddress, makeLoad, readProgram */
 
 // Not every host says what a WebAssembly file is, which a browser asks for before it compiles one while it comes.
 export const instantiate = async (coming, imports) => {
@@ -7,6 +7,13 @@ export const instantiate = async (coming, imports) => {
   if (file.headers.get("Content-Type") === "application/wasm") return WebAssembly.instantiateStreaming(file, imports);
   return WebAssembly.instantiate(await file.arrayBuffer(), imports);
 };
+
+/**
+ * Instantiates a part whose file is rearranged into streams (web/runtime/streams.js).
+ * @param {Promise<Response>} coming
+ * @param {WebAssembly.Imports} imports
+ */
+export const instantiateRestored = async (coming, imports) => WebAssembly.instantiate(await readProgram(await coming), imports);
 
 // Loads one of the later style sheets (web/build/join-styles.mjs), and puts it before the last one.
 const fetchStyles = (name) => {

@@ -1,4 +1,4 @@
-// Rearranges the first chunk so that it compresses better, and restores it in the browser.
+// Rearranges the first chunk, the viewer and the laboratory so that they compress better, and restores them in the browser.
 //
 // WebAssembly code alternates between opcodes and their operands. With each kind of operand in a stream of its own, gzip and
 // Brotli find longer repeats and better codes. The rearranged file holds the length of each
@@ -7,7 +7,8 @@
 // The code is not parsed, which keeps restoring fast. A byte that only looks like an opcode, as in a function's header, sends
 // the next bytes to the wrong stream. That costs a little compression, and they are restored all the same.
 //
-// web/build/split.mjs calls `toStreams`, and appends both files to the program's script, which calls `readProgram`.
+// web/build/split.mjs calls `toStreams`, and appends both files to the program's script. That and web/runtime/parts.js call
+// `readProgram`.
 import { fromPairs, toPairs } from "./pairs.js";
 
 const [OPCODES, LOCALS, CALLS, INTEGERS, OFFSETS, LABELS, WIDE_INTEGERS, BEFORE_CODE, AFTER_CODE] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
@@ -87,7 +88,7 @@ export const fromStreams = (buffer) => {
 };
 
 /**
- * Reads the first chunk from the host's response.
+ * Reads a rearranged module from the host's response.
  * @param {Response} response
  * @returns {Promise<Uint8Array>}
  */
