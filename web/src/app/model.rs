@@ -149,6 +149,8 @@ pub struct PerRun {
     pub moves: Moves,
     /// The runs that changes of the configuration have replaced.
     pub versions: Option<Box<Versions>>,
+    /// The use that is chosen for the form of settings, once that has been filled in from this run.
+    pub settings_aim: Option<Pane>,
     pub steps: Steps,
     pub keys_at_result: Option<KeysAtResult>,
     /// The server that joins the cluster once a replay has reached the cursor.
@@ -185,6 +187,7 @@ impl PerRun {
             typed_log: None,
             moves: Moves::default(),
             versions: None,
+            settings_aim: None,
             steps: Steps::default(),
             keys_at_result: None,
             joining: None,

@@ -31,7 +31,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::ShowMe => steps::show_me::begin(model),
         Action::Member(node) => Some(members::toggle(model, node)),
         Action::Aim(pane) => {
-            model.dialog = Some(Dialog::Settings(pane));
+            (model.dialog, model.per_run.settings_aim) = (Some(Dialog::Settings(pane)), Some(pane));
             None
         }
         Action::Compare => edit(model)
@@ -84,17 +84,22 @@ pub(crate) fn close(model: &mut Model) {
     }
 }
 
-/// Opens the panel at a pane. The form keeps what has been typed while the user looks at the
-/// comparisons. The search takes long enough for another run to be opened.
+/// Opens the panel at a pane. The form keeps its values and their use while the user looks at other
+/// panes, unless another run has been opened meanwhile.
 pub(crate) fn show(model: &mut Model, pane: Pane) -> Vec<Effect> {
     if !matches!(model.dialog, Some(Dialog::Settings(_))) {
         model.resumes_after_settings = autoplay::plays_on(model);
+        model.per_run.settings_aim = None;
     }
     model.run.player.pause();
-    if !matches!(model.dialog, Some(Dialog::Settings(open)) if open != Pane::Search) {
+    if model.per_run.settings_aim.is_none() {
         (model.new_run, model.notice) = (form_of(&model.run.session, conceals(model)), None);
     }
-    model.dialog = Some(Dialog::Settings(pane));
+    let aim = model.per_run.settings_aim.get_or_insert(Pane::Values);
+    if pane != Pane::Values && Pane::OF_FORM.contains(&pane) {
+        *aim = pane;
+    }
+    model.dialog = Some(Dialog::Settings(if pane == Pane::Values { *aim } else { pane }));
     Vec::from_iter((pane == Pane::NewRun).then_some(Effect::DrawSeed))
 }
 

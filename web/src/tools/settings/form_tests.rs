@@ -6,12 +6,14 @@ use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::Setting;
 
 use crate::app::action::{Action as Any, Page};
+use crate::app::effect::Effect;
 use crate::app::model::{Dialog, Model};
 use crate::app::update::driver::{
     apply, assert_says, attributes, change_form, click, count, fill, go_to, laboratory, press_keys,
 };
+use crate::app::update::tests::act;
 use crate::shared::run::Origin;
-use crate::tools::new_run;
+use crate::tools::{new_run, tuning};
 use crate::tools::settings::{Action, Pane};
 
 const BEGIN: Any = Any::NewRun(new_run::Action::Begin);
@@ -107,4 +109,25 @@ fn a_setting_that_changes_from_now_on_is_told_and_is_then_the_value_in_force() {
     assert_says(&model, "#headline", "Pre-vote is now: on.");
     apply(&mut model, Any::Page(Page::Dialog(Dialog::Settings(Pane::Compare))));
     assert_says(&model, ".switches", "Pre-vote : on");
+}
+
+#[test]
+fn the_values_and_their_use_outlast_a_visit_to_each_other_pane_but_not_the_panel() {
+    let pane = |pane| Any::Page(Page::Dialog(Dialog::Settings(pane)));
+    let mut model = laboratory();
+    press_keys(&mut model, "e");
+    fill(&mut model, Field::Servers, "7");
+    click(&mut model, Any::Settings(Action::Aim(Pane::NewRun)));
+    let entered = (Some(Dialog::Settings(Pane::NewRun)), model.new_run.clone());
+    for other in [pane(Pane::Network), pane(Pane::Compare), Any::Tuning(tuning::Action::Show)] {
+        click(&mut model, other);
+        assert_eq!(count(&model, ".new-run-form"), 0);
+        let effects = act(&mut model, [pane(Pane::Values)]);
+        assert!(!effects.contains(&Effect::DrawSeed), "the seed is one of the values");
+        assert_eq!((model.dialog.clone(), model.new_run.clone()), entered);
+    }
+    apply(&mut model, Any::Page(Page::CloseDialog));
+    press_keys(&mut model, "e");
+    assert_eq!(model.dialog, Some(Dialog::Settings(Pane::Values)));
+    assert_eq!(value(&model, "servers"), "5");
 }
