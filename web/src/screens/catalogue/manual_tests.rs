@@ -68,12 +68,17 @@ fn the_index_is_fetched_once_at_the_first_search() {
 }
 
 #[test]
-fn without_the_index_the_stories_are_found_and_the_next_visit_tries_again() {
+fn without_the_index_the_stories_are_found_the_lack_is_told_and_the_next_visit_tries_again() {
     let mut model = page();
-    send(&mut model, Action::Show(Screen::search("deadlock")));
-    let before = Rendered::of(&model).words(".finder");
-    send(&mut model, Action::Fetched(None));
-    assert_eq!(Rendered::of(&model).words(".finder"), before);
+    for text in ["manual:moodle", "manual: deadlock", "deadlock"] {
+        send(&mut model, Action::Show(Screen::search(text)));
+        let before = Rendered::of(&model);
+        assert!(before.texts(".manual-absent").is_empty(), "{text}");
+        send(&mut model, Action::Fetched(None));
+        let after = Rendered::of(&model);
+        assert!(after.text(".manual-absent p").starts_with("The manual could not be searched."));
+        assert_eq!(after.texts(".found-story"), before.texts(".found-story"));
+    }
     assert!(!send(&mut model, Action::Type("dead".into())).contains(&Effect::FetchManual));
     assert!(send(&mut model, Action::Show(Screen::search("x"))).contains(&Effect::FetchManual));
 }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::screens::catalogue::Action;
 use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::hits::{Hits, Listed, count};
+use crate::screens::catalogue::manual::without_prefix;
 use crate::screens::catalogue::query::Query;
 use crate::screens::catalogue::ranking::Ranking;
 use crate::screens::catalogue::register::comparisons;
@@ -31,6 +32,7 @@ pub(super) fn hits(context: &Context<'_>, text: &str, picture: Option<Html>) -> 
     if find.hits.count_with_links() == 0 && !leads {
         return no_hits::no_hits(context, text);
     }
+    let is_for_manual = without_prefix(text).is_some();
     let fold = |listed: &Listed, summary: String| {
         html! {
             if !listed.is_empty() {
@@ -41,6 +43,9 @@ pub(super) fn hits(context: &Context<'_>, text: &str, picture: Option<Html>) -> 
     html! {
         <div class="results">
             <div class="hit-list">
+                if is_for_manual {
+                    { manual::absence(context, text) }
+                }
                 if leads {
                     { manual::hits(context) }
                 }
@@ -52,6 +57,9 @@ pub(super) fn hits(context: &Context<'_>, text: &str, picture: Option<Html>) -> 
                 { others(context) }
                 if !leads {
                     { manual::hits(context) }
+                }
+                if !is_for_manual {
+                    { manual::absence(context, text) }
                 }
                 { fold(mentions, language.more_mentions(count(mentions))) }
                 { fold(bugs, language.planted_bugs(count(bugs))) }

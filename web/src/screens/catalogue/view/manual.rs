@@ -2,9 +2,10 @@
 
 use yew::prelude::*;
 
-use crate::screens::catalogue::manual::Section;
+use crate::screens::catalogue::manual::{Manual, Section};
 use crate::screens::catalogue::view::hits::marked;
-use crate::screens::catalogue::view::{Context, item};
+use crate::screens::catalogue::view::{Context, item, to_view};
+use crate::screens::screen::Screen;
 use crate::shared::ui::{manual, site};
 use crate::shared::words::{Language, tr};
 
@@ -13,6 +14,21 @@ pub(super) fn hits(context: &Context<'_>) -> Html {
     html! {
         if context.find.sections.all().next().is_some() {
             <section><h3>{ heading(context.page.language) }</h3>{ list(context) }</section>
+        }
+    }
+}
+
+/// Says that the search for `text` lacks the manual, if its index did not come.
+pub(super) fn absence(Context { find, page, .. }: &Context<'_>, text: &str) -> Html {
+    let language = page.language;
+    html! {
+        if matches!(find.manual, Manual::Absent) {
+            <div class="other-searches manual-absent">
+                <p role="status">
+                    { tr!(language, "The manual could not be searched. It needs a network.") }
+                </p>
+                { to_view(page, "button", Screen::search(text), tr!(language, "Try again").into()) }
+            </div>
         }
     }
 }

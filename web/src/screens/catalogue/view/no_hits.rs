@@ -23,6 +23,7 @@ pub(super) fn no_hits(context: &Context<'_>, text: &str) -> Html {
     html! {
         <div class="no-hits">
             { answer }
+            { manual::absence(context, text) }
             if !find.hits.near.is_empty() {
                 <h4>{ tr!(page.language, "Nearest in Lockstep") }</h4>
                 <ul class="nearest">{ for near }</ul>
