@@ -112,7 +112,17 @@ test("a student's trace shows the term with two leaders, and its text stays text
     await page.locator(".verdicts .causing li", { hasText: /^out\.txt:\d+: n2 state leader, term 2$/ }).waitFor();
     assert.equal(await page.locator(".recording img").count(), 0);
 
+    await drop(page, [load("leader-killed/history.json")]);
+    await page.locator("#add-dropped:focus").waitFor();
+    await assertAccessible(page);
+    await page.keyboard.press("Escape");
+    await drop(page, [load("leader-killed/history.json")]);
+    await press(page, "Show them together");
+    await says(page, "The history is linearizable.");
+    await says(page, "Term 2 has two leaders");
+
     await drop(page, [["notes.txt", "nothing of interest"]]);
+    await press(page, "Show only the new files");
     await page.getByText("notes.txt: this is not an etcd log").waitFor();
     await says(page, "Term 2 has two leaders");
     await drop(page, [["run.json", '{ "lockstep": 1, "lab": "raft" }']]);

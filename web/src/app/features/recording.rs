@@ -32,7 +32,11 @@ const UNMEASURED: u32 = 1_000;
 /// Applies an action of recordings.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let (width, language) = (width(model), model.preferences.language);
-    let request = recording::update::update(model.recording.get_or_insert_default(), action, width);
+    let viewer = model.recording.get_or_insert_default();
+    let was_asking = viewer.is_asking();
+    let request = recording::update::update(viewer, action, width);
+    // The focused button has disappeared with the question.
+    let focus = (was_asking && !viewer.is_asking()).then_some(Effect::Focus(recording::view::TOP));
     let effect = request.map(|request| match request {
         Request::Ask(question, files) => {
             Effect::Ask(Errand::Recording { question: pack(&question), files }, language)
@@ -41,7 +45,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         Request::Download(name, text) => Effect::Download { name: name.to_owned(), text },
         Request::Focus(id) => Effect::Focus(id),
     });
-    effect.into_iter().collect()
+    effect.into_iter().chain(focus).collect()
 }
 
 /// Draws the recording again if its lanes have changed.
@@ -71,10 +75,10 @@ pub(crate) fn are_logs(model: &Model, names: &[String], start: &[u8]) -> bool {
     !is_scenario && (is_likely || SIGNS.iter().any(|sign| text.contains(sign)))
 }
 
-/// Shows the view of recordings, and reads files in it.
+/// Shows the view of recordings, and gives it files.
 pub(crate) fn open(model: &mut Model, files: Vec<File>) -> Vec<Effect> {
     model.dialog = None;
     let mut effects = screen::cover(model, Screen::Logs);
-    effects.extend(update::update(model, Any::Recording(Action::Open(files))));
+    effects.extend(update::update(model, Any::Recording(Action::Drop(files))));
     effects
 }

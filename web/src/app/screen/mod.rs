@@ -20,6 +20,7 @@ use crate::screens::catalogue;
 use crate::screens::comparison::{self, Board};
 use crate::screens::exercise;
 use crate::screens::exercise_editor;
+use crate::screens::practice;
 use crate::screens::recording;
 use crate::screens::screen::Screen;
 use crate::screens::story;
@@ -174,12 +175,9 @@ impl Screen {
 pub(crate) fn route(model: &mut Model, action: &Action) -> Option<Vec<Effect>> {
     use interventions::Action::{Menu, Press};
     let has_form = model.per_run.exercise.as_ref().is_some_and(|solving| solving.has_form());
-    let is_editing = || model.comparison.as_deref().is_some_and(Board::is_editing);
     let own = match (&model.screen, action) {
         (Screen::Comparison(_), Action::Share) => Action::Comparison(comparison::Action::Share),
-        (Screen::Comparison(_), Action::Page(Page::Escape)) if is_editing() => {
-            Action::Comparison(comparison::Action::ToggleEditor)
-        }
+        (_, Action::Page(Page::Escape)) if let Some(closing) = closing(model) => closing,
         (Screen::Logs, Action::Timeline(timeline::Action::Measured(_))) => return None,
         (Screen::Logs, Action::Timeline(gesture)) => {
             Action::Recording(recording::Action::Timeline(*gesture))
@@ -209,6 +207,25 @@ pub(crate) fn route(model: &mut Model, action: &Action) -> Option<Vec<Effect>> {
         (screen, _) => return (!screen.allows(action)).then(Vec::new),
     };
     Some(update(model, own))
+}
+
+/// Returns the action that closes what is open on a screen that covers the run. Escape leaves such
+/// a screen only if there is none.
+fn closing(model: &Model) -> Option<Action> {
+    if model.dialog.is_some() {
+        return None;
+    }
+    match model.screen {
+        Screen::Comparison(_) => (model.comparison.as_deref().is_some_and(Board::is_editing))
+            .then_some(Action::Comparison(comparison::Action::ToggleEditor)),
+        Screen::Practice | Screen::Problems(_) => {
+            let closing = model.practice.as_ref()?.posed.as_ref()?.closing()?;
+            Some(Action::Practice(practice::Action::Problem(closing)))
+        }
+        Screen::Marking => model.marking.as_ref()?.closing().map(Action::Marking),
+        Screen::Logs => model.recording.as_ref()?.closing().map(Action::Recording),
+        _ => None,
+    }
 }
 
 /// Covers the run with a screen.

@@ -279,3 +279,23 @@ mod long {
         assert_eq!(wrong, [""; 0]);
     }
 }
+
+#[test]
+fn escape_closes_what_is_open_on_a_screen_before_it_leaves_the_screen() {
+    use crate::app::update::driver::{address, apply, count};
+    use crate::screens::{marking, problem};
+    let card = Action::Practice(practice::Action::Problem(problem::Action::Card(true)));
+    let form = Action::Marking(marking::Action::ToggleAdding);
+    let refused = Action::Open(Open::Read(Err("no scenario".to_owned())));
+    for (fragment, opening) in
+        [("problem=mesi-access&seed=0", card), ("marking", form), ("logs", refused)]
+    {
+        let mut model = address(fragment);
+        let screen = model.screen.clone();
+        apply(&mut model, opening);
+        apply(&mut model, Action::Page(Page::Escape));
+        assert_eq!((&model.screen, count(&model, ".plain-card, .notice")), (&screen, 0));
+        apply(&mut model, Action::Page(Page::Escape));
+        assert_ne!(model.screen, screen);
+    }
+}

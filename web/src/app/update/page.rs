@@ -148,8 +148,10 @@ fn open_dialog(model: &mut Model, dialog: Dialog) -> Vec<Effect> {
 /// Closes the topmost thing that is open.
 fn escape(model: &mut Model) -> Vec<Effect> {
     if !model.screen.shows_run() && model.dialog.is_none() {
-        model.notice = None;
-        return features::catalogue::update(model, catalogue::Action::Leave);
+        return match model.notice.take() {
+            Some(_) => Vec::new(),
+            None => features::catalogue::update(model, catalogue::Action::Leave),
+        };
     }
     if model.dialog.is_none()
         && let Some(place) = crate::player::map::update::close_menu(&mut model.run)

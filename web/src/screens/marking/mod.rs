@@ -270,6 +270,11 @@ impl Marking {
         !self.inputs.is_empty() || !self.pasted.is_empty()
     }
 
+    /// Returns the action that closes the form for more hand-ins, if that is open.
+    pub(crate) fn closing(&self) -> Option<Action> {
+        self.is_adding.then_some(Action::ToggleAdding)
+    }
+
     /// Tells whether the lecturer has left the table to watch a hand-in.
     pub(crate) const fn has_watched(&self) -> bool {
         self.watched.is_some()

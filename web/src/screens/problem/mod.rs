@@ -76,6 +76,11 @@ impl Posed {
         None
     }
 
+    /// Returns the action that closes the card, if that is open.
+    pub(crate) fn closing(&self) -> Option<Action> {
+        self.shows_card.then_some(Action::Card(false))
+    }
+
     pub(crate) fn is_right(&self) -> bool {
         self.is_answered && self.picked == self.deal.right
     }

@@ -43,6 +43,8 @@ pub struct Viewer {
     shown: Option<Shown>,
     /// The web worker's current job.
     pending: Option<Pending>,
+    /// The files that were dropped on an open recording, until the user says what they are for.
+    dropped: Option<Vec<File>>,
     /// The reason why the last job failed.
     trouble: Option<Trouble>,
     /// Whether the user has asked for a link, which a recording does not have.
@@ -121,6 +123,26 @@ impl Viewer {
         self.shown.is_some()
     }
 
+    /// Tells whether dropped files wait for the user's decision.
+    pub(crate) const fn is_asking(&self) -> bool {
+        self.dropped.is_some()
+    }
+
+    /// Returns the latest input: the one that is being read, or else the displayed one.
+    fn input(&self) -> Option<&Input> {
+        self.pending.as_ref().map(|it| &it.input).or(self.shown.as_ref().map(|it| &it.input))
+    }
+
+    /// Returns the action that closes the topmost thing that is open, if there is one.
+    pub(crate) fn closing(&self) -> Option<Action> {
+        match &self.shown {
+            _ if self.is_asking() => Some(Action::Discard),
+            Some(Shown { left_out: Some(_), .. }) => Some(Action::CloseLeftOut),
+            Some(Shown { picked: Some(_), .. }) => Some(Action::Pick(None)),
+            _ => None,
+        }
+    }
+
     /// Tells whether a recording is shown and its window can be scaled by the factor `by`.
     #[must_use]
     pub fn can_zoom(&self, by: f64) -> bool {
@@ -159,6 +181,10 @@ pub enum Action {
     Open(Vec<File>),
     /// Add these files to the open ones.
     Add(Vec<File>),
+    /// Open these files. If others are open, ask whether they belong together.
+    Drop(Vec<File>),
+    /// Leave the dropped files unread.
+    Discard,
     /// Read the files again with other options.
     Reread(Options),
     /// Show the excerpt that starts at this time.

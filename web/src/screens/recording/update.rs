@@ -24,7 +24,21 @@ const DRAG_PX: f64 = 4.0;
 /// Applies an action. `width` is that of the lanes, in pixels.
 pub(crate) fn update(viewer: &mut Viewer, action: Action, width: u32) -> Option<Request> {
     match action {
-        Action::Open(files) => return Some(read(viewer, files, Options::default())),
+        Action::Drop(files) if viewer.input().is_some_and(|it| !it.files.is_empty()) => {
+            viewer.dropped.get_or_insert_default().extend(files);
+            return Some(Request::Focus(view::ADD_DROPPED));
+        }
+        Action::Open(files) | Action::Drop(files) => {
+            viewer.dropped = None;
+            return Some(read(viewer, files, Options::default()));
+        }
+        Action::Add(more) => {
+            viewer.dropped.take_if(|dropped| *dropped == more);
+            let (files, options) =
+                viewer.input().map(|it| (it.files.clone(), it.options.clone())).unwrap_or_default();
+            return Some(read(viewer, [files, more].concat(), options));
+        }
+        Action::Discard => viewer.dropped = None,
         Action::Answered(answer) => return answered(viewer, answer),
         Action::Progress(percent) => viewer.pending.as_mut()?.percent = percent,
         Action::Stop => return viewer.pending.take().map(|_| Request::Stop),
@@ -39,9 +53,8 @@ pub(crate) fn update(viewer: &mut Viewer, action: Action, width: u32) -> Option<
 
 fn on_shown(viewer: &mut Viewer, action: Action, width: u32) -> Option<Request> {
     let shown = viewer.shown.as_mut()?;
-    let Input { files, options, .. } = shown.input.clone();
+    let files = shown.input.files.clone();
     match action {
-        Action::Add(more) => return Some(read(viewer, [files, more].concat(), options)),
         Action::Reread(options) => return Some(read(viewer, files, options)),
         Action::ShowFrom(time_us) => return ask(viewer, Job::From(time_us), None),
         Action::ZoomTo(period) if !shown.excerpt.period.contains(period.to_us) => {

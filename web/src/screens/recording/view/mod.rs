@@ -19,12 +19,13 @@ use crate::shared::ui::file::listed;
 use crate::shared::words::{say, sentences, tr};
 use crate::shared::worker::recording::Job;
 
-/// The ids of the elements that get the focus: the heading, the button that saves, the lanes, and
-/// the list of left-out lines.
+/// The ids of the elements that get the focus: the heading, the button that saves, the lanes, the
+/// list of left-out lines, and the button that adds dropped files.
 pub(crate) const TOP: &str = "recording-title";
 pub(super) const SAVE: &str = "save-recording";
 pub(super) const LANES: &str = "recorded-lanes";
 pub(super) const LEFT_OUT: &str = "left-out-lines";
+pub(super) const ADD_DROPPED: &str = "add-dropped";
 
 /// Draws everything below the bar.
 pub(crate) fn view(viewer: &Viewer, page: &Page<Action>, notice: Html) -> Html {
@@ -100,9 +101,27 @@ fn tools(shown: &Shown, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the web worker's progress, or an error message.
+/// Asks whether dropped files belong to the open ones. Logs of two runs would give wrong verdicts.
+fn question(dropped: &[File], page: &Page<Action>) -> Html {
+    let (language, add) = (page.language, page.on::<MouseEvent>(Action::Add(dropped.to_vec())));
+    html! {
+        <p class="dropped-files">
+            <span>{ tr!(language, "Are the new files from the same run as the open ones?") }</span>
+            <button id={ADD_DROPPED} class="primary" onclick={add}>
+                { tr!(language, "Show them together") }
+            </button>
+            { button(page, tr!(language, "Show only the new files"), Action::Open(dropped.to_vec())) }
+            { button(page, tr!(language, "Cancel"), Action::Discard) }
+        </p>
+    }
+}
+
+/// Draws the question about dropped files, the web worker's progress, or an error message.
 fn status(viewer: &Viewer, page: &Page<Action>) -> Html {
     let language = page.language;
+    if let Some(dropped) = &viewer.dropped {
+        return question(dropped, page);
+    }
     if let Some(pending) = &viewer.pending {
         let doing = match pending.job {
             Job::Save(_) => tr!(language, "Saving…"),
