@@ -1,5 +1,7 @@
 //! The marking of a list. The page shows all its columns, or one of them as a single task.
 
+use std::rc::Rc;
+
 use lockstep_core::labs::code::search::DEFAULT_RUNS;
 use lockstep_core::list::List;
 use lockstep_core::marking::{self, Class, CodeTest, Column, Homework, ListRefusal, ListTable};
@@ -11,8 +13,8 @@ use crate::screens::marking::{Exercise, Task};
 pub(super) struct Listed {
     /// The link that is handed out, without `#`.
     pub(super) link: String,
-    pub(super) homework: Homework,
-    pub(super) table: ListTable,
+    pub(super) homework: Rc<Homework>,
+    pub(super) table: Rc<ListTable>,
     /// The index of the column that is shown alone.
     pub(super) column: Option<usize>,
     /// Whether the first seed for the list's challenges has yet to be drawn.
@@ -21,9 +23,9 @@ pub(super) struct Listed {
 
 impl Listed {
     pub(super) fn new(list: &List) -> Result<Self, ListRefusal> {
-        let homework = Homework::new(list, 0, DEFAULT_RUNS)?;
+        let homework = Rc::new(Homework::new(list, 0, DEFAULT_RUNS)?);
         let awaits_seed = homework.columns.iter().any(|column| column.test().is_some());
-        let table = ListTable::default();
+        let table = Rc::default();
         Ok(Self { link: list.link(), homework, table, column: None, awaits_seed })
     }
 
@@ -37,7 +39,7 @@ impl Listed {
         if self.test() != Some(&test) {
             class.judgements.retain(|_, judgement| judgement.code.is_none());
         }
-        for column in &mut self.homework.columns {
+        for column in &mut Rc::make_mut(&mut self.homework).columns {
             if let marking::Task::Code(own) = &mut column.task {
                 *own = CodeTest { challenge: own.challenge, ..test };
             }
@@ -53,10 +55,11 @@ impl Listed {
         }
     }
 
-    /// Returns the next task to be judged, with its unmarked links. Exercises take less time than
-    /// code, so they come first.
-    pub(super) fn next(&self) -> Option<(Task, &[String])> {
-        let open = self.table.unmarked.iter().enumerate().filter(|(_, links)| !links.is_empty());
+    /// Returns the next task that has an open link, with the links that its column waits for.
+    /// Exercises take less time than code, so they come first.
+    pub(super) fn next(&self, is_open: impl Fn(&&String) -> bool) -> Option<(Task, &[String])> {
+        let columns = self.table.unmarked.iter().enumerate();
+        let open = columns.filter(|(_, links)| links.iter().any(|link| is_open(&link)));
         let is_code = |(index, _): &(usize, _)| self.homework.columns[*index].test().is_some();
         open.min_by_key(is_code).map(|(index, links)| (self.task(index), &links[..]))
     }

@@ -6,13 +6,17 @@
 //! stored: the hand-ins are gone when the page closes.
 //!
 //! - `files`: reading of chosen and dropped files and folders;
+//! - `jobs`: the web worker's jobs and answers;
 //! - `list`: the marking of a list;
+//! - `table`: the building of the table, and its counts;
 //! - `update`: action handling;
 //! - `view`: rendering;
 //! - `words`: the texts, in every language.
 
 pub(crate) mod files;
+mod jobs;
 mod list;
+mod table;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -30,6 +34,7 @@ use lockstep_core::marking::{
 use lockstep_core::problems::Set;
 
 use crate::screens::marking::list::Listed;
+use crate::screens::marking::table::Lag;
 use crate::shared::worker::Answer;
 use crate::shared::worker::marking::{Job, Tested, Upload};
 
@@ -69,6 +74,9 @@ pub struct Marking {
     class: Class,
     /// The table of `class`; empty while no task is chosen.
     table: Table,
+    /// The links that the table waits for. A list's table has its own.
+    unmarked: Vec<String>,
+    lag: Lag,
     /// Whether a batch of links is outstanding at the web worker.
     is_judging: bool,
     /// Whether the task or its seeds have changed since the outstanding batch was sent.
@@ -303,18 +311,8 @@ impl Marking {
         self.task.is_some() || self.list.is_some()
     }
 
-    /// Counts the rows that are shown.
-    fn student_count(&self) -> usize {
-        self.list.as_ref().map_or(self.table.rows.len(), |listed| listed.table.rows.len())
-    }
-
-    /// Returns the number of pending results and the total. A list has one result per cell.
-    fn progress(&self) -> (usize, usize) {
-        let Some(listed) = &self.list else {
-            return (self.table.group(Group::NotMarked).len(), self.table.rows.len());
-        };
-        let cells = || listed.table.rows.iter().flat_map(|row| &row.cells);
-        (cells().filter(|cell| cell.group() == Group::NotMarked).count(), cells().count())
+    fn kept(&mut self) -> impl Iterator<Item = &mut Kept> {
+        self.inputs.iter_mut().filter_map(|input| input.kept.as_mut())
     }
 
     fn is_reading(&self) -> bool {

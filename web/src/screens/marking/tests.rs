@@ -1,5 +1,7 @@
 //! Tests of marking through the whole page, with the web worker's jobs done in place.
 
+use std::rc::Rc;
+
 use lockstep_core::exercise::{Breach, BuiltIn, Difference};
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::Challenge;
@@ -8,6 +10,7 @@ use lockstep_core::marking::read::{Encoding, Pick, ReadError, Role, Unreadable};
 use lockstep_core::marking::{
     Damage, Doubt, Flag, Group, Likeness, Missing, Move, Outcome, code_hand_in, wording,
 };
+use lockstep_core::problems::{Set, Work};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
 
@@ -98,6 +101,35 @@ fn a_larger_class_gets_larger_jobs() {
     assert!(
         matches!(*job, crate::shared::worker::marking::Job::Judge(_, links) if links.len() == 20)
     );
+}
+
+/// Returns a list of sets, and a file in which each student has answered them all.
+fn class_with_sets(sets: usize, students: usize) -> (List, Action) {
+    let set = |salt| Set::read(&format!("problems=commit-timeout_1_{salt}")).unwrap().unwrap();
+    let (mut list, sets) = (List::default(), Vec::from_iter((0..sets).map(set)));
+    sets.iter().for_each(|set| _ = list.add(Target::Problems(set.clone())).unwrap());
+    let line = |student: usize| {
+        let parts = sets.iter().map(|set| set.hand_in(&student.to_string(), &Work::default())).collect();
+        format!("#{}\n", ListHandIn { name: String::new(), parts }.link().unwrap())
+    };
+    let text = String::from_iter((1..=students).map(line));
+    (list, Action::AddFile("class.txt".to_owned(), Some(text.into())))
+}
+
+#[test]
+fn a_list_s_table_is_built_a_few_times_while_the_progress_follows_every_batch() {
+    let (mut model, (list, file)) = (page(), class_with_sets(4, 40));
+    finish(&mut model, Action::Open(list.link()));
+    let (mut next, mut tables, mut pending) = (step(&mut model, file), Vec::new(), Vec::new());
+    while let Some(answer) = next {
+        next = step(&mut model, answer);
+        tables.push(Rc::clone(&state(&model).list.as_ref().unwrap().table));
+        pending.push(state(&model).pending_count());
+    }
+    assert_eq!(pending, Vec::from_iter((0..=16).rev().map(|batches| batches * 10)));
+    tables.dedup_by(|one, other| Rc::ptr_eq(one, other));
+    assert_eq!(tables.len(), 4);
+    assert_eq!(Rendered::of(&model).texts(".marking-list .not-marked"), [""; 0]);
 }
 
 #[test]
@@ -239,7 +271,7 @@ fn a_list_is_marked_column_by_column_with_one_seed_for_its_code() {
     finish(&mut model, Action::Drawn(Challenge::Echo, 77));
     let text = format!("#{link}\n#{}", hand_in(2));
     finish(&mut model, Action::AddFile("class.txt".into(), Some(text.into())));
-    assert_eq!(state(&model).progress(), (0, 4));
+    assert_eq!((state(&model).pending_count(), state(&model).size()), (0, 4));
     finish(&mut model, Action::ShowColumn(Some(1)));
     assert_eq!(state(&model).table.group(Group::NotReached).len(), 2);
     let Some(Action::Done(_, Ok(csv))) = step(&mut model, Action::Save) else { panic!("no CSV") };

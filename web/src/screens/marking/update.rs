@@ -1,32 +1,19 @@
-//! Applies marking's actions. Links go to the web worker in small batches, one batch at a time.
-//! Code takes longer, so its batch is a few runs of one link.
+//! Applies marking's actions.
 
-use lockstep_core::exercise::BuiltIn;
-use lockstep_core::labs::code::Challenge;
 use lockstep_core::labs::code::search::DEFAULT_RUNS;
 use lockstep_core::list::List;
 use lockstep_core::marking::read::{Correction, ReadError};
-use lockstep_core::marking::{
-    Class, CodeTest, Judgement, ListTable, Refusal, Table, exercise_in, untranslated_scenario,
-};
+use lockstep_core::marking::{Class, CodeTest, Refusal, exercise_in, untranslated_scenario};
 
+use crate::screens::marking::jobs::{advance, finish};
 use crate::screens::marking::list::Listed;
 use crate::screens::marking::{
-    Action, BODY, Exercise, Input, Kept, Marking, PASTE_FIELD, Proposal, Rejection, Request,
-    Status, Task, WATCHED, challenge_in, words,
+    Action, BODY, Exercise, Input, Marking, PASTE_FIELD, Rejection, Request, Status, Task, WATCHED,
+    challenge_in, words,
 };
 use crate::shared::words::Language;
-use crate::shared::worker::Answer;
-use crate::shared::worker::futures::{pack, unpack};
-use crate::shared::worker::marking::{Contents, Job, PlainTest, Progress, Upload};
-
-/// The minimum number of links per batch.
-const MIN_BATCH: usize = 10;
-/// The maximum number of batches per class. The table is rebuilt after each, so a larger class gets
-/// larger batches.
-const MAX_BATCHES: usize = 30;
-/// The number of links that are sampled to propose a built-in exercise.
-const SAMPLE: usize = 5;
+use crate::shared::worker::futures::pack;
+use crate::shared::worker::marking::{Job, PlainTest, Upload};
 
 pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) -> Vec<Request> {
     match action {
@@ -103,7 +90,7 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
             add(marking, name, None, Err(Status::Refused(ReadError::FolderTooLarge)))
         }
         Action::Correct { file, table, role, pick } => {
-            let Some(kept) = kept(marking).find(|kept| kept.file == file) else {
+            let Some(kept) = marking.kept().find(|kept| kept.file == file) else {
                 return Vec::new();
             };
             let (table, corrections) = (Some(table), &mut kept.upload.corrections);
@@ -132,7 +119,8 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
         }
         Action::ShowColumn(column) => {
             marking.list.iter_mut().for_each(|listed| listed.column = column);
-            Vec::from_iter(advance(marking))
+            marking.show_column();
+            Vec::new()
         }
         Action::Watch(source) => {
             (marking.opening, marking.watched) = (Some(source.clone()), Some(source));
@@ -244,8 +232,8 @@ fn begin(marking: &mut Marking) -> Vec<Request> {
 /// Removes all hand-ins. Files that are still being read count as added afterwards.
 fn clear(marking: &mut Marking) {
     marking.inputs.retain(|input| input.status == Status::Reading);
-    (marking.class, marking.table) = (Class::default(), Table::default());
-    marking.list.iter_mut().for_each(|listed| listed.table = ListTable::default());
+    marking.class = Class::default();
+    marking.build_table();
     (marking.proposal, marking.watched, marking.is_adding) = (None, None, false);
     marking.unfolded.clear();
 }
@@ -266,147 +254,4 @@ fn add(
     marking.inputs.push(Input { name: upload.name, status, kept: None });
     (marking.is_adding, marking.is_stopped) = (false, false);
     [Request::Focus(BODY)].into_iter().chain(work).collect()
-}
-
-fn kept(marking: &mut Marking) -> impl Iterator<Item = &mut Kept> {
-    marking.inputs.iter_mut().filter_map(|input| input.kept.as_mut())
-}
-
-/// Handles the web worker's answer to a job. An empty error means that the worker has failed.
-fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<Request> {
-    marking.has_failed = answer.as_ref().is_err_and(String::is_empty);
-    match job {
-        Job::ReadExercise(_) => match answer {
-            Ok(link) => Some(Request::Choose(link)),
-            Err(problem) => {
-                marking.rejection = (!marking.has_failed).then_some(Rejection::BadFile(problem));
-                None
-            }
-        },
-        Job::Read(upload, bytes) => {
-            let file =
-                marking.inputs.iter().filter(|it| matches!(it.status, Status::Read(_))).count();
-            // Jobs are answered in order, so the answer belongs to the first pending input.
-            let input = marking.inputs.iter_mut().find(|it| it.status == Status::Reading)?;
-            input.status = match answer.ok().and_then(|packed| unpack(&packed)) {
-                Some(Contents::Entries(entries, layouts)) => {
-                    let (count, is_new) = (entries.len(), marking.class.add(entries));
-                    let upload = unpack(&upload).filter(|_| is_new && !layouts.is_empty());
-                    input.kept = upload.map(|upload| Kept { file, upload, bytes, layouts });
-                    if is_new { Status::Read(count) } else { Status::Repeated }
-                }
-                Some(Contents::Exercise(link)) => Status::Exercise(link),
-                Some(Contents::Refused(error)) => Status::Refused(error),
-                None => Status::Failed,
-            };
-            advance(marking)
-        }
-        Job::Reread(upload, bytes) => {
-            let Contents::Entries(entries, layouts) = unpack(&answer.ok()?)? else { return None };
-            // The input may have been removed or corrected again meanwhile.
-            let kept = kept(marking).find(|it| pack(&it.upload) == upload && it.bytes == bytes)?;
-            kept.layouts = layouts;
-            let file = kept.file;
-            marking.class.replace(file, entries);
-            advance(marking)
-        }
-        Job::Propose(_) => {
-            let name = answer.unwrap_or_default();
-            let challenge = Challenge::named(&name).map(Proposal::Challenge);
-            marking.proposal = BuiltIn::named(&name).map(Proposal::Exercise).or(challenge);
-            None
-        }
-        Job::Judge(_, links) => {
-            marking.is_judging = false;
-            match answer.ok().and_then(|packed| unpack::<Vec<Judgement>>(&packed)) {
-                Some(_) if marking.is_batch_void => {}
-                Some(found) => marking.class.judgements.extend(links.into_iter().zip(found)),
-                None => marking.is_stopped = true,
-            }
-            advance(marking)
-        }
-        Job::Test { link, .. } => {
-            marking.is_judging = false;
-            match answer.ok().and_then(|packed| unpack(&packed)) {
-                Some(_) if marking.is_batch_void => {}
-                Some(Progress::Going(tested)) => marking.tested = Some((link, tested)),
-                Some(Progress::Done(judgement)) => {
-                    marking.tested = None;
-                    marking.class.judgements.insert(link, *judgement);
-                }
-                None => marking.is_stopped = true,
-            }
-            advance(marking)
-        }
-        Job::ExportList(..) => {
-            let name = file_name(&marking.list.as_ref()?.homework.name);
-            Some(Request::Save { name, text: answer.ok()? })
-        }
-        Job::Export(..) | Job::ExportCode(..) => {
-            let name = file_name(match marking.task.as_ref()? {
-                Task::Exercise(exercise) => &exercise.assignment.start().title.english,
-                Task::Code(test) => test.challenge.name(),
-                Task::Problems(_) => return None,
-            });
-            Some(Request::Save { name, text: answer.ok()? })
-        }
-    }
-}
-
-/// Rebuilds the table, and returns the next request, if any.
-fn advance(marking: &mut Marking) -> Option<Request> {
-    build_table(marking);
-    if let Some(listed) = marking.list.as_ref().filter(|listed| listed.awaits_seed) {
-        return Some(Request::DrawSeed(listed.test()?.challenge));
-    }
-    // A file that is still being read may replace some of the links.
-    if marking.is_reading() {
-        return None;
-    }
-    let next = marking.list.as_ref().and_then(Listed::next);
-    let (task, unmarked) = match (&marking.list, &next) {
-        (_, Some((task, links))) => (Some(task), links.iter().map(String::as_str).collect()),
-        (Some(_), None) => return None,
-        (None, None) => (marking.task.as_ref(), marking.class.unmarked()),
-    };
-    let first = |count| unmarked.iter().take(count).map(|&link| link.to_owned()).collect();
-    let job = match task {
-        _ if unmarked.is_empty() => return None,
-        None => return Some(Request::Work(Job::Propose(first(SAMPLE)))),
-        Some(_) if marking.is_judging || marking.is_stopped => return None,
-        Some(Task::Code(test)) => {
-            let begun = marking.tested.clone().filter(|(link, _)| unmarked.contains(&&**link));
-            let (link, tested) =
-                begun.unwrap_or_else(|| (unmarked[0].to_owned(), Default::default()));
-            Job::Test { test: pack(&PlainTest::from(test)), link, tested: pack(&tested) }
-        }
-        Some(Task::Problems(set)) => Job::Judge(set.to_string(), first(MIN_BATCH)),
-        Some(Task::Exercise(exercise)) => {
-            let (_, results) = marking.progress();
-            Job::Judge(exercise.link.clone(), first(MIN_BATCH.max(results.div_ceil(MAX_BATCHES))))
-        }
-    };
-    (marking.is_judging, marking.is_batch_void) = (true, false);
-    Some(Request::Work(job))
-}
-
-fn build_table(marking: &mut Marking) {
-    if let Some(listed) = &mut marking.list {
-        listed.table = ListTable::new(&mut listed.homework, &marking.class);
-        marking.task = listed.column.map(|index| listed.task(index));
-        marking.table = listed.column.map(|index| listed.table.column(index)).unwrap_or_default();
-        return;
-    }
-    marking.table = match &marking.task {
-        Some(Task::Exercise(exercise)) => Table::new(&exercise.assignment, &marking.class),
-        Some(Task::Code(_)) => Table::of_code(&marking.class),
-        Some(Task::Problems(_)) | None => Table::default(),
-    };
-}
-
-/// Returns the name of the CSV file, such as `marks-the-vanishing-entry.csv`.
-fn file_name(title: &str) -> String {
-    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric());
-    let words = ["marks"].into_iter().chain(words.filter(|word| !word.is_empty()));
-    format!("{}.csv", Vec::from_iter(words).join("-").to_ascii_lowercase())
 }

@@ -1,6 +1,8 @@
 //! The table of a list, and the buttons that choose between all its tasks and one.
 
-use lockstep_core::marking::{Group, ListRow, Missing, Outcome, Row, wording};
+use std::rc::Rc;
+
+use lockstep_core::marking::{Group, Homework, ListRow, ListTable, Missing, Outcome, Row, wording};
 use yew::prelude::*;
 
 use super::row::{class, look, sign, student, watch};
@@ -28,10 +30,35 @@ pub(super) fn switch(listed: &Listed, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the table. On a phone each row is a card, whose cells name their tasks.
+/// Draws the table. It may have thousands of cells, so it is drawn again only if it has changed.
 pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> Html {
-    let (language, rows) = (page.language, &listed.table.rows);
-    let headings = listed.homework.columns.iter().map(|it| words::list::heading(language, it));
+    let (homework, table) = (Rc::clone(&listed.homework), Rc::clone(&listed.table));
+    html! { <Overview {homework} {table} watched={marking.watched.clone()} page={page.clone()} /> }
+}
+
+#[derive(Properties)]
+struct OverviewProps {
+    homework: Rc<Homework>,
+    table: Rc<ListTable>,
+    /// The place of the cell that was watched last.
+    watched: Option<String>,
+    page: Page<Action>,
+}
+
+impl PartialEq for OverviewProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.table, &other.table)
+            && (&self.watched, &self.page) == (&other.watched, &other.page)
+    }
+}
+
+/// Draws all tasks. On a phone each row is a card, whose cells name their tasks.
+#[component]
+fn Overview(OverviewProps { homework, table, watched, page }: &OverviewProps) -> Html {
+    let (language, rows) = (page.language, &table.rows);
+    let remarks = Vec::from_iter(rows.iter().map(|row| remarks(homework, row, language)));
+    let has_remarks = remarks.iter().any(|it| !it.is_empty()).then_some("has-remarks");
+    let headings = homework.columns.iter().map(|it| words::list::heading(language, it));
     let headings = Vec::from_iter(headings);
     let head = |(key, heading): (usize, &String)| {
         let solved = rows.iter().filter(|row| row.cells[key].outcome.is_success()).count();
@@ -44,7 +71,7 @@ pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> 
     let line = |(key, row): (usize, &ListRow)| {
         let cell = |(index, cell): (usize, &Row)| {
             let place = format!("{} {index}", row.entry.source);
-            let was_watched = marking.watched.as_ref() == Some(&place);
+            let was_watched = watched.as_ref() == Some(&place);
             let result = words::row::result(language, &cell.outcome);
             let is_skipped = cell.outcome == Outcome::Missing(Missing::Nothing);
             let look = if is_skipped { Group::NotMarked } else { look(cell) };
@@ -72,20 +99,25 @@ pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> 
                 <td class="mark-solved" data-label={language.translate(words::list::SOLVED)}>
                     { format!("{}/{}", row.solved_count(), row.cells.len()) }
                 </td>
-                <td class="mark-deeds mark-flag">{ remarks(listed, row, language) }</td>
+                <td class="mark-deeds mark-flag">{ &remarks[key] }</td>
             </tr>
         }
     };
     let label = language.translate(words::list::TASKS);
+    let class = classes!("card", "marking-table", "marking-list", has_remarks);
     html! {
-        <section class="card marking-table marking-list" aria-label={label} tabindex="0">
+        <section {class} aria-label={label} tabindex="0">
             <table>
                 <thead>
                     <tr>
                         <th scope="col">{ language.translate(words::NAME) }</th>
                         <>{ for headings.iter().enumerate().map(head) }</>
-                        <th scope="col">{ language.translate(words::list::SOLVED) }</th>
-                        <th scope="col">{ language.translate(words::list::REMARKS) }</th>
+                        <th class="mark-solved" scope="col">
+                            { language.translate(words::list::SOLVED) }
+                        </th>
+                        <th class="mark-deeds" scope="col">
+                            { language.translate(words::list::REMARKS) }
+                        </th>
                     </tr>
                 </thead>
                 <tbody>{ for rows.iter().enumerate().map(line) }</tbody>
@@ -95,9 +127,9 @@ pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> 
 }
 
 /// Describes why a row needs attention, including any doubt about the student's name.
-fn remarks(listed: &Listed, row: &ListRow, language: Language) -> String {
+fn remarks(homework: &Homework, row: &ListRow, language: Language) -> String {
     let of_cell = |index: usize, cell: &Row| {
-        let cause = match listed.homework.columns[index].exercise() {
+        let cause = match homework.columns[index].exercise() {
             _ if look(cell) != Group::Attention => None,
             Some(exercise) => words::row::cause(language, cell, exercise),
             None => words::row::code_cause(language, cell),
@@ -108,5 +140,5 @@ fn remarks(listed: &Listed, row: &ListRow, language: Language) -> String {
     };
     let own = row.flags.iter().map(|flag| wording::flag(language, flag));
     let own = own.chain(wording::strays(language, row));
-    sentences(own.chain(row.remarks(&listed.homework, &of_cell)))
+    sentences(own.chain(row.remarks(homework, &of_cell)))
 }

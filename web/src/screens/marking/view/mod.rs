@@ -74,7 +74,7 @@ fn head(marking: &Marking, page: &Page<Action>) -> Html {
     let title = title.as_deref().filter(|title| !title.is_empty());
     let list = marking.list.as_ref().map(|listed| name(language, &listed.homework.name));
     let path = [language.translate(words::MARKING)].into_iter().chain(list).chain(title);
-    let headline = match (marking.student_count(), marking.progress().0) {
+    let headline = match (marking.student_count(), marking.pending_count()) {
         (0, _) if !marking.has_choice() && entry_count(marking) > 0 => {
             language.translate(words::WHICH_EXERCISE).to_owned()
         }
@@ -110,7 +110,7 @@ fn head(marking: &Marking, page: &Page<Action>) -> Html {
 }
 
 fn progress(marking: &Marking, page: &Page<Action>) -> Html {
-    let (left, results) = marking.progress();
+    let (left, results) = (marking.pending_count(), marking.size());
     let label = if marking.is_stopped { words::CONTINUE } else { words::STOP };
     // Count code by runs, so that the bar moves while one student's code is tested.
     let runs = marking.test().map_or(1, |test| test.runs);
