@@ -24,6 +24,7 @@ use crate::screens::practice;
 use crate::screens::recording;
 use crate::screens::screen::Screen;
 use crate::screens::story;
+use crate::shared::geometry::Form;
 use crate::shared::run::{Play, Selection};
 use crate::tools::branches;
 use crate::tools::film;
@@ -224,6 +225,9 @@ fn closing(model: &Model) -> Option<Action> {
         }
         Screen::Marking => model.marking.as_ref()?.closing().map(Action::Marking),
         Screen::Logs => model.recording.as_ref()?.closing().map(Action::Recording),
+        Screen::Catalogue | Screen::Search(_) | Screen::Course | Screen::Exercises => {
+            model.lists.closing(model.run.window.form == Form::Narrow).map(Action::List)
+        }
         _ => None,
     }
 }

@@ -283,16 +283,20 @@ mod long {
 #[test]
 fn escape_closes_what_is_open_on_a_screen_before_it_leaves_the_screen() {
     use crate::app::update::driver::{address, apply, count};
-    use crate::screens::{marking, problem};
-    let card = Action::Practice(practice::Action::Problem(problem::Action::Card(true)));
-    let form = Action::Marking(marking::Action::ToggleAdding);
-    let refused = Action::Open(Open::Read(Err("no scenario".to_owned())));
-    for (fragment, opening) in
-        [("problem=mesi-access&seed=0", card), ("marking", form), ("logs", refused)]
-    {
+    use crate::screens::{list, marking, problem};
+    let deal = practice::Action::Drawn(practice::Selection::Asked, 7);
+    let card = [deal, practice::Action::Problem(problem::Action::Card(true))];
+    let link =
+        [list::Edit::Start(String::new(), Vec::new()), list::Edit::TypeLink(Some("x".into()))];
+    for (fragment, opening) in [
+        ("problem=mesi-access&seed=0", card.map(Action::Practice).to_vec()),
+        ("marking", vec![Action::Marking(marking::Action::ToggleAdding)]),
+        ("find", link.map(|edit| Action::List(list::Action::Edit(edit))).to_vec()),
+        ("logs", vec![Action::Open(Open::Unwritten("the disk is full".to_owned()))]),
+    ] {
         let mut model = address(fragment);
         let screen = model.screen.clone();
-        apply(&mut model, opening);
+        opening.into_iter().for_each(|action| apply(&mut model, action));
         apply(&mut model, Action::Page(Page::Escape));
         assert_eq!((&model.screen, count(&model, ".plain-card, .notice")), (&screen, 0));
         apply(&mut model, Action::Page(Page::Escape));

@@ -123,6 +123,13 @@ pub(crate) fn no_chapter(slug: &str) -> Problem {
 }
 
 impl Lists {
+    /// Returns the action that closes the link field of "My list", or else its panel if that
+    /// `covers` the catalogue.
+    pub(crate) fn closing(&self, covers: bool) -> Option<Action> {
+        let fold = (covers && self.draft.is_unfolded).then_some(Edit::ToggleFold);
+        self.draft.typed_link.as_ref().map(|_| Edit::TypeLink(None)).or(fold).map(Action::Edit)
+    }
+
     /// Returns "My list".
     pub(crate) const fn own(&self) -> &List {
         &self.draft.list

@@ -10,7 +10,7 @@ use lockstep_core::marking::read::{Encoding, Pick, ReadError, Role, Unreadable};
 use lockstep_core::marking::{
     Damage, Doubt, Flag, Group, Likeness, Missing, Move, Outcome, code_hand_in, wording,
 };
-use lockstep_core::problems::{Set, Work};
+use lockstep_core::problems::{Answer, Answered, Set, Work};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
 
@@ -108,8 +108,9 @@ fn class_with_sets(sets: usize, students: usize) -> (List, Action) {
     let set = |salt| Set::read(&format!("problems=commit-timeout_1_{salt}")).unwrap().unwrap();
     let (mut list, sets) = (List::default(), Vec::from_iter((0..sets).map(set)));
     sets.iter().for_each(|set| _ = list.add(Target::Problems(set.clone())).unwrap());
+    let work = Work(vec![Answered { tries: 1, answer: Answer::of(0), is_right: false }]);
     let line = |student: usize| {
-        let parts = sets.iter().map(|set| set.hand_in(&student.to_string(), &Work::default())).collect();
+        let parts = sets.iter().map(|set| set.hand_in(&student.to_string(), &work)).collect();
         format!("#{}\n", ListHandIn { name: String::new(), parts }.link().unwrap())
     };
     let text = String::from_iter((1..=students).map(line));

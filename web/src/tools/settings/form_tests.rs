@@ -13,8 +13,8 @@ use crate::app::update::driver::{
 };
 use crate::app::update::tests::act;
 use crate::shared::run::Origin;
-use crate::tools::{new_run, tuning};
 use crate::tools::settings::{Action, Pane};
+use crate::tools::{new_run, tuning};
 
 const BEGIN: Any = Any::NewRun(new_run::Action::Begin);
 
