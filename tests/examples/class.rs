@@ -47,7 +47,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// Makes `count` sets of the two kinds that are cheapest to deal, and prints the link of their list.
+/// Makes `count` sets of the two kinds that are cheapest to deal, and prints their list's link.
 fn list_of_sets(count: &str) -> Result<Vec<Set>, Box<dyn Error>> {
     let set = |salt: u32| Set::read(&format!("problems=commit-timeout_mesi-access_5_{salt}"))?.ok();
     let (sets, mut list) = (Vec::from_iter((0..count.parse()?).filter_map(set)), List::default());

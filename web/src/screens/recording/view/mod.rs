@@ -104,13 +104,14 @@ fn tools(shown: &Shown, page: &Page<Action>) -> Html {
 /// Asks whether dropped files belong to the open ones. Logs of two runs would give wrong verdicts.
 fn question(dropped: &[File], page: &Page<Action>) -> Html {
     let (language, add) = (page.language, page.on::<MouseEvent>(Action::Add(dropped.to_vec())));
+    let open = Action::Open(dropped.to_vec());
     html! {
         <p class="dropped-files">
             <span>{ tr!(language, "Are the new files from the same run as the open ones?") }</span>
             <button id={ADD_DROPPED} class="primary" onclick={add}>
                 { tr!(language, "Show them together") }
             </button>
-            { button(page, tr!(language, "Show only the new files"), Action::Open(dropped.to_vec())) }
+            { button(page, tr!(language, "Show only the new files"), open) }
             { button(page, tr!(language, "Cancel"), Action::Discard) }
         </p>
     }
