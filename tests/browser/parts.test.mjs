@@ -146,11 +146,14 @@ test("a shared run asks for all its files before the viewer has come", () =>
 
 test("the first chunk, the viewer and the laboratory are served as streams, which compress better than their modules", async () => {
   const [stem] = /lockstep-web-[0-9a-f]+(?=_bg\.wasm)/.exec(await (await fetch(site.url)).text());
-  for (const [name, share] of [["bg", 0.88], ["split_viewer", 0.95], ["split_laboratory", 0.95]]) {
-    const file = await (await fetch(`${site.url}${stem}_${name}.wasm`)).arrayBuffer();
-    const module = fromStreams(file);
-    assert.ok(WebAssembly.validate(module), name);
-    assert.ok(gzipSync(file).length < share * gzipSync(module).length, name);
+  const loader = await (await fetch(`${site.url}${stem}_parts.js`)).text();
+  const filesOf = (user) => [...loader.matchAll(new RegExp(`/\\* [\\w, ]*${user}[^]*?"\\./(.*?)"`, "g"))].map(([, name]) => name);
+  for (const [names, share] of [[[`${stem}_bg.wasm`], 0.88], [filesOf("viewer"), 0.9], [filesOf("laboratory"), 0.9]]) {
+    const files = await Promise.all(names.map(async (name) => (await fetch(site.url + name)).arrayBuffer()));
+    const modules = files.map(fromStreams);
+    const size = (all) => all.reduce((sum, bytes) => sum + gzipSync(bytes).length, 0);
+    assert.ok(modules.every(WebAssembly.validate), `${names}`);
+    assert.ok(size(files) < share * size(modules), `${names}`);
   }
 });
 

@@ -132,7 +132,8 @@ try {
     const isNeeded = (name) => !small.includes(name) && usersOf(name).split(", ").some((user) => chunks.includes(user));
     return apart.filter(isNeeded).map((name) => `${stem}_${name}`);
   };
-  for (const name of ownFilesOf(REARRANGED)) {
+  // A tiny file would only grow.
+  for (const name of ownFilesOf(REARRANGED).filter((name) => statSync(join(staged, name)).size >= PACKED_BYTES)) {
     rearrange(join(staged, name));
     const [entry] = parted.match(new RegExp(`${name}"[^]*?instantiate\\(`));
     replace(entry, entry.replace("instantiate(", "instantiateRestored("));
