@@ -292,8 +292,8 @@ fn a_command_that_is_sent_again_is_done_twice_without_sessions_and_once_with_the
 fn a_lease_gives_a_stale_answer_only_while_clocks_are_wrong() {
     let [fast, right] = [0, 1].map(|branch| grown(Story::StaleLease, branch));
     let said = |session: &Session, client| {
-        let of_client = session.operations().into_iter().filter(|asked| asked.client == client);
-        of_client.last().expect("it asked something")
+        let mut of_client = session.operations().into_iter().filter(|asked| asked.client == client);
+        of_client.next_back().expect("it asked something")
     };
     let (c1, c2) = (NodeName::Client(1), NodeName::Client(2));
     let (read, written) = (said(&fast, c1), said(&fast, c2));

@@ -146,7 +146,7 @@ fn followed(
                 _ => false,
             };
             followed.insert((leader, term), Followed { rank, is_end });
-            *own = Some((leader, term)).filter(|_| !is_end);
+            *own = (!is_end).then_some((leader, term));
         }
         match &event.what {
             What::Follows { leader, term, .. } => {

@@ -201,7 +201,7 @@ impl Record {
         self.over /= 2;
         for series in &mut self.series {
             for line in &mut series.lines {
-                line.ends = line.ends.chunks_exact(2).map(|pair| pair[1]).collect();
+                line.ends = line.ends.as_chunks::<2>().0.iter().map(|pair| pair[1]).collect();
                 line.since = line.since.map(|since| since / 2);
             }
             series.durations.halve();

@@ -67,7 +67,7 @@ impl<'a> Owner<'a> {
             ".txt" => {
                 let (_, named) = text.lines().next()?.split_once(':')?;
                 let (name, user) = named.trim().strip_suffix(')')?.rsplit_once('(')?;
-                let login = Some(user.to_owned()).filter(|_| self.prefix.contains(user))?;
+                let login = self.prefix.contains(user).then_some(user.to_owned())?;
                 return Some(Student { login: Some(login), ..Student::named(name) });
             }
             _ => return None,

@@ -99,7 +99,7 @@ pub(crate) fn of_store(run: &Run, language: Language, node: NodeId) -> Vec<Verb>
         clients().map(|client| client.node).find(|client| *client == node)
     };
     let Some(client) = client else { return Vec::new() };
-    let server = Some(node).filter(|_| is_server && run.session.can_connect(client));
+    let server = (is_server && run.session.can_connect(client)).then_some(node);
     let [write, read] = match server {
         Some(_) => [tr!(language, "Write here"), tr!(language, "Read here")],
         None => [

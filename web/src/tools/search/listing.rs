@@ -177,7 +177,7 @@ impl Listing {
         let is_done = pace == Pace::Ended || *room == 0 || self.stays && last >= *until;
         self.drop_oldest();
         // While the list follows the cursor, keep the walk for the cursor's next move.
-        self.reading = Some(reading).filter(|_| !is_done);
+        self.reading = (!is_done).then_some(reading);
     }
 
     /// Tells whether the read has steps left, and so needs another frame.
@@ -217,7 +217,7 @@ impl Listing {
         self.stretch = Some((from, last));
         self.rows.splice(0..0, chunk.drain(..));
         self.drop_newest();
-        self.reading = Some(reading).filter(|_| !is_done);
+        self.reading = (!is_done).then_some(reading);
     }
 
     fn drop_oldest(&mut self) {

@@ -118,7 +118,7 @@ impl Written for Kv {
             KvAction::Put(_, new) => new.as_ref(),
             KvAction::Append(_, more) => Some(more),
             KvAction::CompareAndSet(_, _, new) => {
-                Some(new).filter(|_| answer != Some(&store::Answer::Swapped(false)))
+                (answer != Some(&store::Answer::Swapped(false))).then_some(new)
             }
             KvAction::Get(_) | KvAction::Add(..) => None,
         }

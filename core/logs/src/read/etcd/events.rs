@@ -357,7 +357,7 @@ impl<'a> Member<'a> {
     fn answer(&mut self, record: &Record, peer: Id, ballot: Ballot, is_granted: Option<bool>) {
         let Ballot { is_pre, log, term } = ballot;
         // Only a real vote that is answered is logged with the term of its request.
-        let known_term = Some(term).filter(|_| !is_pre && is_granted.is_some());
+        let known_term = (!is_pre && is_granted.is_some()).then_some(term);
         let is_heard = self
             .heard_request
             .take()

@@ -433,7 +433,7 @@ impl Checker<Node> for Checks {
             log: log::Committed::default(),
             stability: stability::Stability::new(STABLE_US),
             course: course::Course::new(Part::in_config(config)),
-            liveness: Some(liveness).filter(|_| is_raft && version >= 3),
+            liveness: (is_raft && version >= 3).then_some(liveness),
             is_at_ease: false,
         }
     }

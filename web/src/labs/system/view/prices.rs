@@ -48,7 +48,7 @@ impl Picture<'_> {
         let has_hole = area.height > 35.0;
         let at = area.centre().shifted(0.0, if has_hole { 4.0 } else { 0.5 });
         // Beside a price, an unexplained letter would read as a currency.
-        let letter = Some(letter).filter(|_| self.shown.run.draws(Part::States));
+        let letter = self.shown.run.draws(Part::States).then_some(letter);
         let letter = letter.filter(|_| pictures::knows_states(self.shown.run));
         let lift = if price.is_some() && letter.is_some() { 6.0 } else { 0.0 };
         let parts = [

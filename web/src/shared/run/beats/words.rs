@@ -172,7 +172,7 @@ impl Part {
         let (names, count, what) = (run.session.names(), self.senders.len(), &self.what);
         let nodes = listed(language, names, self.senders);
         let to = listed(language, names, self.receivers);
-        match Some(self.kind).filter(|_| run.scene.layout.lab.has_raft()) {
+        match run.scene.layout.lab.has_raft().then_some(self.kind) {
             Some(MessageKind::VoteRequest) => {
                 plural!(language, count, "{nodes} asks for votes", "{nodes} ask for votes")
             }

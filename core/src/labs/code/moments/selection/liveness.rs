@@ -15,7 +15,7 @@ const RECENT_US: u64 = 5 * SECOND_US;
 /// Returns the name of the call that an event's message makes into a Raft in Go, if it is one.
 fn call_of(event: &Event) -> Option<&Text> {
     let Trigger::Message(_, message) = &event.activity()?.trigger else { return None };
-    Some(&message.kind).filter(|_| message.is_call())
+    message.is_call().then_some(&message.kind)
 }
 
 /// Tells whether an event leaves a call of this name open.
