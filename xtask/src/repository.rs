@@ -56,6 +56,15 @@ fn each_runner_is_named_with_its_version() {
     }
 }
 
+/// GitHub's runners have an older Node than `package.json` asks for, and no micromamba.
+#[test]
+fn each_job_installs_the_tools_that_its_runner_lacks() {
+    let node = "node-version-file: package.json";
+    assert_in_order("page.yml", &[node, "run: ${{ matrix.command }}"]);
+    assert_in_order("release.yml", &[node, "npm ci", "  page:", node, "cargo xtask build"]);
+    assert_in_order("explore.yml", &[node, "== 'go'", "setup-micromamba", "cargo xtask test"]);
+}
+
 #[test]
 fn no_push_cancels_a_deployment() {
     let only_pull_requests = "cancel-in-progress: ${{ github.event_name == 'pull_request' }}";
