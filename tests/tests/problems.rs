@@ -234,6 +234,34 @@ fn a_kind_never_changes() {
     assert_eq!(lines, include_str!("../links/problems.txt"));
 }
 
+#[test]
+fn a_problem_names_the_rule_by_which_it_is_judged() {
+    for kind in Kind::ALL {
+        let rule = match kind {
+            Kind::RaftVote | Kind::RaftWin | Kind::RaftAppend | Kind::RaftCommit => "Raft's rule",
+            Kind::Linearizable => "must take effect at one instant",
+            Kind::LockRequest => "No request passes a waiter that conflicts with it",
+            Kind::MesiAccess => "A directory keeps the copies coherent",
+            Kind::PaxosValue => "the rule of Paxos",
+            Kind::CommitTimeout => "two-phase commit",
+            Kind::QuorumRead => "returns the highest version",
+        };
+        let Sheet { setting, question, .. } = deal(kind, 1).sheet;
+        assert!(setting.contains(rule) || question.contains(rule), "{setting} {question}");
+    }
+}
+
+const SAFE: &str = "That would be safe";
+
+#[test]
+fn an_old_entry_that_every_server_has_is_called_safe_but_not_committed() {
+    let problem = Address { kind: Kind::RaftCommit, seed: 18 };
+    let Deal { right, lesson, .. } = problem.deal(Some(Answer::of(3)), English);
+    let lesson = lesson.unwrap();
+    assert_eq!(right, Answer::of(0));
+    assert!(lesson.remark.starts_with(SAFE) && lesson.sequel.is_none(), "{}", lesson.remark);
+}
+
 mod long {
     use super::*;
 
@@ -359,7 +387,11 @@ mod long {
                                 "{bug}"
                             );
                         }
-                        None => assert!(lesson.remark.starts_with(CAUTIOUS), "{kind:?} {seed}"),
+                        None => assert!(
+                            lesson.remark.starts_with(CAUTIOUS)
+                                || kind == Kind::RaftCommit && lesson.remark.starts_with(SAFE),
+                            "{kind:?} {seed}"
+                        ),
                     }
                 }
             }

@@ -199,8 +199,8 @@ impl Dealer for Doubt {
             },
             setting: say!(
                 language,
-                "A transfer has a coordinator and four participants. {node} has voted yes, but \
-                 has heard no outcome. It asks the others, and finds them like this.",
+                "In two-phase commit, {node} has voted yes, but has heard no outcome. It asks the \
+                 others, finds them like this, and decides as soon as that is safe.",
                 node
             ),
             question: say!(language, "What does {node} do?", node),

@@ -159,7 +159,11 @@ impl Dealer for Promises {
                 wish,
                 ballot
             ),
-            question: say!(language, "Which value must {proposer} propose?", proposer),
+            question: say!(
+                language,
+                "By the rule of Paxos, which value must {proposer} propose?",
+                proposer
+            ),
             picks: Letter::NAMES.map(str::to_owned).into(),
             buttons: vec![0, 1, 2],
             nothing: None,

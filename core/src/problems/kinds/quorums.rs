@@ -136,7 +136,8 @@ impl Dealer for Replicas {
             setting: say!(
                 language,
                 "R = {r} and W = {w}. The write of {value} is stuck: its messages to the other \
-                 replicas are lost. Now a read gets replies from any {r} of the five.",
+                 replicas are lost. Now a read asks any {r} of the five, and returns the \
+                 highest version.",
                 r,
                 w,
                 value

@@ -71,7 +71,7 @@ fn an_address_opens_its_problem_and_two_more() {
     let model = opened("problem=raft-vote&seed=0");
     let addresses = problems(&model);
     assert_eq!((addresses.len(), addresses[0]), (3, Address { kind: Kind::RaftVote, seed: 0 }));
-    assert_says(&model, "#practice-heading", "Tap every other server that votes for n3.");
+    assert_says(&model, "#practice-heading", "Tap every other server that votes for n3,");
     assert_eq!(count(&model, ".problem-row[role=checkbox]"), 4);
     let kinds = problems(&opened("problem=raft-vote_raft-win")).into_iter().map(|it| it.kind);
     assert!(kinds.eq([Kind::RaftVote, Kind::RaftWin, Kind::RaftVote]));

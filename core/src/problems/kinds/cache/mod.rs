@@ -234,8 +234,8 @@ impl Dealer for Access {
         };
         let key = say!(
             language,
-            "The states are Invalid, Shared, Exclusive and Modified. GetS asks to read, GetM to \
-             write. Fwd is a forwarded request, and Inv an invalidation."
+            "A directory keeps the copies coherent: Invalid, Shared, Exclusive or Modified. GetS \
+             asks it to read, GetM to write. It sends Fwd to an owner, and Inv to sharers."
         );
         Sheet {
             board: Board { columns: 5, rows: rows.collect() },

@@ -198,7 +198,8 @@ impl Dealer for Table {
             board: Board { columns: 3, rows },
             setting: say!(
                 language,
-                "Waiters stand in line from the left. A client that waits releases nothing."
+                "Waiters stand in line from the left. No request passes a waiter that conflicts \
+                 with it. A client that waits releases nothing."
             ),
             question: language.sentences(&[request, say!(language, "What happens?")]),
             picks: vec![

@@ -192,7 +192,7 @@ impl Dealer for Append {
             ),
             question: say!(
                 language,
-                "Does {follower} refuse? If not, tap every entry that it removes.",
+                "By Raft's rules, does {follower} refuse? If not, tap every entry that it removes.",
                 follower
             ),
             picks: entries.chain([say!(language, "It refuses")]).collect(),

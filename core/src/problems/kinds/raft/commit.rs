@@ -125,7 +125,7 @@ impl Dealer for Commit {
         let rows = rows.into_iter().chain(facts.matches.iter().map(follower)).collect();
         let (verdict, reason, rule) = match right.has(0) {
             true => (
-                say!(language, "{leader} may commit nothing yet.", leader),
+                say!(language, "{leader} commits nothing yet.", leader),
                 say!(
                     language,
                     "A majority has entry {index}, but that is from an earlier term. No entry of \
@@ -136,7 +136,7 @@ impl Dealer for Commit {
                 "do_not_count_old_term",
             ),
             false => (
-                say!(language, "{leader} may commit up to entry {index}.", leader, index),
+                say!(language, "{leader} commits up to entry {index}.", leader, index),
                 say!(
                     language,
                     "It is from the leader's own term, and the leader and two followers are a \
@@ -155,7 +155,11 @@ impl Dealer for Commit {
                 leader,
                 term
             ),
-            question: say!(language, "Tap the last entry that {leader} may commit.", leader),
+            question: say!(
+                language,
+                "Tap the last entry that {leader} commits by Raft's rule.",
+                leader
+            ),
             picks: [say!(language, "None", context = "no entry or read")]
                 .into_iter()
                 .chain(entries)
@@ -177,6 +181,16 @@ impl Dealer for Commit {
                 "Your answer is too cautious. It breaks nothing, but clients wait longer for their \
                  ok, and forever if a follower is down."
             ));
+        }
+        // Section 5.4.2 of the Raft paper names this case.
+        if index <= facts.confirmed_by(facts.matches.len()) {
+            let remark = say!(
+                language,
+                "That would be safe, because every server has entry {index}. But it is not Raft's \
+                 rule: a leader counts copies only of entries from its own term.",
+                index
+            );
+            return Lesson { remark, sequel: None };
         }
         let bug = if index > facts.confirmed_by(2) { "count_when_sent" } else { "commit_old_term" };
         let mut script = dealt.script.copy();

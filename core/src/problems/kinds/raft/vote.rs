@@ -79,7 +79,7 @@ impl Dealer for Vote {
             ),
             question: say!(
                 language,
-                "Tap every other server that votes for {candidate}.",
+                "Tap every other server that votes for {candidate}, by Raft's rule on logs.",
                 candidate
             ),
             picks: names(script, 0..COUNT),

@@ -69,7 +69,10 @@ impl Dealer for Win {
                 "Each box shows an entry's term. All servers are now in the same term. None \
                  leads, and every message arrives."
             ),
-            question: say!(language, "Tap every server that wins if it is the first to time out."),
+            question: say!(
+                language,
+                "Tap every server that wins by Raft's rules if it is the first to time out."
+            ),
             picks: names(script, 0..COUNT),
             nothing: Some(say!(language, "nobody")),
             verdict: say!(language, "{winners} can win.", winners),
