@@ -144,8 +144,7 @@ fn neither_overload_nor_a_fault_that_is_long_over_hides_a_bug() {
 fn a_released_run_is_excused_for_a_bug_that_its_checks_missed() {
     for (file, check) in missed_bugs() {
         let file = file.replacen('{', "{ engine: 7,", 1);
-        let expectations =
-            Expectations::of(&Scenario::from_json(&file).unwrap(), Origin::Versioned);
+        let expectations = Expectations::of(&Scenario::from_json(&file).unwrap(), Origin::File);
         let excused = expectations.compare(&[], &played(&file)).excused;
         assert!(excused.iter().any(|it| it.name() == check), "{file}");
     }

@@ -60,6 +60,7 @@ mod lock_assumptions;
 mod lock_gallery;
 mod lock_outcome;
 mod lock_situation;
+mod lost_requests;
 mod marking;
 mod marking_code;
 mod marking_dates;

@@ -72,7 +72,7 @@ fn a_file_needs_only_the_challenge_and_the_code() {
         Scenario::from_json(&format!(r#"{{ "lockstep": 1, "lab": "{lab}", "config": {config} }}"#))
     };
     let read = file("code", r#"{ "challenge": "echo", "code": "let a;" }"#).unwrap();
-    assert_eq!(read.config, in_version(1, config(Challenge::Echo, 2, "let a;")));
+    assert_eq!(read.config, config(Challenge::Echo, 2, "let a;"));
     let long = format!(r#"{{ "code": "{}" }}"#, "x".repeat(Program::MAX_BYTES + 1));
     assert!(file("code", &long).unwrap_err().to_string().contains("config.code"));
     assert!(file("code", r#"{ "challenge": "echo", "servers": 3 }"#).is_err());

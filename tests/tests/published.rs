@@ -29,7 +29,7 @@ const FIRST_ELECTION_TARGET: usize = 80;
 const FIFTY_CHOICES_TARGET: usize = 600;
 
 /// The last version of the engine that was released: nobody holds a link of a later one.
-const RELEASED: u32 = 7;
+const RELEASED: u32 = 8;
 
 /// The stories of the lock lab whose links are listed.
 const PUBLISHED_LOCKS: [LockStory; 2] = [LockStory::OppositeOrder, LockStory::PausedClient];

@@ -41,12 +41,12 @@ fn expecting_nothing(name: &str) -> Scenario {
 #[test]
 fn a_check_that_has_become_void_is_excused_in_expectations_and_captions() {
     let link = Scenario::decode(HAND_LOST_MESSAGE.trim()).expect("a link");
-    assert_eq!(mismatches(&link, Origin::Versioned), [vec![], vec!["answered", "no_unexpected"]]);
+    assert_eq!(mismatches(&link, Origin::Link), [vec![], vec!["answered", "no_unexpected"]]);
     assert_eq!(link.untrue(link.end()), []);
 
     // Engine 2 already had the change.
     let later = link.by_rules(Rules::of(2));
-    assert_eq!(mismatches(&later, Origin::Versioned), [vec!["answered", "no_unexpected"], vec![]]);
+    assert_eq!(mismatches(&later, Origin::Link), [vec!["answered", "no_unexpected"], vec![]]);
     assert_ne!(later.untrue(later.end()), []);
 }
 
@@ -54,7 +54,7 @@ fn a_check_that_has_become_void_is_excused_in_expectations_and_captions() {
 fn a_mismatch_of_an_unchanged_check_counts_in_an_old_run() {
     let mut link = Scenario::decode(HAND_LOST_MESSAGE.trim()).expect("a link");
     link.expect.push((Check::named("cache_lease_respected").expect("a check"), Expected::Fails));
-    assert_eq!(mismatches(&link, Origin::Versioned)[0], ["cache_lease_respected"]);
+    assert_eq!(mismatches(&link, Origin::Link)[0], ["cache_lease_respected"]);
 }
 
 #[test]
@@ -62,29 +62,22 @@ fn a_check_counts_from_the_release_that_added_it() {
     let today = expecting_nothing("bug-vote-not-persisted");
     let (old, both) = (vec!["election_safety"], vec!["election_safety", "promises_stored"]);
     let excused = [old, vec!["promises_stored"]];
-    assert_eq!(mismatches(&today.clone().by_rules(Rules::FIRST), Origin::Versioned), excused);
-    assert_eq!(mismatches(&today, Origin::HandWritten), excused);
+    assert_eq!(mismatches(&today.clone().by_rules(Rules::FIRST), Origin::Link), excused);
+    assert_eq!(mismatches(&today, Origin::File), [both.clone(), vec![]]);
     for rules in [Rules::of(2), Rules::TODAY] {
         let run = today.clone().by_rules(rules);
-        assert_eq!(mismatches(&run, Origin::Versioned), [both.clone(), vec![]]);
+        assert_eq!(mismatches(&run, Origin::Link), [both.clone(), vec![]]);
     }
-}
-
-#[test]
-fn a_hand_written_file_is_as_new_as_its_bugs() {
-    // The bug and the check came in one release.
-    let file = expecting_nothing("detector-bug-floor-ignored");
-    assert_eq!(mismatches(&file, Origin::HandWritten), [vec!["silence_real"], vec![]]);
 }
 
 #[test]
 fn a_stricter_check_excuses_no_failure_that_its_release_may_have_reported() {
     // The check became stricter after engine 2, whose release already detected this bug.
     let run = expecting_nothing("detector-bug-number-kept-once").by_rules(Rules::of(2));
-    assert_eq!(mismatches(&run, Origin::Versioned), [vec!["number_kept"], vec![]]);
+    assert_eq!(mismatches(&run, Origin::Link), [vec!["number_kept"], vec![]]);
 
     let file = Scenario::from_json(include_str!("../cases/released/released-failure.json"));
-    assert_eq!(mismatches(&file.unwrap(), Origin::Versioned), [vec!["requests_served"], vec![]]);
+    assert_eq!(mismatches(&file.unwrap(), Origin::Link), [vec!["requests_served"], vec![]]);
 }
 
 #[test]
@@ -98,25 +91,25 @@ fn a_failure_in_a_gap_of_the_old_check_is_excused_unless_the_run_was_saved_to_sh
         Scenario::from_json(&file).unwrap()
     };
     // That release judged a cluster with a crashed server, but not one with a paused server.
-    assert_eq!(mismatches(&run("crash"), Origin::Versioned), [vec!["majority_suffices"], vec![]]);
+    assert_eq!(mismatches(&run("crash"), Origin::Link), [vec!["majority_suffices"], vec![]]);
     let paused = run("pause");
-    assert_eq!(mismatches(&paused, Origin::Versioned), [vec![], vec!["majority_suffices"]]);
+    assert_eq!(mismatches(&paused, Origin::Link), [vec![], vec!["majority_suffices"]]);
     let reports = played(&paused, paused.end()).checks();
     let failure = reports.iter().find(|it| it.verdict.name() == "fails").expect("one fails");
     let moment = failure.verdict.failure().unwrap().moment;
-    assert_eq!(mismatches_at(&paused, Origin::Versioned, moment)[0], ["majority_suffices"]);
+    assert_eq!(mismatches_at(&paused, Origin::Link, moment)[0], ["majority_suffices"]);
 }
 
 #[test]
 fn a_file_is_no_older_than_the_newest_name_in_it() {
     let excused = |features: &str, choice: &str| {
         let file = format!(
-            "{{ lockstep: 1, lab: 'raft', until: '3s', choices: [{choice}],
+            "{{ lockstep: 1, lab: 'raft', engine: 1, until: '3s', choices: [{choice}],
                 config: {{ servers: 3, bugs: ['heartbeats_ignored'],
                            features: {{ {features} }} }} }}"
         );
         let scenario = Scenario::from_json(&file).unwrap();
-        let dated = Expectations::of(&scenario, Origin::HandWritten).with_file(file.into_bytes());
+        let dated = Expectations::of(&scenario, Origin::File).with_file(file.into_bytes());
         let excused = dated.compare(&[], &played(&scenario, scenario.end())).excused;
         excused.into_iter().any(|check| check.name() == "timeouts_kept")
     };
@@ -134,20 +127,17 @@ fn a_released_run_may_expect_a_progress_check_to_hold_that_is_now_overdue() {
     let file = include_str!("../cases/answers/raft-leaderless-for-long.json");
     let mut run = Scenario::from_json(file).unwrap();
     run.expect = vec![(Check::named("liveness").unwrap(), Expected::Holds)];
-    assert_eq!(mismatches(&run, Origin::Versioned), [vec!["liveness"], vec![]]);
+    assert_eq!(mismatches(&run, Origin::Link), [vec!["liveness"], vec![]]);
     run.config.rules = Rules::of(4);
-    assert_eq!(mismatches(&run, Origin::Versioned), [vec![], vec!["liveness"]]);
+    assert_eq!(mismatches(&run, Origin::Link), [vec![], vec!["liveness"]]);
 }
 
 #[test]
-fn a_hand_written_file_that_shows_a_bug_may_also_fail_a_stricter_check() {
-    let mut file = expecting_nothing("detector-bug-deaf-to-refutation");
-    // No released file has `show`.
-    file.captions.iter_mut().for_each(|caption| caption.show = None);
-    let [failing, _] = mismatches(&file, Origin::HandWritten);
-    let others = failing.into_iter().filter(|name| *name != "greatest_counts");
-    file.expect = others.map(|name| (Check::named(name).expect(name), Expected::Fails)).collect();
-    assert_eq!(mismatches(&file, Origin::HandWritten), [vec![], vec!["greatest_counts"]]);
+fn only_a_released_link_may_fail_a_check_that_its_list_of_holding_checks_leaves_out() {
+    let mut run = expecting_nothing("bug-count-when-sent").by_rules(Rules::of(8));
+    run.expect = vec![(Check::named("leader_elected").unwrap(), Expected::Holds)];
+    let is_real = |origin| mismatches(&run, origin)[0].contains(&"majority_decides");
+    assert_eq!([Origin::Link, Origin::File].map(is_real), [false, true]);
 }
 
 mod long {
@@ -168,8 +158,9 @@ mod long {
         let unmet = links.filter(is_sampled).filter_map(|line| {
             let (name, link) = line.split(' ').next().zip(line.rsplit(' ').next())?;
             let scenario = Scenario::decode(link).expect(name);
-            let [real, _] = mismatches(&scenario, Origin::Versioned);
-            (!real.is_empty() || !scenario.untrue(scenario.end()).is_empty()).then_some(name)
+            let [real, _] = mismatches(&scenario, Origin::Link);
+            (!real.is_empty() || !scenario.untrue_as(Origin::Link, scenario.end()).is_empty())
+                .then_some(name)
         });
         assert_eq!(unmet.collect::<Vec<_>>(), drafts);
     }

@@ -46,8 +46,6 @@ pub enum Cause {
     Malformed(String),
     /// The logs are of two clusters: these nodes lead the same term, and no line connects them.
     TwoGroups([String; 2]),
-    /// The name is that of a folder.
-    Folder,
     /// The file is the log of a test that has run no operation.
     NoOperations,
     /// The same, and the problem's line says that the test has crashed.
@@ -85,9 +83,6 @@ impl From<format::Problem> for Problem {
 
 impl From<std::io::Error> for Problem {
     fn from(error: std::io::Error) -> Self {
-        match error.kind() {
-            std::io::ErrorKind::IsADirectory => Cause::Folder.into(),
-            _ => Cause::Malformed(error.to_string()).into(),
-        }
+        Cause::Malformed(error.to_string()).into()
     }
 }

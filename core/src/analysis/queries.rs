@@ -9,6 +9,7 @@ use crate::lab::Session;
 use crate::lab::liars::is_about_liars;
 use crate::lab::query::{CHECK, NOTHING, Subjects, Topic, Values, Witness, topics};
 use crate::lab::view::build::view;
+use crate::raft::store;
 
 /// The most queries that are offered to be asked.
 const MAX_OFFERED: usize = 60;
@@ -48,6 +49,12 @@ impl Witness<'_> {
             && parse_duration(&found) == parse_duration(answer)
             && topics(lab).iter().any(is_time);
         relation.holds(if is_same_time { answer } else { &found }, answer)
+    }
+
+    /// Tells whether a query gives the result of a client's read, which has found no value.
+    fn has_read_unset_key(&self, query: &str) -> bool {
+        matches!(query.split(' ').next(), Some("told" | "outcome"))
+            && self.answer(query) == store::Answer::Value(None).to_string()
     }
 
     /// Returns what the view alone says to a query.
@@ -96,6 +103,7 @@ impl Session {
         let (witness, engine) = (self.witness(), self.config().rules.engine());
         let (relation, answer) = (Relation::Is, expected.to_owned());
         witness.satisfies(&Fact { query: query.to_owned(), relation, answer })
+            || expected == NOTHING && witness.has_read_unset_key(query)
             || engine <= LAST_ENGINE_OF_VIEW_ANSWERS
                 && witness.view_answer(query).is_some_and(|shown| shown == expected)
     }

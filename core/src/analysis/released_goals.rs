@@ -2,8 +2,9 @@
 //!
 //! A goal may ask that no check fails, or that one holds. A student who reached it in a release
 //! still does: a failure in a [gap](crate::registry::releases::Gap) of the old check does not count
-//! against the goal, and nor does a check that no longer holds for lack of inspections. A goal may
-//! also ask that a check is void, which a release granted for any fault during overdue work.
+//! against the goal, and nor does a check that no longer holds for lack of inspections, or over
+//! unjudged work. A goal may also ask that a check is void, which some releases granted for any
+//! fault during overdue work.
 
 use super::condition::{Fact, Relation};
 use super::walk::Glance;
@@ -17,7 +18,7 @@ use crate::registry::releases::{Failing, RELEASES, Release, planted_bugs};
 pub(super) struct Leniency<'a> {
     config: &'a LabConfig,
     choices: &'a [Timed],
-    /// The releases of the run's engine and all later ones; empty for today's engine.
+    /// The releases of the run's engine and all later ones; empty for an unreleased engine.
     releases: &'static [Release],
     excused: Vec<Check>,
 }
@@ -54,15 +55,18 @@ impl<'a> Leniency<'a> {
         let name = fact.query.strip_prefix("check ").filter(|_| fact.relation == Relation::Is);
         let mut checks = watched(self.config.lab());
         let check = name.and_then(|name| checks.find(|check| check.name() == name));
-        check.filter(|_| !self.releases.is_empty()).is_some_and(|check| {
-            match fact.answer.as_str() {
-                "holds" => {
-                    self.excused.contains(&check)
-                        || monitor.verdict_on_work(check, world) == Verdict::Holds
-                }
-                "assumption void" => monitor.waits_during_fault(check, world),
-                _ => false,
+        let had_less_overdue = self.releases.iter().any(|it| it.has_more_overdue);
+        let overlooked_unjudged_work =
+            self.releases.first().is_some_and(Release::overlooked_unjudged_work);
+        check.is_some_and(|check| match fact.answer.as_str() {
+            "holds" if self.excused.contains(&check) => true,
+            "holds" if had_less_overdue => monitor.verdict_on_work(check, world) == Verdict::Holds,
+            "holds" => {
+                overlooked_unjudged_work
+                    && monitor.verdict_on_judged_work(check, world) == Verdict::Holds
             }
+            "assumption void" => had_less_overdue && monitor.waits_during_fault(check, world),
+            _ => false,
         })
     }
 }

@@ -7,7 +7,8 @@
 //! names the [fault that explains it](super::excuse). This rule never makes a check fail.
 //!
 //! Some properties show only in a check's own inspections, which faults, overload or frequent
-//! interventions can prevent. Such a check does not hold after a long time without one.
+//! interventions can prevent. Such a check does not hold after a long time without one. Nor
+//! does a check of the clients' requests hold over [losses](super::losses) that it has not judged.
 
 use super::{Lab, Node};
 use crate::check::outage::MAX_WAIT_US;

@@ -81,9 +81,8 @@ const FIRST_CHECKS: [(u16, usize); 5] = [
 ];
 
 impl Check {
-    /// Tells whether a scenario file that does not mention this check expects it not to fail. To
-    /// keep existing files valid, a check that was added later is reported, but affects the outcome
-    /// only if the file names it.
+    /// Tells whether a scenario that expects other checks to fail must name this one if it fails
+    /// too. A check that was added later is reported, but may fail with them.
     #[must_use]
     pub fn is_expected_of_all(self) -> bool {
         let own = FIRST_CHECKS.into_iter().find_map(|(first, count)| {

@@ -179,7 +179,7 @@ pub(crate) struct Release {
 }
 
 /// All releases, the oldest first.
-pub(crate) static RELEASES: [Release; 8] = [
+pub(crate) static RELEASES: [Release; 9] = [
     Release {
         engine: 1,
         labs: 3,
@@ -548,6 +548,29 @@ pub(crate) static RELEASES: [Release; 8] = [
         has_more_overdue: true,
         added: &["before", "overrule", "problems"],
     },
+    Release {
+        engine: 8,
+        labs: 12,
+        assumptions: 53,
+        protocols: &[
+            (First::RAFT, 28, 36),
+            (First::LOCK, 24, 27),
+            (First::CACHE, 12, 22),
+            (First::GENERALS, 1, 1),
+            (First::BROKER, 21, 33),
+            (First::DETECTOR, 21, 25),
+            (First::SHOP, 11, 11),
+            (Lab::Paxos.first(), 9, 13),
+            (Lab::Commit.first(), 9, 12),
+            (Lab::Pbft.first(), 6, 15),
+            (Lab::Code.first(), 9, 0),
+            (Lab::Quorums.first(), 6, 6),
+        ],
+        changed: &[],
+        changed_declared: &[],
+        has_more_overdue: false,
+        added: &[],
+    },
 ];
 
 impl Release {
@@ -559,6 +582,12 @@ impl Release {
     /// Tells whether the release had an assumption.
     pub(crate) const fn has_assumption(&self, assumption: Assumption) -> bool {
         (assumption as usize) < self.assumptions
+    }
+
+    /// Tells whether the release let a check hold over lost requests and lasting deadlocks that
+    /// it had not judged.
+    pub(crate) const fn overlooked_unjudged_work(&self) -> bool {
+        self.engine <= 8
     }
 
     /// Tells whether the release had a check.

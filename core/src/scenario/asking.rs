@@ -60,7 +60,7 @@ impl Scenario {
     /// at up to a moment.
     #[must_use]
     pub fn untrue(&self, end: Moment) -> Vec<Untrue> {
-        self.untrue_as(Origin::Versioned, end)
+        self.untrue_as(Origin::File, end)
     }
 
     /// Does the same as [`Self::untrue`] for a scenario of a given origin.

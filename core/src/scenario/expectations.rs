@@ -2,7 +2,8 @@
 //!
 //! Checks are added and changed, and saved runs must keep passing. So a scenario is dated to the
 //! oldest release that can have made it, and a mismatch is *excused* if a later change to the check
-//! explains it. Results always report today's verdicts; only the comparison is affected.
+//! explains it. Results always report today's verdicts; only the comparison is affected. A file
+//! that names no older engine is today's, and has no excuses.
 //!
 //! An excuse must not hide a failure that the release reported. So the failure of a check that the
 //! release had counts, unless the run is in a known gap of the old check.
@@ -22,10 +23,10 @@ use crate::sim::time::Moment;
 /// Where a scenario comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// A link, or a file that has an `engine` or a `digest`.
-    Versioned,
-    /// A file that has neither. It runs by today's rules, but can be as old as the names it uses.
-    HandWritten,
+    /// A link. It can be as old as the first release of its engine, even if that is today's.
+    Link,
+    /// A file.
+    File,
 }
 
 /// The checks whose verdicts are not those that a scenario expects.
@@ -43,8 +44,6 @@ pub struct Expectations {
     /// The scenario's release and all later ones; empty if it is newer than every release.
     releases: &'static [Release],
     origin: Origin,
-    /// Whether the scenario expects some check to fail.
-    expects_failure: bool,
     lab: Lab,
     rules: Rules,
 }
@@ -59,8 +58,19 @@ impl Expectations {
             bugs.iter().all(|bug| release.has_bug(*bug))
                 && scenario.expect.iter().all(|(check, _)| release.has_check(*check))
         });
-        let expects_failure = scenario.expect.iter().any(|(_, it)| *it == Expected::Fails);
-        Self { expects_failure, ..dated }.with_names_of(&scenario.to_json())
+        dated.with_names_of(&scenario.to_json())
+    }
+
+    /// Tells whether no release can have made the scenario, so that only today's standard applies.
+    #[must_use]
+    pub const fn is_current(&self) -> bool {
+        self.releases.is_empty()
+    }
+
+    /// Returns where the scenario comes from.
+    #[must_use]
+    pub const fn origin(&self) -> Origin {
+        self.origin
     }
 
     /// Also dates the scenario by the file that it was read from. A file can name a setting and
@@ -83,12 +93,11 @@ impl Expectations {
 
     /// Finds the oldest release that has the lab and the engine, and for which `fits` is true.
     fn dated(lab: Lab, rules: Rules, origin: Origin, fits: impl Fn(&Release) -> bool) -> Self {
+        let is_new = origin == Origin::File && rules >= Rules::TODAY;
         let oldest = RELEASES.iter().position(|release| {
-            let has_engine = origin == Origin::HandWritten || release.engine >= rules.engine();
-            has_engine && release.has_lab(lab) && fits(release)
+            !is_new && release.engine >= rules.engine() && release.has_lab(lab) && fits(release)
         });
-        let releases = &RELEASES[oldest.unwrap_or(RELEASES.len())..];
-        Self { releases, origin, expects_failure: false, lab, rules }
+        Self { releases: &RELEASES[oldest.unwrap_or(RELEASES.len())..], origin, lab, rules }
     }
 
     /// Dates the captions of a run by its engine and lab alone, which the page knows too.
@@ -122,14 +131,17 @@ impl Expectations {
     /// Compares the verdicts at the session's cursor with a scenario's `expect` list.
     #[must_use]
     pub fn compare(&self, expect: &[(Check, Expected)], session: &Session) -> Mismatches {
+        // A bug that breaks one check often breaks others, which a scenario need not list. The
+        // releases allowed that for any `expect` list.
+        let expects_failure = expect.iter().any(|(_, it)| *it == Expected::Fails);
+        let allows_others = expects_failure || !expect.is_empty() && !self.is_current();
         let mut mismatches = Mismatches::default();
         for report in session.verdicts(BUDGET) {
             let named = expect.iter().find(|(check, _)| *check == report.check);
             let expected = named.map(|(_, expected)| *expected);
             let is_met = match expected {
                 Some(expected) => expected.is_met_by(&report.verdict, self.rules),
-                // With an `expect` list, most checks count only if the list names them.
-                None if !expect.is_empty() && !report.check.is_expected_of_all() => true,
+                None if allows_others && !report.check.is_expected_of_all() => true,
                 None => !matches!(report.verdict, Verdict::Fails(_)),
             };
             if is_met {
@@ -139,8 +151,8 @@ impl Expectations {
             // `lockstep random` are: its release saw the failure too.
             let is_shown = matches!(&report.verdict, Verdict::Fails(failure)
                 if failure.moment == session.moment() && self.engine_had(report.check));
-            let is_excused = self.excuses(expected, &report)
-                || self.may_differ(expected, &report.verdict) && self.is_in_gap(&report, session);
+            let is_excused =
+                self.excuses(expected, &report, session) || self.is_in_gap(&report, session);
             match !is_shown && is_excused {
                 true => mismatches.excused.push(report.check),
                 false => mismatches.real.push(report.check),
@@ -176,13 +188,14 @@ impl Expectations {
         let expected = Expected::ALL.into_iter().find(|expected| expected.name() == said);
         let report = session.checks().into_iter().find(|report| report.check.name() == name);
         expected.zip(report).is_some_and(|(expected, report)| {
-            expected.is_met_by(&report.verdict, self.rules) || self.excuses(Some(expected), &report)
+            expected.is_met_by(&report.verdict, self.rules)
+                || self.excuses(Some(expected), &report, session)
         })
     }
 
     /// Tells whether a change since the scenario's release explains a verdict that was not
     /// expected. `expected` is `None` if the scenario only expects the check not to fail.
-    fn excuses(&self, expected: Option<Expected>, report: &CheckReport) -> bool {
+    fn excuses(&self, expected: Option<Expected>, report: &CheckReport, session: &Session) -> bool {
         let CheckReport { check, verdict } = report;
         let Some(release) = self.releases.first() else { return false };
         if expected.is_none() && !release.has_check(*check) {
@@ -199,23 +212,14 @@ impl Expectations {
             && expected != Some(Expected::Fails)
             && matches!(verdict, Verdict::AssumptionVoid(_) | Verdict::NotReached)
             && self.releases.iter().any(|release| release.has_more_overdue);
+        let held_over_unjudged_work = release.overlooked_unjudged_work()
+            && expected.is_some_and(|it| it.is_met_by(&Verdict::Holds, self.rules))
+            && session.unjudged_work(*check).is_some();
         let mut changes = self.releases.iter().flat_map(|it| it.changes(*check, self.lab));
-        self.may_differ(expected, verdict)
-            && (is_void_for_new_reason
-                || may_be_overdue
-                || changes.any(|change| explains(change, expected, verdict)))
-    }
-
-    /// Tells whether a changed check can be excused at all. A hand-written file may be today's, so
-    /// a violation that it does not expect, or the lack of one that it does, counts. But a run that
-    /// is meant to break one check may also break a stricter one that the file does not name.
-    fn may_differ(&self, expected: Option<Expected>, verdict: &Verdict) -> bool {
-        match (self.origin, expected) {
-            (Origin::Versioned, _) => true,
-            (Origin::HandWritten, None) if self.expects_failure => true,
-            (Origin::HandWritten, Some(Expected::Fails)) => verdict.failure().is_some(),
-            (Origin::HandWritten, _) => !matches!(verdict, Verdict::Fails(_)),
-        }
+        is_void_for_new_reason
+            || may_be_overdue
+            || held_over_unjudged_work
+            || changes.any(|change| explains(change, expected, verdict))
     }
 }
 

@@ -9,7 +9,7 @@
 use std::fmt;
 
 use super::json::file_text;
-use super::link::{LONGEST_LINK, payload_in};
+use super::link::{LONGEST_LINK, has_version, payload_in};
 use super::repair::{sifted, unescaped};
 
 /// The words that an address can begin with.
@@ -168,11 +168,15 @@ fn name_in<T>(text: &str, find: impl Fn(&str) -> Option<T>) -> Result<T, String>
 }
 
 /// Returns the text of a file that holds a link, as a saved hand-in or an internet shortcut does.
-/// Returns `None` for any other file, such as a scenario's JSON.
+/// The link may be damaged. Returns `None` for any other file, such as a scenario's JSON.
 #[must_use]
 pub fn link_in_file(bytes: &[u8]) -> Option<String> {
     let text = file_text(bytes.to_vec()).ok().filter(|text| !text.contains('{'))?;
-    let has_link =
-        text.contains("/#") || Fragment::read(&text).is_some() || payload_in(&text).is_ok();
-    has_link.then(|| text.trim().to_owned())
+    let text = text.trim();
+    let lone_word = Some(text).filter(|text| !text.contains(char::is_whitespace));
+    let has_link = text.contains("/#")
+        || text.strip_prefix('#').or(lone_word).is_some_and(has_version)
+        || Fragment::read(text).is_some()
+        || payload_in(text).is_ok();
+    has_link.then(|| text.to_owned())
 }

@@ -505,7 +505,7 @@ impl Scenario {
     /// that a change since its engine explains: see [`Expectations`].
     #[must_use]
     pub fn is_met_by(&self, session: &Session) -> bool {
-        Expectations::of(self, Origin::Versioned).judge(self, session).real.is_empty()
+        Expectations::of(self, Origin::File).judge(self, session).real.is_empty()
     }
 
     /// The same by other rules, if it goes by others. What its digest says is not so there.
@@ -514,18 +514,14 @@ impl Scenario {
         if self.config.rules != rules {
             self.config.rules = rules;
             self.digest = None;
-            self.expect_widely();
-        }
-        self
-    }
-
-    /// Lets a check that is expected to hold be void as well.
-    fn expect_widely(&mut self) {
-        for (_, expected) in &mut self.expect {
-            if *expected == Expected::Holds {
-                *expected = Expected::HoldsOrVoid;
+            // Other rules can have other assumptions.
+            for (_, expected) in &mut self.expect {
+                if *expected == Expected::Holds {
+                    *expected = Expected::HoldsOrVoid;
+                }
             }
         }
+        self
     }
 
     /// Lists the indexes of those `choices` of `branch` that continue a move.

@@ -67,15 +67,19 @@ fn a_linearizable_history_is_called_so() {
 }
 
 #[test]
-fn a_history_in_which_nothing_succeeded_gets_a_warning() {
-    let warning = "no operation succeeded, so the history proves nothing\n";
+fn a_history_in_which_nothing_succeeded_is_no_evidence() {
+    let said = "no evidence\nno operation succeeded, so the history proves nothing\n";
+    let undecided = (said.to_owned(), Some(3));
     let register = check("register", "jepsen", "../tests/cases/logs/nothing-succeeded.txt", &[]);
-    assert_eq!(register, (format!("linearizable\n{warning}"), Some(0)));
+    assert_eq!(register, undecided);
+    let pending =
+        r#"[{"client": "a", "operation": {"read": "x"}, "invoked_us": 0, "outcome": "unknown"}]"#;
+    assert_eq!(check("coherence", "json", &file("pending.json", pending), &[]), undecided);
     let failed = file("failed.log", "0 :invoke :enqueue 1\n0 :fail :enqueue 1\n");
     let empty = file("empty-queue.log", "0 :invoke :dequeue nil\n0 :ok :dequeue nil\n");
     for model in ["queue", "bag", "total-queue"] {
-        let warns = |path| check(model, "jepsen", path, &[]).0.ends_with(warning);
-        assert_eq!([warns(&failed), warns(&empty)], [true, false], "{model}");
+        assert_eq!(check(model, "jepsen", &failed, &[]), undecided, "{model}");
+        assert_eq!(check(model, "jepsen", &empty, &[]).1, Some(0), "{model}");
     }
 }
 

@@ -4,6 +4,7 @@ mod challenge;
 mod check;
 mod compare;
 mod docs;
+mod exit_codes;
 mod help;
 mod latency;
 mod log;

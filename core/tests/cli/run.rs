@@ -289,14 +289,17 @@ fn a_shared_moment_says_whether_it_was_replayed() {
     let mut session = Story::FirstElection.scenario().open();
     session.go(Goal::Steps(150));
     let shared = Scenario::capture(&session, 2_000_000);
-    let replay = |scenario: &Scenario| result(&[&scenario.encode()]).0["replay"].clone();
-    assert_eq!(replay(&shared), "verified");
+    let replay = |scenario: &Scenario| {
+        let (result, code) = result(&[&scenario.encode()]);
+        json!([result["replay"], code])
+    };
+    assert_eq!(replay(&shared), json!(["verified", 0]));
     let digest = shared.digest.map(|digest| digest ^ 1);
-    assert_eq!(replay(&Scenario { digest, ..shared.clone() }), "differs");
+    assert_eq!(replay(&Scenario { digest, ..shared.clone() }), json!(["differs", 1]));
     let mut newer = Scenario { digest, ..shared.clone() };
     newer.config.rules = Rules::of(ENGINE_VERSION + 1);
-    assert_eq!(replay(&newer), "other engine");
-    assert_eq!(replay(&Scenario { digest: None, ..shared }), Value::Null);
+    assert_eq!(replay(&newer), json!(["other engine", 1]));
+    assert_eq!(replay(&Scenario { digest: None, ..shared }), json!([null, 0]));
 }
 
 #[test]

@@ -48,7 +48,7 @@ fn a_history_without_a_success_is_no_evidence_and_a_wrong_type_is_named() {
         (result["checks"].as_array().unwrap().last().unwrap().clone(), code)
     };
     let (check, code) = history("nothing-succeeded.txt");
-    assert_eq!((&check["verdict"], code), (&json!("no_evidence"), Some(0)));
+    assert_eq!((&check["verdict"], code), (&json!("no_evidence"), Some(3)));
     let (check, code) = history("text-and-number.txt");
     assert!(check["text"].as_str().unwrap().ends_with("by process 0 wrote a number."));
     assert_eq!(code, Some(1));
@@ -119,10 +119,53 @@ fn no_command_prints_a_files_control_characters() {
     }
 }
 
+/// Makes a folder with these files, and returns its path.
+fn folder_of(name: &str, files: &[(&str, &str)]) -> String {
+    let folder = scratch(name);
+    let _ = std::fs::remove_dir_all(&folder);
+    std::fs::create_dir_all(&folder).unwrap();
+    files.iter().for_each(|(name, text)| std::fs::write(format!("{folder}/{name}"), text).unwrap());
+    folder
+}
+
+/// Returns a trace in which `node` leads term 2.
+fn leader(node: &str) -> String {
+    let line =
+        json!({ "time_us": 1, "node": node, "event": "state", "state": "leader", "term": 2 });
+    format!("{line}\n")
+}
+
 #[test]
-fn a_folder_among_the_files_is_left_out_with_a_remark() {
-    let (output, _) = killed(&["wrong-clocks", "--left-out"]);
-    assert!(output.contains("wrong-clocks was left out: this is a folder"), "{output}");
+fn a_folder_among_the_files_is_read_and_so_is_a_link_to_one() {
+    let first = folder_of("first", &[("n1.jsonl", &leader("n1"))]);
+    let second = folder_of("second", &[("n2.jsonl", &leader("n2"))]);
+    assert_eq!(lockstep(&["trace", &first]).2, Some(0));
+    assert_eq!(lockstep(&["trace", &format!("{first}/n1.jsonl"), &second]).2, Some(1));
+    #[cfg(unix)]
+    {
+        std::os::unix::fs::symlink(&second, format!("{first}/there")).unwrap();
+        std::os::unix::fs::symlink(&first, format!("{second}/back")).unwrap();
+        assert_eq!(lockstep(&["trace", &first]).2, Some(1));
+    }
+}
+
+#[test]
+fn a_file_or_a_history_that_was_not_judged_exits_with_3() {
+    let unfit = "0 :invoke :juggle 1\n0 :ok :juggle 1\n";
+    let quoted = leader("n2").replace('"', "'").replace("':", "': ");
+    for (name, text, expected) in [
+        ("n2.log", "n2 leads term 2\n", 3),
+        ("n2.jsonl", &quoted, 3),
+        ("history.txt", unfit, 3),
+        ("README.md", "Two nodes.\n", 0),
+        ("empty.log", "", 0),
+    ] {
+        let folder = folder_of("unjudged", &[("n1.jsonl", &leader("n1")), (name, text)]);
+        let (_, error, code) = lockstep(&["trace", &folder]);
+        assert_eq!((code, error.contains(name)), (Some(expected), expected == 3), "{name}");
+    }
+    std::fs::write(scratch("unfit.txt"), unfit).unwrap();
+    assert_eq!(lockstep(&["trace", &scratch("unfit.txt")]).2, Some(3));
 }
 
 #[test]

@@ -259,13 +259,27 @@ fn a_file_that_names_no_engine_is_a_persons_or_of_the_first() {
 }
 
 #[test]
-fn holds_means_less_strict_where_no_newer_engine_is_named() {
-    let expected = |fields: &str| {
-        let expect = r#", "expect": { "log_matching": "holds" }"#;
-        read(&format!("{fields}{expect}")).expect[0].1
+fn a_string_may_hold_a_tab() {
+    assert_eq!(read(",\t'title':\t'a\tb\t' /* it's\t */").title.english, "a\tb\t");
+}
+
+#[test]
+fn a_file_without_an_engine_means_holds_strictly() {
+    assert_eq!(read(r#", "expect": { "log_matching": "holds" }"#).expect[0].1, Expected::Holds);
+}
+
+#[test]
+fn a_program_gets_the_newest_sandbox_unless_its_file_is_old() {
+    let sandboxes = |fields: &str| {
+        let file = format!(
+            "{{ lockstep: 1, lab: 'code', config: {{ code: '' }}, beside: [{{ code: '' }}],
+                {fields} }}"
+        );
+        let Scenario { config, beside, .. } = Scenario::from_json(&file).expect("a scenario");
+        [&config, &beside[0]].map(|config| config.program().expect("a program").sandbox)
     };
-    assert_eq!(expected(""), Expected::HoldsOrVoid);
-    assert_eq!(expected(r#", "engine": 2"#), Expected::Holds);
+    assert_eq!(["", "engine: 8"].map(sandboxes), [[lockstep_sandbox::VERSION; 2]; 2]);
+    assert_eq!(["engine: 7", "engine: 8, digest: '0123456789abcdef'"].map(sandboxes), [[1; 2]; 2]);
 }
 
 #[test]

@@ -42,9 +42,10 @@ pub(super) fn lint() -> Result<()> {
 ///
 /// The page is linted only with its tests, which also take in its two programs and its code for
 /// browsers: see `web/src/linted.rs`. [`refuse_warnings`] finds the code that only those tests use.
+/// The command line has no unit tests, so it must be named.
 pub(super) fn clippy() -> Result<()> {
     run_cargo(&format!(
-        "clippy --workspace --tests --examples --features {FEATURES} -- -D warnings"
+        "clippy --workspace --tests --examples --bin lockstep --features {FEATURES} -- -D warnings"
     ))
 }
 

@@ -178,13 +178,7 @@ fn read_file(
     room_bytes: &mut u64,
 ) -> Result<(), Problem> {
     let file = found.trace.sources.len() - 1;
-    let mut lines = match Lines::open(bytes, *room_bytes) {
-        Err(Problem { cause: Cause::Folder, .. }) => {
-            found.trace.sources[file].skipped = Some(Cause::Folder);
-            return Ok(());
-        }
-        opened => opened?,
-    };
+    let mut lines = Lines::open(bytes, *room_bytes)?;
     let start = lines.start();
     let known = match format_of(&start, lines.is_long()) {
         _ if lines.is_archive() => None,

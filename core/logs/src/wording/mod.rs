@@ -90,7 +90,6 @@ pub fn cause(language: impl Translator, cause: &Cause) -> String {
             one,
             other
         ),
-        Cause::Folder => say!(language, "this is a folder; give the files in it"),
         Cause::NoOperations => say!(language, "the test ran no operation"),
         Cause::TestCrashed => say!(language, "the test crashed here, and ran no operation"),
     }

@@ -24,7 +24,7 @@ use crate::failure::Failure;
 use crate::go::Binary;
 use crate::help;
 use crate::source::{load_engine, read_file};
-use crate::terminal::{self, print, say};
+use crate::terminal::{self, print};
 use crate::values::cores;
 
 /// The arguments of `lockstep challenge`.
@@ -146,16 +146,19 @@ pub(crate) fn test(
     let result = report.as_ref().map_or(Ok(answers), Err);
     let untested = verdicts
         .map_or_else(|| challenge.untested(English, binary.is_some()), |it| it.untested(English));
-    if options.json {
-        say(&result_json(&test, result, verdicts, &untested))?;
-    } else {
-        // The moments need a replay, which the finding does not wait for.
-        print(&result_text(&test, result.err(), verdicts, &untested))?;
-        if let Some(report) = result.err().filter(|it| options.moments && it.is_begun()) {
-            print(&moments_text(&report.failure))?;
+    let code = if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+    terminal::conclude(code, |output| {
+        if options.json {
+            return Ok(writeln!(output, "{}", result_json(&test, result, verdicts, &untested))?);
         }
-    }
-    Ok(if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+        output.write_all(result_text(&test, result.err(), verdicts, &untested).as_bytes())?;
+        if let Some(report) = result.err().filter(|it| options.moments && it.is_begun()) {
+            // The moments need a replay, which the finding does not wait for.
+            output.flush()?;
+            output.write_all(moments_text(&report.failure).as_bytes())?;
+        }
+        Ok(())
+    })
 }
 
 /// Says that a part passes, if the last of the first `passed` runs has completed it.

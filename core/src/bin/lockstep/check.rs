@@ -3,8 +3,9 @@
 //! The first line is the verdict. If the history is not linearizable, the window of the violation
 //! follows, with one line for each operation in progress. A `*` marks those that cannot be ordered.
 //! Failed writes whose values were read are listed too, and the last line states the assumptions.
-//! If the budget ran out, the second line gives its size. If no operation succeeded, the last line
-//! says so. Ignored parts of the file are counted on standard error.
+//! If the budget ran out, the second line gives its size. A history in which no operation has
+//! succeeded fits every model, and is `no evidence`. Ignored parts of the file are counted on
+//! standard error.
 //!
 //! The model `coherence` only requires one order per address, and ignores real time
 //! ([`coherence`]). On a violation, the contradicting operations are marked with `*`, each with the
@@ -40,12 +41,10 @@ use serde::de::DeserializeOwned;
 pub(crate) use self::options::Arguments;
 use self::options::Format;
 use crate::failure::Failure;
-use crate::terminal;
+use crate::{UNDECIDED, terminal};
 
 /// The longest history, in bytes.
 const LONGEST_HISTORY: u64 = 64 << 20;
-/// The exit code if the budget runs out.
-const UNDECIDED: u8 = 3;
 
 pub(crate) fn run(options: Arguments) -> Result<ExitCode, Failure> {
     options.validate()?;
@@ -72,8 +71,7 @@ pub(crate) fn run(options: Arguments) -> Result<ExitCode, Failure> {
             Err(Failure::Input("--format: porcupine-kv supports only --model kv".to_owned()))
         }
     }?;
-    terminal::print(&text)?;
-    Ok(code)
+    terminal::conclude(code, |output| Ok(output.write_all(text.as_bytes())?))
 }
 
 /// The text to print, and the exit code.
@@ -130,15 +128,9 @@ fn queue(options: &Arguments, read: fn(&str) -> Reading<Keyed<Queue>>) -> Printe
 fn bag(options: &Arguments, read: fn(&str) -> Reading<Keyed<Queue>>) -> Printed {
     let told = told(options, read)?;
     // A dequeue that finds nothing has succeeded, but concerns no element.
-    let warning = text::lack_of_success(&told.history);
-    judged_with(
-        warning,
-        options,
-        told.map(by_element),
-        &0,
-        "element",
-        "assuming the queue starts empty",
-    )
+    let has_evidence = has_success(&told.history);
+    let assumed = "assuming the queue starts empty";
+    judged_with(has_evidence, options, told.map(by_element), &0, "element", assumed)
 }
 
 /// Checks that every enqueued element was dequeued at least once.
@@ -147,16 +139,19 @@ fn total_queue(options: &Arguments, read: fn(&str) -> Reading<Keyed<Queue>>) -> 
     // A dequeue that timed out may have taken an element, so list those beside any loss.
     let timeouts =
         text::timeouts(&told, |operation| matches!(operation.action.action, QueueAction::Dequeue));
-    let warning = text::lack_of_success(&told.history);
+    let has_evidence = has_success(&told.history);
     let report = total_queue::judge(told)
         .map_err(|problem| Failure::Input(format!("{}: {problem}", options.file)))?;
+    if report.is_complete() && !has_evidence {
+        return Ok(no_evidence());
+    }
     let (verdict, code) = if report.is_complete() {
         ("complete", ExitCode::SUCCESS)
     } else {
         ("not complete", ExitCode::FAILURE)
     };
     let timeouts = if report.lost.is_empty() { String::new() } else { timeouts };
-    Ok((format!("{verdict}\n{}{timeouts}{warning}", text::counted(&report)), code))
+    Ok((format!("{verdict}\n{}{timeouts}", text::counted(&report)), code))
 }
 
 /// Reads the history, and reports the ignored parts of the file on standard error.
@@ -203,6 +198,16 @@ fn undecided(budget: u64) -> (String, ExitCode) {
     (text, ExitCode::from(UNDECIDED))
 }
 
+/// Tells whether some operation has succeeded.
+fn has_success<M: Model>(history: &[Operation<M>]) -> bool {
+    history.iter().any(|operation| operation.returned.is_some())
+}
+
+fn no_evidence() -> (String, ExitCode) {
+    let text = "no evidence\nno operation succeeded, so the history proves nothing\n";
+    (text.to_owned(), ExitCode::from(UNDECIDED))
+}
+
 /// Checks linearizability for objects that start as `initial`. `key` is the word for an object in
 /// the report. `assumed` is printed after a violation, since a wrong assumption may explain it.
 fn judged<M: Written>(
@@ -212,12 +217,12 @@ fn judged<M: Written>(
     key: &str,
     assumed: &str,
 ) -> Printed {
-    judged_with(text::lack_of_success(&told.history), options, told, initial, key, assumed)
+    judged_with(has_success(&told.history), options, told, initial, key, assumed)
 }
 
-/// Does the same as [`judged`], and prints `warning` if the history is linearizable.
+/// Does the same as [`judged`], for a history that `has_evidence` if an operation has succeeded.
 fn judged_with<M: Written>(
-    warning: &str,
+    has_evidence: bool,
     options: &Arguments,
     told: Told<M>,
     initial: &M::State,
@@ -228,7 +233,8 @@ fn judged_with<M: Written>(
     let budget = budget(options, history);
     let verdict = judge_beginning_with(initial, history, budget);
     let (text, code) = match &verdict {
-        Verdict::Linearizable => (warning.to_owned(), ExitCode::SUCCESS),
+        Verdict::Linearizable if !has_evidence => return Ok(no_evidence()),
+        Verdict::Linearizable => (String::new(), ExitCode::SUCCESS),
         Verdict::NotLinearizable(found) => {
             let object = match &found.key {
                 Some(name) if options.object == Object::Kv => format!("{key} {name:?}, "),
@@ -256,9 +262,8 @@ fn memory(options: &Arguments) -> Printed {
     let budget = budget(options, &history);
     let verdict = coherence::judge(&history, budget);
     let (text, code) = match &verdict {
-        coherence::Verdict::Coherent => {
-            (text::lack_of_success(&history).to_owned(), ExitCode::SUCCESS)
-        }
+        coherence::Verdict::Coherent if !has_success(&history) => return Ok(no_evidence()),
+        coherence::Verdict::Coherent => (String::new(), ExitCode::SUCCESS),
         coherence::Verdict::NotCoherent(found) => {
             (text::contradiction(&history, found), ExitCode::FAILURE)
         }

@@ -12,7 +12,7 @@ use lockstep_core::scenario::{Problem, text};
 
 use crate::failure::Failure;
 use crate::source::{is_file, read_file};
-use crate::terminal::{self, print, say};
+use crate::terminal::{self, print};
 
 /// The largest value of `--seeds`.
 const MAX_SEEDS: u64 = 10_000;
@@ -59,11 +59,6 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
         figures.add(script.sample(offset).map_err(refused)?);
     }
     let replay = digests.map(|digests| comparison.replay(&digests));
-    if is_json {
-        say(&json::result(&comparison, &figures, replay))?;
-    } else {
-        print(&table::table(&comparison, &figures))?;
-    }
     if replay.is_some_and(|replay| replay != Replay::Verified) {
         terminal::note("warning: the runs differ from those that the link's author saw");
     }
@@ -78,7 +73,12 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
             code = ExitCode::FAILURE;
         }
     }
-    Ok(code)
+    terminal::conclude(code, |output| {
+        Ok(match is_json {
+            true => writeln!(output, "{}", json::result(&comparison, &figures, replay)),
+            false => output.write_all(table::table(&comparison, &figures).as_bytes()),
+        }?)
+    })
 }
 
 /// Reads a file if one of that name exists, else a story's name or a link.

@@ -1,6 +1,7 @@
 //! The errors that end the program early.
 
 use std::error::Error;
+use std::process::ExitCode;
 use std::{fmt, io};
 
 use lockstep_core::scenario::Problem;
@@ -12,6 +13,17 @@ pub(crate) enum Failure {
     Input(String),
     /// Standard output is closed or full.
     Output(io::Error),
+}
+
+impl Failure {
+    /// Returns `code` if the reader has only closed the pipe, as `head` does. That is no error, and
+    /// changes no verdict.
+    pub(crate) fn unless_unread(self, code: ExitCode) -> Result<ExitCode, Self> {
+        match self {
+            Self::Output(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(code),
+            failure => Err(failure),
+        }
+    }
 }
 
 impl From<io::Error> for Failure {

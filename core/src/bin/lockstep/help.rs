@@ -24,7 +24,7 @@ FAULTS  A comma-separated list from crashes,pauses,cuts,messages,clocks,members,
         slow_disks; or none.";
 
 pub(crate) const OVERVIEW: &str = "\
-Exit codes: 0 success; 1 a check failed, or nothing matched; 2 bad input; 3 out of budget.
+Exit codes: 0 success; 1 a check failed, or nothing matched; 2 bad input; 3 undecided.
 
 Examples:
   lockstep run leader-crash --text
@@ -34,6 +34,9 @@ pub(crate) fn run() -> String {
     format!(
         "{SOURCE}
 {END}
+
+Exit codes: 0 as the scenario expects; 1 a check, a caption or the digest differs, or the run ends
+before a choice or a caption; 2 bad input; 3 the check of the history ran out of budget.
 
 Examples:
   lockstep run leader-crash --text
@@ -83,7 +86,8 @@ A read that returns nil means that there was no value, not that the result is un
 write, it is a violation. In Jepsen's files, :fail means that the operation did not happen, whatever
 the reason. :info means that it may have happened or may still happen, so a timeout is :info.
 
-Exit codes: 0 the history fits the model; 1 it does not; 2 bad input; 3 undecided (out of budget).
+Exit codes: 0 the history fits the model; 1 it does not; 2 bad input; 3 undecided: the budget ran
+out, or no operation succeeded.
 
 Example:
   lockstep check --model register --format jepsen history.edn";
@@ -93,6 +97,8 @@ LOG     An etcd log, a client history, Maelstrom's jepsen.log or a trace, gzippe
         folder of such files. See docs/logs.md.
 WHEN    A date such as 2026-03-04T09:15:00Z, or a time such as 2.5s.
 MODEL   See `lockstep help check`.
+
+Exit codes: 0 no check fails; 1 one does; 2 bad input; 3 a file or a history was not judged.
 
 Example:
   lockstep trace etcd.log --zone -05:00 --output incident.trace";

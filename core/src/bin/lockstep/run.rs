@@ -1,5 +1,6 @@
 //! `lockstep run`: runs a scenario, compares it with its expectations, and prints the result.
 
+mod judgement;
 mod summary;
 
 use std::io::{self, IsTerminal, Write};
@@ -8,13 +9,11 @@ use std::process::ExitCode;
 use clap::Args;
 use lockstep_core::check::{Assumption, Check, Overdue, Work};
 use lockstep_core::lab::Session;
-use lockstep_core::scenario::{
-    ENGINE_VERSION, Expectations, Origin, RunResult, Scenario, event_json, text, untrue_json,
-};
+use lockstep_core::scenario::{ENGINE_VERSION, Expectations, Origin, RunResult, event_json};
 use lockstep_core::sim::rules::Rules;
-use lockstep_core::sim::time::Moment;
 use serde_json::{Value, json};
 
+use self::judgement::Judgement;
 use crate::failure::Failure;
 use crate::playback::{SLICE, played};
 use crate::until::Until;
@@ -56,20 +55,13 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let source::Loaded { mut scenario, mut origin, file } = source::read_with_origin(&source)?;
     scenario = seed.apply(scenario);
     if let Some(engine) = engine {
-        (scenario, origin) = (scenario.by_rules(engine), Origin::Versioned);
+        (scenario, origin) = (scenario.by_rules(engine), Origin::File);
     }
     let end = until.end(&scenario)?;
     if latency {
         latency::check(&scenario.config)?;
     }
     let session = played(&scenario, end.moment)?;
-    let unmade = scenario.choices.iter().filter(|(at, _)| at.time_us > scenario.until_us).count();
-    if unmade > 0 && scenario.cursor.is_none() && end.moment == scenario.end() {
-        let until = text::duration(scenario.until_us);
-        terminal::note(format_args!(
-            "warning: choices after `until` ({until}) are not made: {unmade}"
-        ));
-    }
     let rules = scenario.config.rules;
     if rules < Rules::TODAY && io::stderr().is_terminal() {
         terminal::note(format_args!(
@@ -78,51 +70,47 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
             rules.engine()
         ));
     }
-    let mut output = io::BufWriter::new(terminal::output());
-    if events {
-        write_events(&session, &mut output)?;
-    }
-    // Compare first, so that two copies of a long history are never in memory at once.
+    // Judge first, so that two copies of a long history are never in memory at once.
     let expectations = Expectations::of(&scenario, origin).with_file(file);
-    let mismatches = match end.moment == scenario.end() {
-        true => expectations.judge(&scenario, &session),
-        // `--until` asks for the verdicts at another moment.
-        false => expectations.compare(&scenario.expect, &session),
-    };
+    let judgement = Judgement::of(&scenario, expectations, &session, &end);
     let mut result = RunResult::of(&session);
-    result.set("replay", replay(&scenario, &session, end.moment).into());
+    judgement.report(&scenario, &mut result);
     if let Some(awaited) = end.json() {
         result.set("until", awaited);
     }
     if latency {
         result.set("latency", latency::json(&session));
     }
-    let overdue = session.overdue();
+    let overdue = session.overdue().into_iter().map(|it| overdue_json(it, &session));
+    let overdue = Vec::from_iter(overdue.chain(unjudged_json(&session)));
     if !overdue.is_empty() {
-        result.set("overdue", overdue.into_iter().map(|it| overdue_json(it, &session)).collect());
+        result.set("overdue", overdue.into());
     }
-    let untrue = scenario.untrue_as(origin, end.moment);
-    if !untrue.is_empty() {
-        result.set("untrue", untrue.iter().map(untrue_json).collect());
+    let (code, conclusion) = judgement.conclusion(&result);
+    terminal::conclude(code, |mut output| {
+        if events {
+            write_events(&session, &mut output)?;
+        }
+        if is_text {
+            let mismatches = &judgement.mismatches.real;
+            summary::write((&scenario, &session), result, mismatches, conclusion, &mut output)?;
+        } else {
+            serde_json::to_writer(&mut output, &result).map_err(io::Error::from)?;
+            writeln!(output)?;
+        }
+        Ok(())
+    })
+}
+
+/// Describes the first unjudged work that keeps a check from holding, as a kind of overdue work.
+fn unjudged_json(session: &Session) -> Option<Value> {
+    let mut checks = session.checks().into_iter().map(|report| report.check);
+    let (check, work) = checks.find_map(|check| Some((check, session.unjudged_work(check)?)))?;
+    let mut value = overdue_json((check, work), session);
+    if matches!(work.work, Work::Request(_)) {
+        value["work"] = "lost".into();
     }
-    if !mismatches.excused.is_empty() {
-        let names: Vec<&str> = mismatches.excused.iter().map(|check| check.name()).collect();
-        terminal::note(format_args!(
-            "ignoring checks added or changed since this scenario's version: {}; \
-             --engine {ENGINE_VERSION} counts every check",
-            names.join(", ")
-        ));
-        result.set("excused", names.into());
-    }
-    let is_met = untrue.is_empty() && end.is_reached() && mismatches.real.is_empty();
-    if is_text {
-        summary::write((&scenario, &session), result, &mismatches.real, is_met, &mut output)?;
-    } else {
-        serde_json::to_writer(&mut output, &result).map_err(io::Error::from)?;
-        writeln!(output)?;
-    }
-    output.flush()?;
-    Ok(if is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    Some(value)
 }
 
 fn overdue_json((check, overdue): (Check, Overdue), session: &Session) -> Value {
@@ -154,15 +142,4 @@ fn write_events(session: &Session, output: &mut impl Write) -> io::Result<()> {
             return Ok(());
         }
     }
-}
-
-/// Compares the run's digest with the scenario's. Returns `None` if the scenario has no digest for
-/// this moment.
-fn replay(scenario: &Scenario, session: &Session, end: Moment) -> Option<&'static str> {
-    let digest = scenario.digest.filter(|_| end == scenario.end())?;
-    Some(match digest == session.digest() {
-        true => "verified",
-        false if scenario.config.rules > Rules::TODAY => "other engine",
-        false => "differs",
-    })
 }

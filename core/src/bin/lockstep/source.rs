@@ -57,7 +57,7 @@ pub(crate) struct Loaded {
 
 impl Loaded {
     const fn of_link(scenario: Scenario) -> Self {
-        Self { scenario, origin: Origin::Versioned, file: Vec::new() }
+        Self { scenario, origin: Origin::Link, file: Vec::new() }
     }
 }
 
@@ -93,8 +93,8 @@ pub(crate) fn load_engine() -> Result<(), Failure> {
 /// Loads the file of that name if it exists, else the story of that name, else the link.
 pub(crate) fn load(argument: &str) -> Result<Loaded, Failure> {
     let in_file = |problem: &dyn Display| Failure::Input(format!("{argument}: {problem}"));
-    let parse = |file: Vec<u8>| match Scenario::from_bytes_with_origin(file.clone()) {
-        Ok((scenario, origin)) => Ok(Loaded { scenario, origin, file }),
+    let parse = |file: Vec<u8>| match Scenario::from_bytes(file.clone()) {
+        Ok(scenario) => Ok(Loaded { scenario, origin: Origin::File, file }),
         Err(problem) => Err(in_file(&problem)),
     };
     if Binary::is_named(argument) {

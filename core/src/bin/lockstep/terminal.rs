@@ -44,6 +44,16 @@ pub(crate) fn print(text: &str) -> Result<ExitCode, Failure> {
     Ok(ExitCode::SUCCESS)
 }
 
+/// Lets `write` print a result, and returns its exit code even if nobody reads all of it.
+pub(crate) fn conclude(
+    code: ExitCode,
+    write: impl FnOnce(&mut dyn Write) -> Result<(), Failure>,
+) -> Result<ExitCode, Failure> {
+    let mut output = io::BufWriter::new(output());
+    let written = write(&mut output).and_then(|()| Ok(output.flush()?));
+    written.map_or_else(|failure| failure.unless_unread(code), |()| Ok(code))
+}
+
 /// Prints a line of JSON and flushes it, since another program may be waiting for it.
 pub(crate) fn say(line: &Value) -> io::Result<()> {
     let mut output = output();

@@ -15,14 +15,16 @@ use clap::Args;
 use lockstep_core::format::text::parse_duration;
 use lockstep_core::recording::read::{self, Options};
 use lockstep_core::recording::time::{parse_date, parse_zone};
-use lockstep_core::recording::{Model, Period, Problem, Recording, Source, Verdict};
+use lockstep_core::recording::{
+    Cause, Model, Period, Problem, Recording, Source, Summary, Verdict, english,
+};
 
 use self::files::{STANDARD_INPUT, open};
 use crate::failure::Failure;
-use crate::terminal;
+use crate::{UNDECIDED, terminal};
 
-/// The exit code if a check's search has run out of its budget.
-const UNDECIDED: u8 = 3;
+/// The endings of documents and pictures, which often lie beside logs and hold none.
+const DOCUMENT_ENDINGS: [&str; 5] = ["md", "html", "pdf", "png", "svg"];
 
 /// The arguments of `lockstep trace`.
 #[derive(Args)]
@@ -66,23 +68,56 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
         save(&recording, &name, shown_from_us)
             .map_err(|it| Failure::Input(format!("{name}: {it}")))?;
     }
-    let mut output = io::BufWriter::new(terminal::output());
-    if lists_left_out {
-        for (path, source) in files.iter().zip(&recording.summary.sources) {
-            print_left_out(path, source, &mut output)?;
-        }
-    }
-    text::write(&recording, period, &mut output)?;
-    writeln!(output, "{}", json::result(&recording, period))?;
-    output.flush()?;
     let summary = &recording.summary;
-    Ok(if summary.failures().next().is_some() {
+    let code = if summary.failures().next().is_some() {
         ExitCode::FAILURE
-    } else if summary.checks.iter().any(|report| report.verdict == Verdict::Undecided) {
+    } else if let Some(unjudged) = unjudged(summary) {
+        terminal::note(format_args!("no check fails, but {}", text::printable(&unjudged)));
         ExitCode::from(UNDECIDED)
     } else {
         ExitCode::SUCCESS
+    };
+    terminal::conclude(code, |mut output| {
+        if lists_left_out {
+            for (path, source) in files.iter().zip(&summary.sources) {
+                print_left_out(path, source, &mut output)?;
+            }
+        }
+        text::write(&recording, period, &mut output)?;
+        Ok(writeln!(output, "{}", json::result(&recording, period))?)
     })
+}
+
+/// Names the first check or file that may hide a violation, because it was not judged.
+fn unjudged(summary: &Summary) -> Option<String> {
+    let check = summary.checks.iter().find(|report| match report.verdict {
+        Verdict::Undecided
+        | Verdict::Unfit(_)
+        | Verdict::BeginsLate
+        | Verdict::NothingSucceeded => true,
+        Verdict::Holds
+        | Verdict::Fails(_)
+        | Verdict::NoEvidence
+        | Verdict::DataLost(_)
+        | Verdict::Rewound(_) => false,
+    });
+    let check = check.map(|it| english::check_name(it.check, summary.model));
+    let file = || summary.sources.iter().find(|source| is_unread(source));
+    (check.map(|name| format!("{name} is undecided")))
+        .or_else(|| Some(format!("{} was not read in full; see the remarks", file()?.name)))
+}
+
+/// Tells whether a file may have events that were not read.
+fn is_unread(source: &Source) -> bool {
+    let ending = Path::new(&source.name).extension().unwrap_or_default();
+    match &source.skipped {
+        None => source.has_trailer || source.cut_off.is_some() && source.may_be_whole,
+        Some(Cause::Empty) => false,
+        Some(Cause::UnknownFormat) => {
+            !DOCUMENT_ENDINGS.iter().any(|it| ending.eq_ignore_ascii_case(it))
+        }
+        Some(_) => true,
+    }
 }
 
 impl Arguments {

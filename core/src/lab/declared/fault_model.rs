@@ -59,7 +59,7 @@ fn coordinator(nemesis: &mut Nemesis) -> Option<NodeId> {
 
 impl Manifest {
     /// Returns the longest time among a run's parameters and settings.
-    pub(super) fn longest_timeout_us(&self, config: &Config) -> u64 {
+    pub(crate) fn longest_timeout_us(&self, config: &Config) -> u64 {
         let parameters = self.parameters.iter().zip(&config.parameters);
         let values = parameters.chain(self.settings.iter().zip(&config.settings));
         let times_ms = values.filter(|(row, _)| row.is_time).map(|(_, value)| *value);

@@ -50,9 +50,8 @@ fn read_program(fields: &Fields<'_>) -> Result<Option<Program>, Problem> {
     let lines = code.map(|code| code.list().unwrap_or_else(|_| vec![code])).unwrap_or_default();
     let lines = lines.iter().map(Reader::text).collect::<Result<Vec<_>, _>>()?;
     let wasm = wasm.as_ref().map(Reader::text).transpose()?.map(Into::into);
-    let mut program = Program { source: lines.join("\n").into(), sandbox: 0, wasm };
-    // A file that names no version may be as old as its language.
-    program.sandbox = program.oldest_sandbox();
+    let mut program =
+        Program { source: lines.join("\n").into(), sandbox: Program::NEWEST_SANDBOX, wasm };
     fields.read("sandbox", &mut program.sandbox, Reader::few)?;
     Ok(Some(program))
 }

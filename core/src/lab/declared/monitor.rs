@@ -179,6 +179,10 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         Some(Overdue { cause, ..Overdue::after(since_us, MAX_WAIT_US, world.now_us())? })
     }
 
+    fn obstacle(&self, world: &World<Node>) -> Option<Assumption> {
+        self.checker.obstacle(&self.observed(world))
+    }
+
     fn failures(&self) -> Vec<(Check, &Failure)> {
         self.findings.failures().collect()
     }

@@ -39,7 +39,7 @@ impl Program {
     }
 
     /// Returns the first version of the sandbox that runs the program's language.
-    pub(super) const fn oldest_sandbox(&self) -> u8 {
+    pub(crate) const fn oldest_sandbox(&self) -> u8 {
         if self.wasm.is_some() { 2 } else { 1 }
     }
 

@@ -144,6 +144,11 @@ impl OwnMonitor for LockMonitor {
         Self::uninspected(self, check, world.now_us())
     }
 
+    fn unjudged(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+        let since_us = (check == LockCheck::DeadlockBroken).then(|| self.deadlocked_us())??;
+        Overdue::after(since_us, MAX_WAIT_US, world.now_us())
+    }
+
     fn has_stopped(&self, check: Check) -> bool {
         matches!(check, Check::Lock(check) if Self::has_stopped(self, check))
     }

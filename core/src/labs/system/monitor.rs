@@ -324,6 +324,10 @@ impl OwnMonitor for SystemMonitor {
         self.all().into_iter().find_map(|layer| layer.uninspected(check, world))
     }
 
+    fn unjudged(&self, check: Check, world: &World<Node>) -> Option<Overdue> {
+        self.all().into_iter().find_map(|layer| layer.unjudged(check, world))
+    }
+
     fn failures(&self) -> Vec<(Check, &Failure)> {
         let of_shop = self.shop.failures().map(|(check, failure)| (check.into(), failure));
         self.all().into_iter().flat_map(OwnMonitor::failures).chain(of_shop).collect()

@@ -21,7 +21,7 @@ mod write;
 
 use jsonc_parser::ast::Value;
 
-use super::{Origin, Problem, Scenario, Unit, Wrong};
+use super::{Problem, Scenario, Unit, Wrong};
 use crate::encoding::decode;
 pub(super) use names::names_in;
 pub(crate) use read::{in_languages, wording};
@@ -38,15 +38,7 @@ impl Scenario {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn from_bytes(bytes: Vec<u8>) -> Result<Self, Problem> {
-        Self::from_bytes_with_origin(bytes).map(|(scenario, _)| scenario)
-    }
-
-    /// Reads a scenario file as it is on disk, and tells whether it names its engine.
-    ///
-    /// # Errors
-    /// What is wrong with it, and where.
-    pub fn from_bytes_with_origin(bytes: Vec<u8>) -> Result<(Self, Origin), Problem> {
-        Self::from_json_with_origin(&file_text(bytes)?)
+        Self::from_json(&file_text(bytes)?)
     }
 
     /// Reads the text of a scenario file.
@@ -54,17 +46,13 @@ impl Scenario {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn from_json(text: &str) -> Result<Self, Problem> {
-        Self::from_json_with_origin(text).map(|(scenario, _)| scenario)
-    }
-
-    fn from_json_with_origin(text: &str) -> Result<(Self, Origin), Problem> {
         read_text(text, |tree| {
-            let (scenario, origin) = read::scenario(tree)?;
+            let scenario = read::scenario(tree)?;
             scenario.check()?;
             if scenario.exercise.is_some() {
                 scenario.goal()?;
             }
-            Ok((scenario, origin))
+            Ok(scenario)
         })
     }
 
@@ -90,7 +78,8 @@ pub(crate) fn read_text<T>(
 ) -> Result<T, Problem> {
     check_size(text.len())?;
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let text = &*syntax::without_fence(text);
+    let text = syntax::without_fence(text);
+    let text = &*syntax::with_escaped_tabs(&text);
     let tree = syntax::parse(text)?;
     read(&tree).map_err(|problem| place::located(problem, &tree, text))
 }

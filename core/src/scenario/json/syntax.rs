@@ -36,6 +36,34 @@ pub(super) fn without_fence(text: &str) -> Cow<'_, str> {
     format!("{}{}{}", &text[..start], " ".repeat(inner - start), &text[inner..end]).into()
 }
 
+/// Escapes the tabs and other control characters within strings, which the parser would refuse.
+/// Code in a file is often indented with tabs. Line endings stay, and so remain errors.
+pub(super) fn with_escaped_tabs(text: &str) -> Cow<'_, str> {
+    let is_control = |letter: char| letter < ' ' && !matches!(letter, '\n' | '\r');
+    if !text.contains(is_control) {
+        return text.into();
+    }
+    let blanked = text.replace(is_control, " ");
+    let (mut scanner, mut escaped, mut copied) = (scanner(&blanked), String::new(), 0);
+    while let Ok(Some(token)) = scanner.scan() {
+        if matches!(token, Token::String(_)) {
+            let start = scanner.token_start();
+            for (at, control) in text[start..scanner.token_end()].match_indices(is_control) {
+                escaped +=
+                    &format!("{}\\u{:04x}", &text[copied..start + at], control.as_bytes()[0]);
+                copied = start + at + 1;
+            }
+        }
+    }
+    (escaped + &text[copied..]).into()
+}
+
+fn scanner(text: &str) -> Scanner<'_> {
+    let options =
+        ScannerOptions { allow_extended_string_escapes: false, ..ScannerOptions::default() };
+    Scanner::new(text, &options)
+}
+
 /// The value that a text holds.
 pub(super) fn parse(text: &str) -> Result<Value<'_>, Problem> {
     let problem =
@@ -51,21 +79,21 @@ pub(super) fn parse(text: &str) -> Result<Value<'_>, Problem> {
     parsed.value.ok_or_else(|| problem((Syntax::Empty, 0)))
 }
 
-/// Finds what the parser would not, or would place on a later line: brackets that are nested too
-/// deep, and texts that go on over the end of their line.
+/// Finds what the parser would not, or would place elsewhere: brackets that are nested too deep,
+/// and texts that go on over the end of their line.
 fn check_tokens(text: &str) -> Result<(), (Syntax, usize)> {
-    let options =
-        ScannerOptions { allow_extended_string_escapes: false, ..ScannerOptions::default() };
-    let mut scanner = Scanner::new(text, &options);
+    let mut scanner = scanner(text);
     let mut depth = 0_usize;
-    while let Some(token) = scanner.scan().map_err(|error| explained(text, &error))? {
+    while let Some(token) = scanner.scan().map_err(|error| match error.kind() {
+        Kind::String(ParseStringErrorKind::UnexpectedControlCharacter) => {
+            (Syntax::OpenText, scanner.token_start())
+        }
+        _ => explained(text, &error),
+    })? {
         let start = scanner.token_start();
         match token {
             Token::OpenBrace | Token::OpenBracket => depth += 1,
             Token::CloseBrace | Token::CloseBracket => depth = depth.saturating_sub(1),
-            Token::String(_) if text[start..scanner.token_end()].contains('\n') => {
-                return Err((Syntax::OpenText, start));
-            }
             _ => {}
         }
         if depth > DEEPEST {

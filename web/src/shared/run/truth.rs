@@ -7,19 +7,19 @@ use lockstep_core::scenario::{Caption, Origin, contradiction};
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::time::Moment;
 
-use crate::shared::run::Run;
+use crate::shared::run::{self, Run};
 use crate::shared::words::Language;
 
 /// A test of whether a run confirms the answer that a caption gives to a query.
-pub type Confirms = fn(&Session, &str, &str) -> bool;
+pub type Confirms = fn(&Session, Origin, &str, &str) -> bool;
 
 /// The full test, loaded with the viewer chunk. The first story needs only a text comparison.
 static CONFIRMS: OnceLock<Confirms> = OnceLock::new();
 
 /// Tests a caption's answer, allowing for units and for the changes since the run's release.
 #[must_use]
-pub fn confirms(session: &Session, query: &str, said: &str) -> bool {
-    contradiction(session, Origin::Versioned, query, said).is_none()
+pub fn confirms(session: &Session, origin: Origin, query: &str, said: &str) -> bool {
+    contradiction(session, origin, query, said).is_none()
 }
 
 /// Installs the full test.
@@ -57,8 +57,9 @@ impl Run {
         let expect = self.last_said().map(|caption| caption.expect.as_slice()).unwrap_or_default();
         #[cfg(not(target_family = "wasm"))]
         install(confirms);
+        let origin = if self.origin == run::Origin::Link { Origin::Link } else { Origin::File };
         let is_so = |(query, said): &(String, String)| match CONFIRMS.get() {
-            Some(confirms) => confirms(&self.session, query, said),
+            Some(confirms) => confirms(&self.session, origin, query, said),
             None => self.session.answer(query) == *said,
         };
         self.is_outdated = !expect.iter().all(is_so);

@@ -95,12 +95,6 @@ pub(super) fn timeouts<M: Model>(
     format!("timeout logged as :fail: {action}{place}{more}; use :info if the outcome is unknown\n")
 }
 
-/// Returns the line that warns of a history without a successful operation, if it has none.
-pub(super) fn lack_of_success<M: Model>(history: &[Operation<M>]) -> &'static str {
-    let has_succeeded = history.iter().any(|operation| operation.returned.is_some());
-    if has_succeeded { "" } else { "no operation succeeded, so the history proves nothing\n" }
-}
-
 /// An operation on one line.
 fn operation<M: Model>(operation: &Operation<M>, clock: Clock) -> String {
     let answer = operation.answer.as_ref().map(ToString::to_string);

@@ -10,12 +10,12 @@ use lockstep_core::scenario::{RunResult, Scenario, text};
 use serde_json::{Value, json};
 
 /// Writes the summary. `mismatches` are the checks whose verdicts the scenario does not expect, and
-/// `is_met` is true if the exit code is 0.
+/// `conclusion` puts the exit code into words.
 pub(super) fn write(
     (scenario, session): (&Scenario, &Session),
     mut result: RunResult<'_>,
     mismatches: &[Check],
-    is_met: bool,
+    conclusion: &str,
     output: &mut impl Write,
 ) -> io::Result<()> {
     // These fields grow with the run, and the summary does not use them.
@@ -44,10 +44,12 @@ pub(super) fn write(
     for check in checks {
         let is_mismatch = mismatches.iter().any(|it| check["name"] == it.name());
         let is_excused = list(&result["excused"]).contains(&check["name"]);
+        let is_named = scenario.expect.iter().any(|(it, _)| check["name"] == it.name());
         let remark = match (is_mismatch, is_excused) {
             (true, _) => "not expected",
             (_, true) => "excused",
-            _ if check["verdict"] == "fails" => "expected",
+            _ if check["verdict"] == "fails" && is_named => "expected",
+            _ if check["verdict"] == "fails" => "allowed, although `expect` does not name it",
             _ if check["first_failure"].is_object() => "broken, but not promised",
             _ => continue,
         };
@@ -63,7 +65,7 @@ pub(super) fn write(
         let [query, said, found] = ["query", "said", "found"].map(|field| word(&untrue[field]));
         row("caption", &format!("{query}: expected {said}, found {found}"))?;
     }
-    row("result", if is_met { "as expected" } else { "not as expected" })
+    row("result", conclusion)
 }
 
 /// Describes overdue work: what waits, since when, and why.
@@ -71,6 +73,7 @@ fn stuck_work(overdue: &Value) -> String {
     let [check, work, node] = ["check", "work", "node"].map(|field| word(&overdue[field]));
     let what = match work.as_str() {
         "request" => format!("a request of {node} has had no answer"),
+        "lost" => format!("{node} has given up one or more requests"),
         "order" => format!("an order of {node} has not shipped"),
         "turn" => format!("{node} has waited for its turn"),
         "backlog" => "a stored message has been unfinished".to_owned(),

@@ -1,8 +1,9 @@
 //! Finds and opens the files that the arguments of `lockstep trace` name.
 
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Read};
-use std::path::{Path, PathBuf, is_separator};
+use std::path::{Path, PathBuf};
 
 use lockstep_core::recording::read::Input;
 use regex::RegexBuilder;
@@ -15,25 +16,18 @@ pub(super) const STANDARD_INPUT: &str = "-";
 const MAX_ENTRIES: usize = 10_000;
 const WILDCARDS: [char; 2] = ['*', '?'];
 
-/// Lists the files that the arguments name.
-///
-/// A folder stands for its files. Beside other files, it may be a chance match of `*`, so there it
-/// must end in a slash. Otherwise it stays in the list, and the reader leaves it out with a remark.
+/// Lists the files that the arguments name. A folder stands for its files, and a file that is
+/// named in several ways is listed once.
 pub(super) fn list(arguments: &[String]) -> Result<Vec<PathBuf>, Failure> {
-    let mut paths = Vec::new();
-    for argument in arguments {
-        let is_folder = argument.ends_with(is_separator);
-        paths.extend(matches(argument)?.into_iter().map(|path| (path, is_folder)));
-    }
-    let are_all_folders = paths.iter().all(|(path, _)| path.is_dir());
     let mut files = Vec::new();
-    for (path, is_folder) in paths {
-        if are_all_folders || is_folder && path.is_dir() {
-            files.append(&mut files_in(&path)?);
-        } else {
-            files.push(path);
+    for argument in arguments {
+        for path in matches(argument)? {
+            files.extend(if path.is_dir() { files_in(&path)? } else { vec![path] });
         }
     }
+    let mut seen = BTreeSet::new();
+    // A pipe has no canonical name.
+    files.retain(|path| path.canonicalize().ok().is_none_or(|path| seen.insert(path)));
     Ok(files)
 }
 
@@ -83,9 +77,13 @@ fn entries(folder: &Path) -> io::Result<Vec<PathBuf>> {
 /// Lists the files in a folder, at any depth.
 fn files_in(root: &Path) -> Result<Vec<PathBuf>, Failure> {
     let (mut files, mut pending, mut count) = (Vec::new(), vec![root.to_owned()], 0);
+    let mut visited = BTreeSet::new();
     while let Some(path) = pending.pop() {
-        // A symbolic link to a folder could lead in a circle.
-        if path.is_dir() && (path == root || !path.is_symlink()) {
+        if path.is_dir() {
+            // A symbolic link can lead in a circle.
+            if !visited.insert(path.canonicalize().map_err(|error| failure(&path, error))?) {
+                continue;
+            }
             let entries = entries(&path).map_err(|error| failure(&path, error))?;
             count += entries.len();
             pending.extend(entries.into_iter().rev());
@@ -112,7 +110,6 @@ impl Read for LazyFile {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         match &mut self.file {
             Some(file) => file.read(buffer),
-            None if self.path.is_dir() => Err(io::ErrorKind::IsADirectory.into()),
             None => self.file.insert(File::open(&self.path)?).read(buffer),
         }
     }
@@ -127,7 +124,7 @@ pub(super) fn open(path: &Path) -> Result<Input<'static>, Failure> {
     let metadata = fs::metadata(path).map_err(|error| failure(path, error))?;
     Ok(Input {
         name: path.display().to_string(),
-        size_bytes: if metadata.is_dir() { 0 } else { metadata.len() },
+        size_bytes: metadata.len(),
         bytes: Box::new(LazyFile { path: path.to_owned(), file: None }),
     })
 }

@@ -123,6 +123,11 @@ impl Deadlocks {
         self.stuck.is_empty()
     }
 
+    /// Returns the start of the oldest deadlock that still stands.
+    pub(super) fn oldest_us(&self) -> Option<u64> {
+        self.stuck.iter().map(|(_, stuck)| stuck.since_us).min()
+    }
+
     /// Updates the deadlocks after an entry is first applied. `missing` is the violated assumption
     /// of the check, if any, and `victim` is the configured rule.
     pub(super) fn survey(

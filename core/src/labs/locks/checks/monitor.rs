@@ -213,8 +213,8 @@ pub struct LockMonitor {
     /// Whether `survey` has been called.
     has_begun: bool,
     circumstances: Circumstances,
-    /// Whether a deadlock spans several tables.
-    spans: bool,
+    /// The time since which a deadlock has spanned several tables.
+    spanning_us: Option<u64>,
     /// Whether such a deadlock was broken while the collector was able to break it.
     kept: bool,
     /// Whether a clock was ever wrong.
@@ -243,7 +243,7 @@ impl LockMonitor {
             may_overtake: false,
             has_begun: false,
             circumstances: Circumstances::default(),
-            spans: false,
+            spanning_us: None,
             kept: false,
             strayed: false,
             ignored_age: false,
@@ -280,6 +280,12 @@ impl LockMonitor {
     /// Returns the time since which `check` has not inspected the run, if that is long ago.
     pub(crate) fn uninspected(&self, check: LockCheck, now_us: u64) -> Option<Overdue> {
         self.fault_free.uninspected(now_us).filter(|_| check != LockCheck::DeadlockBroken)
+    }
+
+    /// Returns the start of the oldest deadlock that still stands.
+    pub(crate) fn deadlocked_us(&self) -> Option<u64> {
+        let within = self.groups.iter().filter_map(|group| group.deadlocks.oldest_us());
+        within.chain(self.spanning_us).min()
     }
 
     /// Tells whether `check` has ended its audit, because the tables disagree.
@@ -322,7 +328,7 @@ impl LockMonitor {
         let stuck = self.groups.iter().filter(|group| !group.deadlocks.is_empty());
         let within = stuck.filter(|group| group.diverged_us.is_none());
         let mut within = within.filter_map(|group| self.circumstances.no_leader(group.servers));
-        within.next().or_else(|| self.no_collector().filter(|_| self.spans))
+        within.next().or_else(|| self.no_collector().filter(|_| self.spanning_us.is_some()))
     }
 
     /// Returns the reason why a deadlock across tables cannot be broken, if there is one.
@@ -629,8 +635,8 @@ impl LockMonitor {
         let changes = group.journal.len() > lines;
         if changes && self.groups.len() > 1 {
             let spans = do_span(self.groups.iter().map(|group| &group.shadow));
-            self.kept |= self.spans && !spans && self.no_collector().is_none();
-            self.spans = spans;
+            self.kept |= self.spanning_us.is_some() && !spans && self.no_collector().is_none();
+            self.spanning_us = spans.then(|| self.spanning_us.unwrap_or(look.now.moment.time_us));
         }
     }
 }
