@@ -30,7 +30,7 @@ test("while data is saved, stills step without the program and keep their height
     await page.getByRole("dialog").getByRole("button").click();
     await page.locator(".chapter-end").scrollIntoViewIfNeeded();
     await page.locator("[data-chapter=election][data-read]").waitFor();
-    assert.equal(await page.evaluate(() => localStorage["lockstep/chapters"]), '["election"]');
+    assert.equal(await page.evaluate(() => localStorage["lockstep/store/chapter//election/0"]), "1  ");
     const problems = page.locator(".chapter-problems");
     await problems.locator(".problem-board").scrollIntoViewIfNeeded();
     const { x, y } = await problems.locator("button.problem-row").first().boundingBox();

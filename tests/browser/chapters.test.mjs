@@ -54,6 +54,7 @@ test("a figure plays its first step, takes a guess, keeps a crash until it is un
     await shown(task, ".again").click();
     await shown(task, "[data-key=timeout-n5][aria-disabled=false]").click();
     await task.locator(".task-goal > [data-done]").waitFor();
+    await task.locator(".task-solved").waitFor();
     await question.getByRole("radio").first().check();
     assert.match(await shown(question, "p").innerText(), /^Not quite\./);
     await assertAccessible(page, ".chapter-task, .chapter-question");

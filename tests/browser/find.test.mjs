@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { assertAccessible, atStep, choose, goToStep, hasPages, open, shoot, site, started, state, waitFor, withPage } from "./harness.mjs";
+import { assertAccessible, atStep, choose, goToStep, hasPages, open, shoot, site, started, state, waitFor, withPage, storedKeys } from "./harness.mjs";
 import { STORIES } from "./legibility.mjs";
 
 const laptop = { width: 1280, height: 720, fresh: true };
@@ -258,16 +258,18 @@ test("the lists show which stories were seen and how the guesses went, until tha
     await shoot(page, "find-progress");
     await button(page, "Clear my progress").click();
     await page.locator(".seen-summary").waitFor({ state: "detached" });
-    assert.equal(await page.evaluate(() => localStorage.getItem("lockstep/progress")), null);
+    assert.deepEqual(await storedKeys(page, "progress"), []);
+    await button(page, "Undo").click();
+    await page.getByText(/^You have seen 1 story\./).waitFor();
   }));
 
 test("the first page and the catalogue count the chapters that another tab has read, until that is cleared", () =>
   withPage(laptop, async (page) => {
     await open(page, { told: true });
-    await page.evaluate((key) => {
-      localStorage.setItem(key, '["one-server","election","locks"]');
-      dispatchEvent(new StorageEvent("storage", { key }));
-    }, "lockstep/chapters");
+    await page.evaluate(() => {
+      for (const slug of ["one-server", "election", "locks"]) localStorage[`lockstep/store/chapter//${slug}/0`] = "1  ";
+      dispatchEvent(new StorageEvent("storage"));
+    });
     const door = page.getByRole("link", { name: /^Continue\s*3 of 16 chapters$/ });
     assert.equal(await door.getAttribute("href"), `${site.url}learn/log/`);
     await button(page, "All stories").click();
@@ -275,7 +277,7 @@ test("the first page and the catalogue count the chapters that another tab has r
     await assertAccessible(page, ".chapter-card");
     await button(page, "Clear my progress").click();
     await page.locator(".chapter-card").getByText("16 chapters").waitFor();
-    assert.equal(await page.evaluate(() => localStorage.getItem("lockstep/chapters")), null);
+    assert.deepEqual(await storedKeys(page, "chapter"), []);
     await page.getByRole("search").locator("input").fill("what is a term");
     assert.equal(await page.locator(".found-chapter").getAttribute("href"), `${site.url}learn/election/#term-term`);
     await assertAccessible(page, ".found-chapter");

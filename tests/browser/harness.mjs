@@ -35,6 +35,13 @@ export async function open(page, { fragment = "", url = site.url, told = false }
   }
 }
 
+/**
+ * Lists the keys of the stored versions of a kind of work.
+ * @param {import("playwright-core").Page} page
+ * @param {string} kind
+ */
+export const storedKeys = (page, kind) => page.evaluate((kind) => Object.keys(localStorage).filter((key) => key.startsWith(`lockstep/store/${kind}/`)), kind);
+
 // Takes a story's run to the laboratory. A phone has that button in the bar's menu.
 export async function leaveStory(page) {
   if (await page.locator(".bar.titled").count()) await show(page, "more");

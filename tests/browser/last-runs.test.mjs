@@ -226,16 +226,18 @@ test("what an earlier version kept is found, and stays for it", () =>
     await dialog(page).getByText("Saved in this browser.").waitFor();
     assert.deepEqual(await names(), ["lama", "buang"]);
     await dialog(page).getByRole("button", { name: "Delete: buang" }).click();
-    await dialog(page).getByRole("button", { name: "Delete for good" }).click();
+    await dialog(page).getByRole("button", { name: "Yes, delete" }).click();
     await dialog(page).locator(".kept-run", { hasText: "buang" }).waitFor({ state: "detached" });
     const kept = await page.evaluate(() => ({ ...localStorage }));
     assert.equal(kept["run:lama"], `2026-11-25 14:30 ${fragment}`);
     assert.deepEqual([kept.language, kept["lockstep/language"]], ["id", "en"]);
     const others = Object.keys(kept).filter((key) => !key.startsWith("lockstep/"));
-    assert.deepEqual(others.sort(), ["language", "run:lama", "theme"]);
+    assert.deepEqual(others.sort(), ["language", "run:buang", "run:lama", "theme"]);
     await page.reload();
     await started(page);
     assert.equal(await page.getAttribute("html", "lang"), "en");
+    await showKept(page);
+    assert.deepEqual(await names(), ["lama"], "a deleted run is not copied again");
   }));
 
 const file = (seed) => JSON.stringify({ lockstep: 1, lab: "raft", seed, until: "5s" });

@@ -3,10 +3,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { assertAccessible, choose, open, settled, shoot, started, titled, waitFor, withOwnPage } from "./harness.mjs";
+import { assertAccessible, choose, open, settled, shoot, started, storedKeys, titled, waitFor, withOwnPage } from "./harness.mjs";
 
 const more = (page) => page.getByRole("button", { name: "More", exact: true }).click();
-const stored = (page, name) => page.evaluate((name) => localStorage.getItem(`lockstep/${name}`), name);
 
 const drop = (page, text) =>
   page.evaluate((text) => {
@@ -35,11 +34,13 @@ test("work that the browser may delete is reported once, and comes back from its
     }
     const [download] = await Promise.all([page.waitForEvent("download"), notice.getByRole("button", { name: "Back up my work" }).click()]);
     const backup = readFileSync(await download.path(), "utf8");
-    assert.deepEqual(JSON.parse(backup), { lockstep_work: 1, entries: { list: await stored(page, "list") } });
+    const [key] = await storedKeys(page, "list");
+    const entries = { [key.replace("lockstep/", "")]: await page.evaluate((key) => localStorage[key], key) };
+    assert.deepEqual(JSON.parse(backup), { lockstep_work: 2, entries });
 
     await more(page);
     await page.getByLabel("Single-key shortcuts").click();
-    await page.evaluate(() => localStorage.removeItem("lockstep/list"));
+    await page.evaluate((key) => localStorage.removeItem(key), key);
     await page.reload();
     await started(page);
     await ticks.nth(1).check();
@@ -48,7 +49,10 @@ test("work that the browser may delete is reported once, and comes back from its
     await notice.getByText("This backup is damaged").waitFor();
     await drop(page, backup);
     await notice.getByText("kept beside this browser’s own: 1.").waitFor();
-    assert.deepEqual([await ticks.nth(0).isChecked(), await ticks.nth(1).isChecked()], [true, true]);
+    assert.deepEqual([await ticks.nth(0).isChecked(), await ticks.nth(1).isChecked()], [false, true]);
+    await choose(page, "more", "My drafts");
+    await page.locator(".drafts li", { hasText: "Earlier list" }).waitFor();
+    await page.keyboard.press("Escape");
 
     await page.locator(".starters").getByRole("link", { name: "When is a value chosen?" }).click();
     await page.locator(".lesson-steps").waitFor();
@@ -82,6 +86,6 @@ test("a story outlasts a tab that is closed at once, and stays among the drafts 
     assert.equal(await page.locator("#write-sentence").inputValue(), "Five servers wait.");
     await choose(page, "more", "My drafts");
     await page.getByRole("button", { name: `Delete: ${title}` }).click();
-    await page.getByRole("button", { name: "Delete for good" }).click();
+    await page.getByRole("button", { name: "Yes, delete" }).click();
     await page.getByText("No drafts yet.").waitFor();
   }));

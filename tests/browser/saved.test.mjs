@@ -56,7 +56,7 @@ test("a run is saved, found after a reload, opened, renamed, overwritten and del
     await dialog(page).getByText("Saved in this browser.").waitFor();
     assert.equal((await keptNames(page)).length, 2);
     await named(page, "Delete: three").click();
-    await named(page, "Delete for good").click();
+    await named(page, "Yes, delete").click();
     await dialog(page).locator(".kept-run", { hasText: "three" }).waitFor({ state: "detached" });
     await dialog(page).locator(".kept-run", { hasText: "one" }).click();
     await waitFor(page, () => globalThis.lockstep.state().replay === "verified");
@@ -78,7 +78,8 @@ test("where the browser has no room, it is said, and nothing is lost", () =>
     await dialog(page).getByRole("textbox", { name: "Name" }).fill("two");
     await page.keyboard.press("Enter");
     await dialog(page).getByRole("alert").getByText("storage is full or blocked").waitFor();
-    assert.deepEqual(await keptNames(page), ["one"]);
+    assert.deepEqual(await keptNames(page), ["two", "one"]);
+    await dialog(page).locator(".kept-run", { hasText: "Only in this tab" }).waitFor();
     await setItem.evaluate((setItem) => void (Storage.prototype.setItem = setItem));
   }));
 

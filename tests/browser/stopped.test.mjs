@@ -65,10 +65,10 @@ test("code that found no room is in the backup, and a page that stops with it as
     await page.keyboard.insertText("// mine");
     const backedUp = async (within) => {
       const [download] = await Promise.all([page.waitForEvent("download"), within.getByRole("button", { name: "Back up my work" }).click()]);
-      return JSON.parse(readFileSync(await download.path(), "utf8")).entries["code:echo"];
+      const { entries } = JSON.parse(readFileSync(await download.path(), "utf8"));
+      return Object.entries(entries).find(([name]) => name.startsWith("store/code//echo/"))[1];
     };
-    await page.getByRole("button", { name: "More", exact: true }).click();
-    assert.match(await backedUp(page), /\/\/ mine/);
+    assert.match(await backedUp(page.locator(".notices")), /\/\/ mine/);
     assert.equal(await page.evaluate(() => dispatchEvent(new Event("beforeunload", { cancelable: true }))), false, "closing asks first");
 
     await editor.click();

@@ -47,7 +47,7 @@ const STANDS_ON: [(&str, &[&str]); 4] = [
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
 
 /// The page's features, from the top to the bottom. Each may import those after it.
-pub const PAGE_ORDER: [&str; 56] = [
+pub const PAGE_ORDER: [&str; 58] = [
     "browser",
     "app",
     "screens/backup",
@@ -62,6 +62,7 @@ pub const PAGE_ORDER: [&str; 56] = [
     "screens/list",
     "screens/code_editor",
     "screens/exercise",
+    "screens/student",
     "screens/demo",
     "screens/tour",
     "screens/paper",
@@ -96,6 +97,7 @@ pub const PAGE_ORDER: [&str; 56] = [
     "player/interventions",
     "player/timeline",
     "player/playback",
+    "store",
     "shared/worker",
     "shared/picture",
     "shared/ui",

@@ -1,38 +1,53 @@
 // Runs the pages of the chapters (web/build/chapters), but for their figures: the reader's progress, and the address.
 /* global lockstepAddress, lockstepTexts */
 (() => {
-  /** The slugs of the chapters that have been read to the end, as JSON. The program reads them too. */
-  const STORED = "lockstep/chapters";
-  /** The reader's place in a lecturer's list: an item's index, the list's link, and each item's address or `-`. The program stores it for the tab. */
-  const PLACE = "lockstep/list";
+  /** The beginnings of the keys of a chapter that has been read, and of its task once that is solved. web/src/store/version.rs has the format. */
+  const [READ, SOLVED] = ["lockstep/store/chapter//", "lockstep/store/progress//task-"];
+  /** The slugs as earlier releases stored them, in JSON, and the beginning of the key that says that the program has imported those. */
+  const [OLD, IMPORTED] = ["lockstep/chapters", "lockstep/imported/lockstep/chapters/"];
+  /** The beginning of the key of the reader's place in a lecturer's list. Its body is an item's index, the list's link, and each item's address or `-`. */
+  const PLACE = "lockstep/store/place/";
   const root = document.documentElement;
 
   /** @type {(selector: string) => HTMLElement[]} */
   const all = (selector) => [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(selector))];
 
-  /** @returns {unknown[]} */
-  const finished = () => {
+  /**
+   * Lists the slugs that are stored under a prefix.
+   * @param {string} prefix
+   * @returns {unknown[]}
+   */
+  const recorded = (prefix) => {
     try {
-      return [JSON.parse(localStorage[STORED] ?? "[]")].flat();
+      const keys = Object.keys(localStorage);
+      const old = prefix !== READ || keys.some((key) => key.startsWith(IMPORTED)) ? [] : JSON.parse(localStorage[OLD] ?? "[]");
+      return keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length).split("/")[0]).concat(old);
     } catch {
       return [];
     }
   };
 
-  /** Marks the finished chapters, and has the list's button lead to the first of the others. */
+  const ownSlug = () => all("[data-ends]")[0]?.dataset.ends;
+
+  /** Marks the finished chapters and a solved task, and has the list's button lead to the first of the others. */
   const showProgress = () => {
-    const [slugs, chapters] = [finished(), all("[data-chapter]")];
+    const [slugs, chapters] = [recorded(READ), all("[data-chapter]")];
     const open = chapters.filter((chapter) => !chapter.toggleAttribute("data-read", slugs.includes(chapter.dataset.chapter)));
     const count = chapters.length - open.length;
     for (const line of all("[data-finished]")) line.hidden = line.dataset.finished !== `${count}`;
+    for (const mark of all(".task-solved")) mark.hidden = !recorded(SOLVED).includes(ownSlug());
     const [button] = all("[data-resume]");
     if (button && count > 0 && open[0]) Object.assign(button, { href: open[0].querySelector("a")?.href, text: button.dataset.resume });
   };
 
-  /** @param {string | undefined} slug */
-  const finish = (slug) => {
+  /**
+   * Stores this chapter's slug under a prefix.
+   * @param {string} prefix
+   */
+  const record = (prefix) => {
     try {
-      localStorage[STORED] = JSON.stringify([...new Set([...finished(), slug])]);
+      // The format, no date, and an empty body.
+      localStorage[`${prefix}${ownSlug()}/0`] = "1  ";
     } catch {
       // The browser stores nothing for this site.
     }
@@ -44,7 +59,9 @@
     /** @type {string[]} */
     let stored = [];
     try {
-      stored = sessionStorage[PLACE]?.split(" ") ?? [];
+      const key = Object.keys(sessionStorage).find((key) => key.startsWith(PLACE));
+      // The body follows the format and the date.
+      stored = key ? sessionStorage[key].split(" ").slice(2) : [];
     } catch {
       // The browser stores nothing for this site.
     }
@@ -90,7 +107,10 @@
     offerList();
     showProgress();
     for (const end of all("[data-ends]")) {
-      new IntersectionObserver((entries) => entries.some((it) => it.isIntersecting) && finish(end.dataset.ends)).observe(end);
+      new IntersectionObserver((entries) => entries.some((it) => it.isIntersecting) && record(READ)).observe(end);
+    }
+    for (const won of all("[data-when=won]")) {
+      new MutationObserver(() => won.hasAttribute("data-is-due") && record(SOLVED)).observe(won, { attributeFilter: ["data-is-due"] });
     }
   });
   // Back may restore the page as it was left.

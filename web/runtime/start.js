@@ -23,7 +23,7 @@
   root.dataset.starts = "";
 
   let prefersLaboratory = false;
-  // Before the first paint: what web/src/browser/memory.rs remembers, so that nothing flashes.
+  // Before the first paint: what web/src/browser/preferences.rs remembers, so that nothing flashes.
   try {
     const recall = (name) => localStorage[`lockstep/${name}`] ?? localStorage[name];
     const theme = recall("theme");

@@ -10,7 +10,7 @@
   const INPUTS = ["keydown", "keyup", "pointerdown", "pointerup", "focusin", "wheel", "dragover", "drop", "popstate", "storage"];
   const isEmbedded = "embed" in document.documentElement.dataset;
 
-  /** The names of what the page holds but never stores: see web/src/app/features/backup.rs. */
+  /** The names of what the page holds but never stores: see web/src/app/features/work/mod.rs. */
   let neverStored = "";
   /** @type {object | undefined} A backup of the work that the browser has refused to store. */
   let unsaved;
@@ -59,7 +59,6 @@
     [
       unsaved && translated("The browser had no room for your latest work. Back it up before you load the page again."),
       neverStored.includes("files") && translated("Hand-ins, logs, Go programs and translations are not stored: you will have to open them again."),
-      neverStored.includes("explanation") && translated("The explanation for your code’s hand-in is not stored."),
       neverStored.includes("question") && translated("Changes to a question are not stored while two answers are equal."),
       (isEmbedded || neverStored.includes("moves")) && translated("Your latest moves in this run are not stored."),
       !navigator.onLine && translated("You are offline, so the page may not load again."),

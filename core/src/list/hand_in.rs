@@ -61,15 +61,22 @@ impl ListHandIn {
 
     /// Returns a list that opens each of the hand-ins.
     #[must_use]
-    pub fn into_list(self) -> List {
-        let item = |part: Scenario| {
+    pub fn items(&self) -> List {
+        let item = |part: &Scenario| {
             // Answers hold no run, so their item is their set.
             let set =
                 part.hand_in.as_ref().and_then(|it| Set::read(&it.answers.as_ref()?.set)?.ok());
-            let target = set.map_or_else(|| Target::Scenario(Box::new(part)), Target::Problems);
+            let target =
+                set.map_or_else(|| Target::Scenario(Box::new(part.clone())), Target::Problems);
             Item { target, name: String::new() }
         };
-        List { name: self.name, items: self.parts.into_iter().map(item).collect() }
+        List { name: self.name.clone(), items: self.parts.iter().map(item).collect() }
+    }
+
+    /// Returns the student number.
+    #[must_use]
+    pub fn student(&self) -> &str {
+        self.parts.first().and_then(|part| part.hand_in.as_ref()).map_or("", |own| &own.student)
     }
 
     fn check(&self) -> Result<(), Problem> {

@@ -108,15 +108,23 @@ impl Set {
         Scenario { title, hand_in: Some(own.into()), ..Scenario::default() }
     }
 
-    /// Deals a student's problems again, and counts those that are answered right. The labs of all
-    /// kinds must be loaded.
+    /// Deals a student's problems again, and judges the answer at each place. The labs of all kinds
+    /// must be loaded.
+    #[must_use]
+    pub fn judge(&self, student: &str, answers: &Answers) -> Vec<Answered> {
+        let judge = |(place, &(tries, answer)): (usize, &(u16, u32))| {
+            let problem = tries.checked_sub(1).map(|tries| self.problem(student, place, tries));
+            let answer = Answer(answer);
+            let is_right = problem.is_some_and(|it| it.deal(None, English).right == answer);
+            Answered { tries, answer, is_right }
+        };
+        answers.places.iter().take(self.count()).enumerate().map(judge).collect()
+    }
+
+    /// Counts the answers that [`Self::judge`] finds right.
     #[must_use]
     pub fn right_count(&self, student: &str, answers: &Answers) -> usize {
-        let is_right = |(place, (tries, answer)): &(usize, &(u16, u32))| {
-            let problem = tries.checked_sub(1).map(|tries| self.problem(student, *place, tries));
-            problem.is_some_and(|it| it.deal(None, English).right == Answer(*answer))
-        };
-        answers.places.iter().enumerate().take(self.count()).filter(is_right).count()
+        self.judge(student, answers).iter().filter(|it| it.is_right).count()
     }
 }
 
@@ -153,6 +161,18 @@ impl Work {
         let (place, tries) = self.next();
         self.0.truncate(place);
         self.0.push(Answered { tries: tries.saturating_add(1), answer, is_right });
+    }
+
+    /// Joins two versions of a student's work. At each place, a right answer goes before a wrong
+    /// one, and then more tries before fewer. An answer stays with its tries, which deal it.
+    #[must_use]
+    pub fn join(mut self, other: &Self) -> Self {
+        let rank = |it: &Answered| (it.is_right, it.tries, it.answer.0);
+        for (own, other) in self.0.iter_mut().zip(&other.0).filter(|it| rank(it.0) < rank(it.1)) {
+            *own = *other;
+        }
+        self.0.extend(other.0.iter().skip(self.0.len()));
+        self
     }
 
     /// Counts the answers at all places.

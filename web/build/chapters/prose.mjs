@@ -88,7 +88,7 @@ export const proseOf = (blocks, { terms, words, linkTo, root, stills, problem, w
     if (!task) return `<span><b>${words.figure(figures.indexOf(figure) + 1)}</b> ${escaped(text)}</span> <a href="${escaped(linkTo(`#story=${story}`))}">${words.wholeStory}</a>`;
     const lines = task.goal.map((it) => `<li><span class="is-met unseen">${words.isMet}: </span>${escaped(it)}</li>`).join("");
     const moves = /&moves=(\d+)/.exec(options)?.[1];
-    return `<b>${escaped(text)}</b>${moves ? ` <span class="task-moves">${words.moves(Number(moves))}</span>` : ""}<ol class="task-goal">${lines}</ol>`;
+    return `<b>${escaped(text)}</b>${moves ? ` <span class="task-moves">${words.moves(Number(moves))}</span>` : ""} <span class="task-solved" hidden>${words.isSolved}</span><ol class="task-goal">${lines}</ol>`;
   };
 
   /**

@@ -41,6 +41,7 @@ export const wordsIn = (translations) => {
     isRight: translated("Right."),
     isWrong: translated("Not quite."),
     seeIt: translated("See it happen"),
+    isSolved: translated("✓ solved"),
     toList: translated("Back to the list"),
     nextItem: translated("Next in the list"),
     notStored: translated("This page is not stored on this device, and its host cannot be reached."),

@@ -118,6 +118,9 @@ export const install = (folder, query) => {
     document: dom.document,
     location,
     navigator: { languages: [] },
+    // Node has these two. A still must not depend on those that were drawn before it.
+    localStorage: undefined,
+    sessionStorage: undefined,
     history: { state: null, pushState: record, replaceState: record },
     addEventListener: events.addEventListener.bind(events),
     removeEventListener: events.removeEventListener.bind(events),

@@ -3,7 +3,7 @@
 //! Each table is an item of its own, so that it lands only in the chunk that reads it.
 
 use crate::card::{Group, Line, Tie};
-use crate::{Book, Card, Chapter, Figure, Kind, Term, Way};
+use crate::{Book, Card, Chapter, Figure, Kind, Prose, Term, Way};
 
 /// Generates each chapter's slug and its stories, as an array. An unknown story fails to compile,
 /// with its file and line.
@@ -21,13 +21,19 @@ pub fn outlines(book: &Book, topics: &[Vec<&str>]) -> String {
         let related = topics.iter().filter(is_own).flatten().map(|story| named((story, 1)));
         format!(
             "Outline {{ slug: {slug:?}, is_on_short_way: {}, stories: &{}, cited: &{}, \
-             related: &{} }}",
+             related: &{}, problems: {:?} }}",
             chapter.is_on(Way::System),
             array(shown(chapter).map(named)),
             array(cited(chapter).map(named)),
             array(related),
+            chapter.prose().flat_map(Prose::links).find_map(problems),
         )
     }))
+}
+
+/// Returns the fragment of a link that leads to problems.
+fn problems(link: &str) -> Option<&str> {
+    link.strip_prefix('#').filter(|fragment| fragment.starts_with("problem="))
 }
 
 /// Lists the story and the line of each figure.

@@ -17,7 +17,6 @@ use crate::player::map;
 use crate::player::timeline;
 use crate::screens::backup;
 use crate::screens::catalogue;
-use crate::screens::chapters::read::Read;
 use crate::screens::code_editor;
 use crate::screens::comparison;
 use crate::screens::exercise;
@@ -29,6 +28,7 @@ use crate::screens::recording;
 use crate::screens::side_by_side;
 use crate::screens::story;
 use crate::screens::story_editor;
+use crate::screens::student;
 use crate::screens::tour;
 use crate::shared::geometry::Form;
 use crate::shared::run;
@@ -122,6 +122,7 @@ pub enum Action {
     Practice(practice::Action),
     Exercise(exercise::Action),
     List(list::Action),
+    Student(student::Action),
     /// An input to the catalogue.
     Find(catalogue::Action),
     Tour(tour::Action),
@@ -186,8 +187,6 @@ pub enum Page {
     /// Goes to the laboratory from the navigation.
     Laboratory,
     Backup(backup::Action),
-    /// The read chapters that the browser stores now.
-    Chapters(Read),
     Projector(bool),
     ToggleProjector,
     /// Opens a tab of the side panel.

@@ -2,20 +2,17 @@
 //!
 //! [`update`](crate::app::update) returns effects, and the
 //! [`Runner`](crate::browser::runner::Runner) performs them. No other code touches the clock, the
-//! address bar, the clipboard or the storage.
+//! address bar or the clipboard. The [store](crate::store) is saved after each action.
 
 use crate::app::model::{Preferences, Theme};
 use crate::app::parts::Part;
 use crate::screens::backup;
 use crate::screens::code_editor;
-use crate::screens::list::{Stored, work};
 use crate::screens::practice::Selection;
 use crate::shared::words::Language;
 use crate::shared::worker::Errand;
 use crate::tools::film::Shot;
-use crate::tools::saved::Memory;
 use crate::tools::saved::trail::Step;
-use lockstep_core::lab::Lab;
 use lockstep_core::labs::code::Challenge;
 
 /// An operation for the browser to perform.
@@ -57,9 +54,7 @@ pub enum Effect {
     ShowSentence,
     /// Enter or leave full screen, if the browser allows it.
     Fullscreen(bool),
-    /// Read or change the saved runs and the drafts.
-    Memory(Memory),
-    /// Write the run into the browser's history and its list of last runs.
+    /// Write the run into the browser's history.
     Tell(Step),
     /// Go back one entry in the browser's history.
     GoBack,
@@ -71,14 +66,6 @@ pub enum Effect {
     OpenPage(String),
     /// Report after this many milliseconds that the history may be written again.
     Wake(u32),
-    /// Store the seen cells of a lab's tables. An empty text removes them.
-    RememberSeen(Lab, String),
-    /// Add these records to the progress. An empty text removes it, with the read chapters.
-    RememberProgress(String),
-    /// Read a student's work.
-    Recall(Slot),
-    /// Replace a student's work by this text.
-    Store(Slot, String),
     /// Protect, save or restore all stored work.
     Backup(backup::Task),
     /// Terminate the web worker, even if it is busy.
@@ -113,29 +100,4 @@ pub enum Effect {
     RememberLanguage(String),
     /// Read the catalogues that a translator has dropped.
     ReadCatalogues(Vec<web_sys::File>),
-}
-
-impl Effect {
-    /// Tells whether it writes work that the user would miss.
-    pub(crate) fn stores_work(&self) -> bool {
-        match self {
-            Self::Store(slot, _) => matches!(slot, Slot::Attempts(_) | Slot::List(Stored::Draft)),
-            Self::Write(task) => matches!(**task, code_editor::Task::Store(..)),
-            Self::Memory(memory) => matches!(memory, Memory::Put { .. } | Memory::PutDraft(..)),
-            _ => false,
-        }
-    }
-}
-
-/// A place for a student's work in the browser's storage.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Slot {
-    /// The attempts at one exercise with one student number, by their record's name.
-    Attempts(String),
-    /// This tab's round of practice.
-    Round,
-    /// A text of the lists.
-    List(Stored),
-    /// The work on each task of a list. It is only read.
-    Work(Vec<work::Key>),
 }

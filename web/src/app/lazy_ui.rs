@@ -33,7 +33,7 @@ use crate::player::stage::log_table;
 use crate::player::stage::view::Details;
 use crate::screens::catalogue::PRACTISED;
 use crate::screens::catalogue::practised::Practised;
-use crate::screens::exercise::{self, Solving};
+use crate::screens::exercise;
 use crate::screens::story::Telling;
 use crate::screens::story_editor;
 use crate::shared::picture::{self, Item, raw};
@@ -60,8 +60,8 @@ pub trait LazyUi: Debug + Sync {
     /// Opens a scenario that is a lecturer's draft in the exercise editor.
     fn open_draft(&self, model: &mut Model, scenario: &Scenario);
 
-    /// Opens a scenario's exercise in place of `before`. A list then looks for its item again.
-    fn open_exercise(&self, model: &mut Model, scenario: &Scenario, before: Option<&Solving>);
+    /// Opens a scenario's exercise. A list then looks for its item again.
+    fn open_exercise(&self, model: &mut Model, scenario: &Scenario);
 
     /// Shows a story's selection among the laboratory's details.
     fn look_inside(&self, model: &mut Model) -> Vec<Effect>;
@@ -84,7 +84,7 @@ pub trait LazyUi: Debug + Sync {
     /// Tells whether a search or a comparison is still running.
     fn is_looking(&self, model: &Model) -> bool;
 
-    /// Returns the effects that bring the browser's history and the open draft up to date.
+    /// Stores the open run, and returns the effects that bring the browser's history up to date.
     fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect>;
 
     /// Draws the top bar's menu, the way through a list, and the open story editor's button.
@@ -292,8 +292,8 @@ impl LazyUi for WholeLazyUi {
         features::exercise_editor::restore(model, scenario);
     }
 
-    fn open_exercise(&self, model: &mut Model, scenario: &Scenario, before: Option<&Solving>) {
-        features::exercise::open(model, scenario, before);
+    fn open_exercise(&self, model: &mut Model, scenario: &Scenario) {
+        features::exercise::open(model, scenario);
         model.lists.following.iter_mut().for_each(|following| following.is_located = false);
     }
 
@@ -329,8 +329,14 @@ impl LazyUi for WholeLazyUi {
     }
 
     fn follow(&self, model: &mut Model, woken: bool) -> Vec<Effect> {
-        let mut effects = features::trail::follow(model, woken);
-        effects.extend(features::drafts::keep(model, &effects));
+        let effects = features::trail::follow(model, woken);
+        for effect in &effects {
+            if let Effect::Tell(step) = effect {
+                saved::stored::autosave(&mut model.store, step);
+            }
+        }
+        features::drafts::keep(model, &effects);
+        features::work::keep_up(model);
         effects
     }
 

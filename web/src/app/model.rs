@@ -16,6 +16,7 @@ use crate::app::features::drafts::Drafting;
 use crate::app::features::figure::Figures;
 use crate::app::features::saved_screen;
 use crate::app::features::steps::Steps;
+use crate::app::features::work::Reading;
 use crate::app::languages::{Languages, Report};
 use crate::app::parts::lazy_ui;
 use crate::app::speech::Speech;
@@ -39,6 +40,7 @@ use crate::screens::screen::Screen;
 use crate::screens::side_by_side::SideBySide;
 use crate::screens::story::Telling;
 use crate::screens::story_editor::Author;
+use crate::screens::student::Student;
 use crate::shared::geometry::Form;
 use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::focus::Focus;
@@ -47,6 +49,7 @@ use crate::shared::run::speed::{Speed, Tempo};
 use crate::shared::run::stories;
 use crate::shared::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings};
 use crate::shared::words::Language;
+use crate::store::Store;
 use crate::tools::branches::Branches;
 use crate::tools::by_hand::ByHand;
 use crate::tools::code::{Excerpts, Place, Viewing};
@@ -77,6 +80,10 @@ pub struct Model {
     pub figures: Figures,
     /// The excerpts of the protocols' code.
     pub excerpts: Excerpts,
+    /// All work that the browser keeps. It is empty until the lazy UI has loaded.
+    pub store: Store,
+    pub reading: Reading,
+    pub student: Student,
     /// The catalogue's search, and the reader's progress.
     pub find: Find,
     /// "My list", and the list that is followed. They stay when another run is opened.
@@ -256,6 +263,8 @@ pub enum Notice {
     LeftOut(usize),
     /// The user's own story is not part of the run with other settings.
     StoryStays,
+    /// Nor are the other branches. The run with all of them has been saved.
+    BranchesStay,
     /// A check has failed in a bug hunt, so the user can name the bug.
     Broken,
     /// The run was made with an older engine, and goes by its rules.
@@ -333,6 +342,7 @@ impl Notice {
             | Self::Branched
             | Self::LeftOut(_)
             | Self::StoryStays
+            | Self::BranchesStay
             | Self::Broken
             | Self::Ignored(_)
             | Self::OlderRules
@@ -437,6 +447,9 @@ impl Model {
             },
             story: None,
             languages: Languages::default(),
+            store: Store::default(),
+            reading: Reading::default(),
+            student: Student::default(),
             find: Find::default(),
             lists: Lists::default(),
             preview: None,

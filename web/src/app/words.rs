@@ -67,7 +67,7 @@ impl Language {
                 )
             }
             Notice::Catalogue(report) => report.text.clone(),
-            Notice::Backup(report) => self.backup_report(*report),
+            Notice::Backup(report) => self.backup_report(report),
             Notice::AtEnd => say!(
                 self,
                 "A run ends after one simulated hour. Choose the lab again for a new one.",
@@ -91,6 +91,10 @@ impl Language {
             Notice::StoryStays => {
                 say!(self, "Other settings make another run. Your story stays under My drafts.")
             }
+            Notice::BranchesStay => say!(
+                self,
+                "Only this branch is replayed. The run with all its branches is under Save…",
+            ),
             Notice::LeftOut(count) => say!(
                 self,
                 "Moves that no longer apply are left out: {count}. Undo brings them back.",

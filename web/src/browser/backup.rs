@@ -5,20 +5,17 @@ use std::cell::Cell;
 use js_sys::{Array, Function, JSON, Object, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Event, File};
+use web_sys::File;
 use yew::Callback;
 
 use crate::app::action::{self, Page};
-use crate::browser::memory::Local;
-use crate::browser::{files, memory};
-use crate::screens::backup::restore::restore;
+use crate::browser::files;
 use crate::screens::backup::{
-    Action, FILE_NAME, MARKER, MAX_ENTRIES, MAX_MB, Report, Task, VERSION, collect,
+    Action, FILE_NAME, MARKER, MAX_ENTRIES, MAX_MB, Report, Task, VERSION,
 };
-use crate::screens::chapters::read;
-use crate::tools::saved::store::{Entries, Store};
+use crate::store::{Entries, web};
 
-/// The name of the entry that records that the user has been warned.
+/// The name of the preference that records that the user has been warned.
 const WARNED: &str = "warned-of-deletion";
 const ENTRIES: &str = "entries";
 
@@ -37,7 +34,6 @@ thread_local! {
 
 pub(super) fn perform(task: Task, page: &Callback<action::Action>) {
     let dispatch = page.reform(|it| action::Action::Page(Page::Backup(it)));
-    let done = |report| Action::Done(report, Local.get(memory::PROGRESS).unwrap_or_default());
     match task {
         Task::Protect => spawn_local(async move {
             if PERSISTENCE.get() == Persistence::NotAsked {
@@ -46,17 +42,22 @@ pub(super) fn perform(task: Task, page: &Callback<action::Action>) {
                     PERSISTENCE.set(Persistence::Denied);
                 }
             }
-            // Without any storage, the screen of the work says that nothing is kept.
-            let is_due = memory::storage().is_some() && Local.get(WARNED).is_none();
+            // Without any storage, the refusal of a write says so.
+            let is_due = web::is_allowed() && web::preference(WARNED).is_none();
             if is_due && PERSISTENCE.get() == Persistence::Denied {
                 dispatch.emit(Action::AtRisk);
             }
         }),
-        Task::RememberWarning => _ = Local.set(WARNED, "yes"),
-        Task::Save(unsaved) => dispatch.emit(done(save(unsaved).unwrap_or(Report::NoStorage))),
-        Task::Restore(file) => spawn_local(async move {
-            let report = read(&file).await.map_or_else(|report| report, |it| add(&it));
-            dispatch.emit(done(report));
+        Task::RememberWarning => web::prefer(WARNED, Some("yes")),
+        Task::Save(entries) if entries.is_empty() => {
+            dispatch.emit(Action::Done(Report::NothingToSave));
+        }
+        // The browser reports a refused download itself.
+        Task::Save(entries) => {
+            _ = save(&entries).map(|()| dispatch.emit(Action::Done(Report::Saved)))
+        }
+        Task::Read(file) => spawn_local(async move {
+            dispatch.emit(read(&file).await.map_or_else(Action::Done, Action::Restore));
         }),
     }
 }
@@ -69,21 +70,16 @@ async fn persist() -> Option<bool> {
     JsFuture::from(answer).await.ok()?.as_bool()
 }
 
-/// Offers all work as a download.
-fn save(unsaved: Vec<(String, String)>) -> Result<Report, JsValue> {
-    let entries = collect(&Local, [unsaved, memory::unsaved_drafts()].concat());
-    if entries.is_empty() {
-        return Ok(memory::storage().map_or(Report::NoStorage, |_| Report::NothingToSave));
-    }
-    let text =
-        JSON::stringify_with_replacer_and_space(&file_of(entries)?, &JsValue::NULL, &2.into())?;
-    files::download(FILE_NAME, &Array::of1(&text))?;
-    Ok(Report::Saved)
+/// Offers a backup as a download.
+fn save(entries: &Entries) -> Result<(), JsValue> {
+    let file = file_of(entries.iter().map(|(name, text)| (name.as_str(), text.as_str())))?;
+    let text = JSON::stringify_with_replacer_and_space(&file, &JsValue::NULL, &2.into())?;
+    files::download(FILE_NAME, &Array::of1(&text))
 }
 
 /// Returns the JSON value of a backup with these keys and texts.
-pub(super) fn file_of(
-    texts: impl IntoIterator<Item = (String, String)>,
+pub(super) fn file_of<'a>(
+    texts: impl Iterator<Item = (&'a str, &'a str)>,
 ) -> Result<JsValue, JsValue> {
     let (file, entries) = (Object::new(), Object::new());
     for (key, text) in texts {
@@ -115,20 +111,4 @@ async fn read(file: &File) -> Result<Entries, Report> {
         entries.extend([entry.ok_or(Report::Damaged)?]);
     }
     Ok(entries)
-}
-
-/// Adds entries to the stored work. The open screens read it again, as after another tab's write.
-fn add(entries: &Entries) -> Report {
-    let Some(window) = web_sys::window().filter(|_| memory::storage().is_some()) else {
-        return Report::NoStorage;
-    };
-    let outcome = restore(entries, &mut Local);
-    for name in ["attempt:", "code:", "list", "student", read::KEY] {
-        if let Ok(event) = Event::new("storage")
-            && Reflect::set(&event, &"key".into(), &memory::key(name).into()).is_ok()
-        {
-            let _ = window.dispatch_event(&event);
-        }
-    }
-    Report::Restored(outcome)
 }

@@ -18,17 +18,17 @@ mod handover;
 pub(crate) mod hidden_run;
 mod manual;
 pub mod measure;
-pub mod memory;
+pub mod preferences;
 mod probe;
 pub(crate) mod root;
 pub mod runner;
 pub(crate) mod script;
 mod stopped;
+mod store;
 pub mod surroundings;
 pub(crate) mod texts;
 pub mod timeline;
 pub mod visits;
-mod work;
 pub mod worker;
 mod writing;
 
@@ -60,8 +60,13 @@ pub trait Chores: Debug + Sync {
     /// Sets the document's title, restores a lost focus and prepares for a stop, after each render.
     fn drawn(&self, model: &Model);
 
-    /// Publishes the API and the tests' probe. Also gives the model its address and stored
-    /// progress.
+    /// Brings the store up to date for an action.
+    fn before(&self, runner: &mut Runner, model: &mut Model, action: &Action);
+
+    /// Saves what an action has written to the store.
+    fn after(&self, runner: &Runner, model: &mut Model);
+
+    /// Publishes the API and the tests' probe. Also gives the model its address.
     fn publish(
         &self,
         model: &Rc<RefCell<Model>>,
@@ -98,6 +103,14 @@ impl Chores for AllChores {
         document.filter(|it| it.title() != title).inspect(|it| it.set_title(&title));
     }
 
+    fn before(&self, runner: &mut Runner, model: &mut Model, action: &Action) {
+        runner.listeners.extend(store::before(model, action, &runner.dispatch));
+    }
+
+    fn after(&self, runner: &Runner, model: &mut Model) {
+        store::after(model, &runner.dispatch);
+    }
+
     fn publish(
         &self,
         model: &Rc<RefCell<Model>>,
@@ -106,13 +119,6 @@ impl Chores for AllChores {
     ) {
         let address = address::for_others(address::plain() + "#");
         address.trim_end_matches('#').clone_into(&mut model.borrow_mut().saved.address);
-        memory::recall_progress(&mut model.borrow_mut().find.progress);
-        model.borrow_mut().find.chapters = memory::recall_chapters();
-        if model.borrow().run.window.embed.is_none() {
-            work::follow_chapters(dispatch);
-            work::follow_lists(dispatch);
-            work::follow_runs(dispatch);
-        }
         focus::listen();
         probe::publish(model, restart);
         api::publish(model, dispatch);

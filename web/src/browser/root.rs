@@ -13,7 +13,7 @@ use crate::app::update::update;
 use crate::app::view::Context as PageContext;
 use crate::browser::handover::{self, Hold};
 use crate::browser::runner::Runner;
-use crate::browser::{address, chores, memory, surroundings, texts, timeline, visits};
+use crate::browser::{address, chores, preferences, surroundings, texts, timeline, visits};
 use crate::labs;
 use crate::screens::screen::Screen;
 use crate::screens::story;
@@ -62,11 +62,10 @@ impl Component for App {
 
     fn create(context: &Context<Self>) -> Self {
         let dispatch = context.link().callback(Message::Act);
-        let mut model = Model::new(memory::recall(), surroundings::look());
+        let mut model = Model::new(preferences::recall(), surroundings::look());
         let embed = model.run.window.embed;
         model.languages = texts::published();
         model.saved.has_story_pages = !cfg!(development) && address::has_pages();
-        model.labs.seen = memory::recall_seen();
         Runner::dress(model.preferences, model.theme());
         let visited = visits::visited();
         // A visitor without a link to a run gets a story, unless they prefer the laboratory.
@@ -134,6 +133,7 @@ impl Component for App {
         // Use patterns, because `==` would add much code to the first chunk.
         let slice = matches!(action, Action::Judge);
         let woken = matches!(action, Action::Trail(trail::Action::Wake));
+        chores().inspect(|it| it.before(&mut self.runner, &mut self.model.borrow_mut(), &action));
         let effects = update(&mut self.model.borrow_mut(), action);
         if !self.is_published
             && let Some(chores) = chores()
@@ -146,9 +146,10 @@ impl Component for App {
             self.is_published = true;
         }
         self.runner.catch_up();
-        // Autosave first, so that a requested list of autosaved runs is current.
         let told = lazy_ui().map(|lazy_ui| lazy_ui.follow(&mut self.model.borrow_mut(), woken));
         let told = told.unwrap_or_default();
+        // Save first, because an effect may leave the page.
+        chores().inspect(|it| it.after(&self.runner, &mut self.model.borrow_mut()));
         told.into_iter().chain(effects).for_each(|effect| self.runner.run(effect));
         // An unfinished linearizability check has nothing to show.
         let is_new = !slice || !self.model.borrow().run.watch.is_judging();

@@ -16,10 +16,9 @@ use crate::browser::measure::Measure;
 use crate::browser::surroundings::KEYS_OFF;
 use crate::browser::worker::WebWorker;
 use crate::browser::{
-    address, backup, camera, chores, excerpts, files, manual, memory, surroundings, texts, visits,
-    work, worker, writing,
+    address, backup, camera, chores, excerpts, files, manual, preferences, surroundings, texts,
+    visits, worker, writing,
 };
-use crate::screens::backup::Task;
 use crate::screens::marking;
 use crate::screens::practice;
 use crate::shared::words::Language;
@@ -37,7 +36,7 @@ const SHORT_SEEDS: u64 = 1_000_000;
 /// The owner of listeners, timers, animation frames and web workers, which stop when dropped.
 #[derive(Debug)]
 pub struct Runner {
-    dispatch: Callback<Action>,
+    pub(super) dispatch: Callback<Action>,
     /// The loader of the program's chunks.
     fetch: Fetch,
     frame: Option<AnimationFrame>,
@@ -64,10 +63,8 @@ pub struct Runner {
     writing: Option<Box<writing::Host>>,
     /// The effects that wait for the lazy UI chunk, in order.
     deferred: Vec<Effect>,
-    /// The listener for attempts that other tabs write, once a student's work has been read.
-    other_tabs: Option<EventListener>,
     measures: [Measure; 2],
-    _listeners: Vec<EventListener>,
+    pub(super) listeners: Vec<EventListener>,
 }
 
 impl Runner {
@@ -93,9 +90,8 @@ impl Runner {
             reader: None,
             writing: None,
             deferred: Vec::new(),
-            other_tabs: None,
             measures,
-            _listeners: listeners,
+            listeners,
         }
     }
 
@@ -171,9 +167,6 @@ impl Runner {
 
     /// Performs the effects that the first chunk never requests.
     pub(crate) fn perform(&mut self, effect: Effect) {
-        if effect.stores_work() {
-            backup::perform(Task::Protect, &self.dispatch);
-        }
         match effect {
             Effect::NextFrame
             | Effect::LaterFrame(_)
@@ -204,7 +197,7 @@ impl Runner {
                 }
             }
             Effect::Prefer(preferences, theme) => {
-                memory::remember(preferences);
+                preferences::remember(preferences);
                 Self::dress(preferences, theme);
             }
             Effect::ExpireNotice => {
@@ -230,15 +223,7 @@ impl Runner {
             Effect::DrawMarkingSeed(challenge) => {
                 self.dispatch.emit(Action::Marking(marking::Action::Drawn(challenge, drawn())));
             }
-            Effect::Memory(asked) => {
-                memory::ask(asked).into_iter().for_each(|it| self.dispatch.emit(Action::Saved(it)));
-            }
-            Effect::Tell(step) => {
-                visits::tell(&step);
-                if !memory::autosave(&step) {
-                    self.dispatch.emit(Action::Trail(trail::Action::Refused));
-                }
-            }
+            Effect::Tell(step) => visits::tell(&step),
             Effect::Reload => _ = web_sys::window().map(|window| window.location().reload()),
             Effect::GoBack => visits::go_back(),
             Effect::GoTo(fragment) => visits::go_to(&fragment),
@@ -247,16 +232,6 @@ impl Runner {
                 let dispatch = self.dispatch.clone();
                 let call = move || dispatch.emit(Action::Trail(trail::Action::Wake));
                 self.rest = Some(Timeout::new(wait_ms, call));
-            }
-            Effect::RememberProgress(records) => memory::remember_progress(&records),
-            Effect::RememberSeen(lab, text) => memory::remember_seen(lab, &text),
-            Effect::Recall(slot) => {
-                let listen = || work::listen(self.dispatch.clone());
-                self.other_tabs = self.other_tabs.take().or_else(listen);
-                self.dispatch.emit(work::recall(slot));
-            }
-            Effect::Store(slot, text) => {
-                work::store(&slot, &text).into_iter().for_each(|it| self.dispatch.emit(it));
             }
             Effect::Backup(task) => backup::perform(task, &self.dispatch),
             Effect::Download { name, text } => {

@@ -3,9 +3,9 @@
 
 use wasm_bindgen::prelude::*;
 
-use crate::app::features::backup::{never_stored, unsaved};
+use crate::app::features::work::never_stored;
 use crate::app::model::Model;
-use crate::browser::{backup, memory};
+use crate::browser::backup;
 
 #[wasm_bindgen]
 extern "C" {
@@ -15,7 +15,7 @@ extern "C" {
 
 /// Reports what is never stored, and hands over a backup of the work that the browser has refused.
 pub(super) fn prepare(model: &Model) {
-    let entries = [unsaved(model), memory::unsaved_drafts()].concat();
-    let file = Some(entries).filter(|it| !it.is_empty()).and_then(|it| backup::file_of(it).ok());
+    let store = Some(&model.store).filter(|store| store.has_unsaved_work());
+    let file = store.and_then(|store| backup::file_of(store.unsaved()).ok());
     set_losses(&never_stored(model).join(" "), file.unwrap_or_default());
 }

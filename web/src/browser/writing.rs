@@ -1,16 +1,13 @@
-//! Does the browser's part of "Write your own": its storage, its script and its web workers.
+//! Does the browser's part of "Write your own": its script and its web workers.
 
-use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
-use js_sys::{Array, Reflect};
+use js_sys::Array;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 use crate::app;
-use crate::browser::memory::Local;
 use crate::browser::worker::{self, WebWorker};
-use crate::browser::{go, memory, script};
-use crate::screens::code_editor::drafts::{PREFIX, Shelf};
+use crate::browser::{go, script};
 use crate::screens::code_editor::{Action, Task};
 use crate::shared::words::Language;
 use crate::shared::words::number::whole;
@@ -25,10 +22,8 @@ const REST_MS: u32 = 700;
 /// The editor's resources in the browser.
 #[derive(Debug, Default)]
 pub(super) struct Host {
-    shelf: Shelf,
     workers: Vec<WebWorker>,
     rest: Option<Timeout>,
-    other_tabs: Option<EventListener>,
 }
 
 impl Host {
@@ -40,14 +35,6 @@ impl Host {
                     dispatch.emit(Action::EditorMissed);
                 }
             }),
-            Task::Recall => {
-                self.other_tabs = self.other_tabs.take().or_else(|| listen(dispatch.clone()));
-                dispatch.emit(Action::Recalled(self.shelf.read(&Local)));
-            }
-            Task::Store(challenge, record) => {
-                let stored = self.shelf.write(&mut Local, challenge, record);
-                dispatch.emit(Action::Stored(challenge, stored));
-            }
             Task::AwaitRest => {
                 self.rest = Some(Timeout::new(REST_MS, move || dispatch.emit(Action::Rest)));
             }
@@ -82,14 +69,4 @@ impl Host {
 fn cores() -> usize {
     let count = web_sys::window().map_or(1.0, |window| window.navigator().hardware_concurrency());
     usize::try_from(whole(count)).unwrap_or(1).max(1)
-}
-
-/// Reports when another tab writes a draft.
-fn listen(dispatch: Callback<Action>) -> Option<EventListener> {
-    Some(EventListener::new(web_sys::window()?.as_ref(), "storage", move |event| {
-        let key = Reflect::get(event, &"key".into()).ok().and_then(|key| key.as_string());
-        if key.is_some_and(|key| key.starts_with(&memory::key(PREFIX))) {
-            dispatch.emit(Action::ChangedElsewhere);
-        }
-    }))
 }

@@ -22,4 +22,5 @@ pub mod screen;
 pub mod side_by_side;
 pub mod story;
 pub mod story_editor;
+pub mod student;
 pub mod tour;

@@ -10,6 +10,7 @@ use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update::{arrival, open};
 use crate::player::playback::update as playback;
+use crate::screens::catalogue::progress::{self, Reached};
 use crate::screens::catalogue::{self, Action, Address, Request};
 use crate::screens::exercise_editor;
 use crate::screens::screen::Screen;
@@ -70,7 +71,10 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             let make = app::action::Action::ExerciseEditor(exercise_editor::Action::MakeOwn);
             app::update::update(model, make)
         }
-        Request::Forget => vec![Effect::RememberProgress(String::new())],
+        Request::Forget => {
+            progress::clear(&mut model.store);
+            Vec::new()
+        }
     }
 }
 
@@ -82,17 +86,22 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     {
         catalogue::update::try_indonesian(&mut model.find, &model.screen, indonesian);
     }
-    record_progress(model).into_iter().chain(open_preview(model)).collect()
+    record_progress(model);
+    open_preview(model)
 }
 
 /// Records what is read: not a story that is covered by the list, edited, or in another page.
-fn record_progress(model: &mut Model) -> Option<Effect> {
+fn record_progress(model: &mut Model) {
     let is_read = model.screen == Screen::Story
         && model.per_run.author.stage == story_editor::Stage::Closed
         && model.run.origin != Origin::Own
         && model.run.window.embed.is_none();
-    let telling = model.story.as_ref().filter(|_| is_read)?;
-    model.find.progress.observe(telling, &model.run).map(Effect::RememberProgress)
+    let telling = model.story.as_ref().filter(|_| is_read);
+    let reached = telling.and_then(|it| Reached::in_story(it, &model.run)).unwrap_or_default();
+    // Only a change is recorded, or two tabs with different guesses would overwrite each other.
+    if std::mem::replace(&mut model.find.reached, reached) != reached {
+        reached.record(&mut model.store);
+    }
 }
 
 /// Opens the chosen hit for its preview, once its lab has loaded.

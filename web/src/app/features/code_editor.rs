@@ -31,16 +31,19 @@ pub(super) fn send(model: &mut Model, action: Action) -> Vec<Effect> {
 /// Applies an action of the editor.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let writing = model.writing.get_or_insert_default();
-    let requests = code_editor::update::update(writing, &mut model.run, action);
+    let requests = code_editor::update::update(writing, &mut model.run, &mut model.store, action);
     carry_out_all(model, requests)
 }
 
 /// Lets the editor follow the open run. A test ends when the editor is left.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     let requests = match (shown(model), &mut model.writing) {
-        (Some(challenge), writing) => {
-            code_editor::update::keep_up(writing.get_or_insert_default(), &model.run, challenge)
-        }
+        (Some(challenge), writing) => code_editor::update::keep_up(
+            writing.get_or_insert_default(),
+            &model.run,
+            &model.store,
+            challenge,
+        ),
         (None, writing) => {
             writing.as_deref_mut().map(code_editor::update::stop_test).unwrap_or_default()
         }
@@ -85,10 +88,6 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
         Request::Mark(challenge) => {
             let open = marking::Action::Open(marking::challenge_text(challenge));
             app::update::update(model, app::action::Action::Marking(open))
-        }
-        Request::Tick(challenge) => {
-            let record = model.find.progress.solve(&list::record(challenge));
-            record.map(Effect::RememberProgress).into_iter().collect()
         }
     }
 }

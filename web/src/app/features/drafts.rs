@@ -6,40 +6,58 @@ use crate::app::features::trail;
 use crate::app::model::Model;
 use crate::app::update::{open, update};
 use crate::screens::story_editor;
-use crate::tools::saved::Memory;
-use crate::tools::saved::draft::{Draft, Kind};
-use crate::tools::saved::drafts::Occasion;
+use crate::shared::run::draft::DraftKind;
+use crate::store::Kind;
+use crate::tools::saved::draft::Draft;
 
 /// The progress of storing the open run as a draft.
 #[derive(Debug, Default)]
 pub struct Drafting {
-    /// The kind of draft that it was last stored as.
-    pub(crate) kind: Option<Kind>,
+    /// The draft that it was last stored as.
+    pub(crate) stored: Option<Stored>,
     /// Whether no editor has touched it since.
     pub(crate) is_kept: bool,
 }
 
+/// A stored draft, which the next edit continues.
+#[derive(Clone, Debug)]
+pub(crate) struct Stored {
+    kind: DraftKind,
+    contents: u64,
+    keys: Vec<String>,
+}
+
 /// Stores the open run if it is a draft: at once after an edit, and else when `effects` write it
 /// into the browser's history.
-pub(crate) fn keep(model: &mut Model, effects: &[Effect]) -> Option<Effect> {
+pub(crate) fn keep(model: &mut Model, effects: &[Effect]) {
     let is_told = effects.iter().any(|it| matches!(it, Effect::Tell(step) if step.place.is_draft));
     let was_kept = std::mem::replace(&mut model.per_run.drafting.is_kept, true);
     if was_kept && !is_told || model.run.window.embed.is_some() {
-        return None;
+        return;
     }
-    let draft = Draft::of_run(&trail::work(model).ok()?, model.run.origin)?;
-    let is_same = model.per_run.drafting.kind.replace(draft.kind) == Some(draft.kind);
-    let occasion = if is_same { Occasion::Continued } else { Occasion::Opened };
-    Some(Effect::Memory(Memory::PutDraft(Box::new(draft), occasion)))
+    let run = trail::work(model).ok();
+    let Some(draft) = run.and_then(|run| Draft::of_run(&run, model.run.origin)) else { return };
+    let (store, slot) = (&mut model.store, Kind::Draft.slot(""));
+    let (kind, contents) = (draft.kind, draft.contents);
+    let keys = match model.per_run.drafting.stored.take().filter(|it| it.kind == kind) {
+        // Looking brings back no version that has been changed elsewhere, or deleted.
+        Some(stored) if stored.contents == contents => stored.keys,
+        Some(stored) => vec![store.put_over(&slot, &draft.body(), stored.keys)],
+        None => match Draft::all(store).into_iter().find(|it| it.contents == contents) {
+            Some(opened) => opened.keys,
+            None => vec![store.put_over(&slot, &draft.body(), Vec::new())],
+        },
+    };
+    model.per_run.drafting.stored = Some(Stored { kind, contents, keys });
 }
 
 /// Opens a story or an exercise in its editor, and a list on its page.
 pub(crate) fn edit(model: &mut Model, draft: Draft) -> Vec<Effect> {
-    if draft.kind == Kind::List {
+    if draft.kind == DraftKind::List {
         return update(model, Action::Open(Open::Link(draft.link)));
     }
     let mut effects = open::decoded(model, &draft.link, draft.origin);
-    if draft.kind == Kind::Story {
+    if draft.kind == DraftKind::Story {
         effects.extend(update(model, Action::Author(story_editor::Action::Write(true))));
     }
     effects

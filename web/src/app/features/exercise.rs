@@ -5,7 +5,7 @@ use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::time::Moment;
 
 use crate::app::action::{Action as Any, Open};
-use crate::app::effect::{Effect, Slot};
+use crate::app::effect::Effect;
 use crate::app::features::steps::walk::Walk;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
@@ -14,19 +14,20 @@ use crate::screens::backup::Task;
 use crate::screens::exercise::{self, Action, Request, Solving};
 use crate::screens::list;
 use crate::screens::screen::Screen;
+use crate::screens::student;
 use crate::shared::run::Play;
 use crate::tools::moves;
 use crate::tools::quiz;
 
-/// Opens the student's page if the scenario is an exercise. `before` is the last run's exercise.
-pub(crate) fn open(model: &mut Model, scenario: &Scenario, before: Option<&Solving>) {
+/// Opens the student's page if the scenario is an exercise.
+pub(crate) fn open(model: &mut Model, scenario: &Scenario) {
     // A lecturer's draft has opened in the editor, and an embedded page shows only the run.
     let is_elsewhere = model.per_run.exercise_editor.is_some() || model.run.window.embed.is_some();
     let is_marked = model.marking.as_mut().is_some_and(|marking| marking.take_watch());
     if scenario.exercise.is_none() || is_elsewhere {
         return;
     }
-    match Solving::open(scenario, before.map_or("", Solving::student), is_marked) {
+    match Solving::open(scenario, model.store.student(), is_marked) {
         Ok(solving) => {
             let first = solving.index_of_nth(0).filter(|_| solving.is_reading());
             let first = first.and_then(|index| solving.moment_of_move(index));
@@ -58,7 +59,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let Some(solving) = &mut model.per_run.exercise else { return Vec::new() };
     // The warning about unprotected storage has waited for this.
     let warning = matches!(action, Action::Copied(..)).then_some(Effect::Backup(Task::Protect));
-    let requests = exercise::update::update(solving, &mut model.run, action);
+    let requests = exercise::update::update(solving, &mut model.run, &mut model.store, action);
     requests.into_iter().flat_map(|request| carry_out(model, request)).chain(warning).collect()
 }
 
@@ -78,28 +79,27 @@ pub(crate) fn change_move(model: &mut Model, action: moves::Action) -> Vec<Effec
 }
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
-    let effect = match request {
-        Request::Replay(cursor) => return replay(model, cursor),
-        Request::Refuse(ignored) => return update::say(model, Notice::Ignored(ignored)),
-        Request::Step(steps) => return update::update(model, Any::Play(Play::Step(steps))),
-        Request::UseNumber => return super::list::take_number(model),
-        Request::Next => return super::list::update(model, list::Action::Next),
-        Request::Solved(name) => model.find.progress.solve(name).map(Effect::RememberProgress),
-        Request::Store(name, text) => Some(Effect::Store(Slot::Attempts(name), text)),
-        Request::Share(link) => Some(Effect::ShareLink(link)),
-        Request::Focus(id) => Some(Effect::Focus(id)),
-    };
-    Vec::from_iter(effect)
+    match request {
+        Request::Replay(cursor) => replay(model, cursor),
+        Request::Refuse(ignored) => update::say(model, Notice::Ignored(ignored)),
+        Request::Step(steps) => update::update(model, Any::Play(Play::Step(steps))),
+        Request::Next => super::list::update(model, list::Action::Next),
+        Request::Share(link) => vec![Effect::ShareLink(link)],
+        Request::Focus(id) => vec![Effect::Focus(id)],
+    }
 }
 
-/// Follows the goal, and asks for the stored attempts when they are due, after every action.
+/// Stores the attempt and follows its goal, after every action.
 pub(crate) fn keep_work(model: &mut Model) -> Vec<Effect> {
-    let Some(solving) = &mut model.per_run.exercise else { return Vec::new() };
-    solving.follow_cursor(&model.run);
-    if is_here(Part::Judge) {
-        solving.follow(&model.run);
+    let request = model.per_run.exercise.as_mut().and_then(|it| it.keep(&mut model.store));
+    let effects = request.map(|request| carry_out(model, request)).unwrap_or_default();
+    if let Some(solving) = &mut model.per_run.exercise {
+        solving.follow_cursor(&model.run);
+        if is_here(Part::Judge) {
+            solving.follow(&model.run);
+        }
     }
-    Vec::from_iter(solving.take_due_record().map(|name| Effect::Recall(Slot::Attempts(name))))
+    effects
 }
 
 /// Shows the attempt's run at a moment.
@@ -130,14 +130,14 @@ fn pass_over_script(model: &mut Model) {
 }
 
 /// Returns to the student's page once no list covers it, and ticks a planted bug that was found.
-pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
+pub(crate) fn keep_up(model: &mut Model) {
     model.per_run.timeline.stays_folded = model.screen == Screen::Exercise;
     if model.screen == Screen::Exercise {
         model.story = None;
     }
     pass_over_script(model);
     explain_failure(model);
-    model.per_run.quiz.as_ref().filter(|quiz| quiz.end == Some(quiz::End::Found))?;
-    let name = exercise::list::bug_hunt(model.run.scene.lab);
-    model.find.progress.solve(&name).map(Effect::RememberProgress)
+    if model.per_run.quiz.as_ref().is_some_and(|quiz| quiz.end == Some(quiz::End::Found)) {
+        student::tick(&mut model.store, "", &exercise::list::bug_hunt(model.run.scene.lab), "");
+    }
 }

@@ -14,6 +14,7 @@ use crate::labs::{Action, Changed, Request, Shown, page};
 use crate::shared::run::player::way::Way;
 use crate::shared::run::{Origin, Selection};
 use crate::shared::worker::Errand;
+use crate::store::{self, Kind};
 use crate::tools::inspect::Tab;
 
 impl From<Action> for PageAction {
@@ -93,7 +94,8 @@ pub(crate) fn follow_story(model: &mut Model) {
 
 /// Stores the table cells that the run has shown, after every action.
 pub(crate) fn remember(model: &mut Model) -> Vec<Effect> {
-    let asked = page(model.run.scene.lab).remember(&mut model.labs, &model.run);
+    let lab = model.screen.shows_run().then(|| page(model.run.scene.lab));
+    let asked = lab.and_then(|lab| lab.remember(&mut model.labs, &model.run));
     carry_out(model, asked)
 }
 
@@ -118,7 +120,14 @@ fn carry_out(model: &mut Model, asked: impl IntoIterator<Item = Request>) -> Vec
             (model.run.selection, model.run.focus) = (Some(Selection::Node(node)), focus);
             effects
         }
-        Request::Remember(lab, text) => vec![Effect::RememberSeen(lab, text)],
+        Request::Remember(cells) => {
+            model.store.put(&Kind::Cells.slot(""), &cells);
+            Vec::new()
+        }
+        Request::Forget => {
+            model.store.remove(store::keys(model.store.all(Kind::Cells)));
+            Vec::new()
+        }
         Request::BeginSweep => {
             let link = model.scenario().encode();
             vec![Effect::Ask(Errand::Sweep { link }, model.preferences.language)]

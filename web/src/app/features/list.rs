@@ -1,38 +1,38 @@
 //! Lists on the page: their requests, and which item of the followed list is open.
 
+use lockstep_core::exercise::student_key;
 use lockstep_core::labs::code::Challenge;
-use lockstep_core::list::{List, ListHandIn, Target};
+use lockstep_core::list::Target;
 use yew::Html;
 
 use crate::app::action::Action as Any;
-use crate::app::effect::{Effect, Slot};
+use crate::app::effect::Effect;
 use crate::app::features;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::screen;
 use crate::app::update::{self, arrival, say};
 use crate::app::view::{Context, notice};
+use crate::screens::catalogue::progress;
 use crate::screens::chapters::Chapter;
 use crate::screens::code_editor;
 use crate::screens::exercise;
 use crate::screens::list::view::Picker;
-use crate::screens::list::work::{self, Gathering};
-use crate::screens::list::{self, Action, Following, Request, Stored};
+use crate::screens::list::work;
+use crate::screens::list::{self, Action, Following, Request};
 use crate::screens::marking;
 use crate::screens::screen::Screen;
 use crate::screens::story::{Role, Telling};
+use crate::screens::student::answers;
 use crate::shared::run::Origin;
-use crate::tools::saved::Memory;
-use crate::tools::saved::draft::Draft;
-use crate::tools::saved::drafts::Occasion;
 
 /// Applies an action of a list.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    let requests = list::update::update(&mut model.lists, action);
+    let request = list::update::update(&mut model.lists, &mut model.store, action);
     // The page of a list that has been left makes room for the catalogue.
     let is_left = model.lists.following.is_none() && shows_page(model);
     let mut effects = if is_left { screen::cover(model, Screen::Catalogue) } else { Vec::new() };
-    effects.extend(requests.into_iter().flat_map(|request| carry_out(model, request)));
+    effects.extend(request.into_iter().flat_map(|request| carry_out(model, request)));
     effects
 }
 
@@ -43,12 +43,7 @@ const fn shows_page(model: &Model) -> bool {
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     let address = |fragment| format!("{}#{fragment}", model.saved.address);
     vec![match request {
-        Request::Store(stored, text) => Effect::Store(Slot::List(stored), text),
-        Request::SetAside(list) => {
-            Effect::Memory(Memory::PutDraft(Box::new(Draft::of_list(&list)), Occasion::SetAside))
-        }
         Request::Copy(fragment) => Effect::Copy(address(fragment)),
-        Request::Save(name, fragment) => Effect::Download { name, text: address(fragment) + "\n" },
         Request::GoTo(fragment) => match features::chapters::page_of(model, &fragment) {
             Some(Ok(path)) => Effect::OpenPage(path),
             _ => Effect::GoTo(fragment),
@@ -60,17 +55,20 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     }]
 }
 
+/// Returns the screen that a hand-in's address shows. Unlike a list's, it has no name before it.
+pub(crate) fn screen_of(fragment: &str) -> Option<Screen> {
+    Some(Screen::List(Following::open(fragment)?.ok()?.link))
+}
+
 /// Shows the list that a link leads to, or a list's hand-in as a list of its parts. Returns `None`
 /// for any other link.
 pub(crate) fn open_link(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
-    let read =
-        || List::read(link).or_else(|| Some(ListHandIn::read(link)?.map(ListHandIn::into_list)));
-    Some(match model.run.window.embed.is_none().then(read)?? {
-        Ok(list) => {
-            let following = Following::new(list);
-            let mut effects = screen::cover(model, Screen::List(following.link.clone()));
+    list::update::keep_up(&mut model.lists, &model.store);
+    Some(match model.run.window.embed.is_none().then(|| Following::open(link))?? {
+        Ok(following) => {
+            let effects = screen::cover(model, Screen::List(following.link.clone()));
             if model.lists.following.as_ref().is_none_or(|known| known.link != following.link) {
-                effects.push(Effect::Store(Slot::List(Stored::Place), following.stored()));
+                following.store(&mut model.store);
                 model.lists.following = Some(Box::new(following));
             }
             model.dialog = None;
@@ -86,6 +84,7 @@ pub(crate) fn open_link(model: &mut Model, link: &str) -> Option<Vec<Effect>> {
 
 /// Opens the list of the page's address, and follows the reader through it, after every action.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
+    list::update::keep_up(&mut model.lists, &model.store);
     let mut effects = Vec::new();
     if let Screen::List(link) = &model.screen
         && model.lists.following.as_ref().is_none_or(|following| following.link != *link)
@@ -94,7 +93,7 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
         let opened = open_link(model, &link.clone());
         effects.extend(opened.unwrap_or_else(|| screen::cover(model, Screen::Catalogue)));
     }
-    let has_arrived = locate(model, &mut effects);
+    let has_arrived = locate(model);
     let is_listed = model.lists.open_target().is_some();
     let is_task = model.lists.open_target().is_some_and(Target::is_task);
     let is_last = model.lists.following.as_deref().is_some_and(Following::is_at_last_item);
@@ -112,11 +111,11 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
         .exercise
         .iter_mut()
         .for_each(|it| (it.is_listed, it.is_last_item) = (is_task, is_last));
-    effects.extend(record_seen(model));
+    record_seen(model);
     let awaits_number =
         model.per_run.exercise.as_ref().is_some_and(|solving| solving.awaits_number());
-    if has_arrived && is_task && awaits_number && !model.lists.student.is_empty() {
-        let action = exercise::Action::StartAs(model.lists.student.clone());
+    if has_arrived && is_task && awaits_number && !model.store.student().is_empty() {
+        let action = exercise::Action::StartAs(model.store.student().to_owned());
         effects.extend(features::exercise::send(model, action));
     }
     effects
@@ -124,11 +123,8 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
 
 /// Works out which item is open, if that may have changed. Returns whether it has done so for a
 /// run.
-fn locate(model: &mut Model, effects: &mut Vec<Effect>) -> bool {
+fn locate(model: &mut Model) -> bool {
     let Some(mut following) = model.lists.following.take() else { return false };
-    if !shows_page(model) {
-        following.forget_work();
-    }
     let is_home = model.story.as_ref().is_some_and(Telling::is_home);
     let shows_run = model.screen.shows_run() && !is_home;
     let is_due = !std::mem::replace(&mut following.is_located, shows_run) || !shows_run;
@@ -144,7 +140,7 @@ fn locate(model: &mut Model, effects: &mut Vec<Effect>) -> bool {
         _ => shows_run && is_run_of(model, target),
     };
     if is_due && following.locate(&is_open) {
-        effects.push(Effect::Store(Slot::List(Stored::Place), following.stored()));
+        following.store(&mut model.store);
     }
     model.lists.following = Some(following);
     is_due && shows_run
@@ -169,7 +165,7 @@ fn is_run_of(model: &Model, target: &Target) -> bool {
 
 /// Records that a comparison, a lab or a link of the lecturer's own is seen: a story at its end,
 /// and anything else once it is open.
-fn record_seen(model: &mut Model) -> Option<Effect> {
+fn record_seen(model: &mut Model) -> Option<()> {
     let (target, following) = (model.lists.open_target()?, model.lists.following.as_ref()?);
     let is_seen = match target {
         Target::Comparison(_) | Target::Script(..) | Target::Lab(_) => true,
@@ -178,50 +174,57 @@ fn record_seen(model: &mut Model) -> Option<Effect> {
         }
         _ => false,
     };
-    let record = following.record(following.open.filter(|_| is_seen)?);
-    model.find.progress.solve(&record).map(Effect::RememberProgress)
-}
-
-/// Takes the number with which an exercise of the list is started for the whole list.
-pub(crate) fn take_number(model: &mut Model) -> Vec<Effect> {
-    let solving = model.per_run.exercise.as_ref().filter(|solving| solving.is_listed);
-    let stored = solving.and_then(|it| list::update::use_number(&mut model.lists, it.student()));
-    stored.map(|request| carry_out(model, request)).unwrap_or_default()
+    let record =
+        following.record(following.open.filter(|_| is_seen && following.hand_in.is_none())?);
+    progress::see(&mut model.store, &record);
+    Some(())
 }
 
 /// Tells whether the list's page is shown, and has work to hand in.
 pub(crate) fn shows_work(model: &Model) -> bool {
-    shows_page(model)
-        && !model.lists.student.is_empty()
-        && model.lists.following.as_ref().is_some_and(|it| it.list.tasks().next().is_some())
+    let has_number = !model.store.student().is_empty();
+    let has_work =
+        |it: &Following| it.hand_in.is_some() || has_number && it.list.tasks().count() > 0;
+    shows_page(model) && model.lists.following.as_deref().is_some_and(has_work)
 }
 
-/// Reads and judges the student's work for the list's page, once its labs have loaded.
+/// Lists the parts of the program that judging the work on a list needs.
+fn judges(following: &Following) -> Vec<Part> {
+    let exercises = following.list.items.iter().filter_map(|it| it.target.untranslated_exercise());
+    let mut labs = Vec::from_iter(exercises.map(|exercise| exercise.config.lab()));
+    for part in following.hand_in.iter().flat_map(|hand_in| &hand_in.parts) {
+        labs.extend(part.exercise.as_ref().map(|_| part.config.lab()));
+        labs.extend(answers::set_of(part).iter().flat_map(|set| set.kinds()).map(|it| it.lab()));
+    }
+    labs.into_iter().map(Part::Lab).chain([Part::Judge]).collect()
+}
+
+/// Judges the work for the list's page, once its labs have loaded: the stored work, or that of an
+/// opened hand-in. If the hand-in's number is in use, it also joins the stored work.
 pub(crate) fn gather(model: &mut Model) -> Vec<Effect> {
-    let (is_shown, student) = (shows_work(model), &model.lists.student);
+    let (is_shown, store) = (shows_work(model), &mut model.store);
     let Some(following) = model.lists.following.as_mut().filter(|_| is_shown) else {
         return Vec::new();
     };
-    match &following.gathering {
-        Gathering::Stale => {
-            let exercises =
-                following.list.items.iter().filter_map(|item| item.target.untranslated_exercise());
-            let parts = exercises.map(|it| Part::Lab(it.config.lab())).chain([Part::Judge]);
-            let missing = Vec::from_iter(parts.filter(|part| !is_here(*part)));
-            if missing.is_empty() {
-                following.gathering = Gathering::Asked;
-                return vec![Effect::Recall(Slot::Work(work::keys(&following.list, student)))];
-            }
-            if model.arrivals.missed.is_none() {
-                return missing.into_iter().flat_map(|part| arrival::fetch(model, part)).collect();
+    if following.gathered.is_none() {
+        let missing = Vec::from_iter(judges(following).into_iter().filter(|it| !is_here(*it)));
+        if !missing.is_empty() {
+            let wanted = if model.arrivals.missed.is_none() { missing } else { Vec::new() };
+            return wanted.into_iter().flat_map(|part| arrival::fetch(model, part)).collect();
+        }
+    }
+    let Following { list, link, hand_in, is_merged, gathered, .. } = &mut **following;
+    match hand_in {
+        Some(hand_in) => {
+            gathered.get_or_insert_with(|| work::of_hand_in(hand_in, link));
+            let key = student_key(hand_in.student());
+            let is_own = !key.is_empty() && key == student_key(store.student());
+            if !std::mem::replace(is_merged, is_own) && is_own {
+                work::merge(store, hand_in);
             }
         }
-        Gathering::Read(texts) => {
-            let answers = |set: &_| model.find.progress.work(set, student);
-            following.gathering =
-                Gathering::Ready(work::gather(&following.list, student, texts, &answers));
-        }
-        Gathering::Asked | Gathering::Ready(_) => {}
+        None if gathered.as_ref().is_some_and(|it| it.revision == store.revision()) => {}
+        None => *gathered = Some(work::gather(list, store)),
     }
     Vec::new()
 }
@@ -241,10 +244,10 @@ pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
         Target::Chapter(slug) => {
             Chapter::of_slug(slug).is_some_and(|it| model.find.chapters.has(it))
         }
-        _ => progress.is_solved(&following.record(index)),
+        _ => progress.has_seen(&following.record(index)),
     };
-    let (picker, notice) = (picker(model, page), notice::shown(model, page));
-    Some(list::view::page::page(&picker, following, &is_recorded, notice))
+    let (student, notice) = (features::work::student(model, page), notice::shown(model, page));
+    Some(list::view::page::page(following, &student, &page.of(Any::List), &is_recorded, notice))
 }
 
 /// Draws the way through the followed list, except on the list's own page and in marking.

@@ -5,7 +5,6 @@
 //! and into effects.
 
 pub(crate) mod autoplay;
-pub(crate) mod backup;
 pub(crate) mod beats;
 pub(crate) mod branches;
 pub(crate) mod by_hand;
@@ -51,3 +50,4 @@ pub(crate) mod timeline;
 pub(crate) mod tour;
 pub(crate) mod trail;
 pub(crate) mod tuning;
+pub(crate) mod work;

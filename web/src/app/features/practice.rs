@@ -1,33 +1,34 @@
 //! Practice on the page: its requests, and its current question or problem.
 
+use lockstep_core::exercise::student_key;
+use lockstep_core::problems::Set;
+use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;
 
-use crate::app::effect::{Effect, Slot};
+use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here, lazy_ui};
 use crate::app::update::{arrival, open, say};
 use crate::app::{features, screen};
 use crate::player::playback::update as playback;
 use crate::screens::list;
-use crate::screens::practice::{self, Action, Practice, Request, Stage, Watched};
+use crate::screens::practice::{self, Action, Practice, Request, Stage};
 use crate::screens::problem::Posed;
 use crate::screens::screen::Screen;
+use crate::screens::student::answers;
 
 /// Applies an action of practice.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
     let Some(practice) = &mut model.practice else { return Vec::new() };
-    let (progress, language) = (&mut model.find.progress, model.preferences.language);
-    let requests = practice::update::update(practice, progress, language, action);
+    let (progress, language) = (&model.find.progress, model.preferences.language);
+    let requests = practice::update::update(practice, &mut model.store, progress, language, action);
     requests.into_iter().flat_map(|request| carry_out(model, request)).collect()
 }
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Draw(selection) => vec![Effect::DrawRound(selection)],
-        Request::Remember(record) => vec![Effect::RememberProgress(record)],
-        Request::Store(text) => vec![Effect::Store(Slot::Round, text)],
         Request::Focus(id) => vec![Effect::Focus(id)],
-        Request::Recall => vec![Effect::Recall(Slot::Round)],
         Request::Watch(link) => watch(model, link),
         Request::GoTo(fragment) => vec![Effect::GoTo(fragment)],
         Request::Assign(set) => {
@@ -63,24 +64,41 @@ fn watch(model: &mut Model, link: ShortLink) -> Vec<Effect> {
 /// action.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     if !model.screen.is_practice() {
-        follow_visit(model);
         return Vec::new();
     }
+    let hand_in = handed_in(model).cloned();
+    let set = hand_in.as_ref().and_then(answers::set_of);
+    let mut labs = set.iter().flat_map(Set::kinds).map(|kind| Part::Lab(kind.lab()));
+    if let Some(part) = labs.find(|part| !is_here(*part)) {
+        return fetch(model, part);
+    }
     let new = || Box::new(Practice::new(lazy_ui().map_or(&[], |lazy_ui| lazy_ui.practised())));
-    let (practice, student) = (model.practice.get_or_insert_with(new), &model.lists.student);
-    practice.watched.take_if(|watched| *watched != Watched::Leaving);
-    let requests = practice::update::open(practice, &model.find.progress, &model.screen, student);
+    let practice = model.practice.get_or_insert_with(new);
+    let requests = practice::update::open(practice, &model.store, &model.screen, hand_in.as_ref());
     let is_refused = matches!(requests[..], [Request::Refuse(_)]);
     let mut effects = Vec::from_iter(requests.into_iter().flat_map(|it| carry_out(model, it)));
     effects.extend(if is_refused { keep_up(model) } else { open_item(model) });
     effects
 }
 
-/// Keeps the way back to the round for as long as the watched run is open.
-fn follow_visit(model: &mut Model) {
-    let Some(watched) = model.practice.as_mut().map(|it| &mut it.watched) else { return };
-    let run = Watched::Run(model.run.origin, model.run.title.clone());
-    *watched = watched.take().filter(|it| *it == Watched::Leaving || *it == run).and(Some(run));
+/// Returns the answers to the open set in the hand-in that the page shows, unless those have joined
+/// the student's own.
+fn handed_in(model: &Model) -> Option<&Scenario> {
+    let following = model.lists.following.as_ref()?;
+    let hand_in = following.hand_in.as_ref()?;
+    let is_own = student_key(hand_in.student()) == student_key(model.store.student());
+    hand_in.parts.get(following.open?).filter(|_| !is_own)
+}
+
+fn fetch(model: &mut Model, part: Part) -> Vec<Effect> {
+    if model.arrivals.missed.is_none() { arrival::fetch(model, part) } else { Vec::new() }
+}
+
+/// Keeps the way back to the round, after every action. After a reload, the run is still to come.
+pub(crate) fn follow_visit(model: &mut Model) {
+    if !model.arrivals.is_awaited() {
+        practice::visit::follow(&mut model.store, &model.screen, &model.run);
+    }
 }
 
 /// Opens a question's story at a step, with the picture that the options of `figure` choose.
@@ -100,9 +118,7 @@ fn open_item(model: &mut Model) -> Vec<Effect> {
     let missing = labs.map(Part::Lab).find(|part| !is_here(*part));
     let mut effects = Vec::new();
     if let Some(part) = missing {
-        if model.arrivals.missed.is_none() {
-            effects = arrival::fetch(model, part);
-        }
+        effects = fetch(model, part);
     } else if let Some((link, figure)) = question {
         let Model { run, story, .. } = staged(model, link, figure);
         practice.stage = story.map(|telling| Stage { run, telling });

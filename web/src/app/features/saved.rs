@@ -1,5 +1,6 @@
 //! Saved runs on the page: their requests.
 
+use lockstep_core::lab::Session;
 use lockstep_core::scenario::Scenario;
 
 use crate::app::effect::Effect;
@@ -10,16 +11,37 @@ use crate::app::update::{linkable, open, say, share};
 use crate::labs;
 use crate::player::timeline::picture;
 use crate::screens::story_editor::Answers;
+use crate::shared::words::tr;
+use crate::store::Kind;
 use crate::tools::saved;
-use crate::tools::saved::{Action, Memory, Request, Said, export, received};
+use crate::tools::saved::{Action, Request, Said, export, received};
 
 /// The first engine whose links carry the run before a change.
 const FIRST_ENGINE_WITH_BEFORE: u32 = 8;
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    let here = model.trail.here.as_ref();
-    let asked = saved::update::update(&mut model.saved, &mut model.run, here, action);
+    let asked = saved::update::update(&mut model.saved, &mut model.run, &mut model.store, action);
     asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
+}
+
+/// Saves a run whose branches a change of settings is about to leave behind.
+pub(crate) fn set_aside(model: &mut Model, run: &Scenario) {
+    let name = tr!(model.preferences.language, "Before a change of settings");
+    model.store.add(&Kind::Run.slot(name), &run.encode());
+}
+
+/// Returns the link of the saved run with branches that the open one has replaced. `before` is the
+/// branch of it that was replayed.
+pub(crate) fn replaced_run(model: &Model, before: &Session) -> Option<String> {
+    let is_replaced = |run: Scenario| {
+        let (Some(cursor), true) = (run.cursor, run.seed == before.seed()) else { return false };
+        let own = cursor.branch.checked_sub(1).map_or(&run.choices, |it| &run.branches[it].choices);
+        !run.branches.is_empty()
+            && run.config == *before.config()
+            && before.choices().ends_with(own)
+    };
+    let mut saved = model.store.all(Kind::Run).into_iter();
+    saved.find(|it| Scenario::decode(it.body).is_ok_and(is_replaced)).map(|it| it.body.to_owned())
 }
 
 /// Restores the view that a scenario was saved with. A story keeps its own picture.
@@ -67,19 +89,11 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             Vec::new()
         }
         Request::OpenDraft(draft) => drafts::edit(model, *draft),
-        Request::Refresh => {
-            let is_shown = matches!(model.dialog, Some(Dialog::Saved | Dialog::Drafts));
-            Vec::from_iter(is_shown.then_some(Effect::Memory(Memory::List)))
-        }
         Request::Say(said) => say(model, Notice::Saved(said)),
-        Request::Ask(memory) => vec![Effect::Memory(memory)],
         Request::Keep(name) => match linkable(model) {
             Ok(scenario) => {
-                let mut effects = say(model, Notice::Saved(Said::Kept));
-                let fragment = scenario.encode();
-                // This comes after the notice, so that a refusal by the browser replaces it.
-                effects.push(Effect::Memory(Memory::Put { name, fragment }));
-                effects
+                model.store.put(&Kind::Run.slot(&name), &scenario.encode());
+                say(model, Notice::Saved(Said::Kept))
             }
             Err(notice) => say(model, notice),
         },

@@ -175,7 +175,7 @@ pub(crate) fn reopen(model: &mut Model, script: &Scenario) -> Vec<Effect> {
     let (run, work) = (&mut model.run, &mut model.per_run);
     (work.author, work.exercise) = (kept.author, kept.exercise);
     (work.exercise_editor, work.interventions) = (kept.exercise_editor, kept.interventions);
-    work.drafting.kind = kept.drafting.kind;
+    work.drafting.stored = kept.drafting.stored;
     work.timeline.is_asked_for = kept.timeline.is_asked_for;
     work.by_hand = kept.by_hand.reopened();
     (run.player, run.focus.line, run.map) = (before.player, before.focus.line, before.map);

@@ -5,7 +5,7 @@ use lockstep_core::lab::{LabConfig, Session};
 use crate::app::effect::Effect;
 use crate::app::features::steps::what_if::Source;
 use crate::app::features::{
-    autoplay, exercise_editor, members, saved, script, side_by_side, steps, story,
+    autoplay, exercise_editor, members, saved, script, side_by_side, steps, story, trail,
 };
 use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::{gate, open, say};
@@ -150,14 +150,20 @@ fn change(model: &mut Model, wanted: Wanted) -> Vec<Effect> {
     }
     let mut effects = story::visit_laboratory(model);
     let (mut versions, present) = (take_versions(model), model.scenario());
-    let was_draft = model.per_run.drafting.kind.is_some();
+    let was_draft = model.per_run.drafting.stored.is_some();
     let (run, has_steps) = (&model.run, autoplay::is_on(model));
     let replay = |old: &Session, wanted: &Wanted| {
         if has_steps { steps::lesson::replay(run, old, wanted) } else { replay(old, wanted) }
     };
+    let with_branches = (!present.branches.is_empty() && !was_draft).then(|| present.clone());
     let (version, left_out) = versions.change(run, present, wanted, replay);
+    let replaced = with_branches.filter(|_| version.scenario.branches.is_empty());
+    let replaced = replaced.filter(|it| !trail::place(it, model.run.origin).is_mere_story);
     effects.extend(reopen(model, versions, version));
-    if left_out > 0 {
+    if let Some(replaced) = replaced {
+        saved::set_aside(model, &replaced);
+        effects.extend(say(model, Notice::BranchesStay));
+    } else if left_out > 0 {
         effects.extend(say(model, Notice::LeftOut(left_out)));
     } else if was_draft && model.run.captions.is_empty() {
         effects.extend(say(model, Notice::StoryStays));

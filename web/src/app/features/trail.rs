@@ -12,8 +12,7 @@ use crate::labs::{first_run, play};
 use crate::screens::screen::Screen;
 use crate::shared::geometry::Form;
 use crate::shared::run::Origin;
-use crate::tools::saved::Said;
-use crate::tools::saved::trail::{Action, Entry, Held, Opened, Place, Step, View, is_only_told};
+use crate::tools::saved::trail::{Entry, Held, Opened, Place, Step, View, is_only_told};
 
 /// The least time between two writes of the history, in milliseconds. Browsers refuse more than a
 /// few dozen writes in quick succession.
@@ -76,16 +75,6 @@ fn address(model: &Model, view: View, place: &Place) -> String {
             play::address(model.run.scene.lab)
         }
         _ => model.screen.fragment(),
-    }
-}
-
-pub(crate) fn trail(model: &mut Model, action: Action) -> Vec<Effect> {
-    match action {
-        // `follow` then writes the history.
-        Action::Wake => Vec::new(),
-        // The user is warned only once.
-        Action::Refused if std::mem::replace(&mut model.trail.told, true) => Vec::new(),
-        Action::Refused => say(model, Notice::Saved(Said::Refused)),
     }
 }
 

@@ -151,6 +151,7 @@ const fn needed_for(action: &Action) -> Option<Ability> {
         | Action::Practice(_)
         | Action::Exercise(_)
         | Action::List(_)
+        | Action::Student(_)
         | Action::Find(_)
         | Action::Tour(_)
         | Action::ExerciseEditor(_)

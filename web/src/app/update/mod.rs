@@ -36,7 +36,6 @@ use lockstep_core::sim::process::NodeId;
 use crate::app::action::{Action, Page};
 use crate::app::effect::Effect;
 use crate::app::features;
-use crate::app::features::trail;
 use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, demo, is_here, lazy_ui, viewer};
 use crate::app::screen;
@@ -127,12 +126,13 @@ fn settle_loaded(model: &mut Model, before: Before, effects: Vec<Effect>) -> Vec
 /// Lets each feature follow the model, after every action. A feature that reads much of the run
 /// reads one slice, and gets another frame if there is more.
 pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>) -> Vec<Effect> {
+    features::work::keep_up(model);
     screen::keep_up(model);
     features::autoplay::keep_up(model);
     effects.extend(features::members::keep_up(model));
     let (mut goes_on, opened) = features::steps::keep_up(model);
     effects.extend(opened);
-    effects.extend(features::exercise::keep_up(model));
+    features::exercise::keep_up(model);
     model.run.window.has_columns = !model.per_run.side_by_side.configs.is_empty();
     features::by_hand::follow_mode(model);
     arrange_picture(model);
@@ -177,6 +177,8 @@ pub(crate) fn settle(model: &mut Model, before: Before, mut effects: Vec<Effect>
     features::beats::find_those_of_last_move(model);
     features::beats::foresee_keys(model);
     effects.extend(features::history::ask(model));
+    features::practice::follow_visit(model);
+    features::work::keep_up(model);
     effects
 }
 
@@ -346,12 +348,14 @@ pub(crate) fn act_in_lazy_ui(model: &mut Model, action: Action) -> Vec<Effect> {
         Action::Metrics(action) => features::metrics::update(model, action),
         Action::Futures(action) => features::futures::update(model, action),
         Action::Saved(action) => features::saved::update(model, action),
-        Action::Trail(action) => trail::trail(model, action),
+        // `trail::follow` then writes the history.
+        Action::Trail(_) => Vec::new(),
         Action::NewRun(action) => features::new_run::update(model, action),
         Action::Settings(action) => features::settings::update(model, action),
         Action::Quiz(action) => features::quiz::update(model, action),
         Action::Find(action) => features::catalogue::update(model, action),
         Action::List(action) => features::list::update(model, action),
+        Action::Student(action) => features::work::act_as_student(model, action),
         Action::Tour(action) => features::tour::update(model, action),
         Action::Author(action) => features::story_editor::update(model, action),
         Action::Exercise(_)

@@ -90,7 +90,7 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
             languages::read(model, files)
         }
         Open::Chosen(files, start) if backup::is_backup(&start) => {
-            files.into_iter().take(1).map(backup::Task::Restore).map(Effect::Backup).collect()
+            files.into_iter().take(1).map(backup::Task::Read).map(Effect::Backup).collect()
         }
         Open::Chosen(files, _) if let Some(file) = features::go::program_in(&files) => {
             features::go::load(model, file)
@@ -313,7 +313,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     }
     features::story::begin(model, scenario.cursor.is_some());
     if let Some(lazy_ui) = lazy_ui() {
-        lazy_ui.open_exercise(model, scenario, before.exercise.as_deref());
+        lazy_ui.open_exercise(model, scenario);
     }
     screen::show_run(model);
     playback::travel(&mut model.run);

@@ -41,8 +41,7 @@ pub(crate) fn page(model: &mut Model, page: Page) -> Vec<Effect> {
             return prefer(model);
         }
         Page::Laboratory => return enter_laboratory(model),
-        Page::Backup(action) => return features::backup::update(model, action),
-        Page::Chapters(read) => model.find.chapters = read,
+        Page::Backup(action) => return features::work::update(model, action),
         Page::Projector(on) => return project(model, on),
         Page::ToggleProjector => return project(model, !model.run.window.projector),
         Page::Tab(tab) => return open_tab(model, tab),

@@ -27,7 +27,8 @@ pub(crate) fn visit(model: &mut Model, state: Option<&str>, fragment: &str) -> V
     let is_reload = cfg!(development) && model.trail.here.is_none();
     let edited = state.filter(|_| is_reload).and_then(with_edited_story);
     let held = edited.as_deref().or(state).and_then(Held::of_text);
-    let list = Screen::of_fragment(fragment).filter(|_| !is_embedded);
+    let list = Screen::of_fragment(fragment).or_else(|| features::list::screen_of(fragment));
+    let list = list.filter(|_| !is_embedded);
     model.dialog = None;
     screen::show_run(model);
     model.uncover();
@@ -136,7 +137,10 @@ const fn compares(run: &Scenario) -> bool {
 
 /// Tells whether a run opens and plays without any feature of the lazy UI.
 fn is_only_played(run: &Scenario) -> bool {
-    let has_task = run.exercise.is_some() || run.quiz || run.config.lab().has_program();
+    let has_task = run.exercise.is_some()
+        || run.hand_in.is_some()
+        || run.quiz
+        || run.config.lab().has_program();
     let inspects =
         run.screen.as_ref().is_some_and(|it| it.panel.is_some() || it.selection.is_some());
     !has_task && !inspects && !compares(run) && !run.metrics && run.breakpoints.is_empty()

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::app::action::Action;
 use crate::app::features::code_editor::shown;
+use crate::app::features::work;
 use crate::app::model::Model;
 use crate::app::parts::lazy_ui;
 use crate::app::view::{
@@ -33,7 +34,10 @@ pub(crate) fn page(model: &Model, page: &Context, pane: Pane) -> Option<Html> {
     };
     let hand_in = html! { <>{ hand_in }{ exercise::way_back(model, page) }</> };
     let is_solved = &|name: &str| model.find.progress.is_solved(name);
-    let additions = Additions { timeline: &model.per_run.timeline, hand_in, is_solved, is_narrow };
+    let student = work::student(model, page);
+    let student = (is_listed || !student.number.is_empty()).then(|| student.number());
+    let additions =
+        Additions { timeline: &model.per_run.timeline, hand_in, student, is_solved, is_narrow };
     let has_run = writing.shows_run || !is_narrow;
     let class = classes!("page", "with-editor", run.window.projector.then_some("large"));
     Some(html! {

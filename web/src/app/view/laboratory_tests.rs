@@ -67,7 +67,7 @@ fn a_first_tap_brings_no_warning_about_storage() {
     let mut effects = act(&mut model, [Action::from(tap)]);
     effects.extend(crate::app::features::trail::follow(&mut model, false));
     assert!(effects.iter().any(|effect| matches!(effect, Effect::Tell(_))), "it is autosaved");
-    assert!(!effects.iter().any(Effect::stores_work));
+    assert!(!model.store.save(&mut crate::store::storage::InMemory::default()).has_stored_work);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use crate::app::languages;
 use crate::app::model::{Model, Notice, SAFE_LINK};
 use crate::app::parts::viewer;
 use crate::app::view::{Context, about, steps};
-use crate::screens::backup;
+use crate::screens::backup::{self, Report};
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::tr;
 use crate::tools::quiz;
@@ -65,6 +65,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
         _ => None,
     };
     let reload_in = |name| Action::Page(Page::Language(languages::Action::ReloadIn(name)));
+    let undo = || Action::Page(Page::Backup(backup::Action::Undo));
     let trouble = notice.is_some_and(Notice::is_trouble);
     let (lab, names) = (model.run.scene.lab, model.run.session.names());
     html! {
@@ -88,8 +89,13 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                             { tr!(page.language, "Load again") }
                         </button>
                     }
-                    if let Notice::Backup(backup::Report::AtRisk) = notice {
+                    if let Notice::Backup(Report::AtRisk | Report::Refused) = notice {
                         { about::back_up(page) }
+                    }
+                    if let Notice::Backup(Report::Removed) = notice {
+                        <button class="button" onclick={page.click(undo)}>
+                            { tr!(page.language, "Undo") }
+                        </button>
                     }
                     if let Notice::Lesson(_) = notice {
                         { steps::from_the_start(page, "button tell") }

@@ -1,6 +1,5 @@
 //! Practice, with the picture and the notice that the page draws for it.
 
-use lockstep_core::problems::Set;
 use yew::prelude::*;
 
 use crate::app::action::Action;
@@ -10,7 +9,7 @@ use crate::app::view::{Context, notice, stage_card};
 use crate::labs::Shown;
 use crate::player::interventions::Interventions;
 use crate::screens::catalogue;
-use crate::screens::list::view::hand_in::number_form;
+use crate::screens::chapters::Chapter;
 use crate::screens::practice::view::Additions;
 use crate::screens::practice::{self, Stage};
 
@@ -25,16 +24,18 @@ pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
     };
     let (picture, notice) = (practice.stage.as_ref().map(draw), notice::shown(model, page));
     let own = page.of(Action::Practice);
-    let needs_number =
-        model.lists.student.is_empty() && Set::read(&model.screen.fragment()).is_some();
-    let number_form = needs_number.then(|| number_form(&features::list::picker(model, page)));
-    let additions = Additions { picture, number_form, notice };
+    let following = model.lists.following.as_ref().filter(|it| it.open.is_some());
+    let list = following.filter(|it| it.hand_in.is_none()).map(|it| it.link.as_str());
+    let (student, store) = (features::work::student(model, page), &model.store);
+    let next = practice.chapter().and_then(Chapter::next);
+    let onward = next.map(|it| features::chapters::pages(model).link(it, "primary", page.language));
+    let additions = Additions { picture, student, store, onward, list, notice };
     Some(practice::view::view(practice, &model.find.progress, &own, additions))
 }
 
 /// Draws the way back to the round, in a story that was opened from it.
 pub(crate) fn way_back(model: &Model, page: &Context) -> Option<Html> {
-    let practice = model.practice.as_ref().filter(|it| it.watched.is_some())?;
-    let show = page.on(Action::Find(catalogue::Action::Show(practice.screen())));
+    let screen = practice::visit::way_back(&model.store)?;
+    let show = page.on(Action::Find(catalogue::Action::Show(screen)));
     Some(practice::view::way_back(page.language, show))
 }

@@ -203,7 +203,8 @@ pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
         && model.run.failed_check(language).is_none_or(|it| it.gravity < Gravity::Done);
     let can_show = what_if.source == Source::Own && is_harmless && show_me::story(model).is_some();
     let open = |story| Any::Open(Open::Link(ShortLink::to(story).to_string()));
-    let back = page.on::<MouseEvent>(Any::Moves(moves::Action::Undo));
+    let undo = (what_if.source == Source::Own).then_some(Any::Moves(moves::Action::Undo));
+    let back = undo.or_else(|| what_if.saved.clone().map(|link| Any::Open(Open::Link(link))));
     Some(html! {
         <p class="second-line difference" role="status">
             <span>{ sentences([text, left_out(language, what_if)]) }</span>
@@ -214,8 +215,10 @@ pub(crate) fn difference(model: &Model, page: &Context) -> Option<Html> {
                     { tr!(language, "See where it matters") }
                 </button>
             }
-            if what_if.source == Source::Own {
-                <button onclick={back}>{ tr!(language, "Switch back") }</button>
+            if let Some(back) = back {
+                <button onclick={page.on::<MouseEvent>(back)}>
+                    { tr!(language, "Switch back") }
+                </button>
             }
         </p>
     })

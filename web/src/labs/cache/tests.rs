@@ -1,7 +1,6 @@
 //! Tests of the cache lab's page.
 
 use lockstep_core::analysis::landmark::Landmark;
-use lockstep_core::lab::Lab;
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
@@ -14,7 +13,6 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 
 use crate::app::action::{Action, Open, Page, Window};
-use crate::app::effect::Effect;
 use crate::app::features::interventions::deed;
 use crate::app::features::timeline::input;
 use crate::app::model::Model;
@@ -189,8 +187,8 @@ fn what_was_seen_is_kept_over_runs_until_it_is_to_be_forgotten() {
     seek(&mut model, 1_000);
     open_file(&mut model, UPGRADE);
     assert_eq!(model.labs.seen, kept, "neither going back nor another run takes anything away");
-    let effects = act(&mut model, [of_lab(Look::Forget)]);
-    assert_eq!(effects, [Effect::RememberSeen(Lab::Cache, String::new())]);
+    act(&mut model, [of_lab(Look::Forget)]);
+    assert_eq!(model.store.backup().count(), 0);
     assert!(!seen(&model).has(Variant::MESI, store));
 }
 

@@ -1,6 +1,6 @@
 //! The cache lab's actions: choosing a line, following a transaction, and requests to processors.
 
-use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::lab::Choice;
 use lockstep_core::labs::cache::cells::CellExample;
 use lockstep_core::labs::cache::protocol::event::CellLandmark;
 use lockstep_core::registry::OwnLandmark;
@@ -46,10 +46,7 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
         Look::State(state) => return vec![Request::Answer(state.name())],
         Look::Cell(cell) => focus.mark = Some(OwnLandmark::Cell(cell)),
         Look::Example(cell) => return example(changed.run, cell).into_iter().collect(),
-        Look::Forget => {
-            changed.labs.seen = String::new();
-            return vec![Request::Remember(Lab::Cache, String::new())];
-        }
+        Look::Forget => return vec![Request::Forget],
         Look::Ask(node, operation) => {
             return vec![Request::Make(Choice::Operate { node, operation: operation.into() })];
         }
@@ -79,7 +76,7 @@ pub(crate) fn remember(labs: &mut Labs, run: &Run) -> Option<Request> {
         return None;
     }
     labs.seen = seen.text();
-    Some(Request::Remember(Lab::Cache, labs.seen.clone()))
+    Some(Request::Remember(labs.seen.clone()))
 }
 
 /// Updates the access form, and limits the length of its values.

@@ -48,7 +48,7 @@ use lockstep_core::scenario::gallery::Story;
 
 use crate::screens::catalogue::hits::Hits;
 use crate::screens::catalogue::manual::{Manual, SectionHits};
-use crate::screens::catalogue::progress::Progress;
+use crate::screens::catalogue::progress::{Progress, Reached};
 pub(crate) use crate::screens::catalogue::register::PRACTISED;
 pub(crate) use crate::screens::catalogue::subjects::{Subject, SubjectName, subjects};
 use crate::screens::chapters::Chapter;
@@ -84,6 +84,8 @@ pub struct Find {
     returned_from: Option<Story>,
     /// The stories that the reader has seen, and their guesses.
     pub progress: Progress,
+    /// The guess and the end that were last recorded for the open story.
+    pub(crate) reached: Reached,
     /// The chapters that the reader has finished.
     pub chapters: Read,
 }

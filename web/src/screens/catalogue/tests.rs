@@ -361,45 +361,41 @@ fn the_questions_beside_the_chapters_path_follow_each_other_in_teaching_order() 
     assert_eq!(model.screen, Screen::Catalogue, "after the last one");
 }
 
-/// Performs a story's action, and adds what the browser is asked to store to `stored`.
-fn reads(model: &mut Model, action: story::Action, stored: &mut Progress) {
-    for effect in act(model, [Action::Story(action)]) {
-        if let Effect::RememberProgress(records) = effect {
-            stored.add(&records);
-        }
-    }
+fn reads(model: &mut Model, action: story::Action) {
+    act(model, [Action::Story(action)]);
 }
 
 #[test]
 fn progress_has_the_stories_seen_to_their_end_and_the_latest_guess_at_each_question() {
-    let (first, mut stored) = (Story::ALL[0], Progress::default());
+    let first = Story::ALL[0];
     let mut model = visited(&format!("story={}", first.name()));
     model.run.window.reduced_motion = true;
     let score = |model: &Model| model.find.progress.score(Story::ALL);
-    reads(&mut model, story::Action::Next, &mut stored);
+    reads(&mut model, story::Action::Next);
     assert_eq!(score(&model), Score::default(), "going on is no guess");
     for (guess, right) in [("n1", 0), ("n5", 1)] {
-        reads(&mut model, story::Action::To(0), &mut stored);
-        reads(&mut model, story::Action::Guess(guess.to_owned()), &mut stored);
+        reads(&mut model, story::Action::To(0));
+        reads(&mut model, story::Action::Guess(guess.to_owned()));
         assert_eq!(score(&model), Score { seen: 0, guesses: 1, right });
     }
     let last = model.run.told_on(0).len() - 1;
-    reads(&mut model, story::Action::To(last), &mut stored);
-    assert_eq!(stored.score([first]), Score { seen: 1, guesses: 1, right: 1 });
+    reads(&mut model, story::Action::To(last));
+    assert_eq!(Progress::of(&model.store).score([first]), Score { seen: 1, guesses: 1, right: 1 });
     let forgets = [
         Action::Find(catalogue::Action::Show(Screen::Catalogue)),
         Action::Find(catalogue::Action::Forget),
     ];
-    assert!(act(&mut model, forgets).contains(&Effect::RememberProgress(String::new())));
+    act(&mut model, forgets);
     assert_eq!(score(&model), Score::default());
 }
 
 #[test]
-fn progress_tells_stories_with_similar_names_apart_and_keeps_unknown_records() {
-    let (name, mut progress) = (Story::SplitVote.name(), Progress::default());
-    let line = format!("{name}-again {name}-again:1=right = ü:");
-    progress.add(&line);
-    assert_eq!((progress.score([Story::SplitVote]), progress.line()), (Score::default(), line));
+fn progress_tells_stories_with_similar_names_apart() {
+    let (name, mut store) = (Story::SplitVote.name(), crate::store::Store::default());
+    for subject in [format!("{name}-again"), format!("{name}-again:1"), "ü:".to_owned()] {
+        super::progress::see(&mut store, &subject);
+    }
+    assert_eq!(Progress::of(&store).score([Story::SplitVote]), Score::default());
 }
 
 /// Lists the addresses of the comparisons, exercises and challenges that a search finds.

@@ -3,10 +3,8 @@
 use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::hits::Hits;
 use crate::screens::catalogue::manual::{Manual, SectionHits, without_prefix};
-use crate::screens::catalogue::progress::Progress;
 use crate::screens::catalogue::register::WEEKS;
 use crate::screens::catalogue::{Action, Address, BODY, Find, Request, links, shelves};
-use crate::screens::chapters::read::Read;
 use crate::screens::exercise::list;
 use crate::screens::screen::Screen;
 use crate::shared::words::Language;
@@ -114,10 +112,7 @@ pub(crate) fn update(
         Action::Write => vec![Request::Write],
         Action::MakeExercise => vec![Request::MakeExercise],
         Action::FindBug(lab) => vec![Request::FindBug(lab)],
-        Action::Forget => {
-            (find.progress, find.chapters) = (Progress::default(), Read::default());
-            vec![Request::Forget, Request::Focus(BODY)]
-        }
+        Action::Forget => vec![Request::Forget, Request::Focus(BODY)],
     }
 }
 

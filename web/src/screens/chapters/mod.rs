@@ -29,6 +29,8 @@ struct Outline {
     cited: &'static [Story],
     /// All stories of the catalogue's topics that this chapter covers best.
     related: &'static [Story],
+    /// The address of the problems that it ends with.
+    problems: Option<&'static str>,
 }
 
 static OUTLINES: &[Outline] = &include!(concat!(env!("OUT_DIR"), "/chapter_outlines.rs"));
@@ -61,6 +63,16 @@ impl Chapter {
         let own = |chapter: &Self| chapter.stories().filter(|it| it.section().lab() == lab).count();
         let mostly = Self::all().find(|chapter| 2 * own(chapter) > chapter.stories().count());
         mostly.or_else(|| Self::all().find(|chapter| own(chapter) > 0))
+    }
+
+    /// Returns the chapter that ends with the problems at this address.
+    pub(crate) fn of_problems(fragment: &str) -> Option<Self> {
+        OUTLINES.iter().position(|outline| outline.problems == Some(fragment)).map(Self)
+    }
+
+    /// Returns the chapter after this one.
+    pub(crate) fn next(self) -> Option<Self> {
+        Self::all().nth(self.0 + 1)
     }
 
     pub(crate) fn of_slug(slug: &str) -> Option<Self> {

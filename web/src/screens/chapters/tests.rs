@@ -3,14 +3,13 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 
-use crate::app::action::{Action, Open, Page};
+use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
 use crate::app::languages::Languages;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, settle};
 use crate::app::view::rendered::Rendered;
 use crate::screens::catalogue;
-use crate::screens::chapters::read::Read;
 use crate::screens::chapters::{Chapter, path};
 use crate::screens::screen::Screen;
 use crate::screens::story;
@@ -18,6 +17,7 @@ use crate::shared::run::Origin;
 use crate::shared::run::embed::Embed;
 use crate::shared::run::stories::named;
 use crate::shared::words::Language;
+use crate::store::Entries;
 
 fn go_to_end(model: &mut Model) {
     settle(model);
@@ -51,15 +51,6 @@ fn next_story_follows_the_figures_of_the_chapters_to_an_end() {
     assert_eq!(model.screen, Screen::Catalogue);
 }
 
-#[test]
-fn stored_chapters_are_joined_and_only_slugs_are_kept() {
-    let joined = Read::of(&[r#"["log","of-tomorrow"]"#, "[ \"locks\",\n \"log\" ]"]);
-    assert_eq!(joined.json(), r#"["log","of-tomorrow","locks"]"#);
-    for damaged in ["", "null", "[1, 2]", r#"["", "a b", "\u0000", "<"]"#] {
-        assert_eq!(Read::of(&[damaged]).json(), "[]", "{damaged}");
-    }
-}
-
 fn show(model: &mut Model, screen: Screen) -> Rendered {
     act(model, [Action::Find(catalogue::Action::Show(screen))]);
     Rendered::of(model)
@@ -68,8 +59,9 @@ fn show(model: &mut Model, screen: Screen) -> Rendered {
 /// Returns a first page whose browser has stored these chapters as read.
 fn having_read(stored: &str) -> Model {
     let mut model = page();
-    let read = Action::Page(Page::Chapters(Read::of(&[stored])));
-    act(&mut model, [Action::Open(Open::Welcome), read]);
+    let backup = Entries::from([("chapters".to_owned(), stored.to_owned())]);
+    model.store.restore(&backup);
+    act(&mut model, [Action::Open(Open::Welcome)]);
     model
 }
 

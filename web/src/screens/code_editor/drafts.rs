@@ -1,158 +1,132 @@
-//! The user's drafts for each challenge, and their storage in the browser.
-//!
-//! A challenge has three keys, so that a keystroke writes only the draft. A replaced draft becomes
-//! an earlier version. The earlier versions are written first, so a full storage never loses the
-//! old draft.
+//! A student's stored work on a challenge: the draft with its earlier versions, the explanation,
+//! and the failed runs. The draft is the newest version of the code.
 
 use lockstep_core::labs::code::Challenge;
 
-use crate::tools::saved::store::Store;
+use crate::screens::code_editor::list;
+use crate::store::{self, Kind, Slot, Store};
 
-/// The prefix of all storage keys.
-pub const PREFIX: &str = "code:";
-/// The suffixes of a challenge's keys, in write order.
-const PARTS: [&str; 3] = [":earlier", "", ":failures"];
 /// The number of earlier versions that stay when the user deletes the older ones.
 pub(super) const RECENT_VERSIONS: usize = 12;
 /// The maximum number of failed runs that are kept per challenge. A test replays them first.
-const MAX_FAILURES: usize = 5;
+pub(super) const MAX_FAILURES: usize = 5;
 
-/// The user's work on one challenge.
+/// The work of the student whose number is in use, as the editor has last read it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Record {
+pub(super) struct Record {
+    /// That number, which may be empty.
+    pub(super) student: String,
     /// The code, or `None` if the starter code was never edited.
     pub(super) draft: Option<String>,
     /// The earlier versions, the newest first.
     pub(super) earlier: Vec<String>,
-    /// The links of failed runs without their code, the newest first.
-    pub(super) failures: Vec<String>,
-    /// Whether the browser refused the last write.
+    /// The explanation, and then the rival versions of it.
+    pub(super) explanations: Vec<String>,
+    /// Whether the browser has refused the last write.
     pub(super) is_unsaved: bool,
+    /// Whether there is code without a number, which the student may claim.
+    pub(super) has_offer: bool,
 }
 
 impl Record {
-    /// Adds `text` to the earlier versions, unless it is blank.
-    pub(super) fn keep(&mut self, text: String) {
-        if !text.trim().is_empty() {
-            put_first(&mut self.earlier, text);
+    pub(super) fn read(store: &Store, challenge: Challenge) -> Self {
+        let slot = |kind| slot(store, kind, challenge);
+        let versions = store.versions(&slot(Kind::Code));
+        Self {
+            student: store.student().to_owned(),
+            draft: versions.first().map(|version| version.body.to_owned()),
+            earlier: distinct(versions.iter().skip(1).map(|version| version.body)),
+            explanations: distinct(
+                store.versions(&slot(Kind::Explanation)).iter().map(|it| it.body),
+            ),
+            is_unsaved: store.has_unsaved(&slot(Kind::Code)),
+            has_offer: has_offer(store, challenge),
         }
     }
 
-    /// Replaces the draft, and keeps the old one as an earlier version.
-    pub(super) fn replace(&mut self, text: String) {
-        if let Some(old) = self.draft.take().filter(|old| *old != text) {
-            self.keep(old);
-        }
-        self.draft = Some(text);
+    pub(super) fn explanation(&self) -> &str {
+        self.explanations.first().map_or("", String::as_str)
     }
+}
 
-    pub(super) fn add_failure(&mut self, link: String) {
-        put_first(&mut self.failures, link);
-        self.failures.truncate(MAX_FAILURES);
-    }
-
-    /// Adds the versions in `other` that this record lacks.
-    pub(super) fn merge_versions(&mut self, other: Vec<String>) {
-        for text in other.into_iter().rev() {
-            if !self.earlier.contains(&text) {
-                self.keep(text);
-            }
+fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<String> {
+    let mut distinct: Vec<String> = Vec::new();
+    for text in texts {
+        if distinct.iter().all(|other| other != text) {
+            distinct.push(text.to_owned());
         }
     }
+    distinct
+}
 
-    /// Lists the keys and texts of this record.
-    pub(super) fn entries(&self, challenge: Challenge) -> impl Iterator<Item = (String, String)> {
-        keys(challenge).into_iter().zip(self.parts()).filter_map(|(key, text)| Some((key, text?)))
+/// Returns the slot for a part of the work of the student whose number is in use.
+pub(crate) fn slot(store: &Store, kind: Kind, challenge: Challenge) -> Slot {
+    slot_of(store.student(), kind, challenge)
+}
+
+fn slot_of(student: &str, kind: Kind, challenge: Challenge) -> Slot {
+    match kind {
+        Kind::Tick => kind.slot_of(student, &list::record(challenge)),
+        _ => kind.slot_of(student, challenge.name()),
     }
+}
 
-    fn of_parts([earlier, draft, failures]: Parts) -> Self {
-        Self { draft, earlier: split(earlier), failures: split(failures), is_unsaved: false }
+/// Replaces the draft. The old one becomes an earlier version, unless it is blank.
+pub(super) fn replace(store: &mut Store, challenge: Challenge, text: &str) {
+    let slot = slot(store, Kind::Code, challenge);
+    match store.read(&slot) {
+        Some(old) if old != text && !old.trim().is_empty() => store.add(&slot, text),
+        _ => store.put(&slot, text),
     }
+}
 
-    fn parts(&self) -> Parts {
-        [joined(&self.earlier), self.draft.clone(), joined(&self.failures)]
+/// Ticks a challenge, and keeps the code that has passed its test among the earlier versions.
+pub(super) fn pass(store: &mut Store, challenge: Challenge, text: &str) {
+    store.put(&slot(store, Kind::Tick, challenge), text);
+    let slot = slot(store, Kind::Code, challenge);
+    let versions = store.versions(&slot);
+    if versions.iter().skip(1).all(|version| version.body != text) {
+        let (draft, continued) = match versions.first() {
+            Some(draft) => (draft.body.to_owned(), vec![draft.key.to_owned()]),
+            None => (challenge.starter().to_owned(), Vec::new()),
+        };
+        store.add(&slot, text);
+        store.put_over(&slot, &draft, continued);
     }
 }
 
-fn put_first(list: &mut Vec<String>, text: String) {
-    list.retain(|other| *other != text);
-    list.insert(0, text);
+/// Removes the earlier versions that are not among the `recent` texts.
+pub(super) fn delete_old(store: &mut Store, challenge: Challenge, recent: &[String]) {
+    let earlier = store.versions(&slot(store, Kind::Code, challenge)).into_iter().skip(1);
+    store.remove(store::keys(earlier.filter(|old| recent.iter().all(|it| it != old.body))));
 }
 
-/// Joins texts, each after a line with its length in bytes.
-fn joined(texts: &[String]) -> Option<String> {
-    let parts = texts.iter().map(|text| format!("{}\n{text}", text.len()));
-    (!texts.is_empty()).then(|| parts.collect())
+/// Tells whether a number is in use, and there is code that was written without one.
+pub(crate) fn has_offer(store: &Store, challenge: Challenge) -> bool {
+    !store.student().is_empty() && store.read(&slot_of("", Kind::Code, challenge)).is_some()
 }
 
-/// Reverses [`joined`]. Stops at the first damaged entry.
-fn split(stored: Option<String>) -> Vec<String> {
-    let mut rest = stored.as_deref().unwrap_or_default();
-    let next = || {
-        let (length, after) = rest.split_once('\n')?;
-        let (text, after) = after.split_at_checked(length.parse().ok()?)?;
-        rest = after;
-        Some(text.to_owned())
-    };
-    std::iter::from_fn(next).collect()
-}
-
-/// The stored texts of a record, in the order of [`PARTS`].
-type Parts = [Option<String>; 3];
-
-/// Returns the entry that keeps a backup's text for `key` beside the one in `store`. A draft
-/// becomes the newest earlier version, and lists of versions or failures are appended.
-pub(crate) fn kept_beside(key: &str, text: &str, store: &dyn Store) -> (String, String) {
-    let is_list = [PARTS[0], PARTS[2]].iter().any(|part| key.ends_with(part));
-    let key = if is_list { key.to_owned() } else { format!("{key}{}", PARTS[0]) };
-    let mut list = split(store.get(&key));
-    let others = if is_list { split(Some(text.to_owned())) } else { vec![text.to_owned()] };
-    for other in others {
-        if !list.contains(&other) {
-            list.insert(if is_list { list.len() } else { 0 }, other);
+/// Gives the work without a number to the student whose number is in use.
+pub(crate) fn claim(store: &mut Store, challenge: Challenge) {
+    for kind in [Kind::Code, Kind::Explanation, Kind::Failures, Kind::Tick] {
+        let versions = store.versions(&slot_of("", kind, challenge)).into_iter().rev();
+        for (key, body) in Vec::from_iter(versions.map(|it| (it.key.into(), it.body.to_owned()))) {
+            store.put_over(&slot(store, kind, challenge), &body, vec![key]);
         }
     }
-    (key, joined(&list).unwrap_or_default())
 }
 
-/// One tab's access to the stored records, which detects writes by other tabs.
-#[derive(Debug, Default)]
-pub struct Shelf {
-    /// The texts that this tab has last read or written.
-    seen: [Parts; Challenge::ALL.len()],
-}
-
-fn keys(challenge: Challenge) -> [String; 3] {
-    PARTS.map(|part| format!("{PREFIX}{}{part}", challenge.name()))
-}
-
-impl Shelf {
-    /// Reads the record of each challenge.
-    pub fn read(&mut self, store: &dyn Store) -> Vec<Record> {
-        self.seen = Challenge::ALL.map(|challenge| keys(challenge).map(|key| store.get(&key)));
-        self.seen.iter().cloned().map(Record::of_parts).collect()
-    }
-
-    /// Writes a record, and returns it merged with any versions that another tab has stored since.
-    pub fn write(&mut self, store: &mut dyn Store, challenge: Challenge, own: Record) -> Record {
-        let (keys, seen, mut record) = (keys(challenge), &mut self.seen[challenge as usize], own);
-        let stored = [0, 1, 2].map(|part| store.get(&keys[part]));
-        if stored != *seen {
-            let other = Record::of_parts(stored.clone());
-            record.merge_versions(other.earlier);
-            let is_new = other.draft != seen[1] && other.draft != record.draft;
-            other.draft.into_iter().filter(|_| is_new).for_each(|text| record.keep(text));
+/// Adds the code and the explanation of a hand-in. Where the student has written their own, those
+/// stay the current ones.
+pub(crate) fn merge(store: &mut Store, challenge: Challenge, code: &str, explanation: &str) {
+    for (kind, text, unwritten) in
+        [(Kind::Code, code, challenge.starter()), (Kind::Explanation, explanation, "")]
+    {
+        let slot = slot(store, kind, challenge);
+        match store.read(&slot) {
+            _ if text.is_empty() => {}
+            Some(own) if own != unwritten && !own.trim().is_empty() => store.merge(&slot, text),
+            _ => store.put(&slot, text),
         }
-        *seen = stored;
-        record.is_unsaved = false;
-        for ((key, seen), text) in keys.iter().zip(seen).zip(record.parts()) {
-            let Some(text) = text.filter(|text| Some(text) != seen.as_ref()) else { continue };
-            if !store.set(key, &text) {
-                record.is_unsaved = true;
-                break;
-            }
-            *seen = Some(text);
-        }
-        record
     }
 }

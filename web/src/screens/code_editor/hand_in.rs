@@ -2,51 +2,63 @@
 //!
 //! The saved file holds the link, so it includes the student number and the explanation.
 
-use lockstep_core::exercise::student_key;
+use lockstep_core::exercise::{plain_number, student_key};
 use lockstep_core::marking::code_hand_in;
 use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
 use yew::prelude::*;
 
-use crate::screens::code_editor::{self, Request, Writing};
+use crate::screens::code_editor::{self, Request, Writing, drafts};
+use crate::screens::student;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::text_area::TextArea;
 use crate::shared::ui::{Page, inputs};
-use crate::shared::words::{sentences, tr};
+use crate::shared::words::{Language, say, sentences, tr};
+use crate::store::{Kind, Store};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     Student(String),
     Reason(String),
+    /// Goes on with another version of the explanation.
+    UseReason(String),
     Copy,
     Save,
     Mark,
 }
 
-pub(super) fn update(writing: &mut Writing, action: Action) -> Option<Request> {
-    let limited = |text: String, max_chars| text.chars().take(max_chars).collect();
+pub(super) fn update(writing: &mut Writing, store: &mut Store, action: Action) -> Option<Request> {
+    let limited = |text: String, max_chars| text.chars().take(max_chars).collect::<String>();
+    let slot = drafts::slot(store, Kind::Explanation, writing.challenge);
     match action {
-        Action::Student(text) => writing.hand_in.student = limited(text, MAX_STUDENT_CHARS),
-        Action::Reason(text) => writing.hand_in.reason = limited(text, MAX_REASON_CHARS),
-        Action::Copy => return link(writing).map(Request::CopyHandIn),
+        Action::Student(text) => writing.number = limited(text, MAX_STUDENT_CHARS),
+        Action::Reason(text) => store.put(&slot, &limited(text, MAX_REASON_CHARS)),
+        Action::UseReason(text) => store.add(&slot, &text),
+        Action::Copy => return link(writing, store).map(Request::CopyHandIn),
         Action::Save => {
-            let (name, key) = (writing.challenge.name(), student_key(&writing.hand_in.student));
-            return Some(Request::SaveHandIn(format!("{name}-{key}.txt"), link(writing)?));
+            let link = link(writing, store)?;
+            let (name, key) = (writing.challenge.name(), student_key(store.student()));
+            return Some(Request::SaveHandIn(format!("{name}-{key}.txt"), link));
         }
         Action::Mark => return Some(Request::Mark(writing.challenge)),
     }
     None
 }
 
-fn has_number(writing: &Writing) -> bool {
-    !student_key(&writing.hand_in.student).is_empty()
+/// Returns the hand-in's link, unless the number is missing or the code is too long. Somebody who
+/// enters a number here has written the code on the screen, so that goes to their number.
+fn link(writing: &Writing, store: &mut Store) -> Option<String> {
+    let program = writing.program()?;
+    if store.student().is_empty() {
+        student::use_number(store, &plain_number(&writing.number)).then_some(())?;
+        drafts::claim(store, writing.challenge);
+    }
+    let (student, reason) = (store.student().to_owned(), writing.record.explanation().to_owned());
+    let own = HandIn { student, reason, ..HandIn::default() };
+    Some(code_hand_in(writing.challenge, program, own).encode())
 }
 
-/// Returns the hand-in's link, unless the number is missing or the code is too long.
-fn link(writing: &Writing) -> Option<String> {
-    let student = writing.hand_in.student.trim().to_owned();
-    let own = HandIn { student, ..writing.hand_in.clone() };
-    let program = writing.program().filter(|_| has_number(writing))?;
-    Some(code_hand_in(writing.challenge, program, own).encode())
+fn hands_in_as(language: Language, number: &str) -> String {
+    say!(language, "You hand in as student {number}.")
 }
 
 /// Draws the button, and the form while it is open.
@@ -64,7 +76,23 @@ pub(crate) fn view(writing: &Writing, page: &Page<code_editor::Action>) -> Html 
     let mark = tr!(page.language, "For lecturers: mark a class");
     let dispatch = page.dispatch.reform(code_editor::Action::HandIn);
     let on_number = inputs::typed(dispatch.reform(Action::Student));
-    let is_ready = has_number(writing) && writing.program().is_some();
+    let (record, student) = (&writing.record, &writing.record.student);
+    let has_number = !student.is_empty() || !student_key(&writing.number).is_empty();
+    let is_ready = has_number && writing.program().is_some();
+    let resume = tr!(page.language, "Continue this one");
+    let rival = |text: &String| {
+        let onclick = dispatch.reform({
+            let text = text.clone();
+            move |_| Action::UseReason(text.clone())
+        });
+        html! {
+            <li key={text.clone()}>
+                <blockquote><bdi>{ text }</bdi></blockquote>
+                <button class="button" {onclick}>{ resume }</button>
+            </li>
+        }
+    };
+    let rivals = Vec::from_iter(record.explanations.iter().skip(1).filter(|it| !it.is_empty()));
     let button = |class: &'static str, label: &'static str, action: Action| {
         let disabled = !is_ready && action != Action::Mark;
         let onclick = page.on::<MouseEvent>(code_editor::Action::HandIn(action));
@@ -72,24 +100,31 @@ pub(crate) fn view(writing: &Writing, page: &Page<code_editor::Action>) -> Html 
     };
     html! {
         <Dropdown class="code-hand-in upwards" label={Html::from(hand_in)} stays_open=true>
-            <label>
-                { number }
-                <input
-                    class="field"
-                    autocomplete="off"
-                    maxlength={MAX_STUDENT_CHARS.to_string()}
-                    value={writing.hand_in.student.clone()}
-                    oninput={on_number}
-                />
-            </label>
+            if student.is_empty() {
+                <label>
+                    { number }
+                    <input
+                        class="field"
+                        autocomplete="off"
+                        maxlength={MAX_STUDENT_CHARS.to_string()}
+                        value={writing.number.clone()}
+                        oninput={on_number}
+                    />
+                </label>
+            } else {
+                <p><b>{ hands_in_as(page.language, student) }</b></p>
+            }
             <label>
                 { reason }
                 <TextArea
                     max_chars={MAX_REASON_CHARS}
-                    value={writing.hand_in.reason.clone()}
+                    value={record.explanation().to_owned()}
                     on_type={dispatch.reform(Action::Reason)}
                 />
             </label>
+            if !rivals.is_empty() {
+                <ul class="other-attempts">{ for rivals.into_iter().map(rival) }</ul>
+            }
             <div>
                 { button("primary", copy, Action::Copy) }{ button("button", save, Action::Save) }
             </div>

@@ -6,7 +6,7 @@ use lockstep_core::scenario::fragment::Fragment;
 use yew::prelude::*;
 
 use crate::screens::exercise::list::tick;
-use crate::shared::words::{Language, Text, text, tr, words};
+use crate::shared::words::{Language, Text, say, text, tr, words};
 
 /// The fragment of the editor's address. A challenge's address appends `=` and its name.
 pub(crate) const ADDRESS: &str = "write";
@@ -69,7 +69,18 @@ pub(crate) fn go_link(language: Language) -> Html {
     html! { <><a class="button" href="#go">{ title }</a><p>{ goal }</p></> }
 }
 
-/// Returns the key under which the user's progress records a pass.
+/// Says that a challenge has code without an owner.
+pub(crate) fn offer(language: Language, challenge: Challenge) -> String {
+    let title = title(challenge, language);
+    say!(language, "This browser has code for “{title}” that was written without a student number.")
+}
+
+/// Returns the label of the button that makes such code one's own.
+pub(crate) fn claim(language: Language) -> &'static str {
+    tr!(language, "It is mine")
+}
+
+/// Returns the subject of the tick for a pass.
 pub(crate) fn record(challenge: Challenge) -> String {
     format!("{ADDRESS}-{}", challenge.name())
 }

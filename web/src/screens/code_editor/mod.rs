@@ -4,7 +4,7 @@
 //! open a run of it. The code of somebody's link is shown in place of the draft, and becomes the
 //! draft only when it is edited.
 //!
-//! - `drafts`: the drafts with their earlier versions, and their place in the browser's storage;
+//! - `drafts`: the student's work in the store;
 //! - `go`: the file and the source code of a Go program, which take the place of the editor;
 //! - `hand_in`: the form that hands the code in;
 //! - `list`: the challenges' names and addresses, for the links that open the editor;
@@ -12,7 +12,7 @@
 //! - `test`: the distribution of a test's runs among web workers;
 //! - `update`, `view`, `words`: as in every feature. `web/editor` has the editor itself.
 
-pub mod drafts;
+pub(crate) mod drafts;
 pub mod go;
 pub mod hand_in;
 pub(crate) mod list;
@@ -30,7 +30,6 @@ use lockstep_core::labs::code::part::{Selection, Verdicts};
 use lockstep_core::labs::code::{Challenge, Finding, Part};
 use lockstep_core::raft::store::Text;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::sim::process::NodeId;
 
 use crate::screens::code_editor::drafts::Record;
@@ -45,10 +44,11 @@ use crate::shared::worker::test::{Job, Subject, Tally};
 pub struct Writing {
     /// The challenge of the open run.
     pub challenge: Challenge,
-    records: [Record; Challenge::ALL.len()],
-    storage: Storage,
-    /// The actions that are deferred until the storage has been read.
-    waiting: Vec<Action>,
+    record: Record,
+    /// The store's revision and the challenge for which `record` was read.
+    source: Option<(u64, Challenge)>,
+    /// Whether the editor's script has been asked for.
+    has_asked_for_editor: bool,
     /// The code of a link or a file, while it is shown in place of the draft.
     foreign: Option<String>,
     /// A counter that is incremented when the text is replaced other than by typing.
@@ -64,19 +64,11 @@ pub struct Writing {
     drawer: Option<Drawer>,
     /// The node whose console is shown, or `None` for all.
     console: Option<NodeId>,
-    /// The student number and the explanation for a hand-in. They are not stored.
-    hand_in: HandIn,
+    /// The text in the hand-in's field for the student number, while none is in use.
+    number: String,
     /// Whether a phone shows the run instead of the code.
     pub shows_run: bool,
     pub go: go::State,
-}
-
-/// The progress of the first read of the browser's storage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Storage {
-    Unread,
-    Asked,
-    Read,
 }
 
 /// Derived data about the open run.
@@ -151,6 +143,8 @@ pub enum Action {
     Restore(usize),
     /// Deletes all earlier versions but the recent ones.
     DeleteOldVersions,
+    /// Makes the code that was written without a number the student's own.
+    Claim,
     /// Shows the code of the open run instead of the draft.
     ShowRunCode,
     ShowDraft,
@@ -177,14 +171,6 @@ pub enum Action {
     Console(Option<NodeId>),
     /// Switches a phone between the run and the code.
     ShowRun(bool),
-    /// Another tab has written to the storage.
-    ChangedElsewhere,
-    /// The storage has been read, at startup or after a write by another tab.
-    Recalled(Vec<Record>),
-    /// A write has finished. The record says whether the browser accepted it.
-    Stored(Challenge, Record),
-    /// Reopens the run with the stored draft, if it was opened before the storage was read.
-    Reopen,
     EditorMissed,
     LoadEditor,
 }
@@ -193,9 +179,6 @@ pub enum Action {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Task {
     LoadEditor,
-    /// Read all records, and watch for writes by other tabs.
-    Recall,
-    Store(Challenge, Record),
     /// Send [`Action::Rest`] after a delay. Each request restarts the delay.
     AwaitRest,
     Work(Box<Job>),
@@ -219,8 +202,6 @@ pub(crate) enum Request {
     Share,
     /// Download a file, given its name and contents.
     Download(String, String),
-    /// Record that a challenge has been passed.
-    Tick(Challenge),
     /// Copy the address of this hand-in link.
     CopyHandIn(String),
     /// Download a file with this name that holds the address of this hand-in link.
@@ -232,9 +213,9 @@ impl Default for Writing {
     fn default() -> Self {
         Self {
             challenge: Challenge::Echo,
-            records: Default::default(),
-            storage: Storage::Unread,
-            waiting: Vec::new(),
+            record: Record::default(),
+            source: None,
+            has_asked_for_editor: false,
             foreign: None,
             edition: 0,
             start_failure: None,
@@ -244,7 +225,7 @@ impl Default for Writing {
             problem: None,
             drawer: Some(Drawer::Task),
             console: None,
-            hand_in: HandIn::default(),
+            number: String::new(),
             shows_run: false,
             go: go::State::default(),
         }
@@ -267,15 +248,11 @@ impl Writing {
         Some(program).filter(|program| program.check().is_ok())
     }
 
-    /// Lists the keys and texts that the browser has refused to store.
-    pub(crate) fn unsaved(&self) -> impl Iterator<Item = (String, String)> {
-        let records = self.records.iter().zip(Challenge::ALL).filter(|(it, _)| it.is_unsaved);
-        records.flat_map(|(record, challenge)| record.entries(challenge))
-    }
-
-    /// Tells whether the user has explained a hand-in. That text is never stored.
-    pub(crate) const fn has_explanation(&self) -> bool {
-        !self.hand_in.reason.is_empty()
+    /// Lists the versions of the code and of the explanation that the editor shows or offers.
+    #[cfg(test)]
+    pub(crate) fn texts_on_offer(&self) -> Vec<&String> {
+        let Record { draft, earlier, explanations, .. } = &self.record;
+        draft.iter().chain(earlier).chain(explanations).collect()
     }
 
     /// Tells whether the open run's choices are those of a test, and none is the user's.
@@ -331,21 +308,8 @@ impl Writing {
         self.drawer.take_if(|drawer| *drawer != Drawer::Console);
     }
 
-    /// Returns the record with the failures that the next test tries first.
-    fn tested_record(&mut self) -> &mut Record {
-        if self.go.running.is_some() { &mut self.go.record } else { self.record_mut() }
-    }
-
     fn draft(&self) -> &str {
-        self.record().draft.as_deref().unwrap_or_else(|| self.challenge.starter())
-    }
-
-    const fn record(&self) -> &Record {
-        &self.records[self.challenge as usize]
-    }
-
-    const fn record_mut(&mut self) -> &mut Record {
-        &mut self.records[self.challenge as usize]
+        self.record.draft.as_deref().unwrap_or_else(|| self.challenge.starter())
     }
 
     /// Tells whether the editor's text is the program of `run`.

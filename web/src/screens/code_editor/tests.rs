@@ -5,7 +5,6 @@ mod go_tests;
 use lockstep_core::labs::code::Picture;
 use lockstep_core::scenario::gallery::Story;
 
-use super::drafts::Shelf;
 use super::marks::Marks;
 use super::test::Progress;
 use super::view::banner::Banner;
@@ -13,6 +12,7 @@ use super::words::{api, tasks};
 use super::*;
 use crate::app::action::{Action as PageAction, Open};
 use crate::app::effect::Effect;
+use crate::app::features::work::browser::{CHANGED, act_on};
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, seek, settle};
 use crate::app::view::rendered::Rendered;
@@ -21,12 +21,11 @@ use crate::shared::words::Language;
 use crate::shared::worker::futures::pack;
 use crate::shared::worker::test::{Found, Reply, Work};
 use crate::shared::worker::{Errand, carry_out};
-use crate::tools::saved::store::InMemory;
+use crate::store::storage::InMemory;
 
 struct Tab {
     model: Model,
     memory: InMemory,
-    shelf: Shelf,
     /// The jobs that no web worker has done yet.
     jobs: Vec<Job>,
     /// The number of times that the busy web workers were terminated.
@@ -38,9 +37,9 @@ struct Tab {
 impl Tab {
     fn at(address: &str, memory: &InMemory) -> Self {
         lockstep_sandbox::native::load().expect("`npm ci` has fetched the engine");
-        let (memory, shelf) = (memory.clone(), Shelf::default());
+        let memory = memory.clone();
         let (jobs, download) = (Vec::new(), Vec::new());
-        let mut tab = Self { model: page(), memory, shelf, jobs, stops: 0, download };
+        let mut tab = Self { model: page(), memory, jobs, stops: 0, download };
         tab.send(PageAction::Open(Open::Visit(None, address.to_owned())));
         tab
     }
@@ -50,17 +49,9 @@ impl Tab {
     }
 
     fn send(&mut self, action: PageAction) {
-        for effect in act(&mut self.model, [action]) {
+        for effect in act_on(&mut self.memory, &mut self.model, action) {
             let Effect::Write(task) = effect else { continue };
             match *task {
-                Task::Recall => {
-                    let records = self.shelf.read(&self.memory);
-                    self.act(Action::Recalled(records));
-                }
-                Task::Store(challenge, record) => {
-                    let stored = self.shelf.write(&mut self.memory, challenge, record);
-                    self.act(Action::Stored(challenge, stored));
-                }
                 Task::Work(job) => self.jobs.push(*job),
                 Task::Meter(file, language) => {
                     let answer = carry_out(language, &["meter"], file.clone(), &mut |_| ());
@@ -207,7 +198,7 @@ fn a_draft_outlasts_a_reload_a_link_a_file_and_a_reset() {
     tab.act(Action::Reset);
     let mut tab = Tab::at("write=echo", &tab.memory);
     assert_eq!(tab.writing().text(), starter);
-    assert_eq!(tab.writing().record().earlier, ["// a\n// file", "// theirs, edited", "// mine"]);
+    assert_eq!(tab.writing().record.earlier, ["// a\n// file", "// theirs, edited", "// mine"]);
     tab.act(Action::Restore(2));
     assert_eq!(tab.writing().text(), "// mine");
 }
@@ -220,7 +211,7 @@ fn a_file_that_cannot_run_changes_nothing() {
         [(vec![b' '; long], Problem::LongFile(long)), (vec![0xff], Problem::NotText)]
     {
         tab.act(Action::Load(bytes));
-        assert_eq!((tab.writing().problem, &tab.writing().record().draft), (Some(problem), &None));
+        assert_eq!((tab.writing().problem, &tab.writing().record.draft), (Some(problem), &None));
     }
 }
 
@@ -231,23 +222,23 @@ fn a_tab_follows_another_or_keeps_its_draft_as_a_version() {
     other.memory = one.memory.clone();
     other.edit("// other");
     one.memory = other.memory.clone();
-    one.act(Action::ChangedElsewhere);
+    one.send(CHANGED);
     assert_eq!(one.writing().text(), "// other");
-    assert_eq!(one.writing().record().earlier, ["// one"]);
+    assert_eq!(one.writing().record.earlier, ["// one"]);
 }
 
 #[test]
 fn a_full_storage_keeps_the_old_draft_until_its_copy_fits() {
     let mut tab = Tab::echo();
     tab.edit("// my long draft");
-    tab.memory.room_bytes = Some(10);
+    tab.memory.is_full = true;
     tab.act(Action::Load("// new".into()));
-    tab.act(Action::ChangedElsewhere);
-    assert!(tab.writing().record().is_unsaved && tab.writing().text() == "// new");
+    tab.send(CHANGED);
+    assert!(tab.writing().record.is_unsaved && tab.writing().text() == "// new");
     assert_eq!(Tab::at("write=echo", &tab.memory).writing().text(), "// my long draft");
-    tab.memory.room_bytes = None;
+    tab.memory.is_full = false;
     tab.edit("// newer");
-    assert!(!tab.writing().record().is_unsaved);
+    assert!(!tab.writing().record.is_unsaved);
 }
 
 #[test]
@@ -350,7 +341,8 @@ mod long {
         later.act(Action::Stop);
         let verdict = later.banner().expect("Stop opens the run that is being shrunk").verdict;
         assert!(verdict.starts_with("An earlier test's run failed"), "{verdict}");
-        assert_eq!(later.writing().record().failures.len(), 1);
+        let failures = later.model.store.read(&crate::store::Kind::Failures.slot("echo"));
+        assert_eq!(failures.map(|links| links.split(' ').count()), Some(1));
     }
 
     #[test]

@@ -11,16 +11,16 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
 use crate::player::playback::update as playback;
-use crate::screens::code_editor::drafts::{RECENT_VERSIONS, Record};
+use crate::screens::code_editor::drafts::{self, MAX_FAILURES, RECENT_VERSIONS, Record};
 use crate::screens::code_editor::test::{Progress, Test};
 use crate::screens::code_editor::{
-    Action, Drawer, Failure, Opened, Outcome, Problem, Request, Storage, Task, Writing, hand_in,
-    source_of,
+    Action, Drawer, Failure, Opened, Outcome, Problem, Request, Task, Writing, hand_in, source_of,
 };
 use crate::shared::run::{Origin, Run};
 use crate::shared::worker::Answer;
 use crate::shared::worker::futures::unpack;
 use crate::shared::worker::test::{Found, Job, Subject, Tally};
+use crate::store::{Kind, Store};
 
 /// The number of additional runs that are offered after a pass.
 pub(super) const MORE_RUNS: u64 = 1_000;
@@ -28,32 +28,44 @@ pub(super) const MORE_RUNS: u64 = 1_000;
 /// The size of a deletion from which the draft is first kept as an earlier version.
 const LARGE_CUT_BYTES: usize = 400;
 
-pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Vec<Request> {
+pub(crate) fn update(
+    writing: &mut Writing,
+    run: &mut Run,
+    store: &mut Store,
+    action: Action,
+) -> Vec<Request> {
     match action {
-        Action::Load(_) if writing.storage != Storage::Read => writing.waiting.push(action),
-        Action::Choose(challenge) => return choose(writing, challenge),
-        Action::Edit(text) => return edit(writing, text),
+        Action::Choose(challenge) => return choose(writing, store, challenge),
+        Action::Edit(text) => return edit(writing, store, &text),
         Action::Rest => writing.start_failure = start_failure(writing),
-        Action::Load(bytes) => return load(writing, &bytes),
-        Action::Reset => return replace(writing, writing.challenge.starter().to_owned()),
+        Action::Load(bytes) => return load(writing, store, &bytes),
+        Action::Reset => return replace(writing, store, writing.challenge.starter()),
         Action::Restore(index) => {
-            let version = writing.record().earlier.get(index).cloned();
-            return version.map(|text| replace(writing, text)).unwrap_or_default();
+            let version = writing.record.earlier.get(index).cloned();
+            return version.map(|text| replace(writing, store, &text)).unwrap_or_default();
         }
         Action::DeleteOldVersions => {
-            writing.record_mut().earlier.truncate(RECENT_VERSIONS);
-            return vec![store(writing)];
+            let earlier = &writing.record.earlier;
+            drafts::delete_old(
+                store,
+                writing.challenge,
+                &earlier[..earlier.len().min(RECENT_VERSIONS)],
+            );
+        }
+        Action::Claim => {
+            drafts::claim(store, writing.challenge);
+            return choose(writing, store, writing.challenge);
         }
         Action::ShowRunCode => show(writing, Some(source_of(run).to_owned())),
         // Keep the user's own run open: it may be a failure that they are studying.
         Action::ShowDraft if run.origin == Origin::Own => show(writing, None),
-        Action::ShowDraft => return choose(writing, writing.challenge),
+        Action::ShowDraft => return choose(writing, store, writing.challenge),
         Action::Save => {
             let name = format!("{}.js", writing.challenge.name());
             return vec![Request::Download(name, writing.text().to_owned())];
         }
         Action::CopyLink => return open_and(writing, Request::Share),
-        Action::HandIn(action) => return Vec::from_iter(hand_in::update(writing, action)),
+        Action::HandIn(action) => return Vec::from_iter(hand_in::update(writing, store, action)),
         Action::Run => {
             writing.show_run();
             return open_and(writing, Request::Play);
@@ -62,20 +74,20 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
         Action::Go(_) => {}
         // The bugs that a course's own tests have left are rare, so the test goes on until Stop.
         Action::Test if writing.go.running.is_some() => {
-            return begin_test(writing, Tally::default(), u64::MAX);
+            return begin_test(writing, store, Tally::default(), u64::MAX);
         }
-        Action::Test => return begin_test(writing, Tally::default(), DEFAULT_RUNS),
+        Action::Test => return begin_test(writing, store, Tally::default(), DEFAULT_RUNS),
         Action::TestMore => {
             // The tally is valid only for the code of the open run.
             return match writing.opened.as_ref().and_then(|opened| opened.outcome.as_ref()) {
                 Some(&Outcome::Passed(tally)) if writing.is_text_of(run) => {
-                    begin_test(writing, tally, MORE_RUNS)
+                    begin_test(writing, store, tally, MORE_RUNS)
                 }
-                _ => begin_test(writing, Tally::default(), DEFAULT_RUNS),
+                _ => begin_test(writing, store, Tally::default(), DEFAULT_RUNS),
             };
         }
-        Action::Stop => return conclude(writing),
-        Action::Done(job, answer) => return hear(writing, &job, answer),
+        Action::Stop => return conclude(writing, store),
+        Action::Done(job, answer) => return hear(writing, store, &job, answer),
         Action::GoTo(step) => {
             writing.failure_mut().into_iter().for_each(|failure| failure.selected = None);
             go_to(run, step);
@@ -91,15 +103,6 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
         }
         Action::Console(node) => writing.console = node,
         Action::ShowRun(shows_run) => writing.shows_run = shows_run,
-        Action::ChangedElsewhere => return vec![Request::Browser(Task::Recall)],
-        Action::Recalled(records) => return recall(writing, run, records),
-        Action::Stored(challenge, stored) => {
-            let record = &mut writing.records[challenge as usize];
-            record.is_unsaved = stored.is_unsaved;
-            record.merge_versions(stored.earlier);
-        }
-        Action::Reopen if writing.is_text_of(run) => {}
-        Action::Reopen => return fault_free(writing).map(Request::Replace).into_iter().collect(),
         Action::EditorMissed => writing.problem = Some(Problem::NoEditor),
         Action::LoadEditor => {
             writing.problem = None;
@@ -110,14 +113,19 @@ pub(crate) fn update(writing: &mut Writing, run: &mut Run, action: Action) -> Ve
 }
 
 /// Syncs the editor with the open run, which belongs to `challenge`. Called after every action.
-pub(crate) fn keep_up(writing: &mut Writing, run: &Run, challenge: Challenge) -> Vec<Request> {
+pub(crate) fn keep_up(
+    writing: &mut Writing,
+    run: &Run,
+    store: &Store,
+    challenge: Challenge,
+) -> Vec<Request> {
     let mut requests = Vec::new();
-    if writing.storage == Storage::Unread {
-        writing.storage = Storage::Asked;
-        requests.extend([Task::Recall, Task::LoadEditor].map(Request::Browser));
+    if !std::mem::replace(&mut writing.has_asked_for_editor, true) {
+        requests.push(Request::Browser(Task::LoadEditor));
     }
+    requests.extend(follow(writing, store));
     if writing.opened.is_none() {
-        requests.extend(enter(writing, challenge));
+        requests.extend(enter(writing, store, challenge));
         let go = run.session.config().program().filter(|program| program.wasm.is_some());
         if std::mem::replace(&mut writing.go.running, go.cloned()).as_ref() != go {
             requests.extend(stop_test(writing));
@@ -183,13 +191,13 @@ pub(crate) fn stop_test(writing: &mut Writing) -> Vec<Request> {
 }
 
 /// Stops the test, and shows its failure so far. An endless test without one has passed.
-fn conclude(writing: &mut Writing) -> Vec<Request> {
+fn conclude(writing: &mut Writing, store: &mut Store) -> Vec<Request> {
     let Some(mut test) = writing.test.take() else { return Vec::new() };
     let mut requests = vec![Request::Browser(Task::StopWork)];
     if let Some(found) = test.found.take() {
-        requests.extend(report(writing, found));
+        requests.extend(report(writing, store, found));
     } else if test.all_seeds().is_none() && test.tally.seeds > 0 {
-        requests.extend(pass(writing, test));
+        requests.extend(pass(writing, store, test));
     }
     requests
 }
@@ -215,27 +223,26 @@ fn start_failure(writing: &Writing) -> Option<Finding> {
 }
 
 /// Switches to `challenge`, unless it is the current one.
-fn enter(writing: &mut Writing, challenge: Challenge) -> Vec<Request> {
+fn enter(writing: &mut Writing, store: &Store, challenge: Challenge) -> Vec<Request> {
     if std::mem::replace(&mut writing.challenge, challenge) == challenge {
         return Vec::new();
     }
+    follow(writing, store);
     (writing.foreign, writing.console) = (None, None);
     renew(writing);
     stop_test(writing)
 }
 
-fn choose(writing: &mut Writing, challenge: Challenge) -> Vec<Request> {
-    let mut requests = enter(writing, challenge);
+fn choose(writing: &mut Writing, store: &Store, challenge: Challenge) -> Vec<Request> {
+    let mut requests = enter(writing, store, challenge);
+    follow(writing, store);
     if writing.go.running.take().is_some() {
         requests.extend(stop_test(writing));
     }
     show(writing, None);
     writing.shows_run = false;
-    if writing.record().draft.is_none() {
+    if writing.record.draft.is_none() {
         writing.drawer = Some(Drawer::Task);
-    }
-    if writing.storage != Storage::Read {
-        writing.waiting.push(Action::Reopen);
     }
     let starter = || scenario(challenge, Program::new(challenge.starter()));
     requests.push(Request::Open(fault_free(writing).unwrap_or_else(starter)));
@@ -258,67 +265,68 @@ fn renew(writing: &mut Writing) {
     writing.problem.take_if(|problem| *problem != Problem::NoEditor);
 }
 
-fn store(writing: &Writing) -> Request {
-    Request::Browser(Task::Store(writing.challenge, writing.record().clone()))
+/// Reads the student's work again if the store or the challenge has changed.
+fn follow(writing: &mut Writing, store: &Store) -> Vec<Request> {
+    let source = Some((store.revision(), writing.challenge));
+    let before = std::mem::replace(&mut writing.source, source);
+    if before == source {
+        return Vec::new();
+    }
+    let shown = writing.text().to_owned();
+    let old = std::mem::replace(&mut writing.record, Record::read(store, writing.challenge));
+    let is_other_student = before.is_some() && old.student != writing.record.student;
+    let is_same_work = !is_other_student && before.is_some_and(|it| it.1 == writing.challenge);
+    // The browser has deleted the draft. It stays on the screen, and the next edit stores it.
+    let deleted = old.draft.filter(|_| is_same_work && writing.record.draft.is_none());
+    writing.foreign = writing.foreign.take().or(deleted).filter(|text| text != writing.draft());
+    if before.is_none() && writing.record.draft.is_some() {
+        writing.drawer = None;
+    }
+    if writing.text() == shown {
+        return Vec::new();
+    }
+    renew(writing);
+    if !is_other_student || writing.go.running.is_some() {
+        return Vec::new();
+    }
+    // The run and the test have the last student's code.
+    let reopened = fault_free(writing).map(Request::Replace);
+    stop_test(writing).into_iter().chain(reopened).collect()
 }
 
-fn edit(writing: &mut Writing, text: String) -> Vec<Request> {
+fn edit(writing: &mut Writing, store: &mut Store, text: &str) -> Vec<Request> {
     let is_large_cut = text.len() + LARGE_CUT_BYTES <= writing.text().len();
     if writing.foreign.take().is_some() || is_large_cut {
-        writing.record_mut().replace(text);
+        drafts::replace(store, writing.challenge, text);
     } else {
-        writing.record_mut().draft = Some(text);
+        store.put(&drafts::slot(store, Kind::Code, writing.challenge), text);
     }
+    // The editor has this text already, and must keep its cursor.
+    writing.record.draft = Some(text.to_owned());
     (writing.start_failure, writing.problem) = (None, None);
-    vec![store(writing), Request::Browser(Task::AwaitRest)]
+    vec![Request::Browser(Task::AwaitRest)]
 }
 
 /// Replaces the draft, and opens a run of the new one.
-fn replace(writing: &mut Writing, text: String) -> Vec<Request> {
-    writing.record_mut().replace(text);
-    writing.foreign = None;
+fn replace(writing: &mut Writing, store: &mut Store, text: &str) -> Vec<Request> {
+    drafts::replace(store, writing.challenge, text);
+    (writing.record.draft, writing.foreign) = (Some(text.to_owned()), None);
     renew(writing);
     let mut requests = stop_test(writing);
-    requests.push(store(writing));
     requests.extend(fault_free(writing).map(Request::Open));
     requests
 }
 
-fn load(writing: &mut Writing, bytes: &[u8]) -> Vec<Request> {
+fn load(writing: &mut Writing, store: &mut Store, bytes: &[u8]) -> Vec<Request> {
     writing.shows_run = false;
     writing.problem = Some(match Program::from_file(bytes) {
         Some(program) if program.check().is_ok() => {
-            return replace(writing, program.source.to_string());
+            return replace(writing, store, &program.source);
         }
         Some(program) => Problem::LongFile(program.source.len()),
         None => Problem::NotText,
     });
     Vec::new()
-}
-
-/// Adopts the stored records. A record with unsaved work only gains the stored versions.
-fn recall(writing: &mut Writing, run: &mut Run, records: Vec<Record>) -> Vec<Request> {
-    let old = writing.text().to_owned();
-    for (own, stored) in writing.records.iter_mut().zip(records) {
-        if own.is_unsaved {
-            own.merge_versions(stored.draft.into_iter().chain(stored.earlier).collect());
-        } else {
-            *own = stored;
-        }
-    }
-    let is_first = std::mem::replace(&mut writing.storage, Storage::Read) != Storage::Read;
-    // Before the first read, a link with the starter code was indistinguishable from the draft.
-    let is_foreign = is_first && run.origin != Origin::Own && writing.go.running.is_none();
-    let foreign = if is_foreign { Some(old.clone()) } else { writing.foreign.take() };
-    writing.foreign = foreign.filter(|text| text != writing.draft());
-    if writing.text() != old {
-        renew(writing);
-    }
-    if is_first && writing.record().draft.is_some() {
-        writing.drawer = None;
-    }
-    let waiting = std::mem::take(&mut writing.waiting);
-    waiting.into_iter().flat_map(|action| update(writing, run, action)).collect()
 }
 
 fn scenario(challenge: Challenge, program: Program) -> Box<Scenario> {
@@ -355,14 +363,14 @@ fn work(jobs: Vec<Job>) -> impl Iterator<Item = Request> {
 }
 
 /// Starts a test of `runs` seeds, continuing after those counted in `tally`.
-fn begin_test(writing: &mut Writing, tally: Tally, runs: u64) -> Vec<Request> {
+fn begin_test(writing: &mut Writing, store: &Store, tally: Tally, runs: u64) -> Vec<Request> {
     let mut requests = stop_test(writing);
     let Some(program) = writing.program() else { return requests };
     writing.tests += 1;
     writing.problem.take_if(|problem| *problem != Problem::NoEditor);
     let parts = writing.parts();
     let mut test = Test::new(writing.tests, writing.challenge, program, parts, tally, runs);
-    let mut failures = writing.tested_record().failures.clone();
+    let mut failures = failures(writing, store);
     // A run of a part needs a program with parts, and is repeated only while that part is tested.
     failures.retain(|link| {
         match (Scenario::decode(link).ok().and_then(|it| Part::of(&it.config)), parts) {
@@ -376,7 +384,7 @@ fn begin_test(writing: &mut Writing, tally: Tally, runs: u64) -> Vec<Request> {
 }
 
 /// Handles a web worker's answer.
-fn hear(writing: &mut Writing, job: &Job, answer: Answer) -> Vec<Request> {
+fn hear(writing: &mut Writing, store: &mut Store, job: &Job, answer: Answer) -> Vec<Request> {
     let Some(test) = writing.test.as_mut().filter(|test| test.awaits(job)) else {
         return Vec::new();
     };
@@ -395,13 +403,15 @@ fn hear(writing: &mut Writing, job: &Job, answer: Answer) -> Vec<Request> {
             }
             stop.map(Request::Browser).into_iter().chain(work(jobs)).collect()
         }
-        Progress::Passed => writing.test.take().map(|test| pass(writing, test)).unwrap_or_default(),
+        Progress::Passed => {
+            writing.test.take().map(|test| pass(writing, store, test)).unwrap_or_default()
+        }
         Progress::Shrunk(found) => {
             // Without a shrinking, later runs of the test are still queued.
             let stop = test.finding.is_none() && test.program.wasm.is_some();
             writing.test = None;
             let stop = stop.then_some(Request::Browser(Task::StopWork));
-            stop.into_iter().chain(report(writing, found)).collect()
+            stop.into_iter().chain(report(writing, store, found)).collect()
         }
     }
 }
@@ -413,18 +423,16 @@ fn finding_in(link: &str) -> Option<(Finding, Names)> {
     Some((session.view(0).picture::<Picture>()?.findings.first()?.clone(), session.names()))
 }
 
-fn pass(writing: &mut Writing, test: Test) -> Vec<Request> {
+fn pass(writing: &Writing, store: &mut Store, test: Test) -> Vec<Request> {
     let passed = test.passed_in_order();
     let Test { challenge, program, tally, parts, .. } = test;
     let link = plain_run(challenge, program.clone(), parts).encode();
     let outcome = parts.map_or(Outcome::Passed(tally), |_| Outcome::PassedInParts(tally, passed));
-    let mut requests = vec![Request::Report(link, outcome)];
     // Passing with the code of somebody else's link does not count as the user's solution.
     if writing.foreign.is_none() && program.wasm.is_none() {
-        writing.record_mut().keep(program.source.to_string());
-        requests.extend([store(writing), Request::Tick(challenge)]);
+        drafts::pass(store, challenge, &program.source);
     }
-    requests
+    vec![Request::Report(link, outcome)]
 }
 
 /// Tells whether a run is one of a part's scripts. The next test makes those again anyway, and fits
@@ -433,14 +441,30 @@ pub(super) fn is_scripted(subject: &Subject) -> bool {
     matches!(subject, Subject::InPart(seed) if Part::is_scripted(*seed))
 }
 
-/// Opens a failed run, and stores it so that the next test tries it first.
-fn report(writing: &mut Writing, found: Found) -> Vec<Request> {
-    let Found { subject, moves, link, bare_link, .. } = found;
-    let record = writing.tested_record();
-    record.failures.retain(|old| !matches!(&subject, Subject::Earlier(link) if link == old));
-    if !is_scripted(&subject) {
-        record.add_failure(bare_link);
+/// Lists the links of the failed runs that the next test tries first, without their code.
+fn failures(writing: &Writing, store: &Store) -> Vec<String> {
+    if writing.go.running.is_some() {
+        return writing.go.failures.clone();
     }
-    let stored = writing.go.running.is_none().then(|| store(writing));
-    stored.into_iter().chain([Request::Report(link, Outcome::Failed { subject, moves })]).collect()
+    let links = store.read(&drafts::slot(store, Kind::Failures, writing.challenge));
+    links.unwrap_or_default().split_whitespace().map(str::to_owned).collect()
+}
+
+/// Opens a failed run, and stores it so that the next test tries it first.
+fn report(writing: &mut Writing, store: &mut Store, found: Found) -> Vec<Request> {
+    let Found { subject, moves, link, bare_link, .. } = found;
+    let mut failures = failures(writing, store);
+    failures.retain(|old| !matches!(&subject, Subject::Earlier(link) if link == old));
+    if !is_scripted(&subject) {
+        failures.retain(|old| *old != bare_link);
+        failures.insert(0, bare_link);
+        failures.truncate(MAX_FAILURES);
+    }
+    match writing.go.running {
+        Some(_) => writing.go.failures = failures,
+        None => {
+            store.put(&drafts::slot(store, Kind::Failures, writing.challenge), &failures.join(" "))
+        }
+    }
+    vec![Request::Report(link, Outcome::Failed { subject, moves })]
 }

@@ -9,7 +9,7 @@ use lockstep_core::sim::time::Moment;
 
 use crate::screens::exercise::MoveForm;
 
-/// An input of the student, or of the browser's storage.
+/// An input of the student.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {
     /// Changes the text of the student number.
@@ -77,12 +77,6 @@ pub enum Action {
     Next,
     /// Shows the whole link, and whether the browser has copied it.
     Copied(String, bool),
-    /// Delivers the name and the stored text of a record of attempts.
-    Recalled(String, String),
-    /// Reports that another tab has stored an attempt.
-    ChangedElsewhere,
-    /// Reports that the browser has refused to store the attempt.
-    Refused,
 }
 
 /// Work that an exercise needs from the rest of the page.
@@ -94,12 +88,6 @@ pub enum Request {
     Step(i64),
     /// Say that this move has not been made, because it would have no effect.
     Refuse(Ignored<Ask>),
-    /// Record that the exercise with this name is solved.
-    Solved(&'static str),
-    /// Store this text as the record of attempts with this name.
-    Store(String, String),
-    /// Use the student number for the whole list.
-    UseNumber,
     /// Open the list's next item.
     Next,
     /// Share this link.

@@ -1,23 +1,22 @@
 //! Attempts that outlast a visit, in tabs that share one browser's storage.
 
-use std::collections::BTreeMap;
-
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::Choice;
-use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 
-use super::kept::{MAX_SET_ASIDE, joined, record_name};
+use super::kept::MAX_SET_ASIDE;
+use super::stored::record_name;
 use super::tests::solving;
 use super::{Action, Note};
 use crate::app::action::{Action as Any, Open};
-use crate::app::effect::{Effect, Slot};
 use crate::app::features::trail::here;
+use crate::app::features::work::browser::{CHANGED, act_on};
 use crate::app::model::Model;
 use crate::app::update::tests::page;
-use crate::app::update::update;
 use crate::app::view::rendered::Rendered;
 use crate::shared::run::Play;
+use crate::store::Entries;
+use crate::store::storage::InMemory;
 
 const ADDRESS: &str = "#exercise=lost-write";
 const STUDENT: &str = "A11.2021.13456";
@@ -25,27 +24,18 @@ const STUDENT: &str = "A11.2021.13456";
 /// The browser's storage. It tells no tab of another's change, as if those tabs slept.
 #[derive(Default)]
 struct Browser {
-    records: BTreeMap<String, String>,
-    writes: usize,
-    is_full: bool,
+    storage: InMemory,
 }
 
 impl Browser {
     fn act(&mut self, tab: &mut Model, action: Any) {
-        for effect in update(tab, action) {
-            match effect {
-                Effect::Recall(Slot::Attempts(name)) => {
-                    let text = self.records.get(&name).cloned().unwrap_or_default();
-                    self.send(tab, Action::Recalled(name, text));
-                }
-                Effect::Store(..) if self.is_full => self.send(tab, Action::Refused),
-                Effect::Store(Slot::Attempts(name), text) => {
-                    self.records.insert(name, text);
-                    self.writes += 1;
-                }
-                _ => {}
-            }
-        }
+        act_on(&mut self.storage, tab, action);
+    }
+
+    /// Returns the stored attempts.
+    fn records(&self) -> Entries {
+        let entries = self.storage.browser.clone().into_iter();
+        entries.filter(|(key, _)| key.contains("/attempt/")).collect()
     }
 
     fn send(&mut self, tab: &mut Model, action: Action) {
@@ -86,7 +76,8 @@ fn attempts(tab: &Model) -> Vec<(usize, &str)> {
     let solving = solving(tab);
     let in_run = tab.run.session.choices().len() - solving.assignment.start().choices.len();
     assert_eq!(in_run, solving.moves.len(), "the run has the attempt's moves");
-    let others = solving.kept.set_aside.iter().map(|it| (it.attempt.moves.len(), &*it.reason));
+    let others =
+        solving.kept.set_aside.iter().map(|it| (it.work.attempt.moves.len(), &*it.work.reason));
     std::iter::once((in_run, &*solving.own.reason)).chain(others).collect()
 }
 
@@ -105,7 +96,7 @@ fn the_same_exercise_and_number_continue_and_any_other_starts_empty() {
     for (address, student) in [(ADDRESS, "B7"), (ADDRESS, ""), ("#exercise=split-vote", STUDENT)] {
         assert_eq!(attempts(&browser.start(address, student)), [(0, "")]);
     }
-    assert_eq!(browser.records.len(), 1, "looking stores nothing");
+    assert_eq!(browser.records().len(), 1, "looking stores nothing");
 }
 
 #[test]
@@ -114,6 +105,7 @@ fn practice_without_a_number_is_kept_and_each_number_keeps_its_own_attempt() {
     let mut tab = browser.start(ADDRESS, "");
     browser.work(&mut tab, 1, "");
     browser.begun();
+    browser.act(&mut tab, CHANGED);
     for (student, expected) in [(STUDENT, (1, "first")), ("B7", (0, ""))] {
         for action in [Action::ChangeNumber, Action::Number(student.into()), Action::Start] {
             browser.send(&mut tab, action);
@@ -175,7 +167,7 @@ fn every_explained_attempt_stays_also_after_a_restore() {
         }
         browser
     });
-    own.records.iter_mut().for_each(|(name, text)| *text = joined(text, &other.records[name]));
+    own.storage.browser.extend(other.records());
     assert_eq!(attempts(&own.start(ADDRESS, STUDENT)).len(), 16);
 }
 
@@ -184,10 +176,10 @@ fn a_tab_follows_another_without_writing_back() {
     let mut browser = Browser::default();
     let (mut one, mut other) = (browser.begun(), browser.start(ADDRESS, "a11202113456"));
     browser.work(&mut other, 1, "second");
-    let writes = browser.writes;
-    browser.send(&mut one, Action::ChangedElsewhere);
+    let writes = browser.records();
+    browser.act(&mut one, CHANGED);
     assert_eq!((attempts(&one), solving(&one).note), (vec![(2, "second")], Some(Note::Followed)));
-    assert_eq!(browser.writes, writes);
+    assert_eq!(browser.records(), writes);
 }
 
 #[test]
@@ -196,8 +188,9 @@ fn a_tab_that_has_missed_a_change_does_not_destroy_it() {
     let (mut one, mut other) = (browser.begun(), browser.start(ADDRESS, STUDENT));
     browser.work(&mut other, 1, "theirs");
     browser.send(&mut one, Action::Reason("mine".into()));
+    browser.act(&mut one, CHANGED);
     assert_eq!(solving(&one).note, Some(Note::SetAside));
-    browser.send(&mut other, Action::ChangedElsewhere);
+    browser.act(&mut other, CHANGED);
     for tab in [&one, &other, &browser.start(ADDRESS, STUDENT)] {
         assert_eq!(attempts(tab), [(1, "mine"), (2, "theirs")]);
     }
@@ -222,11 +215,11 @@ fn a_hand_in_is_shown_as_it_is_and_stored_only_once_it_is_changed() {
     let mut tab = browser.begun();
     let link = solving(&tab).scenario().encode();
     browser.work(&mut tab, 1, "second");
-    let (writes, mut reader) = (browser.writes, browser.open(Open::Link(link)));
+    let (writes, mut reader) = (browser.records(), browser.open(Open::Link(link)));
     browser.send(&mut reader, Action::TakeOver);
     browser.send(&mut reader, Action::Check);
-    browser.send(&mut reader, Action::ChangedElsewhere);
-    assert_eq!((attempts(&reader), browser.writes), (vec![(1, "first")], writes));
+    browser.act(&mut reader, CHANGED);
+    assert_eq!((attempts(&reader), browser.records()), (vec![(1, "first")], writes));
     browser.send(&mut reader, Action::Reason("third".into()));
     assert_eq!(attempts(&browser.start(ADDRESS, STUDENT)), [(1, "third"), (2, "second")]);
 }
@@ -238,7 +231,7 @@ fn a_hand_in_that_is_read_cannot_change_and_is_not_stored_by_a_reload() {
     let mut reader = browser.open(Open::Link(link));
     browser.work(&mut reader, 1, "changed");
     let reader = browser.open(history_entry(&reader));
-    assert!(solving(&reader).is_reading() && browser.records.is_empty());
+    assert!(solving(&reader).is_reading() && browser.records().is_empty());
     assert_eq!(attempts(&reader), [(1, "first")]);
 }
 
@@ -262,33 +255,38 @@ fn a_verdict_and_its_explanation_survive_a_reload_and_the_same_moves_count_once(
 }
 
 #[test]
-fn a_record_has_the_links_of_older_releases_which_skip_its_last_word() {
-    let mut browser = Browser::default();
-    let mut tab = browser.begun();
-    browser.send(&mut tab, Action::Check);
-    let text = browser.records.values_mut().next().unwrap();
-    let word = text.split_off(text.find(' ').unwrap());
-    assert!(Scenario::decode(word.trim()).is_err());
-    assert_eq!(*text, solving(&tab).scenario().encode());
-    let tab = browser.start(ADDRESS, STUDENT);
-    assert_eq!((attempts(&tab), solving(&tab).own.tries), (vec![(1, "first")], 1));
+fn an_attempt_that_has_reached_the_goal_is_handed_in_whatever_has_come_after_it() {
+    use super::stored::{best, reaches_goal};
+    use super::tests::{send, solved};
+    for spoil in [Action::StartAgain, Action::Undo] {
+        let mut tab = solved();
+        send(&mut tab, Action::Check);
+        let reached = solving(&tab).work();
+        send(&mut tab, spoil);
+        let (variant, student) = (&solving(&tab).assignment, &solving(&tab).own.student);
+        assert!(!reaches_goal(variant, &solving(&tab).attempt()));
+        let for_list = best(&tab.store, variant, student).unwrap();
+        assert_eq!(super::stored::Work::of(&for_list), reached);
+        send(&mut tab, Action::HandingIn(true));
+        assert!(solving(&tab).work() == reached && solving(&tab).is_reached());
+    }
 }
 
 #[test]
 fn a_full_or_damaged_storage_does_not_take_the_work_from_the_page() {
     let mut browser = Browser::default();
     let mut tab = browser.begun();
-    browser.is_full = true;
+    browser.storage.is_full = true;
     browser.work(&mut tab, 1, "second");
-    browser.send(&mut tab, Action::ChangedElsewhere);
-    assert!(solving(&tab).kept.is_refused());
-    let records = solving(&tab).unsaved().into_iter().collect();
-    let restored = Browser { records, ..Browser::default() }.start(ADDRESS, STUDENT);
-    assert_eq!(attempts(&restored), [(2, "second")], "a backup has it");
+    browser.act(&mut tab, CHANGED);
+    assert!(solving(&tab).kept.is_refused);
     assert_eq!(attempts(&tab), [(2, "second")]);
     let foreign = BuiltIn::named("split-vote").unwrap().scenario().encode();
-    browser.records.values_mut().for_each(|text| *text = format!("damaged {foreign}"));
-    assert_eq!(attempts(&browser.start(ADDRESS, STUDENT)), [(0, "")]);
+    for damaged in ["damaged", &foreign] {
+        let records = browser.records().into_keys().map(|key| (key, format!("1  {damaged}")));
+        browser.storage.browser.extend(records);
+        assert_eq!(attempts(&browser.start(ADDRESS, STUDENT)), [(0, "")]);
+    }
 }
 
 #[test]

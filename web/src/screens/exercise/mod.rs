@@ -6,10 +6,11 @@
 //! - `action`: inputs and requests;
 //! - `changes`: the steps that change the picture;
 //! - `form`: a move that is being put together;
-//! - `kept`: the attempts in the browser's storage;
+//! - `kept`: keeping the attempt on the screen and the stored ones in step;
 //! - `keys`: the keys of the allowed moves;
 //! - `list`: the built-in exercises;
 //! - `menu`: the allowed moves at a node;
+//! - `stored`: the attempts in the store;
 //! - `update`: action handling;
 //! - `verdict`: the goal's live ticks, and the result of a check;
 //! - `view`: the parts of the student's page;
@@ -18,7 +19,7 @@
 mod action;
 mod changes;
 mod form;
-pub(crate) mod kept;
+mod kept;
 #[cfg(test)]
 mod kept_tests;
 pub(crate) mod keys;
@@ -26,6 +27,7 @@ pub(crate) mod list;
 pub(crate) mod menu;
 #[cfg(test)]
 mod phone_tests;
+pub(crate) mod stored;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
@@ -122,7 +124,7 @@ enum Note {
 }
 
 impl Solving {
-    /// Opens an exercise or a hand-in. `student` is the number that was last used on this page.
+    /// Opens an exercise or a hand-in. `student` is the number in use.
     /// A hand-in is opened for reading if it `is_marked` or is finished.
     ///
     /// # Errors
@@ -208,11 +210,6 @@ impl Solving {
         self.text(language, |it| &it.start().title)
     }
 
-    /// Returns the student number.
-    pub(crate) fn student(&self) -> &str {
-        &self.number
-    }
-
     /// Returns the text that `part` picks, as it reads in the student's variant. It is translated
     /// before the nodes are renamed, since a catalogue knows only the handout's texts.
     fn text(&self, language: Language, part: impl Fn(&Assignment) -> &Wording) -> String {
@@ -251,7 +248,7 @@ impl Solving {
             })
     }
 
-    /// Tells whether the work is handed in with a list, which reads it from the browser's storage.
+    /// Tells whether the work is handed in with a list, which reads it from the store.
     fn goes_with_list(&self) -> bool {
         self.is_listed && self.kept.is_stored()
     }

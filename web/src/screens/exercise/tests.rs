@@ -72,7 +72,7 @@ fn isolate_leader(model: &mut Model) {
     send(model, Action::Make(choice));
 }
 
-fn solved() -> Model {
+pub(super) fn solved() -> Model {
     let mut model = started();
     isolate_leader(&mut model);
     let later_us = model.run.until_us - 400_000;
@@ -89,8 +89,8 @@ fn link(model: &mut Model) -> Option<String> {
 #[test]
 fn a_solution_is_checked_ticked_and_handed_in_as_a_link_that_passes_the_review() {
     let mut model = solved();
-    let effects = send(&mut model, Action::Check);
-    assert!(effects.contains(&Effect::RememberProgress(format!("exercise:{NAME}"))));
+    send(&mut model, Action::Check);
+    assert!(model.find.progress.is_solved(NAME));
     assert_eq!(link(&mut model), None, "a reason is needed");
     send(&mut model, Action::Reason("It was never committed.".into()));
     let handed_in = Scenario::decode(&link(&mut model).unwrap()).unwrap();
@@ -147,7 +147,8 @@ fn the_work_so_far_opens_again_from_what_the_browser_keeps() {
     send(&mut model, Action::TakeOver);
     assert_eq!(Scenario { cursor: None, ..model.scenario() }, Scenario { cursor: None, ..kept });
     send(&mut model, Action::Check);
-    assert!(model.find.progress.is_solved(NAME), "it is still known as the built-in one");
+    let tick = model.store.read(&crate::store::Kind::Tick.slot_of(STUDENT, NAME));
+    assert!(tick.is_some(), "it is still known as the built-in one");
 }
 
 #[test]
@@ -377,7 +378,7 @@ fn an_exercise_by_hand_counts_taps_and_undoes_a_whole_round() {
 fn full_width_digits_select_the_variant_of_the_plain_number() {
     let typed = started_as(NAME, "Ａ１１．２０２１．１３４５６\u{200b}");
     assert_eq!(solving(&typed).scenario(), solving(&started()).scenario());
-    assert_eq!(solving(&typed).student(), STUDENT);
+    assert_eq!(typed.store.student(), STUDENT);
 }
 
 #[test]

@@ -10,14 +10,21 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 
 use crate::screens::exercise::form::valid;
-use crate::screens::exercise::kept::Work;
+use crate::screens::exercise::stored::Work;
 use crate::screens::exercise::view::{CHECK, FORM, LINK, MOVES, NUMBER, REASON, SHEET, TASK};
 use crate::screens::exercise::{Action, Request, Solving, Stage, changes};
+use crate::screens::student;
 use crate::shared::run::Run;
+use crate::store::Store;
 use crate::tools::by_hand;
 
 /// Applies an action, and returns the work that the rest of the page must do.
-pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
+pub(crate) fn update(
+    solving: &mut Solving,
+    run: &mut Run,
+    store: &mut Store,
+    action: Action,
+) -> Vec<Request> {
     let only_looks = matches!(
         action,
         Action::GoTo(_) | Action::ShowMove(_) | Action::Step { .. } | Action::TakeOver
@@ -25,23 +32,20 @@ pub(crate) fn update(solving: &mut Solving, run: &mut Run, action: Action) -> Ve
     if solving.is_reading() && !only_looks {
         return Vec::new();
     }
-    let is_stale = matches!(action, Action::ChangedElsewhere);
-    if !is_stale && !matches!(action, Action::Recalled(..) | Action::Refused) {
-        solving.link = None;
-        run.player.leave_way();
-    }
+    solving.link = None;
+    run.player.leave_way();
     let before = (!matches!(action, Action::Undo | Action::Redo)).then(|| solving.moves.clone());
     solving.shows_task &= !matches!(action, Action::Form(_) | Action::Make(_) | Action::Check);
-    let requests = apply(solving, run, action);
+    let requests = apply(solving, run, store, action);
     if before.is_some_and(|moves| moves != solving.moves) {
         solving.history.forget_undone();
     }
     solving.count_taps();
-    solving.notice_change(is_stale);
+    solving.kept.is_due = true;
     requests
 }
 
-fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
+fn apply(solving: &mut Solving, run: &mut Run, store: &mut Store, action: Action) -> Vec<Request> {
     match action {
         Action::Number(text) => solving.number = text.chars().take(MAX_STUDENT_CHARS).collect(),
         Action::Start if student_key(&solving.number).is_empty() => {
@@ -49,12 +53,12 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
         }
         Action::Start => {
             let number = plain_number(&solving.number);
-            return apply(solving, run, Action::StartAs(number));
+            return apply(solving, run, store, Action::StartAs(number));
         }
         Action::StartAs(number) => {
-            let mut requests = start(solving, &number);
+            let requests = start(solving, &number);
+            student::use_number(store, &number);
             solving.number = number;
-            requests.extend(solving.is_listed.then_some(Request::UseNumber));
             return requests;
         }
         Action::StartWithoutNumber => return start(solving, ""),
@@ -110,11 +114,11 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
         Action::TakeOver if solving.is_reading() => return take_over(solving),
         Action::StartAgain => return switch(solving, Work::default()),
         Action::Resume(index) if index < solving.kept.set_aside.len() => {
-            let other = solving.kept.set_aside.remove(index);
+            let other = solving.kept.set_aside[index].work.clone();
             return switch(solving, other);
         }
         Action::Discard(index) if index < solving.kept.set_aside.len() => {
-            solving.kept.set_aside.remove(index);
+            solving.discard(store, index);
             solving.note = None;
             return vec![Request::Focus(SHEET)];
         }
@@ -128,10 +132,9 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
             solving.shows_task = shows;
         }
         Action::Name(setting) => (solving.own.setting, solving.checked) = (setting, None),
-        Action::Check => return check(solving, run),
-        Action::HandingIn(is_open) => {
-            return show_sheet(solving, is_open.then_some(Stage::Reason), REASON);
-        }
+        Action::Check => return check(solving, run, store),
+        Action::HandingIn(true) => return hand_in(solving),
+        Action::HandingIn(false) => return show_sheet(solving, None, REASON),
         Action::FocusMessage => return vec![Request::Focus(by_hand::control::NEXT)],
         Action::ShowRecord(is_open) => {
             return show_sheet(solving, is_open.then_some(Stage::Record), SHEET);
@@ -146,14 +149,11 @@ fn apply(solving: &mut Solving, run: &mut Run, action: Action) -> Vec<Request> {
             solving.link = Some((link, is_copied));
             return vec![Request::Focus(LINK)];
         }
-        Action::Recalled(name, text) => return solving.merge(&name, text),
-        Action::Refused => solving.kept.refuse(),
         Action::ChangeNumber
         | Action::TakeOver
         | Action::Remove(_)
         | Action::Resume(_)
-        | Action::Discard(_)
-        | Action::ChangedElsewhere => {}
+        | Action::Discard(_) => {}
     }
     Vec::new()
 }
@@ -181,6 +181,16 @@ fn show_sheet(solving: &mut Solving, sheet: Option<Stage>, first: &'static str) 
     vec![Request::Focus(sheet.map_or(CHECK, |_| first))]
 }
 
+/// Opens the form for handing in. An attempt that has reached the goal takes the place of one that
+/// does not.
+fn hand_in(solving: &mut Solving) -> Vec<Request> {
+    let reached = solving.kept.set_aside.iter().find(|entry| entry.is_reached);
+    let better = reached.filter(|_| !solving.would_reach()).map(|entry| entry.work.clone());
+    let mut requests = better.map(|work| switch(solving, work)).unwrap_or_default();
+    requests.extend(show_sheet(solving, Some(Stage::Reason), REASON));
+    requests
+}
+
 /// Ends the reading of a hand-in. It is stored once it changes.
 fn take_over(solving: &mut Solving) -> Vec<Request> {
     solving.stage = Stage::Moves;
@@ -189,8 +199,7 @@ fn take_over(solving: &mut Solving) -> Vec<Request> {
 
 /// Sets the attempt aside, and goes on with `other`.
 fn switch(solving: &mut Solving, other: Work) -> Vec<Request> {
-    solving.kept.set_aside.insert(0, solving.work());
-    solving.show_work(other);
+    solving.switch_to(other);
     changed(solving, solving.assignment.cursor_after(&solving.moves))
 }
 
@@ -279,10 +288,11 @@ fn changed(solving: &mut Solving, cursor: Moment) -> Vec<Request> {
         .collect()
 }
 
-fn check(solving: &mut Solving, run: &mut Run) -> Vec<Request> {
+fn check(solving: &mut Solving, run: &mut Run, store: &mut Store) -> Vec<Request> {
     let cursor = solving.check(run);
     (solving.stage, solving.form, solving.note) = (Stage::Moves, None, None);
-    let solved = solving.built_in.filter(|_| solving.is_reached());
-    let solved = solved.map(|exercise| Request::Solved(exercise.name));
-    solved.into_iter().chain([Request::Replay(cursor)]).collect()
+    if let Some(exercise) = solving.built_in.filter(|_| solving.is_reached()) {
+        student::tick(store, &solving.own.student, exercise.name, "");
+    }
+    vec![Request::Replay(cursor)]
 }

@@ -71,6 +71,7 @@ impl Solving {
         let is_known = self.is_reading() || self.kept.checked.contains(&forecast.digest);
         if is_known && self.checked.is_none() {
             self.show(&forecast);
+            self.kept.is_due = true;
         }
         // One query can cost as much as the whole run, so a moving cursor keeps its ticks.
         let is_moving =
@@ -111,6 +112,11 @@ impl Solving {
 
     pub(super) fn is_reached(&self) -> bool {
         self.verdict().is_some_and(Verdict::is_reached)
+    }
+
+    /// Tells whether a check would find the goal reached.
+    pub(super) fn would_reach(&self) -> bool {
+        self.forecast.as_ref().and_then(|it| it.result.verdict()).is_some_and(Verdict::is_reached)
     }
 
     /// Tells whether a check of a timed attempt has failed, and the page lacks the sentence on what

@@ -16,7 +16,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment, SECOND_US};
 
 use super::{Number, Step};
-use crate::tools::saved::draft::UNWRITTEN;
+use crate::shared::run::draft::UNWRITTEN;
 
 /// The permission that stands for none in a saved draft. Unless it is by hand, a link needs one.
 const NO_PERMISSION: Permission = Permission { kind: MoveKind::Resume, nodes: Vec::new() };

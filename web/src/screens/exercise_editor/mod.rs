@@ -28,11 +28,11 @@ use lockstep_core::sim::time::Moment;
 pub use draft::Draft;
 
 use crate::screens::story_editor::notes::as_typed;
+use crate::shared::run::draft::is_authors_exercise;
 use crate::shared::words::Language;
 use crate::shared::worker::Answer;
 use crate::shared::worker::exercise::Job;
 use crate::tools::moves::History;
-use crate::tools::saved::draft::is_authors_exercise;
 
 /// The state of the editor.
 #[derive(Clone, Debug)]

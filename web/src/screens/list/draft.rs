@@ -160,8 +160,8 @@ impl Draft {
     }
 
     /// Adopts the stored list, at startup or after another tab has changed it.
-    pub(super) fn recall(&mut self, link: &str) {
-        if let Some(Ok(list)) = List::read(link) {
+    pub(super) fn recall(&mut self, list: List) {
+        if list != self.list {
             *self.change() = list;
             (self.chosen, self.dragged, self.copied) = (None, None, None);
         }

@@ -1,17 +1,24 @@
 //! The list that a student follows, and the position in it.
 
-use lockstep_core::list::{List, Target};
+use lockstep_core::list::{List, ListHandIn, Target};
+use lockstep_core::scenario::{Problem, Scenario};
 use lockstep_core::sim::digest::Digest;
 
 use crate::screens::list::is_known;
-use crate::screens::list::work::Gathering;
+use crate::screens::list::work::Gathered;
+use crate::screens::student::answers;
+use crate::store::{Kind, Store};
 
-/// The list that this tab follows.
+/// The list that this tab follows, or the hand-in whose parts it shows.
 #[derive(Debug)]
 pub(crate) struct Following {
     pub(crate) list: List,
     /// The list's link, without `#`.
     pub(crate) link: String,
+    /// The hand-in that the list was made from, if any.
+    pub(crate) hand_in: Option<ListHandIn>,
+    /// Whether that has been added to the stored work.
+    pub(crate) is_merged: bool,
     /// The address of each item, without `#`.
     pub(crate) fragments: Vec<String>,
     /// The index of the item that was opened last.
@@ -20,41 +27,60 @@ pub(crate) struct Following {
     pub(crate) open: Option<usize>,
     /// Whether `open` is up to date for the current run.
     pub(crate) is_located: bool,
-    pub(crate) gathering: Gathering,
-    /// Whether the hand-in link is displayed for manual copying.
-    pub(super) shows_hand_in: bool,
+    /// The student's work on its tasks, once that has been read.
+    pub(crate) gathered: Option<Gathered>,
+}
+
+/// Reads the link of a list's hand-in, or that of the answers to a set alone.
+fn hand_in_at(link: &str) -> Option<Result<(ListHandIn, String), Problem>> {
+    let with_link = |hand_in: ListHandIn| hand_in.link().map(|link| (hand_in, link));
+    ListHandIn::read(link).map(|hand_in| hand_in.and_then(with_link)).or_else(|| {
+        let part = Scenario::decode(link).ok().filter(|part| answers::set_of(part).is_some())?;
+        let link = part.encode();
+        Some(Ok((ListHandIn { name: String::new(), parts: vec![part] }, link)))
+    })
 }
 
 impl Following {
-    pub(crate) fn new(list: List) -> Self {
+    /// Reads the link of a list or of a hand-in. Returns `None` for any other.
+    pub(crate) fn open(link: &str) -> Option<Result<Self, Problem>> {
+        let of_list = |list: List| Self::new(list.link(), list, None);
+        let of_hand_in = |(own, link): (ListHandIn, _)| Self::new(link, own.items(), Some(own));
+        List::read(link)
+            .map(|it| it.map(of_list))
+            .or_else(|| Some(hand_in_at(link)?.map(of_hand_in)))
+    }
+
+    fn new(link: String, list: List, hand_in: Option<ListHandIn>) -> Self {
         Self {
-            link: list.link(),
+            link,
             fragments: list.items.iter().map(|item| item.target.fragment()).collect(),
             list,
+            hand_in,
+            is_merged: false,
             place: None,
             open: None,
             is_located: false,
-            gathering: Gathering::Stale,
-            shows_hand_in: false,
+            gathered: None,
         }
     }
 
-    /// Parses the text that [`Self::stored`] wrote.
+    /// Parses the text that [`Self::store`] wrote.
     pub(super) fn recalled(text: &str) -> Option<Self> {
         let mut words = text.split(' ');
-        let (place, link) = (words.next()?, words.next()?);
-        let list = List::read(link)?.ok()?;
-        let place = place.parse().ok().filter(|place| *place < list.items.len());
-        Some(Self { place, ..Self::new(list) })
+        let (place, following) = (words.next()?, Self::open(words.next()?)?.ok()?);
+        let place = place.parse().ok().filter(|place| *place < following.list.items.len());
+        Some(Self { place, ..following })
     }
 
-    /// Returns the text that restores the list and the place after a reload. The items' addresses
-    /// follow, by which a chapter's page leads on without the program (`web/runtime/chapters.js`).
-    pub(crate) fn stored(&self) -> String {
+    /// Stores the list and the place for a reload. The items' addresses follow, by which a
+    /// chapter's page leads on without the program (`web/runtime/chapters.js`).
+    pub(crate) fn store(&self, store: &mut Store) {
         let place = self.place.map_or("-".to_owned(), |place| place.to_string());
         let items = self.list.items.iter().zip(&self.fragments);
         let addresses = items.map(|(item, it)| if is_known(&item.target) { it } else { "-" });
-        format!("{place} {} {}", self.link, Vec::from_iter(addresses).join(" "))
+        let text = format!("{place} {} {}", self.link, Vec::from_iter(addresses).join(" "));
+        store.put(&Kind::Place.slot(""), &text);
     }
 
     /// Finds the item that the page shows, preferring the one opened last. Returns whether `place`
@@ -63,11 +89,6 @@ impl Following {
         let mut indices = self.place.into_iter().chain(0..self.list.items.len());
         self.open = indices.find(|&it| is_shown(&self.list.items[it].target, &self.fragments[it]));
         self.open.is_some() && std::mem::replace(&mut self.place, self.open) != self.open
-    }
-
-    /// Marks the student's work as stale, so that it is read again before it is handed in.
-    pub(crate) fn forget_work(&mut self) {
-        (self.gathering, self.shows_hand_in) = (Gathering::Stale, false);
     }
 
     /// Lists the indices of the items that this version can open, from `first` on.
@@ -85,11 +106,5 @@ impl Following {
         let mut digest = Digest::new();
         digest.text(&self.fragments[index]);
         format!("item-{}", digest.value())
-    }
-
-    /// Returns the student number if this list is a student's hand-in.
-    pub(super) fn handed_in_by(&self) -> Option<&str> {
-        let Target::Scenario(first) = &self.list.items.first()?.target else { return None };
-        Some(&first.hand_in.as_ref()?.student)
     }
 }

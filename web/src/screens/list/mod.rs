@@ -27,6 +27,7 @@ pub(crate) mod view;
 pub(crate) mod words;
 pub mod work;
 
+use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::List;
 pub use lockstep_core::list::Target;
 use lockstep_core::scenario::{LONGEST_NAME, Problem, Wrong};
@@ -43,23 +44,11 @@ pub struct Lists {
     draft: Draft,
     /// The list that this tab follows.
     pub(crate) following: Option<Box<Following>>,
-    /// The student number, shared by all lists. Empty until the student enters it.
-    pub(crate) student: String,
-    /// The text in the student number field, while it is being edited.
-    typed_number: Option<String>,
+    /// The store's revision from which "My list" was read. It is `None` until then.
+    revision: Option<u64>,
 }
 
-/// A text in the browser's storage.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stored {
-    /// The link of "My list".
-    Draft,
-    Student,
-    /// This tab's position: an item's index, a space, and the list's link.
-    Place,
-}
-
-/// An input from the user or from the browser's storage.
+/// An input from the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     Edit(Edit),
@@ -75,33 +64,17 @@ pub enum Action {
     Leave,
     /// Copies the followed list to "My list", and stops following it.
     Adopt,
-    /// Sets the text of the student number field.
-    TypeNumber(String),
-    /// Adopts the typed student number.
-    UseNumber,
-    /// Copies the link that hands in the student's work.
-    CopyHandIn,
-    /// Saves the hand-in link as a file.
-    SaveHandIn,
-    Recalled(Stored, String),
-    /// Delivers the stored work for each task.
-    RecalledWork(Vec<String>),
-    /// Reports that another tab has stored some work.
-    WorkChanged,
-    /// Reports that the browser has refused to store "My list".
-    Refused,
+    /// Makes a challenge's code without a number the student's own.
+    Claim(Challenge),
+    /// Adds the opened hand-in to the stored work, and uses its number.
+    AddToMyWork,
 }
 
 /// A request to the rest of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Request {
-    Store(Stored, String),
-    /// Keep a list among the drafts, because another replaces it.
-    SetAside(List),
     /// Copy the address with this fragment.
     Copy(String),
-    /// Download a file with this name that holds the address with this fragment.
-    Save(String, String),
     /// Go to the address with this fragment.
     GoTo(String),
     /// Open marking for the list with this link.
@@ -133,11 +106,6 @@ impl Lists {
     /// Returns "My list".
     pub(crate) const fn own(&self) -> &List {
         &self.draft.list
-    }
-
-    /// Returns the link of "My list", if the browser has refused to store it.
-    pub(crate) fn unsaved(&self) -> Option<String> {
-        self.draft.is_unsaved.then(|| self.draft.list.link())
     }
 
     /// Returns the followed list's item that is open.

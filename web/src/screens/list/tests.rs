@@ -1,6 +1,4 @@
-//! Tests of lists through the whole page, with a map in place of the browser's storage.
-
-use std::collections::BTreeMap;
+//! Tests of lists through the whole page, with a storage in memory.
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::labs::code::Challenge;
@@ -9,28 +7,33 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Scenario, Wording};
 
 use super::draft::Loss;
-use super::work::{Key, Work};
-use super::{Action, Edit, Following, Stored, Target};
+use super::work::{Gathered, Work};
+use super::{Action, Edit, Following, Target};
 use crate::app::action::{Action as Any, Open};
-use crate::app::effect::{Effect, Slot};
+use crate::app::effect::Effect;
+use crate::app::features::work::browser::act_on;
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{page, settle};
 use crate::app::update::update;
 use crate::screens::exercise;
 use crate::screens::screen::Screen;
 use crate::screens::story;
+use crate::screens::student;
 use crate::shared::run::Origin;
+use crate::store::Kind;
+use crate::store::storage::InMemory;
 
 /// A page with a simulated browser.
 struct Tab {
     model: Model,
-    storage: BTreeMap<String, String>,
+    storage: InMemory,
     clipboard: String,
 }
 
 impl Tab {
     fn at(fragment: &str) -> Self {
-        let mut tab = Self { model: page(), storage: BTreeMap::new(), clipboard: String::new() };
+        let mut tab =
+            Self { model: page(), storage: InMemory::default(), clipboard: String::new() };
         tab.visit(fragment);
         tab
     }
@@ -52,42 +55,27 @@ impl Tab {
     }
 
     fn act(&mut self, action: Any) {
-        for effect in update(&mut self.model, action) {
+        for effect in act_on(&mut self.storage, &mut self.model, action) {
             match effect {
                 Effect::GoTo(fragment) => self.visit(&fragment),
                 Effect::Copy(text) => self.clipboard = text,
-                Effect::Store(slot, text) => _ = self.storage.insert(format!("{slot:?}"), text),
-                Effect::Recall(Slot::Attempts(name)) => {
-                    let text = self.stored(&Slot::Attempts(name.clone()));
-                    self.solve([exercise::Action::Recalled(name, text)]);
-                }
-                Effect::Recall(Slot::Work(keys)) => {
-                    let text = |key| match key {
-                        Key::Attempts(name) => self.stored(&Slot::Attempts(name)),
-                        Key::Code(name) => self.storage.get(name).cloned().unwrap_or_default(),
-                    };
-                    self.send(Action::RecalledWork(keys.into_iter().map(text).collect()));
-                }
                 _ => {}
             }
         }
-    }
-
-    fn stored(&self, slot: &Slot) -> String {
-        self.storage.get(&format!("{slot:?}")).cloned().unwrap_or_default()
     }
 
     /// Opens the page again at an address, with what the browser has stored.
     fn reload(&mut self, fragment: &str) {
         self.model = page();
         self.visit(fragment);
-        for stored in [Stored::Draft, Stored::Student, Stored::Place] {
-            self.send(Action::Recalled(stored, self.stored(&Slot::List(stored))));
-        }
     }
 
     fn following(&self) -> &Following {
         self.model.lists.following.as_ref().expect("a list is followed")
+    }
+
+    fn gathered(&self) -> &Gathered {
+        self.following().gathered.as_ref().expect("the work has been read")
     }
 
     fn targets(&self) -> Vec<Target> {
@@ -146,7 +134,7 @@ fn removals_clearing_and_replacing_are_undone_in_turn() {
     tab.edit([Edit::Undo, Edit::Undo]);
     assert_eq!(tab.targets(), [story(2)]);
     tab.edit([Edit::Undo, Edit::Undo]);
-    assert_eq!(tab.stored(&Slot::List(Stored::Draft)), whole.link());
+    assert_eq!(tab.model.store.read(&Kind::List.slot("")), Some(&*whole.link()));
     tab.edit([Edit::Remove(0), Edit::Toggle(story(7)), Edit::Undo]);
     assert_eq!(tab.targets(), [story(1), story(2), story(7)], "a later tick is never lost");
 }
@@ -181,9 +169,9 @@ fn next_follows_the_list_through_own_stories_and_ends_on_its_page() {
     assert_eq!(tab.model.run.title.english, "Mine");
     assert!(!tab.model.story.as_ref().unwrap().is_last_item());
     let record = tab.following().record(1);
-    assert!(!tab.model.find.progress.is_solved(&record));
+    assert!(!tab.model.find.progress.has_seen(&record));
     tab.read_story();
-    assert!(tab.model.find.progress.is_solved(&record));
+    assert!(tab.model.find.progress.has_seen(&record));
     assert_eq!(tab.model.run.origin, Origin::Gallery(Story::ALL[1]));
     tab.reload(&story(1).fragment());
     assert_eq!(tab.following().open, Some(2));
@@ -214,22 +202,23 @@ fn the_number_is_asked_once_and_the_link_holds_the_tasks_that_were_started() {
     tab.solve([exercise::Action::Reason("No idea.".into()), exercise::Action::Next]);
     let solving = tab.model.per_run.exercise.as_ref().unwrap();
     assert_eq!((tab.following().open, solving.awaits_number()), (Some(1), false));
-    tab.storage.insert("echo".into(), "// one\n// two".into());
+    tab.model.store.put(&Kind::Code.slot_of("2301", "echo"), "// one\n// two");
+    tab.send(Action::Open(1));
     tab.reload(&link);
     let moves = Work::Moves { is_reached: false, is_explained: true };
-    let expected = [moves, Work::NotStarted, Work::NotStarted, Work::Code { lines: 2 }];
-    assert_eq!([0, 1, 2, 3].map(|it| tab.following().gathering.work(it).unwrap()), expected);
-    tab.send(Action::CopyHandIn);
-    let parts = ListHandIn::read(&tab.clipboard).unwrap().unwrap().parts;
+    let code = Work::Code { lines: 2, has_passed: false, is_edited: false };
+    let expected = [moves, Work::NotStarted, Work::NotStarted, code];
+    assert_eq!([0, 1, 2, 3].map(|it| tab.gathered().work(it).unwrap()), expected);
+    let fragment = tab.gathered().link.clone().unwrap().unwrap();
+    let parts = ListHandIn::read(&fragment).unwrap().unwrap().parts;
     let own = parts[0].hand_in.as_ref().unwrap();
     assert_eq!((parts.len(), &*own.student, &*own.reason), (2, "2301", "No idea."));
 
-    tab.send(Action::TypeNumber("2302".into()));
-    tab.send(Action::UseNumber);
-    assert_eq!(tab.following().gathering.work(0), Some(Work::NotStarted));
-    let fragment = tab.clipboard.rsplit('#').next().unwrap().to_owned();
+    tab.act(Any::Student(student::Action::Type("2302".into())));
+    tab.act(Any::Student(student::Action::Use));
+    assert_eq!(tab.gathered().work(0), Some(Work::NotStarted));
     tab.visit(&fragment);
-    assert_eq!(tab.following().handed_in_by(), Some("2301"));
+    assert_eq!(tab.following().hand_in.as_ref().map(ListHandIn::student), Some("2301"));
 }
 
 #[test]
@@ -265,7 +254,7 @@ fn a_list_leads_through_a_chapter_and_a_lab_and_refuses_a_chapter_that_does_not_
     assert!(effects.contains(&Effect::OpenPage("learn/election/".to_owned())), "{effects:?}");
     tab.send(Action::Open(1));
     assert_eq!(tab.following().open, Some(1));
-    tab.model.find.chapters = crate::screens::chapters::read::Read::of(&[r#"["election"]"#]);
+    tab.model.store.put(&Kind::Chapter.slot("election"), "");
     tab.send(Action::Next);
     let shown = crate::app::view::rendered::Rendered::of(&tab.model);
     assert_eq!(shown.text(".list-page header p"), "2 of 2 done");

@@ -1,110 +1,89 @@
 //! Applies actions to the lecturer's list and the followed list.
 
-use lockstep_core::exercise::{plain_number, student_key};
-use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
+use lockstep_core::list::List;
 
-use crate::screens::list::view::{HAND_IN, NAME, NUMBER};
-use crate::screens::list::work::Gathering;
-use crate::screens::list::{Action, Edit, Following, Lists, Request, Stored};
+use crate::screens::code_editor::drafts;
+use crate::screens::list::view::NAME;
+use crate::screens::list::{Action, Edit, Following, Lists, Request};
+use crate::screens::student;
+use crate::store::{Kind, Store};
 
-/// Applies an action, and stores "My list" if the action has changed it.
-pub(crate) fn update(lists: &mut Lists, action: Action) -> Vec<Request> {
+/// Applies an action, and stores "My list" if the action has changed it. A list that another has
+/// replaced stays among the drafts.
+pub(crate) fn update(lists: &mut Lists, store: &mut Store, action: Action) -> Option<Request> {
     let may_edit = matches!(action, Action::Edit(_) | Action::Adopt);
     let before = may_edit.then(|| lists.draft.list.clone());
-    let may_replace = matches!(action, Action::Edit(Edit::Start(..)) | Action::Adopt)
-        || lists.draft.is_unsaved && matches!(action, Action::Recalled(Stored::Draft, _));
-    let replaced = may_replace.then(|| lists.draft.list.clone());
-    let mut requests = apply(lists, action).unwrap_or_default();
-    let replaced = replaced.filter(|list| !list.items.is_empty() && *list != lists.draft.list);
-    requests.extend(replaced.map(Request::SetAside));
-    if before.is_some_and(|before| before != lists.draft.list) {
-        (lists.draft.copied, lists.draft.is_unsaved) = (None, false);
-        requests.push(Request::Store(Stored::Draft, lists.draft.list.link()));
+    let replaces = matches!(action, Action::Edit(Edit::Start(..)) | Action::Adopt);
+    let request = apply(lists, store, action);
+    if let Some(before) = before.filter(|before| *before != lists.draft.list) {
+        let (slot, link) = (Kind::List.slot(""), lists.draft.list.link());
+        lists.draft.copied = None;
+        match replaces && !before.items.is_empty() {
+            true => store.add(&slot, &link),
+            false => store.put(&slot, &link),
+        }
     }
-    requests
+    request
 }
 
-fn apply(lists: &mut Lists, action: Action) -> Option<Vec<Request>> {
+/// Reads "My list" again if the store has changed. The first time, it also reads the followed list.
+pub(crate) fn keep_up(lists: &mut Lists, store: &Store) {
+    let before = lists.revision.replace(store.revision());
+    if before.is_none() {
+        let place = store.read(&Kind::Place.slot(""));
+        lists.following = place.and_then(Following::recalled).map(Box::new);
+    }
+    if before != lists.revision {
+        let slot = Kind::List.slot("");
+        let stored = store.read(&slot).and_then(List::read).and_then(Result::ok);
+        stored.into_iter().for_each(|list| lists.draft.recall(list));
+        lists.draft.is_unsaved = store.has_unsaved(&slot);
+    }
+}
+
+fn apply(lists: &mut Lists, store: &mut Store, action: Action) -> Option<Request> {
     let following = lists.following.as_deref_mut();
     match action {
-        Action::Edit(edit) => return Some(vec![Request::Focus(lists.draft.apply(edit)?)]),
+        Action::Edit(edit) => lists.draft.apply(edit).map(Request::Focus),
         Action::CopyLink => {
-            let link = lists.draft.copied.insert(lists.draft.list.link());
-            return Some(vec![Request::Copy(link.clone())]);
+            Some(Request::Copy(lists.draft.copied.insert(lists.draft.list.link()).clone()))
         }
-        Action::Mark(link) => return Some(vec![Request::Mark(link)]),
-        Action::Open(index) => return open(following?, index),
+        Action::Mark(link) => Some(Request::Mark(link)),
+        Action::Open(index) => open(following?, store, index),
         Action::Next => {
             let following = following?;
             let next = following.playable(following.open? + 1).next();
-            return match next {
-                Some(next) => open(following, next),
-                None => Some(vec![Request::GoTo(following.link.clone())]),
-            };
+            match next {
+                Some(next) => open(following, store, next),
+                None => Some(Request::GoTo(following.link.clone())),
+            }
         }
         Action::Leave => {
             lists.following = None;
-            return Some(vec![Request::Store(Stored::Place, String::new())]);
+            store.clear(&Kind::Place.slot(""));
+            None
         }
         Action::Adopt => {
             lists.draft.replace(lists.following.take()?.list);
             lists.draft.is_unfolded = true;
-            let left = Request::Store(Stored::Place, String::new());
-            return Some(vec![left, Request::Focus(NAME)]);
+            store.clear(&Kind::Place.slot(""));
+            Some(Request::Focus(NAME))
         }
-        Action::TypeNumber(text) => {
-            let before = lists.typed_number.replace(text.chars().take(MAX_STUDENT_CHARS).collect());
-            // The field replaces the focused button that opened it.
-            let is_opened = before.is_none() && !lists.student.is_empty();
-            return is_opened.then(|| vec![Request::Focus(NUMBER)]);
+        Action::Claim(challenge) => {
+            drafts::claim(store, challenge);
+            None
         }
-        Action::UseNumber => {
-            let number = plain_number(lists.typed_number.as_deref().unwrap_or_default());
-            let stored = use_number(lists, &number);
-            let focus = Request::Focus(if stored.is_some() { HAND_IN } else { NUMBER });
-            return Some(stored.into_iter().chain([focus]).collect());
+        // The page merges a hand-in whose number is in use.
+        Action::AddToMyWork => {
+            student::use_number(store, following?.hand_in.as_ref()?.student());
+            None
         }
-        Action::CopyHandIn => {
-            let following = following?;
-            following.shows_hand_in = true;
-            return Some(vec![Request::Copy(following.gathering.link()?.to_owned())]);
-        }
-        Action::SaveHandIn => {
-            let name = format!("hand-in-{}.txt", student_key(&lists.student));
-            return Some(vec![Request::Save(name, following?.gathering.link()?.to_owned())]);
-        }
-        Action::Recalled(Stored::Draft, link) => lists.draft.recall(&link),
-        Action::Recalled(Stored::Student, number) => _ = use_number(lists, &number),
-        Action::Recalled(Stored::Place, text) => {
-            let recalled = Following::recalled(&text)?;
-            // A different list in the page's address takes precedence over the stored one.
-            if following.is_none_or(|following| following.link == recalled.link) {
-                lists.following = Some(Box::new(recalled));
-            }
-        }
-        Action::RecalledWork(texts) => {
-            let following = following.filter(|it| matches!(it.gathering, Gathering::Asked))?;
-            following.gathering = Gathering::Read(texts);
-        }
-        Action::WorkChanged => following?.forget_work(),
-        Action::Refused => lists.draft.is_unsaved = true,
     }
-    None
 }
 
-/// Sets the student number for all lists. Ignores a number without a letter or digit.
-pub(crate) fn use_number(lists: &mut Lists, number: &str) -> Option<Request> {
-    if student_key(number).is_empty() {
-        return None;
-    }
-    lists.student = number.trim().chars().take(MAX_STUDENT_CHARS).collect();
-    lists.typed_number = None;
-    lists.following.iter_mut().for_each(|following| following.forget_work());
-    Some(Request::Store(Stored::Student, lists.student.clone()))
-}
-
-fn open(following: &mut Following, index: usize) -> Option<Vec<Request>> {
+fn open(following: &mut Following, store: &mut Store, index: usize) -> Option<Request> {
     let fragment = following.fragments.get(index)?.clone();
     following.place = Some(index);
-    Some(vec![Request::Store(Stored::Place, following.stored()), Request::GoTo(fragment)])
+    following.store(store);
+    Some(Request::GoTo(fragment))
 }

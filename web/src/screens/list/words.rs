@@ -9,7 +9,6 @@ use crate::screens::code_editor;
 use crate::screens::exercise;
 use crate::screens::list::no_chapter;
 use crate::shared::words::{Language, plural, say, sentences, tr};
-use crate::tools::saved::link::LONGEST_LINK;
 
 pub(super) fn my_list(language: Language) -> &'static str {
     tr!(language, "My list")
@@ -135,12 +134,4 @@ pub(super) fn refusal(language: Language, refusal: &Refusal) -> String {
         }
         Refusal::TooLong => say!(language, "With this item, the list's link would be too long."),
     }
-}
-
-/// Returns a warning if `link` is so long that some programs would truncate it.
-pub(super) fn length_warning(language: Language, link: &str) -> Option<String> {
-    let count = link.len();
-    (count > LONGEST_LINK).then(|| {
-        say!(language, "The link has {count} characters. Some chats and forms cut such links.")
-    })
 }

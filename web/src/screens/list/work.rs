@@ -1,29 +1,21 @@
-//! A student's stored work on a list's tasks, and the link that hands it in.
+//! A student's work on a list's tasks, and the link that hands it in.
 //!
-//! The list keeps no work of its own. It reads what the exercises and the editor have stored, so
-//! work done outside the list counts too. This code is in the classroom chunk.
+//! The list keeps no work of its own. It reads what the tasks have stored, so work done outside
+//! the list counts too. This code is in the classroom chunk.
 
-use lockstep_core::exercise::Assignment;
+use lockstep_core::exercise::{Assignment, Attempt};
 use lockstep_core::lab::declared::Program;
+use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::{List, ListHandIn, Target};
 use lockstep_core::marking::code_hand_in;
 use lockstep_core::problems::{self, Set};
 use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::scenario::{Problem, Scenario};
 
-use crate::screens::exercise::kept;
-
-/// The state of reading a student's work.
-#[derive(Debug)]
-pub(crate) enum Gathering {
-    /// The work must be read again.
-    Stale,
-    /// The read has been requested from the browser.
-    Asked,
-    /// The stored text of each task has arrived, but is not yet judged.
-    Read(Vec<String>),
-    Ready(Gathered),
-}
+use crate::screens::code_editor::drafts;
+use crate::screens::exercise::stored;
+use crate::screens::student::answers;
+use crate::store::{Kind, Store};
 
 /// A student's work on all tasks.
 #[derive(Debug)]
@@ -32,6 +24,10 @@ pub(crate) struct Gathered {
     pub(super) works: Vec<(usize, Work)>,
     /// The hand-in link, or `None` if there is no work.
     pub(super) link: Option<Result<String, Problem>>,
+    /// The challenges with code that was written without a number.
+    pub(super) offers: Vec<Challenge>,
+    /// The store's revision that it was read from.
+    pub(crate) revision: u64,
 }
 
 /// A student's work on one task.
@@ -44,6 +40,9 @@ pub(super) enum Work {
     },
     Code {
         lines: usize,
+        has_passed: bool,
+        /// Whether the draft has been edited since it passed.
+        is_edited: bool,
     },
     /// The code is longer than a link may hold.
     LongCode,
@@ -54,97 +53,101 @@ pub(super) enum Work {
     },
 }
 
-/// The storage key of a task's work.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Key {
-    /// The record of attempts with this name.
-    Attempts(String),
-    /// The draft for the challenge with this name.
-    Code(&'static str),
-}
-
-/// Returns a student's variant of an exercise. The exercise's lab must be loaded.
-fn variant(target: &Target, student: &str) -> Option<Assignment> {
-    Some(Assignment::new(&target.untranslated_exercise()?).ok()?.for_student(student))
-}
-
-/// Returns the key of each task.
-pub(crate) fn keys(list: &List, student: &str) -> Vec<Key> {
-    let key = |target: &Target| match target {
-        Target::Challenge(challenge) => Key::Code(challenge.name()),
-        _ => {
-            let name = variant(target, student).map(|it| kept::record_name(&it, student));
-            Key::Attempts(name.unwrap_or_default())
-        }
-    };
-    list.tasks().map(|(_, item)| key(&item.target)).collect()
-}
-
-/// Judges the stored text of each task, or its `answers`, and builds the link. The history checkers
-/// must be loaded.
-pub(crate) fn gather(
-    list: &List,
-    student: &str,
-    texts: &[String],
-    answers: &dyn Fn(&Set) -> problems::Work,
-) -> Gathered {
-    let (mut works, mut parts) = (Vec::new(), Vec::new());
-    for ((index, item), text) in list.tasks().zip(texts) {
+/// Reads and judges the work of the student whose number is in use, and builds the link. The
+/// exercises' labs and the history checkers must be loaded.
+pub(crate) fn gather(list: &List, store: &Store) -> Gathered {
+    let (mut works, mut parts, mut offers) = (Vec::new(), Vec::new(), Vec::new());
+    for (index, item) in list.tasks() {
         let (work, part) = match &item.target {
-            Target::Problems(set) => assess_answers(set, student, &answers(set)),
-            target => assess(target, student, text),
+            Target::Problems(set) => stored_answers(store, set),
+            Target::Challenge(challenge) => {
+                offers.extend(drafts::has_offer(store, *challenge).then_some(challenge));
+                stored_code(store, *challenge)
+            }
+            exercise => stored_attempt(store, exercise).unzip(),
         };
-        works.push((index, work));
+        works.push((index, work.unwrap_or(Work::NotStarted)));
         parts.extend(part);
     }
     let link = (!parts.is_empty()).then(|| ListHandIn { name: list.name.clone(), parts }.link());
-    Gathered { works, link }
+    Gathered { works, link, offers, revision: store.revision() }
 }
 
-fn assess_answers(set: &Set, student: &str, work: &problems::Work) -> (Work, Option<Scenario>) {
-    match work.tries() {
-        0 => (Work::NotStarted, None),
-        tries => {
-            let (right, count) = (work.next().0, set.count());
-            (Work::Problems { right, count, tries }, Some(set.hand_in(student, work)))
+fn stored_answers(store: &Store, set: &Set) -> (Option<Work>, Option<Scenario>) {
+    let work = answers::read(store, set, store.student());
+    let begun = (work.tries() > 0).then(|| set.hand_in(store.student(), &work));
+    begun.map(|part| (of_answers(set, &work), part)).unzip()
+}
+
+/// Takes the code that has last passed the test, or else the draft.
+fn stored_code(store: &Store, challenge: Challenge) -> (Option<Work>, Option<Scenario>) {
+    let read = |kind| store.read(&drafts::slot(store, kind, challenge));
+    let (tick, draft) = (read(Kind::Tick), read(Kind::Code).unwrap_or_default());
+    let text = tick.filter(|code| !code.is_empty()).unwrap_or(draft);
+    let program = Program::new(text);
+    match program.check() {
+        _ if text.trim().is_empty() || text == challenge.starter() => (None, None),
+        Ok(()) => {
+            let reason = read(Kind::Explanation).unwrap_or_default().to_owned();
+            let own = HandIn { student: store.student().to_owned(), reason, ..HandIn::default() };
+            let (lines, has_passed) = (text.lines().count(), tick.is_some());
+            let work = Work::Code { lines, has_passed, is_edited: text != draft };
+            (Some(work), Some(code_hand_in(challenge, program, own)))
+        }
+        Err(_) => (Some(Work::LongCode), None),
+    }
+}
+
+fn stored_attempt(store: &Store, exercise: &Target) -> Option<(Work, Scenario)> {
+    let handout = Assignment::new(&exercise.untranslated_exercise()?).ok()?;
+    let variant = handout.for_student(store.student());
+    let part = stored::best(store, &variant, store.student())?;
+    Some((of_attempt(&variant, &part), part))
+}
+
+fn of_answers(set: &Set, work: &problems::Work) -> Work {
+    let right = work.0.iter().filter(|place| place.is_right).count();
+    Work::Problems { right, count: set.count(), tries: work.tries() }
+}
+
+fn of_attempt(variant: &Assignment, part: &Scenario) -> Work {
+    let is_reached = stored::reaches_goal(variant, &Attempt::claimed(part));
+    let is_explained = part.hand_in.as_ref().is_some_and(|own| !own.reason.trim().is_empty());
+    Work::Moves { is_reached, is_explained }
+}
+
+/// Judges the work that a hand-in holds. The labs of its exercises and problems must be loaded.
+pub(crate) fn of_hand_in(hand_in: &ListHandIn, link: &str) -> Gathered {
+    let work = |part: &Scenario| match (answers::in_hand_in(part), part.config.program()) {
+        (Some((set, work)), _) => of_answers(&set, &work),
+        (_, Some(program)) => Work::Code {
+            lines: program.source.lines().count(),
+            has_passed: false,
+            is_edited: false,
+        },
+        _ => Assignment::new(part).map_or(Work::NotStarted, |variant| of_attempt(&variant, part)),
+    };
+    let works = hand_in.parts.iter().map(work).enumerate().collect();
+    Gathered { works, link: Some(Ok(link.to_owned())), offers: Vec::new(), revision: 0 }
+}
+
+/// Adds the work of a hand-in to that of its student, whose number must be in use.
+pub(crate) fn merge(store: &mut Store, hand_in: &ListHandIn) {
+    for part in &hand_in.parts {
+        let code = Challenge::of(&part.config).zip(part.config.program());
+        match (answers::in_hand_in(part), code, &part.hand_in) {
+            (Some((set, work)), ..) => answers::add(store, &set, hand_in.student(), &work),
+            (_, Some((challenge, program)), Some(own)) => {
+                drafts::merge(store, challenge, &program.source, &own.reason);
+            }
+            _ => stored::merge(store, part),
         }
     }
 }
 
-fn assess(target: &Target, student: &str, text: &str) -> (Work, Option<Scenario>) {
-    let own = HandIn { student: student.to_owned(), ..HandIn::default() };
-    if let Target::Challenge(challenge) = target {
-        let program = Program::new(text);
-        return match program.check() {
-            _ if text.trim().is_empty() || text == challenge.starter() => (Work::NotStarted, None),
-            Ok(()) => {
-                let lines = text.lines().count();
-                (Work::Code { lines }, Some(code_hand_in(*challenge, program, own)))
-            }
-            Err(_) => (Work::LongCode, None),
-        };
-    }
-    let stored = variant(target, student).and_then(|it| Some((kept::last_attempt(text, &it)?, it)));
-    let Some(((attempt, stored), variant)) = stored else { return (Work::NotStarted, None) };
-    let is_reached = variant.check(&attempt).is_ok()
-        && variant.judge(&attempt).is_ok_and(|verdict| verdict.is_reached());
-    let is_explained = !stored.reason.trim().is_empty();
-    let part = variant.hand_in(&attempt.moves, HandIn { student: own.student, ..stored });
-    (Work::Moves { is_reached, is_explained }, Some(part))
-}
-
-impl Gathering {
-    pub(super) const fn ready(&self) -> Option<&Gathered> {
-        if let Self::Ready(gathered) = self { Some(gathered) } else { None }
-    }
-
-    /// Returns the work on the item with this index, once it is known.
+impl Gathered {
+    /// Returns the work on the item with this index, if that is a task.
     pub(super) fn work(&self, index: usize) -> Option<Work> {
-        self.ready()?.works.iter().find(|(other, _)| *other == index).map(|(_, work)| *work)
-    }
-
-    /// Returns the link that hands the work in, if there is one.
-    pub(super) fn link(&self) -> Option<&str> {
-        self.ready()?.link.as_ref()?.as_deref().ok()
+        self.works.iter().find(|(other, _)| *other == index).map(|(_, work)| *work)
     }
 }

@@ -9,9 +9,10 @@
 //! - `pool`: the questions and the kinds of problems by topic, and the drawing of a round;
 //! - `question`: the texts of one question;
 //! - `round`: a round's items and results;
-//! - `stored`: a topic's round as the text that outlasts a reload;
+//! - `stored`: a round as the text that outlasts a reload;
 //! - `update`: action handling;
 //! - `view`: the list of topics, an item, and the score;
+//! - `visit`: the way back from a run that an answer has led to;
 //! - `words`: the texts.
 
 mod pool;
@@ -24,20 +25,22 @@ mod stored;
 mod tests;
 pub(crate) mod update;
 pub(crate) mod view;
+pub(crate) mod visit;
 mod words;
 
 use lockstep_core::lab::Lab;
 use lockstep_core::problems::{Address, Answer, Kind, Set};
+use lockstep_core::scenario::Problem;
 use lockstep_core::scenario::gallery::ShortLink;
-use lockstep_core::scenario::{Problem, Wording};
 
 use crate::screens::catalogue::practised::Practised;
+use crate::screens::chapters::Chapter;
 use crate::screens::practice::pool::Pool;
 use crate::screens::practice::round::{Item, Outcome, Round};
 use crate::screens::problem::{self, Posed};
 use crate::screens::screen::Screen;
 use crate::screens::story::{self, Telling};
-use crate::shared::run::{Origin, Run};
+use crate::shared::run::Run;
 
 const ROUND_LENGTH: usize = 10;
 /// The id of the heading that gets the focus when a view appears.
@@ -54,21 +57,15 @@ pub struct Practice {
     pub(crate) stage: Option<Stage>,
     /// The current problem, once its lab has loaded.
     pub(crate) posed: Option<Posed>,
-    /// The run that the student has left the round to watch.
-    pub(crate) watched: Option<Watched>,
-    /// The address that practice has last been opened at, with the student's number then.
+    /// Whether the form that hands unfinished homework in has the place of its problem.
+    hands_in: bool,
+    /// The store's revision when the homework was last compared with it.
+    revision: u64,
+    /// The address that practice has last been opened at, with the number of the student whose
+    /// answers it shows there.
     opened: Option<(Screen, String)>,
     /// The kinds that a lecturer has ticked for a set.
     ticked: Vec<Kind>,
-}
-
-/// The state of a visit from a round to a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Watched {
-    /// The run is about to open.
-    Leaving,
-    /// The run with this origin and title is open.
-    Run(Origin, Wording),
 }
 
 /// A story's run, at a question or at its answer.
@@ -111,8 +108,8 @@ pub enum Action {
     Watch(usize),
     /// Ends the round and shows the topics.
     Quit,
-    /// Resumes the round that this tab has stored as this text, if any.
-    Recalled(String),
+    /// Opens or closes the form that hands unfinished homework in.
+    HandIn(bool),
     /// Ticks a kind for a lecturer's set, or takes that back.
     Tick(Kind),
 }
@@ -122,12 +119,6 @@ pub enum Action {
 pub enum Request {
     /// Draw a seed.
     Draw(Selection),
-    /// Store this record of the reader's progress.
-    Remember(String),
-    /// Store the round as this text, which is empty without a round.
-    Store(String),
-    /// Read that text.
-    Recall,
     /// Put the focus on the element with this id.
     Focus(&'static str),
     /// Tell a story at this step, and play the way that leads to it.
@@ -143,7 +134,16 @@ pub enum Request {
 impl Practice {
     pub(crate) fn new(practised: &[Practised]) -> Self {
         let (pool, ticked) = (Pool::new(practised), Vec::new());
-        Self { pool, round: None, stage: None, posed: None, watched: None, opened: None, ticked }
+        Self {
+            pool,
+            round: None,
+            stage: None,
+            posed: None,
+            hands_in: false,
+            revision: 0,
+            opened: None,
+            ticked,
+        }
     }
 
     /// Returns the step of the current question or of its answer, and the options of its picture,
@@ -177,6 +177,16 @@ impl Practice {
     /// Tells whether the current item has been answered.
     pub(crate) fn is_answered(&self) -> bool {
         self.round.as_ref().is_some_and(|round| round.result().is_some())
+    }
+
+    /// Tells whether a question or a problem is shown.
+    pub(crate) fn asks(&self) -> bool {
+        !self.hands_in && self.round.as_ref().is_some_and(|round| round.item().is_some())
+    }
+
+    /// Returns the chapter that ends with the round's problems, if any.
+    pub(crate) fn chapter(&self) -> Option<Chapter> {
+        Chapter::of_problems(&self.screen().fragment())
     }
 
     /// Returns the screen that shows the round.

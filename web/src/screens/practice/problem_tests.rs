@@ -13,10 +13,10 @@ use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::driver::{assert_says, count};
 use crate::app::update::tests::{act, page, settle};
-use crate::app::view::rendered::Rendered;
-use crate::screens::list::{self, Stored};
+use crate::app::view::rendered::{Rendered, offered_actions};
 use crate::screens::problem::Action::{Card, Check, Pick};
 use crate::screens::problem::Posed;
+use crate::screens::student;
 use crate::shared::words::Language;
 
 fn visit(model: &mut Model, fragment: &str) {
@@ -214,7 +214,10 @@ fn homework_deals_a_wrong_place_afresh_and_is_handed_in_with_its_tries() {
     let mut model = opened(&list.link());
     visit(&mut model, &set.to_string());
     assert_eq!((count(&model, ".practice form"), count(&model, ".problem")), (1, 0));
-    act(&mut model, [Any::List(list::Action::Recalled(Stored::Student, "2021007".into()))]);
+    act(
+        &mut model,
+        [student::Action::Type("2021007".into()), student::Action::Use].map(Any::Student),
+    );
     for (tries, is_right) in [(0, false), (1, true)] {
         assert_eq!(posed(&model).address, set.problem("2021007", 0, tries));
         solve(&mut model, is_right);
@@ -222,12 +225,13 @@ fn homework_deals_a_wrong_place_afresh_and_is_handed_in_with_its_tries() {
     }
     solve(&mut model, true);
     send(&mut model, Action::Next);
-    assert_says(&model, ".practice-total", "Tries: 3.");
+    assert_says(&model, ".practice-score", "Tries: 3.");
 
     visit(&mut model, &list.link());
-    act(&mut model, [Any::List(list::Action::RecalledWork(vec![String::new()]))]);
     assert_says(&model, ".list-hand-in", "Right: 2 of 2. Tries: 3.");
-    let effects = act(&mut model, [Any::List(list::Action::CopyHandIn)]);
+    let is_copy = |it: &Any| matches!(it, Any::Student(student::Action::Copy(_)));
+    let copy = offered_actions(&model, || "").into_iter().find(is_copy);
+    let effects = act(&mut model, copy);
     let [Effect::Copy(link), ..] = &effects[..] else { panic!("{effects:?}") };
     let parts: Vec<Scenario> = ListHandIn::read(link).unwrap().unwrap().parts;
     assert_eq!(Judgement::of_problems(&set, &parts[0].encode()).is_reached(), Some(true));

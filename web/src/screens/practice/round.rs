@@ -1,6 +1,6 @@
 //! A round: its items, where they come from, and their results so far.
 
-use lockstep_core::problems::{Address, Answer, Kind, Request, Set, Work};
+use lockstep_core::problems::{Address, Answer, Answered, Kind, Request, Set, Work};
 use lockstep_core::scenario::gallery::ShortLink;
 use lockstep_core::sim::random::Luck;
 
@@ -30,6 +30,8 @@ pub(super) enum Source {
     Asked(Request),
     /// A lecturer's set, for the student with this number.
     Homework(Set, String),
+    /// The same in an opened hand-in. It shows only its score.
+    HandedIn(Set, String),
 }
 
 #[derive(Debug)]
@@ -107,6 +109,27 @@ impl Round {
             results: solved.iter().map(|it| Outcome::Problem(it.answer, true)).collect(),
             position: solved.len(),
             source: Source::Homework(set, student),
+        }
+    }
+
+    /// Returns the score of the answers in a hand-in.
+    pub(super) fn handed_in(set: Set, student: String, work: &Work) -> Self {
+        let problem = |(place, it): (usize, &Answered)| {
+            Item::Problem(set.problem(&student, place, it.tries.saturating_sub(1)))
+        };
+        Self {
+            items: work.0.iter().enumerate().map(problem).collect(),
+            results: work.0.iter().map(|it| Outcome::Problem(it.answer, it.is_right)).collect(),
+            position: work.0.len(),
+            source: Source::HandedIn(set, student),
+        }
+    }
+
+    /// Counts its questions, with those that a hand-in has not reached.
+    pub(super) const fn count(&self) -> usize {
+        match &self.source {
+            Source::HandedIn(set, _) => set.count(),
+            _ => self.items.len(),
         }
     }
 

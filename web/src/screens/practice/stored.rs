@@ -1,7 +1,8 @@
-//! A topic's round as a text, which the tab keeps through a reload.
+//! A round as a text, which the tab keeps through a reload.
 //!
-//! The first line has the position and the topic's English name. Each further line has an item's
-//! address and, once it is answered, its result. Tabs separate the fields.
+//! The first line has the position, and the topic's English name or the address that has asked for
+//! the problems. Each further line has an item's address and, once it is answered, its result. Tabs
+//! separate the fields.
 
 use lockstep_core::problems::{Answer, Request};
 use lockstep_core::scenario::Wording;
@@ -14,10 +15,14 @@ use crate::screens::story::Verdict;
 const OF_RUN: &str = "run";
 
 impl Round {
-    /// Returns the text of the round, if it is a topic's.
-    pub(super) fn text(&self, topics: &[Topic]) -> Option<String> {
-        let Source::Topic(topic) = self.source else { return None };
-        let mut text = format!("{}\t{}", self.position, topics[topic].name.english());
+    /// Returns the text of the round, unless it is homework, which follows from its answers.
+    pub(super) fn text(&self, topics: &[Topic], address: &str) -> Option<String> {
+        let name = match self.source {
+            Source::Topic(topic) => &topics[topic].name.english(),
+            Source::Asked(_) => address,
+            Source::Homework(..) | Source::HandedIn(..) => return None,
+        };
+        let mut text = format!("{}\t{name}", self.position);
         for (index, item) in self.items.iter().enumerate() {
             text += &match item {
                 Item::Question(question) => format!("\n{}", question.link),
@@ -45,18 +50,17 @@ impl Round {
         let topics = &pool.topics;
         let mut lines = text.split('\n');
         let (position, name) = lines.next()?.split_once('\t')?;
-        let topic = topics.iter().position(|topic| topic.name.english() == name)?;
-        let mut round = Self {
-            position: position.parse().ok()?,
-            ..Self::new(Source::Topic(topic), Vec::new())
-        };
+        let topic = topics.iter().position(|topic| topic.name.english() == name);
+        let asked = || Some(Source::Asked(Request::read(name)?.ok()?));
+        let source = topic.map(Source::Topic).or_else(asked)?;
+        let mut round = Self { position: position.parse().ok()?, ..Self::new(source, Vec::new()) };
         for line in lines {
             let fields: Vec<&str> = line.split('\t').collect();
             let item = match Request::read(fields[0]) {
                 Some(request) => Item::Problem(request.ok()?.first(0)),
                 None => {
                     let link =
-                        topics[topic].questions.iter().find(|it| it.to_string() == fields[0]);
+                        topics[topic?].questions.iter().find(|it| it.to_string() == fields[0]);
                     Item::Question(pool.question(*link?)?)
                 }
             };

@@ -7,11 +7,11 @@ use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::sim::run::Goal;
 
 use crate::app::action::{Action as PageAction, Open, Page, Window};
-use crate::app::effect::{Effect, Slot};
+use crate::app::effect::Effect;
 use crate::app::model::Model;
 use crate::app::update::driver::{assert_says, count};
 use crate::app::update::tests::{act, page, settle};
-use crate::screens::catalogue::progress::Progress;
+use crate::screens::catalogue::progress::{self, Progress};
 use crate::screens::catalogue::{self, PRACTISED};
 use crate::screens::practice::pool::Pool;
 use crate::screens::practice::question::{Question, steps};
@@ -23,6 +23,7 @@ use crate::shared::geometry::Form;
 use crate::shared::run::Origin;
 use crate::shared::words::Language;
 use crate::shared::words::stories::shows_bug;
+use crate::store::{Kind, Store};
 
 /// The most words of a question with its setting.
 const MAX_WORDS: usize = 50;
@@ -234,17 +235,17 @@ fn raft_is_divided_and_every_topic_fills_a_round_from_different_stories() {
 
 #[test]
 fn a_round_prefers_questions_not_yet_answered_right_and_follows_its_seed() {
-    let (pool, mut progress) = (all_questions(), Progress::default());
+    let (pool, progress, mut store) = (all_questions(), Progress::default(), Store::default());
     assert_ne!(
         pool::draw(&pool, ROUND_LENGTH, &progress, 1),
         pool::draw(&pool, ROUND_LENGTH, &progress, 2)
     );
     let (open, known) = pool.split_at(4);
     for link in known {
-        progress.answer(*link, true);
+        progress::answer(&mut store, *link, true);
     }
-    progress.answer(open[0], false);
-    let drawn = pool::draw(&pool, ROUND_LENGTH, &progress, 1);
+    progress::answer(&mut store, open[0], false);
+    let drawn = pool::draw(&pool, ROUND_LENGTH, &Progress::of(&store), 1);
     assert!(drawn.len() == ROUND_LENGTH && open.iter().all(|link| drawn.contains(link)));
 }
 
@@ -258,25 +259,20 @@ fn questions_of_one_story_are_asked_in_the_order_of_the_story() {
 
 #[test]
 fn mistakes_are_repeated_after_the_round_and_on_a_later_day() {
-    let (mut model, mut stored) = (practising(), Vec::new());
+    let mut model = practising();
     start_questions(&mut model);
     let asked = links(&model);
     for index in 0..ROUND_LENGTH {
         send(&mut model, Action::Next);
         assert_eq!(round(&model).position, index, "a question cannot be skipped");
-        stored.extend(answer(&mut model, index >= 3));
+        answer(&mut model, index >= 3);
         send(&mut model, Action::Next);
     }
     assert_eq!(round(&model).mistakes().questions, asked[..3]);
     start(&mut model, Selection::RoundMistakes);
     assert_eq!(names(&links(&model)), names(&asked[..3]));
 
-    let mut later = practising();
-    for effect in stored {
-        if let Effect::RememberProgress(record) = effect {
-            later.find.progress.add(&record);
-        }
-    }
+    let mut later = reloaded(&model);
     assert_eq!(
         practice(&later).pool.topics[topic("Queue")].answered(&later.find.progress, true).len(),
         7
@@ -326,16 +322,15 @@ fn the_picture_follows_the_window() {
     assert_eq!(stage(&model).run.scene.layout.form, Form::Narrow);
 }
 
-/// Opens practice in a new page, with the round that `effects` stored last.
-pub(super) fn reloaded(effects: &[Effect]) -> Model {
-    let stored = effects.iter().rev().find_map(|effect| match effect {
-        Effect::Store(Slot::Round, text) => Some(text.clone()),
-        _ => None,
-    });
+/// Opens practice in a new page, with the round and the progress that `before` has stored.
+fn reloaded(before: &Model) -> Model {
     let mut model = page();
-    let effects = act(&mut model, [PageAction::Find(catalogue::Action::Show(Screen::Practice))]);
-    assert!(effects.contains(&Effect::Recall(Slot::Round)));
-    send(&mut model, Action::Recalled(stored.expect("the round was stored")));
+    for kind in [Kind::Round, Kind::Progress] {
+        for version in before.store.all(kind) {
+            model.store.put(&kind.slot(&version.subject()), version.body);
+        }
+    }
+    act(&mut model, [PageAction::Find(catalogue::Action::Show(Screen::Practice))]);
     model
 }
 
@@ -358,8 +353,9 @@ fn a_stored_round_that_does_not_fit_is_dropped() {
 
 #[test]
 fn a_picture_that_would_give_the_answer_away_appears_only_after_the_answer() {
-    let mut model = practising();
-    send(&mut model, Action::Recalled("0\tEverything\nstory=cache-bus&step=2".to_owned()));
+    let mut model = page();
+    model.store.put(&Kind::Round.slot(""), "0\tEverything\nstory=cache-bus&step=2");
+    let mut model = reloaded(&model);
     assert_says(&model, ".practice-setting", "Under MESI on a bus");
     assert_eq!(count(&model, ".practice .stage"), 0);
     answer(&mut model, false);
@@ -394,7 +390,7 @@ mod long {
     fn a_round_outlasts_a_reload_at_every_question_answer_and_its_score() {
         let mut model = practising();
         let everything = practice(&model).pool.topics.len() - 1;
-        let mut effects = send(&mut model, Action::Drawn(Selection::Topic(everything), 7));
+        send(&mut model, Action::Drawn(Selection::Topic(everything), 7));
         let seen = |model: &Model| {
             let Round { source, results, position, .. } = round(model);
             let moment = practice(model).stage.as_ref().map(|stage| stage.run.scene.moment);
@@ -408,12 +404,13 @@ mod long {
             )
         };
         for index in 0..ROUND_LENGTH {
-            assert_eq!(seen(&reloaded(&effects)), seen(&model));
-            effects = answer(&mut model, index % 2 == 0);
-            assert_eq!(seen(&reloaded(&effects)), seen(&model));
-            effects = send(&mut model, Action::Next);
+            assert_eq!(seen(&reloaded(&model)), seen(&model));
+            answer(&mut model, index % 2 == 0);
+            assert_eq!(seen(&reloaded(&model)), seen(&model));
+            send(&mut model, Action::Next);
         }
-        assert_eq!(seen(&reloaded(&effects)), seen(&model));
-        assert!(practice(&reloaded(&send(&mut model, Action::Quit))).round.is_none());
+        assert_eq!(seen(&reloaded(&model)), seen(&model));
+        send(&mut model, Action::Quit);
+        assert!(practice(&reloaded(&model)).round.is_none());
     }
 }

@@ -1,40 +1,38 @@
 //! Action handling for practice.
 
 use lockstep_core::problems::{self, Set};
-use lockstep_core::scenario::Problem;
+use lockstep_core::scenario::{Problem, Scenario};
 
 use crate::player::playback::update as playback;
-use crate::screens::catalogue::progress::Progress;
+use crate::screens::catalogue::progress::{self, Progress};
 use crate::screens::practice::round::{Item, Outcome, Round, Source};
-use crate::screens::practice::{
-    Action, HEADING, NEXT, Practice, Request, Selection, Stage, Watched,
-};
+use crate::screens::practice::{Action, HEADING, NEXT, Practice, Request, Selection, Stage, visit};
 use crate::screens::problem;
 use crate::screens::screen::Screen;
 use crate::screens::story::{self, Verdict};
+use crate::screens::student::answers;
 use crate::shared::run::Surroundings;
 use crate::shared::words::Language;
+use crate::store::{Kind, Slot, Store};
 
 pub(crate) fn update(
     practice: &mut Practice,
-    progress: &mut Progress,
+    store: &mut Store,
+    progress: &Progress,
     language: Language,
     action: Action,
 ) -> Vec<Request> {
-    let before = stored(practice);
     let requests = match action {
         Action::Start(selection) => Some(vec![Request::Draw(selection)]),
         Action::Drawn(selection, seed) => begin(practice, progress, selection, seed),
-        Action::Answer(choice) => answer(practice, progress, choice),
-        Action::Problem(action) => solve(practice, progress, language, action),
-        Action::Next => next(practice, progress),
-        Action::Watch(index) => watch(practice, index, language),
-        Action::Quit if practice.screen() == Screen::Practice => Some(show(practice, None)),
-        Action::Quit => Some(vec![Request::GoTo(Screen::Practice.fragment())]),
-        Action::Recalled(text) => {
-            let is_awaited = practice.round.is_none() && practice.screen() == Screen::Practice;
-            let round = Round::read(&text, &practice.pool).filter(|_| is_awaited);
-            round.map(|round| show(practice, Some(round)))
+        Action::Answer(choice) => answer(practice, store, choice),
+        Action::Problem(action) => solve(practice, store, language, action),
+        Action::Next => next(practice, store),
+        Action::Watch(index) => watch(practice, store, index, language),
+        Action::Quit => Some(quit(practice, store)),
+        Action::HandIn(is_open) => {
+            practice.hands_in = is_open;
+            Some(vec![Request::Focus(HEADING)])
         }
         Action::Tick(kind) => {
             match practice.ticked.binary_search(&kind) {
@@ -44,34 +42,81 @@ pub(crate) fn update(
             None
         }
     };
-    let changed = Some(stored(practice)).filter(|text| *text != before);
-    requests.into_iter().flatten().chain(changed.map(Request::Store)).collect()
+    let (screen, round) = (practice.screen(), practice.round.as_ref());
+    if let Some(text) = round.and_then(|it| it.text(&practice.pool.topics, &screen.fragment())) {
+        store.put(&slot(&screen), &text);
+    }
+    requests.unwrap_or_default()
 }
 
-/// Follows the page's address and the student's number. Only a topic's round is stored, so another
-/// address does not end it.
+/// Returns the slot of a screen's round. A topic's round outlasts one that an address asks for.
+fn slot(screen: &Screen) -> Slot {
+    Kind::Round.slot(if *screen == Screen::Practice { "" } else { "asked" })
+}
+
+/// Ends the round, and shows the topics.
+fn quit(practice: &mut Practice, store: &mut Store) -> Vec<Request> {
+    let screen = practice.screen();
+    [&screen, &Screen::Practice].into_iter().for_each(|screen| store.clear(&slot(screen)));
+    let topics = (screen != Screen::Practice).then(|| Request::GoTo(Screen::Practice.fragment()));
+    let focus = show(practice, None);
+    topics.map_or(focus, |request| vec![request])
+}
+
+/// Follows the page's address, the student's number, and the answers that other tabs store. A set
+/// that `hand_in` answers is shown with those answers. Their labs must be loaded.
 pub(crate) fn open(
     practice: &mut Practice,
-    progress: &Progress,
+    store: &Store,
     screen: &Screen,
-    student: &str,
+    hand_in: Option<&Scenario>,
 ) -> Vec<Request> {
     let set = Set::read(&screen.fragment());
+    let student =
+        hand_in.and_then(|it| it.hand_in.as_ref()).map_or(store.student(), |it| &it.student);
     let opened = Some((screen.clone(), if set.is_some() { student } else { "" }.to_owned()));
     if practice.opened == opened {
+        follow_answers(practice, store);
         return Vec::new();
     }
     practice.opened = opened;
     show(practice, None);
-    match (set, asked(practice)) {
-        (Some(Ok(_)), _) if student.is_empty() => Vec::new(),
-        (Some(Ok(set)), _) => {
-            let work = progress.work(&set, student);
-            show(practice, Some(Round::homework(set, student.to_owned(), &work)))
+    let stored = store.read(&slot(screen)).and_then(|text| Round::read(text, &practice.pool));
+    let round = match (set, asked(practice)) {
+        _ if let Some((set, work)) = hand_in.and_then(answers::in_hand_in) => {
+            Some(Round::handed_in(set, student.to_owned(), &work))
         }
-        (Some(Err(problem)), _) | (_, Some(Err(problem))) => vec![Request::Refuse(problem)],
-        (None, Some(Ok(_))) => vec![Request::Draw(Selection::Asked)],
-        (None, None) => vec![Request::Recall],
+        (Some(Ok(_)), _) if student.is_empty() => None,
+        (Some(Ok(set)), _) => Some(homework(store, set, student.to_owned())),
+        (Some(Err(problem)), _) | (_, Some(Err(problem))) => return vec![Request::Refuse(problem)],
+        (None, Some(Ok(request))) => match stored {
+            Some(round) if round.source == Source::Asked(request) => Some(round),
+            _ => return vec![Request::Draw(Selection::Asked)],
+        },
+        (None, None) => stored,
+    };
+    round.map(|round| show(practice, Some(round))).unwrap_or_default()
+}
+
+fn homework(store: &Store, set: Set, student: String) -> Round {
+    let work = answers::read(store, &set, &student);
+    Round::homework(set, student, &work)
+}
+
+/// Goes on to the problem that is next by the stored answers, unless a verdict is being read.
+fn follow_answers(practice: &mut Practice, store: &Store) {
+    let is_news = std::mem::replace(&mut practice.revision, store.revision()) != store.revision();
+    let Some(round) = practice.round.as_ref().filter(|it| is_news && it.result().is_none()) else {
+        return;
+    };
+    let Source::Homework(set, student) = &round.source else { return };
+    let stored = homework(store, set.clone(), student.clone());
+    let problem = |round: &Round| match round.item() {
+        Some(Item::Problem(address)) => Some(*address),
+        _ => None,
+    };
+    if problem(&stored) != problem(round) {
+        show(practice, Some(stored));
     }
 }
 
@@ -80,13 +125,10 @@ fn asked(practice: &Practice) -> Option<Result<problems::Request, Problem>> {
     problems::Request::read(&practice.screen().fragment())
 }
 
-fn stored(practice: &Practice) -> String {
-    practice.round.as_ref().and_then(|round| round.text(&practice.pool.topics)).unwrap_or_default()
-}
-
 /// Shows a round at its position, or the topics.
 fn show(practice: &mut Practice, round: Option<Round>) -> Vec<Request> {
     (practice.round, practice.stage, practice.posed) = (round, None, None);
+    practice.hands_in = false;
     vec![Request::Focus(HEADING)]
 }
 
@@ -111,7 +153,7 @@ fn begin(
         Selection::Again => match &last?.source {
             Source::Topic(topic) => of_topic(*topic),
             Source::Asked(request) => Round::asked(request.clone(), seed, false),
-            Source::Homework(..) => return None,
+            Source::Homework(..) | Source::HandedIn(..) => return None,
         },
         Selection::Set(count) => {
             let salt = u32::try_from(seed % 1_000_000).ok()?;
@@ -124,39 +166,39 @@ fn begin(
 
 fn answer(
     practice: &mut Practice,
-    progress: &mut Progress,
+    store: &mut Store,
     choice: story::Action,
 ) -> Option<Vec<Request>> {
     // The step that explains an answer may ask the story's next question.
     let round = practice.round.as_mut().filter(|round| round.result().is_none())?;
     let Item::Question(question) = round.item()? else { return None };
     let result = Outcome::Question(judge(&mut practice.stage, choice)?);
-    let record = progress.answer(question.link, result.is_right());
+    progress::answer(store, question.link, result.is_right());
     round.results.push(result);
-    Some(vec![Request::Remember(record), Request::Focus(NEXT)])
+    Some(vec![Request::Focus(NEXT)])
 }
 
 /// Passes an action to the current problem, and records its answer.
 fn solve(
     practice: &mut Practice,
-    progress: &mut Progress,
+    store: &mut Store,
     language: Language,
     action: problem::Action,
 ) -> Option<Vec<Request>> {
     let (round, posed) = (practice.round.as_mut()?, practice.posed.as_mut()?);
     let (given, is_right) = (posed.update(action, language)?, posed.is_right());
     round.results.push(Outcome::Problem(given, is_right));
-    let mut records = vec![progress.answer_problem(posed.address.kind, is_right)];
+    progress::answer_problem(store, posed.address.kind, is_right);
     if let Source::Homework(set, student) = &round.source {
-        let mut work = progress.work(set, student);
+        let mut work = answers::read(store, set, student);
         // Another tab may have gone on meanwhile.
         let (place, tries) = work.next();
         if set.problem(student, place, tries) == posed.address {
             work.add(given, is_right);
-            records.push(progress.keep_work(set, student, &work));
+            answers::add(store, set, student, &work);
         }
     }
-    Some(vec![Request::Remember(records.join(" ")), Request::Focus(NEXT)])
+    Some(vec![Request::Focus(NEXT)])
 }
 
 /// Gives an answer in the story, moves its run to the next step, and returns the verdict.
@@ -176,20 +218,26 @@ fn judge(stage: &mut Option<Stage>, choice: story::Action) -> Option<Verdict> {
     telling.verdict.take()
 }
 
-fn next(practice: &mut Practice, progress: &Progress) -> Option<Vec<Request>> {
+fn next(practice: &mut Practice, store: &mut Store) -> Option<Vec<Request>> {
     let round = practice.round.take_if(|round| round.result().is_some())?;
     let round = match round.source {
         // A wrong answer deals its place afresh.
-        Source::Homework(set, student) => {
-            let work = progress.work(&set, &student);
-            Round::homework(set, student, &work)
-        }
+        Source::Homework(set, student) => homework(store, set, student),
         _ => Round { position: round.position + 1, ..round },
     };
+    // The link to a chapter's problems comes before the end of its page.
+    if let Some(chapter) = practice.chapter().filter(|_| round.item().is_none()) {
+        store.put(&Kind::Chapter.slot(chapter.slug()), "");
+    }
     Some(show(practice, Some(round)))
 }
 
-fn watch(practice: &mut Practice, index: usize, language: Language) -> Option<Vec<Request>> {
+fn watch(
+    practice: &Practice,
+    store: &mut Store,
+    index: usize,
+    language: Language,
+) -> Option<Vec<Request>> {
     let round = practice.round.as_ref()?;
     let request = match (round.items.get(index)?, round.results.get(index)?) {
         (Item::Question(question), _) => Request::Watch(question.answered_at()),
@@ -199,7 +247,7 @@ fn watch(practice: &mut Practice, index: usize, language: Language) -> Option<Ve
         }
         (Item::Problem(_), Outcome::Question(_)) => return None,
     };
-    practice.watched = Some(Watched::Leaving);
+    visit::leave(store, &practice.screen());
     Some(vec![request])
 }
 

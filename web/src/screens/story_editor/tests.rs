@@ -379,7 +379,8 @@ fn a_received_story_hides_its_answers_until_they_are_asked_for() {
     does(&mut student, Action::ShowAnswers);
     assert!(!student.per_run.author.hides_answers() && student.run.scene.edge.time_us >= 2_000_000);
 
-    let draft = Kept { name: "Draft".to_owned(), date: String::new(), fragment: link };
+    let (key, date) = Default::default();
+    let draft = Kept { key, name: "Draft".to_owned(), date, fragment: link, is_unsaved: false };
     act(&mut lecturer, [PageAction::Saved(saved::Action::Open(draft))]);
     does(&mut lecturer, Action::Write(true));
     assert!(!lecturer.per_run.author.hides_answers(), "a saved draft is the author's own");

@@ -7,6 +7,7 @@ pub mod action;
 pub(crate) mod aftermath;
 pub(crate) mod attribution;
 pub mod beats;
+pub mod draft;
 pub mod embed;
 pub(crate) mod firing;
 pub mod focus;

@@ -1,23 +1,20 @@
 //! Saving and sharing runs: in the browser, as a link, or as a file.
 //!
 //! A run is stored as the fragment of its link, so it is as small and as durable as a link.
-//! `storage` stores it under its name. The list here is read again whenever it is shown, because
-//! another window may have changed it. A run in which the user has written is stored as a
-//! [`draft`], and any other is autosaved by [`trail`].
+//! `stored` keeps it under its name. A run in which the user has written is stored as a [`draft`],
+//! and any other is autosaved at each step of the [`trail`].
 //!
 //! `export` writes files for other programs, and `received` describes the changes that a link's
 //! sender made.
 
 pub mod draft;
-pub mod drafts;
 pub mod embedding;
 pub(crate) mod export;
 pub mod link;
 #[cfg(test)]
 mod link_tests;
 pub(crate) mod received;
-pub(crate) mod storage;
-pub mod store;
+pub(crate) mod stored;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod trail;
@@ -29,16 +26,8 @@ use lockstep_core::scenario::export::Format;
 
 use crate::shared::run::Origin;
 use crate::tools::saved::draft::Draft;
-use crate::tools::saved::drafts::Occasion;
 use crate::tools::saved::embedding::{Embedding, Switch};
 use crate::tools::saved::trail::Last;
-
-/// The prefix of a saved run's key in the storage.
-pub(crate) const RUN: &str = "run:";
-/// The prefix of an autosaved run's key.
-pub(crate) const LAST: &str = "last:";
-/// The prefix of a draft's key.
-pub(crate) const DRAFT: &str = "draft:";
 
 /// The maximum length of a run's name, in characters.
 pub const LONGEST_NAME: usize = 60;
@@ -52,11 +41,13 @@ pub struct Saved {
     pub last: Vec<Last>,
     /// The drafts, newest first.
     pub drafts: Vec<Draft>,
-    /// The key of the draft whose deletion awaits confirmation.
-    pub deleting: Option<String>,
+    /// The store's revision and the open run for which these three were listed.
+    source: Option<(u64, Option<String>)>,
+    /// The digest of the draft whose deletion awaits confirmation.
+    pub deleting: Option<u64>,
     /// The name under which the current run will be saved.
     pub name: String,
-    /// The name of the saved run that is being renamed or deleted, and that edit.
+    /// The key of the saved run that is being renamed or deleted, and that edit.
     pub editing: Option<(String, Edit)>,
     /// The web worker's progress in writing a file, in percent.
     pub writing: Option<u64>,
@@ -73,12 +64,15 @@ pub struct Saved {
 /// A run that is saved in the browser.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Kept {
+    /// Its key in the store. Runs from two tabs or from a backup may have one name.
+    pub key: String,
     pub name: String,
-    /// The local time of saving, such as `2026-11-25 14:30:12.345`. Earlier versions of the page
-    /// stored it only to the minute.
+    /// The local time of saving, such as `2026-11-25 14:30`.
     pub date: String,
     /// The fragment of the run's link.
     pub fragment: String,
+    /// Whether the browser has refused to store it.
+    pub is_unsaved: bool,
 }
 
 /// A pending change to a saved run.
@@ -97,16 +91,10 @@ pub enum Action {
     /// Opens the list of drafts.
     ShowDrafts,
     OpenDraft(Box<Draft>),
-    /// Asks whether to delete the draft with this key. `None` cancels that.
-    AskToDelete(Option<String>),
-    /// Deletes the draft with this key.
-    DeleteDraft(String),
-    /// Another tab has changed the saved runs or the drafts.
-    ChangedElsewhere,
-    /// Delivers the saved runs, the autosaved runs and the drafts from the storage.
-    Listed(Vec<Kept>, Vec<Last>, Vec<Draft>),
-    /// The browser's storage is full or blocked.
-    Refused,
+    /// Asks whether to delete the draft with this digest. `None` cancels that.
+    AskToDelete(Option<u64>),
+    /// Deletes the versions with these keys.
+    DeleteDraft(Vec<String>),
     /// Opens an autosaved run.
     Resume(Last),
     /// Sets the text of the name field.
@@ -146,12 +134,8 @@ pub enum Request {
     ShowDrafts,
     /// Open a draft for editing.
     OpenDraft(Box<Draft>),
-    /// Read the lists again, if they are shown.
-    Refresh,
     /// Show a notice.
     Say(Said),
-    /// Access the browser's storage.
-    Ask(Memory),
     /// Save the run under this name.
     Keep(String),
     /// Open the run with the fragment `link`.
@@ -173,33 +157,10 @@ pub enum Request {
     OpenAlone,
 }
 
-/// An operation on the browser's storage. All but `PutDraft` are answered with the lists.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Memory {
-    /// Only list the runs.
-    List,
-    /// Save a run, replacing any run with the same name.
-    Put {
-        name: String,
-        fragment: String,
-    },
-    /// Delete the run with this name.
-    Remove(String),
-    Rename {
-        from: String,
-        to: String,
-    },
-    PutDraft(Box<Draft>, Occasion),
-    /// Delete the draft with this key.
-    RemoveDraft(String),
-}
-
 /// A notice about saving or copying.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Said {
     Kept,
-    /// The browser's storage is full or blocked.
-    Refused,
     /// Another saved run already has the name.
     NameTaken,
     Copied,
@@ -210,7 +171,7 @@ impl Said {
     /// Tells whether the notice is shown as an error.
     #[must_use]
     pub const fn is_trouble(self) -> bool {
-        matches!(self, Self::Refused | Self::NotCopied)
+        matches!(self, Self::NotCopied)
     }
 }
 
@@ -225,10 +186,4 @@ impl Saved {
     pub fn has(&self, name: &str) -> bool {
         self.kept.iter().any(|kept| kept.name == name)
     }
-}
-
-/// Truncates a stored date to the minute, for display.
-#[must_use]
-pub fn to_the_minute(date: &str) -> &str {
-    date.get(..16).unwrap_or(date)
 }

@@ -9,7 +9,8 @@ use crate::app::model::{Dialog, Model, Notice, Preferences};
 use crate::app::update::update;
 use crate::shared::run::{Play, Surroundings};
 use crate::shared::worker::Errand;
-use crate::tools::saved::{Action as Keep, Edit, Kept, LONGEST_NAME, Memory, Said, clean_name};
+use crate::store::Kind;
+use crate::tools::saved::{Action as Keep, Edit, Kept, LONGEST_NAME, Said, clean_name};
 
 fn page_at(seconds: u64) -> Model {
     let mut model = Model::new(Preferences::default(), Surroundings::default());
@@ -25,24 +26,19 @@ fn act(model: &mut Model, keeps: impl IntoIterator<Item = Keep>) -> Vec<Effect> 
 }
 
 fn kept(name: &str, fragment: &str) -> Kept {
-    let date = "2026-11-25 14:30".to_owned();
-    Kept { name: name.to_owned(), date, fragment: fragment.to_owned() }
+    let (key, date) = Default::default();
+    Kept { key, name: name.to_owned(), date, fragment: fragment.to_owned(), is_unsaved: false }
 }
 
 #[test]
 fn a_run_is_kept_and_opened_as_the_same_moment() {
     let mut model = page_at(1);
     let (digest, moment) = (model.run.scene.digest, model.run.scene.moment);
-    assert_eq!(act(&mut model, [Keep::Show]), [Effect::Memory(Memory::List)]);
-    assert_eq!(act(&mut model, [Keep::Save]), [], "without a name nothing is kept");
-    let effects = act(&mut model, [Keep::Name(" mine ".to_owned()), Keep::Save]);
-    let Some(Effect::Memory(Memory::Put { name, fragment })) = effects.last() else {
-        panic!("{effects:?}")
-    };
-    assert_eq!((name.as_str(), &model.notice), ("mine", &Some(Notice::Saved(Said::Kept))));
-    let one = kept(name, fragment);
-    act(&mut model, [Keep::Listed(vec![one.clone()], Vec::new(), Vec::new())]);
-    assert!(model.saved.has("mine"));
+    act(&mut model, [Keep::Show, Keep::Save]);
+    assert_eq!(model.saved.kept, [], "without a name nothing is kept");
+    act(&mut model, [Keep::Name(" mine ".to_owned()), Keep::Save]);
+    let [one] = model.saved.kept.clone().try_into().unwrap();
+    assert_eq!((&*one.name, &model.notice), ("mine", &Some(Notice::Saved(Said::Kept))));
     let mut other = page_at(0);
     act(&mut other, [Keep::Show, Keep::Open(one)]);
     while other.is_moving() {
@@ -64,27 +60,22 @@ fn a_kept_run_that_cannot_be_opened_stays_in_the_list() {
 #[test]
 fn renaming_takes_no_other_runs_name_and_deleting_asks_first() {
     let mut model = page_at(0);
-    act(&mut model, [Keep::Listed(vec![kept("a", "x"), kept("b", "y")], Vec::new(), Vec::new())]);
-    let rename = |to: &str| Keep::Edit(Some(("a".to_owned(), Edit::Rename(to.to_owned()))));
-    assert_eq!(act(&mut model, [rename("b"), Keep::Confirm]), [Effect::ExpireNotice]);
-    assert_eq!(model.notice, Some(Notice::Saved(Said::NameTaken)));
-    let (from, to) = ("a".to_owned(), "c".to_owned());
-    let renamed = Effect::Memory(Memory::Rename { from, to });
-    assert_eq!(act(&mut model, [rename(" c "), Keep::Confirm]), [renamed]);
-    assert_eq!(act(&mut model, [rename("a"), Keep::Confirm]), [], "it has that name");
-    let delete = Keep::Edit(Some(("b".to_owned(), Edit::Delete)));
-    assert_eq!(act(&mut model, [delete.clone()]), []);
-    assert_eq!(act(&mut model, [Keep::Edit(None), Keep::Confirm]), [], "it was taken back");
-    let gone = Effect::Memory(Memory::Remove("b".to_owned()));
-    assert_eq!(act(&mut model, [delete, Keep::Confirm]), [gone]);
-}
-
-#[test]
-fn a_full_memory_is_told() {
-    let mut model = page_at(0);
-    act(&mut model, [Keep::Name("x".to_owned()), Keep::Save, Keep::Refused]);
-    assert_eq!(model.notice, Some(Notice::Saved(Said::Refused)));
-    assert!(model.notice.as_ref().is_some_and(Notice::is_trouble));
+    ["b", "a"].into_iter().for_each(|name| model.store.put(&Kind::Run.slot(name), name));
+    act(&mut model, [Keep::Show]);
+    let mut edit = |nth: usize, edit, last| {
+        let begin = Keep::Edit(Some((model.saved.kept[nth].key.clone(), edit)));
+        act(&mut model, [begin].into_iter().chain(last));
+        let runs = model.saved.kept.iter().map(|it| format!("{}={}", it.name, it.fragment));
+        (Vec::from_iter(runs).join(" "), model.notice.take())
+    };
+    let (rename, confirm) = (|to: &str| Edit::Rename(to.to_owned()), || vec![Keep::Confirm]);
+    let taken = Some(Notice::Saved(Said::NameTaken));
+    assert_eq!(edit(0, rename("b"), confirm()), ("a=a b=b".to_owned(), taken));
+    assert_eq!(edit(0, rename("a"), confirm()), ("a=a b=b".to_owned(), None), "it has that name");
+    assert_eq!(edit(0, rename(" c "), confirm()).0, "c=a b=b");
+    let taken_back = vec![Keep::Edit(None), Keep::Confirm];
+    assert_eq!(edit(1, Edit::Delete, taken_back).0, "c=a b=b");
+    assert_eq!(edit(1, Edit::Delete, confirm()).0, "c=a");
 }
 
 #[test]

@@ -12,8 +12,9 @@ use lockstep_core::lab::Lab;
 use lockstep_core::scenario::{Branch, Scenario};
 
 use crate::shared::run::Origin;
+use crate::shared::run::draft::DraftKind;
 use crate::shared::run::stories;
-use crate::tools::saved::draft::{Kind, without_shows};
+use crate::tools::saved::draft::without_shows;
 
 /// The number of last runs that the browser keeps.
 pub const MAX_LAST: usize = 12;
@@ -45,7 +46,7 @@ impl Place {
             origin,
             link: scenario.encode(),
             is_mere_story,
-            is_draft: Kind::of(scenario, origin).is_some(),
+            is_draft: DraftKind::of(scenario, origin).is_some(),
         }
     }
 
@@ -164,7 +165,7 @@ pub fn with_edited_story(state: &str) -> Option<String> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Last {
     pub place: Place,
-    /// The local time at which it was left: `2026-11-25 14:30:12.345`.
+    /// The local time at which it was left: `2026-11-25 14:30`.
     pub date: String,
     pub lab: Lab,
     /// The cursor's time, in microseconds.
@@ -242,8 +243,6 @@ pub struct Opened {
 pub enum Action {
     /// The pause between two writes is over.
     Wake,
-    /// The storage is full or missing, so the last runs are not kept.
-    Refused,
 }
 
 /// One write to the browser's history and its last runs.
@@ -315,13 +314,13 @@ mod tests {
     }
 
     #[test]
-    fn opening_a_released_run_changes_neither_its_story_nor_its_drafts_key() {
+    fn opening_a_released_run_changes_neither_its_story_nor_its_drafts_digest() {
         for story in Story::ALL {
             let current = story.in_english();
             let released = without_shows(&current);
             let opened = Scenario { captions: released.notes_with_pictures(), ..released.clone() };
             assert!(is_only_told(&opened, &current), "{story:?}");
-            let key = |run: &Scenario| Draft::of_run(run, Origin::Own).map(|draft| draft.key);
+            let key = |run: &Scenario| Draft::of_run(run, Origin::Own).map(|draft| draft.contents);
             assert_eq!(key(&opened), key(&released), "{story:?}");
         }
     }

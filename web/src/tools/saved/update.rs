@@ -1,14 +1,15 @@
 //! Applies the actions of the save and share dialogs.
 
 use crate::shared::run::{Origin, Run};
+use crate::store::{Kind, Store};
 use crate::tools::saved::trail::{Last, Place};
-use crate::tools::saved::{Action, Edit, Memory, Request, Said, Saved, clean_name};
+use crate::tools::saved::{Action, Edit, Request, Said, Saved, clean_name};
 
-/// Applies an action. `here` is the current run's autosave, which is left out of the recent runs.
+/// Applies an action.
 pub(crate) fn update(
     saved: &mut Saved,
     run: &mut Run,
-    here: Option<&Place>,
+    store: &mut Store,
     action: Action,
 ) -> Vec<Request> {
     match action {
@@ -17,17 +18,14 @@ pub(crate) fn update(
             run.player.pause();
             let show =
                 if matches!(action, Action::Show) { Request::Show } else { Request::ShowDrafts };
-            return vec![show, Request::Ask(Memory::List)];
+            return vec![show];
         }
         Action::OpenDraft(draft) => return vec![Request::OpenDraft(draft)],
         Action::AskToDelete(key) => saved.deleting = key,
-        Action::DeleteDraft(key) => return vec![Request::Ask(Memory::RemoveDraft(key))],
-        Action::ChangedElsewhere => return vec![Request::Refresh],
-        Action::Listed(kept, mut last, drafts) => {
-            last.retain(|last| Some(&last.place) != here);
-            (saved.kept, saved.last, saved.drafts) = (kept, last, drafts);
+        Action::DeleteDraft(keys) => {
+            saved.deleting = None;
+            store.remove(keys);
         }
-        Action::Refused => return vec![Request::Say(Said::Refused)],
         Action::Resume(Last { place: Place { link, origin, .. }, .. }) => {
             return vec![Request::Open { link, origin, name: None }];
         }
@@ -41,7 +39,7 @@ pub(crate) fn update(
             return if name.is_empty() { Vec::new() } else { vec![Request::Keep(name)] };
         }
         Action::Edit(editing) => saved.editing = editing,
-        Action::Confirm => return confirm(saved).into_iter().collect(),
+        Action::Confirm => return confirm(saved, store).into_iter().collect(),
         Action::Write(_) if run.session.is_travelling() || saved.writing.is_some() => {}
         Action::Write(format) => {
             run.player.pause();
@@ -67,20 +65,20 @@ pub(crate) fn update(
     Vec::new()
 }
 
-fn confirm(saved: &mut Saved) -> Option<Request> {
-    let (from, edit) = saved.editing.take()?;
-    match edit {
-        Edit::Delete => Some(Request::Ask(Memory::Remove(from))),
-        Edit::Rename(typed) => {
-            let to = clean_name(&typed);
-            if to.is_empty() || to == from {
-                return None;
-            }
-            if saved.has(&to) {
-                saved.editing = Some((from, Edit::Rename(typed)));
-                return Some(Request::Say(Said::NameTaken));
-            }
-            Some(Request::Ask(Memory::Rename { from, to }))
-        }
+fn confirm(saved: &mut Saved, store: &mut Store) -> Option<Request> {
+    let (key, edit) = saved.editing.take()?;
+    let Edit::Rename(typed) = edit else {
+        store.remove(vec![key]);
+        return None;
+    };
+    let (kept, name) = (saved.kept.iter().find(|kept| kept.key == key)?, clean_name(&typed));
+    if name.is_empty() || name == kept.name {
+        return None;
     }
+    if saved.has(&name) {
+        saved.editing = Some((key, Edit::Rename(typed)));
+        return Some(Request::Say(Said::NameTaken));
+    }
+    store.put_over(&Kind::Run.slot(&name), &kept.fragment, vec![key]);
+    None
 }

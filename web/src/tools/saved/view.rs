@@ -95,7 +95,7 @@ fn keep(saved: &Saved, page: &Page<Action>) -> Html {
 
 /// Draws the list of drafts.
 pub(crate) fn drafts(saved: &Saved, page: &Page<Action>) -> Html {
-    let row = |it: &Draft| draft(page, it, saved.deleting.as_ref() == Some(&it.key));
+    let row = |it: &Draft| draft(page, it, saved.deleting == Some(it.contents));
     html! {
         <>
             <p class="hint">
@@ -115,15 +115,18 @@ pub(crate) fn drafts(saved: &Saved, page: &Page<Action>) -> Html {
 
 /// Draws a draft. Delete turns into Cancel, so it keeps the focus, and a double click is harmless.
 fn draft(page: &Page<Action>, draft: &Draft, is_deleting: bool) -> Html {
-    let (language, key) = (page.language, || draft.key.clone());
+    let language = page.language;
     let (title, open) = (language.draft_title(draft), Action::OpenDraft(Box::new(draft.clone())));
     let text = if is_deleting { tr!(language, "Cancel") } else { tr!(language, "Delete") };
-    let onclick = page.on::<MouseEvent>(Action::AskToDelete((!is_deleting).then(key)));
+    let onclick =
+        page.on::<MouseEvent>(Action::AskToDelete((!is_deleting).then_some(draft.contents)));
+    let class = classes!("dialog-tools", draft.is_unsaved.then_some("unsaved"));
+    let delete = Action::DeleteDraft(draft.keys.clone());
     html! {
-        <li key={key()} class={classes!("dialog-tools", draft.is_unsaved.then_some("unsaved"))}>
+        <li key={draft.contents} {class}>
             { kept_run(page, open, &title, language.about_draft(draft)) }
             if is_deleting {
-                { button(page, Action::DeleteDraft(key()), tr!(language, "Delete for good")) }
+                { button(page, delete, tr!(language, "Yes, delete")) }
             }
             <button class="button" aria-label={language.with_label(&text, &title)} {onclick}>
                 { text }
@@ -177,7 +180,7 @@ fn name(page: &Page<Action>, value: &str, typed: impl Fn(String) -> Action + 'st
 fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Html {
     let begin = |edit, text| {
         let label = page.language.with_label(&page.language.translate(text), &kept.name);
-        let editing = Action::Edit(Some((kept.name.clone(), edit)));
+        let editing = Action::Edit(Some((kept.key.clone(), edit)));
         html! {
             <button
                 class="button"
@@ -189,7 +192,7 @@ fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Ht
         }
     };
     let cancel = || button(page, Action::Edit(None), tr!(page.language, "Cancel"));
-    let content = match editing.filter(|(name, _)| *name == kept.name) {
+    let content = match editing.filter(|(key, _)| *key == kept.key) {
         Some((old, Edit::Rename(typed))) => {
             let old = old.clone();
             let typed_on = move |typed| Action::Edit(Some((old.clone(), Edit::Rename(typed))));
@@ -204,7 +207,7 @@ fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Ht
         Some((_, Edit::Delete)) => html! {
             <div class="dialog-tools">
                 <b>{ &kept.name }</b>
-                { button(page, Action::Confirm, tr!(page.language, "Delete for good")) }
+                { button(page, Action::Confirm, tr!(page.language, "Yes, delete")) }
                 { cancel() }
             </div>
         },
@@ -216,7 +219,8 @@ fn row(page: &Page<Action>, editing: Option<&(String, Edit)>, kept: &Kept) -> Ht
             </div>
         },
     };
-    html! { <li key={kept.name.clone()}>{ content }</li> }
+    let class = kept.is_unsaved.then_some("unsaved");
+    html! { <li key={kept.key.clone()} {class}>{ content }</li> }
 }
 
 /// Draws the export buttons, or the progress of a running export.

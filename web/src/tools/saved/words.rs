@@ -2,21 +2,19 @@
 
 use lockstep_core::scenario::LONGEST_TITLE;
 
+use crate::shared::run::draft::DraftKind;
 use crate::shared::words::number::grouped;
 use crate::shared::words::{Language, say, tr};
-use crate::tools::saved::draft::{Draft, Kind};
+use crate::tools::saved::draft::Draft;
 use crate::tools::saved::link::LONGEST_LINK;
 use crate::tools::saved::trail::Last;
-use crate::tools::saved::{Kept, Said, to_the_minute};
+use crate::tools::saved::{Kept, Said};
 
 impl Language {
     #[must_use]
     pub fn said(self, said: Said) -> &'static str {
         match said {
             Said::Kept => tr!(self, "Saved in this browser."),
-            Said::Refused => {
-                tr!(self, "Browser storage is full or blocked. Delete a run, or save a file.")
-            }
             Said::NameTaken => {
                 tr!(self, "Another run has this name.")
             }
@@ -37,7 +35,7 @@ impl Language {
     /// Describes a saved run by its date and the length of its link.
     #[must_use]
     pub fn kept(self, kept: &Kept) -> String {
-        let date = to_the_minute(&kept.date);
+        let date = self.date_or_unsaved(&kept.date, kept.is_unsaved);
         let characters = grouped(kept.fragment.len() as u64);
         say!(self, "{date} · {characters} characters")
     }
@@ -55,19 +53,26 @@ impl Language {
     /// Describes a draft by its kind and date, or warns that it is not stored.
     pub(crate) fn about_draft(self, draft: &Draft) -> String {
         let kind = match draft.kind {
-            Kind::Story => tr!(self, "Story"),
-            Kind::Exercise => tr!(self, "Exercise"),
-            Kind::List => tr!(self, "Earlier list"),
+            DraftKind::Story => tr!(self, "Story"),
+            DraftKind::Exercise => tr!(self, "Exercise"),
+            DraftKind::List => tr!(self, "Earlier list"),
         };
-        let unsaved = tr!(self, "Only in this tab: the storage is full or blocked");
-        let state = if draft.is_unsaved { unsaved } else { to_the_minute(&draft.date) };
+        let state = self.date_or_unsaved(&draft.date, draft.is_unsaved);
         if state.is_empty() { kind.to_owned() } else { format!("{kind} · {state}") }
+    }
+
+    fn date_or_unsaved(self, date: &str, is_unsaved: bool) -> &str {
+        if is_unsaved {
+            tr!(self, "Only in this tab: the storage is full or blocked")
+        } else {
+            date
+        }
     }
 
     /// Describes an autosaved run by its date, lab, time and interventions.
     #[must_use]
     pub fn last_run(self, last: &Last) -> String {
-        let (date, lab) = (to_the_minute(&last.date), self.lab(last.lab));
+        let (date, lab) = (&last.date, self.lab(last.lab));
         let (time, choices) = (self.seconds(last.time_us), last.choices);
         say!(self, "{date} · {lab}, at {time} s · interventions: {choices}")
     }

@@ -16,7 +16,7 @@ use lockstep_core::scenario::{Before, Scenario};
 use super::lesson::PAUSE_US;
 use super::walk::Walk;
 use super::{Steps, are_shown, begun, end_of, play, show, validity};
-use crate::app::features::autoplay;
+use crate::app::features::{autoplay, saved};
 use crate::app::model::Model;
 use crate::app::parts::{Part, is_here};
 use crate::labs::first_run;
@@ -38,6 +38,8 @@ pub(crate) struct WhatIf {
     pub(crate) cut_short: Vec<usize>,
     pub(crate) finding: Finding,
     pub(crate) source: Source,
+    /// The link of the replaced run with all its branches, if this browser has saved that.
+    pub(crate) saved: Option<String>,
 }
 
 /// The origin of the replaced run.
@@ -76,8 +78,9 @@ pub(crate) fn begin(model: &mut Model, before: Session, source: Source) -> bool 
     // The replaced run of a bug hunt would give the bug away.
     let is_sent = source != Source::Guessed && model.per_run.quiz.is_none();
     let sent = is_sent.then(|| Box::new(Before::capture(&before)));
+    let saved = (source == Source::Sent).then(|| saved::replaced_run(model, &before)).flatten();
     let (before, finding) = (Walk::new(&model.run, before), Finding::Comparing(0));
-    let what_if = WhatIf { before, pairs, left_out, cut_short: Vec::new(), finding, source };
+    let what_if = WhatIf { before, pairs, left_out, cut_short: Vec::new(), finding, source, saved };
     let (valid, what_if) = (validity(model), Some(Box::new(what_if)));
     model.per_run.steps = Steps { valid, before: sent, what_if, ..Steps::default() };
     true

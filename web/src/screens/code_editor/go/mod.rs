@@ -16,15 +16,14 @@ use lockstep_core::labs::code::part::Selection;
 use lockstep_core::scenario::Scenario;
 use web_sys::File;
 
-use crate::screens::code_editor::drafts::Record;
 use crate::shared::worker::Answer;
 
 #[derive(Debug, Default)]
 pub struct State {
     /// The program of the open run, if that is in Go.
     pub(super) running: Option<Program>,
-    /// The failed runs. They outlast a program, so that its next build is tried on them.
-    pub(super) record: Record,
+    /// The links of failed runs. They outlast a program, so that its next build is tried on them.
+    pub(super) failures: Vec<String>,
     /// The file of source code that the user has chosen, and the step at which they did.
     pub(super) chosen_file: Option<(&'static str, u64)>,
     /// The parts of a course's lab that are tested. The choice outlasts a program too.

@@ -48,7 +48,7 @@ fn a_dropped_program_is_tested_and_its_next_build_gets_its_failure_first() {
     let mut tab = Tab::failed();
     assert_eq!(tab.text("#headline"), r#"n1 delivered "<b>", which nobody had posted."#);
     assert_eq!(tab.text(".go-source [aria-current]"), "<i>b");
-    assert!(tab.memory.texts.is_empty(), "the drafts are untouched");
+    assert!(tab.model.store.all(crate::store::Kind::Code).is_empty(), "the drafts are untouched");
     tab.drop_file(file("broadcast", "fixed"));
     assert!(matches!(&tab.jobs[0].work, Work::Try(runs) if runs[0].seed().is_none()));
 

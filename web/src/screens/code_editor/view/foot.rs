@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::screens::code_editor::drafts::RECENT_VERSIONS;
 use crate::screens::code_editor::view::button;
-use crate::screens::code_editor::{Action, Drawer, Writing, words};
+use crate::screens::code_editor::{Action, Drawer, Writing, list, words};
 use crate::shared::ui::Page;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::file::read;
@@ -14,7 +14,7 @@ use crate::shared::words::{say, tr};
 pub(super) fn row(writing: &Writing, page: &Page<Action>, hand_in: Html) -> Html {
     let language = page.language;
     let toggle = |drawer| super::toggle(writing, page, "drawer-button", drawer);
-    let record = writing.record();
+    let record = &writing.record;
     let is_saved = record.draft.is_some() && !record.is_unsaved && writing.foreign.is_none();
     let saved = tr!(language, "Saved");
     let place = tr!(language, "Saved in this browser");
@@ -46,7 +46,7 @@ fn menu(writing: &Writing, page: &Page<Action>) -> Html {
         let files = event.target_dyn_into().and_then(|input: HtmlInputElement| input.files());
         files.and_then(|files| files.get(0)).iter().for_each(|file| read(file, load.clone()));
     };
-    let versions = &writing.record().earlier;
+    let versions = &writing.record.earlier;
     let count = RECENT_VERSIONS;
     let delete = say!(language, "Delete all but the newest {count}");
     let version = |(index, text): (usize, &String)| {
@@ -61,6 +61,10 @@ fn menu(writing: &Writing, page: &Page<Action>) -> Html {
             { save(page) }
             { button(page, "button", link, Action::CopyLink) }
             { button(page, "button", reset, Action::Reset) }
+            if writing.record.has_offer {
+                <p>{ list::offer(language, writing.challenge) }</p>
+                { button(page, "button", list::claim(language), Action::Claim) }
+            }
             if !versions.is_empty() {
                 <p>{ earlier }</p>
                 { for versions.iter().enumerate().map(version) }

@@ -31,6 +31,8 @@ pub(crate) struct Additions<'a> {
     pub(crate) timeline: &'a Timeline,
     /// The control that hands the code in.
     pub(crate) hand_in: Html,
+    /// The student number, if one is in use or the challenge is on a list.
+    pub(crate) student: Option<Html>,
     /// Tells whether the user's progress has this record.
     pub(crate) is_solved: &'a dyn Fn(&str) -> bool,
     /// Whether the window shows either the code or the run.
@@ -130,7 +132,7 @@ pub(crate) fn pane(
     writing: &Writing,
     run: &Run,
     page: &Page<Action>,
-    Additions { timeline, hand_in, is_solved, is_narrow }: Additions<'_>,
+    Additions { timeline, hand_in, student, is_solved, is_narrow }: Additions<'_>,
 ) -> Html {
     let dispatch = page.dispatch.clone();
     let onkeydown = move |event: KeyboardEvent| {
@@ -142,6 +144,9 @@ pub(crate) fn pane(
     html! {
         <section class="code-pane" aria-label={list::door(page.language)[0]} {onkeydown}>
             { head(writing, page, is_solved) }
+            if let Some(student) = student {
+                <div class="code-note">{ student }</div>
+            }
             <div role="alert">{ for troubles(writing, page) }</div>
             <div class="code-box">{ editor(writing, run, timeline, page) }</div>
             { whose_code(writing, run, page) }
@@ -226,7 +231,7 @@ fn troubles(writing: &Writing, page: &Page<Action>) -> impl Iterator<Item = Html
     let bytes = writing.text().len();
     let long =
         (bytes > Program::MAX_BYTES).then(|| trouble(&words::too_long(language, bytes), None));
-    let unsaved = writing.record().is_unsaved.then(|| {
+    let unsaved = writing.record.is_unsaved.then(|| {
         let text = tr!(
             language,
             "This browser's storage is full or blocked. Your code lasts only until you close \
@@ -243,13 +248,15 @@ fn whose_code(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
         let text =
             tr!(page.language, "This is not your draft. If you edit it, yours is kept under File.");
         let label = tr!(page.language, "Show my draft");
-        (text, label, Action::ShowDraft)
+        (text.to_owned(), label, Action::ShowDraft)
+    } else if writing.record.has_offer && writing.record.draft.is_none() {
+        (list::offer(page.language, writing.challenge), list::claim(page.language), Action::Claim)
     } else if writing.is_text_of(run) {
         return Html::default();
     } else {
         let text = tr!(page.language, "The run shows an earlier version of this code.");
         let label = tr!(page.language, "Show that version");
-        (text, label, Action::ShowRunCode)
+        (text.to_owned(), label, Action::ShowRunCode)
     };
     html! { <div class="code-note"><p>{ text }</p>{ button(page, "button", label, action) }</div> }
 }

@@ -4,7 +4,7 @@ use lockstep_core::lab::Choice;
 use yew::prelude::*;
 
 use super::{button, hand_in, sentence};
-use crate::screens::exercise::kept::Work;
+use crate::screens::exercise::stored::{Entry, Work};
 use crate::screens::exercise::{Action, Solving, words};
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
@@ -146,7 +146,8 @@ fn set_aside(solving: &Solving, page: &Page<Action>) -> Html {
     let (language, names) = (page.language, solving.assignment.config().names());
     let resume = tr!(language, "Continue this one");
     let discard = tr!(language, "Delete");
-    let item = |(index, Work { attempt, reason }): (usize, &Work)| {
+    let item = |(index, entry): (usize, &Entry)| {
+        let Work { attempt, reason } = &entry.work;
         let moves = attempt.moves.iter().map(|timed| words::a_move(language, names, timed));
         let setting = attempt.setting.map(|named| words::setting(language, named));
         html! {

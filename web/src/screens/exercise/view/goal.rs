@@ -60,7 +60,7 @@ pub(super) fn brief(solving: &Solving, run: &Run, page: &Page<Action>) -> Html {
                 }
             </div>
             <p class="exercise-note" role="status">
-                if solving.kept.is_refused() {
+                if solving.kept.is_refused {
                     { not_kept }
                 }
             </p>

@@ -1,66 +1,75 @@
-//! The student number, and the link that hands in the student's work.
+//! The card that says what a student's link holds, and hands it in.
 
-use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
 use yew::prelude::*;
 
-use super::{HAND_IN, NUMBER, Picker, button, copied_link, typed};
+use super::button;
+use crate::screens::code_editor;
 use crate::screens::list::work::{Gathered, Work};
 use crate::screens::list::{Action, Following, words};
+use crate::screens::student::view::Controls;
+use crate::shared::ui::Page;
 use crate::shared::words::{Language, plural, say, sentences, tr};
 
-pub(super) fn card(picker: &Picker<'_>, following: &Following) -> Html {
-    let (page, student) = (&picker.page, &picker.lists.student);
-    let language = page.language;
+pub(super) fn card(following: &Following, student: &Controls<'_>, page: &Page<Action>) -> Html {
+    let (language, opened) = (page.language, following.hand_in.as_ref());
     let title = tr!(language, "Hand in");
-    let change = tr!(language, "Change", context = "verb");
-    let changing = Action::TypeNumber(student.clone());
-    html! {
-        <section id={HAND_IN} class="card list-hand-in" aria-label={title} tabindex="-1">
-            <h3>{ title }</h3>
-            if student.is_empty() || picker.lists.typed_number.is_some() {
-                { number_form(picker) }
-            } else {
-                <p class="list-student">
-                    <b>{ say!(language, "Student {student}") }</b>
-                    { button(page, "list-text-button", change, changing) }
-                </p>
-                if let Some(gathered) = following.gathering.ready() {
-                    { contents(following, gathered, language) }
-                    { link(picker, following, gathered) }
-                } else {
-                    <p>{ tr!(page.language, "Loading …") }</p>
+    let too_long = tr!(language, "Your work is too long for one link. Shorten your code.");
+    let owner = opened.map_or(student.number, |hand_in| hand_in.student());
+    let work = |gathered: &Gathered| {
+        html! {
+            <>
+                { contents(following, gathered, language) }
+                <div class="list-offers">{ for offers(gathered, page) }</div>
+                if let Some(Ok(link)) = &gathered.link {
+                    { student.hand_in(owner, link) }
+                } else if gathered.link.is_some() {
+                    <p class="list-trouble">{ too_long }</p>
                 }
+            </>
+        }
+    };
+    let loading = || html! { <p>{ tr!(language, "Loading …") }</p> };
+    html! {
+        <section id="list-hand-in" class="card list-hand-in" aria-label={title}>
+            <h3>{ title }</h3>
+            { if opened.is_some() { merging(following, page) } else { student.number() } }
+            if opened.is_some() || !student.asks() {
+                { following.gathered.as_ref().map_or_else(loading, work) }
             }
         </section>
     }
 }
 
-pub(crate) fn number_form(picker: &Picker<'_>) -> Html {
-    let page = &picker.page;
-    let label = tr!(page.language, "Your student number");
-    let take = tr!(page.language, "Use this number");
-    let why = tr!(
+/// Draws the button that adds an opened hand-in to the stored work, or says that it is there.
+fn merging(following: &Following, page: &Page<Action>) -> Html {
+    let merged = tr!(
         page.language,
-        "It gives you your own variant of each exercise. This browser keeps it with your work."
+        "This work is in this browser, under its number. Where that had other moves or code, the \
+         task lists both.",
     );
+    let add = tr!(page.language, "Add to my work");
     html! {
-        <form onsubmit={page.submit(Action::UseNumber)}>
-            <label for={NUMBER}>{ label }</label>
-            <input
-                id={NUMBER}
-                class="field"
-                required=true
-                autocomplete="off"
-                autocapitalize="characters"
-                spellcheck="false"
-                maxlength={MAX_STUDENT_CHARS.to_string()}
-                value={picker.lists.typed_number.clone().unwrap_or_default()}
-                oninput={typed(page, Action::TypeNumber)}
-            />
-            <button class="button strong">{ take }</button>
-            <small>{ why }</small>
-        </form>
+        <div class="list-buttons" role="status">
+            if following.is_merged {
+                <p>{ merged }</p>
+            } else {
+                { button(page, "button", add, Action::AddToMyWork) }
+            }
+        </div>
     }
+}
+
+/// Draws the offer of each challenge's code that was written without a number.
+fn offers(gathered: &Gathered, page: &Page<Action>) -> impl Iterator<Item = Html> {
+    use code_editor::list::{claim, offer};
+    gathered.offers.iter().map(|challenge| {
+        html! {
+            <p key={challenge.name()} class="list-buttons">
+                { offer(page.language, *challenge) }
+                { button(page, "button", claim(page.language), Action::Claim(*challenge)) }
+            </p>
+        }
+    })
 }
 
 /// Draws a line for each task that says what the link contains.
@@ -93,7 +102,11 @@ fn sentence(language: Language, work: Work) -> String {
             };
             sentences([result, explanation])
         }
-        Work::Code { lines } => {
+        Work::Code { is_edited: true, .. } => say!(
+            language,
+            "The link has the code that last passed the test. To hand in your changes, test them.",
+        ),
+        Work::Code { lines, .. } => {
             plural!(
                 language,
                 lines,
@@ -105,33 +118,5 @@ fn sentence(language: Language, work: Work) -> String {
             say!(language, "The link has your answers. Right: {right} of {count}. Tries: {tries}.")
         }
         Work::LongCode => say!(language, "Your code is too long, so it is not in the link."),
-    }
-}
-
-fn link(picker: &Picker<'_>, following: &Following, gathered: &Gathered) -> Html {
-    let page = &picker.page;
-    let copy = tr!(page.language, "Copy my link");
-    let save = tr!(page.language, "Save as a file");
-    let explains = tr!(
-        page.language,
-        "The link also holds your number, and how often you checked. Give it to your lecturer: \
-         nothing is sent from here. After more work, copy it again.",
-    );
-    let too_long = tr!(page.language, "Your work is too long for one link. Shorten your code.");
-    match &gathered.link {
-        None => Html::default(),
-        Some(Err(_)) => html! { <p class="list-trouble">{ too_long }</p> },
-        Some(Ok(link)) => html! {
-            <>
-                <div class="list-buttons">
-                    { button(page, "primary", copy, Action::CopyHandIn) }
-                    { button(page, "button", save, Action::SaveHandIn) }
-                </div>
-                if following.shows_hand_in {
-                    { copied_link(page, picker.address, link) }
-                }
-                <small>{ sentences([explains, page.language.not_into_pdf()]) }</small>
-            </>
-        },
     }
 }

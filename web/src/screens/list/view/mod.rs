@@ -11,7 +11,6 @@ pub(crate) mod page;
 mod panel;
 
 use lockstep_core::list::Target;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::screens::list::{Action, Edit, Lists, words};
@@ -25,8 +24,6 @@ pub(super) const UP: &str = "list-up";
 pub(super) const DOWN: &str = "list-down";
 pub(super) const ADD_LINK: &str = "list-add-link";
 pub(super) const LINK_FIELD: &str = "list-link";
-pub(super) const NUMBER: &str = "list-number";
-pub(super) const HAND_IN: &str = "list-hand-in";
 
 /// The controls of "My list", for the catalogue.
 #[derive(Clone, Debug)]
@@ -91,20 +88,4 @@ fn mark_button(page: &Page<Action>, link: String) -> Html {
 /// Returns the `oninput` callback of a text field.
 fn typed(page: &Page<Action>, action: impl Fn(String) -> Action + 'static) -> Callback<InputEvent> {
     inputs::typed(page.dispatch.reform(action))
-}
-
-/// Draws the copied link in a field, in case the clipboard was not accessible.
-fn copied_link(page: &Page<Action>, address: &str, fragment: &str) -> Html {
-    let (link, label) =
-        (format!("{address}#{fragment}"), tr!(page.language, "Link", context = "web address"));
-    let warning = words::length_warning(page.language, &link);
-    let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
-    html! {
-        <>
-            <input class="field" readonly=true aria-label={label} value={link} {onfocus} />
-            if let Some(warning) = warning {
-                <small>{ warning }</small>
-            }
-        </>
-    }
 }

@@ -3,9 +3,10 @@
 use lockstep_core::list::Item;
 use yew::prelude::*;
 
-use super::{Picker, button, hand_in, mark_button};
+use super::{button, hand_in, mark_button};
 use crate::screens::list::work::Work;
 use crate::screens::list::{Action, Following, is_known, words};
+use crate::screens::student::view::Controls;
 use crate::shared::ui::Page;
 use crate::shared::words::{say, tr};
 
@@ -15,36 +16,37 @@ const BODY: &str = "found";
 /// Draws everything below the bar. `is_recorded` tells whether the user's progress includes the
 /// item at an index.
 pub(crate) fn page(
-    picker: &Picker<'_>,
     following: &Following,
+    student: &Controls<'_>,
+    page: &Page<Action>,
     is_recorded: &dyn Fn(usize) -> bool,
     notice: Html,
 ) -> Html {
-    let (page, list, language) = (&picker.page, &following.list, picker.page.language);
+    let (list, language) = (&following.list, page.language);
+    let handed_in_by = following.hand_in.as_ref().map(|hand_in| hand_in.student());
     // With a student number, an exercise is done only in that student's variant.
-    let is_done = |index: usize| match following.gathering.work(index) {
-        _ if picker.lists.student.is_empty() || !list.items[index].target.is_task() => {
-            is_recorded(index)
+    let is_done = |index: usize| match work(following, index) {
+        None if student.number.is_empty() || !list.items[index].target.is_task() => {
+            handed_in_by.is_none() && is_recorded(index)
         }
         Some(Work::Moves { is_reached, .. }) => is_reached,
-        Some(Work::Code { .. }) => is_recorded(index),
+        Some(Work::Code { has_passed, .. }) => has_passed,
         Some(Work::Problems { right, count, .. }) => right >= count,
         _ => false,
     };
     let (count, done) = (list.items.len(), following.playable(0).filter(|it| is_done(*it)).count());
-    let handed_in_by = following.handed_in_by();
     let summary = match handed_in_by {
         Some(number) => say!(language, "Hand-in of student {number}"),
         None => say!(language, "{done} of {count} done"),
     };
     let mut onward = following.playable(following.place.unwrap_or(0)).chain(following.playable(0));
-    let next = onward.find(|index| !is_done(*index));
+    let next = onward.find(|index| !is_done(*index)).filter(|_| handed_in_by.is_none());
     let start = tr!(language, "Start", context = "begin a list");
     let go_on = tr!(language, "Continue");
     let adopt = tr!(language, "Edit as my own list");
     let label = if following.place.is_none() && done == 0 { start } else { go_on };
     let row = |(index, item)| row(following, index, item, is_done(index), page);
-    let has_tasks = list.tasks().next().is_some();
+    let has_tasks = handed_in_by.is_some() || list.tasks().next().is_some();
     html! {
         <main class="finder list-page">
             <div id={BODY} tabindex="-1">
@@ -59,7 +61,7 @@ pub(crate) fn page(
                 </header>
                 <ol class="card list-items">{ for list.items.iter().enumerate().map(row) }</ol>
                 if has_tasks {
-                    { hand_in::card(picker, following) }
+                    { hand_in::card(following, student, page) }
                 }
                 <footer>
                     { button(page, "list-text-button", words::leave(language), Action::Leave) }
@@ -77,6 +79,10 @@ pub(crate) fn page(
     }
 }
 
+fn work(following: &Following, index: usize) -> Option<Work> {
+    following.gathered.as_ref()?.work(index)
+}
+
 fn row(
     following: &Following,
     index: usize,
@@ -85,10 +91,11 @@ fn row(
     page: &Page<Action>,
 ) -> Html {
     let language = page.language;
-    let state = match following.gathering.work(index) {
-        _ if is_done && item.target.is_task() => tr!(language, "✓ solved"),
+    let state = match work(following, index) {
+        work if is_done && (work.is_some() || item.target.is_task()) => tr!(language, "✓ solved"),
         _ if is_done => tr!(language, "✓ seen"),
         Some(Work::NotStarted) | None => "",
+        Some(_) if following.hand_in.is_some() => "",
         Some(_) => tr!(language, "started", context = "state of an exercise"),
     };
     let content = html! {

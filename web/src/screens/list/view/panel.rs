@@ -5,9 +5,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{ADD_LINK, DOWN, LINK_FIELD, NAME, Picker, UNDO, UP};
-use super::{button, copied_link, mark_button, typed};
+use super::{button, mark_button, typed};
 use crate::screens::list::draft::{Draft, Loss};
 use crate::screens::list::{Action, Edit, words};
+use crate::screens::student::view::copied_link;
 use crate::shared::ui::Page;
 use crate::shared::ui::icons::{icon, paths};
 use crate::shared::words::{say, tr};
@@ -213,7 +214,7 @@ fn foot(picker: &Picker<'_>) -> Html {
             { button(page, "primary", copy, Action::CopyLink) }
             <div class="my-list-more">
                 if let Some(link) = &draft.copied {
-                    { copied_link(page, picker.address, link) }
+                    { copied_link(page.language, picker.address, link) }
                 } else {
                     <small>{ plays }</small>
                 }

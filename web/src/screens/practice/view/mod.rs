@@ -1,11 +1,13 @@
-//! The views of practice: the list of `topics` and of `kinds`, a `question` or a problem, and the
-//! `score`.
+//! The views of practice: the list of `topics` and of `kinds`, a `question` or a problem, the
+//! `score`, and the `hand_in` of homework.
 
+mod hand_in;
 mod kinds;
 mod question;
 mod score;
 mod topics;
 
+use lockstep_core::problems::Set;
 use yew::prelude::*;
 
 use crate::screens::catalogue::BODY;
@@ -14,15 +16,21 @@ use crate::screens::practice::round::{Item, Outcome, Round, Source};
 use crate::screens::practice::{Action, HEADING, NEXT, Practice};
 use crate::screens::problem;
 use crate::screens::screen::Screen;
+use crate::screens::student::view::Controls;
 use crate::shared::ui::Page;
 use crate::shared::words::{Language, Text, text, tr};
+use crate::store::Store;
 
 /// The parts that the rest of the page draws for practice.
-pub(crate) struct Additions {
+pub(crate) struct Additions<'a> {
     /// The picture of the current question's run.
     pub(crate) picture: Option<Html>,
-    /// The form for the student's number, while homework needs one.
-    pub(crate) number_form: Option<Html>,
+    pub(crate) student: Controls<'a>,
+    pub(crate) store: &'a Store,
+    /// The link to the next chapter, if the round ends one.
+    pub(crate) onward: Option<Html>,
+    /// The link of the list that the open set is handed in with, if any.
+    pub(crate) list: Option<&'a str>,
     pub(crate) notice: Html,
 }
 
@@ -31,22 +39,32 @@ pub(crate) fn view(
     practice: &Practice,
     progress: &Progress,
     page: &Page<Action>,
-    Additions { picture, number_form, notice }: Additions,
+    added: Additions<'_>,
 ) -> Html {
-    let (key, head, body) = match (&practice.round, number_form) {
-        (None, Some(form)) => {
+    let is_homework = match &practice.round {
+        Some(round) => matches!(round.source, Source::Homework(..)),
+        None => Set::read(&practice.screen().fragment()).is_some(),
+    };
+    let (key, head, body) = match &practice.round {
+        _ if is_homework && added.student.asks() => {
+            let form = added.student.number();
             ("number", topics::head(page), html! { <div class="card list-hand-in">{ form }</div> })
         }
-        (None, _) if practice.screen() != Screen::Practice => {
-            ("asked", Html::default(), loading(page))
-        }
-        (None, _) => ("topics", topics::head(page), topics::list(practice, progress, page)),
-        (Some(round), _) => {
+        None if practice.screen() != Screen::Practice => ("asked", Html::default(), loading(page)),
+        None => ("topics", topics::head(page), topics::list(practice, progress, page)),
+        Some(round) => {
             let (key, body) = match (round.item(), &practice.posed) {
-                (None, _) => ("score", score::score(round, progress, page)),
+                (None, _) => ("score", score::score(round, &added, page)),
+                _ if practice.hands_in => ("hand-in", hand_in::unfinished(round, &added, page)),
                 (Some(Item::Question(it)), _) => (
                     "question",
-                    question::question(round, it, practice.stage.as_ref(), page, picture),
+                    question::question(
+                        round,
+                        it,
+                        practice.stage.as_ref(),
+                        page,
+                        added.picture.clone(),
+                    ),
                 ),
                 (Some(Item::Problem(_)), Some(posed)) => {
                     let ways = ways(round, problem::view::sequel(posed, page.language).0, page);
@@ -57,14 +75,15 @@ pub(crate) fn view(
                 }
                 (Some(Item::Problem(_)), None) => ("asked", loading(page)),
             };
-            (key, head(practice, round, page), body)
+            let owner = hand_in::owner(practice, round, &added, page);
+            (key, html! { <>{ head(practice, round, page) }{ owner }</> }, body)
         }
     };
     html! {
         <main class="finder practice">
             { head }
             <div class="finder-body"><div {key} id={BODY} tabindex="-1">{ body }</div></div>
-            { notice }
+            { added.notice }
         </main>
     }
 }
@@ -103,7 +122,7 @@ pub(crate) fn way_back(language: Language, onclick: Callback<MouseEvent>) -> Htm
 
 /// Draws the title of a round, and a mark for each of its items.
 fn head(practice: &Practice, round: &Round, page: &Page<Action>) -> Html {
-    let (language, count) = (page.language, round.items.len());
+    let (language, count) = (page.language, round.count());
     let mark = |index: usize| {
         let verdict = round.results.get(index);
         let sign = verdict.map(|verdict| if verdict.is_right() { "✓" } else { "✕" });
@@ -113,13 +132,13 @@ fn head(practice: &Practice, round: &Round, page: &Page<Action>) -> Html {
     let title = match &round.source {
         Source::Topic(topic) => practice.pool.topics[*topic].name.text(language),
         Source::Asked(request) => language.lab(request.kinds[0].lab()).to_owned(),
-        Source::Homework(set, _) => set.title(language),
+        Source::Homework(set, _) | Source::HandedIn(set, _) => set.title(language),
     };
     html! {
         <header class="finder-head practice-head">
             <h2>{ title }</h2>
             <p>
-                if round.position < count {
+                if round.item().is_some() {
                     { language.question_number(round.position + 1, count) }
                 }
             </p>

@@ -2,38 +2,36 @@
 
 use yew::prelude::*;
 
-use crate::screens::catalogue::progress::Progress;
 use crate::screens::practice::round::{Item, Outcome, Round, Source};
-use crate::screens::practice::view::{button, class_of};
+use crate::screens::practice::view::{Additions, button, class_of, hand_in};
 use crate::screens::practice::{Action, HEADING, Selection};
 use crate::shared::ui::Page;
-use crate::shared::words::{say, text, tr};
+use crate::shared::words::{text, tr};
 
-pub(super) fn score(round: &Round, progress: &Progress, page: &Page<Action>) -> Html {
+pub(super) fn score(round: &Round, added: &Additions<'_>, page: &Page<Action>) -> Html {
     let (all, wrong, language) = (round.items.len(), round.mistakes().len(), page.language);
     let start = |class, word, selection| button(page, class, word, Action::Start(selection));
-    let another = if wrong > 0 { "button" } else { "primary" };
+    let another = if wrong > 0 || added.onward.is_some() { "button" } else { "primary" };
     let ways = match &round.source {
-        Source::Homework(set, student) => {
-            let tries = progress.work(set, student).tries();
-            let text = say!(language, "Tries: {tries}. Hand your answers in from the list's page.");
-            html! { <p>{ text }</p> }
-        }
+        Source::Homework(..) | Source::HandedIn(..) => Html::default(),
         _ => html! {
             <div class="practice-ways">
                 if wrong > 0 {
                     { start("primary", text!("Repeat my mistakes"), Selection::RoundMistakes) }
                 }
                 { start(another, text!("Another round"), Selection::Again) }
+                { for added.onward.clone() }
             </div>
         },
     };
+    let total = language.round_score(all - wrong, round.count());
     html! {
         <div class="practice-score">
             <div class="practice-total">
-                <h3 id={HEADING} tabindex="-1">{ language.round_score(all - wrong, all) }</h3>
+                <h3 id={HEADING} tabindex="-1">{ total }</h3>
                 { ways }
             </div>
+            { for hand_in::card(round, added, page) }
             <ol>{ for (0..all).map(|index| row(round, index, page)) }</ol>
         </div>
     }

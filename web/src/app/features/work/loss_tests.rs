@@ -1,124 +1,38 @@
-//! Attempts to lose written work, in simulated browsers with several tabs.
+//! Attempts to lose drafts, runs and versions of code. `hazard_tests.rs` has what all kinds share.
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::Target;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
-use super::collect;
-use super::restore::{Outcome, restore};
+use super::browser::{Browser, CHANGED};
 use crate::app::action::{Action, Open, Page};
-use crate::app::effect::{Effect, Slot};
 use crate::app::features;
-use crate::app::features::backup::{never_stored, unsaved};
 use crate::app::features::script::make_move;
-use crate::app::lazy_ui::{LAZY_UI, LazyUi};
-use crate::app::model::{Model, Notice};
-use crate::app::update::tests::{Random, page, seeds, settle};
-use crate::app::update::update;
+use crate::app::features::work::never_stored;
+use crate::app::model::Notice;
+use crate::app::update::tests::{Random, seeds};
 use crate::app::view::rendered::Rendered;
-use crate::screens::code_editor::drafts::Shelf;
-use crate::screens::code_editor::{self, Task};
+use crate::screens::code_editor;
 use crate::screens::exercise_editor::{self, Text};
-use crate::screens::list::{self, Stored};
+use crate::screens::list;
 use crate::screens::marking;
 use crate::screens::screen::Screen;
 use crate::screens::story_editor::{self, Field};
 use crate::shared::run::Play;
+use crate::store::{Entries, Kind};
+use crate::tools::saved;
 use crate::tools::saved::draft::Draft;
-use crate::tools::saved::drafts::Drafts;
-use crate::tools::saved::store::{Entries, InMemory, Store};
 use crate::tools::saved::trail::{self, MAX_LAST};
-use crate::tools::saved::{self, Said, storage};
 
 /// A story's draft, as the sixth release stored it.
 const RELEASED_DRAFT: &str = "last:own gVx397B9yT0OQDAYANAiYvUzSuQ7gNjEGQziDI02QaRN2orUZOU\
     UdrdwFRubE-ACxpfnINuwzGkePbTuEfLv8miv7VyCTyFLoaOYyBgwI5DDILiioOpGJn-XuYV-s1K9oCAVFxo9";
 
-struct Tab {
-    model: Model,
-    drafts: Drafts,
-    shelf: Shelf,
-}
-
-impl Default for Tab {
-    fn default() -> Self {
-        Self { model: page(), drafts: Drafts::default(), shelf: Shelf::default() }
-    }
-}
-
-impl Tab {
-    fn unsaved(&self) -> Vec<(String, String)> {
-        self.drafts.unsaved.iter().map(Draft::entry).chain(unsaved(&self.model)).collect()
-    }
-}
-
-/// A browser with two tabs. Neither hears of the other's writes.
-#[derive(Default)]
-struct Browser {
-    store: InMemory,
-    tab: Tab,
-    other: Tab,
-    clock: u64,
-}
-
 impl Browser {
-    fn send(&mut self, action: Action) {
-        let is_woken = action == Action::Trail(trail::Action::Wake);
-        let effects = update(&mut self.tab.model, action);
-        settle(&mut self.tab.model);
-        let followed = LAZY_UI.follow(&mut self.tab.model, is_woken);
-        let answers =
-            Vec::from_iter(followed.into_iter().chain(effects).flat_map(|it| self.perform(it)));
-        answers.into_iter().for_each(|answer| self.send(answer));
-    }
-
-    fn perform(&mut self, effect: Effect) -> Vec<Action> {
-        self.clock += 1;
-        let (store, tab, now) = (&mut self.store, &mut self.tab, format!("2027 {:06}", self.clock));
-        vec![match effect {
-            Effect::Memory(memory) => {
-                let answers = storage::perform(store, &mut tab.drafts, memory, &now);
-                return answers.into_iter().map(Action::Saved).collect();
-            }
-            Effect::Tell(step) if !storage::autosave(store, &step, &now) => {
-                Action::Trail(trail::Action::Refused)
-            }
-            Effect::Store(Slot::List(Stored::Draft), link) if !store.set("list", &link) => {
-                Action::List(list::Action::Refused)
-            }
-            Effect::GoBack => {
-                let state = tab.model.trail.beneath.last().and_then(|held| held.text());
-                Action::Open(Open::Visit(state, String::new()))
-            }
-            Effect::Write(task) => Action::Write(match *task {
-                Task::Recall => code_editor::Action::Recalled(tab.shelf.read(store)),
-                Task::Store(challenge, record) => code_editor::Action::Stored(
-                    challenge,
-                    tab.shelf.write(store, challenge, record),
-                ),
-                _ => return Vec::new(),
-            }),
-            _ => return Vec::new(),
-        }]
-    }
-
-    fn switch_tabs(&mut self) {
-        std::mem::swap(&mut self.tab, &mut self.other);
-    }
-
-    fn visit(&mut self, fragment: &str) {
-        self.send(Action::Open(Open::Visit(None, fragment.to_owned())));
-    }
-
-    fn look_at_links(&mut self, count: usize) {
-        for _ in 0..count {
-            self.visit(&Scenario { seed: 100 + self.clock, ..Scenario::default() }.encode());
-        }
-    }
-
     fn begin_story(&mut self) {
         self.visit("story=split-vote");
         self.send(Action::Author(story_editor::Action::New));
@@ -127,11 +41,6 @@ impl Browser {
     fn begin_exercise(&mut self) {
         self.send(Action::Open(Open::FirstRun(Lab::Raft)));
         self.send(Action::ExerciseEditor(exercise_editor::Action::MakeOwn));
-    }
-
-    fn begin_code(&mut self) {
-        lockstep_sandbox::native::load().expect("`npm ci` has fetched the engine");
-        self.visit("write=echo");
     }
 
     /// Appends a word to the text in the open editor. Returns `false` if there is no editor.
@@ -159,9 +68,7 @@ impl Browser {
     }
 
     fn drafts(&mut self) -> Vec<Draft> {
-        self.send(Action::Saved(saved::Action::ShowDrafts));
-        self.send(Action::Page(Page::CloseDialog));
-        self.tab.model.saved.drafts.clone()
+        self.listed().drafts.clone()
     }
 
     /// Returns the titles that the list of drafts shows.
@@ -178,30 +85,27 @@ impl Browser {
         }
     }
 
-    fn backup(&self) -> Entries {
-        collect(&self.store, self.tab.unsaved())
-    }
-
-    /// Returns all that is stored, or that a tab knows to be unsaved, as plain text.
-    fn contents(&self) -> String {
-        plain(
-            self.store
-                .texts
-                .clone()
-                .into_iter()
-                .chain(self.tab.unsaved())
-                .chain(self.other.unsaved()),
-        )
+    /// Returns all that is stored, or that a tab holds unsaved, as plain text.
+    fn contents(&mut self) -> String {
+        let stored = plain(&self.storage.browser);
+        let unsaved = [(); 2].map(|()| {
+            self.switch_tabs();
+            let entries = self.tab.model.store.unsaved();
+            plain(&entries.map(|(name, text)| (name.to_owned(), text.to_owned())).collect())
+        });
+        stored + &unsaved.concat()
     }
 }
 
-/// Returns the drafts, the code and the names among these entries as plain text.
-fn plain(entries: impl IntoIterator<Item = (String, String)>) -> String {
-    let decoded = |(key, text): (String, String)| match Draft::of_entry(&key, &text) {
-        Some(draft) => Scenario::decode(&draft.link).unwrap().to_json(),
-        None => key + &text,
+/// Returns the drafts and the code among these entries as plain text.
+fn plain(entries: &Entries) -> String {
+    let decoded = |(key, text): (&String, &String)| match text.rsplit_once(' ') {
+        Some((_, link)) if key.contains("store/draft/") => {
+            Scenario::decode(link).unwrap().to_json()
+        }
+        _ => text.clone(),
     };
-    entries.into_iter().map(decoded).collect()
+    entries.iter().map(decoded).collect()
 }
 
 /// Takes a random step in `browser`, and updates the `words` that it must hold. `elsewhere` is
@@ -219,7 +123,7 @@ fn take_step(
     match random.below(15) {
         0 => browser.begin_story(),
         1 => browser.begin_exercise(),
-        2 => browser.begin_code(),
+        2 => browser.open_editor(Challenge::Echo),
         3 | 4 => browser.open_draft(random.below(3)),
         5 | 6 => browser.switch_tabs(),
         7 => browser.look_at_links(MAX_LAST + 1),
@@ -228,25 +132,24 @@ fn take_step(
             browser.send(Action::Play(Play::SeekBy(50_000)));
             browser.send(Action::Trail(trail::Action::Wake));
         }
-        10 => browser.store.room_bytes = random.pick(&[None, None, Some(0), Some(100)]),
+        10 => browser.storage.is_full = random.below(2) == 0,
         11 | 12 => {
-            let is_whole = restore(elsewhere, &mut browser.store).refused == 0;
-            assert!(is_whole || browser.store.room_bytes.is_some());
-            if is_whole {
-                words.extend(words_in(plain(elsewhere.clone())));
-            }
+            browser.send(CHANGED);
+            browser.restore(elsewhere);
+            words.extend(words_in(plain(elsewhere)));
         }
         13 => {
             // A tab closes without any last event. If it has warned, its backup is restored.
-            let backup = (!browser.tab.unsaved().is_empty()).then(|| browser.backup());
-            (browser.tab, browser.store.room_bytes) = (Tab::default(), None);
-            restore(&backup.unwrap_or_default(), &mut browser.store);
+            let backup = browser.tab.model.store.has_unsaved_work().then(|| browser.backup());
+            browser.close_tab();
+            browser.storage.is_full = false;
+            browser.restore(&backup.unwrap_or_default());
         }
         _ => {
             let Some(draft) = browser.drafts().pop() else { return };
-            browser.send(Action::Saved(saved::Action::DeleteDraft(draft.key.clone())));
-            assert!(browser.drafts().iter().all(|other| other.key != draft.key));
-            let deleted = words_in(plain([draft.entry()]));
+            browser.send(Action::Saved(saved::Action::DeleteDraft(draft.keys)));
+            assert!(browser.drafts().iter().all(|other| other.contents != draft.contents));
+            let deleted = words_in(Scenario::decode(&draft.link).unwrap().to_json());
             words.retain(|word| !deleted.contains(word));
         }
     }
@@ -286,8 +189,10 @@ fn an_exercise_without_a_move_keeps_its_task() {
     browser.write("Stop n1.");
     browser.switch_tabs();
     browser.open_draft(0);
-    let [opened, written] =
-        [browser.tab, browser.other].map(|tab| tab.model.per_run.exercise_editor.unwrap().draft);
+    let [opened, written] = [(); 2].map(|()| {
+        browser.switch_tabs();
+        browser.tab.model.per_run.exercise_editor.take().unwrap().draft
+    });
     assert_eq!(opened, written);
 }
 
@@ -297,33 +202,34 @@ fn a_released_draft_survives_a_restore_in_either_order_and_a_full_storage() {
     let mut elsewhere = Browser::default();
     elsewhere.look_at_links(MAX_LAST);
     let runs = elsewhere.backup();
-    // 30 bytes are enough for an autosaved run's date, but not for a draft.
-    for (own, file, room_bytes) in
-        [(&draft, &runs, None), (&runs, &draft, None), (&draft, &runs, Some(30))]
+    let in_browser = |(name, text): (&String, &String)| (format!("lockstep/{name}"), text.clone());
+    for (own, file, is_full) in
+        [(&draft, &runs, false), (&runs, &draft, false), (&draft, &runs, true)]
     {
-        let store = InMemory { texts: own.clone(), room_bytes };
-        let mut browser = Browser { store, clock: 1_000, ..Browser::default() };
-        assert_eq!(restore(file, &mut browser.store).added, file.len());
-        assert_eq!(restore(file, &mut browser.store), Outcome::default());
+        let mut browser = Browser::default();
+        browser.storage.browser = own.iter().map(in_browser).collect();
+        (browser.storage.is_full, browser.storage.seconds) = (is_full, 1_000);
+        browser.restore(file);
         browser.look_at_links(MAX_LAST + 1);
         let [listed] = browser.drafts().try_into().unwrap();
         assert!(RELEASED_DRAFT.ends_with(&listed.link) && !listed.title.is_empty());
-        browser.store.room_bytes = None;
+        browser.storage.is_full = false;
         browser.open_draft(0);
-        assert_eq!((browser.drafts().len(), browser.store.get(RELEASED_DRAFT)), (1, None));
+        assert_eq!(browser.tab.model.store.all(Kind::Draft).len(), 1);
     }
 }
 
 #[test]
 fn a_restore_keeps_the_autosaved_runs_of_both_sides() {
-    let [mut own, other] = [0, 1_000].map(|clock| {
-        let mut browser = Browser { clock, ..Browser::default() };
+    let [mut own, mut other] = [0, 1_000].map(|clock| {
+        let mut browser = Browser::default();
+        browser.storage.seconds = clock;
         browser.look_at_links(MAX_LAST);
         browser
     });
-    restore(&other.backup(), &mut own.store);
+    own.restore(&other.backup());
     own.look_at_links(1);
-    assert_eq!(own.store.texts.len(), 2 * MAX_LAST);
+    assert_eq!(own.storage.browser.len(), 2 * MAX_LAST);
 }
 
 #[test]
@@ -335,6 +241,7 @@ fn a_second_tab_leaves_a_second_draft_only_if_it_writes() {
     browser.open_draft(0);
     browser.write("b");
     browser.switch_tabs();
+    browser.send(CHANGED);
     assert_eq!(browser.titles(), ["ab"]);
     browser.write("b");
     browser.write("c");
@@ -342,53 +249,77 @@ fn a_second_tab_leaves_a_second_draft_only_if_it_writes() {
 }
 
 #[test]
-fn work_that_finds_no_room_is_reported_and_backed_up_and_a_draft_is_stored_later() {
+fn a_draft_that_finds_no_room_says_so_until_it_is_stored_and_its_deletion_can_be_undone() {
     let mut browser = Browser::default();
     browser.begin_story();
-    browser.store.room_bytes = Some(0);
+    browser.storage.is_full = true;
     browser.write("my story");
-    assert_eq!(browser.tab.model.notice, Some(Notice::Saved(Said::Refused)));
-    browser.begin_code();
-    browser.write("my code");
-    let backup = plain(browser.backup());
-    assert!(backup.contains("my story") && backup.contains("my code"));
     assert!(browser.drafts()[0].is_unsaved);
-    browser.store.room_bytes = None;
-    assert!(!browser.drafts()[0].is_unsaved);
+    browser.storage.is_full = false;
+    let [draft] = browser.drafts().try_into().unwrap();
+    assert!(!draft.is_unsaved);
+    browser.send(Action::Saved(saved::Action::DeleteDraft(draft.keys)));
+    assert!(!browser.contents().contains("my story") && browser.words(".notice").contains("Undo"));
+    browser.send(Action::Page(Page::Backup(crate::screens::backup::Action::Undo)));
+    assert!(browser.contents().contains("my story"));
+}
+
+#[test]
+fn the_branches_that_a_change_of_settings_leaves_behind_outlast_a_reload() {
+    use crate::app::view::rendered::offered_actions;
+    use crate::shared::geometry::stepper::Counted;
+    let mut browser = Browser::default();
+    browser.plays_moves = true;
+    browser.visit("lab=raft");
+    for (time_us, server) in [(900_000, 0), (600_000, 1)] {
+        browser.send(Action::Play(Play::Seek(time_us)));
+        make_move(&mut browser.tab.model, vec![Choice::Crash(NodeId(server))]);
+    }
+    let branches = browser.tab.model.scenario().branches;
+    assert_eq!(branches.len(), 1);
+    browser.send(Action::Settings(crate::tools::settings::Action::Step(Counted::Servers, 7)));
+    assert_eq!(browser.tab.model.notice, Some(Notice::BranchesStay));
+    browser.reload();
+    crate::app::update::tests::settle(&mut browser.tab.model);
+    let [saved] = browser.listed().kept.clone().try_into().unwrap();
+    assert_eq!(Scenario::decode(&saved.fragment).unwrap().branches, branches);
+    let back = Action::Open(Open::Link(saved.fragment));
+    assert!(offered_actions(&browser.tab.model, || "").contains(&back), "Switch back leads there");
 }
 
 #[test]
 fn earlier_versions_of_code_stay_until_they_are_deleted() {
     let mut browser = Browser::default();
-    browser.begin_code();
+    browser.open_editor(Challenge::Echo);
     for version in 0..13 {
         browser.write(&format!("«{version}»"));
         browser.send(Action::Write(code_editor::Action::Reset));
     }
     let mut other = Browser::default();
-    other.begin_code();
+    other.open_editor(Challenge::Echo);
     other.write("own");
     other.send(Action::Write(code_editor::Action::Reset));
-    restore(&browser.backup(), &mut other.store);
+    other.restore(&browser.backup());
     assert!(other.contents().contains("«0»"));
     browser.send(Action::Write(code_editor::Action::DeleteOldVersions));
     assert!(!browser.contents().contains("«0»") && browser.contents().contains("«1»"));
 }
 
 #[test]
-fn a_list_that_is_replaced_or_cannot_be_joined_becomes_a_draft() {
+fn a_list_that_is_replaced_or_comes_with_a_backup_becomes_a_draft() {
     let start = |name: &str| {
         let items = vec![Target::Story(Story::SplitVote)];
         Action::List(list::Action::Edit(list::Edit::Start(name.to_owned(), items)))
     };
     let [mut own, mut other] = <[Browser; 2]>::default();
     own.send(start("Week 1"));
+    own.storage.seconds += 100;
     own.send(start("Week 2"));
-    other.store.room_bytes = Some(0);
+    (other.storage.is_full, other.storage.seconds) = (true, 50);
     other.send(start("Week 3"));
-    restore(&other.backup(), &mut own.store);
-    assert_eq!(own.titles(), ["Week 1", "Week 3"]);
-    own.open_draft(0);
+    own.restore(&other.backup());
+    assert_eq!(own.titles(), ["Week 3", "Week 1"]);
+    own.open_draft(1);
     own.send(Action::List(list::Action::Adopt));
     assert_eq!(own.tab.model.lists.own().name, "Week 1");
 }
@@ -398,8 +329,8 @@ fn a_name_that_another_tab_has_just_taken_is_not_overwritten_unannounced() {
     let mut browser = Browser::default();
     browser.send(Action::Saved(saved::Action::Show));
     browser.send(Action::Saved(saved::Action::Name("mine".to_owned())));
-    browser.store.set("run:mine", "2027 link");
-    browser.send(Action::Saved(saved::Action::ChangedElsewhere));
+    browser.storage.browser.insert("lockstep/store/run//mine/1".into(), "1 2027 link".into());
+    browser.send(CHANGED);
     assert_eq!(Rendered::of(&browser.tab.model).text(".keeping .primary"), "Overwrite");
 }
 

@@ -1,0 +1,183 @@
+//! A browser for native tests: its storage, two tabs, their history, and the clipboard.
+
+use lockstep_core::scenario::Scenario;
+
+use crate::app::action::{Action, Open, Page};
+use crate::app::effect::Effect;
+use crate::app::lazy_ui::{LAZY_UI, LazyUi};
+use crate::app::model::{Model, Notice};
+use crate::app::update::tests::{page, settle};
+use crate::app::update::update;
+use crate::app::view::rendered::Rendered;
+use crate::screens::backup::{Action as Backup, Report, Task};
+use crate::screens::code_editor;
+use crate::screens::practice;
+use crate::screens::student;
+use crate::shared::worker::test::Job;
+use crate::store::Entries;
+use crate::store::storage::InMemory;
+use crate::tools::saved::trail::{self, Entry};
+
+/// The report of another tab's write.
+pub(crate) const CHANGED: Action = Action::Page(Page::Backup(Backup::Changed));
+
+/// Applies an action as the browser layer does, and returns its effects.
+pub(crate) fn act_on(storage: &mut InMemory, model: &mut Model, action: Action) -> Vec<Effect> {
+    storage.seconds += 1;
+    model.store.begin(storage);
+    if action == CHANGED {
+        model.store.follow(storage);
+    }
+    let is_woken = action == Action::Trail(trail::Action::Wake);
+    let effects = update(model, action);
+    if model.run.session.is_travelling() {
+        settle(model);
+    }
+    let mut effects = [LAZY_UI.follow(model, is_woken), effects].concat();
+    let saving = model.store.save(storage);
+    effects.extend(saving.has_stored_work.then_some(Effect::Backup(Task::Protect)));
+    if let Some(kind) = saving.refused {
+        effects.extend(act_on(storage, model, Action::Page(Page::Backup(Backup::Refused(kind)))));
+    } else if saving.has_recovered {
+        effects.extend(act_on(storage, model, CHANGED));
+    }
+    effects
+}
+
+pub(crate) struct Tab {
+    pub(crate) model: Model,
+    /// The state and the fragment of its entry in the history.
+    entry: (Option<String>, String),
+}
+
+impl Default for Tab {
+    fn default() -> Self {
+        Self { model: page(), entry: Default::default() }
+    }
+}
+
+/// A browser whose tabs hear of each other's writes only when a test says so.
+#[derive(Default)]
+pub(crate) struct Browser {
+    pub(crate) storage: InMemory,
+    pub(crate) tab: Tab,
+    /// The tab in the background, with its own storage.
+    other: (Tab, Entries),
+    /// Whether **Play automatically** is on.
+    pub(crate) plays_moves: bool,
+    pub(crate) clipboard: String,
+    /// The last backup that was downloaded.
+    download: Entries,
+    /// The jobs of a test of code that no web worker has done yet.
+    pub(crate) jobs: Vec<Job>,
+    /// Whether the page has asked for persistent storage.
+    pub(crate) is_protected: bool,
+    /// Whether it has said that the storage is full.
+    pub(crate) was_told_of_refusal: bool,
+}
+
+impl Browser {
+    pub(crate) fn at(fragment: &str) -> Self {
+        let mut browser = Self::default();
+        browser.visit(fragment);
+        browser
+    }
+
+    pub(crate) fn send(&mut self, action: Action) {
+        self.tab.model.preferences.autoplay = self.plays_moves;
+        let effects = act_on(&mut self.storage, &mut self.tab.model, action);
+        self.was_told_of_refusal |= self.tab.model.notice == Some(Notice::Backup(Report::Refused));
+        let answers = Vec::from_iter(effects.into_iter().filter_map(|it| self.perform(it)));
+        answers.into_iter().for_each(|answer| self.send(answer));
+    }
+
+    /// Performs an effect, and returns the action that follows from it.
+    fn perform(&mut self, effect: Effect) -> Option<Action> {
+        match effect {
+            Effect::GoTo(fragment) => {
+                self.tab.entry = (None, fragment.clone());
+                return Some(Action::Open(Open::Visit(None, fragment)));
+            }
+            Effect::GoBack => {
+                let state = self.tab.model.trail.beneath.last().and_then(|held| held.text());
+                return Some(Action::Open(Open::Visit(state, String::new())));
+            }
+            Effect::DrawRound(selection) => {
+                return Some(Action::Practice(practice::Action::Drawn(selection, 7)));
+            }
+            Effect::Tell(step) if step.entry != Entry::IsGone => {
+                let address = step.address.clone().unwrap_or_else(|| self.tab.entry.1.clone());
+                self.tab.entry = (step.held().text(), address);
+            }
+            Effect::Copy(text) | Effect::ShareLink(text) => self.clipboard = text,
+            Effect::Backup(Task::Save(entries)) => self.download = entries,
+            Effect::Backup(Task::Protect) => self.is_protected = true,
+            Effect::Write(task) => {
+                if let code_editor::Task::Work(job) = *task {
+                    self.jobs.push(*job);
+                }
+            }
+            _ => {}
+        }
+        None
+    }
+
+    pub(crate) fn visit(&mut self, fragment: &str) {
+        self.tab.entry = (None, fragment.to_owned());
+        self.send(Action::Open(Open::Visit(None, fragment.to_owned())));
+    }
+
+    pub(crate) fn reload(&mut self) {
+        self.send(Action::Trail(trail::Action::Wake));
+        let (state, fragment) = self.tab.entry.clone();
+        self.tab.model = page();
+        self.send(Action::Open(Open::Visit(state, fragment)));
+    }
+
+    /// Closes the tab without any last event, and opens an empty one.
+    pub(crate) fn close_tab(&mut self) {
+        (self.tab, self.storage.tab) = Default::default();
+    }
+
+    pub(crate) fn switch_tabs(&mut self) {
+        std::mem::swap(&mut self.tab, &mut self.other.0);
+        std::mem::swap(&mut self.storage.tab, &mut self.other.1);
+    }
+
+    pub(crate) fn backup(&mut self) -> Entries {
+        self.send(Action::Page(Page::Backup(Backup::Save)));
+        std::mem::take(&mut self.download)
+    }
+
+    pub(crate) fn restore(&mut self, backup: &Entries) {
+        self.send(Action::Page(Page::Backup(Backup::Restore(backup.clone()))));
+    }
+
+    pub(crate) fn use_number(&mut self, number: &str) {
+        self.send(Action::Student(student::Action::Type(number.to_owned())));
+        self.send(Action::Student(student::Action::Use));
+    }
+
+    /// Presses **Copy my link**, and returns the link's fragment.
+    #[track_caller]
+    pub(crate) fn copy_hand_in(&mut self) -> String {
+        use crate::app::view::rendered::offered_actions;
+        let is_copy = |it: &Action| matches!(it, Action::Student(student::Action::Copy(_)));
+        let copy = offered_actions(&self.tab.model, || "").into_iter().find(is_copy);
+        self.send(copy.expect("the page has a link to hand in"));
+        self.clipboard.rsplit('#').next().unwrap_or_default().to_owned()
+    }
+
+    /// Opens so many different runs, each by its link.
+    pub(crate) fn look_at_links(&mut self, count: usize) {
+        for _ in 0..count {
+            let seed = 100 + self.storage.seconds;
+            self.visit(&Scenario { seed, ..Scenario::default() }.encode());
+        }
+    }
+
+    /// Returns the words of all elements that match a selector.
+    pub(crate) fn words(&self, selector: &str) -> String {
+        Rendered::of(&self.tab.model).words(selector)
+    }
+}
