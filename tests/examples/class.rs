@@ -7,6 +7,8 @@
 //! runs a link to its end whether or not it reaches the goal, so wrong answers cost as much as
 //! right ones.
 
+#![expect(clippy::print_stdout, reason = "a list's link is the program's output")]
+
 use std::error::Error;
 use std::fs::File;
 use std::io::Write;

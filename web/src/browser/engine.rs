@@ -45,7 +45,6 @@ extern "C" {
 }
 
 /// Fetches the engine for the page, and installs the host.
-#[must_use]
 pub fn fetch() -> Coming {
     let loaded = async {
         if !Reflect::has(&js_sys::global(), &"LockstepEngine".into())? {

@@ -41,7 +41,6 @@ extern "C" {
 }
 
 /// Fetches the script for the page, and installs the host.
-#[must_use]
 pub fn fetch() -> Coming {
     Box::pin(async { script::load("go.js").await.inspect(|()| install()).is_ok() })
 }

@@ -134,7 +134,6 @@ impl Store {
     }
 
     /// Lists the saved contents of all lines.
-    #[must_use]
     pub fn memory(&self) -> impl ExactSizeIterator<Item = Words> {
         self.entries.iter().map(|entry| entry.words)
     }

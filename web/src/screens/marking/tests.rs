@@ -107,7 +107,7 @@ fn a_larger_class_gets_larger_jobs() {
 fn class_with_sets(sets: usize, students: usize) -> (List, Action) {
     let set = |salt| Set::read(&format!("problems=commit-timeout_1_{salt}")).unwrap().unwrap();
     let (mut list, sets) = (List::default(), Vec::from_iter((0..sets).map(set)));
-    sets.iter().for_each(|set| _ = list.add(Target::Problems(set.clone())).unwrap());
+    sets.iter().for_each(|set| list.add(Target::Problems(set.clone())).unwrap());
     let work = Work(vec![Answered { tries: 1, answer: Answer::of(0), is_right: false }]);
     let line = |student: usize| {
         let parts = sets.iter().map(|set| set.hand_in(&student.to_string(), &work)).collect();
