@@ -87,9 +87,8 @@ fn story_row(path: &Path, name: &str) -> String {
 
 /// Reads the question from the file beside a story. The page's build reports mistakes in that file.
 fn question(story: &Path) -> Option<String> {
-    let text = fs::read_to_string(story.with_extension("about.jsonc")).ok()?;
-    let text = text.trim_start_matches('\u{feff}');
-    let parsed = parse_to_ast(text, &CollectOptions::default(), &ParseOptions::default()).ok()?;
+    let text = lockstep_text::read(&story.with_extension("about.jsonc")).ok()?;
+    let parsed = parse_to_ast(&text, &CollectOptions::default(), &ParseOptions::default()).ok()?;
     Some(parsed.value?.as_object()?.get_string("question")?.value.to_string())
 }
 

@@ -30,7 +30,7 @@ pub const ORDER: [&str; 16] = [
 ];
 
 /// The crates that the core re-exports as modules. Cargo keeps them from importing the core.
-const CRATES: [&str; 3] = ["encoding", "sim", "recording"];
+const CRATES: [&str; 3] = ["text", "sim", "recording"];
 
 /// The modules that may import upwards: the registry of labs, and the released paths.
 const UPWARD: [&str; 2] = ["registry", "compat"];

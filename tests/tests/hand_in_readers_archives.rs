@@ -79,7 +79,7 @@ fn canvas_gives_full_names_and_lateness() {
     let submissions = read("class.zip", &archive).unwrap();
     assert_eq!(summary(&submissions), ["Ivo D'Arnel||1", "okabrevhana||2"]);
     let details: Vec<_> = submissions.iter().map(|it| (it.id.as_deref(), it.is_late)).collect();
-    assert_eq!(details, [(Some("7102"), true), (Some("7101"), false)]);
+    assert_eq!(details, [(Some("7102"), Some(true)), (Some("7101"), Some(false))]);
 }
 
 #[test]
@@ -87,19 +87,19 @@ fn other_files_are_lists_or_are_named_after_their_students() {
     let mut archive = zip(&[
         ("all/form.csv", format!("Nama,Link\nAyu,{}\nGilang,", link(1)).as_bytes()),
         ("all/list.txt", format!("Budi {}\nCitra {}", link(2), link(3)).as_bytes()),
-        ("all/ZoX_2301140004.txt", format!("Dear lecturer,\n{}\nThanks", link(4)).as_bytes()),
+        ("all/XXXXXX_2301140004.txt", format!("Dear lecturer,\n{}\nThanks", link(4)).as_bytes()),
         ("all/Eka.docx", &zip(&[("[Content_Types].xml", b"")])),
     ]);
-    // Windows writes names in code page 437.
-    while let Some(start) = archive.windows(4).position(|bytes| bytes == b"ZoX_") {
-        archive[start + 2] = 0x89;
+    // Chinese Windows writes names in GBK.
+    while let Some(start) = archive.windows(7).position(|bytes| bytes == b"XXXXXX_") {
+        archive[start..start + 6].copy_from_slice(b"\xd1\xa7\xc9\xfa\xbc\xd7");
     }
     let expected = [
         "Ayu||1",
         "Gilang||Nothing",
         "Budi||2",
         "Citra||3",
-        "Zoë|2301140004|4",
+        "学生甲|2301140004|4",
         "Eka||Unreadable(NotText)",
     ];
     assert_eq!(unpacked(&archive), expected);

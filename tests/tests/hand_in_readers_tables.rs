@@ -29,7 +29,7 @@ fn every_delimiter_encoding_and_line_end_gives_the_same_rows() {
             let windows_1252 = |it| if it == '’' { 0x92 } else { u8::try_from(it).unwrap() };
             for bytes in [
                 text.chars().map(windows_1252).collect::<Vec<_>>(),
-                text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+                marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
                 marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
                 marked.bytes().collect(),
                 text.bytes().collect(),
@@ -55,7 +55,7 @@ fn moodles_worksheet_gives_ids_lateness_and_missing_hand_ins() {
     assert_eq!(summary(&submissions), ["Ayu Wulandira||1", "Gilang||Nothing"]);
     let details: Vec<_> =
         submissions.iter().map(|it| (it.id.as_deref(), it.is_late, it.source.row)).collect();
-    assert_eq!(details, [(Some("481"), true, Some(2)), (Some("482"), false, Some(4))]);
+    assert_eq!(details, [(Some("481"), Some(true), Some(2)), (Some("482"), Some(false), Some(4))]);
     assert_eq!(times(&text), ["2026-10-12 00:02:00", ""]);
 }
 

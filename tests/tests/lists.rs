@@ -141,6 +141,30 @@ fn problems_are_dealt_again_for_the_number_in_the_link() {
     }
 }
 
+#[test]
+fn of_two_devices_the_link_with_more_right_answers_counts() {
+    let set = Set::new(vec![Kind::MesiAccess], 3, 1).unwrap();
+    let [all, two, one] = [3, 2, 1].map(|count| link([answers(&set, "1", &vec![true; count])]));
+    let list = list([Target::Problems(set)]);
+    for (first, result, right) in [(all, "reached", 3), (two, "not reached", 2)] {
+        for text in [format!("Ayu {first}\nAyu {one}"), format!("Ayu {first} {one}")] {
+            let (table, _) = marked(&list, &text);
+            assert_eq!(results(&table, "Ayu"), [result]);
+            assert_eq!(table.rows[0].cells[0].score().unwrap().right, right);
+            assert!(!table.rows[0].needs_attention());
+        }
+    }
+}
+
+#[test]
+fn a_list_with_too_large_a_set_is_refused_with_the_limit() {
+    let large = "problems=raft-vote_25_1";
+    let unread = Target::Unknown(large.into(), Box::new(Problem::new("", Wrong::Missing)));
+    let list = List::read(&list([unread]).link()).unwrap().unwrap();
+    let refusal = Homework::new(&list, 1, 1).unwrap_err().to_string();
+    assert_eq!(refusal, "item 1: problems: must be a set of 1 to 20 problems");
+}
+
 fn row<'a>(table: &'a ListTable, label: &str) -> &'a ListRow {
     table.rows.iter().find(|row| row.entry.label() == label).expect(label)
 }

@@ -62,6 +62,8 @@ mod lock_outcome;
 mod lock_situation;
 mod lost_requests;
 mod marking;
+mod marking_best;
+mod marking_class_lists;
 mod marking_code;
 mod marking_dates;
 mod marking_exports;

@@ -21,7 +21,7 @@ const FILE: &str = r#"{ lockstep: 1, lab: "raft", until: "400ms",
         goal: ["leader is nobody"],
     } }"#;
 
-fn exercise() -> Assignment {
+pub(super) fn exercise() -> Assignment {
     Assignment::new(&Scenario::from_json(FILE).unwrap()).unwrap()
 }
 
@@ -46,6 +46,11 @@ pub(super) fn right(number: &str) -> Scenario {
 
 pub(super) fn wrong(number: &str) -> Scenario {
     hand_in(number, &[crash(1, 200_000)])
+}
+
+/// Returns a link with a move that is not allowed. It has as little merit as a wrong one.
+pub(super) fn broken(number: &str) -> Scenario {
+    hand_in(number, &[crash(2, 200_000)])
 }
 
 pub(super) fn changed(mut link: Scenario, change: impl FnOnce(&mut Scenario)) -> Scenario {
@@ -181,27 +186,30 @@ fn a_borrowed_link_names_its_owner_and_flags_both_rows() {
 }
 
 #[test]
-fn the_last_hand_in_counts_by_time_and_else_by_order() {
+fn of_equals_the_last_hand_in_counts_by_time_and_else_by_order() {
     let table = marked([
-        on_day(13, numbered("1", named("Ayu", &right("1")))),
-        on_day(12, numbered("01", named("ayu ", &wrong("1")))),
-        identified("m7", named("Bima", &right("2"))),
+        on_day(13, numbered("1", named("Ayu", &wrong("1")))),
+        on_day(12, numbered("01", named("ayu ", &broken("1")))),
+        identified("m7", named("Bima", &broken("2"))),
         identified("m7", named("Bima", &wrong("2"))),
         identified("m7", with("Bima", Content::NoLink)),
         named("", &wrong("3")),
         named("", &right("3")),
     ]);
-    assert_eq!(results(&table), [("Bima", "not reached"), ("3", "reached"), ("Ayu", "reached")]);
-    assert_eq!(row(&table, "Ayu").notes(), ["2 hand-ins; the last with a link counts."]);
+    assert_eq!(
+        results(&table),
+        [("Bima", "not reached"), ("Ayu", "not reached"), ("3", "reached")]
+    );
+    assert_eq!(row(&table, "Ayu").notes(), ["2 hand-ins; the best counts."]);
     assert_eq!(table.replaced_count(), 4);
 }
 
 #[test]
-fn the_last_link_counts_unless_it_is_the_exercise_itself() {
-    let links = [wrong("1"), right("1"), exercise().handout()].map(|it| link(it.encode()));
+fn the_best_of_one_hand_in_s_links_counts_and_never_the_exercise_itself() {
+    let links = [right("1"), wrong("1"), exercise().handout()].map(|it| link(it.encode()));
     let table = marked([with("Ayu", Content::Links(links.into()))]);
     assert_eq!(results(&table), [("Ayu", "reached")]);
-    assert_eq!(table.rows[0].notes(), ["3 links; the student's last counts."]);
+    assert_eq!(table.rows[0].notes(), ["3 links; the best counts."]);
 }
 
 #[test]
@@ -234,7 +242,7 @@ fn a_join_under_another_name_or_none_is_flagged() {
     let listed = identified("m1", with("Bima", Content::Nothing));
     let table = judged([vec![listed.into()], vec![own("Ayu", right("1")).into()]]);
     assert_eq!(flags(&table, "Ayu"), ["Includes an entry under the name Bima."]);
-    let table = marked([numbered("1", named("Ayu", &right("1"))), named("", &wrong("1"))]);
+    let table = marked([numbered("1", named("Ayu", &broken("1"))), named("", &wrong("1"))]);
     assert_eq!(table.rows[0].doubts, [Doubt::Order, Doubt::Unnamed]);
 }
 
@@ -300,8 +308,9 @@ fn the_csv_has_the_unmet_goal_and_keeps_claims_apart() {
     let expected = format!(
         "\u{feff}claimed_name,claimed_number,course_id,result,goal_reached,needs_attention,cause,\
          flags,move_count,moves,setting,claimed_tries,claimed_reason,submitted,late,notes,source,\
-         link,columns\r\n\"Zoë, S.\",2301140001,,not reached,no,no,Not met: leader is nobody (the \
-         run answers n1).,,1,crash n2 at 200ms,,2,Because.,2026-10-12 08:00:00,no,,,#{},\r\n",
+         link,columns,number_verified\r\n\
+         \"Zoë, S.\",2301140001,,not reached,no,no,Not met: leader is nobody (the \
+         run answers n1).,,1,crash n2 at 200ms,,2,Because.,2026-10-12 08:00:00,,,,#{},,no\r\n",
         wrong("2301140001").encode(),
     );
     assert_eq!(csv, expected);

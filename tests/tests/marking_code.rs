@@ -27,8 +27,10 @@ fn marked(test: &CodeTest, entries: Vec<Entry>) -> Table {
         let failure = linked_program(link).and_then(|it| test.first_failure(&it, 0..test.runs));
         (link.to_owned(), test.judgement(link, failure.as_ref()))
     };
-    let judgements = Vec::from_iter(class.unmarked().into_iter().map(judge));
-    class.judgements.extend(judgements);
+    while let links @ [_, ..] = &class.unmarked()[..] {
+        let judgements = Vec::from_iter(links.iter().copied().map(judge));
+        class.judgements.extend(judgements);
+    }
     Table::of_code(&class)
 }
 
@@ -91,6 +93,24 @@ fn a_form_gives_results_flags_and_a_csv_that_stays_text() {
     let line = csv.lines().find(|line| line.starts_with("Citra")).unwrap();
     assert!(line.starts_with("Citra,3,,failed,yes,code_no_error,") && csv.lines().count() == 5);
     assert!(line.contains(&format!(",blank,9,1,#{},#", citra.code().unwrap().run)), "{line}");
+}
+
+#[test]
+fn code_is_tested_newest_first_until_one_link_passes() {
+    let sources = ["// Never tested.", SILENT, THROWS];
+    let links = sources.map(|source| hand_in(Challenge::Blank, source, "1").encode());
+    let form = format!("Name,Link\nAyu,#{}", links.join("\nAyu,#"));
+    let mut class = Class::default();
+    class.add(read("form.csv", form.as_bytes()).unwrap().into_iter().map(Entry::from).collect());
+    for link in [&links[2], &links[1]] {
+        assert_eq!(class.unmarked(), [link]);
+        assert_eq!(Table::of_code(&class).rows[0].outcome, Outcome::NotMarked);
+        let failure = TEST.first_failure(&linked_program(link).unwrap(), 0..1);
+        class.judgements.insert(link.clone(), TEST.judgement(link, failure.as_ref()));
+    }
+    assert!(class.unmarked().is_empty());
+    let row = &Table::of_code(&class).rows[0];
+    assert_eq!((&row.outcome, row.link()), (&Outcome::Passed, Some(&*links[1])));
 }
 
 #[test]
@@ -202,7 +222,7 @@ submission_190200312:
     let [arum, bagas, citra] = ["Arum", "Bagas", "Citra"].map(|name| &row(&table, name).entry);
     assert_eq!([arum.number(), bagas.number()], [Some("2301140701"), None]);
     assert_eq!(
-        [arum, citra].map(|it| it.time.map(|time| (time.day, time.minute))),
+        [arum, citra].map(|it| it.possible_times[0].map(|time| (time.day, time.minute))),
         [Some((3, 50)); 2]
     );
 }

@@ -1,9 +1,10 @@
 //! The order of a student's hand-ins: it is read from their dates, or the row needs attention.
 
 use super::hand_in_readers::times;
-use super::marking_exports::{THREE_ROWS, filled, rows};
+use super::marking_exports::{filled, rows};
 
-const REACHED: &str = THREE_ROWS[0];
+/// The row if the later of two hand-ins without merit counts.
+const LATER: &str = "Arum Belisar: not reached";
 
 /// Returns a table with one student's hand-ins, each with its date.
 fn form(hand_ins: &[(&str, &str)]) -> Vec<u8> {
@@ -11,9 +12,9 @@ fn form(hand_ins: &[(&str, &str)]) -> Vec<u8> {
     filled(&format!("Timestamp;Name;NIM;Link{}", String::from_iter(lines)), 0).into_bytes()
 }
 
-/// Describes the row of a student whose later hand-in is the right one, in both orders of the file.
+/// Describes the row of a student whose later hand-in keeps the rules, in both orders of the file.
 fn marks(earlier: &str, later: &str) -> [String; 2] {
-    let hand_ins = [(earlier, "{opposite}"), (later, "{link}")];
+    let hand_ins = [(earlier, "{broken}"), (later, "{wrong}")];
     [hand_ins, [hand_ins[1], hand_ins[0]]].map(|it| rows(&[&form(&it)]).remove(0))
 }
 
@@ -53,7 +54,7 @@ fn dates_that_are_understood_order_the_hand_ins() {
         ("2026/10/25 2:40:00 AM GMT+2", "2026/10/25 2:10:00 AM GMT+1"),
         ("2026/11/01 1:40:00 AM EDT", "2026/11/01 1:10:00 AM EST"),
     ] {
-        assert_eq!(marks(earlier, later), [REACHED; 2], "{later}");
+        assert_eq!(marks(earlier, later), [LATER; 2], "{later}");
     }
 }
 
@@ -92,16 +93,16 @@ fn times_that_settle_no_order_need_attention() {
 fn a_guess_is_not_shown_as_a_time_and_flags_no_equal_results() {
     let dates = ["14/10/2026 11:20 asubuhi", "15/10/2026 2:05 alasiri"];
     assert_eq!(times(&format!("Timestamp;Name\n{};Ayu", dates[1])), [""]);
-    assert_eq!(rows(&[&form(&dates.map(|date| (date, "{link}")))]), [REACHED]);
-    let likelier = format!("{REACHED} GuessedDate");
+    assert_eq!(rows(&[&form(&dates.map(|date| (date, "{wrong}")))]), [LATER]);
+    let likelier = format!("{LATER} GuessedDate");
     assert_eq!(marks(dates[0], dates[1]), [likelier.as_str(); 2]);
 }
 
 #[test]
 fn a_damaged_link_that_may_be_the_last_needs_attention() {
-    let cut = &filled("{link}", 0)[..200];
-    let hand_ins = [("14/10/2026 2:05 alasiri", cut), ("14/10/2026 11:20 asubuhi", "{link}")];
-    assert_eq!(rows(&[&form(&hand_ins)]), [format!("{REACHED} GuessedDate")]);
+    let cut = &filled("{wrong}", 0)[..200];
+    let hand_ins = [("14/10/2026 2:05 alasiri", cut), ("14/10/2026 11:20 asubuhi", "{wrong}")];
+    assert_eq!(rows(&[&form(&hand_ins)]), [format!("{LATER} Damaged")]);
 }
 
 #[test]
@@ -112,7 +113,7 @@ fn a_chat_s_dates_follow_the_same_rule() {
         ("[14/10/26, 11:20:05 a.m.]", "[14/10/26, 2:05:30 p.m.]", ""),
         ("14/10/26, 11:20 asubuhi -", "14/10/26, 2:05 alasiri -", " GuessedDate"),
     ] {
-        let chat = format!("{earlier} {{name}}: {{opposite}}\n{later} {{name}}: {{link}}");
-        assert_eq!(rows(&[filled(&chat, 0).as_bytes()]), [format!("{REACHED}{doubt}")], "{later}");
+        let chat = format!("{earlier} {{name}}: {{broken}}\n{later} {{name}}: {{wrong}}");
+        assert_eq!(rows(&[filled(&chat, 0).as_bytes()]), [format!("{LATER}{doubt}")], "{later}");
     }
 }

@@ -5,7 +5,7 @@ use lockstep_core::marking::{Entry, Group, Table};
 use lockstep_core::scenario::Scenario;
 
 use super::hand_in_readers_archives::zip;
-use super::marking::{changed, judged, right, wrong};
+use super::marking::{broken, changed, judged, right, wrong};
 
 pub(super) const NAMES: [&str; 3] = ["Arum Belisar", "Bagas Cendrawan", "Citra Dovanti"];
 pub(super) const NUMBERS: [&str; 3] = ["2301140701", "2301140702", "2301140703"];
@@ -18,7 +18,8 @@ pub(super) fn address(scenario: &Scenario) -> String {
 }
 
 /// Fills in a student's values. `{link}` is right for Arum and Citra and wrong for Bagas, and
-/// `{opposite}` is the other way round.
+/// `{opposite}` is the other way round. `{wrong}` and `{broken}` fail in two ways, so that only
+/// their order decides between them.
 pub(super) fn filled(template: &str, index: usize) -> String {
     let (name, number) = (NAMES[index], NUMBERS[index]);
     let mut links = [right(number), wrong(number)];
@@ -27,16 +28,18 @@ pub(super) fn filled(template: &str, index: usize) -> String {
         .replace("{i}", &index.to_string())
         .replace("{link}", &address(&links[0]))
         .replace("{opposite}", &address(&links[1]))
+        .replace("{wrong}", &address(&wrong(number)))
+        .replace("{broken}", &address(&broken(number)))
 }
 
 /// Returns a header and a row for each student.
-fn csv(header: &str, row: &str) -> Vec<u8> {
+pub(super) fn csv(header: &str, row: &str) -> Vec<u8> {
     let rows = (0..3).map(|index| filled(row, index));
     Vec::from_iter([header.to_owned()].into_iter().chain(rows)).join("\n").into_bytes()
 }
 
 /// Returns an archive with these paths and texts for each student.
-fn archive(files: &[(&str, &str)]) -> Vec<u8> {
+pub(super) fn archive(files: &[(&str, &str)]) -> Vec<u8> {
     let own =
         |index| files.iter().map(move |(path, text)| (filled(path, index), filled(text, index)));
     let files = Vec::from_iter((0..3).flat_map(own));
@@ -141,14 +144,14 @@ fn a_number_in_a_label_counts_where_the_others_agree_with_their_links() {
 fn attempts_in_an_archive_count_by_their_times() {
     let brightspace = archive(&[
         ("3970{i}-2557301 - {name} - Oct 14, 2026 1026 PM/link.txt", "{link}"),
-        ("3970{i}-2557301 - {name} - Oct 14, 2026 926 PM/link.txt", "{opposite}"),
+        ("3970{i}-2557301 - {name} - Oct 14, 2026 926 PM/link.txt", "{broken}"),
     ]);
     assert_eq!(rows(&[&brightspace]), THREE_ROWS);
     let receipt = "Name: {name} (st_{i}x)\nAssignment: Homework 1\n\nSubmission Field:\n";
     let blackboard = archive(&[
         ("Homework_1_st_{i}x_attempt_2026-10-14-09-00-00_my link.txt", "{link}"),
         ("Homework_1_st_{i}x_attempt_2026-10-14-09-00-00.txt", receipt),
-        ("Homework_1_st_{i}x_attempt_2026-10-13-09-00-00.txt", &format!("{receipt}{{opposite}}")),
+        ("Homework_1_st_{i}x_attempt_2026-10-13-09-00-00.txt", &format!("{receipt}{{broken}}")),
     ]);
     assert_eq!(rows(&[&blackboard]), THREE_ROWS);
 }
@@ -156,7 +159,7 @@ fn attempts_in_an_archive_count_by_their_times() {
 #[test]
 fn the_newest_row_counts_wherever_it_stands() {
     let form = |header, new: &str, old: &str| {
-        csv(header, &format!("{new},{{name}},{{link}}\n{old},{{name}},{{opposite}}"))
+        csv(header, &format!("{new},{{name}},{{link}}\n{old},{{name}},{{broken}}"))
     };
     let quiz = "Started on,Completed,Time taken,Name,Response 1";
     for form in [
@@ -175,7 +178,8 @@ fn the_newest_row_counts_wherever_it_stands() {
         form("Timestamp,Name,Link", "2026-10-05", "2026-10-05"),
         form("Timestamp,Name,Link", "", ""),
     ] {
-        assert!(rows(&[&form]).iter().all(|row| row.ends_with(" Order")), "{}", layout(&form));
+        let expected = [THREE_ROWS[0], "Bagas Cendrawan: move not allowed Order", THREE_ROWS[2]];
+        assert_eq!(rows(&[&form]), expected, "{}", layout(&form));
     }
 }
 
@@ -249,15 +253,18 @@ fn moodle_s_archive_joins_its_worksheet_and_its_list_of_participants() {
 fn a_listed_student_with_a_link_for_another_number_is_flagged() {
     let (list, link) = (filled("Name,NIM\n{name},{number}", 0), address(&right("9999999999")));
     let found = rows(&[list.as_bytes(), format!("Belisar Arum: {link}").as_bytes()]);
-    assert_eq!(found, ["Arum Belisar: nothing handed in Name", "Belisar Arum: reached Name"]);
+    assert_eq!(
+        found,
+        ["Arum Belisar: nothing handed in Name", "Belisar Arum: reached Name Unlisted"]
+    );
 }
 
 #[test]
 fn canvas_s_anonymous_and_quiz_archives_join_each_student_s_files() {
     for (path, label, is_late) in [
-        ("LATE_anon_aB3x{i}_123456{i}_", NUMBERS[0], true),
-        ("anon_aB3x{i}_123456{i}_", NUMBERS[0], false),
-        ("belisar_arum710{i}_question_4471023_123456{i}_", "belisar_arum", false),
+        ("LATE_anon_aB3x{i}_123456{i}_", NUMBERS[0], Some(true)),
+        ("anon_aB3x{i}_123456{i}_", NUMBERS[0], Some(false)),
+        ("belisar_arum710{i}_question_4471023_123456{i}_", "belisar_arum", None),
     ] {
         let [link, note] = ["link.txt", "note.txt"].map(|name| format!("{path}{name}"));
         let table = table(&[&archive(&[(&link, "{link}"), (&note, "Thanks")])], &[]);
@@ -326,7 +333,8 @@ fn an_unread_file_is_a_doubt_if_it_may_replace_the_link() {
         ("3970{i}-2557301 - {name} - Oct 14, 2026 926 PM/link.txt", "{link}"),
         ("3970{i}-2557301 - {name} - Oct 15, 2026 926 PM/fixed.pdf", "%PDF-1.7\n"),
     ]);
-    assert_eq!(rows(&[&later]), THREE_ROWS.map(|row| format!("{row} Unread")));
+    let expected = [THREE_ROWS[0], "Bagas Cendrawan: not reached Unread", THREE_ROWS[2]];
+    assert_eq!(rows(&[&later]), expected);
     let earlier = archive(&[
         ("3970{i}-2557301 - {name} - Oct 14, 2026 926 PM/link.txt", "{link}"),
         ("3970{i}-2557301 - {name} - Oct 13, 2026 926 PM/draft.pdf", "%PDF-1.7\n"),
@@ -336,7 +344,6 @@ fn an_unread_file_is_a_doubt_if_it_may_replace_the_link() {
         ("{name}_4810{i}_assignsubmission_file/link.txt", "{link}"),
         ("{name}_4810{i}_assignsubmission_file/report.pdf", "%PDF-1.7\n"),
     ]);
-    let expected = [THREE_ROWS[0], "Bagas Cendrawan: not reached Unread", THREE_ROWS[2]];
     assert_eq!(rows(&[&beside]), expected);
 }
 
@@ -364,7 +371,7 @@ fn sakai_s_folders_join_its_list_and_leave_out_the_feedback() {
     let table = table(&[&folders, &list], &[]);
     assert_eq!(described(&table), THREE_ROWS.map(|row| row.replace(':', ", X:")));
     assert_eq!(table.replaced_count(), 0);
-    assert!(table.rows.iter().all(|row| row.entry.is_late));
+    assert!(table.rows.iter().all(|row| row.entry.is_late == Some(true)));
 }
 
 #[test]
@@ -374,5 +381,5 @@ fn a_link_in_an_archive_and_in_its_worksheet_is_one_hand_in() {
     let table = table(&[&folders, &csv("ID,Vollständiger Name,Status,Text", row)], &[]);
     assert_eq!(described(&table), THREE_ROWS);
     assert_eq!(table.replaced_count(), 0);
-    assert!(table.rows.iter().all(|row| row.entry.is_late));
+    assert!(table.rows.iter().all(|row| row.entry.is_late == Some(true)));
 }

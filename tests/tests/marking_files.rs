@@ -54,17 +54,33 @@ fn a_name_in_a_guessed_encoding_has_a_note() {
     let note =
         |name| format!("The name is not in UTF-8. It was read as {name}, and may be garbled.");
     let notes = |table: &Table| Vec::from_iter(table.rows.iter().map(|row| row.notes().concat()));
-    assert_eq!(notes(&marked("gbk.csv")), vec![note("Windows-1252"); 3]);
+    let gbk = marked("gbk.csv");
+    assert_eq!(notes(&gbk), vec![note("GBK"); 3]);
+    assert_eq!(described(&gbk), ["张阿朗: reached", "李巴加: not reached", "王茜德: reached"]);
 
     let path = |name, id| format!("{name}_4810{id}_assignsubmission_file/link.txt");
     let links = [0, 2].map(|index| filled("{link}", index));
-    let files = [(path("Arum", 1), &links[0]), (path("WANG", 2), &links[1])];
+    let files = [(path("Arum", 1), &links[0]), (path("XXXXXX", 2), &links[1])];
     let mut archive = zip(&files.each_ref().map(|(path, link)| (&**path, link.as_bytes())));
-    while let Some(start) = archive.windows(5).position(|bytes| bytes == b"WANG_") {
-        archive[start..start + 4].copy_from_slice(b"\xcd\xf5\xb5\xc2");
+    while let Some(start) = archive.windows(7).position(|bytes| bytes == b"XXXXXX_") {
+        archive[start..start + 6].copy_from_slice(b"\xd1\xa7\xc9\xfa\xbc\xd7");
     }
-    assert_eq!(notes(&table(&[&archive], &[])), [String::new(), note("CP437")]);
+    assert_eq!(notes(&table(&[&archive], &[])), [String::new(), note("GBK")]);
     assert_eq!(notes(&table(&[filled("王德 {link}", 0).as_bytes()], &[])), [""]);
+}
+
+#[test]
+fn utf_16_without_a_mark_is_refused_with_the_remedy() {
+    let form = filled("Name,Link\n{name},{link}", 0);
+    let bytes = Vec::from_iter(form.encode_utf16().flat_map(u16::to_le_bytes));
+    assert!(read("form.csv", &bytes).unwrap_err().to_string().ends_with("save it as UTF-8"));
+}
+
+#[test]
+fn a_name_is_the_same_in_both_forms_of_unicode() {
+    let list = filled("Name,NIM\nZoë Núñez,{number}", 0);
+    let form = filled("Name,Link\nZoe\u{308} Nu\u{301}n\u{303}ez,{link}", 0);
+    assert_eq!(rows(&[form.as_bytes(), list.as_bytes()]), ["Zoë Núñez: reached"]);
 }
 
 #[test]

@@ -76,7 +76,7 @@ proptest! {
         let table = table(&[text.as_bytes()], &[]);
         let rows: BTreeMap<_, _> = table.rows.iter().map(|it| (it.entry.number(), it)).collect();
         prop_assert_eq!((rows.len(), table.rows.len()), (4, 4));
-        let expected = ["reached", "not reached", "reached", "not reached"];
+        let expected = ["reached", "reached", "reached", "not reached"];
         for (student, (row, result)) in rows.into_values().zip(expected).enumerate() {
             prop_assert_eq!(&row.entry.name, NAMES[student]);
             // Only a link under an unknown word for feedback leaves a doubt.

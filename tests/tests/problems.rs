@@ -185,8 +185,18 @@ fn addresses_are_read_as_they_are_written() {
     let refusal = |link| Request::read(link).unwrap().unwrap_err().to_string();
     assert!(refusal("problem=raft-voet").contains("raft-vote"));
     assert!(refusal("problem=raft-vote&seed=-1").starts_with("seed"));
-    for set in ["raft-vote_0_1", "raft-vote_21_1", "raft-vote_raft-vote_5_1", "5_1", ""] {
-        assert!(Set::read(&format!("problems={set}")).unwrap().is_err(), "{set}");
+    for (set, cause) in [
+        ("raft-vote_0_1", "1 to 20 problems"),
+        ("raft-vote_21_1", "1 to 20 problems"),
+        ("raft-vote_300_1", "1 to 20 problems"),
+        ("raft-vote_5_4294967296", "salt: must lie between"),
+        ("raft-vote_raft-voet_5_1", "\"raft-voet\""),
+        ("raft-vote_raft-vote_5_1", "more than once"),
+        ("5_1", "KINDS_COUNT_SALT"),
+        ("", "KINDS_COUNT_SALT"),
+    ] {
+        let refusal = Set::read(&format!("problems={set}")).unwrap().unwrap_err().to_string();
+        assert!(refusal.contains(cause), "{set}: {refusal}");
     }
 }
 

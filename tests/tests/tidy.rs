@@ -11,8 +11,11 @@ use lockstep_tests::tidy::{
 };
 
 /// Where a forbidden word must stand: the file, the word, and why.
-const EXCEPTIONS: [(&str, &str, &str); 1] =
-    [("core/protocols/src/cache/workload.rs", "`f64`", "Zipf's table is made with libm, once")];
+const EXCEPTIONS: [(&str, &str, &str); 3] = [
+    ("core/protocols/src/cache/workload.rs", "`f64`", "Zipf's table is made with libm, once"),
+    ("core/text/src/lib.rs", "`EncodingDetector` names a lab", "it is a type of chardetng"),
+    ("core/text/src/lib.rs", "`detector` names a lab", "it is a value of that type"),
+];
 
 /// Every Rust file of the repository: its path from the root, with `/`, and its text.
 pub(crate) fn sources() -> Vec<(String, String)> {
@@ -182,7 +185,8 @@ fn only_the_page_knows_a_browser() {
 fn every_exception_is_still_needed() {
     for (file, word, _) in EXCEPTIONS {
         let (_, text) = sources().into_iter().find(|(place, _)| place == file).expect("it exists");
-        let found = words(&text, &FORBIDDEN_IN_CORE);
+        let mut found = words(&text, &FORBIDDEN_IN_CORE);
+        found.extend(names_of_labs(&text));
         assert!(found.iter().any(|finding| finding.what == word), "{file} no longer has {word}");
     }
 }

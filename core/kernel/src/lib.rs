@@ -127,7 +127,7 @@
 //! regenerates the events of any range of steps, [`density`] indexes step counts over time, and
 //! [`mod@compare`] finds where two branches first diverge. [`mod@order`] provides sorting, and
 //! [`numbers`] defines how share links (URLs that encode a run) identify bugs, settings and checks.
-//! [`encoding`] decodes text files, and [`enums`] lists the variants of an enum with their names.
+//! [`enums`] lists the variants of an enum with their names.
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 
@@ -141,7 +141,6 @@ pub mod density;
 pub mod detour;
 pub mod digest;
 pub mod disk;
-pub mod encoding;
 pub mod enums;
 pub mod event;
 pub mod geography;

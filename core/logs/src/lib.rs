@@ -60,7 +60,7 @@ pub const VERSION: u64 = 1;
 
 /// The most bytes of all files together, after unpacking.
 pub const MAX_BYTES: u64 = 512 << 20;
-/// The most bytes of a history, and of a file in UTF-16. Both are read as a whole.
+/// The most bytes of a history, and of a line. Both are read as a whole.
 pub const MAX_WHOLE_BYTES: usize = 64 << 20;
 /// The most events of all files together.
 pub const MAX_EVENTS: usize = 2_000_000;

@@ -19,8 +19,7 @@ pub struct Problem {
 pub enum Cause {
     /// The files have more than [`MAX_BYTES`](super::MAX_BYTES).
     TooLarge,
-    /// A history, a file in UTF-16 or a line has more than
-    /// [`MAX_WHOLE_BYTES`](super::MAX_WHOLE_BYTES).
+    /// A history or a line has more than [`MAX_WHOLE_BYTES`](super::MAX_WHOLE_BYTES).
     TooLargeAtOnce,
     /// The files have more than [`MAX_EVENTS`](super::MAX_EVENTS).
     TooManyEvents,
@@ -32,6 +31,8 @@ pub enum Cause {
     Archive,
     /// No reader knows the file's format.
     UnknownFormat,
+    /// The file is binary, or UTF-16 without a byte order mark.
+    NotText,
     /// The file is a trace, but in Python's notation instead of JSON.
     SingleQuotes,
     /// The files are of a known format, but hold no event and no operation.

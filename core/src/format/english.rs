@@ -134,7 +134,7 @@ impl Wrong {
 impl fmt::Display for Wrong {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NotText(problem) => write!(formatter, "{problem}"),
+            Self::NotText => crate::text::NotText.fmt(formatter),
             Self::NotJson(syntax) => formatter.write_str(syntax.english()),
             Self::Missing => formatter.write_str("must be given"),
             Self::UnknownField => formatter.write_str("there is no such field"),
@@ -201,6 +201,8 @@ impl fmt::Display for English {
             }
             Must::HaveNoEmptyGroup => formatter.write_str("have at least one node in every group"),
             Must::HaveEntries(most) => write!(formatter, "have a log of at most {most} entries"),
+            Must::HaveProblems(most) => write!(formatter, "be a set of 1 to {most} problems"),
+            Must::BeSet => formatter.write_str("have the form KINDS_COUNT_SALT"),
             Must::BePlainNames => formatter.write_str(
                 "have names of at most 32 letters from a to z, digits, - and _, none of them a \
                  script keyword",

@@ -4,7 +4,6 @@
 //! problem says *where* (a path such as `choices[3].crash`, or a byte of a link) and *what*, as
 //! values: the command line says it in English, the page in the reader's language.
 
-use crate::encoding::NotText;
 use crate::registry::ScriptError;
 
 /// Something wrong, and where.
@@ -33,7 +32,7 @@ pub struct Position {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wrong {
     /// The file is no text.
-    NotText(NotText),
+    NotText,
     /// The file is not JSON.
     NotJson(Syntax),
     /// A field that must be there is not.
@@ -276,6 +275,10 @@ pub enum Must {
     HaveNoEmptyGroup,
     /// A log of at most so many entries.
     HaveEntries(u64),
+    /// A set of at least one problem, and at most so many.
+    HaveProblems(u64),
+    /// The form of a set's address.
+    BeSet,
     /// Names of at most 32 letters from a to z, digits, `-` and `_`, and no word of scripts.
     BePlainNames,
     /// Name clients that exist, each once.

@@ -74,6 +74,7 @@ impl Target {
         let problem = match is_plain.then(|| Self::parse(&fragment)) {
             Some(Ok(target)) => return target,
             Some(Err(problem @ Problem { wrong: Wrong::NoSuchName(_), .. })) => problem,
+            Some(Err(problem)) if problem.place.starts_with("problems") => problem,
             // The list's checksum was right, so the address is as its maker wrote it.
             _ => Problem::new("link", Wrong::Newer),
         };

@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use super::offers::Offers;
+use super::read::{Basis, Layout, Role};
 use super::student::Student;
-use super::{Entry, Judgement, join, member};
+use super::{Entry, Judgement, class_list, join, member};
 
 /// The hand-ins that were read, and the judgements that are known so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,17 +35,37 @@ impl Class {
         }
     }
 
-    /// Lists the distinct links that may count and have no judgement yet.
+    /// Lists the links of all entries. A link that several have comes several times.
+    pub fn links(&self) -> impl Iterator<Item = &str> {
+        self.files.iter().flatten().flat_map(Entry::claims).map(|claim| &*claim.link)
+    }
+
+    /// Returns a table's columns as marking uses them: the class's links decide which column of a
+    /// class list has the student numbers.
+    #[must_use]
+    pub fn settled(&self, layout: &Layout) -> Layout {
+        let (entries, mut layout) = (|| self.files.iter().flatten(), layout.clone());
+        let lines = entries().filter(|it| it.is_listed && it.table() == Some(&layout.source));
+        let column = class_list::better_column(lines, &class_list::link_numbers(entries()));
+        let number = layout.taken.iter_mut().find(|taken| taken.role == Role::Number);
+        if let Some((number, column)) = number.zip(column) {
+            (number.columns, number.basis) = (vec![column], Basis::Stated);
+        }
+        layout
+    }
+
+    /// Lists the distinct links that are to be judged next. A student's code is tested only until
+    /// one link passes, so ask again until the list is empty.
     #[must_use]
     pub fn unmarked(&self) -> Vec<&str> {
         self.unmarked_of(&self.students())
     }
 
-    /// Lists the distinct links of `students` that may count and have no judgement yet.
+    /// Lists the distinct links of `students` that are to be judged next.
     pub(super) fn unmarked_of<'a>(&self, students: &[Student<'a>]) -> Vec<&'a str> {
         let mut seen = BTreeSet::new();
-        let links = students.iter().flat_map(Student::deciding_links);
-        links.filter(|link| !self.judgements.contains_key(*link) && seen.insert(*link)).collect()
+        let links = students.iter().flat_map(|it| Offers::new(it, &self.judgements).pending());
+        links.filter(|link| seen.insert(*link)).collect()
     }
 
     /// Groups the entries by student.

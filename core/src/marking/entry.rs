@@ -1,10 +1,13 @@
 //! A submission, reduced to the links that may count. It holds only plain values, so it can be sent
 //! to another thread or from the web worker.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
+use unicode_normalization::UnicodeNormalization;
 
 use super::read::{
-    CUT_HYPERLINK, Content, Encoding, Link, Precision, Submission, Timestamp, Unreadable,
+    CUT_HYPERLINK, Content, Link, Precision, Submission, Timestamp, Unreadable,
     has_several_students, task,
 };
 use crate::exercise::student_key;
@@ -28,14 +31,14 @@ pub struct Entry {
     pub source: String,
     /// The time of submission.
     pub time: Option<Timestamp>,
-    /// Whether the course system marks it as late.
-    pub is_late: bool,
+    /// Whether the course system marks it as late; `None` if it does not tell.
+    pub is_late: Option<bool>,
     /// The number of links in it.
     pub link_count: usize,
     /// The last link, or the reason why there is none. In a row, the link that counts.
     pub claim: Result<Claim, Missing>,
-    /// The last of the earlier links for each other task, in the order found.
-    pub other_tasks: Vec<Claim>,
+    /// The earlier links that open, in the order found.
+    pub earlier: Vec<Claim>,
     /// The student's email address or username.
     pub login: Option<String>,
     /// Whether the given number only looks like a student number.
@@ -53,10 +56,14 @@ pub struct Entry {
     /// The precision of each of the possible times. A time without one is exact.
     pub precisions: Vec<Precision>,
     /// The encoding that the name was read in, if that is a guess.
-    pub guessed_encoding: Option<Encoding>,
+    pub guessed_encoding: Option<String>,
     /// The names of its JavaScript files, if several could be the answer. The last one counts.
     #[serde(default)]
     pub rival_scripts: Vec<String>,
+    /// Whether it is a line of a class list.
+    pub is_listed: bool,
+    /// The cells of that line that may hold the student number instead, after their columns.
+    pub other_numbers: Vec<(usize, String)>,
 }
 
 /// A link that opens, and what it says of itself. None of this is verified.
@@ -76,6 +83,8 @@ pub struct Claim {
     pub max_moves: Option<u8>,
     /// A hash that is the same for one student's attempts at one exercise.
     pub task: u64,
+    /// Whether it holds a program.
+    pub has_code: bool,
 }
 
 /// The reason why a hand-in has no link to run.
@@ -131,6 +140,16 @@ pub enum Damage {
 }
 
 impl Entry {
+    /// Lists the links that open, in the order found.
+    pub(super) fn claims(&self) -> impl Iterator<Item = &Claim> {
+        self.earlier.iter().chain(&self.claim)
+    }
+
+    /// Returns the source without its row.
+    pub(super) fn table(&self) -> Option<&str> {
+        self.source.rsplit_once(':').map(|(table, _)| table)
+    }
+
     /// Returns the student number in the link.
     #[must_use]
     pub fn link_number(&self) -> Option<&str> {
@@ -168,7 +187,8 @@ impl From<Submission> for Entry {
             Content::Nothing => Err(Missing::Nothing),
             Content::Unreadable(cause) => Err(Missing::Unreadable(cause)),
         };
-        let short = |text: &str| text.trim().chars().take(MAX_NAME_CHARS).collect::<String>();
+        // Names are compared in this form.
+        let short = |text: &str| text.trim().nfc().take(MAX_NAME_CHARS).collect::<String>();
         Self {
             name: short(&name),
             id: id.as_deref().map(short).filter(|id| !id.is_empty()),
@@ -177,7 +197,7 @@ impl From<Submission> for Entry {
             time: submission.time,
             is_late: submission.is_late,
             link_count,
-            other_tasks: claim.as_ref().map(|last| other_tasks(links, last)).unwrap_or_default(),
+            earlier: earlier(links, !rival_scripts.is_empty()),
             claim,
             login: login.as_deref().map(short).filter(|login| !login.is_empty()),
             is_number_guessed: submission.is_number_guessed,
@@ -187,8 +207,10 @@ impl From<Submission> for Entry {
             columns: submission.columns,
             has_unread_file: submission.has_unread_file || content.is_unreadable(),
             precisions: submission.precisions,
-            guessed_encoding: submission.guessed_encoding,
+            guessed_encoding: submission.guessed_encoding.map(str::to_owned),
             rival_scripts,
+            is_listed: submission.is_listed,
+            other_numbers: submission.other_numbers,
         }
     }
 }
@@ -197,16 +219,13 @@ fn is_number(text: &str) -> bool {
     !student_key(text).is_empty()
 }
 
-/// Returns the claim of the last link for each task other than that of `last`.
-fn other_tasks(links: &[Link], last: &Claim) -> Vec<Claim> {
-    let mut seen = vec![last.task];
-    let is_new = |link: &&Link| {
-        let task = link.scenario.as_ref().ok().map(task).filter(|task| !seen.contains(task));
-        seen.extend(task);
-        task.is_some()
-    };
+/// Returns the claims of the student's own links before the last. Of several scripts, only one is
+/// the hand-in, so with `has_scripts` each task keeps only its last link.
+fn earlier(links: &[Link], has_scripts: bool) -> Vec<Claim> {
+    let mut seen = BTreeSet::new();
+    let is_kept = |link: &&Link| !has_scripts || seen.insert(link.scenario.as_ref().ok().map(task));
     let own = links.iter().rev().filter(|link| !link.is_handout());
-    let mut claims = Vec::from_iter(own.filter(is_new).flat_map(claim));
+    let mut claims = Vec::from_iter(own.filter(is_kept).skip(1).flat_map(claim));
     claims.reverse();
     claims
 }
@@ -237,5 +256,6 @@ fn claim(link: &Link) -> Result<Claim, Missing> {
         reason: hand_in.map(|it| it.reason.clone()).unwrap_or_default(),
         max_moves: scenario.exercise.as_ref().map(|exercise| exercise.allow.max_moves),
         task: task(scenario),
+        has_code: scenario.config.program().is_some(),
     })
 }

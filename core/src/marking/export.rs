@@ -7,7 +7,7 @@ use crate::exercise::Assignment;
 use crate::scenario::exercise::MAX_MOVES;
 
 /// The columns. Scripts rely on them, so new ones are appended.
-const COLUMNS: [&str; 19] = [
+const COLUMNS: [&str; 20] = [
     "claimed_name",
     "claimed_number",
     "course_id",
@@ -27,9 +27,10 @@ const COLUMNS: [&str; 19] = [
     "source",
     "link",
     "columns",
+    "number_verified",
 ];
 /// The columns for a test of code. Scripts rely on them too.
-const CODE_COLUMNS: [&str; 23] = [
+const CODE_COLUMNS: [&str; 24] = [
     "claimed_name",
     "claimed_number",
     "course_id",
@@ -53,6 +54,7 @@ const CODE_COLUMNS: [&str; 23] = [
     "test_version",
     "requests_under_faults",
     "answered_under_faults",
+    "number_verified",
 ];
 /// The columns for a list, before and after those of its tasks. Scripts rely on them too.
 const LIST_COLUMNS: [&[&str]; 2] = [
@@ -70,6 +72,7 @@ const LIST_COLUMNS: [&[&str]; 2] = [
         "first_seed",
         "seeds",
         "test_version",
+        "number_verified",
     ],
 ];
 /// Without this mark, Excel does not read the file as UTF-8.
@@ -86,7 +89,16 @@ impl Table {
     /// If there is not enough memory.
     #[must_use]
     pub fn to_csv(&self, exercise: &Assignment) -> String {
-        csv(COLUMNS.map(str::to_owned), self.rows.iter().map(|row| cells(row, exercise)))
+        csv(COLUMNS.map(str::to_owned), self.rows.iter().map(|row| cells(row, Some(exercise))))
+    }
+
+    /// Writes the table of a set of problems, with the columns of [`to_csv`](Self::to_csv).
+    ///
+    /// # Panics
+    /// If there is not enough memory.
+    #[must_use]
+    pub fn to_problems_csv(&self) -> String {
+        csv(COLUMNS.map(str::to_owned), self.rows.iter().map(|row| cells(row, None)))
     }
 
     /// Writes the table of a test of code, in the form of [`to_csv`](Self::to_csv). Each line names
@@ -124,7 +136,7 @@ fn csv<R: IntoIterator<Item = String>>(columns: R, rows: impl Iterator<Item = R>
     [BYTE_ORDER_MARK, &String::from_utf8_lossy(&bytes)].concat()
 }
 
-fn cells(row: &Row, exercise: &Assignment) -> [String; COLUMNS.len()] {
+fn cells(row: &Row, exercise: Option<&Assignment>) -> [String; COLUMNS.len()] {
     let (entry, judgement) = (&row.entry, row.judgement.as_ref());
     let claim = entry.claim.as_ref().ok();
     let moves = row.moves().unwrap_or_default().iter().take(MAX_MOVES.into());
@@ -133,7 +145,7 @@ fn cells(row: &Row, exercise: &Assignment) -> [String; COLUMNS.len()] {
         entry.number().map(as_identifier).unwrap_or_default(),
         entry.id.as_deref().map(as_identifier).unwrap_or_default(),
         row.outcome.name().to_owned(),
-        judgement.and_then(Judgement::is_reached).map(yes_or_no).unwrap_or_default(),
+        told(judgement.and_then(Judgement::is_reached)),
         yes_or_no(row.group() == Group::Attention),
         joined(causes(row, exercise), " "),
         joined(flags(row), " "),
@@ -143,11 +155,12 @@ fn cells(row: &Row, exercise: &Assignment) -> [String; COLUMNS.len()] {
         joined(claim.and_then(|claim| claim.tries), ""),
         joined(claim.map(|claim| &claim.reason), ""),
         joined(entry.time, ""),
-        yes_or_no(entry.is_late),
+        told(entry.is_late),
         joined(row.notes(), " "),
         entry.source.clone(),
         row.link().map(|link| format!("#{link}")).unwrap_or_default(),
         entry.columns.clone(),
+        told(row.verification.is_verified()),
     ]
 }
 
@@ -167,7 +180,7 @@ fn code_cells(row: &Row, test: &CodeTest) -> [String; CODE_COLUMNS.len()] {
         joined(flags(row), " "),
         joined(entry.claim.iter().map(|claim| &claim.reason), ""),
         joined(entry.time, ""),
-        yes_or_no(entry.is_late),
+        told(entry.is_late),
         joined(row.notes(), " "),
         entry.source.clone(),
         entry.columns.clone(),
@@ -179,16 +192,14 @@ fn code_cells(row: &Row, test: &CodeTest) -> [String; CODE_COLUMNS.len()] {
         test.version.to_string(),
         joined(answers.map(|answers| answers.requests), ""),
         joined(answers.map(|answers| answers.answered), ""),
+        told(row.verification.is_verified()),
     ]
 }
 
 fn list_cells(row: &ListRow, homework: &Homework) -> Vec<String> {
     let (entry, test) = (&row.entry, homework.columns.iter().find_map(Column::test));
     let remarks = |say: &dyn Fn(usize, &Row) -> Vec<String>| row.remarks(homework, say);
-    let causes = remarks(&|index, cell| match homework.columns[index].exercise() {
-        Some(exercise) => causes(cell, exercise),
-        None => Vec::from_iter(cell.code_cause()),
-    });
+    let causes = remarks(&|index, cell| causes(cell, homework.columns[index].exercise()));
     let reasons = remarks(&|_, cell| {
         let reasons = cell.entry.claim.iter().map(|claim| claim.reason.clone());
         reasons.filter(|reason| !reason.is_empty()).collect()
@@ -207,18 +218,20 @@ fn list_cells(row: &ListRow, homework: &Homework) -> Vec<String> {
         joined(own_flags.chain(remarks(&|_, cell| flags(cell))), " "),
         joined(reasons, " "),
         joined(entry.time, ""),
-        yes_or_no(row.is_late()),
+        told(row.is_late()),
         joined(remarks(&|_, cell| cell.notes()), " "),
         entry.source.clone(),
         joined(test.map(|test| as_identifier(&test.first_seed.to_string())), ""),
         joined(test.map(|test| test.runs), ""),
         joined(test.map(|test| test.version), ""),
+        told(row.verification().is_verified()),
     ]);
     cells
 }
 
 /// Lists the cause of a row's result, and the goal's lines that are not met.
-fn causes(row: &Row, exercise: &Assignment) -> Vec<String> {
+fn causes(row: &Row, exercise: Option<&Assignment>) -> Vec<String> {
+    let Some(exercise) = exercise else { return Vec::from_iter(row.code_cause()) };
     let unmet = row.judgement.iter().flat_map(|it| it.unmet.iter().flatten());
     row.cause(exercise).into_iter().chain(unmet.map(ToString::to_string)).collect()
 }
@@ -230,6 +243,11 @@ fn flags(row: &Row) -> Vec<String> {
 
 fn yes_or_no(is_so: bool) -> String {
     if is_so { "yes" } else { "no" }.to_owned()
+}
+
+/// Writes a fact, or nothing if it is unknown.
+fn told(is_so: Option<bool>) -> String {
+    is_so.map(yes_or_no).unwrap_or_default()
 }
 
 fn joined(items: impl IntoIterator<Item = impl ToString>, separator: &str) -> String {

@@ -49,14 +49,14 @@ pub enum Likeness {
     Code,
 }
 
-/// A reason to doubt that a row has the student's own last link, or to doubt its result.
+/// A reason to doubt that a row has the student's own best link, or to doubt its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doubt {
-    /// The hand-in has links for several student numbers.
+    /// The student has handed in links for several student numbers.
     SeveralStudents,
     /// Several of the hand-in's cells or files have different links for one task.
     RivalLinks,
-    /// No time shows which of the student's hand-ins is the last, and their results differ.
+    /// No time shows which of the student's hand-ins is the last, and they fail differently.
     Order,
     /// A link that came without a name has replaced a named hand-in with its number.
     Unnamed,
@@ -68,6 +68,12 @@ pub enum Doubt {
     GuessedDate,
     /// The code passes version 1 of the test, and fails the newest.
     OnlyOldTest,
+    /// A damaged link may be later, and may have a better result.
+    Damaged,
+    /// The link's number is on no class list.
+    Unlisted,
+    /// A class list gives the link's number to somebody else.
+    ListedForAnother,
 }
 
 impl Flag {

@@ -115,15 +115,18 @@ impl<'a> Facts<'a> {
 
     /// Tells whether two sets of entries that share `key` are one student's.
     fn fit(&self, other: &Self, key: &Key<'_>) -> bool {
-        if self.ids.into_iter().zip(other.ids).any(|(one, other)| differ(one, other)) {
-            return false;
-        }
         let numbers = [self, other].map(|facts| facts.linked.or(facts.given));
         let have_one_number = numbers[0].is_some() && numbers[0] == numbers[1];
         let are_given = self.given.is_some() && other.given.is_some();
         // A line of a class list has no hand-in that the join could replace.
         let is_listing = (self.is_only_listed || other.is_only_listed) && self.file != other.file;
-        match (key, self.name.relation(other.name)) {
+        let relation = self.name.relation(other.name);
+        // A student may fill in a form from another address than the one on the class list.
+        let kinds = if is_listing && have_one_number && relation == Relation::Same { 1 } else { 3 };
+        if self.ids.into_iter().zip(other.ids).take(kinds).any(|(one, other)| differ(one, other)) {
+            return false;
+        }
+        match (key, relation) {
             (Key::NumberAndName(..), _) | (_, Relation::Same) => true,
             (Key::Id(..), Relation::Different) => have_one_number || is_listing,
             (Key::Id(..), _) => is_listing || !differ(numbers[0], numbers[1]),
@@ -131,6 +134,7 @@ impl<'a> Facts<'a> {
             (Key::Number(_), _) if !have_one_number => false,
             (Key::Number(_), Relation::Short) => are_given || is_listing,
             (Key::Number(_), Relation::Different) => are_given && is_listing,
+            (Key::Number(_), Relation::Unknown) if is_listing => true,
             (Key::Number(_), Relation::Unknown) => {
                 [self, other].iter().all(|facts| facts.given.is_some() || facts.name.is_unknown())
             }

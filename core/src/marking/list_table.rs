@@ -8,14 +8,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::member::Member;
 use super::student::Student;
 use super::table::rows;
-use super::{Claim, Class, Entry, Flag, Group, Homework, Likeness, Missing, Outcome, Row, Table};
+use super::{
+    Class, Column, Entry, Flag, Group, Homework, Likeness, Missing, Outcome, Row, Table,
+    Verification,
+};
 
 /// The marks of a class for a list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ListTable {
     /// The rows: those that need attention first, then by name.
     pub rows: Vec<ListRow>,
-    /// The distinct links that may count and have no judgement yet, for each column.
+    /// The distinct links that are [to be judged next](Class::unmarked), for each column.
     pub unmarked: Vec<Vec<String>>,
 }
 
@@ -28,7 +31,7 @@ pub struct ListRow {
     pub cells: Vec<Row>,
     /// The likenesses to other rows that no cell shows.
     pub flags: Vec<Flag>,
-    /// The number of the student's links that answer no task of the list.
+    /// The number of tasks outside the list that the student's links answer.
     pub stray_count: usize,
 }
 
@@ -40,14 +43,20 @@ impl ListTable {
         let students = class.students();
         let whole = rows(None, &students, &BTreeMap::new());
         let row = |(student, row): (&Student<'_>, Row)| {
-            let links = BTreeSet::from_iter(student.deciding_links());
-            let stray_count = links.iter().filter(|it| homework.column_of(it).is_none()).count();
+            let claims = student.0.iter().flat_map(|member| member.entry.claims());
+            let strays = claims.filter(|claim| homework.column_of(&claim.link).is_none());
+            let stray_count = BTreeSet::from_iter(strays.map(|claim| claim.task)).len();
             ListRow { entry: row.entry, cells: Vec::new(), flags: row.flags, stray_count }
         };
         let mut table = Self::default();
         table.rows.extend(students.iter().zip(whole).map(row));
-        for column in 0..homework.columns.len() {
-            table.add_column(homework, column, &students, class);
+        let mut entries = Vec::from_iter(homework.columns.iter().map(|_| Vec::new()));
+        for member in students.iter().flat_map(|student| &student.0) {
+            let parts = split(member.entry, homework);
+            entries.iter_mut().zip(parts).for_each(|(column, part)| column.push(part));
+        }
+        for (column, entries) in homework.columns.iter().zip(entries) {
+            table.add_column(column, &entries, &students, class);
         }
         for ListRow { flags, cells, .. } in &mut table.rows {
             // Two students with one number may have answered different tasks.
@@ -60,24 +69,21 @@ impl ListTable {
         table
     }
 
+    /// Adds a column, given its [part](split) of each entry of each student.
     fn add_column(
         &mut self,
-        homework: &mut Homework,
-        column: usize,
+        column: &Column,
+        entries: &[Entry],
         students: &[Student<'_>],
         class: &Class,
     ) {
-        let mut is_own = |claim: &Claim| homework.column_of(&claim.link) == Some(column);
-        let of_student = |student: &Student<'_>| {
-            Vec::from_iter(student.0.iter().map(|member| narrowed(member.entry, &mut is_own)))
-        };
-        let entries = Vec::from_iter(students.iter().map(of_student));
-        let students = Vec::from_iter(students.iter().zip(&entries).map(|(student, entries)| {
-            let members = student.0.iter().zip(entries);
+        let mut entries = entries.iter();
+        let students = Vec::from_iter(students.iter().map(|student| {
+            let members = student.0.iter().zip(&mut entries);
             Student(members.map(|(member, entry)| Member { entry, ..member.clone() }).collect())
         }));
         self.unmarked.push(class.unmarked_of(&students).into_iter().map(str::to_owned).collect());
-        let cells = rows(homework.columns[column].exercise(), &students, &class.judgements);
+        let cells = rows(column.exercise(), &students, &class.judgements);
         for (row, mut cell) in self.rows.iter_mut().zip(cells) {
             // A student who has skipped this task is still known by their number.
             if cell.entry.number().is_none() && cell.entry.claim.is_err() {
@@ -91,6 +97,18 @@ impl ListTable {
     #[must_use]
     pub fn column(&self, index: usize) -> Table {
         Table::sorted(self.rows.iter().map(|row| row.cells[index].clone()).collect())
+    }
+
+    /// Counts the students whose number a class list confirms.
+    #[must_use]
+    pub fn verified_count(&self) -> usize {
+        self.rows.iter().filter(|row| row.verification() == Verification::Verified).count()
+    }
+
+    /// Tells whether links have numbers, and no class list has any to compare them with.
+    #[must_use]
+    pub fn lacks_class_list(&self) -> bool {
+        self.rows.iter().any(|row| row.verification() == Verification::NoClassList)
     }
 
     /// Counts the students who have solved every task.
@@ -119,10 +137,16 @@ impl ListRow {
             || self.cells.iter().all(is_skipped)
     }
 
-    /// Tells whether any of the hand-ins that count is late.
+    /// Tells whether any of the hand-ins that count is late; `None` if the files do not tell.
     #[must_use]
-    pub fn is_late(&self) -> bool {
-        self.cells.iter().any(|cell| cell.entry.is_late)
+    pub fn is_late(&self) -> Option<bool> {
+        self.cells.iter().filter_map(|cell| cell.entry.is_late).max()
+    }
+
+    /// Returns the worst result of looking up the numbers of the links that count.
+    #[must_use]
+    pub fn verification(&self) -> Verification {
+        self.cells.iter().map(|cell| cell.verification).fold(Verification::NoNumber, Ord::max)
     }
 
     /// Collects the texts that `say` gives for each cell and its index. Each text comes once, after
@@ -150,15 +174,24 @@ impl ListRow {
     }
 }
 
-/// Returns an entry with only the links of one column. An entry without a link that opens stays as
-/// it is, and so shows in every column.
-fn narrowed(entry: &Entry, is_own: &mut impl FnMut(&Claim) -> bool) -> Entry {
-    let Ok(last) = &entry.claim else { return entry.clone() };
-    let all = entry.other_tasks.iter().chain([last]);
-    let mut other_tasks = Vec::from_iter(all.filter(|claim| is_own(claim)).cloned());
-    let link_count = other_tasks.len();
-    let claim = other_tasks.pop().ok_or(Missing::Nothing);
-    // A late hand-in that lacks this task does not make an earlier answer late.
-    let is_late = entry.is_late && claim.is_ok();
-    Entry { claim, other_tasks, link_count, is_late, ..entry.clone() }
+/// Returns a copy of an entry for each column, with only the links that answer it. The reason why
+/// an entry's last link does not open shows in every column.
+fn split(entry: &Entry, homework: &mut Homework) -> Vec<Entry> {
+    let mut bare = Entry { earlier: Vec::new(), ..entry.clone() };
+    if entry.claim.is_ok() {
+        // A late hand-in that lacks a task does not make an earlier answer late.
+        (bare.claim, bare.link_count, bare.is_late) = (Err(Missing::Nothing), 0, None);
+    }
+    let mut parts = vec![bare; homework.columns.len()];
+    for claim in entry.claims() {
+        let Some(column) = homework.column_of(&claim.link) else { continue };
+        let part = &mut parts[column];
+        if entry.claim.is_ok() {
+            part.earlier.extend(std::mem::replace(&mut part.claim, Ok(claim.clone())));
+            (part.link_count, part.is_late) = (part.link_count + 1, entry.is_late);
+        } else {
+            part.earlier.push(claim.clone());
+        }
+    }
+    parts
 }

@@ -5,9 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Entry;
 use super::name::Name;
 use super::read::{is_compact_date, is_rounding};
+use super::{Entry, class_list};
 use crate::exercise::student_key;
 
 /// The number of people from which a value that they share identifies nobody. Two may share one by
@@ -21,8 +21,12 @@ pub(super) struct Member<'a> {
     /// The index of its file in the class.
     pub(super) file: usize,
     pub(super) name: Name,
-    /// The key of the number beside the link.
+    /// The number beside the link, as it is written.
+    pub(super) given_text: Option<&'a str>,
+    /// The key of that number, unless it is not taken for a student number.
     pub(super) given: Option<String>,
+    /// Whether that number only looks like a student number.
+    pub(super) is_number_guessed: bool,
     /// The key of the number in the link.
     pub(super) linked: Option<String>,
     /// The course ID, the email address and the username, in lower case. Only IDs of one kind can
@@ -39,6 +43,7 @@ pub(super) fn members(files: &[Vec<Entry>]) -> Vec<Member<'_>> {
     for member in members.iter_mut().filter(|it| names.contains(&it.name.key())) {
         member.name = Name::default();
     }
+    class_list::settle(&mut members);
     drop_unlikely_numbers(&mut members, files);
     for kind in 0..3 {
         let ids = shared(&members, |it| Some((it.ids[kind].clone()?, it.person()?)));
@@ -57,10 +62,26 @@ impl<'a> Member<'a> {
             entry,
             file,
             name: Name::new(&entry.name),
+            given_text: entry.given_number.as_deref(),
             given: entry.given_number.as_deref().map(student_key),
+            is_number_guessed: entry.is_number_guessed,
             linked: entry.link_number().map(student_key),
             ids: [course, email, login.filter(|login| !is_email(login))],
         }
+    }
+
+    pub(super) fn set_number(&mut self, number: Option<&'a str>) {
+        (self.given_text, self.given) = (number, number.map(student_key));
+    }
+
+    /// Returns the key of the given number, if this is a line of a class list.
+    pub(super) fn listed_number(&self) -> Option<&str> {
+        self.given.as_deref().filter(|_| self.entry.is_listed)
+    }
+
+    /// Returns the number beside the link, if it is not taken for a student number.
+    pub(super) fn ignored_number(&self) -> Option<&'a str> {
+        self.given_text.filter(|_| self.given.is_none())
     }
 
     /// Returns the given number, or else the link's.
@@ -102,14 +123,14 @@ fn drop_unlikely_numbers(members: &mut [Member<'_>], files: &[Vec<Entry>]) {
             continue;
         };
         void.extend(is_rounding(given, linked).then(|| given.clone()));
-        if member.entry.is_number_guessed {
+        if member.is_number_guessed {
             let (right, wrong) = guesses.entry(origin(member)).or_default();
             *(if given == linked { right } else { wrong }) += 1;
         }
     }
     for member in members {
         let (right, wrong) = guesses.get(&origin(member)).copied().unwrap_or_default();
-        let (linked, is_guessed) = (member.linked.as_ref(), member.entry.is_number_guessed);
+        let (linked, is_guessed) = (member.linked.as_ref(), member.is_number_guessed);
         let is_bad_guess = |given: &String| {
             right == 0 && wrong > 1
                 || is_compact_date(given) && (linked.is_some() || right == 0)

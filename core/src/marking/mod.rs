@@ -5,6 +5,7 @@
 //! batches. A [`Table`] then has one row for each student.
 //!
 //! - `class`: the entries and the judgements.
+//! - `class_list`: which column of a class list has the student numbers.
 //! - `code`: homework in code, which is tested instead of replayed.
 //! - `english`: a row's cause, flags and notes in English.
 //! - `entry`: a submission, reduced to the links that may count.
@@ -17,12 +18,15 @@
 //! - `list_table`: the table of a list, with a column for each task.
 //! - `member`: the facts of an entry that can identify a student.
 //! - `name`: the comparison of names.
+//! - `offers`: a student's links, and which of them counts.
 //! - `order`: which of two hand-ins is the later one.
 //! - `problems`: homework in problems, which are dealt again.
-//! - `student`: which of a student's links counts.
+//! - `student`: the entries of one student, and what they say together.
 //! - `table`: rows, their outcomes and their order.
+//! - `verification`: whether a link's number is its author's.
 
 mod class;
+mod class_list;
 mod code;
 mod english;
 mod entry;
@@ -35,11 +39,13 @@ mod judgement;
 mod list_table;
 mod member;
 mod name;
+mod offers;
 mod order;
 mod problems;
 pub mod read;
 mod student;
 mod table;
+mod verification;
 pub mod wording;
 
 pub use class::Class;
@@ -54,3 +60,4 @@ pub use judgement::{Judgement, Move, UnmetLine};
 pub use list_table::{ListRow, ListTable};
 pub use problems::Score;
 pub use table::{Group, Outcome, Row, Table};
+pub use verification::Verification;

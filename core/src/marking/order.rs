@@ -24,7 +24,7 @@ pub(super) fn likely(one: &Member<'_>, other: &Member<'_>) -> Option<Ordering> {
     let (own, others) = (readings(one.entry), readings(other.entry));
     // The rows of one table list their readings alike.
     let is_one_table = one.file == other.file
-        && table(one.entry) == table(other.entry)
+        && one.entry.table() == other.entry.table()
         && own.len() == others.len();
     let mut orders = Vec::new();
     for (index, reading) in own.iter().enumerate() {
@@ -41,11 +41,6 @@ pub(super) fn likely(one: &Member<'_>, other: &Member<'_>) -> Option<Ordering> {
 /// Tells whether an entry's date has a part that was not understood.
 pub(super) fn is_guessed(entry: &Entry) -> bool {
     entry.precisions.iter().any(|precision| precision.is_guessed)
-}
-
-/// Returns an entry's source without its row.
-fn table(entry: &Entry) -> Option<&str> {
-    entry.source.rsplit_once(':').map(|(table, _)| table)
 }
 
 fn readings(entry: &Entry) -> Vec<Reading> {

@@ -4,9 +4,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::Judgement;
-use crate::exercise::{Objection, student_key};
+use crate::exercise::{Difference, Objection, student_key};
 use crate::problems::Set;
 use crate::scenario::Scenario;
+use crate::scenario::exercise::Answers;
 
 /// The result of one link's answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,18 +21,23 @@ pub struct Score {
 }
 
 impl Judgement {
-    /// Judges the answers in the link of a [`Claim`](super::Claim). A link without any has none
-    /// right.
+    /// Judges the answers in the link of a [`Claim`](super::Claim). A link for another task has
+    /// none right.
     #[must_use]
     pub fn of_problems(set: &Set, link: &str) -> Self {
         let hand_in = Scenario::decode(link).ok().and_then(|it| it.hand_in).unwrap_or_default();
-        let answers = hand_in.answers.unwrap_or_default();
+        let is_for_set = |it: &Answers| Set::read(&it.set).is_some_and(|it| it.as_ref() == Ok(set));
+        let answers = hand_in.answers.filter(is_for_set);
+        let objection = match answers {
+            None => Some(Objection::Differs(Difference::Goal)),
+            Some(_) => student_key(&hand_in.student).is_empty().then_some(Objection::NoStudent),
+        };
+        let answers = answers.unwrap_or_default();
         let score = Score {
             right: set.right_count(&hand_in.student, &answers),
             count: set.count(),
             tries: answers.places.iter().map(|(tries, _)| u64::from(*tries)).sum(),
         };
-        let objection = student_key(&hand_in.student).is_empty().then_some(Objection::NoStudent);
         Self { objection, score: Some(score), ..Self::default() }
     }
 }

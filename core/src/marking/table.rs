@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::flags::add_flags;
+use super::offers::{Choice, Offers};
 use super::student::Student;
+use super::verification::{Roll, Verification};
 use super::{Claim, Class, CodeJudgement, Doubt, Entry, Flag, Judgement, Missing, Move, Score};
 use crate::exercise::{Assignment, Breach, Difference, Objection, student_key};
 
@@ -27,12 +29,14 @@ pub struct Row {
     pub judgement: Option<Judgement>,
     /// The likenesses to other rows.
     pub flags: Vec<Flag>,
-    /// The reasons to doubt that this is the student's own last link.
+    /// The reasons to doubt that this is the student's own best link.
     pub doubts: Vec<Doubt>,
     /// The number beside the link, if it is rounded, shared or otherwise no student number.
     pub ignored_number: Option<String>,
     /// Whether a later link of the student is for another exercise.
     pub has_other_task: bool,
+    /// The result of looking up the link's number in the class lists.
+    pub verification: Verification,
 }
 
 /// The result of a hand-in.
@@ -91,8 +95,8 @@ impl Table {
         Self::build(Some(exercise), class)
     }
 
-    /// Builds the table from the judgements of a [test of code](super::CodeTest) that are known so
-    /// far.
+    /// Builds the table from the judgements of a [test of code](super::CodeTest), or of a set of
+    /// problems, that are known so far.
     #[must_use]
     pub fn of_code(class: &Class) -> Self {
         Self::build(None, class)
@@ -124,6 +128,18 @@ impl Table {
         self.rows.iter().filter(|row| row.outcome.is_success()).count()
     }
 
+    /// Counts the students whose number a class list confirms.
+    #[must_use]
+    pub fn verified_count(&self) -> usize {
+        self.rows.iter().filter(|row| row.verification == Verification::Verified).count()
+    }
+
+    /// Tells whether links have numbers, and no class list has any to compare them with.
+    #[must_use]
+    pub fn lacks_class_list(&self) -> bool {
+        self.rows.iter().any(|row| row.verification == Verification::NoClassList)
+    }
+
     /// Counts the hand-ins that another of the same student has replaced.
     #[must_use]
     pub fn replaced_count(&self) -> usize {
@@ -138,12 +154,13 @@ pub(super) fn rows(
     students: &[Student<'_>],
     judgements: &BTreeMap<String, Judgement>,
 ) -> Vec<Row> {
-    let counting = Vec::from_iter(students.iter().map(|it| it.counting(judgements)));
-    let merged = students.iter().zip(&counting).map(|(student, (it, _))| student.merged(*it));
+    let counting = Vec::from_iter(students.iter().map(|it| Offers::new(it, judgements).choose()));
+    let merged = students.iter().zip(&counting).map(|(student, it)| student.merged(it.offer));
     let entries: Vec<Entry> = merged.collect();
     let owners = exercise.map(|exercise| Owners::new(exercise, &entries));
-    let mut rows = Vec::with_capacity(entries.len());
-    for ((student, entry), (offer, has_other_task)) in students.iter().zip(entries).zip(counting) {
+    let (roll, mut rows) = (Roll::new(students), Vec::with_capacity(entries.len()));
+    for ((student, entry), choice) in students.iter().zip(entries).zip(counting) {
+        let Choice { offer, has_other_task, mut doubts } = choice;
         let judgement = entry.claim.as_ref().ok().and_then(|it| judgements.get(&it.link));
         let outcome = match (&entry.claim, judgement, &owners) {
             (Err(missing), ..) => Outcome::Missing(*missing),
@@ -154,12 +171,12 @@ pub(super) fn rows(
             }
             (Ok(_), Some(judgement), None) => code_outcome(judgement),
         };
-        let mut doubts = student.doubts(offer, judgements);
         // Code has no variants, so another number does not change its result.
-        let has_other_number = exercise.is_none()
-            && foreign_number(&entry).is_some()
-            && !matches!(outcome, Outcome::WrongNumber(_));
-        doubts.extend(has_other_number.then_some(Doubt::OtherNumber));
+        let has_other_number = exercise.is_none() && foreign_number(&entry).is_some();
+        let verification = roll.verify(student, &entry);
+        if !matches!(outcome, Outcome::WrongNumber(_)) {
+            doubts.extend(has_other_number.then_some(Doubt::OtherNumber).or(verification.doubt()));
+        }
         let code = judgement.and_then(|judgement| judgement.code.as_ref());
         doubts.extend(code.filter(|it| it.passes_only_old_test).map(|_| Doubt::OnlyOldTest));
         rows.push(Row {
@@ -167,8 +184,9 @@ pub(super) fn rows(
             doubts,
             hand_in_count: student.hand_in_count(),
             judgement: judgement.cloned(),
-            ignored_number: offer.ignored_number(),
+            ignored_number: offer.member.ignored_number().map(str::to_owned),
             has_other_task,
+            verification,
             entry,
             outcome,
         });

@@ -108,6 +108,7 @@ pub fn code_cause(language: impl Translator, row: &Row) -> Option<String> {
         Outcome::Missing(missing) => missing_cause(language, row, missing),
         Outcome::WrongNumber(_) => Some(other_number(language, row)),
         Outcome::NoStudent => Some(no_student(language)),
+        Outcome::Differs(_) => Some(say!(language, "The link has no answers to this set.")),
         _ if let Some(score) = row.score() => Some(self::score(language, score)),
         _ => Some(row.code()?.failure.as_ref()?.sentence.clone()),
     }
@@ -240,6 +241,11 @@ pub fn doubt(language: impl Translator, doubt: Doubt) -> String {
             say!(language, "A file that is not read, such as a PDF, may hold a later link.")
         }
         Doubt::OtherNumber => say!(language, "The link was made for another student number."),
+        Doubt::Damaged => say!(language, "A damaged link may be later, and have a better result."),
+        Doubt::Unlisted => say!(language, "The link's number is on no class list."),
+        Doubt::ListedForAnother => {
+            say!(language, "The class list gives the link's number to somebody else.")
+        }
     }
 }
 
@@ -249,12 +255,12 @@ pub fn notes(language: impl Translator, row: &Row) -> Vec<String> {
     let (hand_ins, links) = (row.hand_in_count, row.entry.link_count);
     let mut notes = Vec::new();
     if hand_ins > 1 {
-        notes.push(say!(language, "{hand_ins} hand-ins; the last with a link counts.", hand_ins));
+        notes.push(say!(language, "{hand_ins} hand-ins; the best counts.", hand_ins));
     }
     if row.has_other_task {
         notes.push(say!(language, "A later link is for another exercise."));
     } else if links > 1 {
-        notes.push(say!(language, "{links} links; the student's last counts.", links));
+        notes.push(say!(language, "{links} links; the best counts.", links));
     }
     if let Some(number) = &row.ignored_number {
         notes.push(say!(language, "{number} is not taken for the student number.", number));
@@ -280,7 +286,7 @@ pub fn notes(language: impl Translator, row: &Row) -> Vec<String> {
 /// Says that the name was read in a guessed encoding, if so.
 #[must_use]
 pub fn encoding(language: impl Translator, row: &Row) -> Option<String> {
-    let encoding = row.entry.guessed_encoding?;
+    let encoding = row.entry.guessed_encoding.as_ref()?;
     Some(say!(
         language,
         "The name is not in UTF-8. It was read as {encoding}, and may be garbled.",

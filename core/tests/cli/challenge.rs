@@ -84,14 +84,14 @@ fn the_starter_is_printed() {
 #[test]
 fn bad_input_gets_one_line_and_exit_code_2() {
     let (node, long) = (file("good.js", SILENT), file("long.js", " ".repeat(64_001)));
-    let latin = file("latin.js", b"\n// caf\xe9");
+    let unmarked = file("unmarked.js", b"/\0/\0");
     for (arguments, words) in [
         (vec!["challenge"], "missing NAME, which is one of blank, echo,"),
         (vec!["challenge", "raft-stor", &node], "raft-store"),
         (vec!["challenge", "echo"], "missing FILE.js"),
         (vec!["challenge", "echo", "absent.js"], "absent.js: "),
         (vec!["challenge", "echo", &long], "long.js: the code has more than 64000 bytes"),
-        (vec!["challenge", "echo", &latin], "latin.js: line 2: this is not UTF-8"),
+        (vec!["challenge", "echo", &unmarked], "save the file as UTF-8"),
         (vec!["challenge", "echo", &node, "--seeds", "0"], "--seeds: must be"),
         (vec!["mark", "--challenge", "echo"], "missing HAND-IN"),
         (vec!["mark", "two-leaders", &node, "--from", "1"], "require --challenge"),
@@ -197,7 +197,7 @@ mod long {
             ["1", "2"].map(|version| marked(version).0.lines().nth(1).unwrap().to_owned());
         assert!(old.contains(",passed,yes,") && old.contains("only the old test"), "{old}");
         assert!(new.contains(",failed,yes,") && new.contains("only the old test"), "{new}");
-        assert!(old.ends_with(",0") && new.ends_with(",2,,"), "{old}\n{new}");
+        assert!(old.ends_with(",0,") && new.ends_with(",2,,,"), "{old}\n{new}");
         assert!(marked("4").1.contains("--test-version: must be a number from 1 to 3"));
     }
 }

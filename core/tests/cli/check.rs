@@ -784,10 +784,13 @@ fn a_file_means_the_same_however_an_editor_saved_it() {
             assert_eq!(verdict("register", "jepsen", &path, &[]), expected, "{number}");
         }
     }
-    let path = file("latin-1.txt", "");
-    std::fs::write(&path, b"0\t:invoke\t:read\tnil\n0\t:ok\t:read\t\"\xfc\"\n").expect("written");
+    let path = file("unmarked.txt", "");
+    std::fs::write(&path, b"0\0\t\0:\0o\0k\0").expect("written");
     let said = complaint(&["--model", "register", "--format", "jepsen", &path]);
-    assert_eq!(said, format!("{path}: line 2: this is not UTF-8; save the file as UTF-8"));
+    assert_eq!(
+        said,
+        format!("{path}: this is not text in a known encoding; save the file as UTF-8")
+    );
 }
 
 #[test]

@@ -7,8 +7,10 @@ use std::process::{Command, Stdio};
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::list::{List, ListHandIn, Target};
+use lockstep_core::problems::{Answer, Set, Work};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
+use lockstep_core::words::English;
 
 /// Returns the standard output, the standard error and the exit code.
 fn lockstep(arguments: &[&str], input: &str) -> (String, String, Option<i32>) {
@@ -83,7 +85,7 @@ fn flags_choose_the_columns() {
     let (csv, ..) = lockstep(&[&["mark", exercise().name, "-"], &flags[..]].concat(), &form);
     let row = csv.lines().nth(1).unwrap();
     assert!(row.starts_with("Ayu Lestari,1,,not reached,"), "{row}");
-    assert!(row.ends_with(",\"name B + C, number none, time none, link E\""), "{row}");
+    assert!(row.ends_with(",\"name B + C, number none, time none, link E\",no"), "{row}");
     let (csv, complaint, code) =
         lockstep(&["mark", exercise().name, "-", "--time-column=When"], &form);
     assert!(
@@ -170,6 +172,40 @@ fn a_list_s_link_gives_a_column_for_each_of_its_exercises() {
 }
 
 #[test]
+fn a_set_alone_is_marked_as_an_exercise_is() {
+    let address = "https://example.edu/lockstep/#problems=commit-timeout_1_1";
+    let [set, other] =
+        [address, "problems=commit-timeout_1_2"].map(|it| Set::read(it).unwrap().unwrap());
+    let answers = |set: &Set, student: &str, is_right: bool| {
+        let (mut work, right) =
+            (Work::default(), set.problem(student, 0, 0).deal(None, English).right);
+        work.add(Answer(right.0 ^ u32::from(!is_right)), is_right);
+        set.hand_in(student, &work)
+    };
+    let parts = vec![answers(&set, "3", true), answers(&other, "3", false)];
+    let links = [
+        answers(&set, "1", true).encode(),
+        answers(&set, "2", false).encode(),
+        ListHandIn { name: String::new(), parts }.link().unwrap(),
+        answers(&other, "4", true).encode(),
+    ];
+    let (csv, remarks, code) =
+        lockstep(&["mark", address, "-"], &format!("#{}", links.join("\n#")));
+    let start = |line: &str| Vec::from_iter(line.split(',').skip(1).take(6)).join(",");
+    let expected = [
+        "claimed_number,course_id,result,goal_reached,needs_attention,cause",
+        "4,,task differs,no,yes,The link has no answers to this set.",
+        "2,,not reached,no,no,Right: 0 of 1. Tries: 1.",
+        "1,,reached,yes,no,Right: 1 of 1. Tries: 1.",
+        "3,,reached,yes,no,Right: 1 of 1. Tries: 1.",
+    ];
+    assert_eq!(Vec::from_iter(csv.lines().map(start)), expected);
+    assert_eq!((&*remarks, code), ("lockstep: all right: 2 of 4; need attention: 1\n", Some(0)));
+    let (_, error, code) = lockstep(&["mark", "#problems=raft-vote_25_1", "-"], "");
+    assert!(error.contains("1 to 20 problems") && code == Some(2), "{error}");
+}
+
+#[test]
 fn a_file_may_hold_the_link_of_a_list_or_an_exercise() {
     let mut list = List::default();
     list.add(Target::Exercise(exercise())).unwrap();
@@ -187,9 +223,12 @@ fn a_file_may_hold_the_link_of_a_list_or_an_exercise() {
 #[test]
 fn a_guessed_encoding_is_named_in_the_table_and_in_a_warning() {
     let file = folder("mark-encoding", &[]).join("form.csv");
-    fs::write(&file, [&b"Name,Link\n\xcd\xf5\xb5\xc2,"[..], hand_in("1").as_bytes()].concat())
+    fs::write(&file, [&b"Name,Link\nJ\xfcrgen M\xfcller,"[..], hand_in("1").as_bytes()].concat())
         .unwrap();
     let (csv, remarks, _) = lockstep(&["mark", exercise().name, file.to_str().unwrap()], "");
-    assert!(csv.contains("It was read as Windows-1252"), "{csv}");
+    assert!(
+        csv.contains("Jürgen Müller,1,") && csv.contains("It was read as windows-1252"),
+        "{csv}"
+    );
     assert!(remarks.contains("form.csv: names that are not in UTF-8 were read as"), "{remarks}");
 }

@@ -391,9 +391,11 @@ fn a_file_is_read_as_editors_save_it() {
     };
     let scenario = Scenario { seed: 77, ..Scenario::default() };
     assert_eq!(printed(&["decode", &path("utf-16.json", &marked)]), scenario.to_json());
-    let old = path("old.json", b"{ lockstep: 1,\n  first: 'sch\xf6n' }");
-    let words = "file: line 2: this is not UTF-8; save the file as UTF-8";
-    assert_eq!(complaint(&["decode", &old]), format!("{old}: {words}"));
+    let old = path("old.json", b"{ lockstep: 1, lab: 'raft', title: { en: 'sch\xf6n' } }");
+    assert!(printed(&["decode", &old]).contains("schön"));
+    let unmarked = path("unmarked.json", &marked[2..]);
+    let words = "file: this is not text in a known encoding; save the file as UTF-8";
+    assert_eq!(complaint(&["decode", &unmarked]), format!("{unmarked}: {words}"));
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn a_file_may_be_written_as_people_write() {
     let fenced = format!("```json5\n{free}\n```\n");
     let marked = format!("\u{feff}{free}");
     for text in [free.to_owned(), fenced, marked, free.replace('\n', "\r\n")] {
-        assert_eq!(Scenario::from_json(&text).as_ref(), Ok(&plain));
+        assert_eq!(Scenario::from_bytes(text.into()).as_ref(), Ok(&plain));
     }
     let utf_16 = free.encode_utf16().flat_map(u16::to_le_bytes);
     assert_eq!(Scenario::from_bytes([0xff, 0xfe].into_iter().chain(utf_16).collect()), Ok(plain));

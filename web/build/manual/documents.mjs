@@ -131,7 +131,7 @@ export const documents = (root, frame) => {
       const links = `<a href="${relative(page, `source/${lab}.html#rule-${rule}`)}">${text}</a>${run ? `<a href="${run}">See it fire</a>` : ""}`;
       return `<figure class="code-panel">${excerptMarkup(excerpts[key])}<figcaption class="code-links">${links}</figcaption></figure>\n`;
     };
-    const prose = proseOf(readFileSync(join(root, file), "utf8"), { linkTo, excerptOf });
+    const prose = proseOf(new TextDecoder().decode(readFileSync(join(root, file))), { linkTo, excerptOf });
     titles.set(file, prose.headings[0].html);
     if (page !== GO_PAGE) searched.push([relative(MANUAL, page), prose.html]);
     pages.set(page, documentOf(frame, { page, title: prose.headings[0].html, kind: "prose" }, file === INDEX ? prose.html : withContents(prose)));

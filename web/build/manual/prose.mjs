@@ -57,6 +57,6 @@ export const proseOf = (markdown, { linkTo, excerptOf }) => {
     },
     code: ({ text }) => `<pre tabindex="0"><code>${escaped(text)}</code></pre>\n`,
   };
-  const html = new Marked({ renderer }).parse(markdown.replace(/^\uFEFF/, ""), { async: false });
+  const html = new Marked({ renderer }).parse(markdown, { async: false });
   return { html, headings };
 };

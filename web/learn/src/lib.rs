@@ -193,9 +193,7 @@ pub fn glossary(root: &Path) -> Result<Vec<Term>, String> {
 }
 
 fn read(root: &Path, path: &str) -> Result<String, String> {
-    let text = fs::read_to_string(root.join(path)).map_err(|error| format!("{path}: {error}"))?;
-    // Some editors on Windows begin a file with a byte order mark.
-    Ok(text.trim_start_matches('\u{feff}').to_owned())
+    lockstep_text::read(&root.join(path)).map_err(|error| format!("{path}: {error}"))
 }
 
 fn number_and_slug(stem: &str) -> Option<(u32, &str)> {

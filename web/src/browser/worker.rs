@@ -109,6 +109,7 @@ impl WebWorker {
             matches!(
                 errand,
                 Errand::Read(_)
+                    | Errand::Decode(_)
                     | Errand::Meter(_)
                     | Errand::Catalogue { .. }
                     | Errand::Write { .. }
@@ -221,6 +222,9 @@ pub(crate) fn deliver(errand: Errand, answer: Answer, pieces: Array, page: &Call
             if let Some(job) = unpack(&job) {
                 page.emit(Action::Write(code_editor::Action::Done(job, answer)));
             }
+        }
+        (Errand::Decode(_), answer) => {
+            page.emit(Action::Write(code_editor::Action::Loaded(answer)))
         }
         (Errand::Meter(bytes), answer) => {
             let metered = code_editor::go::Action::Metered(bytes, answer);

@@ -10,7 +10,6 @@ pub mod tables;
 mod tests;
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::path::Path;
 
 use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
@@ -123,12 +122,11 @@ pub fn read(root: &Path) -> Result<Vec<Lab>, String> {
             for name in names_in(root, &stories, Path::is_file)? {
                 let path = format!("{stories}/{name}");
                 let text = if name.ends_with(ABOUT_ENDING) {
-                    fs::read_to_string(root.join(&path)).map_err(|it| format!("{path}: {it}"))?
+                    lockstep_text::read(&root.join(&path)).map_err(|it| format!("{path}: {it}"))?
                 } else {
                     String::new()
                 };
-                // Some editors on Windows begin a file with a byte order mark.
-                files.insert(name, text.trim_start_matches('\u{feff}').to_owned());
+                files.insert(name, text);
             }
         }
         labs.push(Lab::of_files(folder, &files)?);

@@ -42,12 +42,11 @@ impl Catalogue {
     /// Reads a PO file. Its language is that of its header, or else its name without the extension.
     ///
     /// # Errors
-    /// The file is not UTF-8, has a syntax error or a wrong plural rule, or names no language.
+    /// The file is not text, has a syntax error or a wrong plural rule, or names no language.
     pub fn read(name: &str, bytes: &[u8]) -> Result<Self, Problem> {
-        let text = str::from_utf8(bytes).map_err(|error| Problem {
-            line: 1 + bytes[..error.valid_up_to()].iter().filter(|byte| **byte == b'\n').count(),
-            cause: "the file is not UTF-8; save it in that encoding".to_owned(),
-        })?;
+        let not_text =
+            |error: lockstep_text::NotText| Problem { line: 1, cause: error.to_string() };
+        let text = &*lockstep_text::decode(bytes).map_err(not_text)?.text;
         let file = parse(text)?;
         let in_header = |name: &str, cause: &str| Problem {
             line: text.lines().position(|line| line.contains(name)).unwrap_or(0) + 1,
@@ -318,7 +317,7 @@ msgstr "Głosuje."
     #[test]
     fn an_unreadable_file_is_refused_with_the_line() {
         let line = |text: &[u8]| Catalogue::read("es.po", text).unwrap_err().line;
-        assert_eq!(line(b"msgid \"a\"\nmsgstr \"\xf1\"\n"), 2);
+        assert_eq!(line(b"m\0s\0g\0i\0d\0"), 1);
         assert_eq!(line(b"msgid \"a\"\nmsgstr \"b\n"), 2);
         assert_eq!(line(b"msgid \"a\"\nmsgstr \"say \"b\" now\"\n"), 2);
         assert_eq!(line(b"msgid \"a\"\nmsgstr \"b\"\nhello\n"), 3);

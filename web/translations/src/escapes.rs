@@ -16,7 +16,7 @@ pub(crate) fn decode_bytes(text: &str) -> Result<String, Problem> {
     // The bytes of an unfinished character, which may go on in the next line's string.
     let (mut pending, mut pending_line) = (Vec::new(), 0);
     for (number, line) in (1..).zip(text.split_inclusive('\n')) {
-        let is_comment = line.trim_start_matches(['\u{feff}', ' ', '\t']).starts_with('#');
+        let is_comment = line.trim_start_matches([' ', '\t']).starts_with('#');
         let mut rest = line;
         while let Some(letter) = rest.chars().next() {
             if let Some(byte) = escaped_byte(rest).filter(|_| !is_comment) {

@@ -1,11 +1,11 @@
-//! The lines of a file as people have it: gzipped or not, in UTF-8 or UTF-16, with any line ending,
+//! The lines of a file as people have it: gzipped or not, in any encoding, with any line ending,
 //! and perhaps cut off.
 
-use std::borrow::Cow;
+use std::cell::Cell;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
+use std::rc::Rc;
 
 use flate2::bufread::GzDecoder;
-use lockstep_kernel::encoding;
 
 use crate::MAX_WHOLE_BYTES;
 use crate::problem::{Cause, Problem};
@@ -16,8 +16,10 @@ const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 
 /// A file, read one line at a time.
 pub(super) struct Lines<'a> {
-    /// The first bytes, and then the rest.
-    input: io::Chain<Cursor<Vec<u8>>, BufReader<Bytes<'a>>>,
+    /// The first bytes in UTF-8, and then the rest.
+    input: io::Chain<Cursor<Vec<u8>>, BufReader<Box<dyn Read + 'a>>>,
+    ending: Rc<Ending>,
+    is_archive: bool,
     separator: u8,
     line: Vec<u8>,
     /// The number of the last line that was read.
@@ -31,8 +33,8 @@ pub(super) struct Lines<'a> {
 pub(super) struct Line<'a> {
     /// The line's number, from 1.
     pub number: usize,
-    /// The text. Bytes that are not UTF-8 are replacement characters.
-    pub text: Cow<'a, str>,
+    /// The text. Damaged characters are U+FFFD.
+    pub text: &'a str,
     /// Whether the file ends in this line, without a line ending.
     pub is_unfinished: bool,
 }
@@ -40,9 +42,15 @@ pub(super) struct Line<'a> {
 /// The bytes of a file, unpacked. An archive that breaks off ends there without an error.
 struct Bytes<'a> {
     inner: Inner<'a>,
-    has_broken_off: bool,
+    ending: Rc<Ending>,
+}
+
+/// The faults at the end of a gzipped file.
+#[derive(Default)]
+struct Ending {
+    has_broken_off: Cell<bool>,
     /// Whether bytes that are not gzipped follow the last member, such as a tape's padding.
-    has_trailer: bool,
+    has_trailer: Cell<bool>,
 }
 
 enum Inner<'a> {
@@ -69,7 +77,7 @@ impl Bytes<'_> {
                     Some(first) if *first == GZIP_MAGIC[0] => {
                         self.inner = Inner::Gzip(Box::new(GzDecoder::new(rest)));
                     }
-                    other => self.has_trailer = other.is_some(),
+                    other => self.ending.has_trailer.set(other.is_some()),
                 }
             }
         }
@@ -80,7 +88,8 @@ impl Read for Bytes<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         match self.read_members(buffer) {
             Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => {
-                (self.inner, self.has_broken_off) = (Inner::Ended, true);
+                self.inner = Inner::Ended;
+                self.ending.has_broken_off.set(true);
                 Ok(0)
             }
             other => other,
@@ -99,24 +108,26 @@ impl<'a> Lines<'a> {
             true => Inner::Gzip(Box::new(GzDecoder::new(BufReader::with_capacity(1 << 16, file)))),
             false => Inner::Plain(file),
         };
-        let bytes = Bytes { inner, has_broken_off: false, has_trailer: false };
-        let mut rest = BufReader::with_capacity(1 << 16, bytes);
-        let mut start = Vec::new();
+        let ending = Rc::<Ending>::default();
+        let (mut bytes, mut raw) = (Bytes { inner, ending: ending.clone() }, Vec::new());
+        bytes.by_ref().take(START_BYTES).read_to_end(&mut raw)?;
+        let is_archive = raw.starts_with(b"PK\x03\x04") || raw.get(257..262) == Some(b"ustar");
+        let text: Box<dyn Read> = Box::new(lockstep_text::stream(raw, bytes));
+        let (mut rest, mut start) = (BufReader::with_capacity(1 << 16, text), Vec::new());
         rest.by_ref().take(START_BYTES).read_to_end(&mut start)?;
-        if matches!(start[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]) {
-            rest.by_ref().take(MAX_WHOLE_BYTES as u64).read_to_end(&mut start)?;
-            if start.len() > MAX_WHOLE_BYTES {
-                return Err(Cause::TooLargeAtOnce.into());
-            }
-            let text = encoding::decode(start).map_err(|it| Cause::Malformed(it.to_string()))?;
-            start = text.into_bytes();
-        } else if start.starts_with("\u{feff}".as_bytes()) {
-            start.drain(..3);
-        }
         let separator =
             if start.contains(&b'\r') && !start.contains(&b'\n') { b'\r' } else { b'\n' };
         let input = Cursor::new(start).chain(rest);
-        Ok(Self { input, separator, line: Vec::new(), number: 0, lacks_ending: false, room_bytes })
+        Ok(Self {
+            input,
+            ending,
+            is_archive,
+            separator,
+            line: Vec::new(),
+            number: 0,
+            lacks_ending: false,
+            room_bytes,
+        })
     }
 
     fn first_bytes(&self) -> &[u8] {
@@ -130,19 +141,17 @@ impl<'a> Lines<'a> {
 
     /// Tells whether the text may go on after its start.
     pub(super) fn is_long(&self) -> bool {
-        // A byte order mark has been taken off.
-        self.first_bytes().len() as u64 + 3 >= START_BYTES
+        self.first_bytes().len() as u64 >= START_BYTES
     }
 
     /// Tells whether the file is gzipped, and other bytes follow its data.
     pub(super) fn has_trailer(&self) -> bool {
-        self.input.get_ref().1.get_ref().has_trailer
+        self.ending.has_trailer.get()
     }
 
     /// Tells whether the file is a ZIP or tar archive.
-    pub(super) fn is_archive(&self) -> bool {
-        let bytes = self.first_bytes();
-        bytes.starts_with(b"PK\x03\x04") || bytes.get(257..262) == Some(b"ustar")
+    pub(super) const fn is_archive(&self) -> bool {
+        self.is_archive
     }
 
     /// Returns the next line that is not blank.
@@ -162,9 +171,7 @@ impl<'a> Lines<'a> {
             }
             if !self.line.trim_ascii_end().is_empty() {
                 let bytes = self.line.trim_ascii_end();
-                // The strict check is several times faster than the lossy one.
-                let text = str::from_utf8(bytes)
-                    .map_or_else(|_| String::from_utf8_lossy(bytes), Cow::from);
+                let text = str::from_utf8(bytes).map_err(|_| Cause::NotText)?;
                 return Ok(Some(Line {
                     number: self.number,
                     text,
@@ -186,6 +193,6 @@ impl<'a> Lines<'a> {
 
     /// Returns the last line, if the file is gzipped and its end is missing.
     pub(super) fn broken_off(&self) -> Option<usize> {
-        self.input.get_ref().1.get_ref().has_broken_off.then_some(self.number)
+        self.ending.has_broken_off.get().then_some(self.number)
     }
 }

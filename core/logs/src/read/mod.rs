@@ -192,6 +192,7 @@ fn read_file(
             _ if lines.is_archive() => Cause::Archive,
             "" => Cause::Empty,
             text if text.contains("'event': '") => Cause::SingleQuotes,
+            text if text.contains('\0') => Cause::NotText,
             _ => Cause::UnknownFormat,
         });
         return Ok(());

@@ -39,11 +39,7 @@ pub fn cause(language: impl Translator, cause: &Cause) -> String {
         }
         Cause::TooLargeAtOnce => {
             let max_mib = MAX_WHOLE_BYTES >> 20;
-            say!(
-                language,
-                "a history, a file in UTF-16 or a line may have at most {max_mib} MiB",
-                max_mib
-            )
+            say!(language, "a history or a line may have at most {max_mib} MiB", max_mib)
         }
         Cause::TooManyEvents => say!(
             language,
@@ -60,6 +56,9 @@ pub fn cause(language: impl Translator, cause: &Cause) -> String {
             "this is not an etcd log, a client history, a Maelstrom log or a Lockstep trace; \
              docs/trace-format.md has the format for other systems"
         ),
+        Cause::NotText => {
+            say!(language, "this is not text in a known encoding; save the file as UTF-8")
+        }
         Cause::SingleQuotes => {
             say!(language, "JSON needs double quotes; in Python, print json.dumps(line)")
         }

@@ -9,7 +9,6 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 
 use clap::Args;
-use lockstep_core::encoding;
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::part::{FIRST_VERSION, Selection, Verdict, Verdicts};
 use lockstep_core::labs::code::search::{self, Answers, DEFAULT_RUNS};
@@ -241,10 +240,9 @@ fn read_program(file: &str) -> Result<Program, Failure> {
     if bytes.len() > LONGEST_FILE {
         return Err(too_long());
     }
-    let program = Program::from_file(&bytes).ok_or_else(|| match encoding::decode(bytes) {
-        Ok(_) => in_file(&"this is not text; save the file as UTF-8"),
-        Err(problem) => in_file(&problem),
-    })?;
+    let program = Program::new(
+        &lockstep_core::text::decode(&bytes).map_err(|problem| in_file(&problem))?.text,
+    );
     program.check().map_err(|_| too_long())?;
     Ok(program)
 }

@@ -33,7 +33,6 @@ use lockstep_core::check::linearizability::{
     judge_beginning_with,
 };
 use lockstep_core::check::total_queue;
-use lockstep_core::encoding;
 use lockstep_core::raft::store::Text;
 use lockstep_core::recording::Model as Object;
 use serde::de::DeserializeOwned;
@@ -183,7 +182,7 @@ where
 fn in_file<T>(file: &str, read: impl FnOnce(&str) -> Result<T, Problem>) -> Result<T, Failure> {
     let in_file = |problem: &dyn Display| Failure::Input(format!("{file}: {problem}"));
     let bytes = read_file(file).map_err(|error| in_file(&error))?;
-    let text = encoding::decode(bytes).map_err(|problem| in_file(&problem))?;
+    let text = lockstep_core::text::decode(&bytes).map_err(|problem| in_file(&problem))?.text;
     // Some programs still end lines as old Macs did, with a carriage return alone.
     let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
     read(&text).map_err(|problem| in_file(&problem))

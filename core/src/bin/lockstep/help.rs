@@ -204,6 +204,7 @@ Example:
 
 pub(crate) const MARK_USAGE: &str = "\
 lockstep mark [OPTIONS] <EXERCISE> <HAND-IN>...
+       lockstep mark [OPTIONS] <SET> <HAND-IN>...
        lockstep mark [OPTIONS] <LIST> <HAND-IN>...
        lockstep mark [OPTIONS] --challenge <NAME> <HAND-IN>...";
 
@@ -211,9 +212,11 @@ pub(crate) fn mark() -> String {
     format!(
         "EXERCISE
         A built-in exercise's name, or the file or link that was handed out.
+SET     The address of a set of problems, or a file that holds it.
 LIST    A list's link, or a file that holds it. The table has a column for each of its tasks.
 HAND-IN A link; a file with links (text, CSV, HTML, .xlsx, .ods, .docx, .odt or a ZIP archive); a
-        .js file; a folder of such files; or - for standard input.
+        .js file; a folder of such files; or - for standard input. Add a class list, so that
+        the student numbers are verified.
 COLUMN  A heading, a letter or none. It replaces the column that mark would take.
 {}
 

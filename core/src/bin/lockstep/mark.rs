@@ -22,6 +22,7 @@ use lockstep_core::marking::read::{Correction, Layout};
 use lockstep_core::marking::{
     Class, CodeTest, Entry, Group, Judgement, Table, exercise_in, linked_scenario,
 };
+use lockstep_core::problems::Set;
 use lockstep_core::scenario::{Scenario, Wrong};
 
 use crate::failure::Failure;
@@ -35,7 +36,7 @@ use crate::{challenge, help};
 #[derive(Args)]
 #[command(override_usage = help::MARK_USAGE)]
 pub(crate) struct Arguments {
-    /// The exercise or list, unless --challenge is given, and then the hand-ins.
+    /// The exercise, set or list, unless --challenge is given, and then the hand-ins.
     #[arg(value_name = "HAND-IN")]
     inputs: Vec<OsString>,
     /// Test the code in each hand-in against this challenge.
@@ -91,14 +92,21 @@ fn mark(arguments: Arguments) -> Result<ExitCode, Failure> {
     if test_version.is_some() {
         return Err(Failure::Input("--test-version requires --challenge or a list".to_owned()));
     }
-    let (exercise, hand_ins) = match arguments.as_slice() {
+    let (task, hand_ins) = match arguments.as_slice() {
         [] => return Err(missing("EXERCISE")),
         [_] => return Err(missing("HAND-IN")),
-        [exercise, hand_ins @ ..] => (read_exercise(&exercise.to_string_lossy())?, hand_ins),
+        [task, hand_ins @ ..] => (task.to_string_lossy(), hand_ins),
     };
+    if let Some(set) = Set::read(input::text_of_link_file(&task).as_deref().unwrap_or(&task)) {
+        let set = set.map_err(|problem| Failure::Input(format!("SET: {problem}")))?;
+        let (mut class, layouts) = read_class(hand_ins, &corrections)?;
+        judge_all(&mut class, |links| judge_answers(&set, links, jobs));
+        let table = Table::of_code(&class);
+        return report(&table.to_problems_csv(), &layouts, &summary("all right", &table));
+    }
+    let exercise = read_exercise(&task)?;
     let (mut class, layouts) = read_class(hand_ins, &corrections)?;
-    let judgements = judge(&exercise, &class.unmarked(), jobs);
-    class.judgements.extend(judgements);
+    judge_all(&mut class, |links| judge(&exercise, links, jobs));
     let table = Table::new(&exercise, &class);
     report(&table.to_csv(&exercise), &layouts, &summary("reached the goal", &table))
 }
@@ -132,6 +140,7 @@ fn read_class(
         }
     }
     columns::check(corrections, &layouts)?;
+    let layouts = layouts.iter().map(|layout| class.settled(layout)).collect();
     Ok((class, layouts))
 }
 
@@ -167,20 +176,45 @@ fn read_exercise(argument: &str) -> Result<Assignment, Failure> {
     exercise_in(&scenario).map_err(|refusal| Failure::Input(format!("EXERCISE: {refusal}")))
 }
 
-/// Judges the links on up to `jobs` threads. A scenario cannot be sent to another thread, so each
+/// Judges links until every student's result is decided.
+fn judge_all(class: &mut Class, judge: impl Fn(&[&str]) -> Vec<(String, Judgement)>) {
+    while let links @ [_, ..] = &class.unmarked()[..] {
+        let judgements = judge(links);
+        class.judgements.extend(judgements);
+    }
+}
+
+/// Judges the links against an exercise. A scenario cannot be sent to another thread, so each
 /// decodes the exercise for itself.
 fn judge(exercise: &Assignment, links: &[&str], jobs: usize) -> Vec<(String, Judgement)> {
-    let (handout, next) = (exercise.handout().encode(), AtomicUsize::new(0));
-    let work = || {
+    let handout = exercise.handout().encode();
+    in_parallel(links, jobs, || {
         let exercise = Scenario::decode(&handout).and_then(|it| Assignment::new(&it));
         let exercise = exercise.expect("an exercise survives its link");
+        move |link| Judgement::new(&exercise, link)
+    })
+}
+
+fn judge_answers(set: &Set, links: &[&str], jobs: usize) -> Vec<(String, Judgement)> {
+    in_parallel(links, jobs, || |link| Judgement::of_problems(set, link))
+}
+
+/// Judges the links on up to `jobs` threads, each with its own judge.
+fn in_parallel<'a, J: Fn(&'a str) -> Judgement>(
+    links: &[&'a str],
+    jobs: usize,
+    new_judge: impl Fn() -> J + Sync,
+) -> Vec<(String, Judgement)> {
+    let next = AtomicUsize::new(0);
+    let work = || {
+        let judge = new_judge();
         let taken = std::iter::from_fn(|| {
             let index = next.fetch_add(1, Ordering::Relaxed);
             let link = links.get(index)?;
             terminal::throttled_progress(format_args!("marking: {} of {}", index + 1, links.len()));
             Some(link)
         });
-        Vec::from_iter(taken.map(|&link| (link.to_owned(), Judgement::new(&exercise, link))))
+        Vec::from_iter(taken.map(|&link| (link.to_owned(), judge(link))))
     };
     thread::scope(|scope| {
         let threads: Vec<_> = (0..jobs.min(links.len())).map(|_| scope.spawn(work)).collect();
@@ -195,6 +229,6 @@ fn summary(success: &str, table: &Table) -> String {
     let summary = format!("{success}: {reached} of {students}; need attention: {attention}");
     match table.replaced_count() {
         0 => summary,
-        replaced => format!("{summary}; hand-ins replaced by later ones: {replaced}"),
+        replaced => format!("{summary}; further hand-ins that do not count: {replaced}"),
     }
 }

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use crate::encoding;
 use crate::format::{ConfigProblem, Must};
 
 /// A node's code in JavaScript or Go, and the sandbox that runs it.
@@ -23,12 +22,11 @@ impl Program {
     /// The version of today's sandbox, and of its test.
     pub const NEWEST_SANDBOX: u8 = lockstep_sandbox::VERSION;
 
-    /// Creates a program for today's sandbox. It drops a byte order mark and carriage returns, so
-    /// that a file and the same text in the page's editor give the same link.
+    /// Creates a program for today's sandbox. It drops carriage returns, so that a file and the
+    /// same text in the page's editor give the same link.
     #[must_use]
     pub fn new(source: &str) -> Self {
-        let source =
-            source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+        let source = source.replace("\r\n", "\n").replace('\r', "\n");
         Self { sandbox: Self::NEWEST_SANDBOX, source: source.into(), wasm: None }
     }
 
@@ -41,13 +39,6 @@ impl Program {
     /// Returns the first version of the sandbox that runs the program's language.
     pub(crate) const fn oldest_sandbox(&self) -> u8 {
         if self.wasm.is_some() { 2 } else { 1 }
-    }
-
-    /// Reads a file in UTF-8 or UTF-16. Returns `None` if it is not text.
-    #[must_use]
-    pub fn from_file(bytes: &[u8]) -> Option<Self> {
-        let source = encoding::decode(encoding::with_mark(bytes)).ok()?;
-        (!source.contains('\0')).then(|| Self::new(&source))
     }
 
     /// Tells whether this version of Lockstep has the program's sandbox.

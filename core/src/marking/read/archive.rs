@@ -4,7 +4,8 @@ use std::io::{Cursor, Read};
 
 use zip::ZipArchive;
 
-use super::{Encoding, MAX_CELLS, MAX_ENTRIES, MAX_UNPACKED_BYTES, ReadError, Unreadable};
+use super::{MAX_CELLS, MAX_ENTRIES, MAX_UNPACKED_BYTES, ReadError, Unreadable};
+use crate::text::{Decoded, decode};
 
 pub(super) const DAMAGED: ReadError = ReadError::Unreadable(Unreadable::Damaged);
 
@@ -44,6 +45,8 @@ pub(super) struct Archive<'a> {
     zip: ZipArchive<Cursor<&'a [u8]>>,
     /// The index and path of each file, without folders and operating systems' litter.
     pub(super) files: Vec<(usize, String)>,
+    /// The encoding that the paths were read in, if that is a guess.
+    pub(super) guessed_encoding: Option<&'static str>,
 }
 
 impl<'a> Archive<'a> {
@@ -53,14 +56,10 @@ impl<'a> Archive<'a> {
         if zip.len() > MAX_ENTRIES {
             return Err(ReadError::TooManyEntries);
         }
+        let (paths, guessed_encoding) = paths(&zip)?;
         let (mut files, mut packed_bytes) = (Vec::new(), 0_u64);
-        for index in 0..zip.len() {
+        for (index, path) in paths.into_iter().enumerate() {
             let entry = zip.by_index_data(index).map_err(|_| DAMAGED)?;
-            // Many programs write UTF-8 without saying so. Other names are in code page 437.
-            let path = match (str::from_utf8(entry.name_raw()), entry.name()) {
-                (Err(_), Ok(name)) => name.replace('\\', "/"),
-                _ => String::from_utf8_lossy(entry.name_raw()).replace('\\', "/"),
-            };
             if !path.ends_with('/') && !is_litter(&path) {
                 packed_bytes = packed_bytes.saturating_add(entry.compressed_size());
                 files.push((index, path));
@@ -71,7 +70,7 @@ impl<'a> Archive<'a> {
         if packed_bytes > bytes.len() as u64 || zip.has_duplicate_names() {
             return Err(DAMAGED);
         }
-        Ok(Self { zip, files })
+        Ok(Self { zip, files, guessed_encoding })
     }
 
     /// Charges all entries and their declared sizes to `budget`, or nothing if they exceed it.
@@ -83,12 +82,6 @@ impl<'a> Archive<'a> {
         }
         *budget = left;
         Ok(())
-    }
-
-    /// Returns the encoding that a file's path was read in, if that is a guess.
-    pub(super) fn guessed_encoding(&self, index: usize) -> Option<Encoding> {
-        let entry = self.zip.by_index_data(index).ok()?;
-        str::from_utf8(entry.name_raw()).is_err().then_some(Encoding::CodePage437)
     }
 
     /// Returns the most bytes that unpacking a file reads or writes.
@@ -108,6 +101,26 @@ impl<'a> Archive<'a> {
             _ => Err(Unreadable::Damaged),
         }
     }
+}
+
+/// Returns the path of each entry, and their encoding if it is a guess. One path is too short to
+/// show its encoding, so those that are not UTF-8 are decoded as one text.
+fn paths(
+    zip: &ZipArchive<Cursor<&[u8]>>,
+) -> Result<(Vec<String>, Option<&'static str>), ReadError> {
+    let (mut paths, mut others) = (Vec::new(), Vec::new());
+    for index in 0..zip.len() {
+        let entry = zip.by_index_data(index).map_err(|_| DAMAGED)?;
+        let path = str::from_utf8(entry.name_raw()).ok().map(str::to_owned);
+        if path.is_none() {
+            others.extend(entry.name_raw().iter().filter(|byte| **byte != b'\n').chain(b"\n"));
+        }
+        paths.push(path);
+    }
+    let Decoded { text, guess } = decode(&others).map_err(|_| DAMAGED)?;
+    let mut others = text.split('\n').map(str::to_owned);
+    let paths = paths.into_iter().map(|path| path.or_else(|| others.next()).unwrap_or_default());
+    Ok((paths.map(|path| path.replace('\\', "/")).collect(), guess))
 }
 
 /// Tells whether a file is nobody's work: an operating system or an office program has made it for

@@ -1,10 +1,7 @@
 //! Recognises a file's format by its first bytes, and decodes text.
 
-use super::{Encoding, Unreadable};
-use crate::encoding::{self, NotText};
-
-/// The characters of Windows-1252 from 0x80 to 0x9f. All others have their Unicode numbers.
-const WINDOWS_1252: &str = "€\u{81}‚ƒ„…†‡ˆ‰Š‹Œ\u{8d}Ž\u{8f}\u{90}‘’“”•–—˜™š›œ\u{9d}žŸ";
+use super::Unreadable;
+use crate::text::{Decoded, decode};
 
 /// Tells whether `bytes` start like a ZIP archive, with or without entries.
 pub(super) fn is_zip(bytes: &[u8]) -> bool {
@@ -18,10 +15,7 @@ pub(super) fn has_extension(name: &str, extensions: &[&str]) -> bool {
 }
 
 /// Decodes a text file. All line ends become `\n`.
-///
-/// Bytes that are not UTF-8 are read as Windows-1252, and that guess is returned too. A wrong one
-/// misspells names, but links are ASCII.
-pub(super) fn text(name: &str, bytes: &[u8]) -> Result<(String, Option<Encoding>), Unreadable> {
+pub(super) fn text(name: &str, bytes: &[u8]) -> Result<Decoded, Unreadable> {
     match bytes {
         [b'%', b'P', b'D', b'F', ..] => return Err(Unreadable::Pdf),
         [0x89, b'P', b'N', b'G', ..]
@@ -36,24 +30,8 @@ pub(super) fn text(name: &str, bytes: &[u8]) -> Result<(String, Option<Encoding>
         }
         _ => {}
     }
-    let (text, guess) = match encoding::decode(encoding::with_mark(bytes)) {
-        Ok(text) => (text, None),
-        Err(NotText::Utf8 { .. }) => (with_windows_1252(bytes), Some(Encoding::Windows1252)),
-        Err(NotText::Utf16) => return Err(Unreadable::NotText),
-    };
-    let text = text.trim_start_matches('\u{feff}').trim_end_matches(['\0', '\u{1a}']);
-    if text.contains('\0') {
-        return Err(Unreadable::NotText);
-    }
-    Ok((text.replace("\r\n", "\n").replace('\r', "\n"), guess))
-}
-
-/// Decodes UTF-8, and every byte that is not valid in it as Windows-1252.
-fn with_windows_1252(bytes: &[u8]) -> String {
-    let letter = |byte: &u8| {
-        let special = byte.checked_sub(0x80).and_then(|at| WINDOWS_1252.chars().nth(at.into()));
-        special.unwrap_or(char::from(*byte))
-    };
-    let chunks = bytes.utf8_chunks();
-    chunks.flat_map(|it| it.valid().chars().chain(it.invalid().iter().map(letter))).collect()
+    let Decoded { text, guess } = decode(bytes).map_err(|_| Unreadable::NotText)?;
+    // DOS ends a file with this character.
+    let text = text.trim_end_matches('\u{1a}').replace("\r\n", "\n").replace('\r', "\n");
+    Ok(Decoded { text, guess })
 }

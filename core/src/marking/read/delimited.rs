@@ -6,7 +6,7 @@ use super::archive::Budget;
 use super::content::has_several_students;
 use super::grid::{Grid, Row};
 use super::header::{Header, MAX_HEADER_ROWS};
-use super::{Content, MAX_CELLS, ReadError, html, links};
+use super::{Content, MAX_CELLS, ReadError, html, links, student};
 
 /// The delimiters that are tried. Of two that fit equally well, the later is taken.
 const DELIMITERS: [u8; 4] = *b",|;\t";
@@ -147,11 +147,13 @@ fn regular_width(sample: &[Record<'_>]) -> Option<usize> {
 }
 
 /// Returns the number of columns, if rows without links form a class list: all are equally long,
-/// and the first is a header.
+/// and the first is a header, or most have a student number.
 fn headed_width(top: &[Row], sample: &[Record<'_>]) -> Option<usize> {
     let width = sample.first()?.cells.len();
     // The sample may end inside its last row.
     let is_regular = sample[..sample.len() - 1].iter().all(|record| record.cells.len() == width);
     let is_headed = || Header::find(top).is_some_and(|it| it.first == 0 && it.headings.len() > 2);
-    (is_regular && !top.iter().any(Row::has_link) && is_headed()).then_some(width)
+    let numbered = top.iter().filter(|row| row.texts().any(student::is_number)).count();
+    let is_numbered = width > 1 && numbered > 1 && numbered * 2 > top.len();
+    (is_regular && !top.iter().any(Row::has_link) && (is_numbered || is_headed())).then_some(width)
 }

@@ -122,7 +122,7 @@ impl Facts {
         for student in &self.students {
             let Submission { source, content, scripts, has_rival_links, has_unread_file, .. } =
                 files.clone();
-            let own = student.clone().submission(source, content);
+            let own = Submission { is_listed: true, ..student.clone().submission(source, content) };
             let mut own = [Submission { scripts, has_rival_links, has_unread_file, ..own }];
             time::assign(&mut own, &[self.created]);
             all.extend(own);

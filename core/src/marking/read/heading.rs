@@ -1,5 +1,7 @@
 //! The meanings of headings in English and Indonesian. In other languages, a column's cells decide.
 
+use unicode_normalization::UnicodeNormalization;
+
 /// The longest heading. A form's question can be a few sentences.
 const MAX_HEADING_BYTES: usize = 500;
 
@@ -10,6 +12,8 @@ pub(super) enum Meaning {
     FirstName,
     LastName,
     Number,
+    /// The number in the university's records, which Canvas calls the SIS ID.
+    SisId,
     Id,
     /// The heading `ID` alone, which may be a student's or a response's.
     AnyId,
@@ -31,7 +35,7 @@ pub(super) enum Meaning {
 }
 
 /// Phrases that give a heading its meaning, separated by `|`. The first line that matches decides.
-const HEADINGS: [(Meaning, &str); 24] = [
+const HEADINGS: [(Meaning, &str); 29] = [
     (Meaning::Feedback, "feedback|umpan balik|modified grade|diubah nilai|kunci jawaban"),
     (Meaning::Feedback, "right answer|correct answer|model answer|jawaban benar|yang benar"),
     (Meaning::Other, "dosen|lecturer|teacher|tutor|instructor|supervisor|grader|marker|asisten"),
@@ -41,21 +45,27 @@ const HEADINGS: [(Meaning, &str); 24] = [
     (Meaning::Name, "your name|nama anda|student name|nama mahasiswa"),
     (Meaning::Other, "group|team|kelompok|grup|file|berkas|class|kelas"),
     (Meaning::Other, "due|deadline|cut off|tenggat|birth|lahir"),
+    (Meaning::Other, "page view|participation|logged out|last access|last activity"),
     (Meaning::Name, "first name last name|first name surname|full name|fullname|nama lengkap"),
     (Meaning::FirstName, "first name|firstname|given name|nama depan"),
     (Meaning::LastName, "last name|lastname|surname|family name|nama belakang|nama akhir"),
+    // Moodle splits a name in two, and no cell shows which columns belong together.
+    (Meaning::FirstName, "vorname|voornaam|prénom|名|名字"),
+    (Meaning::LastName, "nachname|achternaam|nom de famille|姓|姓氏"),
     (Meaning::Finish, "timestamp|submitted|completed|completion|finished|end date|last modified"),
     (Meaning::Finish, "stempel waktu|cap waktu|selesai|penyelesaian|terakhir diubah|attempt end"),
     (Meaning::Other, "course|section|assignment|quiz|module|kursus|kuliah|tugas|kuis|prodi"),
     (Meaning::Name, "name|nama"),
+    (Meaning::SisId, "sis user id|sis id"),
     (Meaning::Number, "nim|npm|nrp|nis|nomor induk|no induk|nomor pokok|nomor id|id number"),
     (
         Meaning::Number,
-        "student number|student no|student id|nomor mahasiswa|no mahasiswa|sis user id|sis id|\
+        "student number|student no|student id|nomor mahasiswa|no mahasiswa|\
          matric|matriculation|registration number|roll number|roll no|org defined id",
     ),
     (Meaning::Id, "identifier|pengenal|pengidentifikasi|user id"),
     (Meaning::Status, "status|late submission"),
+    (Meaning::Status, "statut|estado|stato|durum|статус|trạng thái|状态"),
     (Meaning::Start, "start|started|mulai|dimulai"),
     (Meaning::Time, "time|date|waktu|tanggal"),
     (Meaning::Answer, "answer|response|submission|hand in|jawaban"),
@@ -65,7 +75,7 @@ const HEADINGS: [(Meaning, &str); 24] = [
 impl Meaning {
     /// Tells whether the column holds a student's name or number.
     pub(super) fn names_student(self) -> bool {
-        matches!(self, Self::Name | Self::FirstName | Self::LastName | Self::Number)
+        matches!(self, Self::Name | Self::FirstName | Self::LastName | Self::Number | Self::SisId)
     }
 
     /// Tells whether the heading is about the student or the submission.
@@ -92,16 +102,9 @@ impl Meaning {
     }
 }
 
-/// Tells whether a status says that the submission came late.
-pub(super) fn is_late(status: &str) -> bool {
-    let words = spaced_words(status);
-    let has = |phrases: &[&str]| phrases.iter().any(|phrase| words.contains(phrase));
-    has(&[" late ", " terlambat ", " zu spät ", " en retard ", " te laat "])
-        && !has(&[" not late ", " tidak terlambat "])
-}
-
 /// Returns the words of `text` in lower case, with one space before and after each.
-fn spaced_words(text: &str) -> String {
+pub(super) fn spaced_words(text: &str) -> String {
+    let text = String::from_iter(text.nfc());
     let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty());
     format!(" {} ", words.collect::<Vec<_>>().join(" ").to_lowercase())
 }

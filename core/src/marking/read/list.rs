@@ -6,7 +6,7 @@ use super::content::has_several_students;
 use super::links::{self, Found};
 use super::student::{self, Student};
 use super::time::{self, Readings};
-use super::{Content, MAX_LINKS, MAX_SUBMISSIONS, ReadError, Source, Submission};
+use super::{Content, MAX_LINKS, MAX_SUBMISSIONS, ReadError, Source, Submission, class_list};
 
 /// The most words of a name. A longer line without a link is prose.
 const MAX_NAME_WORDS: usize = 8;
@@ -37,6 +37,11 @@ pub(super) fn is_chat(text: &str) -> bool {
 
 /// Returns a submission for each line with links, and for each name without a link.
 pub(super) fn read(text: &str, source: &Source) -> Result<Vec<Submission>, ReadError> {
+    if !is_chat(text)
+        && let Some(lines) = class_list::of_text(text, source)
+    {
+        return Ok(lines);
+    }
     let mut list = List {
         text,
         source,
@@ -182,7 +187,7 @@ fn chat_message(line: &str) -> Option<(Student, Readings)> {
 
 /// Returns the student that a label names: `3. Ayu (2301140001):`, `Nama: Ayu, NIM: 2301140001` or
 /// `Ayu: here is my link`.
-fn labelled(label: &str) -> Student {
+pub(super) fn labelled(label: &str) -> Student {
     let label = &label[..label.floor_char_boundary(MAX_LABEL_BYTES)];
     let mut words: Vec<_> = label.split_whitespace().filter(|it| !it.contains("://")).collect();
     let is_list_number = |word: &&str| {

@@ -4,10 +4,13 @@
 //! yields a submission, even without a link, so that nobody is dropped unnoticed.
 //!
 //! `reader` chooses among the formats. A table goes from `delimited` or `office` into a `grid`;
-//! `header` and `roles` find out what its columns hold, and `table` reads its rows.
+//! `header` and `roles` find out what its columns hold, and `table` reads its rows. `canvas`,
+//! `class_list` and `lateness` know what course systems put into theirs.
 
 mod archive;
 mod bytes;
+mod canvas;
+mod class_list;
 mod column;
 mod content;
 mod delimited;
@@ -17,6 +20,7 @@ mod grid;
 mod header;
 mod heading;
 mod html;
+mod lateness;
 mod layout;
 mod links;
 mod list;
@@ -36,7 +40,7 @@ pub use layout::{Basis, Correction, Layout, Pick, Role, Taken, column_letters};
 pub(super) use office::CUT_HYPERLINK;
 pub(super) use student::{is_compact_date, is_rounding};
 pub use submission::{
-    Content, Encoding, Link, Precision, ReadError, Source, Submission, Timestamp, Unreadable,
+    Content, Link, Precision, ReadError, Source, Submission, Timestamp, Unreadable,
 };
 
 use reader::Reader;

@@ -148,7 +148,7 @@ fn canvas(part: &str) -> Option<Parsed> {
         && (is_upload || matches!(file, "text.html" | "link.html"));
     let student = Student {
         id: Some(id.to_owned()),
-        is_late: without_late(part).or(without_late(rest)).is_some(),
+        is_late: Some(without_late(part).or(without_late(rest)).is_some()),
         ..Student::named(if is_anonymous { "" } else { name })
     };
     is_canvas.then_some((student, None, part.len() - file.len()))

@@ -13,9 +13,10 @@ use super::office::{self, Office, Sheet};
 use super::path::Owner;
 use super::student::Student;
 use super::{
-    Content, Correction, Encoding, MAX_NESTING, MAX_SUBMISSIONS, ReadError, Reading, Source,
-    Submission, Unreadable, bytes, html, list, table,
+    Content, Correction, MAX_NESTING, MAX_SUBMISSIONS, ReadError, Reading, Source, Submission,
+    Unreadable, bytes, html, list, table,
 };
+use crate::text::Decoded;
 
 /// The state of reading one file or folder.
 pub(super) struct Reader<'a> {
@@ -42,9 +43,9 @@ struct Place {
     /// The number of archives and folders around the file.
     depth: usize,
     /// The encoding that the path was read in, if that is a guess.
-    path_encoding: Option<Encoding>,
+    path_encoding: Option<&'static str>,
     /// The encoding that the file's text was read in, if that is a guess.
-    text_encoding: Option<Encoding>,
+    text_encoding: Option<&'static str>,
 }
 
 impl Place {
@@ -138,7 +139,7 @@ impl<'a> Reader<'a> {
     /// Reads a file of any format.
     fn read_bytes(&mut self, bytes: &[u8], place: &Place) -> Result<(), ReadError> {
         if !bytes::is_zip(bytes) {
-            let (text, text_encoding) =
+            let Decoded { text, guess: text_encoding } =
                 bytes::text(&place.label, bytes).map_err(ReadError::Unreadable)?;
             let place = &Place { text_encoding, ..place.clone() };
             let is_metadata = place.label.ends_with(gradescope::FILE) && place.owner().is_none();
@@ -176,7 +177,7 @@ impl<'a> Reader<'a> {
         for (index, path) in &files {
             let bytes = archive.unpack(*index);
             let mut inner = place.inner(path, folder_len);
-            inner.path_encoding = inner.path_encoding.or(archive.guessed_encoding(*index));
+            inner.path_encoding = inner.path_encoding.or(archive.guessed_encoding);
             self.read_entry(bytes.as_deref().map_err(|it| *it), &inner)?;
         }
         Ok(())

@@ -17,7 +17,7 @@ use crate::exercise::student_key;
 /// The most words of a name.
 const MAX_NAME_WORDS: usize = 8;
 /// The length from which a cell is unlikely to equal a link's number by chance, as `1` may.
-const MIN_TELLING_CHARS: usize = 4;
+pub(super) const MIN_TELLING_CHARS: usize = 4;
 /// The value below which a column of IDs is taken to count the responses.
 const MIN_COURSE_ID: u64 = 100;
 /// The most columns that are compared when it is unclear which has the time of submission.
@@ -81,7 +81,9 @@ impl<'a> Chooser<'a> {
         // A name may have a link beside it, and a username or an ID may be the student number.
         let serves_twice = |column: &Column| match role {
             Role::Link => column.meaning == Meaning::Name,
-            Role::Number => matches!(column.meaning, Meaning::Username | Meaning::Id),
+            Role::Number => {
+                matches!(column.meaning, Meaning::Username | Meaning::Id)
+            }
             _ => false,
         };
         let own = taken.iter().filter(|column| !serves_twice(column));
@@ -123,7 +125,10 @@ impl<'a> Chooser<'a> {
             Some(column) if self.free.iter().all(|it| it.meaning != Meaning::Answer) => {
                 guessed(Some(column))
             }
-            _ => stated(self.free.iter().copied().filter(|it| it.meaning == Meaning::Answer)),
+            _ => stated(self.free.iter().copied().filter(|it| {
+                // A gradebook's column is named after its assignment, and holds points.
+                it.meaning == Meaning::Answer && !it.is_mostly(is_points)
+            })),
         }
     }
 
@@ -151,7 +156,7 @@ impl<'a> Chooser<'a> {
 
     fn number(&self) -> Choice<'a> {
         let rank = |column: &Column| {
-            let is_headed = column.meaning == Meaning::Number;
+            let is_headed = matches!(column.meaning, Meaning::Number | Meaning::SisId);
             let pairs = column.values().filter_map(|(row, it)| Some((it, self.numbers.get(&row)?)));
             let (mut compared, mut equal) = (0, 0);
             for (text, linked) in pairs {
@@ -162,17 +167,20 @@ impl<'a> Chooser<'a> {
                 compared += 1;
             }
             let is_filled = column.values().next().is_some();
-            (is_headed || equal > 0 && equal * 2 >= compared)
-                .then_some((equal, is_headed, is_filled))
+            let agrees = equal * 2 >= compared;
+            // A number that students have typed agrees with their links more often than the truth.
+            let is_official = column.meaning == Meaning::SisId && is_filled && agrees;
+            (is_headed || equal > 0 && agrees).then_some((is_official, equal, is_headed, is_filled))
         };
         let ranked = self.free.iter().filter_map(|column| Some((rank(column)?, *column)));
         let best = ranked.min_by_key(|(rank, _)| Reverse(*rank));
         if best.is_some() || self.has_header && !self.numbers.is_empty() {
             return stated(best.map(|(_, column)| column));
         }
-        let numeric =
-            self.telling(&[Meaning::Unknown]).filter(|it| it.is_mostly(student::is_number));
-        guessed(most_varied(numeric))
+        let numeric = |meaning| {
+            most_varied(self.telling(&[meaning]).filter(|it| it.is_mostly(student::is_number)))
+        };
+        guessed(numeric(Meaning::Unknown).or_else(|| numeric(Meaning::AnyId)))
     }
 
     fn email(&self) -> Choice<'a> {
@@ -249,6 +257,10 @@ fn is_name(text: &str) -> bool {
     name.contains(char::is_alphabetic)
         && !name.contains(|letter: char| letter.is_ascii_digit() || letter == '@')
         && name.split(' ').count() <= MAX_NAME_WORDS
+}
+
+fn is_points(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_digit() || b".,% ".contains(&byte))
 }
 
 fn is_capitalised(text: &str) -> bool {

@@ -26,7 +26,7 @@ pub(super) struct Student {
     pub(super) id: Option<String>,
     /// The email address or username.
     pub(super) login: Option<String>,
-    pub(super) is_late: bool,
+    pub(super) is_late: Option<bool>,
 }
 
 impl Student {

@@ -19,8 +19,8 @@ pub struct Submission {
     pub student_number: Option<String>,
     /// The place where the submission was found.
     pub source: Source,
-    /// Whether the course system marks it as late.
-    pub is_late: bool,
+    /// Whether the course system marks it as late; `None` if it does not tell.
+    pub is_late: Option<bool>,
     /// The time of submission, if the file gives one that is not ambiguous.
     pub time: Option<Timestamp>,
     /// The links, or the reason why there are none.
@@ -41,9 +41,13 @@ pub struct Submission {
     /// The precision of each of the possible times. A time without one is exact.
     pub precisions: Vec<Precision>,
     /// The encoding that the name was read in, if its file states none and is not UTF-8.
-    pub guessed_encoding: Option<Encoding>,
+    pub guessed_encoding: Option<&'static str>,
     /// The JavaScript files among its links.
     pub scripts: Vec<(Source, Link)>,
+    /// Whether it is a line of a class list, whose numbers are not the students' own claims.
+    pub is_listed: bool,
+    /// The cells of that line that may hold the student number instead, after their columns.
+    pub other_numbers: Vec<(usize, String)>,
 }
 
 /// The facts of a date's text that its [`Timestamp`] does not hold.
@@ -55,15 +59,6 @@ pub struct Precision {
     pub offset_minutes: Option<i16>,
     /// Whether a part of the text was not understood, or was guessed.
     pub is_guessed: bool,
-}
-
-/// An encoding that is assumed for text that is not UTF-8.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Encoding {
-    /// Windows-1252, for the text in a file.
-    Windows1252,
-    /// Code page 437, for the paths in a ZIP archive.
-    CodePage437,
 }
 
 /// The place of a submission.
@@ -167,7 +162,7 @@ pub enum ReadError {
 
 impl Submission {
     /// Records the encoding that the name was read in. All encodings agree on ASCII.
-    pub(super) fn note_encoding(&mut self, encoding: Option<Encoding>) {
+    pub(super) fn note_encoding(&mut self, encoding: Option<&'static str>) {
         self.guessed_encoding = encoding.filter(|_| !self.name.is_ascii());
     }
 }
@@ -195,15 +190,6 @@ impl fmt::Display for Timestamp {
     }
 }
 
-impl fmt::Display for Encoding {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(match self {
-            Self::Windows1252 => "Windows-1252",
-            Self::CodePage437 => "CP437",
-        })
-    }
-}
-
 impl Unreadable {
     pub(in crate::marking) const fn english(self) -> &'static str {
         match self {
@@ -213,7 +199,10 @@ impl Unreadable {
                 text!("this workbook has a binary format or a password; save it as CSV")
             }
             Self::NotText => {
-                text!("this is not text, HTML, CSV, .xlsx, .ods, .docx, .odt or a ZIP archive")
+                text!(
+                    "this is not text, HTML, CSV, .xlsx, .ods, .docx, .odt or a ZIP archive; if it \
+                     is text, save it as UTF-8"
+                )
             }
             Self::Encrypted => text!("this file needs a password; unpack it first"),
             Self::Damaged => {

@@ -5,12 +5,13 @@ use std::collections::BTreeSet;
 use super::column::{Column, columns};
 use super::grid::Grid;
 use super::header::Header;
-use super::heading::{self, Meaning};
+use super::heading::Meaning;
 use super::layout::short_heading;
 use super::roles::{self, Choice};
 use super::student::{self, Student};
 use super::{
-    Basis, Content, Correction, Layout, Pick, ReadError, Role, Source, Submission, Taken, time,
+    Basis, Content, Correction, Layout, Pick, ReadError, Role, Source, Submission, Taken, canvas,
+    class_list, lateness, time,
 };
 
 /// Returns one submission for each student's row below the header, and the columns that were taken.
@@ -19,11 +20,12 @@ pub(super) fn read(
     source: &Source,
     corrections: &[Correction],
 ) -> Result<(Vec<Submission>, Layout), ReadError> {
-    let header = Header::find(&rows);
-    if let Some(header) = &header {
+    let mut header = Header::find(&rows);
+    if let Some(header) = &mut header {
         let top = Vec::from_iter(rows.drain(..header.first + header.len).skip(header.first));
         // Joined exports repeat the header.
         rows.retain(|row| top.iter().all(|heading| heading.cells != row.cells));
+        canvas::tidy(header, &mut rows);
     }
     let numbers = Vec::from_iter(rows.iter().map(|row| row.number));
     let columns = columns(rows, header)?;
@@ -49,7 +51,7 @@ pub(super) fn read(
         let student = Student {
             is_number_stated: given.is_some() && number.1 != Basis::Guessed,
             number: given.or(named.number),
-            id: id.and_then(|(it, word)| Some(it.text(row)?.strip_prefix(word)?.to_owned())),
+            id: id.and_then(|(it, word)| Some(whole(it.text(row)?.strip_prefix(word)?).to_owned())),
             login: text(email).filter(is_login),
             ..named
         };
@@ -63,14 +65,22 @@ pub(super) fn read(
             submissions[cell.row].merge(cell.content.clone());
         }
     }
-    for cell in columns.iter().filter(|it| it.meaning == Meaning::Status).flat_map(|it| &it.cells) {
-        submissions[cell.row].is_late |= heading::is_late(&cell.text);
+    let is_worksheet = id.is_some_and(|(_, word)| !word.is_empty());
+    let statuses = columns.iter().filter(|column| column.meaning == Meaning::Status);
+    for (row, is_late) in statuses.flat_map(|column| lateness::read(column, is_worksheet)) {
+        submissions[row].is_late = submissions[row].is_late.max(Some(is_late));
     }
+    class_list::mark(&mut submissions, &columns, &choices);
     for column in times {
         let date = |row| column.text(row).map(time::parse).unwrap_or_default();
         time::assign(&mut submissions, &Vec::from_iter((0..numbers.len()).map(date)));
     }
     Ok((of_students(submissions, &choices), layout))
+}
+
+/// Removes the fraction that a spreadsheet has added to a whole number.
+fn whole(id: &str) -> &str {
+    id.strip_suffix(".0").filter(|it| student::is_digits(it)).unwrap_or(id)
 }
 
 /// Drops the rows that are nobody's, such as those of a formula that is filled down.

@@ -22,7 +22,6 @@ mod write;
 use jsonc_parser::ast::Value;
 
 use super::{Problem, Scenario, Unit, Wrong};
-use crate::encoding::decode;
 pub(super) use names::names_in;
 pub(crate) use read::{in_languages, wording};
 pub use write::choice_value as write_choice;
@@ -33,7 +32,7 @@ const VERSION: u64 = 1;
 pub const LONGEST_FILE: usize = 4 << 20;
 
 impl Scenario {
-    /// Reads a scenario file as it is on disk: see [`crate::encoding`].
+    /// Reads a scenario file as it is on disk: see [`crate::text`].
     ///
     /// # Errors
     /// What is wrong with it, and where.
@@ -68,7 +67,8 @@ impl Scenario {
 /// Decodes a file as it is on disk.
 pub(crate) fn file_text(bytes: Vec<u8>) -> Result<String, Problem> {
     check_size(bytes.len())?;
-    decode(bytes).map_err(|wrong| Problem::new("file", Wrong::NotText(wrong)))
+    let decoded = crate::text::decode(&bytes).map_err(|_| Problem::new("file", Wrong::NotText))?;
+    Ok(decoded.text)
 }
 
 /// Parses a file's text and passes its tree to `read`. Adds the line and column to any problem.
@@ -77,7 +77,6 @@ pub(crate) fn read_text<T>(
     read: impl FnOnce(&Value<'_>) -> Result<T, Problem>,
 ) -> Result<T, Problem> {
     check_size(text.len())?;
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let text = syntax::without_fence(text);
     let text = &*syntax::with_escaped_tabs(&text);
     let tree = syntax::parse(text)?;

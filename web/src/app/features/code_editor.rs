@@ -14,6 +14,7 @@ use crate::screens::code_editor::{self, Action, Request, list};
 use crate::screens::marking;
 use crate::screens::screen::Screen;
 use crate::shared::run::{Origin, Play};
+use crate::shared::worker::Errand;
 
 /// The lab whose runs have the editor.
 pub(crate) const LAB: Lab = Lab::Code;
@@ -63,6 +64,9 @@ fn carry_out_all(model: &mut Model, requests: Vec<Request>) -> Vec<Effect> {
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     match request {
         Request::Browser(task) => vec![Effect::Write(Box::new(task))],
+        Request::Decode(file) => {
+            vec![Effect::Ask(Errand::Decode(file), model.preferences.language)]
+        }
         Request::Open(scenario) => install(model, &scenario),
         Request::Replace(scenario) => {
             let effects = install(model, &scenario);

@@ -118,8 +118,10 @@ enum Problem {
     NoWorker,
     /// A file of this many bytes exceeds the size limit for programs.
     LongFile(usize),
-    /// A file is not text in UTF-8 or UTF-16.
+    /// A file is not text in a known encoding.
     NotText,
+    /// The web worker has failed to decode a file.
+    NotRead,
 }
 
 /// A panel. The console opens below the editor, and the others in place of the run.
@@ -136,8 +138,10 @@ pub enum Action {
     Edit(String),
     /// The user has stopped typing.
     Rest,
-    /// Replaces the draft with a file's contents.
+    /// Has the web worker decode a file's contents.
     Load(Vec<u8>),
+    /// Replaces the draft with that file's text.
+    Loaded(Answer),
     Reset,
     /// Replaces the draft with the earlier version at this index.
     Restore(usize),
@@ -193,6 +197,8 @@ pub enum Task {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Request {
     Browser(Task),
+    /// Have the web worker decode a file, for [`Action::Loaded`].
+    Decode(Vec<u8>),
     Open(Box<Scenario>),
     /// Open a run, replacing the current entry of the browser's history.
     Replace(Box<Scenario>),

@@ -50,6 +50,10 @@ impl Tab {
 
     fn send(&mut self, action: PageAction) {
         for effect in act_on(&mut self.memory, &mut self.model, action) {
+            if let Effect::Ask(Errand::Decode(file), language) = &effect {
+                let text = carry_out(*language, &["decode"], file.clone(), &mut |_| ());
+                self.act(Action::Loaded(text));
+            }
             let Effect::Write(task) = effect else { continue };
             match *task {
                 Task::Work(job) => self.jobs.push(*job),
@@ -103,11 +107,12 @@ fn link_with(source: &str) -> String {
 }
 
 #[test]
-fn a_file_in_utf_16_opens_with_or_without_its_mark() {
-    for text in ["\u{feff}// é", "// é"] {
+fn a_file_opens_in_utf_16_and_in_an_old_code_page() {
+    let utf_16 = "\u{feff}// schön".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for bytes in [utf_16, b"// sch\xf6n".to_vec()] {
         let mut tab = Tab::echo();
-        tab.act(Action::Load(text.encode_utf16().flat_map(u16::to_le_bytes).collect()));
-        assert_eq!(tab.writing().text(), "// é");
+        tab.act(Action::Load(bytes));
+        assert_eq!(tab.writing().text(), "// schön");
     }
 }
 
@@ -208,7 +213,7 @@ fn a_file_that_cannot_run_changes_nothing() {
     let mut tab = Tab::echo();
     let long = Program::MAX_BYTES + 1;
     for (bytes, problem) in
-        [(vec![b' '; long], Problem::LongFile(long)), (vec![0xff], Problem::NotText)]
+        [(vec![b' '; long], Problem::LongFile(long)), (b"a\0b\0".to_vec(), Problem::NotText)]
     {
         tab.act(Action::Load(bytes));
         assert_eq!((tab.writing().problem, &tab.writing().record.draft), (Some(problem), &None));

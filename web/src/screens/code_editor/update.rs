@@ -38,7 +38,8 @@ pub(crate) fn update(
         Action::Choose(challenge) => return choose(writing, store, challenge),
         Action::Edit(text) => return edit(writing, store, &text),
         Action::Rest => writing.start_failure = start_failure(writing),
-        Action::Load(bytes) => return load(writing, store, &bytes),
+        Action::Load(bytes) => return vec![Request::Decode(bytes)],
+        Action::Loaded(text) => return load(writing, store, text),
         Action::Reset => return replace(writing, store, writing.challenge.starter()),
         Action::Restore(index) => {
             let version = writing.record.earlier.get(index).cloned();
@@ -317,14 +318,15 @@ fn replace(writing: &mut Writing, store: &mut Store, text: &str) -> Vec<Request>
     requests
 }
 
-fn load(writing: &mut Writing, store: &mut Store, bytes: &[u8]) -> Vec<Request> {
+fn load(writing: &mut Writing, store: &mut Store, text: Answer) -> Vec<Request> {
     writing.shows_run = false;
-    writing.problem = Some(match Program::from_file(bytes) {
-        Some(program) if program.check().is_ok() => {
+    writing.problem = Some(match text.map(|text| Program::new(&text)) {
+        Ok(program) if program.check().is_ok() => {
             return replace(writing, store, &program.source);
         }
-        Some(program) => Problem::LongFile(program.source.len()),
-        None => Problem::NotText,
+        Ok(program) => Problem::LongFile(program.source.len()),
+        Err(cause) if cause.is_empty() => Problem::NotRead,
+        Err(_) => Problem::NotText,
     });
     Vec::new()
 }

@@ -6,7 +6,7 @@ use lockstep_core::exercise::{Breach, BuiltIn, Difference};
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::{List, ListHandIn, Target};
-use lockstep_core::marking::read::{Encoding, Pick, ReadError, Role, Unreadable};
+use lockstep_core::marking::read::{Pick, ReadError, Role, Unreadable};
 use lockstep_core::marking::{
     Damage, Doubt, Flag, Group, Likeness, Missing, Move, Outcome, code_hand_in, wording,
 };
@@ -311,7 +311,7 @@ fn the_english_of_a_row_is_that_of_the_csv() {
         }
     }
     (row.hand_in_count, row.entry.link_count) = (2, 3);
-    row.entry.guessed_encoding = Some(Encoding::CodePage437);
+    row.entry.guessed_encoding = Some("GBK".to_owned());
     assert_eq!(wording::notes(language, &row), row.notes());
     for (likeness, unnamed_count) in [(Likeness::Link, 0), (Likeness::Moves, 2)] {
         let flag = Flag { likeness, named: vec!["Budi S.".to_owned()], unnamed_count };
@@ -333,10 +333,10 @@ fn the_tables_of_an_exercise_and_of_a_list_name_a_guessed_encoding() {
     {
         let mut model = page();
         finish(&mut model, Action::Open(task));
-        let file = [&b"Name,Link\n\xcd\xf5\xb5\xc2,#"[..], hand_in(1).as_bytes()].concat();
+        let file = [&b"Name,Link\nJ\xfcrgen M\xfcller,#"[..], hand_in(1).as_bytes()].concat();
         finish(&mut model, Action::AddFile("form.csv".into(), Some(file)));
         let texts = Rendered::of(&model).texts(remarks);
-        assert!(texts.concat().contains("It was read as Windows-1252"), "{texts:?}");
+        assert!(texts.concat().contains("It was read as windows-1252"), "{texts:?}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! Error messages for scenario files: what is wrong, where, and what was expected. Only the web
 //! worker reads files, so the page loads without these texts.
 
-use lockstep_core::encoding::NotText;
+use lockstep_core::recording::{Cause, wording};
 use lockstep_core::scenario::{Kind, Position, Problem, Syntax, Wrong};
 
 use crate::shared::words::{Language, say, tr};
@@ -12,7 +12,7 @@ impl Language {
     pub fn file_problem(self, problem: &Problem) -> String {
         let Problem { place, wrong, position, instead } = problem;
         let wrong = match wrong {
-            Wrong::NotText(wrong) => self.not_text(*wrong),
+            Wrong::NotText => self.not_text(),
             Wrong::NotJson(syntax) => self.syntax(*syntax).to_owned(),
             Wrong::UnknownField => tr!(self, "unknown field").to_owned(),
             Wrong::BelongsInFeatures => self.translate_marked(Wrong::IN_FEATURES_TEXT).to_owned(),
@@ -33,15 +33,9 @@ impl Language {
         }
     }
 
-    fn not_text(self, wrong: NotText) -> String {
-        match wrong {
-            NotText::Utf8 { line } => {
-                say!(self, "line {line} is not UTF-8; save the file as UTF-8")
-            }
-            NotText::Utf16 => {
-                tr!(self, "the file is not valid UTF-16; save it as UTF-8").to_owned()
-            }
-        }
+    /// Says that a file cannot be decoded, and what to do about it.
+    pub(crate) fn not_text(self) -> String {
+        wording::cause(self, &Cause::NotText)
     }
 
     fn syntax(self, syntax: Syntax) -> &'static str {

@@ -77,7 +77,7 @@ impl Language {
             Wrong::AlreadySo => self.translate_marked(Wrong::ALREADY_SO_TEXT).to_owned(),
             Wrong::NoFallback => self.translate_marked(Wrong::NO_FALLBACK_TEXT).to_owned(),
             // No link has these problems, so the viewer does not download their words.
-            Wrong::NotText(_)
+            Wrong::NotText
             | Wrong::NotJson(_)
             | Wrong::NotA(_)
             | Wrong::UnknownField
@@ -132,6 +132,7 @@ impl Language {
                 say!(self, "must be between {low} and {high}")
             }
             Must::HaveEntries(most) => say!(self, "must have a log of at most {most} entries"),
+            Must::HaveProblems(most) => say!(self, "must be a set of 1 to {most} problems"),
             Must::HaveTerms(most) => {
                 say!(self, "must have no term above {most}")
             }
@@ -155,6 +156,7 @@ impl Language {
             Must::NameTwoNodes => {
                 tr!(self, "must name two different nodes")
             }
+            Must::BeSet => tr!(self, "must have the form KINDS_COUNT_SALT"),
             Must::HaveNoEmptyGroup => tr!(self, "must have at least one node in every group"),
             Must::BePlainNames => tr!(
                 self,
@@ -186,6 +188,7 @@ impl Language {
             | Must::BeShort(_)
             | Must::BeFactorBetween(..)
             | Must::HaveEntries(_)
+            | Must::HaveProblems(_)
             | Must::HaveTerms(_) => tr!(self, "is not valid"),
         }
     }

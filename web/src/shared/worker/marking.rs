@@ -39,7 +39,7 @@ pub enum Job {
     /// Judge links against an exercise or a set of problems; the answer is a list with a
     /// [`Judgement`] for each.
     Judge(String, Vec<String>),
-    /// Write the table of an exercise and a packed class; the answer is the CSV.
+    /// Write the table of an exercise or a set, and a packed class; the answer is the CSV.
     Export(String, String),
     /// Make the next few runs of a link's code; the answer is the [`Progress`].
     Test {
@@ -153,6 +153,9 @@ pub(super) fn answer(language: Language, parts: &[&str], file: Vec<u8>) -> Optio
         ["judge", link, ref links @ ..] => {
             let exercise = exercise(link)?;
             pack(&Vec::from_iter(links.iter().map(|link| Judgement::new(&exercise, link))))
+        }
+        ["export", link, class] if Set::read(link).is_some() => {
+            Table::of_code(&unpack(class)?).to_problems_csv()
         }
         ["export", link, class] => {
             let exercise = exercise(link)?;

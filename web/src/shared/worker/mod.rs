@@ -11,7 +11,7 @@
 //!
 //! This module has the types that both sides share, and the worker's logic, which needs no browser.
 //!
-//! Only the worker holds the crates for CSV, ZIP, HTML, XML and EDN.
+//! Only the worker holds the crates for text encodings, CSV, ZIP, HTML, XML and EDN.
 
 pub(crate) mod catalogue;
 mod comparison;
@@ -44,6 +44,8 @@ pub const SAME_LANGUAGE: &str = "same";
 pub enum Errand {
     /// Read a scenario file or a comparison's script; the answer is its link's fragment.
     Read(Vec<u8>),
+    /// Decode a file of code; the answer is its text.
+    Decode(Vec<u8>),
     /// Compile a translator's catalogue.
     Catalogue { name: String, bytes: Vec<u8> },
     /// Write a scenario file or a comparison's script; the answer is its text.
@@ -108,6 +110,7 @@ impl Errand {
     pub fn parts(&self) -> Vec<&str> {
         match self {
             Self::Read(_) => vec!["read"],
+            Self::Decode(_) => vec!["decode"],
             Self::Catalogue { name, .. } => vec!["catalogue", name],
             Self::Write { link, .. } => vec!["write", link],
             Self::Export { format, link, intent, .. } => {
@@ -131,7 +134,10 @@ impl Errand {
     #[must_use]
     pub fn file(&self) -> Option<&[u8]> {
         match self {
-            Self::Read(bytes) | Self::Meter(bytes) | Self::Catalogue { bytes, .. } => Some(bytes),
+            Self::Read(bytes)
+            | Self::Decode(bytes)
+            | Self::Meter(bytes)
+            | Self::Catalogue { bytes, .. } => Some(bytes),
             Self::Marking(job) => job.file(),
             _ => None,
         }
@@ -170,6 +176,9 @@ pub fn carry_out(
                 link.map_err(|problem| language.file_problem(&problem))
             }
         },
+        ["decode"] => {
+            lockstep_core::text::decode(&file).map(|it| it.text).map_err(|_| language.not_text())
+        }
         ["catalogue", name] => catalogue::compile(language, name, &file),
         ["write", link] => match comparison::script(link) {
             Some(script) => Ok(script.to_json()),

@@ -34,9 +34,8 @@ pub(super) fn sources(folder: &Path) -> Result<Vec<(String, String)>, Failure> {
         let (name, path) = (entry.file_name().display().to_string(), entry.path());
         let is_ignored = name.starts_with(['.', '_']) || name.ends_with("_test.go");
         if name.ends_with(".go") && !is_ignored && path.is_file() {
-            let bytes = fs::read(&path).map_err(|error| at(&path, error))?;
-            let text = String::from_utf8_lossy(&bytes);
-            sources.push((name, text.trim_start_matches('\u{feff}').replace('\r', "")));
+            let text = lockstep_core::text::read(&path).map_err(|error| at(&path, error))?;
+            sources.push((name, text.replace('\r', "")));
         }
     }
     sources.sort();

@@ -2,33 +2,35 @@
 
 use lockstep_core::marking::{Class, CodeTest, Judgement, Table, linked_program};
 
+use super::judge_all;
 use crate::challenge::{description, run_all};
 use crate::failure::Failure;
 use crate::source::load_engine;
 use crate::terminal;
 
-/// Tests the code of each link that may count, and returns the table.
+/// Tests each student's code, and returns the table.
 pub(super) fn table(test: &CodeTest, mut class: Class, jobs: usize) -> Result<Table, Failure> {
-    let judgements = judge(test, &class.unmarked(), jobs)?;
-    class.judgements.extend(judgements);
+    prepare(test)?;
+    judge_all(&mut class, |links| judge(test, links, jobs));
     Ok(Table::of_code(&class))
 }
 
-/// Tests the code of each link.
-pub(super) fn judge(
-    test: &CodeTest,
-    links: &[&str],
-    jobs: usize,
-) -> Result<Vec<(String, Judgement)>, Failure> {
+/// Loads the engine, and names the test.
+pub(super) fn prepare(test: &CodeTest) -> Result<(), Failure> {
     load_engine()?;
     terminal::note(format_args!("testing each hand-in in {}", description(test)));
+    Ok(())
+}
+
+/// Tests the code of each link. The test must be [prepared](prepare).
+pub(super) fn judge(test: &CodeTest, links: &[&str], jobs: usize) -> Vec<(String, Judgement)> {
     let judge = |(number, &link): (usize, &&str)| {
         let label = format!("hand-in {number} of {}", links.len());
         (link.to_owned(), judge_one(test, link, jobs, &label))
     };
     let judgements = Vec::from_iter((1..).zip(links).map(judge));
     terminal::clear_progress();
-    Ok(judgements)
+    judgements
 }
 
 fn judge_one(test: &CodeTest, link: &str, jobs: usize, label: &str) -> Judgement {

@@ -1,5 +1,5 @@
 //! Reads a HAND-IN argument: a file, a folder, a link or standard input. Also reads a file
-//! that holds the link of an EXERCISE or a LIST.
+//! that holds the link of an EXERCISE, a SET or a LIST.
 
 use std::error::Error;
 use std::ffi::OsStr;
@@ -7,7 +7,6 @@ use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::Path;
 
-use lockstep_core::encoding;
 use lockstep_core::marking::read::{
     Content, Correction, MAX_ENTRIES, MAX_FILE_BYTES, ReadError, Reading, is_litter, read_file,
     read_folder,
@@ -45,7 +44,7 @@ pub(super) fn read(argument: &OsStr, number: usize, corrections: &[Correction]) 
 /// too long for an argument.
 pub(super) fn text_of_link_file(name: &str) -> Option<String> {
     let bytes = Path::new(name).is_file().then(|| source::read_file(name).ok())??;
-    encoding::decode(bytes).ok().filter(|text| !text.contains('{'))
+    lockstep_core::text::decode(&bytes).ok().map(|it| it.text).filter(|text| !text.contains('{'))
 }
 
 /// Reads as much as decides whether a file is too large: some files have no end.

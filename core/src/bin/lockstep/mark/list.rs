@@ -1,9 +1,9 @@
 //! Marks the hand-ins for a list, one column after another.
 
 use lockstep_core::list::List;
-use lockstep_core::marking::{Class, Homework, Judgement, ListTable, Task};
+use lockstep_core::marking::{Class, Column, Homework, ListTable, Task};
 
-use super::{code, input, judge};
+use super::{code, input, judge, judge_answers};
 use crate::failure::Failure;
 
 /// Reads the tasks of a list, if the argument is a list's link or a file that holds one.
@@ -25,18 +25,21 @@ pub(super) fn table(
     mut class: Class,
     jobs: usize,
 ) -> Result<ListTable, Failure> {
-    let unmarked = ListTable::new(homework, &class).unmarked;
-    for (column, links) in homework.columns.iter().zip(&unmarked) {
-        let links = Vec::from_iter(links.iter().map(String::as_str));
-        class.judgements.extend(match &column.task {
-            Task::Exercise(exercise) => judge(exercise, &links, jobs),
-            Task::Code(test) => code::judge(test, &links, jobs)?,
-            Task::Problems(set) => {
-                links.iter().map(|it| (it.to_string(), Judgement::of_problems(set, it))).collect()
-            }
-        });
+    homework.columns.iter().filter_map(Column::test).try_for_each(code::prepare)?;
+    loop {
+        let table = ListTable::new(homework, &class);
+        if table.unmarked.iter().all(Vec::is_empty) {
+            return Ok(table);
+        }
+        for (column, links) in homework.columns.iter().zip(&table.unmarked) {
+            let links = Vec::from_iter(links.iter().map(String::as_str));
+            class.judgements.extend(match &column.task {
+                Task::Exercise(exercise) => judge(exercise, &links, jobs),
+                Task::Code(test) => code::judge(test, &links, jobs),
+                Task::Problems(set) => judge_answers(set, &links, jobs),
+            });
+        }
     }
-    Ok(ListTable::new(homework, &class))
 }
 
 pub(super) fn summary(table: &ListTable) -> String {

@@ -34,7 +34,7 @@ impl<'a, 'b> Package<'a, 'b> {
         let Some(&index) = self.parts.get(&path.to_lowercase()) else { return Ok(String::new()) };
         self.budget.take_bytes(self.archive.cost(index))?;
         let unpacked = self.archive.unpack(index).and_then(|it| bytes::text(path, &it));
-        unpacked.map(|(text, _)| text).map_err(ReadError::Unreadable)
+        unpacked.map(|decoded| decoded.text).map_err(ReadError::Unreadable)
     }
 
     /// Returns the targets of a part's relationships, by their IDs.

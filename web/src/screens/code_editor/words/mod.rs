@@ -35,8 +35,15 @@ pub(super) fn problem(language: Language, problem: Problem) -> String {
             let refusal = say!(language, "The file was not opened.");
             sentences([refusal, too_long(language, bytes)])
         }
+        Problem::NotRead => {
+            say!(language, "The file was not opened. Check the connection, and open it again.")
+        }
         Problem::NotText => {
-            say!(language, "The file was not opened, because it is not text in UTF-8 or UTF-16.")
+            say!(
+                language,
+                "The file was not opened, because it is not text in a known encoding. Save it as \
+                 UTF-8."
+            )
         }
     }
 }

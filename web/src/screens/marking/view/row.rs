@@ -58,7 +58,7 @@ pub(super) fn row(
     };
     html! {
         <tr {key}>
-            { student(entry, entry.is_late, language) }
+            { student(entry, entry.is_late == Some(true), language) }
             <td class="mark-result">
                 <div class={class(look)}>
                     { sign(look) }<span>{ words::row::result(language, &row.outcome) }</span>
