@@ -2,6 +2,7 @@
 
 use form_urlencoded::byte_serialize;
 use lockstep_core::exercise::student_key;
+use strum::VariantArray;
 
 /// The beginning of each key of this site. Other pages of the same host share the storage.
 pub(super) const SITE: &str = "lockstep/";
@@ -9,7 +10,7 @@ pub(super) const SITE: &str = "lockstep/";
 pub(super) const VERSIONS: &str = "lockstep/store/";
 
 /// A kind of work.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
 pub enum Kind {
     /// A story that was seen, or the latest guess at a question.
     Progress,
@@ -55,26 +56,6 @@ pub enum Lifetime {
 }
 
 impl Kind {
-    pub(crate) const ALL: [Self; 17] = [
-        Self::Progress,
-        Self::Chapter,
-        Self::Cells,
-        Self::Tick,
-        Self::Answers,
-        Self::Attempt,
-        Self::Code,
-        Self::Explanation,
-        Self::Failures,
-        Self::Run,
-        Self::Autosave,
-        Self::Draft,
-        Self::List,
-        Self::Student,
-        Self::Round,
-        Self::Place,
-        Self::Marking,
-    ];
-
     /// Returns the name in its keys. Browsers and backups hold these names, so they never change.
     const fn name(self) -> &'static str {
         match self {
@@ -101,7 +82,7 @@ impl Kind {
     /// Returns the kind of the version with this key, unless it is unknown.
     pub(super) fn of_key(key: &str) -> Option<Self> {
         let name = key.strip_prefix(VERSIONS)?.split('/').next()?;
-        Self::ALL.into_iter().find(|kind| kind.name() == name)
+        Self::VARIANTS.iter().copied().find(|kind| kind.name() == name)
     }
 
     /// Returns the beginning of the keys of all its versions.

@@ -33,12 +33,13 @@ pub(crate) fn set_aside(model: &mut Model, run: &Scenario) {
 /// Returns the link of the saved run with branches that the open one has replaced. `before` is the
 /// branch of it that was replayed.
 pub(crate) fn replaced_run(model: &Model, before: &Session) -> Option<String> {
+    let config = before.config();
     let is_replaced = |run: Scenario| {
-        let (Some(cursor), true) = (run.cursor, run.seed == before.seed()) else { return false };
-        let own = cursor.branch.checked_sub(1).map_or(&run.choices, |it| &run.branches[it].choices);
+        let branch = run.cursor.and_then(|cursor| run.branches.get(cursor.branch.checked_sub(1)?));
         !run.branches.is_empty()
-            && run.config == *before.config()
-            && before.choices().ends_with(own)
+            && (run.config.lab(), run.seed) == (config.lab(), before.seed())
+            && run.config == *config
+            && before.choices().ends_with(branch.map_or(&run.choices, |own| &own.choices))
     };
     let mut saved = model.store.all(Kind::Run).into_iter();
     saved.find(|it| Scenario::decode(it.body).is_ok_and(is_replaced)).map(|it| it.body.to_owned())

@@ -124,7 +124,9 @@ pub(crate) fn keep_up(
     if !std::mem::replace(&mut writing.has_asked_for_editor, true) {
         requests.push(Request::Browser(Task::LoadEditor));
     }
-    requests.extend(follow(writing, store));
+    let followed = follow(writing, store);
+    // A run that has just been opened is not the last student's.
+    requests.extend(followed.into_iter().filter(|_| writing.opened.is_some()));
     if writing.opened.is_none() {
         requests.extend(enter(writing, store, challenge));
         let go = run.session.config().program().filter(|program| program.wasm.is_some());

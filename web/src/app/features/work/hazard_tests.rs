@@ -1,6 +1,8 @@
 //! Every kind of work under every hazard. A new kind does not compile until it has its place in
 //! [`fate`] and in `pieces.rs`.
 
+use strum::VariantArray;
+
 use super::browser::{Browser, CHANGED};
 use crate::app::action::{Action, Page};
 use crate::app::model::Notice;
@@ -49,7 +51,7 @@ fn students_browser() -> Browser {
 
 /// Plays a hazard for every kind, in a browser that has its piece 1.
 fn for_every_kind(hazard: impl Fn(Kind, Browser)) {
-    for kind in Kind::ALL {
+    for &kind in Kind::VARIANTS {
         let mut browser = students_browser();
         browser.make(kind, 1);
         hazard(kind, browser);
@@ -57,9 +59,8 @@ fn for_every_kind(hazard: impl Fn(Kind, Browser)) {
 }
 
 #[test]
-fn the_list_of_kinds_is_whole_and_nothing_is_shown_that_was_not_made() {
-    assert!(Kind::ALL.iter().enumerate().all(|(index, kind)| *kind as usize == index));
-    for kind in Kind::ALL {
+fn nothing_is_shown_that_was_not_made() {
+    for &kind in Kind::VARIANTS {
         assert!(!students_browser().shows(kind, 1), "{kind:?}");
     }
 }
@@ -76,7 +77,7 @@ fn work_outlasts_a_reload_and_only_a_tabs_own_ends_with_it() {
 
 #[test]
 fn a_tab_that_has_missed_anothers_work_overwrites_nothing_and_then_follows() {
-    for kind in Kind::ALL {
+    for &kind in Kind::VARIANTS {
         let mut browser = students_browser();
         browser.switch_tabs();
         browser.make(kind, 1);
@@ -122,7 +123,7 @@ fn clearing_removes_only_progress_and_can_be_undone() {
 
 #[test]
 fn refused_work_is_told_shown_backed_up_and_stored_once_there_is_room() {
-    for kind in Kind::ALL {
+    for &kind in Kind::VARIANTS {
         let mut browser = students_browser();
         browser.storage.is_full = true;
         browser.make(kind, 1);
@@ -205,8 +206,9 @@ mod long {
             }
             6 => browser.send(Action::Find(catalogue::Action::Forget)),
             _ => {
-                let kind = random
-                    .pick(&Vec::from_iter(Kind::ALL.into_iter().filter(|it| it.is_written())));
+                let kind = random.pick(&Vec::from_iter(
+                    Kind::VARIANTS.iter().copied().filter(|it| it.is_written()),
+                ));
                 let student = random.below(2);
                 browser.use_number(STUDENTS[student]);
                 browser.make(kind, nth);
