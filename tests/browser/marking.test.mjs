@@ -125,6 +125,31 @@ test("links are pasted on a phone, and a file that cannot be read is named", () 
     await assertAccessible(page);
   }));
 
+test("with twenty tasks, a name and its number stay whole and in view", async () => {
+  // Twenty sets of five problems.
+  const list = "#list=gT6-Ok6N0DkOwjAQQFG74QS5AzSRsjlLQZWDWGBNYYmRUcapc3S4wu9f9fzv8v62l_Mwae7fo7w_ovZMRTXXtmaVctaoYrl9pSRmMcTOQdhTOFA4UjhRGCicKVwoXCnc3AOGd1j2WA5YjlhOWAYsZywXLFcsN_cHAA";
+  const rows = ["Name,Student number", "Siti Wijayakusuma,2301140011", "Ayu,2301140012"].join("\n");
+  for (const window of [{ width: 1280, height: 720 }, { width: 390, height: 664 }]) {
+    await withPage(window, async (page) => {
+      await open(page, { fragment: "#marking", told: true });
+      await choose(page, list);
+      await drop(page, "class.csv", rows);
+      const row = page.locator(".marking-list tbody tr", { hasText: "Siti" });
+      await row.locator(".mark-result").nth(15).evaluate((cell) => cell.scrollIntoView({ block: "center", inline: "center" }));
+      const seen = await row.locator("th > *").evaluateAll((parts) =>
+        parts.map((part) => {
+          const range = document.createRange();
+          range.selectNodeContents(part);
+          const [{ x, y }, ...more] = range.getClientRects();
+          return more.length === 0 && part.contains(document.elementFromPoint(x + 4, y + 8));
+        }),
+      );
+      assert.deepEqual(seen, [true, true], `${window.width} px`);
+      await assertAccessible(page);
+    });
+  }
+});
+
 test("a folder is chosen or dropped, and its table's columns are named and corrected", async () => {
   const path = join(folder, "class");
   mkdirSync(join(path, "late"), { recursive: true });

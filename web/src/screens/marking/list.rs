@@ -1,5 +1,6 @@
 //! The marking of a list. The page shows all its columns, or one of them as a single task.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_core::labs::code::search::DEFAULT_RUNS;
@@ -7,6 +8,9 @@ use lockstep_core::list::List;
 use lockstep_core::marking::{self, Class, CodeTest, Column, Homework, ListRefusal, ListTable};
 
 use crate::screens::marking::{Exercise, Task};
+
+/// The most cells that are drawn at a time. The browser needs about 20 KB for each.
+const MAX_CELLS: usize = 1_500;
 
 /// The chosen list. The labs of its exercises must be loaded.
 #[derive(Debug)]
@@ -17,6 +21,8 @@ pub(super) struct Listed {
     pub(super) table: Rc<ListTable>,
     /// The index of the column that is shown alone.
     pub(super) column: Option<usize>,
+    /// The index of the page of rows that is shown.
+    pub(super) page: usize,
     /// Whether the first seed for the list's challenges has yet to be drawn.
     pub(super) awaits_seed: bool,
 }
@@ -26,7 +32,19 @@ impl Listed {
         let homework = Rc::new(Homework::new(list, 0, DEFAULT_RUNS)?);
         let awaits_seed = homework.columns.iter().any(|column| column.test().is_some());
         let table = Rc::default();
-        Ok(Self { link: list.link(), homework, table, column: None, awaits_seed })
+        Ok(Self { link: list.link(), homework, table, column: None, page: 0, awaits_seed })
+    }
+
+    /// Divides the rows into pages.
+    pub(super) fn pages(&self) -> Vec<Range<usize>> {
+        let (rows, len) = (self.table.rows.len(), MAX_CELLS / self.homework.columns.len());
+        (0..rows).step_by(len).map(|start| start..rows.min(start + len)).collect()
+    }
+
+    /// Returns the rows of the page that is shown. That is the first if the class has shrunk.
+    pub(super) fn shown_rows(&self) -> Range<usize> {
+        let pages = self.pages();
+        pages.get(self.page).or(pages.first()).cloned().unwrap_or_default()
     }
 
     /// Returns the test of the first challenge. All challenges have the same seeds.

@@ -210,6 +210,8 @@ pub enum Action {
     ToggleFold(Group),
     /// Shows only the list's column at this index. `None` shows all columns.
     ShowColumn(Option<usize>),
+    /// Shows the page of a list's rows with this index.
+    ShowPage(usize),
     /// Records that the lecturer has opened the run of the row with this source.
     Watch(String),
     Save,

@@ -134,6 +134,21 @@ fn a_list_s_table_is_built_a_few_times_while_the_progress_follows_every_batch() 
 }
 
 #[test]
+fn a_large_table_is_drawn_in_pages_and_printed_whole() {
+    let (mut model, (list, _)) = (page(), class_with_sets(20, 0));
+    let lines = String::from_iter((100..178).map(|number| format!("Ayu {number},{number}\n")));
+    finish(&mut model, Action::Open(list.link()));
+    let file = format!("Name,Student number\n{lines}");
+    finish(&mut model, Action::AddFile("class.csv".into(), Some(file.into())));
+    finish(&mut model, Action::ShowPage(1));
+    let shown = Rendered::of(&model);
+    assert_eq!(shown.texts(".marking-pages button"), ["Students 1–75", "Students 76–78"]);
+    assert_eq!(shown.texts("tbody th bdi"), ["Ayu 175", "Ayu 176", "Ayu 177"]);
+    model.run.window.prints = true;
+    assert_eq!(Rendered::of(&model).texts("tbody th").len(), 78);
+}
+
+#[test]
 fn an_answer_about_the_exercise_before_is_not_used() {
     let mut model = page();
     finish(&mut model, list(1));

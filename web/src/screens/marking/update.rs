@@ -122,6 +122,10 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
             marking.show_column();
             Vec::new()
         }
+        Action::ShowPage(page) => {
+            marking.list.iter_mut().for_each(|listed| listed.page = page);
+            Vec::new()
+        }
         Action::Watch(source) => {
             (marking.opening, marking.watched) = (Some(source.clone()), Some(source));
             Vec::new()

@@ -1,5 +1,6 @@
 //! The table of a list, and the buttons that choose between all its tasks and one.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use lockstep_core::marking::{Group, Homework, ListRow, ListTable, Missing, Outcome, Row, wording};
@@ -30,16 +31,47 @@ pub(super) fn switch(listed: &Listed, page: &Page<Action>) -> Html {
     }
 }
 
-/// Draws the table. It may have thousands of cells, so it is drawn again only if it has changed.
-pub(super) fn table(marking: &Marking, listed: &Listed, page: &Page<Action>) -> Html {
+/// Draws one page of the table, or all rows for print. It is large, so it is drawn again only if it
+/// has changed.
+pub(super) fn table(
+    marking: &Marking,
+    listed: &Listed,
+    page: &Page<Action>,
+    is_printed: bool,
+) -> Html {
     let (homework, table) = (Rc::clone(&listed.homework), Rc::clone(&listed.table));
-    html! { <Overview {homework} {table} watched={marking.watched.clone()} page={page.clone()} /> }
+    let shown = if is_printed { 0..table.rows.len() } else { listed.shown_rows() };
+    let watched = marking.watched.clone();
+    html! {
+        <>
+            { pages(listed, page) }
+            <Overview {homework} {table} {shown} {watched} page={page.clone()} />
+        </>
+    }
+}
+
+/// Draws a button for each page, if there are several.
+fn pages(listed: &Listed, page: &Page<Action>) -> Html {
+    let (all, shown) = (listed.pages(), listed.shown_rows());
+    let button = |(key, rows): (usize, &Range<usize>)| {
+        let (pressed, label) =
+            ((*rows == shown).to_string(), words::list::rows(page.language, rows));
+        let onclick = page.on::<MouseEvent>(Action::ShowPage(key));
+        html! { <button {key} class="button" aria-pressed={pressed} {onclick}>{ label }</button> }
+    };
+    html! {
+        if all.len() > 1 {
+            <div class="marking-tools marking-pages">{ for all.iter().enumerate().map(button) }</div>
+        }
+    }
 }
 
 #[derive(Properties)]
 struct OverviewProps {
     homework: Rc<Homework>,
     table: Rc<ListTable>,
+    /// The indices of the rows to draw.
+    shown: Range<usize>,
     /// The place of the cell that was watched last.
     watched: Option<String>,
     page: Page<Action>,
@@ -48,15 +80,17 @@ struct OverviewProps {
 impl PartialEq for OverviewProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.table, &other.table)
-            && (&self.watched, &self.page) == (&other.watched, &other.page)
+            && (&self.shown, &self.watched, &self.page)
+                == (&other.shown, &other.watched, &other.page)
     }
 }
 
 /// Draws all tasks. On a phone each row is a card, whose cells name their tasks.
 #[component]
-fn Overview(OverviewProps { homework, table, watched, page }: &OverviewProps) -> Html {
+fn Overview(OverviewProps { homework, table, shown, watched, page }: &OverviewProps) -> Html {
     let (language, rows) = (page.language, &table.rows);
-    let remarks = Vec::from_iter(rows.iter().map(|row| remarks(homework, row, language)));
+    let remarks =
+        Vec::from_iter(rows[shown.clone()].iter().map(|row| remarks(homework, row, language)));
     let has_remarks = remarks.iter().any(|it| !it.is_empty()).then_some("has-remarks");
     let headings = homework.columns.iter().map(|it| words::list::heading(language, it));
     let headings = Vec::from_iter(headings);
@@ -120,7 +154,7 @@ fn Overview(OverviewProps { homework, table, watched, page }: &OverviewProps) ->
                         </th>
                     </tr>
                 </thead>
-                <tbody>{ for rows.iter().enumerate().map(line) }</tbody>
+                <tbody>{ for rows[shown.clone()].iter().enumerate().map(line) }</tbody>
             </table>
         </section>
     }

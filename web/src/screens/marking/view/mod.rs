@@ -44,7 +44,7 @@ pub(crate) fn marking(
             if let Some(task) = &marking.task {
                 { table::table(marking, task, page, is_printed) }
             } else if let Some(listed) = &marking.list {
-                { list::table(marking, listed, page) }
+                { list::table(marking, listed, page, is_printed) }
             }
         } else {
             <div class="marking-forms">

@@ -1,5 +1,7 @@
 //! The texts for the marking of a list.
 
+use std::ops::Range;
+
 use lockstep_core::marking::{Column, Task};
 
 use crate::screens::code_editor;
@@ -33,6 +35,12 @@ pub(in crate::screens::marking) fn headline(
         "{complete} of {students} student solved every task.",
         "{complete} of {students} students solved every task."
     )
+}
+
+/// Names a page of the table by its rows.
+pub(in crate::screens::marking) fn rows(language: Language, rows: &Range<usize>) -> String {
+    let (first, last) = (rows.start + 1, rows.end);
+    say!(language, "Students {first}–{last}")
 }
 
 pub(in crate::screens::marking) fn use_own(language: Language, name: &str) -> String {
