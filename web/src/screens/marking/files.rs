@@ -28,8 +28,9 @@ pub(crate) fn take_dropped(dropped: &DataTransfer, dispatch: Callback<Action>) -
     });
     let entries = Vec::from_iter(entries);
     spawn_local(async move {
+        let mut actions = Vec::new();
         for (file, folder) in entries {
-            dispatch.emit(match folder {
+            actions.push(match folder {
                 Some(folder) => match list_folder(folder).await {
                     Some(listing) => read_folder(file.name(), listing).await,
                     None => Action::AddFile(file.name(), None),
@@ -37,17 +38,21 @@ pub(crate) fn take_dropped(dropped: &DataTransfer, dispatch: Callback<Action>) -
                 None => Action::AddFile(file.name(), bytes(&file).await),
             });
         }
+        actions.into_iter().for_each(|action| dispatch.emit(action));
     });
     true
 }
 
-/// Adds files one after the other, since their order can decide which hand-in counts.
+/// Adds files in their order, which can decide which hand-in counts. They are added together, so
+/// that the table is built once.
 pub(super) fn add(files: &FileList, dispatch: Callback<Action>) {
     let files = listed(files);
     spawn_local(async move {
+        let mut actions = Vec::new();
         for file in files {
-            dispatch.emit(Action::AddFile(file.name(), bytes(&file).await));
+            actions.push(Action::AddFile(file.name(), bytes(&file).await));
         }
+        actions.into_iter().for_each(|action| dispatch.emit(action));
     });
 }
 

@@ -38,14 +38,15 @@ pub(super) fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<
                 Some(Contents::Entries(entries, layouts)) => {
                     let (count, is_new) = (entries.len(), marking.class.add(entries));
                     let upload = unpack(&upload).filter(|_| is_new && !layouts.is_empty());
-                    input.kept = upload.map(|upload| Kept { file, upload, bytes, layouts });
+                    input.kept = upload.map(|upload| Kept::new(file, upload, bytes, layouts));
                     if is_new { Status::Read(count) } else { Status::Repeated }
                 }
                 Some(Contents::Exercise(link)) => Status::Exercise(link),
                 Some(Contents::Refused(error)) => Status::Refused(error),
                 None => Status::Failed,
             };
-            advance(marking)
+            // Of many files, only the last builds the table.
+            if marking.is_reading() { None } else { after_reading(marking) }
         }
         Job::Reread(upload, bytes) => {
             let Contents::Entries(entries, layouts) = unpack(&answer.ok()?)? else { return None };
@@ -54,7 +55,7 @@ pub(super) fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<
             kept.layouts = layouts;
             let file = kept.file;
             marking.class.replace(file, entries);
-            advance(marking)
+            after_reading(marking)
         }
         Job::Propose(_) => {
             let name = answer.unwrap_or_default();
@@ -97,11 +98,19 @@ pub(super) fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<
             let name = file_name(match marking.task.as_ref()? {
                 Task::Exercise(exercise) => &exercise.assignment.start().title.english,
                 Task::Code(test) => test.challenge.name(),
-                Task::Problems(_) => return None,
+                Task::Problems(_) => "problems",
             });
             Some(Request::Save { name, text: answer.ok()? })
         }
     }
+}
+
+/// Settles the tables' columns, builds the table, and returns the next request, if any.
+fn after_reading(marking: &mut Marking) -> Option<Request> {
+    for kept in marking.inputs.iter_mut().filter_map(|input| input.kept.as_mut()) {
+        kept.settled = kept.layouts.iter().map(|layout| marking.class.settled(layout)).collect();
+    }
+    advance(marking)
 }
 
 /// Builds the table, and returns the next request, if any.
@@ -142,8 +151,7 @@ fn next(marking: &mut Marking) -> Option<Request> {
             let (link, tested) = begun.unwrap_or_else(|| (first.clone(), Default::default()));
             Job::Test { test: pack(&PlainTest::from(test)), link, tested: pack(&tested) }
         }
-        Some(Task::Problems(set)) => Job::Judge(set.to_string(), batch()),
-        Some(Task::Exercise(exercise)) => Job::Judge(exercise.link.clone(), batch()),
+        Some(task) => Job::Judge(task.text(), batch()),
     };
     (marking.is_judging, marking.is_batch_void) = (true, false);
     Some(Request::Work(job))

@@ -1,5 +1,5 @@
-//! Marking: a lecturer chooses an exercise, a challenge or a list, adds the hand-ins, and gets a
-//! table.
+//! Marking: a lecturer chooses an exercise, a challenge, a set of problems or a list, adds the
+//! hand-ins, and gets a table.
 //!
 //! The web worker reads the files and runs the links ([`crate::shared::worker::marking`]). The page
 //! keeps the class and builds the table from it, with the same code as the command line. Nothing is
@@ -95,12 +95,11 @@ pub struct Marking {
     is_away: bool,
 }
 
-/// The exercise or code test that hand-ins are marked against.
+/// The exercise, code test or set of problems that hand-ins are marked against.
 #[derive(Debug)]
 enum Task {
     Exercise(Box<Exercise>),
     Code(CodeTest),
-    /// A set of problems, which only a list has.
     Problems(Set),
 }
 
@@ -143,7 +142,10 @@ struct Kept {
     file: usize,
     upload: Upload,
     bytes: Vec<u8>,
+    /// The tables' columns as read.
     layouts: Vec<Layout>,
+    /// The same as marking uses them, which also depends on the other inputs.
+    settled: Vec<Layout>,
 }
 
 /// The result of reading an input.
@@ -164,7 +166,7 @@ enum Status {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Shows marking for an exercise's link or built-in name, a list's link, or a
+    /// Shows marking for an exercise's link or built-in name, the address of a set or a list, or a
     /// [challenge](challenge_text). Removes the hand-ins of a previous task.
     Open(String),
     TypeExercise(String),
@@ -252,6 +254,15 @@ impl Task {
     const fn is_code(&self) -> bool {
         matches!(self, Self::Code(_))
     }
+
+    /// Returns the text that chooses it.
+    fn text(&self) -> String {
+        match self {
+            Self::Exercise(exercise) => exercise.link.clone(),
+            Self::Code(test) => challenge_text(test.challenge),
+            Self::Problems(set) => set.to_string(),
+        }
+    }
 }
 
 impl Action {
@@ -265,6 +276,12 @@ impl Action {
             _ => Vec::from_iter(untranslated_scenario(text)),
         };
         exercises.iter().map(|scenario| scenario.config.lab()).collect()
+    }
+}
+
+impl Kept {
+    const fn new(file: usize, upload: Upload, bytes: Vec<u8>, layouts: Vec<Layout>) -> Self {
+        Self { file, upload, bytes, layouts, settled: Vec::new() }
     }
 }
 
@@ -306,6 +323,11 @@ impl Marking {
     /// Returns the list, if all its columns are shown.
     fn overview(&self) -> Option<&Listed> {
         self.list.as_ref().filter(|listed| listed.column.is_none())
+    }
+
+    /// Returns the text that chooses the list, or else the task.
+    fn choice(&self) -> Option<String> {
+        self.list.as_ref().map(|it| it.link.clone()).or_else(|| self.task.as_ref().map(Task::text))
     }
 
     /// Tells whether a task or a list is chosen.

@@ -33,8 +33,8 @@ impl Marking {
         self.unmarked.extend(self.class.unmarked().into_iter().map(str::to_owned));
         self.table = match &self.task {
             Some(Task::Exercise(exercise)) => Table::new(&exercise.assignment, &self.class),
-            Some(Task::Code(_)) => Table::of_code(&self.class),
-            Some(Task::Problems(_)) | None => Table::default(),
+            Some(Task::Code(_) | Task::Problems(_)) => Table::of_code(&self.class),
+            None => Table::default(),
         };
     }
 

@@ -18,6 +18,7 @@ use super::{Action, Marking, Proposal, Refusal, Rejection, Status, challenge_tex
 use crate::app;
 use crate::app::effect::Effect;
 use crate::app::model::Model;
+use crate::app::update::driver::assert_says;
 use crate::app::update::tests::{act, page};
 use crate::app::view::rendered::Rendered;
 use crate::screens::screen::Screen;
@@ -146,6 +147,43 @@ fn a_large_table_is_drawn_in_pages_and_printed_whole() {
     assert_eq!(shown.texts("tbody th bdi"), ["Ayu 175", "Ayu 176", "Ayu 177"]);
     model.run.window.prints = true;
     assert_eq!(Rendered::of(&model).texts("tbody th").len(), 78);
+}
+
+#[test]
+fn a_set_alone_is_marked_and_saved_as_an_exercise_is() {
+    let (mut model, address) = (page(), "https://example.org/#problems=commit-timeout_1_0");
+    finish(&mut model, Action::Choose("#problems=commit-timeout_25_0".to_owned()));
+    assert_says(&model, ".marking-rejection", "1 to 20");
+    finish(&mut model, Action::Choose(address.to_owned()));
+    let set = Set::read(address).unwrap().unwrap();
+    let answer = set.problem("7", 0, 0).deal(None, Language::ENGLISH).right;
+    let link = set.hand_in("7", &Work(vec![Answered { tries: 1, answer, is_right: true }]));
+    finish(&mut model, Action::AddFile("a.txt".into(), Some(format!("#{}", link.encode()).into())));
+    finish(&mut model, class_with_sets(1, 1).1);
+    assert_says(&model, ".marking-head", "1 of 2 students reached the goal.");
+    let saved = step(&mut model, Action::Save).unwrap();
+    let effects = act(&mut model, [app::action::Action::Marking(saved)]);
+    let Some(Effect::Download { name, text }) = effects.first() else { panic!("{effects:?}") };
+    assert!(name == "marks-problems.csv" && text.contains(",not reached,"), "{name}: {text}");
+}
+
+#[test]
+fn the_page_asks_for_a_class_list_and_then_says_which_numbers_are_verified() {
+    let mut list = List::default();
+    list.add(Target::Exercise(exercise())).unwrap();
+    let form = format!("Name,Link\nAyu Lestari,#{}\nBima Putra,#{}", hand_in(2301), hand_in(1999));
+    let class = "Name,Student number\nAyu Lestari,2301\nBima Putra,2302";
+    for task in [exercise().name.to_owned(), list.link()] {
+        let mut model = page();
+        finish(&mut model, Action::Open(task));
+        finish(&mut model, Action::AddFile("form.csv".into(), Some(form.clone().into())));
+        assert_says(&model, ".marking-class-list", "Add a class list…");
+        let numbers = |model: &Model| Rendered::of(model).texts("tbody th small");
+        assert_eq!(numbers(&model), ["2301 · not verified", "1999 · not verified"]);
+        finish(&mut model, Action::AddFile("class.csv".into(), Some(class.into())));
+        assert_says(&model, ".marking-class-list", "by a class list: 1 of 2.");
+        assert_eq!(numbers(&model), ["2302 · not verified", "2301 · verified"]);
+    }
 }
 
 #[test]

@@ -4,6 +4,7 @@ use lockstep_core::labs::code::search::DEFAULT_RUNS;
 use lockstep_core::list::List;
 use lockstep_core::marking::read::{Correction, ReadError};
 use lockstep_core::marking::{Class, CodeTest, Refusal, exercise_in, untranslated_scenario};
+use lockstep_core::problems::Set;
 
 use crate::screens::marking::jobs::{advance, finish};
 use crate::screens::marking::list::Listed;
@@ -140,10 +141,9 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
         }
         Action::Save => {
             let class = pack(&marking.class);
-            let job = marking.task.as_ref().and_then(|task| match task {
-                Task::Exercise(exercise) => Some(Job::Export(exercise.link.clone(), class)),
-                Task::Code(test) => Some(Job::ExportCode(pack(&PlainTest::from(test)), class)),
-                Task::Problems(_) => None,
+            let job = marking.task.as_ref().map(|task| match task {
+                Task::Code(test) => Job::ExportCode(pack(&PlainTest::from(test)), class),
+                Task::Exercise(_) | Task::Problems(_) => Job::Export(task.text(), class),
             });
             Vec::from_iter(job.map(Request::Work))
         }
@@ -158,13 +158,13 @@ pub(crate) fn focus_on_return(marking: &mut Marking, is_shown: bool) -> Option<&
     (is_shown && was_away && marking.watched.is_some()).then_some(WATCHED)
 }
 
-/// Chooses the exercise or list that `text` links to or names, or records the rejection. Returns
+/// Chooses the exercise, set or list that `text` links to or names, or records the rejection. Returns
 /// whether the choice has changed.
 fn choose(marking: &mut Marking, text: &str) -> bool {
     let chosen = match List::read(text) {
         Some(Ok(list)) => choose_list(marking, &list),
         Some(Err(problem)) => Err(Rejection::Refused(Refusal::Invalid(problem))),
-        None => choose_exercise(marking, text).map_err(Rejection::Refused),
+        None => choose_task(marking, text).map_err(Rejection::Refused),
     };
     if chosen.is_ok() {
         marking.is_stopped = false;
@@ -175,14 +175,18 @@ fn choose(marking: &mut Marking, text: &str) -> bool {
     is_other
 }
 
-fn choose_exercise(marking: &mut Marking, text: &str) -> Result<bool, Refusal> {
-    let exercise =
-        Exercise::new(exercise_in(&untranslated_scenario(text).map_err(Refusal::Invalid)?)?);
-    let before = marking.exercise().filter(|_| marking.list.is_none());
-    let is_other = before.is_none_or(|before| before.link != exercise.link);
+fn choose_task(marking: &mut Marking, text: &str) -> Result<bool, Refusal> {
+    let task = match Set::read(text) {
+        Some(set) => Task::Problems(set.map_err(Refusal::Invalid)?),
+        None => {
+            let scenario = untranslated_scenario(text).map_err(Refusal::Invalid)?;
+            Task::Exercise(Box::new(Exercise::new(exercise_in(&scenario)?)))
+        }
+    };
+    let is_other = marking.choice() != Some(task.text());
     if is_other {
         forget_choice(marking);
-        marking.task = Some(Task::Exercise(Box::new(exercise)));
+        marking.task = Some(task);
     }
     Ok(is_other)
 }

@@ -17,7 +17,7 @@ const NOTHING: &str = "none";
 pub(super) fn columns(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
     let kept = marking.inputs.iter().filter_map(|input| input.kept.as_ref());
     let tables =
-        Vec::from_iter(kept.flat_map(|it| it.layouts.iter().map(|table| (it.file, table))));
+        Vec::from_iter(kept.flat_map(|it| it.settled.iter().map(|table| (it.file, table))));
     let one = |(key, (file, layout)): (usize, &(usize, &Layout))| {
         let is_named =
             |it: &&Taken| !it.columns.is_empty() || !matches!(it.role, Role::Id | Role::Email);

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::{button, code};
 use crate::screens::list::words::name;
+use crate::screens::marking::list::Listed;
 use crate::screens::marking::{
     Action, Marking, PASTE_FIELD, Proposal, Task, challenge_text, files, words,
 };
@@ -132,6 +133,7 @@ pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) ->
                 <p>{ language.translate(words::DROP) }</p>
                 { file_button(language.translate(words::CHOOSE_FILES), Takes::Files, add) }
                 { file_button(language.translate(words::CHOOSE_FOLDER), Takes::Folder, add_folder) }
+                <p class="mark-note">{ language.translate(words::WITH_CLASS_LIST) }</p>
             </div>
             <label>
                 { language.translate(words::PASTE) }
@@ -147,6 +149,26 @@ pub(super) fn hand_ins(marking: &Marking, page: &Page<Action>, heading: Text) ->
             </label>
             { button(page, "primary", words::ADD_PASTED, Action::AddPasted) }
         </section>
+    }
+}
+
+/// Says how many student numbers are verified, and asks for a class list if there is none.
+pub(super) fn class_list(marking: &Marking, page: &Page<Action>) -> Html {
+    let (language, dispatch) = (page.language, page.dispatch.clone());
+    let (is_lacking, verified) = match marking.overview() {
+        Some(Listed { table, .. }) => (table.lacks_class_list(), table.verified_count()),
+        None => (marking.table.lacks_class_list(), marking.table.verified_count()),
+    };
+    let add = move |list: &FileList| files::add(list, dispatch.clone());
+    html! {
+        <div class={classes!("marking-class-list", is_lacking.then_some("lacking"))}>
+            if is_lacking {
+                <p>{ language.translate(words::NO_CLASS_LIST) }</p>
+                { file_button(language.translate(words::ADD_CLASS_LIST), Takes::Files, add) }
+            } else {
+                <p>{ words::verified(language, verified, marking.student_count()) }</p>
+            }
+        </div>
     }
 }
 

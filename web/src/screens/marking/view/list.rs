@@ -128,7 +128,7 @@ fn Overview(OverviewProps { homework, table, shown, watched, page }: &OverviewPr
         };
         html! {
             <tr {key} class={classes!(row.needs_attention().then_some("needs-look"))}>
-                { student(&row.entry, row.is_late() == Some(true), language) }
+                { student(&row.entry, row.verification(), row.is_late(), language) }
                 <>{ for row.cells.iter().enumerate().map(cell) }</>
                 <td class="mark-solved" data-label={language.translate(words::list::SOLVED)}>
                     { format!("{}/{}", row.solved_count(), row.cells.len()) }

@@ -33,6 +33,7 @@ pub(crate) fn marking(
                 { forms::hand_ins(marking, page, words::ADD_MORE) }
             }
             { progress(marking, page) }
+            { forms::class_list(marking, page) }
             if let Some(listed) = &marking.list {
                 { list::switch(listed, page) }
             }

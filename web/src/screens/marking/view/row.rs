@@ -1,7 +1,7 @@
 //! One student's row.
 
 use lockstep_core::exercise::Assignment;
-use lockstep_core::marking::{Entry, Group, Move, Outcome, Row, UnmetLine, wording};
+use lockstep_core::marking::{Entry, Group, Move, Outcome, Row, UnmetLine, Verification, wording};
 use lockstep_core::scenario::exercise::{MAX_MOVES, MoveKind};
 use yew::prelude::*;
 
@@ -58,7 +58,7 @@ pub(super) fn row(
     };
     html! {
         <tr {key}>
-            { student(entry, entry.is_late == Some(true), language) }
+            { student(entry, row.verification, entry.is_late, language) }
             <td class="mark-result">
                 <div class={class(look)}>
                     { sign(look) }<span>{ words::row::result(language, &row.outcome) }</span>
@@ -87,10 +87,18 @@ pub(super) fn look(row: &Row) -> Group {
     }
 }
 
-/// Draws a row's header cell: the student's name and number.
-pub(super) fn student(entry: &Entry, is_late: bool, language: Language) -> Html {
+/// Draws a row's header cell: the student's name and number, and whether that is verified.
+pub(super) fn student(
+    entry: &Entry,
+    verification: Verification,
+    is_late: Option<bool>,
+    language: Language,
+) -> Html {
     let number = entry.number().filter(|number| *number != entry.label());
-    let beside = number.into_iter().chain(is_late.then(|| language.translate(words::LATE)));
+    let verified =
+        verification.is_verified().map(|it| if it { words::VERIFIED } else { words::NOT_VERIFIED });
+    let notes = verified.into_iter().chain((is_late == Some(true)).then_some(words::LATE));
+    let beside = number.into_iter().chain(notes.map(|note| language.translate(note) as &str));
     html! {
         <th scope="row" title={entry.source.clone()}>
             <bdi>{ entry.label() }</bdi>{ " " }<small>{ Vec::from_iter(beside).join(" · ") }</small>

@@ -28,6 +28,15 @@ pub(super) const DROP: Text = text!(
     "Drop files or a folder anywhere on this page: your course system's ZIP archive, a form's \
      responses as .xlsx, .ods or CSV, any text with links, or .js files.",
 );
+pub(super) const WITH_CLASS_LIST: Text =
+    text!("Add a class list with names and student numbers too, so that the numbers are verified.");
+pub(super) const NO_CLASS_LIST: Text = text!(
+    "No student number is verified, so a link may be somebody else's. Add a class list with names \
+     and numbers.",
+);
+pub(super) const ADD_CLASS_LIST: Text = text!("Add a class list…");
+pub(super) const VERIFIED: Text = text!("verified", context = "after a student number");
+pub(super) const NOT_VERIFIED: Text = text!("not verified", context = "after a student number");
 pub(super) const CHOOSE_FILES: Text = text!("Choose files…");
 pub(super) const CHOOSE_FOLDER: Text = text!("Choose a folder…");
 pub(super) const CORRECT: Text = text!("Change", context = "verb");
@@ -77,6 +86,10 @@ pub(super) fn headline(language: Language, reached: usize, students: usize) -> S
         "{reached} of {students} student reached the goal.",
         "{reached} of {students} students reached the goal."
     )
+}
+
+pub(super) fn verified(language: Language, verified: usize, students: usize) -> String {
+    say!(language, "Student numbers verified by a class list: {verified} of {students}.")
 }
 
 pub(super) fn progress(language: Language, marked: usize, students: usize) -> String {
@@ -187,9 +200,9 @@ pub(super) fn total(language: Language, entries: usize, students: usize) -> Stri
     plural!(
         language,
         students,
-        "{entries} entries, {students} student: where a student has several, the last with a link \
+        "{entries} entries, {students} student: where a student has several, the best result \
          counts.",
-        "{entries} entries, {students} students: where a student has several, the last with a link \
+        "{entries} entries, {students} students: where a student has several, the best result \
          counts.",
     )
 }
