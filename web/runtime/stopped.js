@@ -58,7 +58,7 @@
   const losses = () =>
     [
       unsaved && translated("The browser had no room for your latest work. Back it up before you load the page again."),
-      neverStored.includes("files") && translated("Hand-ins, logs, Go programs and translations are not stored: you will have to open them again."),
+      neverStored.includes("files") && translated("Some files or pasted hand-ins are not stored: you will have to open them again."),
       neverStored.includes("question") && translated("Changes to a question are not stored while two answers are equal."),
       (isEmbedded || neverStored.includes("moves")) && translated("Your latest moves in this run are not stored."),
       !navigator.onLine && translated("You are offline, so the page may not load again."),

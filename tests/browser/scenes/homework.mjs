@@ -78,7 +78,7 @@ export const HOMEWORK = {
     },
   },
   marks: {
-    window: { ...window, height: 590 },
+    window: { ...window, height: 650 },
     async show(page) {
       const list = await handOut(page);
       const link = await withOwnPage({ ...WINDOW, ...window }, (student) => handIn(student, list, "2301"));

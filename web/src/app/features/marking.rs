@@ -12,11 +12,20 @@ use crate::screens::marking::{self, Action, Marking, Request};
 use crate::screens::screen::Screen;
 use crate::shared::worker::Errand;
 
-/// Applies an action of marking.
+/// Applies an action of marking, to the stored table if there is one.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
-    let language = model.preferences.language;
-    let asked = marking::update::update(model.marking.get_or_insert_default(), language, action);
-    asked.into_iter().flat_map(|request| carry_out(model, request)).collect()
+    let (mut effects, language) = (resume(model), model.preferences.language);
+    let marking = model.marking.get_or_insert_default();
+    let asked = marking::update::update(marking, &mut model.store, language, action);
+    effects.extend(asked.into_iter().flat_map(|request| carry_out(model, request)));
+    effects
+}
+
+/// Takes the table from the store, after a reload or Undo.
+fn resume(model: &mut Model) -> Vec<Effect> {
+    let choice = marking::stored::resume(model.marking.get_or_insert_default(), &mut model.store);
+    let action = choice.map(|choice| app::action::Action::Marking(Action::Resume(choice)));
+    action.map(|action| app::update::update(model, action)).unwrap_or_default()
 }
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
@@ -33,10 +42,13 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
     }
 }
 
-/// Returns the focus to the row that was watched, when the table is shown again.
-pub(crate) fn keep_up(model: &mut Model) -> Option<Effect> {
+/// Shows the stored table, and returns the focus to the row that was watched.
+pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     let is_shown = model.screen == Screen::Marking;
-    marking::update::focus_on_return(model.marking.as_mut()?, is_shown).map(Effect::Focus)
+    let mut effects = if is_shown { resume(model) } else { Vec::new() };
+    let focus = |marking| marking::update::focus_on_return(marking, is_shown);
+    effects.extend(model.marking.as_deref_mut().and_then(focus).map(Effect::Focus));
+    effects
 }
 
 /// Draws everything below the bar.

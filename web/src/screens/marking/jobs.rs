@@ -70,6 +70,7 @@ pub(super) fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<
                 Some(found) => {
                     marking.lag.links += found.len();
                     marking.lag.runs += found.len() as u64;
+                    marking.unstored.links.extend_from_slice(&links);
                     marking.class.judgements.extend(links.into_iter().zip(found));
                 }
                 None => marking.is_stopped = true,
@@ -84,6 +85,7 @@ pub(super) fn finish(marking: &mut Marking, job: Job, answer: Answer) -> Option<
                 Some(Progress::Done(judgement)) => {
                     marking.lag.links += 1;
                     marking.lag.runs += 1 + marking.tested.take().map_or(0, |(_, it)| it.runs);
+                    marking.unstored.links.push(link.clone());
                     marking.class.judgements.insert(link, *judgement);
                 }
                 None => marking.is_stopped = true,
@@ -110,6 +112,7 @@ fn after_reading(marking: &mut Marking) -> Option<Request> {
     for kept in marking.inputs.iter_mut().filter_map(|input| input.kept.as_mut()) {
         kept.settled = kept.layouts.iter().map(|layout| marking.class.settled(layout)).collect();
     }
+    marking.unstored.is_changed = true;
     advance(marking)
 }
 

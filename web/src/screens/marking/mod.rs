@@ -2,12 +2,13 @@
 //! hand-ins, and gets a table.
 //!
 //! The web worker reads the files and runs the links ([`crate::shared::worker::marking`]). The page
-//! keeps the class and builds the table from it, with the same code as the command line. Nothing is
-//! stored: the hand-ins are gone when the page closes.
+//! keeps the class and builds the table from it, with the same code as the command line. The table
+//! stays in the tab's store.
 //!
 //! - `files`: reading of chosen and dropped files and folders;
 //! - `jobs`: the web worker's jobs and answers;
 //! - `list`: the marking of a list;
+//! - `stored`: the table in the store;
 //! - `table`: the building of the table, and its counts;
 //! - `update`: action handling;
 //! - `view`: rendering;
@@ -16,6 +17,9 @@
 pub(crate) mod files;
 mod jobs;
 mod list;
+pub(crate) mod stored;
+#[cfg(test)]
+mod stored_tests;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -32,8 +36,10 @@ use lockstep_core::marking::{
     Class, CodeTest, Group, ListRefusal, Refusal, Table, untranslated_scenario,
 };
 use lockstep_core::problems::Set;
+use serde::{Deserialize, Serialize};
 
 use crate::screens::marking::list::Listed;
+use crate::screens::marking::stored::{Choice, Unstored};
 use crate::screens::marking::table::Lag;
 use crate::shared::worker::Answer;
 use crate::shared::worker::marking::{Job, Tested, Upload};
@@ -77,6 +83,9 @@ pub struct Marking {
     /// The links that the table waits for. A list's table has its own.
     unmarked: Vec<String>,
     lag: Lag,
+    unstored: Unstored,
+    /// Whether the hand-ins have come from the store, and their task has yet to be chosen again.
+    is_resuming: bool,
     /// Whether a batch of links is outstanding at the web worker.
     is_judging: bool,
     /// Whether the task or its seeds have changed since the outstanding batch was sent.
@@ -128,7 +137,7 @@ enum Rejection {
 }
 
 /// A file, folder or pasted text.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Input {
     name: String,
     status: Status,
@@ -136,12 +145,17 @@ struct Input {
 }
 
 /// An input that has tables, kept so that it can be reread with other columns.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Kept {
     /// The input's index among the class's files.
     file: usize,
     upload: Upload,
+    /// The contents, which are never stored. After a reload they are empty, until the input is
+    /// added again.
+    #[serde(skip)]
     bytes: Vec<u8>,
+    /// The digest of the contents.
+    digest: u64,
     /// The tables' columns as read.
     layouts: Vec<Layout>,
     /// The same as marking uses them, which also depends on the other inputs.
@@ -149,7 +163,7 @@ struct Kept {
 }
 
 /// The result of reading an input.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Status {
     /// The web worker has not answered yet.
     Reading,
@@ -169,6 +183,8 @@ pub enum Action {
     /// Shows marking for an exercise's link or built-in name, the address of a set or a list, or a
     /// [challenge](challenge_text). Removes the hand-ins of a previous task.
     Open(String),
+    /// Chooses the task of the hand-ins that have come from the store.
+    Resume(Choice),
     TypeExercise(String),
     /// Chooses the task, given as for [`Action::Open`], and keeps the hand-ins.
     Choose(String),
@@ -268,7 +284,12 @@ impl Task {
 impl Action {
     /// Lists the labs that must be loaded before this action, because parsing a goal needs its lab.
     pub(crate) fn labs(&self) -> Vec<Lab> {
-        let (Self::Open(text) | Self::Choose(text)) = self else { return Vec::new() };
+        let text = match self {
+            Self::Open(text) | Self::Choose(text) => Some(text),
+            Self::Resume(choice) => choice.text.as_ref(),
+            _ => None,
+        };
+        let Some(text) = text else { return Vec::new() };
         let exercises = match List::read(text) {
             Some(Ok(list)) => {
                 list.items.iter().filter_map(|it| it.target.untranslated_exercise()).collect()
@@ -280,8 +301,8 @@ impl Action {
 }
 
 impl Kept {
-    const fn new(file: usize, upload: Upload, bytes: Vec<u8>, layouts: Vec<Layout>) -> Self {
-        Self { file, upload, bytes, layouts, settled: Vec::new() }
+    fn new(file: usize, upload: Upload, bytes: Vec<u8>, layouts: Vec<Layout>) -> Self {
+        Self { file, upload, digest: stored::digest(&bytes), bytes, layouts, settled: Vec::new() }
     }
 }
 
@@ -292,9 +313,9 @@ impl Exercise {
 }
 
 impl Marking {
-    /// Tells whether any hand-ins have been given.
-    pub(crate) const fn has_files(&self) -> bool {
-        !self.inputs.is_empty() || !self.pasted.is_empty()
+    /// Tells whether some hand-ins are not in the table yet, and so are not stored.
+    pub(crate) fn has_unread(&self) -> bool {
+        self.is_reading() || !self.pasted.is_empty()
     }
 
     /// Returns the action that closes the form for more hand-ins, if that is open.
@@ -320,6 +341,11 @@ impl Marking {
         if let Some(Task::Code(test)) = &self.task { Some(test) } else { None }
     }
 
+    /// Returns the chosen test, or that of the list's first challenge.
+    fn any_test(&self) -> Option<&CodeTest> {
+        self.list.as_ref().map_or(self.test(), Listed::test)
+    }
+
     /// Returns the list, if all its columns are shown.
     fn overview(&self) -> Option<&Listed> {
         self.list.as_ref().filter(|listed| listed.column.is_none())
@@ -332,7 +358,7 @@ impl Marking {
 
     /// Tells whether a task or a list is chosen.
     const fn has_choice(&self) -> bool {
-        self.task.is_some() || self.list.is_some()
+        self.task.is_some() || self.list.is_some() || self.is_resuming
     }
 
     fn kept(&mut self) -> impl Iterator<Item = &mut Kept> {

@@ -25,11 +25,11 @@ use crate::screens::screen::Screen;
 use crate::shared::words::{Language, assert_translated};
 use crate::shared::worker::{Errand, carry_out};
 
-fn exercise() -> BuiltIn {
+pub(super) fn exercise() -> BuiltIn {
     BuiltIn::named("vanishing-entry").unwrap()
 }
 
-fn hand_in(number: usize) -> String {
+pub(super) fn hand_in(number: usize) -> String {
     let own = HandIn { student: number.to_string(), ..HandIn::default() };
     exercise().assignment().for_student(&own.student).hand_in(&[], own).encode()
 }
@@ -43,7 +43,7 @@ fn choose() -> Action {
     Action::Choose(exercise().name.to_owned())
 }
 
-fn state(model: &Model) -> &Marking {
+pub(super) fn state(model: &Model) -> &Marking {
     model.marking.as_ref().unwrap()
 }
 
@@ -105,7 +105,7 @@ fn a_larger_class_gets_larger_jobs() {
 }
 
 /// Returns a list of sets, and a file in which each student has answered them all.
-fn class_with_sets(sets: usize, students: usize) -> (List, Action) {
+pub(super) fn class_with_sets(sets: usize, students: usize) -> (List, Action) {
     let set = |salt| Set::read(&format!("problems=commit-timeout_1_{salt}")).unwrap().unwrap();
     let (mut list, sets) = (List::default(), Vec::from_iter((0..sets).map(set)));
     sets.iter().for_each(|set| list.add(Target::Problems(set.clone())).unwrap());

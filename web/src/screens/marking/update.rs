@@ -8,16 +8,37 @@ use lockstep_core::problems::Set;
 
 use crate::screens::marking::jobs::{advance, finish};
 use crate::screens::marking::list::Listed;
+use crate::screens::marking::stored::Choice;
 use crate::screens::marking::{
-    Action, BODY, Exercise, Input, Marking, PASTE_FIELD, Rejection, Request, Status, Task, WATCHED,
-    challenge_in, words,
+    Action, BODY, Exercise, Input, Kept, Marking, PASTE_FIELD, Rejection, Request, Status, Task,
+    WATCHED, challenge_in, stored, words,
 };
 use crate::shared::words::Language;
 use crate::shared::worker::futures::pack;
 use crate::shared::worker::marking::{Job, PlainTest, Upload};
+use crate::store::Store;
 
-pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) -> Vec<Request> {
+/// Applies an action, and stores what it has changed.
+pub(crate) fn update(
+    marking: &mut Marking,
+    store: &mut Store,
+    language: Language,
+    action: Action,
+) -> Vec<Request> {
+    let requests = apply(marking, store, language, action);
+    stored::keep(marking, store);
+    requests
+}
+
+fn apply(marking: &mut Marking, store: &Store, language: Language, action: Action) -> Vec<Request> {
     match action {
+        // The lecturer has chosen a task while its labs were loading.
+        Action::Resume(_) if !marking.is_resuming => Vec::new(),
+        Action::Resume(choice) => {
+            choose_again(marking, choice);
+            stored::recall_judgements(marking, store);
+            Vec::from_iter(advance(marking))
+        }
         Action::Open(text) if let Some(challenge) = challenge_in(&text) => {
             if marking.list.is_none() && marking.test().is_some_and(|it| it.challenge == challenge)
             {
@@ -61,7 +82,7 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
             Vec::new()
         }
         Action::UseVersion(version) => {
-            let test = marking.list.as_ref().map_or(marking.test(), Listed::test).copied();
+            let test = marking.any_test().copied();
             test.into_iter().for_each(|test| choose_test(marking, CodeTest { version, ..test }));
             Vec::from_iter(advance(marking))
         }
@@ -91,7 +112,8 @@ pub(crate) fn update(marking: &mut Marking, language: Language, action: Action) 
             add(marking, name, None, Err(Status::Refused(ReadError::FolderTooLarge)))
         }
         Action::Correct { file, table, role, pick } => {
-            let Some(kept) = marking.kept().find(|kept| kept.file == file) else {
+            let Some(kept) = marking.kept().find(|it| it.file == file && !it.bytes.is_empty())
+            else {
                 return Vec::new();
             };
             let (table, corrections) = (Some(table), &mut kept.upload.corrections);
@@ -158,8 +180,8 @@ pub(crate) fn focus_on_return(marking: &mut Marking, is_shown: bool) -> Option<&
     (is_shown && was_away && marking.watched.is_some()).then_some(WATCHED)
 }
 
-/// Chooses the exercise, set or list that `text` links to or names, or records the rejection. Returns
-/// whether the choice has changed.
+/// Chooses the exercise, set or list that `text` links to or names, or records the rejection.
+/// Returns whether the choice has changed.
 fn choose(marking: &mut Marking, text: &str) -> bool {
     let chosen = match List::read(text) {
         Some(Ok(list)) => choose_list(marking, &list),
@@ -173,6 +195,19 @@ fn choose(marking: &mut Marking, text: &str) -> bool {
     let is_other = chosen == Ok(true);
     marking.rejection = chosen.err();
     is_other
+}
+
+/// Makes a stored choice again, with its seeds.
+fn choose_again(marking: &mut Marking, Choice { text, seeds }: Choice) {
+    marking.is_resuming = false;
+    let Some(text) = text else { return };
+    let challenge = challenge_in(&text).or_else(|| {
+        choose(marking, &text);
+        Some(marking.any_test()?.challenge)
+    });
+    if let Some((challenge, (first_seed, runs, version))) = challenge.zip(seeds) {
+        choose_test(marking, CodeTest { challenge, first_seed, runs, version });
+    }
 }
 
 fn choose_task(marking: &mut Marking, text: &str) -> Result<bool, Refusal> {
@@ -205,7 +240,7 @@ fn choose_list(marking: &mut Marking, list: &List) -> Result<bool, Rejection> {
 fn forget_choice(marking: &mut Marking) {
     (marking.task, marking.list, marking.tested) = (None, None, None);
     marking.class.judgements.clear();
-    marking.is_batch_void = true;
+    (marking.is_batch_void, marking.is_resuming, marking.unstored.is_changed) = (true, false, true);
 }
 
 /// Chooses a code test as the task, or applies its seeds to the chosen list. Discards the results
@@ -213,7 +248,7 @@ fn forget_choice(marking: &mut Marking) {
 fn choose_test(marking: &mut Marking, test: CodeTest) {
     if let Some(listed) = &mut marking.list {
         listed.use_seeds(test, &mut marking.class);
-        (marking.tested, marking.is_batch_void) = (None, true);
+        (marking.tested, marking.is_batch_void, marking.unstored.is_changed) = (None, true, true);
     } else if marking.test() != Some(&test) {
         forget_choice(marking);
         marking.task = Some(Task::Code(test));
@@ -225,7 +260,7 @@ fn choose_test(marking: &mut Marking, test: CodeTest) {
 /// Returns the chosen test with the typed seed and number of runs, if both are valid.
 fn typed_test(marking: &Marking) -> Option<CodeTest> {
     let runs = marking.runs_text.parse().ok().filter(|runs| *runs > 0)?;
-    let test = marking.list.as_ref().map_or(marking.test(), Listed::test)?;
+    let test = marking.any_test()?;
     Some(CodeTest { first_seed: marking.seed_text.parse().ok()?, runs, ..*test })
 }
 
@@ -256,10 +291,21 @@ fn add(
 ) -> Vec<Request> {
     let upload = Upload { name, paths, corrections: Vec::new() };
     let (status, work) = match bytes {
+        Ok(bytes) if let Some(kept) = known(marking, &bytes) => {
+            kept.bytes = bytes;
+            (Status::Repeated, None)
+        }
         Ok(bytes) => (Status::Reading, Some(Request::Work(Job::Read(pack(&upload), bytes)))),
         Err(status) => (status, None),
     };
     marking.inputs.push(Input { name: upload.name, status, kept: None });
-    (marking.is_adding, marking.is_stopped) = (false, false);
+    (marking.is_adding, marking.unstored.is_changed) = (false, true);
+    marking.is_stopped &= work.is_none();
     [Request::Focus(BODY)].into_iter().chain(work).collect()
+}
+
+/// Finds the input with tables that has these contents. Read again, it would lack its corrections.
+fn known<'a>(marking: &'a mut Marking, bytes: &[u8]) -> Option<&'a mut Kept> {
+    let digest = stored::digest(bytes);
+    marking.kept().find(|kept| kept.digest == digest)
 }

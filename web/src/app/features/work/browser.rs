@@ -11,9 +11,11 @@ use crate::app::update::update;
 use crate::app::view::rendered::Rendered;
 use crate::screens::backup::{Action as Backup, Report, Task};
 use crate::screens::code_editor;
+use crate::screens::marking;
 use crate::screens::practice;
 use crate::screens::student;
 use crate::shared::worker::test::Job;
+use crate::shared::worker::{Errand, carry_out};
 use crate::store::Entries;
 use crate::store::storage::InMemory;
 use crate::tools::saved::trail::{self, Entry};
@@ -70,6 +72,10 @@ pub(crate) struct Browser {
     download: Entries,
     /// The jobs of a test of code that no web worker has done yet.
     pub(crate) jobs: Vec<Job>,
+    /// The number of marking's jobs that the web worker has done.
+    pub(crate) marking_jobs: usize,
+    /// The number after which it answers no more.
+    pub(crate) max_marking_jobs: Option<usize>,
     /// Whether the page has asked for persistent storage.
     pub(crate) is_protected: bool,
     /// Whether it has said that the storage is full.
@@ -104,6 +110,19 @@ impl Browser {
             }
             Effect::DrawRound(selection) => {
                 return Some(Action::Practice(practice::Action::Drawn(selection, 7)));
+            }
+            Effect::DrawMarkingSeed(challenge) => {
+                let seed = self.storage.seconds;
+                return Some(Action::Marking(marking::Action::Drawn(challenge, seed)));
+            }
+            Effect::Ask(errand @ Errand::Marking(_), language)
+                if self.max_marking_jobs != Some(self.marking_jobs) =>
+            {
+                self.marking_jobs += 1;
+                let file = errand.file().unwrap_or_default().to_vec();
+                let answer = carry_out(language, &errand.parts(), file, &mut |_| ());
+                let Errand::Marking(job) = errand else { return None };
+                return Some(Action::Marking(marking::Action::Done(Box::new(job), answer)));
             }
             Effect::Tell(step) if step.entry != Entry::IsGone => {
                 let address = step.address.clone().unwrap_or_else(|| self.tab.entry.1.clone());

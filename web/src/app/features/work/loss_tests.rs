@@ -19,7 +19,6 @@ use crate::app::view::rendered::Rendered;
 use crate::screens::code_editor;
 use crate::screens::exercise_editor::{self, Text};
 use crate::screens::list;
-use crate::screens::marking;
 use crate::screens::screen::Screen;
 use crate::screens::story_editor::{self, Field};
 use crate::shared::run::Play;
@@ -332,15 +331,6 @@ fn a_name_that_another_tab_has_just_taken_is_not_overwritten_unannounced() {
     browser.storage.browser.insert("lockstep/store/run//mine/1".into(), "1 2027 link".into());
     browser.send(CHANGED);
     assert_eq!(Rendered::of(&browser.tab.model).text(".keeping .primary"), "Overwrite");
-}
-
-#[test]
-fn a_reload_is_known_to_lose_hand_ins() {
-    let mut browser = Browser::default();
-    browser.visit("marking");
-    assert_eq!(never_stored(&browser.tab.model), [""; 0]);
-    browser.send(Action::Marking(marking::Action::AddFile("a.txt".to_owned(), Some(Vec::new()))));
-    assert_eq!(never_stored(&browser.tab.model), ["files"]);
 }
 
 #[test]

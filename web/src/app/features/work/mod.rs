@@ -23,6 +23,7 @@ use crate::app::view::Context;
 use crate::screens::backup::{Action, Report, Task};
 use crate::screens::catalogue::progress::Progress;
 use crate::screens::chapters::read::Read;
+use crate::screens::marking;
 use crate::screens::student::view::Controls;
 use crate::screens::student::{self, Request};
 use crate::store::Kind;
@@ -118,7 +119,8 @@ pub(crate) fn student<'a>(model: &'a Model, page: &Context) -> Controls<'a> {
 /// Names what a reload would lose because it is never stored, as `web/runtime/stopped.js` does.
 pub(crate) fn never_stored(model: &Model) -> Vec<&'static str> {
     let writing = model.writing.as_deref();
-    let has_files = model.marking.as_ref().is_some_and(|marking| marking.has_files())
+    let has_files = model.marking.as_ref().is_some_and(|marking| marking.has_unread())
+        || marking::stored::is_refused(&model.store)
         || model.recording.as_ref().is_some_and(|viewer| viewer.has_files())
         || writing.is_some_and(|writing| writing.go.has_files())
         || model.languages.offers.iter().any(|offer| offer.is_draft);

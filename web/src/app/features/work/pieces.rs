@@ -13,7 +13,7 @@ use crate::app::action::{Action, Page};
 use crate::screens::code_editor::{self, hand_in};
 use crate::screens::story_editor::{self, Field};
 use crate::screens::student::answers;
-use crate::screens::{exercise, list, practice, problem};
+use crate::screens::{exercise, list, marking, practice, problem};
 use crate::shared::run::Play;
 use crate::shared::words::Language;
 use crate::shared::worker::futures::pack;
@@ -188,9 +188,10 @@ impl Browser {
             }
             Kind::Place => self.visit(&list_of(&word(nth), [Target::Story(Story::SplitVote)])),
             Kind::Marking => {
-                self.visit("marking");
-                self.tab.model.store.put(&kind.slot(""), &word(nth));
-                self.visit("marking");
+                let file = format!("Name,Student number\n{},2301", word(nth));
+                let add = marking::Action::AddFile("class.csv".to_owned(), Some(file.into()));
+                self.send(Action::Marking(marking::Action::Open(set(nth).to_string())));
+                self.send(Action::Marking(add));
             }
         }
     }
@@ -258,7 +259,10 @@ impl Browser {
                 self.words(".practice-head").contains("2 of 3")
             }
             Kind::Place => model.lists.following.as_ref().is_some_and(|it| it.list.name == word),
-            Kind::Marking => model.store.read(&kind.slot("")) == Some(&word),
+            Kind::Marking => {
+                self.visit("marking");
+                self.words(".marking tbody th").contains(&word)
+            }
         }
     }
 }

@@ -3,7 +3,7 @@
 use lockstep_core::marking::read::{Basis, Layout, Pick, Role, Taken};
 use yew::prelude::*;
 
-use crate::screens::marking::{Action, Marking, words};
+use crate::screens::marking::{Action, Kept, Marking, words};
 use crate::shared::ui::slots::{SLOT, filled};
 use crate::shared::ui::{Page, inputs};
 use crate::shared::words::say;
@@ -17,12 +17,12 @@ const NOTHING: &str = "none";
 pub(super) fn columns(marking: &Marking, page: &Page<Action>, is_printed: bool) -> Html {
     let kept = marking.inputs.iter().filter_map(|input| input.kept.as_ref());
     let tables =
-        Vec::from_iter(kept.flat_map(|it| it.settled.iter().map(|table| (it.file, table))));
-    let one = |(key, (file, layout)): (usize, &(usize, &Layout))| {
+        Vec::from_iter(kept.flat_map(|it| it.settled.iter().map(move |table| (it, table))));
+    let one = |(key, (kept, layout)): (usize, &(&Kept, &Layout))| {
         let is_named =
             |it: &&Taken| !it.columns.is_empty() || !matches!(it.role, Role::Id | Role::Email);
         let named = layout.taken.iter().filter(is_named).map(|taken| named(layout, taken, page));
-        let fields = layout.taken.iter().map(|taken| field(*file, layout, taken, page));
+        let fields = layout.taken.iter().map(|taken| field(kept.file, layout, taken, page));
         let source = SLOT;
         let title = say!(page.language, "Columns of {source}");
         html! {
@@ -32,7 +32,11 @@ pub(super) fn columns(marking: &Marking, page: &Page<Action>, is_printed: bool) 
                     { for named }
                     { " " }<u>{ page.language.translate(words::CORRECT) }</u>
                 </summary>
-                <div>{ for fields }</div>
+                if kept.bytes.is_empty() {
+                    <p>{ page.language.translate(words::ADD_AGAIN) }</p>
+                } else {
+                    <div>{ for fields }</div>
+                }
             </details>
         }
     };

@@ -61,7 +61,9 @@ fn pages(listed: &Listed, page: &Page<Action>) -> Html {
     };
     html! {
         if all.len() > 1 {
-            <div class="marking-tools marking-pages">{ for all.iter().enumerate().map(button) }</div>
+            <div class="marking-tools marking-pages">
+                { for all.iter().enumerate().map(button) }
+            </div>
         }
     }
 }

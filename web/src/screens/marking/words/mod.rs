@@ -53,8 +53,12 @@ pub(super) const STOP: Text = text!("Stop");
 pub(super) const CONTINUE: Text = text!("Continue");
 pub(super) const FAILED: Text =
     text!("The part of Lockstep that marks could not run. Check your connection and try again.");
-pub(super) const PRIVATE: Text =
-    text!("Nothing leaves this device, and nothing is kept when you close or reload the page.");
+pub(super) const PRIVATE: Text = text!(
+    "Nothing leaves this device. The table stays in this tab, and a reload restores it for twelve \
+     hours.",
+);
+pub(super) const ADD_AGAIN: Text =
+    text!("The file itself is not stored. Add it again to change its columns.");
 pub(super) const CHECKED: Text = text!("Checked by running each link again");
 pub(super) const CLAIMED: Text = text!("Reported by the student, not checked");
 pub(super) const NAME: Text = text!("Name");
