@@ -152,7 +152,7 @@ fn a_large_table_is_drawn_in_pages_and_printed_whole() {
 #[test]
 fn a_set_alone_is_marked_and_saved_as_an_exercise_is() {
     let (mut model, address) = (page(), "https://example.org/#problems=commit-timeout_1_0");
-    finish(&mut model, Action::Choose("#problems=commit-timeout_25_0".to_owned()));
+    finish(&mut model, Action::Open("#problems=commit-timeout_25_0".to_owned()));
     assert_says(&model, ".marking-rejection", "1 to 20");
     finish(&mut model, Action::Choose(address.to_owned()));
     let set = Set::read(address).unwrap().unwrap();
@@ -181,8 +181,9 @@ fn the_page_asks_for_a_class_list_and_then_says_which_numbers_are_verified() {
         let numbers = |model: &Model| Rendered::of(model).texts("tbody th small");
         assert_eq!(numbers(&model), ["2301 · not verified", "1999 · not verified"]);
         finish(&mut model, Action::AddFile("class.csv".into(), Some(class.into())));
-        assert_says(&model, ".marking-class-list", "by a class list: 1 of 2.");
-        assert_eq!(numbers(&model), ["2302 · not verified", "2301 · verified"]);
+        assert_says(&model, ".marking-class-list", "by a class list: 1 of 3.");
+        // A name alone does not join Bima's link to his line of the class list.
+        assert_eq!(numbers(&model), ["1999 · not verified", "2302", "2301 · verified"]);
     }
 }
 

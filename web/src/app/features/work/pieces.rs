@@ -11,9 +11,13 @@ use lockstep_core::scenario::gallery::Story;
 use super::browser::Browser;
 use crate::app::action::{Action, Page};
 use crate::screens::code_editor::{self, hand_in};
+use crate::screens::exercise;
+use crate::screens::list;
+use crate::screens::marking;
+use crate::screens::practice;
+use crate::screens::problem;
 use crate::screens::story_editor::{self, Field};
 use crate::screens::student::answers;
-use crate::screens::{exercise, list, marking, practice, problem};
 use crate::shared::run::Play;
 use crate::shared::words::Language;
 use crate::shared::worker::futures::pack;
@@ -188,7 +192,7 @@ impl Browser {
             }
             Kind::Place => self.visit(&list_of(&word(nth), [Target::Story(Story::SplitVote)])),
             Kind::Marking => {
-                let file = format!("Name,Student number\n{},2301", word(nth));
+                let file = format!("Name,Student number\nAyu {},2301", word(nth));
                 let add = marking::Action::AddFile("class.csv".to_owned(), Some(file.into()));
                 self.send(Action::Marking(marking::Action::Open(set(nth).to_string())));
                 self.send(Action::Marking(add));
