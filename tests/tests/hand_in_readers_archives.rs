@@ -84,16 +84,12 @@ fn canvas_gives_full_names_and_lateness() {
 
 #[test]
 fn other_files_are_lists_or_are_named_after_their_students() {
-    let mut archive = zip(&[
+    let archive = zip(&[
         ("all/form.csv", format!("Nama,Link\nAyu,{}\nGilang,", link(1)).as_bytes()),
         ("all/list.txt", format!("Budi {}\nCitra {}", link(2), link(3)).as_bytes()),
-        ("all/XXXXXX_2301140004.txt", format!("Dear lecturer,\n{}\nThanks", link(4)).as_bytes()),
+        ("all/学生甲_2301140004.txt", format!("Dear lecturer,\n{}\nThanks", link(4)).as_bytes()),
         ("all/Eka.docx", &zip(&[("[Content_Types].xml", b"")])),
     ]);
-    // Chinese Windows writes names in GBK.
-    while let Some(start) = archive.windows(7).position(|bytes| bytes == b"XXXXXX_") {
-        archive[start..start + 6].copy_from_slice(b"\xd1\xa7\xc9\xfa\xbc\xd7");
-    }
     let expected = [
         "Ayu||1",
         "Gilang||Nothing",

@@ -57,16 +57,19 @@ fn a_name_in_a_guessed_encoding_has_a_note() {
     let gbk = marked("gbk.csv");
     assert_eq!(notes(&gbk), vec![note("GBK"); 3]);
     assert_eq!(described(&gbk), ["张阿朗: reached", "李巴加: not reached", "王茜德: reached"]);
-
-    let path = |name, id| format!("{name}_4810{id}_assignsubmission_file/link.txt");
-    let links = [0, 2].map(|index| filled("{link}", index));
-    let files = [(path("Arum", 1), &links[0]), (path("XXXXXX", 2), &links[1])];
-    let mut archive = zip(&files.each_ref().map(|(path, link)| (&**path, link.as_bytes())));
-    while let Some(start) = archive.windows(7).position(|bytes| bytes == b"XXXXXX_") {
-        archive[start..start + 6].copy_from_slice(b"\xd1\xa7\xc9\xfa\xbc\xd7");
-    }
-    assert_eq!(notes(&table(&[&archive], &[])), [String::new(), note("GBK")]);
     assert_eq!(notes(&table(&[filled("王德 {link}", 0).as_bytes()], &[])), [""]);
+}
+
+#[test]
+fn an_archive_with_names_in_a_code_page_is_refused_with_the_remedy() {
+    // Müller in code page 437, and a Chinese name in GBK.
+    for name in [b"M\x81ller", b"\xd1\xa7\xc9\xfa\xbc\xd7"] {
+        let mut archive = zip(&[("XXXXXX_48101_assignsubmission_file/link.txt", b"text")]);
+        while let Some(start) = archive.windows(7).position(|bytes| bytes == b"XXXXXX_") {
+            archive[start..start + 6].copy_from_slice(name);
+        }
+        assert!(read("class.zip", &archive).unwrap_err().to_string().ends_with("mark the folder"));
+    }
 }
 
 #[test]

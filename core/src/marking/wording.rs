@@ -322,6 +322,10 @@ pub fn read_error(language: impl Translator, error: ReadError) -> String {
         ReadError::TooManyEntries => {
             say!(language, "the archive has more than {MAX_ENTRIES} entries", MAX_ENTRIES)
         }
+        ReadError::PathsNotUtf8 => say!(
+            language,
+            "the archive's file names are not in UTF-8; unpack it, and mark the folder"
+        ),
         ReadError::TooManySubmissions => {
             say!(language, "the file has more than {MAX_SUBMISSIONS} hand-ins", MAX_SUBMISSIONS)
         }

@@ -5,7 +5,6 @@ use std::io::{Cursor, Read};
 use zip::ZipArchive;
 
 use super::{MAX_CELLS, MAX_ENTRIES, MAX_UNPACKED_BYTES, ReadError, Unreadable};
-use crate::text::{Decoded, decode};
 
 pub(super) const DAMAGED: ReadError = ReadError::Unreadable(Unreadable::Damaged);
 
@@ -45,8 +44,6 @@ pub(super) struct Archive<'a> {
     zip: ZipArchive<Cursor<&'a [u8]>>,
     /// The index and path of each file, without folders and operating systems' litter.
     pub(super) files: Vec<(usize, String)>,
-    /// The encoding that the paths were read in, if that is a guess.
-    pub(super) guessed_encoding: Option<&'static str>,
 }
 
 impl<'a> Archive<'a> {
@@ -56,11 +53,13 @@ impl<'a> Archive<'a> {
         if zip.len() > MAX_ENTRIES {
             return Err(ReadError::TooManyEntries);
         }
-        let (paths, guessed_encoding) = paths(&zip)?;
         let (mut files, mut packed_bytes) = (Vec::new(), 0_u64);
-        for (index, path) in paths.into_iter().enumerate() {
+        for index in 0..zip.len() {
             let entry = zip.by_index_data(index).map_err(|_| DAMAGED)?;
+            let path = String::from_utf8_lossy(entry.name_raw()).replace('\\', "/");
             if !path.ends_with('/') && !is_litter(&path) {
+                // Windows packs names in code pages such as 437, which the decoder misreads.
+                str::from_utf8(entry.name_raw()).map_err(|_| ReadError::PathsNotUtf8)?;
                 packed_bytes = packed_bytes.saturating_add(entry.compressed_size());
                 files.push((index, path));
             }
@@ -70,7 +69,7 @@ impl<'a> Archive<'a> {
         if packed_bytes > bytes.len() as u64 || zip.has_duplicate_names() {
             return Err(DAMAGED);
         }
-        Ok(Self { zip, files, guessed_encoding })
+        Ok(Self { zip, files })
     }
 
     /// Charges all entries and their declared sizes to `budget`, or nothing if they exceed it.
@@ -101,26 +100,6 @@ impl<'a> Archive<'a> {
             _ => Err(Unreadable::Damaged),
         }
     }
-}
-
-/// Returns the path of each entry, and their encoding if it is a guess. One path is too short to
-/// show its encoding, so those that are not UTF-8 are decoded as one text.
-fn paths(
-    zip: &ZipArchive<Cursor<&[u8]>>,
-) -> Result<(Vec<String>, Option<&'static str>), ReadError> {
-    let (mut paths, mut others) = (Vec::new(), Vec::new());
-    for index in 0..zip.len() {
-        let entry = zip.by_index_data(index).map_err(|_| DAMAGED)?;
-        let path = str::from_utf8(entry.name_raw()).ok().map(str::to_owned);
-        if path.is_none() {
-            others.extend(entry.name_raw().iter().filter(|byte| **byte != b'\n').chain(b"\n"));
-        }
-        paths.push(path);
-    }
-    let Decoded { text, guess } = decode(&others).map_err(|_| DAMAGED)?;
-    let mut others = text.split('\n').map(str::to_owned);
-    let paths = paths.into_iter().map(|path| path.or_else(|| others.next()).unwrap_or_default());
-    Ok((paths.map(|path| path.replace('\\', "/")).collect(), guess))
 }
 
 /// Tells whether a file is nobody's work: an operating system or an office program has made it for

@@ -42,8 +42,6 @@ struct Place {
     outer: String,
     /// The number of archives and folders around the file.
     depth: usize,
-    /// The encoding that the path was read in, if that is a guess.
-    path_encoding: Option<&'static str>,
     /// The encoding that the file's text was read in, if that is a guess.
     text_encoding: Option<&'static str>,
 }
@@ -52,14 +50,7 @@ impl Place {
     fn given(name: &str) -> Self {
         let label = name.rsplit(['/', '\\']).next().unwrap_or(name).to_owned();
         let source = Source { file: name.to_owned(), ..Source::default() };
-        Self {
-            source,
-            label,
-            outer: String::new(),
-            depth: 0,
-            path_encoding: None,
-            text_encoding: None,
-        }
+        Self { source, label, outer: String::new(), depth: 0, text_encoding: None }
     }
 
     /// Returns the place of a file in this archive. The first `folder_len` bytes of its path are
@@ -70,14 +61,7 @@ impl Place {
             _ => format!("{}{}/", self.outer, self.stem()),
         };
         let (source, label) = (self.source.inner(path), path[folder_len..].to_owned());
-        Self {
-            source,
-            label,
-            outer,
-            depth: self.depth + 1,
-            path_encoding: self.path_encoding,
-            text_encoding: None,
-        }
+        Self { source, label, outer, depth: self.depth + 1, text_encoding: None }
     }
 
     fn is_script(&self) -> bool {
@@ -176,8 +160,7 @@ impl<'a> Reader<'a> {
         let folder_len = common_folder(files.iter().map(|(_, path)| &**path)).len();
         for (index, path) in &files {
             let bytes = archive.unpack(*index);
-            let mut inner = place.inner(path, folder_len);
-            inner.path_encoding = inner.path_encoding.or(archive.guessed_encoding);
+            let inner = place.inner(path, folder_len);
             self.read_entry(bytes.as_deref().map_err(|it| *it), &inner)?;
         }
         Ok(())
@@ -288,14 +271,12 @@ impl<'a> Reader<'a> {
         let Some(owner) = place.owner() else {
             self.loose.push(Loose { index: next, path: [&*place.outer, &place.label].concat() });
             let mut submission = Student::named(place.stem()).submission(source, content);
-            submission.note_encoding(place.path_encoding);
             submission.scripts.extend(script);
             return self.extend([submission]);
         };
         let index = *self.owners.entry(owner.prefix.to_owned()).or_insert(next);
         if index == next {
-            let mut submission = owner.student.clone().submission(source.clone(), Content::Nothing);
-            submission.note_encoding(place.path_encoding);
+            let submission = owner.student.clone().submission(source.clone(), Content::Nothing);
             self.extend([Submission { time: owner.time, ..submission }])?;
         }
         let submission = &mut self.reading.submissions[index];

@@ -146,6 +146,8 @@ pub enum ReadError {
     UnpacksTooLarge,
     /// The archive has more than [`MAX_ENTRIES`](super::MAX_ENTRIES).
     TooManyEntries,
+    /// The archive has a file whose path is not in UTF-8.
+    PathsNotUtf8,
     /// The file has more than [`MAX_SUBMISSIONS`](super::MAX_SUBMISSIONS).
     TooManySubmissions,
     /// The file holds no submission.
