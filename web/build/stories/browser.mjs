@@ -110,6 +110,8 @@ export const install = (folder, query) => {
   // Yew would otherwise pause a long render, and the page would be read when half of it is drawn.
   Date.now = () => 0;
 
+  // Takes every write and keeps none, because a still must not depend on those before it, nor report a full storage.
+  const storage = { length: 0, getItem: () => null, setItem() {}, removeItem() {} };
   const globals = {
     ...Object.fromEntries(DOM_CLASSES.filter((name) => !name.startsWith("Event")).map((name) => [name, dom[name]])),
     Window: { [Symbol.hasInstance]: (/** @type {unknown} */ value) => value === globalThis },
@@ -118,9 +120,8 @@ export const install = (folder, query) => {
     document: dom.document,
     location,
     navigator: { languages: [] },
-    // Node has these two. A still must not depend on those that were drawn before it.
-    localStorage: undefined,
-    sessionStorage: undefined,
+    localStorage: storage,
+    sessionStorage: storage,
     history: { state: null, pushState: record, replaceState: record },
     addEventListener: events.addEventListener.bind(events),
     removeEventListener: events.removeEventListener.bind(events),
