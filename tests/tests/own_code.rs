@@ -53,7 +53,7 @@ const HIDDEN: &str = "
 
 #[test]
 fn a_link_and_a_file_carry_the_code_and_the_version_of_the_sandbox() {
-    let config = config(Challenge::Echo, 2, "\u{feff}// \"é\"\r\nlet a;\n");
+    let config = config(Challenge::Echo, 2, "// \"é\"\r\nlet a;\n");
     assert_eq!(&*config.program().unwrap().source, "// \"é\"\nlet a;\n");
     let scenario = Scenario { config, ..Scenario::default() };
     assert_eq!(Scenario::decode(&scenario.encode()).as_ref(), Ok(&scenario));
