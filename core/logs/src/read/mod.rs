@@ -222,9 +222,9 @@ fn read_line(
     let place = Place { file, line: line.number };
     // A closing bracket ends a word, and the readers notice if a bracket stays open.
     if line.is_unfinished && !line.text.ends_with(['}', ']', ')']) {
-        reader.unfinished_line(&line.text, place, found)
+        reader.unfinished_line(line.text, place, found)
     } else {
-        reader.line(&line.text, place, found)
+        reader.line(line.text, place, found)
     }
 }
 
@@ -256,7 +256,7 @@ fn find_etcd(
     // A file of no known format is left out, whatever else is wrong with it.
     while let Ok(Some(line)) = lines.next() {
         count += 1;
-        if (etcd::FORMAT.recognises)(&line.text) {
+        if (etcd::FORMAT.recognises)(line.text) {
             found.trace.sources[file].lines = count;
             read_line(&line, file, reader, found)?;
             return Ok(true);
@@ -319,7 +319,7 @@ pub fn left_out(
     let in_file = |problem: Problem| problem.in_file(&source.name);
     let mut lines = Lines::open(bytes, MAX_BYTES).map_err(in_file)?;
     while let Some(Line { number, text, .. }) = lines.next().map_err(in_file)? {
-        if source.used.binary_search(&number).is_err() && visit(number, &text).is_break() {
+        if source.used.binary_search(&number).is_err() && visit(number, text).is_break() {
             break;
         }
     }
