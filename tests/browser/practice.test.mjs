@@ -117,4 +117,11 @@ test("on a phone, each kind of problem shows its whole picture, with targets of 
       });
       assert.deepEqual(faults, [], kind);
     }
+
+    await page.evaluate(() => (location.hash = "#problems=commit-timeout_5_1"));
+    await page.getByLabel("Your student number").fill("2301140011");
+    await page.keyboard.press("Enter");
+    const { height } = await page.locator(".practice-owner", { hasText: "2301140011" }).boundingBox();
+    assert.ok(height <= 44, `the student's number leaves the room to the problem, but takes ${height} pixels`);
+    for (const cell of await page.locator(".problem-cell").all()) await assertInSight(page, cell);
   }));

@@ -28,7 +28,8 @@ pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
     let list = following.filter(|it| it.hand_in.is_none()).map(|it| it.link.as_str());
     let (student, store) = (features::work::student(model, page), &model.store);
     let next = practice.chapter().and_then(Chapter::next);
-    let onward = next.map(|it| features::chapters::pages(model).link(it, "primary", page.language));
+    let onward =
+        next.map(|it| features::chapters::pages(model).link(it, "button strong", page.language));
     let additions = Additions { picture, student, store, onward, list, notice };
     Some(practice::view::view(practice, &model.find.progress, &own, additions))
 }
