@@ -102,8 +102,14 @@ impl Store {
             // An import's receipt must not be stored without all that came before it.
             let is_held = write.is_import && is_import_refused;
             let kind = Kind::of_key(&write.key).filter(|_| !write.is_import);
-            if !is_held && storage.set(lifetime(&write.key), &write.key, &self.entries[&write.key])
-            {
+            let (place, text) = (lifetime(&write.key), &self.entries[&write.key]);
+            let mut is_taken = !is_held && storage.set(place, &write.key, text);
+            // Other tabs must not go on with the number before. Its room may do for the new one.
+            if !is_taken && kind == Some(Kind::Student) {
+                write.replaced.drain(..).for_each(|key| storage.remove(place, &key));
+                is_taken = storage.set(place, &write.key, text);
+            }
+            if is_taken {
                 write.replaced.iter().for_each(|key| storage.remove(lifetime(key), key));
                 saving.has_stored_work |= kind.is_some_and(Kind::is_written);
                 saving.has_recovered |= write.is_refused;

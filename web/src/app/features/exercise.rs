@@ -91,8 +91,10 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
 
 /// Stores the attempt and follows its goal, after every action.
 pub(crate) fn keep_work(model: &mut Model) -> Vec<Effect> {
-    let request = model.per_run.exercise.as_mut().and_then(|it| it.keep(&mut model.store));
-    let effects = request.map(|request| carry_out(model, request)).unwrap_or_default();
+    let Some(solving) = &mut model.per_run.exercise else { return Vec::new() };
+    let mut requests = exercise::update::follow_number(solving, &model.store);
+    requests.extend(solving.keep(&mut model.store));
+    let effects = requests.into_iter().flat_map(|request| carry_out(model, request)).collect();
     if let Some(solving) = &mut model.per_run.exercise {
         solving.follow_cursor(&model.run);
         if is_here(Part::Judge) {

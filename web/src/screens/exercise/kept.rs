@@ -53,6 +53,11 @@ enum State {
 }
 
 impl Kept {
+    /// Tells whether the work that is shown is that of a link or a file, and is unchanged.
+    pub(super) fn is_detached(&self) -> bool {
+        self.state == State::Detached
+    }
+
     /// Tells whether the browser keeps the work that is shown.
     pub(super) fn is_stored(&self) -> bool {
         self.state == State::Joined && !self.is_refused

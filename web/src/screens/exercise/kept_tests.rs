@@ -116,6 +116,26 @@ fn practice_without_a_number_is_kept_and_each_number_keeps_its_own_attempt() {
 }
 
 #[test]
+fn an_open_attempt_follows_the_number_that_another_tab_has_entered() {
+    let mut browser = Browser::default();
+    let mut tab = browser.begun();
+    let (entry, link) = (history_entry(&tab), tab.scenario().encode());
+    browser.start(ADDRESS, "B7");
+    browser.act(&mut tab, CHANGED);
+    for tab in [&tab, &browser.open(entry)] {
+        assert_eq!((&*solving(tab).own.student, attempts(tab)), ("B7", vec![(0, "")]));
+    }
+    browser.work(&mut tab, 1, "B7's");
+    let mut reader = browser.open(Open::Link(link));
+    browser.send(&mut reader, Action::Reason("B7's too".into()));
+    assert!(solving(&reader).is_reading());
+    browser.send(&mut reader, Action::TakeOver);
+    assert_eq!((reader.store.student(), solving(&reader).is_reading()), (STUDENT, false));
+    assert_eq!(attempts(&browser.start(ADDRESS, STUDENT)), [(1, "first")]);
+    assert_eq!(attempts(&browser.start(ADDRESS, "B7")), [(1, "B7's")]);
+}
+
+#[test]
 fn a_lecturers_exercise_is_continued_also_after_its_text_is_corrected() {
     let mut scenario = BuiltIn::named("lost-write").unwrap().scenario();
     scenario.seed += 100;

@@ -111,7 +111,10 @@ fn apply(solving: &mut Solving, run: &mut Run, store: &mut Store, action: Action
         Action::ShowMove(index) => {
             return Vec::from_iter(solving.moment_of_move(index).map(Request::Replay));
         }
-        Action::TakeOver if solving.is_reading() => return take_over(solving),
+        Action::TakeOver if solving.is_reading() => {
+            student::use_number(store, &solving.own.student);
+            return take_over(solving);
+        }
         Action::StartAgain => return switch(solving, Work::default()),
         Action::Resume(index) if index < solving.kept.set_aside.len() => {
             let other = solving.kept.set_aside[index].work.clone();
@@ -156,6 +159,26 @@ fn apply(solving: &mut Solving, run: &mut Run, store: &mut Store, action: Action
         | Action::Discard(_) => {}
     }
     Vec::new()
+}
+
+/// Leaves the work of another number than the one in use, which another tab may have changed. The
+/// work of a link, or of an exercise whose handout is unknown, can still be read.
+pub(crate) fn follow_number(solving: &mut Solving, store: &Store) -> Vec<Request> {
+    let [own, in_use] = [&solving.own.student, store.student()].map(student_key);
+    let is_at_work = !matches!(solving.stage, Stage::Number | Stage::Reading);
+    if !is_at_work || own == in_use || own.is_empty() || in_use.is_empty() {
+        return Vec::new();
+    }
+    (solving.form, solving.link) = (None, None);
+    if solving.handout.is_none() || solving.kept.is_detached() {
+        solving.stage = Stage::Reading;
+        solving.detach();
+        return Vec::new();
+    }
+    store.student().clone_into(&mut solving.number);
+    let requests = start(solving, store.student());
+    solving.count_taps();
+    requests
 }
 
 /// Starts on the variant of `student`. It continues that student's last attempt.

@@ -9,6 +9,8 @@ use lockstep_core::scenario::Scenario;
 use super::browser::{Browser, CHANGED};
 use super::pieces::list_of;
 use crate::app::action::Action;
+use crate::app::model::Notice;
+use crate::screens::backup::Report;
 use crate::screens::code_editor::{self, hand_in};
 use crate::screens::{exercise, list, practice};
 
@@ -82,6 +84,31 @@ fn every_task_shows_whose_work_it_is() {
     browser.use_number("2301140012");
     let model = &browser.tab.model;
     assert_eq!(source(&model.scenario()), Challenge::Echo.starter(), "nor does the run keep it");
+}
+
+#[test]
+fn a_number_that_finds_no_room_leaves_no_tab_with_the_one_before() {
+    let mut browser = having_solved(5);
+    browser.storage.is_full = true;
+    browser.use_number("2301140012");
+    browser.switch_tabs();
+    browser.visit(&week());
+    let said = browser.words(".list-page");
+    assert!(said.contains("Your student number") && !said.contains(STUDENT), "{said}");
+}
+
+#[test]
+fn the_notice_of_refused_work_outlasts_another_until_it_is_dismissed() {
+    let (mut browser, refusal) = (having_solved(1), Some(Notice::Backup(Report::Refused)));
+    browser.storage.is_full = true;
+    browser.solve(1);
+    for (notice, expected) in [(Some(Notice::Broken), refusal.clone()), (refusal, None)] {
+        for next in [notice, None] {
+            browser.tab.model.notice = next;
+            browser.send(CHANGED);
+        }
+        assert_eq!(browser.tab.model.notice, expected);
+    }
 }
 
 #[test]

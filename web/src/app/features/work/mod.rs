@@ -35,6 +35,18 @@ pub struct Reading {
     revision: u64,
     /// Whether the user has been told that the browser refuses what the page records unasked.
     is_warned: bool,
+    refusal: Refusal,
+}
+
+/// The state of the notice that the browser has refused work.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+enum Refusal {
+    /// There was none, or the user has acted on it.
+    #[default]
+    Over,
+    Shown,
+    /// Another notice has taken its place.
+    Covered,
 }
 
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -93,6 +105,21 @@ pub(crate) fn keep_up(model: &mut Model) {
     } else if !matches!(model.notice, Some(Notice::Backup(Report::Removed))) {
         model.store.forget_removed();
     }
+    uncover_refusal(model);
+}
+
+/// Brings the notice of refused work back once the one that has covered it is gone.
+fn uncover_refusal(model: &mut Model) {
+    model.reading.refusal = match (&model.notice, model.reading.refusal) {
+        (Some(Notice::Backup(Report::Refused)), _) => Refusal::Shown,
+        (Some(Notice::Backup(Report::Saved)), _) | (_, Refusal::Over) => Refusal::Over,
+        (Some(_), _) => Refusal::Covered,
+        (None, Refusal::Covered) if model.store.has_unsaved_work() => {
+            model.notice = Some(Notice::Backup(Report::Refused));
+            Refusal::Shown
+        }
+        (None, _) => Refusal::Over,
+    };
 }
 
 /// Applies an action of the student's controls.
