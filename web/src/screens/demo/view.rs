@@ -8,7 +8,6 @@ use crate::player::steps::{self, Steps};
 use crate::screens::chapters::pages::Pages;
 use crate::screens::demo::scenes::{self, Scene};
 use crate::screens::demo::{Mode, Show};
-use crate::screens::story::buttons::next_once;
 use crate::screens::story::strip::finger;
 use crate::screens::story::{Action, Telling, controls};
 use crate::shared::run::Run;
@@ -126,7 +125,7 @@ pub(crate) fn buttons(show: &Show, telling: &Telling, run: &Run, page: &Page<Act
                 </button>
             }
             if let Some(next) = next {
-                <button class="primary next" onclick={next_once(page)}>
+                <button class="primary next" onclick={page.once(Action::Next)}>
                     { page.language.translate(next) }
                 </button>
             }

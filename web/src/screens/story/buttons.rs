@@ -15,17 +15,6 @@ pub(crate) fn asks_quietly(telling: &Telling, run: &Run) -> bool {
     asks && !telling.is_home() && telling.detour != Detour::Guessed
 }
 
-/// Returns the callback for Next. It ignores the second click of a double click, which would skip a
-/// sentence.
-pub(crate) fn next_once(page: &Page<Action>) -> Callback<MouseEvent> {
-    let dispatch = page.dispatch.clone();
-    Callback::from(move |event: MouseEvent| {
-        if event.detail() < 2 {
-            dispatch.emit(Action::Next);
-        }
-    })
-}
-
 /// Draws Next, or the link `onward` in its place, and the way back from another branch. A figure
 /// has no bar of steps, so it always has Back. Each button is labelled with its current effect.
 pub(crate) fn draw(
@@ -82,7 +71,7 @@ pub(crate) fn draw(
             } else {
                 <button
                     class={classes!("primary", "next", is_quiet.then_some("quiet"))}
-                    onclick={next_once(page)}
+                    onclick={page.once(Action::Next)}
                 >
                     { page.language.translate(next) }
                 </button>

@@ -61,6 +61,17 @@ impl<A: Clone + 'static> Page<A> {
         sending(&self.dispatch, action)
     }
 
+    /// Returns a handler that sends `action` on a click. It ignores the second click of a double
+    /// click, which would hit whatever has taken the button's place.
+    pub fn once(&self, action: A) -> Callback<MouseEvent> {
+        let send = self.on(action);
+        Callback::from(move |event: MouseEvent| {
+            if event.detail() < 2 {
+                send.emit(());
+            }
+        })
+    }
+
     /// Returns a form's handler, which sends `action` instead of leaving the page.
     pub fn submit(&self, action: A) -> Callback<SubmitEvent> {
         self.on(action).reform(|event: SubmitEvent| event.prevent_default())

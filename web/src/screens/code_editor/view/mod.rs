@@ -213,7 +213,7 @@ pub(super) fn head(
                 </label>
             }
             { button(page, "button runs", run, Action::Run) }
-            { button(page, "primary", label, action) }
+            <button class="primary" onclick={page.once(action)}>{ label }</button>
         </div>
     }
 }

@@ -4,7 +4,6 @@ use lockstep_core::problems::{Kind, Request};
 use yew::prelude::*;
 
 use crate::screens::catalogue::progress::Progress;
-use crate::screens::practice::view::once;
 use crate::screens::practice::{Action, Selection};
 use crate::shared::ui::Page;
 use crate::shared::words::{plural, say, tr};
@@ -38,7 +37,7 @@ pub(super) fn list(ticked: &[Kind], progress: &Progress, page: &Page<Action>) ->
         }
     };
     let assign = |count: u8| {
-        let onclick = once(page, Action::Start(Selection::Set(count)));
+        let onclick = page.once(Action::Start(Selection::Set(count)));
         html! {
             <button key={count} class="button" disabled={ticked.is_empty()} {onclick}>
                 { plural!(language, count, "{count} problem", "{count} problems") }

@@ -103,10 +103,10 @@ fn ways(round: &Round, watch: &str, page: &Page<Action>) -> Html {
     };
     html! {
         <div class="practice-ways">
-            <button class="button" onclick={once(page, Action::Watch(round.position))}>
+            <button class="button" onclick={page.once(Action::Watch(round.position))}>
                 { watch }
             </button>
-            <button id={NEXT} class="primary" onclick={once(page, Action::Next)}>
+            <button id={NEXT} class="primary" onclick={page.once(Action::Next)}>
                 { page.language.translate(next) }
             </button>
         </div>
@@ -154,16 +154,6 @@ fn class_of(result: &Outcome) -> &'static str {
 
 fn button(page: &Page<Action>, class: &'static str, word: Text, action: Action) -> Html {
     html! {
-        <button {class} onclick={once(page, action)}>{ page.language.translate(word) }</button>
+        <button {class} onclick={page.once(action)}>{ page.language.translate(word) }</button>
     }
-}
-
-/// Ignores the second click of a double click, which would hit the next view's button.
-fn once(page: &Page<Action>, action: Action) -> Callback<MouseEvent> {
-    let send = page.on(action);
-    Callback::from(move |event: MouseEvent| {
-        if event.detail() < 2 {
-            send.emit(());
-        }
-    })
 }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::screens::practice::question::Question;
 use crate::screens::practice::round::{Outcome, Round};
-use crate::screens::practice::view::{class_of, loading, once, ways};
+use crate::screens::practice::view::{class_of, loading, ways};
 use crate::screens::practice::{Action, HEADING, Stage};
 use crate::screens::story::answers::options;
 use crate::shared::ui::Page;
@@ -84,7 +84,7 @@ fn texts(question: &Question, result: Option<&Outcome>, language: Language) -> H
 fn answers(stage: Option<&Stage>, page: &Page<Action>) -> Html {
     let options = stage.map(|stage| options(&stage.telling, &stage.run, page.language));
     let option = |(text, choice): (String, _)| {
-        let onclick = once(page, Action::Answer(choice));
+        let onclick = page.once(Action::Answer(choice));
         html! { <button key={text.clone()} class="button strong" {onclick}>{ text }</button> }
     };
     let label = tr!(page.language, "Your answer");
