@@ -73,6 +73,8 @@ test("code that found no room is in the backup, and a page that stops with it as
 
     await editor.click();
     await trap(page);
+    // This run has no step to draw, but opening the menu changes an attribute.
+    await page.getByRole("button", { name: "More", exact: true }).dispatchEvent("click");
     await cover(page).getByText("no room for your latest work").waitFor();
     for (const key of ["Escape", "Escape", "Enter"]) await page.keyboard.press(key);
     await page.keyboard.type("too late");
