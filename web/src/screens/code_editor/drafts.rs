@@ -14,7 +14,7 @@ pub(super) const MAX_FAILURES: usize = 5;
 /// The work of the student whose number is in use, as the editor has last read it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Record {
-    /// That number, which may be empty.
+    /// The owner's student number, which may be empty.
     pub(super) student: String,
     /// The code, or `None` if the starter code was never edited.
     pub(super) draft: Option<String>,

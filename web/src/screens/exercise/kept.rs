@@ -28,7 +28,7 @@ pub(super) struct Kept {
     slot: Option<Slot>,
     /// The key of the version that the next change continues.
     key: Option<String>,
-    /// That version; at first, the work that was opened.
+    /// The contents of the version at `key`, or the opened work until one is stored.
     known: Entry,
     /// The store's revision when it was last read.
     revision: u64,

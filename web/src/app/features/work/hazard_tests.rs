@@ -13,7 +13,7 @@ use crate::store::{Entries, Kind};
 
 const STUDENTS: [&str; 2] = ["2301140011", "2301140012"];
 
-/// What a user may expect of a kind of work.
+/// The owner and the lifetime of a kind of work.
 #[derive(Clone, Copy, PartialEq)]
 enum Fate {
     /// It is shared by all who use the browser, and **Clear my progress** removes it.
