@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { SLUGS } from "./chapters.mjs";
-import { assertAccessible, goToStep, open, shoot, show, site, started, withOwnPage, withPage } from "./harness.mjs";
+import { assertAccessible, goToStep, open, shoot, show, site, started, storedKeys, waitFor, withOwnPage, withPage } from "./harness.mjs";
 import { assertNoComplaints } from "./host.mjs";
 
 const PHONE = { width: 390, height: 664, fresh: true, hasTouch: true };
@@ -13,6 +13,18 @@ const PHONE = { width: 390, height: 664, fresh: true, hasTouch: true };
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const titles = (page) => page.locator(".my-list-item bdi").allInnerTexts();
 const tick = (page, fragment) => page.locator(`li:has(> a[href="#${fragment}"])`).getByRole("checkbox").first().click();
+
+/** Runs in the page, and uses up its quota. */
+function fillStorage() {
+  localStorage.filler = "";
+  for (let length = 2 ** 23; length >= 1; length /= 2) {
+    try {
+      localStorage.filler += "x".repeat(length);
+    } catch {
+      // Half as much may fit.
+    }
+  }
+}
 
 async function addLink(page, link) {
   await button(page, "Add a link of your own").click();
@@ -93,7 +105,7 @@ test("a list is handed out, followed on a phone, and marked as on the command li
     await page.getByText("The old leader has not heard").waitFor();
   }));
 
-test("on a phone, a week becomes my list, a finger reorders it, and another tab follows", () =>
+test("on a phone, a week becomes my list, a finger reorders it, and another tab follows, even with a full storage", () =>
   withPage(PHONE, async (page) => {
     await open(page, { fragment: "#course", told: true });
     await button(page, "Use as my list").first().tap();
@@ -116,6 +128,20 @@ test("on a phone, a week becomes my list, a finger reorders it, and another tab 
     await other.locator(".my-list").waitFor({ state: "detached" });
     await button(page, "Undo").tap();
     assert.equal(await other.locator(".my-list-fold").innerText(), count);
+
+    await page.evaluate(fillStorage);
+    await button(page, "Clear").tap();
+    const warning = other.getByRole("alert").getByText("storage is full or blocked");
+    await warning.waitFor();
+    assert.equal(await other.locator(".my-list").count(), 0);
+    // A tab that begins later asks for the refused list.
+    await other.evaluate(() => globalThis.lockstepProbe.restart());
+    await warning.waitFor();
+    assert.equal(await other.locator(".my-list").count(), 0);
+    const [refusedOver] = await storedKeys(other, "list");
+    await page.evaluate(() => localStorage.removeItem("filler"));
+    await waitFor(other, (key) => !(key in localStorage), refusedOver);
+    assert.equal((await storedKeys(other, "list")).length, 1);
   }));
 
 test("a chapter's large button opens the next item of the list that the reader follows", () =>

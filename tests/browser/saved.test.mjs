@@ -79,7 +79,7 @@ test("where the browser has no room, it is said, and nothing is lost", () =>
     await page.keyboard.press("Enter");
     await dialog(page).getByRole("alert").getByText("storage is full or blocked").waitFor();
     assert.deepEqual(await keptNames(page), ["two", "one"]);
-    await dialog(page).locator(".kept-run", { hasText: "Only in this tab" }).waitFor();
+    await dialog(page).locator(".kept-run", { hasText: "Only in open tabs" }).waitFor();
     await setItem.evaluate((setItem) => void (Storage.prototype.setItem = setItem));
   }));
 

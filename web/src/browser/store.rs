@@ -1,14 +1,16 @@
 //! Connects the page's [store](crate::store) to the browser's storage, around each action.
 
 use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::MessageEvent;
 use yew::Callback;
 
 use crate::app::action::{Action, Page};
 use crate::app::model::Model;
 use crate::browser::backup;
-use crate::screens::backup::Action::{Changed, Refused};
+use crate::screens::backup::Action::{Changed, Received, Refused};
 use crate::screens::backup::Task;
-use crate::store::web::Web;
+use crate::store::web::{self, Web};
 use crate::tools::saved::trail;
 
 /// Brings the store up to date for an action. Returns the listeners that it needs from the first
@@ -23,7 +25,7 @@ pub(super) fn before(
     }
     let listeners = if model.store.is_open() { Vec::new() } else { listen(dispatch) };
     model.store.begin(&mut Web);
-    if matches!(action, Action::Page(Page::Backup(Changed))) {
+    if matches!(action, Action::Page(Page::Backup(Changed | Received(_)))) {
         model.store.follow(&mut Web);
     }
     listeners
@@ -55,5 +57,18 @@ fn listen(dispatch: &Callback<Action>) -> Vec<EventListener> {
     };
     let changed = || Action::Page(Page::Backup(Changed));
     let left = || Action::Trail(trail::Action::Wake);
-    vec![on("storage", changed), on("pageshow", changed), on("beforeunload", left)]
+    let mut listeners =
+        vec![on("storage", changed), on("pageshow", changed), on("beforeunload", left)];
+    listeners.extend(receive(dispatch.clone()));
+    listeners
+}
+
+/// Listens to the messages with which other tabs share refused work.
+fn receive(dispatch: Callback<Action>) -> Option<EventListener> {
+    let channel = web::channel()?;
+    Some(EventListener::new(&channel, "message", move |event| {
+        if let Some(message) = event.unchecked_ref::<MessageEvent>().data().as_string() {
+            dispatch.emit(Action::Page(Page::Backup(Received(message))));
+        }
+    }))
 }

@@ -25,12 +25,13 @@ pub struct Restored {
     pub(crate) other_student: Option<String>,
 }
 
-fn is_backed_up(key: &str) -> bool {
+/// Tells whether a key is that of a version that all tabs have.
+pub(super) fn is_backed_up(key: &str) -> bool {
     key.starts_with(VERSIONS) && lifetime(key) == Lifetime::Browser
 }
 
 /// Returns the beginning of the keys in the same slot as `key`.
-fn slot_prefix(key: &str) -> &str {
+pub(super) fn slot_prefix(key: &str) -> &str {
     &key[..key.rfind('/').map_or(0, |slash| slash + 1)]
 }
 

@@ -7,11 +7,13 @@
 //!
 //! A [`Store`] is the tab's mirror of the storage. Updates read and write it directly, and stay
 //! pure. After each action, the browser layer has it [saved](Store::save). A write that the browser
-//! refuses stays in the mirror, where it is read, backed up and tried again.
+//! refuses stays in the mirror, where it is read, backed up and tried again. It also goes to the
+//! mirrors of the other tabs.
 //!
 //! - `backup`: all work as the entries of a file, and their way back;
 //! - `import`: the one reader of the layouts of earlier releases;
 //! - `kind`: the kinds of work, and their slots;
+//! - `sharing`: the messages that carry refused versions between tabs;
 //! - `storage`: following the browser's storage, and writing to it;
 //! - `version`: the format of an entry;
 //! - `web`: the only code that calls the browser's storage.
@@ -19,6 +21,7 @@
 pub mod backup;
 mod import;
 mod kind;
+mod sharing;
 pub(crate) mod storage;
 #[cfg(test)]
 mod tests;
@@ -29,6 +32,7 @@ use std::collections::BTreeMap;
 use std::ops::Bound;
 
 pub use crate::store::kind::{Kind, Lifetime, Slot};
+use crate::store::sharing::Sharing;
 use crate::store::storage::Write;
 pub use crate::store::version::Version;
 
@@ -44,6 +48,7 @@ pub struct Store {
     writes: Vec<Write>,
     /// The keys that the browser is still to remove.
     removals: Vec<String>,
+    sharing: Sharing,
     /// The entries that the user has removed, for Undo.
     removed: Vec<(String, String)>,
     /// Whether the page is still to tell the user of a removal.
@@ -192,12 +197,14 @@ impl Store {
         replaced.retain(|other| *other != key);
         self.removals.retain(|other| *other != key);
         self.entries.insert(key.clone(), text);
+        self.sharing.record(&key, true);
         self.writes.push_mut(Write { key, replaced, is_refused, is_import: false })
     }
 
     /// Takes an entry out of the mirror. Returns the keys that the browser may hold for it.
     fn withdraw(&mut self, key: &str) -> Vec<String> {
         self.entries.remove(key);
+        self.sharing.record(key, false);
         self.revision += 1;
         match self.writes.iter().position(|write| write.key == key) {
             Some(index) => self.writes.remove(index).replaced,

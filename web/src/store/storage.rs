@@ -8,7 +8,7 @@ use crate::store::{Entries, Kind, Lifetime, Store, import};
 /// The hours for which the table of a class is kept. Reopening a closed tab restores its storage.
 const MARKING_HOURS: u32 = 12;
 
-/// A browser's two storages, and its clock. Native tests have their own.
+/// A browser's two storages, its channel between tabs, and its clock. Native tests have their own.
 pub(crate) trait Storage {
     fn keys(&self, lifetime: Lifetime) -> Vec<String>;
 
@@ -18,6 +18,9 @@ pub(crate) trait Storage {
     fn set(&mut self, lifetime: Lifetime, key: &str, text: &str) -> bool;
 
     fn remove(&mut self, lifetime: Lifetime, key: &str);
+
+    /// Sends a message to the other tabs, for [`Store::receive`].
+    fn broadcast(&mut self, message: &str);
 
     /// Returns the local time of so many hours ago, as a version's date.
     fn date(&self, hours_ago: u32) -> String;
@@ -78,7 +81,7 @@ impl Store {
         for lifetime in [Lifetime::Browser, Lifetime::Tab] {
             for key in storage.keys(lifetime) {
                 let is_own = key.starts_with(VERSIONS) || key.starts_with(import::RECEIPTS);
-                if is_own && !gone.contains(&key) {
+                if is_own && !gone.contains(&key) && !self.sharing.is_dropped(&key) {
                     let known = self.entries.remove(&key);
                     is_changed |= known.is_none();
                     let text = known.or_else(|| storage.get(lifetime, &key));
@@ -92,7 +95,8 @@ impl Store {
         self.import_browser(storage);
     }
 
-    /// Has the browser store all that it lacks, also what it has refused before.
+    /// Has the browser store all that it lacks, also what it has refused before. The other tabs
+    /// get what it refuses.
     pub(crate) fn save(&mut self, storage: &mut dyn Storage) -> Saving {
         for key in self.removals.drain(..) {
             storage.remove(lifetime(&key), &key);
@@ -109,6 +113,10 @@ impl Store {
                 write.replaced.drain(..).for_each(|key| storage.remove(place, &key));
                 is_taken = storage.set(place, &write.key, text);
             }
+            // The successor of a refused version is shared too, so no tab is ever without both.
+            if write.is_refused || !is_taken && !write.is_import {
+                self.sharing.add(&write.key);
+            }
             if is_taken {
                 write.replaced.iter().for_each(|key| storage.remove(lifetime(key), key));
                 saving.has_stored_work |= kind.is_some_and(Kind::is_written);
@@ -123,6 +131,7 @@ impl Store {
             }
             self.writes.push(write);
         }
+        self.share(storage);
         saving
     }
 
@@ -141,6 +150,8 @@ pub(crate) struct InMemory {
     pub(crate) tab: Entries,
     /// Whether every write is refused.
     pub(crate) is_full: bool,
+    /// The messages that have been sent to other tabs.
+    pub(crate) sent: Vec<String>,
     /// The clock, in seconds.
     pub(crate) seconds: u64,
 }
@@ -181,6 +192,10 @@ impl Storage for InMemory {
 
     fn remove(&mut self, lifetime: Lifetime, key: &str) {
         self.of_mut(lifetime).remove(key);
+    }
+
+    fn broadcast(&mut self, message: &str) {
+        self.sent.push(message.to_owned());
     }
 
     fn date(&self, hours_ago: u32) -> String {

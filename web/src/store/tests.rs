@@ -70,6 +70,56 @@ fn a_version_stays_in_the_storage_until_its_successor_is_there() {
     assert_eq!((storage.browser.len(), store.has_unsaved_work()), (1, false));
 }
 
+/// Saves a store, and returns the messages that it sends.
+fn sent(store: &mut Store, storage: &mut InMemory) -> Vec<String> {
+    storage.sent.clear();
+    store.save(storage);
+    std::mem::take(&mut storage.sent)
+}
+
+#[test]
+fn late_and_repeated_messages_bring_back_no_version_but_undo_does() {
+    let (mut storage, slot) =
+        (InMemory { is_full: true, ..InMemory::default() }, Kind::Code.slot(""));
+    let (mut store, mut messages) = (opened(&mut storage), Vec::new());
+    let edits: [&dyn Fn(&mut Store); 4] = [
+        &|store| store.put(&slot, "old"),
+        &|store| store.put(&slot, "new"),
+        &|store| store.remove(keys(store.all(Kind::Code))),
+        &Store::undo,
+    ];
+    for edit in edits {
+        edit(&mut store);
+        messages.extend(sent(&mut store, &mut storage));
+        let mut other = opened(&mut storage);
+        messages.iter().rev().chain(&messages).for_each(|message| other.receive(message));
+        assert_eq!(other.all(Kind::Code), store.all(Kind::Code));
+    }
+    assert_eq!(bodies(&store, Kind::Code), ["new"]);
+}
+
+#[test]
+fn a_version_that_a_slow_tab_has_stored_stays_only_until_its_successor_is_there() {
+    let (mut storage, slot) =
+        (InMemory { is_full: true, ..InMemory::default() }, Kind::Code.slot(""));
+    let [mut store, mut slow] = [(); 2].map(|()| opened(&mut storage));
+    let [old, new] = ["old", "new"].map(|text| {
+        store.put(&slot, text);
+        sent(&mut store, &mut storage).remove(0)
+    });
+    for (message, is_full) in [(old, false), (new, true)] {
+        storage.is_full = is_full;
+        slow.receive(&message);
+        slow.save(&mut storage);
+        store.follow(&mut storage);
+        assert_eq!(bodies(&store, Kind::Code), ["new"]);
+        assert_eq!(bodies(&opened(&mut storage), Kind::Code), ["old"]);
+    }
+    storage.is_full = false;
+    slow.save(&mut storage);
+    assert_eq!(bodies(&opened(&mut storage), Kind::Code), ["new"]);
+}
+
 #[test]
 fn any_name_is_a_subject_of_its_own() {
     let (mut store, names) = (Store::default(), ["a", "a/b", "a%2Fb", "a b+c=d&e", "学生", ""]);

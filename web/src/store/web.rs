@@ -1,12 +1,26 @@
-//! The browser's Web Storage. `clippy.toml` keeps all other code from reaching it.
+//! The browser's Web Storage, and the channel between its tabs. `clippy.toml` keeps all other code
+//! from reaching the storage.
 
 use js_sys::Date;
+use web_sys::BroadcastChannel;
 
 use crate::store::Lifetime;
 use crate::store::kind::SITE;
 use crate::store::storage::Storage;
 
 const HOUR_MS: f64 = 3_600_000.0;
+/// The channel's name ends with the format of its messages, since tabs may run different releases.
+const CHANNEL_NAME: &str = "lockstep/store/1";
+
+thread_local! {
+    /// The tab's one end of the channel. A second would receive the messages of the first.
+    static CHANNEL: Option<BroadcastChannel> = BroadcastChannel::new(CHANNEL_NAME).ok();
+}
+
+/// Returns the channel between tabs, unless the browser denies it.
+pub(crate) fn channel() -> Option<BroadcastChannel> {
+    CHANNEL.with(Option::clone)
+}
 
 /// The page's local storage and session storage. The browser may deny either.
 #[derive(Debug)]
@@ -56,6 +70,10 @@ impl Storage for Web {
 
     fn remove(&mut self, lifetime: Lifetime, key: &str) {
         storage(lifetime).inspect(|storage| _ = storage.remove_item(key));
+    }
+
+    fn broadcast(&mut self, message: &str) {
+        channel().inspect(|channel| _ = channel.post_message(&message.into()));
     }
 
     fn date(&self, hours_ago: u32) -> String {

@@ -28,6 +28,8 @@ pub enum Action {
     Undo,
     /// The storage may have changed: another tab has written, or there is room again.
     Changed,
+    /// Another tab has sent this message about work that the browser has refused.
+    Received(String),
     /// The browser has refused to store work of this kind.
     Refused(Kind),
     /// The browser has not granted persistent storage.

@@ -63,7 +63,7 @@ impl Language {
 
     fn date_or_unsaved(self, date: &str, is_unsaved: bool) -> &str {
         if is_unsaved {
-            tr!(self, "Only in this tab: the storage is full or blocked")
+            tr!(self, "Only in open tabs: the storage is full or blocked")
         } else {
             date
         }

@@ -27,7 +27,7 @@ pub(crate) const CHANGED: Action = Action::Page(Page::Backup(Backup::Changed));
 pub(crate) fn act_on(storage: &mut InMemory, model: &mut Model, action: Action) -> Vec<Effect> {
     storage.seconds += 1;
     model.store.begin(storage);
-    if action == CHANGED {
+    if matches!(action, Action::Page(Page::Backup(Backup::Changed | Backup::Received(_)))) {
         model.store.follow(storage);
     }
     let is_woken = action == Action::Trail(trail::Action::Wake);
@@ -50,11 +50,13 @@ pub(crate) struct Tab {
     pub(crate) model: Model,
     /// The state and the fragment of its entry in the history.
     entry: (Option<String>, String),
+    /// The other tab's messages that it has not received yet.
+    inbox: Vec<String>,
 }
 
 impl Default for Tab {
     fn default() -> Self {
-        Self { model: page(), entry: Default::default() }
+        Self { model: page(), entry: Default::default(), inbox: Vec::new() }
     }
 }
 
@@ -92,6 +94,8 @@ impl Browser {
     pub(crate) fn send(&mut self, action: Action) {
         self.tab.model.preferences.autoplay = self.plays_moves;
         let effects = act_on(&mut self.storage, &mut self.tab.model, action);
+        let (sent, other) = (std::mem::take(&mut self.storage.sent), &mut self.other.0);
+        other.inbox.extend(sent.into_iter().filter(|_| other.model.store.is_open()));
         self.was_told_of_refusal |= self.tab.model.notice == Some(Notice::Backup(Report::Refused));
         let answers = Vec::from_iter(effects.into_iter().filter_map(|it| self.perform(it)));
         answers.into_iter().for_each(|answer| self.send(answer));
@@ -149,7 +153,7 @@ impl Browser {
     pub(crate) fn reload(&mut self) {
         self.send(Action::Trail(trail::Action::Wake));
         let (state, fragment) = self.tab.entry.clone();
-        self.tab.model = page();
+        (self.tab.model, self.tab.inbox) = (page(), Vec::new());
         self.send(Action::Open(Open::Visit(state, fragment)));
     }
 
@@ -161,6 +165,22 @@ impl Browser {
     pub(crate) fn switch_tabs(&mut self) {
         std::mem::swap(&mut self.tab, &mut self.other.0);
         std::mem::swap(&mut self.storage.tab, &mut self.other.1);
+    }
+
+    /// Has the tab receive the other's messages.
+    pub(crate) fn receive(&mut self) {
+        for message in std::mem::take(&mut self.tab.inbox) {
+            self.send(Action::Page(Page::Backup(Backup::Received(message))));
+        }
+    }
+
+    /// Delivers messages between the tabs until both are silent.
+    pub(crate) fn exchange(&mut self) {
+        for _ in 0..4 {
+            self.switch_tabs();
+            self.receive();
+        }
+        assert!(self.tab.inbox.is_empty() && self.other.0.inbox.is_empty(), "the tabs talk on");
     }
 
     pub(crate) fn backup(&mut self) -> Entries {

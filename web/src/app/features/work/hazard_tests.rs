@@ -139,6 +139,79 @@ fn refused_work_is_told_shown_backed_up_and_stored_once_there_is_room() {
 }
 
 #[test]
+fn refused_work_reaches_every_tab_and_outlasts_the_one_that_made_it() {
+    for &kind in Kind::VARIANTS {
+        for is_opened_later in [false, true] {
+            let (mut browser, is_shared) = (students_browser(), fate(kind) != Fate::OfTab);
+            browser.storage.is_full = true;
+            if is_opened_later {
+                browser.close_tab();
+            }
+            browser.switch_tabs();
+            browser.make(kind, 1);
+            browser.switch_tabs();
+            browser.was_told_of_refusal = false;
+            browser.receive();
+            browser.visit("find");
+            browser.exchange();
+            assert!(browser.was_told_of_refusal || !is_shared, "{kind:?}");
+            assert!(browser.tab.model.store.has_unsaved_work() || !kind.is_written(), "{kind:?}");
+            let mut elsewhere = Browser::default();
+            elsewhere.restore(&browser.backup());
+            assert_eq!(elsewhere.shows(kind, 1), is_shared, "{kind:?}");
+
+            // The first tab gets it back after a reload, and stores it once there is room.
+            browser.switch_tabs();
+            browser.reload();
+            browser.exchange();
+            browser.storage.is_full = false;
+            browser.send(CHANGED);
+            browser.close_tab();
+            assert_eq!(browser.shows(kind, 1), is_shared, "{kind:?}");
+        }
+    }
+}
+
+#[test]
+fn tabs_agree_on_refused_edits_and_removals_and_store_only_what_is_left() {
+    let progress =
+        [Action::Find(catalogue::Action::Forget), Action::Page(Page::Backup(Backup::Undo))];
+    for_every_kind(|kind, mut browser| {
+        // A tab that shows a story would record its progress again.
+        browser.visit("find");
+        browser.switch_tabs();
+        browser.visit("find");
+        browser.storage.is_full = true;
+        browser.make(kind, 0);
+        browser.visit("find");
+        for action in [CHANGED].iter().chain(&progress).chain(&progress[..1]) {
+            browser.send(action.clone());
+            let own = work(&browser);
+            browser.exchange();
+            for _ in 0..2 {
+                browser.switch_tabs();
+                browser.send(CHANGED);
+                assert_eq!(work(&browser), own, "{kind:?} after {action:?}");
+            }
+        }
+        let own = work(&browser);
+        browser.close_tab();
+        browser.switch_tabs();
+        browser.storage.is_full = false;
+        browser.send(CHANGED);
+        browser.close_tab();
+        browser.send(CHANGED);
+        assert_eq!(work(&browser), own, "{kind:?}");
+    });
+}
+
+/// Lists the keys of the tab's work, but for the runs that each tab autosaves by itself.
+fn work(browser: &Browser) -> Vec<String> {
+    let names = browser.tab.model.store.backup().map(|(name, _)| name.to_owned());
+    names.filter(|name| !name.starts_with("store/autosave/")).collect()
+}
+
+#[test]
 fn homework_is_shown_to_its_owner_alone() {
     for_every_kind(|kind, mut browser| {
         browser.use_number(STUDENTS[1]);
@@ -188,7 +261,7 @@ mod long {
     /// Takes a random step. `elsewhere` is the other computer.
     fn take_step(own: &mut Computer, elsewhere: &mut Computer, nth: usize, random: &mut Random) {
         let (browser, pieces) = own;
-        match random.below(12) {
+        match random.below(14) {
             0 | 1 => browser.switch_tabs(),
             2 => browser.send(CHANGED),
             3 => browser.storage.is_full = random.below(3) == 0,
@@ -205,6 +278,7 @@ mod long {
                 browser.restore(&backup);
             }
             6 => browser.send(Action::Find(catalogue::Action::Forget)),
+            7 | 8 => browser.receive(),
             _ => {
                 let kind = random.pick(&Vec::from_iter(
                     Kind::VARIANTS.iter().copied().filter(|it| it.is_written()),
@@ -221,6 +295,7 @@ mod long {
         browser.storage.is_full = false;
         for _ in 0..4 {
             browser.switch_tabs();
+            browser.receive();
             browser.send(CHANGED);
         }
     }

@@ -95,6 +95,21 @@ fn a_number_that_finds_no_room_leaves_no_tab_with_the_one_before() {
     browser.visit(&week());
     let said = browser.words(".list-page");
     assert!(said.contains("Your student number") && !said.contains(STUDENT), "{said}");
+    browser.exchange();
+    assert!(browser.words(".list-hand-in").contains("Student 2301140012"));
+}
+
+#[test]
+fn another_tab_hands_in_the_answers_that_found_no_room() {
+    let mut browser = having_solved(2);
+    browser.storage.is_full = true;
+    browser.solve(3);
+    browser.switch_tabs();
+    browser.visit(&week());
+    browser.exchange();
+    assert!(browser.words(".notice").contains("storage is full"));
+    let answers = parts(&mut browser).remove(0).hand_in.unwrap().answers.unwrap();
+    assert_eq!(set().right_count(STUDENT, &answers), 5);
 }
 
 #[test]

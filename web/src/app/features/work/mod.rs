@@ -63,6 +63,10 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         }
         // The browser layer has read the change, and `keep_up` follows it.
         Action::Changed => return Vec::new(),
+        Action::Received(message) => {
+            model.store.receive(&message);
+            return Vec::new();
+        }
         Action::Refused(kind) => {
             let was_warned = std::mem::replace(&mut model.reading.is_warned, true);
             if was_warned && !kind.is_written() {
