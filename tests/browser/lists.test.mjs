@@ -84,7 +84,13 @@ async function follow(page, link) {
   await button(page, "Copy my link").click();
   await assertAccessible(page);
   await shoot(page, "list-page-phone");
-  return page.getByLabel("Link", { exact: true }).inputValue();
+  const handIn = await page.getByLabel("Link", { exact: true }).inputValue();
+
+  // The student clears the site's data, and returns to the tab.
+  await page.evaluate(() => localStorage.clear());
+  await page.evaluate(() => dispatchEvent(new Event("focus")));
+  await page.getByText("0 of 3 done").waitFor();
+  return handIn;
 }
 
 test("a list is handed out, followed on a phone, and marked as on the command line @quick", () =>

@@ -48,6 +48,7 @@ pub(super) fn after(model: &mut Model, dispatch: &Callback<Action>) {
 }
 
 /// Listens to other tabs, and to Back, which may return to this page as the browser has kept it.
+/// Clearing the site's data sends no event, so it also looks whenever the user returns to the tab.
 /// Before the tab is left, it ends the pause between two writes of the open run.
 fn listen(dispatch: &Callback<Action>) -> Vec<EventListener> {
     let Some(window) = web_sys::window() else { return Vec::new() };
@@ -57,8 +58,9 @@ fn listen(dispatch: &Callback<Action>) -> Vec<EventListener> {
     };
     let changed = || Action::Page(Page::Backup(Changed));
     let left = || Action::Trail(trail::Action::Wake);
-    let mut listeners =
-        vec![on("storage", changed), on("pageshow", changed), on("beforeunload", left)];
+    let changes = ["storage", "pageshow", "focus", "visibilitychange"];
+    let mut listeners = Vec::from(changes.map(|event| on(event, changed)));
+    listeners.push(on("beforeunload", left));
     listeners.extend(receive(dispatch.clone()));
     listeners
 }

@@ -93,6 +93,12 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
         let opened = open_link(model, &link.clone());
         effects.extend(opened.unwrap_or_else(|| screen::cover(model, Screen::Catalogue)));
     }
+    // Without a number nothing is gathered, so the last student's work would stay.
+    if model.store.student().is_empty()
+        && let Some(following) = model.lists.following.as_mut().filter(|it| it.hand_in.is_none())
+    {
+        following.gathered = None;
+    }
     let has_arrived = locate(model);
     let is_listed = model.lists.open_target().is_some();
     let is_task = model.lists.open_target().is_some_and(Target::is_task);

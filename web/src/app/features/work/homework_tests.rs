@@ -113,6 +113,16 @@ fn another_tab_hands_in_the_answers_that_found_no_room() {
 }
 
 #[test]
+fn an_open_list_loses_its_ticks_with_the_sites_data() {
+    let mut browser = having_solved(5);
+    browser.visit(&week());
+    assert_eq!(browser.words(".list-page header p"), "1 of 3 done");
+    browser.storage.browser.clear();
+    browser.send(CHANGED);
+    assert_eq!(browser.words(".list-page header p"), "0 of 3 done");
+}
+
+#[test]
 fn the_notice_of_refused_work_outlasts_another_until_it_is_dismissed() {
     let (mut browser, refusal) = (having_solved(1), Some(Notice::Backup(Report::Refused)));
     browser.storage.is_full = true;
