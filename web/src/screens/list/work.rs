@@ -14,7 +14,7 @@ use lockstep_core::scenario::{Problem, Scenario};
 
 use crate::screens::code_editor::drafts;
 use crate::screens::exercise::stored;
-use crate::screens::student::answers;
+use crate::screens::student::{answers, has_work_of_another};
 use crate::store::{Kind, Store};
 
 /// A student's work on all tasks.
@@ -26,6 +26,8 @@ pub(crate) struct Gathered {
     pub(super) link: Option<Result<String, Problem>>,
     /// The challenges with code that was written without a number.
     pub(super) offers: Vec<Challenge>,
+    /// Whether a task has no work, while the browser has some under another number.
+    pub(super) may_be_mistyped: bool,
     /// The store's revision that it was read from.
     pub(crate) revision: u64,
 }
@@ -70,7 +72,9 @@ pub(crate) fn gather(list: &List, store: &Store) -> Gathered {
         parts.extend(part);
     }
     let link = (!parts.is_empty()).then(|| ListHandIn { name: list.name.clone(), parts }.link());
-    Gathered { works, link, offers, revision: store.revision() }
+    let may_be_mistyped =
+        works.iter().any(|(_, work)| *work == Work::NotStarted) && has_work_of_another(store);
+    Gathered { works, link, offers, may_be_mistyped, revision: store.revision() }
 }
 
 fn stored_answers(store: &Store, set: &Set) -> (Option<Work>, Option<Scenario>) {
@@ -128,7 +132,8 @@ pub(crate) fn of_hand_in(hand_in: &ListHandIn, link: &str) -> Gathered {
         _ => Assignment::new(part).map_or(Work::NotStarted, |variant| of_attempt(&variant, part)),
     };
     let works = hand_in.parts.iter().map(work).enumerate().collect();
-    Gathered { works, link: Some(Ok(link.to_owned())), offers: Vec::new(), revision: 0 }
+    let link = Some(Ok(link.to_owned()));
+    Gathered { works, link, offers: Vec::new(), may_be_mistyped: false, revision: 0 }
 }
 
 /// Adds the work of a hand-in to that of its student, whose number must be in use.

@@ -12,7 +12,7 @@ use lockstep_core::exercise::{plain_number, student_key};
 use lockstep_core::scenario::exercise::MAX_STUDENT_CHARS;
 
 use crate::screens::student::view::{CHANGE, NUMBER};
-use crate::store::{Kind, Store};
+use crate::store::{Kind, Store, Version};
 
 /// The state of the student's controls.
 #[derive(Debug, Default)]
@@ -72,6 +72,13 @@ pub(crate) fn use_number(store: &mut Store, number: &str) -> bool {
         store.put(&Kind::Student.slot(""), &number);
     }
     is_number
+}
+
+/// Tells whether the browser has homework under another number than the one in use.
+pub(crate) fn has_work_of_another(store: &Store) -> bool {
+    let own = student_key(store.student());
+    let versions = [Kind::Answers, Kind::Attempt, Kind::Code].map(|kind| store.all(kind));
+    versions.iter().flatten().map(Version::owner).any(|owner| !owner.is_empty() && owner != own)
 }
 
 /// Records that a student has solved a task. `code` is what has passed, if it is a challenge.

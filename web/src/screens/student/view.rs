@@ -53,6 +53,7 @@ impl Controls<'_> {
             page.language,
             "It gives you your own variant of each exercise. This browser keeps it with your work."
         );
+        let stays = tr!(page.language, "Work stays under its number, even a mistyped one.");
         html! {
             <form class="student" onsubmit={page.submit(Action::Use)}>
                 <label for={NUMBER}>{ tr!(page.language, "Your student number") }</label>
@@ -68,7 +69,7 @@ impl Controls<'_> {
                     oninput={inputs::typed(page.dispatch.reform(Action::Type))}
                 />
                 <button class="button strong">{ tr!(page.language, "Use this number") }</button>
-                <small>{ why }</small>
+                <small>{ sentences([why, stays]) }</small>
             </form>
         }
     }

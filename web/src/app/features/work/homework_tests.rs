@@ -12,7 +12,7 @@ use crate::app::action::Action;
 use crate::app::model::Notice;
 use crate::screens::backup::Report;
 use crate::screens::code_editor::{self, hand_in};
-use crate::screens::{exercise, list, practice};
+use crate::screens::{exercise, list, practice, student};
 
 const STUDENT: &str = "2301140011";
 
@@ -84,6 +84,18 @@ fn every_task_shows_whose_work_it_is() {
     browser.use_number("2301140012");
     let model = &browser.tab.model;
     assert_eq!(source(&model.scenario()), Challenge::Echo.starter(), "nor does the run keep it");
+}
+
+#[test]
+fn a_list_hints_at_work_under_another_number_and_names_neither() {
+    let (mut browser, hint) = (having_solved(2), "work under another number");
+    browser.visit(&week());
+    assert!(!browser.words(".list-page").contains(hint));
+    browser.send(Action::Student(student::Action::Type(STUDENT.into())));
+    assert!(browser.words("form.student").contains("even a mistyped one"));
+    browser.use_number("2301140012");
+    let said = browser.words(".list-page");
+    assert!(said.contains(hint) && !said.contains(STUDENT) && !said.contains("Right:"), "{said}");
 }
 
 #[test]

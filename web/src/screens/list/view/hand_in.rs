@@ -14,10 +14,18 @@ pub(super) fn card(following: &Following, student: &Controls<'_>, page: &Page<Ac
     let (language, opened) = (page.language, following.hand_in.as_ref());
     let title = tr!(language, "Hand in");
     let too_long = tr!(language, "Your work is too long for one link. Shorten your code.");
+    let mistyped = tr!(
+        language,
+        "This browser also has work under another number. If some of yours is missing, check your \
+         number.",
+    );
     let owner = opened.map_or(student.number, |hand_in| hand_in.student());
     let work = |gathered: &Gathered| {
         html! {
             <>
+                if gathered.may_be_mistyped {
+                    <small>{ mistyped }</small>
+                }
                 { contents(following, gathered, language) }
                 <div class="list-offers">{ for offers(gathered, page) }</div>
                 if let Some(Ok(link)) = &gathered.link {
