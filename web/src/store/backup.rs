@@ -19,6 +19,8 @@ pub struct Restored {
     pub(crate) added: usize,
     /// The number of versions that have joined others.
     pub(crate) merged: usize,
+    /// The kind and the subject of each of those, if this release can read it.
+    pub(crate) differing: Vec<(Kind, String)>,
     /// The number of entries that are no work.
     pub(crate) unknown: usize,
     /// A student number with work in the backup, other than the one in use.
@@ -73,9 +75,11 @@ impl Store {
             if is_known || is_student && has_student {
                 continue;
             }
-            match own.under(prefix).is_empty() {
-                true => restored.added += 1,
-                false => restored.merged += 1,
+            if own.under(prefix).is_empty() {
+                restored.added += 1;
+            } else {
+                restored.merged += 1;
+                restored.differing.extend(Kind::of_key(&key).zip(version.map(|it| it.subject())));
             }
             self.write(key, text, Vec::new());
         }

@@ -43,6 +43,24 @@ fn a_restore_names_the_student_whose_work_is_not_shown_and_counts_what_is_no_wor
 }
 
 #[test]
+fn a_restore_names_the_work_that_differed() {
+    let [mut browser, mut elsewhere] = [0, 1].map(|nth| {
+        let mut browser = Browser::default();
+        browser.use_number("7");
+        [Kind::Answers, Kind::Code].into_iter().for_each(|kind| browser.make(kind, nth));
+        browser.tab.model.store.add(&Kind::Run.slot("mine"), &nth.to_string());
+        browser
+    });
+    elsewhere.make(Kind::List, 1);
+    let mut file = elsewhere.backup();
+    file.retain(|name, _| !name.starts_with("store/autosave/"));
+    browser.restore(&file);
+    let said = browser.words(".notice");
+    let names = "answers to problems, the challenge “Echo” and the saved run “mine”.";
+    assert!(said.contains(&format!("own: 3. They concern {names}")), "{said}");
+}
+
+#[test]
 fn a_backup_is_told_from_a_scenario_and_from_logs() {
     let texts =
         ["{\"lockstep_work\":1", "\u{feff}\r\n{\r\n  \"lockstep_work\": 1", "{ \"entries\": {"];
