@@ -44,6 +44,8 @@ pub enum Kind {
     Place,
     /// The table of a class that is being marked.
     Marking,
+    /// The task or list that is chosen for marking, while there is no table.
+    Task,
 }
 
 /// The storage that a kind is kept in.
@@ -76,6 +78,7 @@ impl Kind {
             Self::Round => "round",
             Self::Place => "place",
             Self::Marking => "marking",
+            Self::Task => "task",
         }
     }
 
@@ -92,7 +95,7 @@ impl Kind {
 
     pub(crate) const fn lifetime(self) -> Lifetime {
         match self {
-            Self::Round | Self::Place | Self::Marking => Lifetime::Tab,
+            Self::Round | Self::Place | Self::Marking | Self::Task => Lifetime::Tab,
             _ => Lifetime::Browser,
         }
     }

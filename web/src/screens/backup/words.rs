@@ -96,7 +96,9 @@ impl Language {
             Kind::Progress | Kind::Chapter | Kind::Cells | Kind::Tick => {
                 say!(self, "your progress")
             }
-            Kind::Student | Kind::Round | Kind::Place | Kind::Marking => say!(self, "other work"),
+            Kind::Student | Kind::Round | Kind::Place | Kind::Marking | Kind::Task => {
+                say!(self, "other work")
+            }
         }
     }
 }

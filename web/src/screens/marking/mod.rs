@@ -84,7 +84,7 @@ pub struct Marking {
     unmarked: Vec<String>,
     lag: Lag,
     unstored: Unstored,
-    /// Whether the hand-ins have come from the store, and their task has yet to be chosen again.
+    /// Whether a task has come from the store, with any hand-ins, and has yet to be chosen again.
     is_resuming: bool,
     /// Whether a batch of links is outstanding at the web worker.
     is_judging: bool,
@@ -183,7 +183,7 @@ pub enum Action {
     /// Shows marking for an exercise's link or built-in name, the address of a set or a list, or a
     /// [challenge](challenge_text). Removes the hand-ins of a previous task.
     Open(String),
-    /// Chooses the task of the hand-ins that have come from the store.
+    /// Chooses the task that has come from the store.
     Resume(Choice),
     TypeExercise(String),
     /// Chooses the task, given as for [`Action::Open`], and keeps the hand-ins.

@@ -2,7 +2,8 @@
 //!
 //! One version holds the task and all that was read from the inputs, but no file. Each batch of
 //! judgements is a version of its own, so storing them takes linear time. Their subject is a digest
-//! of the task and its seeds, which keeps them from counting for any other.
+//! of the task and its seeds, which keeps them from counting for any other. Without hand-ins, only
+//! the task is stored.
 
 use std::collections::BTreeMap;
 
@@ -60,6 +61,10 @@ fn table_slot() -> Slot {
     Kind::Marking.slot("")
 }
 
+fn task_slot() -> Slot {
+    Kind::Task.slot("")
+}
+
 /// Tells whether a reload would lose some of the table, because the browser has refused it.
 pub(crate) fn is_refused(store: &Store) -> bool {
     store.all(Kind::Marking).iter().any(|version| store.is_unsaved(version.key))
@@ -68,6 +73,11 @@ pub(crate) fn is_refused(store: &Store) -> bool {
 /// Stores what has changed. Without hand-ins, removes the table, which Undo brings back.
 pub(super) fn keep(marking: &mut Marking, store: &mut Store) {
     if marking.inputs.iter().all(|input| input.status == Status::Reading) {
+        match Choice::of(marking) {
+            _ if marking.is_resuming => {}
+            Choice { text: None, .. } => store.clear(&task_slot()),
+            choice => store.put(&task_slot(), &write(&choice)),
+        }
         return store.remove(keys(store.all(Kind::Marking)));
     }
     let Unstored { is_changed, links } = &marking.unstored;
@@ -83,6 +93,7 @@ pub(super) fn keep(marking: &mut Marking, store: &mut Store) {
         keys(outdated).iter().for_each(|key| store.discard(key));
         let table = (&choice, marking.paste_count, &marking.inputs, &marking.class);
         store.put(&table_slot(), &write(&table));
+        store.clear(&task_slot());
     }
     let slot = Kind::Marking.slot(&subject);
     // A list keeps the results of its exercises when its seeds change.
@@ -97,10 +108,14 @@ pub(super) fn keep(marking: &mut Marking, store: &mut Store) {
     marking.class.judgements = judgements;
 }
 
-/// Reads the stored hand-ins, if marking has none. Returns their choice, which may have to wait for
-/// its labs.
+/// Reads the stored hand-ins, if marking has none. Returns their choice, or else the one that was
+/// made without any. It may have to wait for its labs.
 pub(crate) fn resume(marking: &mut Marking, store: &mut Store) -> Option<Choice> {
-    let body = marking.inputs.is_empty().then(|| store.read(&table_slot()))??;
+    let Some(body) = marking.inputs.is_empty().then(|| store.read(&table_slot()))? else {
+        let choice = read((!marking.has_choice()).then(|| store.read(&task_slot()))??)?;
+        marking.is_resuming = true;
+        return Some(choice);
+    };
     let Some((choice, paste_count, inputs, class)) = read::<(_, _, Vec<Input>, Class)>(body) else {
         keys(store.all(Kind::Marking)).iter().for_each(|key| store.discard(key));
         return None;

@@ -77,6 +77,24 @@ fn a_reload_shows_the_same_table_and_runs_nothing_again() {
 }
 
 #[test]
+fn a_reload_before_the_first_hand_in_keeps_the_task_and_its_seeds() {
+    let chosen = |browser: &Browser| {
+        let marking = state(&browser.tab.model);
+        (marking.choice(), marking.any_test().copied())
+    };
+    for task in [exercise().name.to_owned(), challenge_text(Challenge::Echo), list()] {
+        let mut browser = Browser::at("marking");
+        send(&mut browser, Action::Open(task));
+        let before = chosen(&browser);
+        browser.reload();
+        assert!(before.0.is_some() && chosen(&browser) == before, "{before:?}");
+        send(&mut browser, Action::ChangeExercise);
+        browser.reload();
+        assert_eq!(chosen(&browser), (None, None));
+    }
+}
+
+#[test]
 fn marking_goes_on_after_a_reload_with_the_links_that_are_left() {
     let (mut browser, (list, file)) = (Browser::at("marking"), class_with_sets(3, 10));
     send(&mut browser, Action::Open(list.link()));

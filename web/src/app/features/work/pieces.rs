@@ -197,6 +197,10 @@ impl Browser {
                 self.send(Action::Marking(marking::Action::Open(set(nth).to_string())));
                 self.send(Action::Marking(add));
             }
+            Kind::Task => {
+                let list = list_of(&word(nth), [Target::Problems(set(0))]);
+                self.send(Action::Marking(marking::Action::Open(list)));
+            }
         }
     }
 
@@ -266,6 +270,10 @@ impl Browser {
             Kind::Marking => {
                 self.visit("marking");
                 self.words(".marking tbody th").contains(&word)
+            }
+            Kind::Task => {
+                self.visit("marking");
+                self.words(".marking-head").contains(&word)
             }
         }
     }
