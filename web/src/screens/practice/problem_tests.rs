@@ -78,6 +78,16 @@ fn an_address_opens_its_problem_and_two_more() {
 }
 
 #[test]
+fn the_coordinators_name_gets_the_wide_column_in_chinese_too() {
+    let mut model = page();
+    model.preferences.language = Language::of_tag("zh");
+    visit(&mut model, "problem=commit-timeout&seed=1");
+    assert_says(&model, ".problem-board.has-long-names", "协调者");
+    visit(&mut model, "problem=raft-vote&seed=0");
+    assert_eq!(count(&model, ".problem-board:not(.has-long-names)"), 1);
+}
+
+#[test]
 fn an_address_that_names_no_problem_says_so_beside_the_topics() {
     for fragment in ["problem=raft-votes", "problem=raft-vote&seed=x", "problems=raft-vote_99_1"] {
         let model = opened(fragment);

@@ -7,14 +7,15 @@ use yew::prelude::*;
 use super::{Action, Posed};
 use crate::player::stage::server::term_class;
 use crate::shared::ui::Page;
+use crate::shared::words;
 
-/// The most characters of a name that fit the narrow first column.
+/// The widest name that fits the narrow first column, in Latin letters.
 const MAX_SHORT_NAME: usize = 3;
 
 pub(super) fn board(posed: &Posed, page: &Page<Action>) -> Html {
     let Board { rows, columns } = &posed.deal.sheet.board;
     let is_long =
-        |row: &Row| row.part != Part::Heading && row.name.chars().count() > MAX_SHORT_NAME;
+        |row: &Row| row.part != Part::Heading && words::columns(&row.name) > MAX_SHORT_NAME;
     let class = classes!(
         "problem-board",
         rows.iter().any(is_long).then_some("has-long-names"),
