@@ -43,7 +43,8 @@ test("@quick the starter of echo fails, and a solution passes", () =>
     await page.getByRole("region", { name: "Task" }).getByText("every 20 ms").waitFor();
     assert.equal(await page.locator(".cm-line").first().getAttribute("lang"), "en");
     await shoot(page, "write-start");
-    await button(page, "Test").click();
+    // The second click lands on Stop, and must not end the test.
+    await button(page, "Test").dblclick();
     await banner(page, "Shortened from");
     await banner(page, "Run 1 (seed 0) failed");
     assert.equal((await state(page)).replay, "verified");
