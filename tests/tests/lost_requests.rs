@@ -155,6 +155,23 @@ fn frequent_pauses_hide_no_deadlock_once_an_earlier_one_was_broken() {
 }
 
 #[test]
+fn frequent_pauses_hide_no_aborts_once_an_earlier_transfer_has_committed() {
+    let transfer = |at_ms| (at_ms, "client: 'c1', spread: { from: 'n1', amount: 1 }".to_owned());
+    let pauses = repeated(["pause: 'n2'", "resume: 'n2'"], 1, 1_500);
+    let later = (1_800..12_000).step_by(1_000).map(transfer);
+    let mut choices = Vec::from_iter([transfer(10)].into_iter().chain(pauses).chain(later));
+    choices.sort();
+    let unhindered = |bug: &str, until_ms| {
+        let speeds = "network: { delay: ['60ms', '60ms'] }, disk: { sync: ['10ms', '10ms'] }";
+        let session = played(&run("commit", until_ms, &format!("{speeds}, {bug}"), &choices));
+        verdict(&session, "commits_unhindered")
+    };
+    let bug = "bugs: ['vote_deadline_truncated']";
+    assert_eq!([unhindered("", 13_000), unhindered(bug, 1_400)], ["holds"; 2]);
+    assert_eq!(unhindered(bug, 13_000), "nodes_failed");
+}
+
+#[test]
 fn a_released_link_and_a_released_hand_in_may_expect_the_check_to_hold() {
     let check = Check::named("requests_answered").unwrap();
     let mut run = Scenario::from_json(&briefly_paused().replacen('{', "{ engine: 8,", 1)).unwrap();

@@ -251,8 +251,13 @@ impl<'a, P: Protocol> Observed<'a, P> {
     /// [broken](Self::asynchrony), or all faults are long over.
     #[must_use]
     pub fn is_synchronous_now(&self) -> bool {
-        let Timing { asynchrony, synchronous_us, .. } = *self.timing;
-        asynchrony.is_none() || synchronous_us.is_some_and(|since_us| self.now_us() > since_us)
+        self.timing.is_synchronous(self.now_us())
+    }
+
+    /// Tells whether only pauses keep the synchronous model from applying to new work.
+    #[must_use]
+    pub const fn is_only_paused(&self) -> bool {
+        self.timing.is_only_paused
     }
 
     /// Returns [`Assumption::DisksDestroyed`] if any disk has been destroyed.

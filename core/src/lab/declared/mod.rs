@@ -216,6 +216,12 @@ pub trait Checker<P: Protocol>: Clone + 'static {
         None
     }
 
+    /// Returns the start of some work that the progress check with this index has lately seen fail
+    /// without judging it. The check does not hold meanwhile.
+    fn lost_since_us(&self, _check: usize, _world: &Observed<'_, P>) -> Option<u64> {
+        None
+    }
+
     /// Returns the reason why the run does not promise a linearizable history, if there is one. A
     /// violation is then still shown, but fails no check.
     fn history_excuse(&self, _world: &Observed<'_, P>) -> Option<Assumption> {

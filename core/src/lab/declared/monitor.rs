@@ -8,7 +8,7 @@ use super::timing::Timing;
 use super::{Checker, NodeView, Observed, ObservedNode, Protocol, Report, Value, View, store};
 use crate::check::findings::Findings;
 use crate::check::outage::{MAX_WAIT_US, Outage, all_nodes, hung};
-use crate::check::{Assumption, Check, Failure, Kind, OVERDUE_TIMEOUTS, Overdue, Verdict};
+use crate::check::{Assumption, Check, Failure, Kind, OVERDUE_TIMEOUTS, Overdue, Verdict, Work};
 use crate::lab::machine::{Payload, ProtocolAdapter};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::progress::{last_answer_us, unserved_client};
@@ -177,6 +177,12 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         let index = P::MANIFEST.all_checks().position(|own| own == check)?;
         let (since_us, cause) = self.checker.unjudged_since_us(index, &self.observed(world))?;
         Some(Overdue { cause, ..Overdue::after(since_us, MAX_WAIT_US, world.now_us())? })
+    }
+
+    fn unjudged(&self, check: Check, world: &World<Node>) -> Option<Overdue> {
+        let index = P::MANIFEST.all_checks().position(|own| own == check)?;
+        let since_us = self.checker.lost_since_us(index, &self.observed(world))?;
+        Some(Overdue { since_us, cause: None, work: Work::Other })
     }
 
     fn obstacle(&self, world: &World<Node>) -> Option<Assumption> {

@@ -33,6 +33,8 @@ pub(super) struct Timing {
     forget_us: Option<u64>,
     /// The time from which the faults that broke synchrony are long over, unless one lasts.
     pub(super) synchronous_us: Option<u64>,
+    /// Whether only pauses have broken synchrony since it last applied to new work.
+    pub(super) is_only_paused: bool,
     /// The time of the last intervention other than a request.
     pub(super) changed_us: u64,
     /// The servers that the protocol can do without: all or none, by [`Manifest::is_replicated`].
@@ -53,11 +55,18 @@ impl Timing {
         Self { replicas, ..Self::default() }
     }
 
+    /// Tells whether synchrony was never broken, or all faults are long over.
+    pub(super) fn is_synchronous(&self, now_us: u64) -> bool {
+        self.asynchrony.is_none() || self.synchronous_us.is_some_and(|since_us| now_us > since_us)
+    }
+
     /// Records an intervention that is about to be made.
     pub(super) fn foresee(&mut self, choice: &Choice, now_us: u64) {
         self.is_surveyed = false;
         if !matches!(choice, Choice::Operate { .. } | Choice::Luck(_)) {
             self.changed_us = now_us;
+            self.is_only_paused = matches!(choice, Choice::Pause(_) | Choice::Resume(_))
+                && (self.is_only_paused || self.is_synchronous(now_us));
         }
         let broken = match choice {
             Choice::Manual(true) => Assumption::Manual,

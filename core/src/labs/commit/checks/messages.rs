@@ -30,7 +30,7 @@ impl Checks {
             if self.highest.get(&transaction.client).is_none_or(|highest| *highest <= id) {
                 self.highest.insert(transaction.client, id);
             } else if body == Body::Prepared && from == transaction.payer {
-                self.undisturbed.entry(id).and_modify(|must_succeed| *must_succeed = false);
+                self.allow_failure(id);
             }
         } else if self.setup.acceptors.contains(to) && !self.voting.contains(&(to, id)) {
             self.voting.push((to, id));
@@ -54,22 +54,25 @@ impl Checks {
         let sum: i64 = transaction.participants().iter().map(|it| transaction.change(it)).sum();
         judge.require(sum == 0, Check::MoneyConserved, transaction.payer);
         self.begun_us = judge.world.now_us();
-        if judge.is_synchronous_now() && judge.world.nodes().all(|node| node.up) {
+        let are_up = judge.world.nodes().all(|node| node.up);
+        if judge.is_synchronous_now() && are_up {
             self.undisturbed.insert(transaction.id, true);
             self.disturbed_us = None;
         } else {
             self.disturbed_us.get_or_insert(self.begun_us);
+            self.paused.extend((judge.is_only_paused() && are_up).then_some(transaction.id));
         }
     }
 
     /// Records the lock and the balance that a transaction finds at a participant.
     fn meet_account(&mut self, transaction: Transaction, node: NodeId, judge: &Judge<'_, '_>) {
-        let (id, ledger) = (transaction.id, &mut self.ledgers[node.index()]);
+        let (id, ledger) = (transaction.id, &self.ledgers[node.index()]);
         let holder = ledger.lock.map(|lock| lock.transaction.id).filter(|holder| *holder != id);
         let is_covered = ledger.balance.checked_add_signed(transaction.change(node)).is_some();
         if holder.is_some() || !is_covered {
-            self.undisturbed.entry(id).and_modify(|must_succeed| *must_succeed = false);
+            self.allow_failure(id);
         }
+        let ledger = &mut self.ledgers[node.index()];
         // The balance is stale if a client knows that the lock's holder has committed.
         let told = holder.and_then(|holder| self.records.get(&holder)?.told);
         let is_stale = told == Some(Answer::Transfer(Outcome::Committed));

@@ -12,7 +12,7 @@ mod three_phase;
 
 pub use record::{Ledger, Recent, Record};
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::protocol::{
     Disk, Message, Node, Outcome, Role, Setup, Transaction, TransactionId, Variant,
@@ -59,6 +59,10 @@ pub struct Checks {
     /// The unanswered transactions that have met no fault, and so must be answered. Each comes with
     /// `true` until it meets another reason to fail.
     undisturbed: BTreeMap<TransactionId, bool>,
+    /// The unanswered transactions that have met no fault but pauses, and no other reason to fail.
+    paused: BTreeSet<TransactionId>,
+    /// The time at which the last of those was aborted.
+    aborted_us: Option<u64>,
     /// The start of the first transaction that has met a fault, unless a later one has met none.
     disturbed_us: Option<u64>,
     /// The start of the last transaction.
@@ -97,6 +101,12 @@ impl Judge<'_, '_> {
     /// Tells whether the same is true of the messages of a new transaction.
     fn is_synchronous_now(&self) -> bool {
         self.world.is_synchronous_now()
+            && has_time(self.setup, self.world.recent_delay_us(), self.world)
+    }
+
+    /// Tells whether that would be true without pauses.
+    fn is_only_paused(&self) -> bool {
+        self.world.is_only_paused()
             && has_time(self.setup, self.world.recent_delay_us(), self.world)
     }
 
@@ -206,6 +216,8 @@ impl Checker<Node> for Checks {
             logged: Vec::new(),
             highest: SharedMap::default(),
             undisturbed: BTreeMap::new(),
+            paused: BTreeSet::new(),
+            aborted_us: None,
             disturbed_us: None,
             begun_us: 0,
             voting: Vec::new(),
@@ -269,6 +281,11 @@ impl Checker<Node> for Checks {
         let is_tight = !has_time(self.setup, world.recent_delay_us(), world);
         let cause = is_tight.then(|| progress::slower_part(world));
         (check == usize::from(Check::CommitsUnhindered)).then_some((since_us, cause))
+    }
+
+    fn lost_since_us(&self, check: usize, world: &Observed<'_, Node>) -> Option<u64> {
+        let is_recent = |aborted_us: &u64| world.now_us() <= aborted_us + MAX_WAIT_US;
+        self.aborted_us.filter(is_recent).filter(|_| check == usize::from(Check::CommitsUnhindered))
     }
 
     fn waiting_since_us(&self, check: usize, world: &Observed<'_, Node>) -> Option<u64> {

@@ -3,7 +3,7 @@
 use super::{COMMIT_DELAYS, Checks, Judge, Ledger};
 use crate::lab::declared::{Assumption, Observed};
 use crate::labs::commit::Check;
-use crate::labs::commit::protocol::{Answer, Node, Outcome, Transaction, Variant};
+use crate::labs::commit::protocol::{Answer, Node, Outcome, Transaction, TransactionId, Variant};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
@@ -17,6 +17,12 @@ pub(super) const fn slower_part(world: &Observed<'_, Node>) -> Assumption {
 }
 
 impl Checks {
+    /// Records that a transaction has met a reason to fail that is no fault.
+    pub(super) fn allow_failure(&mut self, id: TransactionId) {
+        self.undisturbed.entry(id).and_modify(|must_succeed| *must_succeed = false);
+        self.paused.remove(&id);
+    }
+
     /// Checks the answer to a transaction that nothing has hindered.
     pub(super) fn check_success(
         &mut self,
@@ -24,10 +30,16 @@ impl Checks {
         answer: Answer,
         judge: &mut Judge<'_, '_>,
     ) {
+        let is_success =
+            matches!(answer, Answer::Transfer(Outcome::Committed) | Answer::Balance(_));
+        // A pause can explain an abort, but frequent ones must not hide a protocol that aborts.
+        if self.paused.remove(&transaction.id) && !is_success {
+            self.aborted_us = Some(judge.world.now_us());
+        }
         if self.undisturbed.remove(&transaction.id) != Some(true) {
             return;
         }
-        if matches!(answer, Answer::Transfer(Outcome::Committed) | Answer::Balance(_)) {
+        if is_success {
             judge.report.reach(Check::CommitsUnhindered);
         } else if judge.is_synchronous_now() {
             judge.blame(Check::CommitsUnhindered, transaction.participants());
@@ -37,7 +49,11 @@ impl Checks {
     /// Checks that nothing is left open once the run has been free of faults for long enough.
     pub(super) fn check_progress(&mut self, judge: &mut Judge<'_, '_>) {
         if !judge.is_synchronous_now() {
-            self.undisturbed.clear();
+            let must_succeed = std::mem::take(&mut self.undisturbed).into_iter().filter(|it| it.1);
+            self.paused.extend(must_succeed.map(|(id, _)| id));
+        }
+        if !self.paused.is_empty() && !judge.is_only_paused() {
+            self.paused.clear();
         }
         let world = judge.world;
         let is_in_doubt =
