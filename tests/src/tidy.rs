@@ -32,8 +32,8 @@ pub const ORDER: [&str; 16] = [
 /// The crates that the core re-exports as modules. Cargo keeps them from importing the core.
 const CRATES: [&str; 3] = ["text", "sim", "recording"];
 
-/// The modules that may import upwards: the registry of labs, and the released paths.
-const UPWARD: [&str; 2] = ["registry", "compat"];
+/// The one module that may import upwards.
+const UPWARD: &str = "registry";
 
 /// The protocols that a declared lab's protocol stands on, as paths from the crate's root.
 const STANDS_ON: [(&str, &[&str]); 4] = [
@@ -127,7 +127,7 @@ pub const DECLARED_LABS: &[&str] = &["paxos", "commit", "pbft", "code", "quorums
 /// `docs/adding-a-lab.md` says what to write into each.
 pub const REGISTRIES: [&str; 12] = [
     "core/src/bench",
-    "core/src/compat",
+    "core/src/scenario/show/old.rs",
     "core/src/labs/mod.rs",
     "core/src/problems/kinds/mod.rs",
     "core/src/registry",
@@ -278,16 +278,13 @@ pub fn unit_tests(text: &str) -> Vec<Finding> {
 #[must_use]
 pub fn imports_upwards(place: &str, text: &str) -> Vec<Finding> {
     let module = module_of(place);
-    if UPWARD.contains(&module) {
+    if module == UPWARD {
         return Vec::new();
     }
     let Some(at) = ORDER.iter().position(|name| *name == module) else {
         return vec![Finding::new(1, format!("`{module}` has no place in the order of imports"))];
     };
-    // A module re-exports its own released names with this line, and with no other.
-    let path = place.trim_end_matches(".rs").trim_end_matches("/mod").replace('/', "::");
-    let text = text.replace(&format!("pub use crate::compat::{path}::*;"), "");
-    imports_of_others(place, &text, |name| CRATES.iter().chain(&ORDER[..at]).any(|it| *it == name))
+    imports_of_others(place, text, |name| CRATES.iter().chain(&ORDER[..at]).any(|it| *it == name))
 }
 
 /// Finds imports of a lab's protocol other than the kernel and the protocols that it stands on.
@@ -546,8 +543,6 @@ mod tests {
         assert_eq!(check("lab/session.rs", "use crate::labs::raft::PART;\n"), [1]);
         assert_eq!(check("lab/query.rs", "use crate::analysis::condition::Fact;\n"), [1]);
         assert_eq!(check("registry/mod.rs", "use crate::labs::raft::PART;\n"), [0; 0]);
-        assert_eq!(check("lab/mod.rs", "pub use crate::compat::lab::*;\n"), [0; 0]);
-        assert_eq!(check("lab/mod.rs", "use crate::compat::lab::raft;\n"), [1]);
         assert_eq!(check("bench.rs", "use crate::scenario::Scenario;\n"), [0; 0]);
         assert_eq!(check("test_support/lab.rs", "use crate::bench::config;\n"), [0; 0]);
         assert_eq!(check("bench.rs", "use crate::test_support::lab::Rng;\n"), [1]);

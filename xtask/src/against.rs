@@ -1,9 +1,7 @@
 //! Compares the speed of the working tree with that of another revision.
 //!
-//! The benchmark program in `tests/wasm` runs a named workload and prints its CPU time. It is built
-//! with the core of each side. For the other revision it is copied into a temporary worktree, so
-//! that it also measures revisions older than itself. Each core is built with its own revision's
-//! settings and lock file, and both with the same compiler.
+//! The benchmark program in `tests/wasm` runs a named workload and prints its CPU time. Each side
+//! builds its own copy, with its own settings and lock file, and both with the same compiler.
 //!
 //! The two sides then run each workload in turn, so that a noisy machine disturbs them alike. The
 //! figures are medians, and a ratio is the median of the ratios of all pairs.
@@ -68,7 +66,7 @@ pub(crate) fn compare(revision: &str) -> Result<()> {
     timed("tools", tools::for_wasm)?;
     let folder = target_folder()?.join("against");
     let there = folder.join(&commit);
-    if is_built(&there)? {
+    if there.join(MODULE).exists() {
         println!("\n{revision} is built already");
     } else {
         timed(revision, || build_other(&commit, &folder, &there))?;
@@ -88,13 +86,6 @@ fn commit(revision: &str) -> Result<String> {
     Ok(commit.trim().to_owned())
 }
 
-/// Tells whether another revision's programs are built, and no older than their source.
-fn is_built(folder: &Path) -> Result<bool> {
-    let mut newer = command("find")?;
-    newer.arg(SOURCE).arg("-newer").arg(folder.join(MODULE));
-    Ok(output(&mut newer).is_some_and(|newer| newer.is_empty()))
-}
-
 /// Builds the programs with the core of a commit, in a temporary worktree.
 fn build_other(commit: &str, folder: &Path, into: &Path) -> Result<()> {
     let tree = folder.join("tree");
@@ -105,16 +96,9 @@ fn build_other(commit: &str, folder: &Path, into: &Path) -> Result<()> {
     }
     // `--force`: git may remember a worktree whose folder has been deleted.
     run(command("git")?.args(["worktree", "add", "--force", "--detach"]).arg(&tree).arg(commit))?;
-    let built = lay_over(&tree).and_then(|()| build(&tree, &folder.join("build"), into));
+    let built = build(&tree, &folder.join("build"), into);
     remove()?;
     built
-}
-
-/// Replaces a revision's benchmark program by that of the working tree.
-fn lay_over(tree: &Path) -> Result<()> {
-    let own = tree.join(SOURCE);
-    fs::remove_dir_all(&own).with_context(|| format!("this revision has no {SOURCE}"))?;
-    run(command("cp")?.args(["-R", SOURCE]).arg(own))
 }
 
 /// Builds the program with the core of a tree, natively and for WebAssembly, into a folder.
@@ -139,10 +123,6 @@ fn build_command(tree: &Path, target: &Path, profile: &str, level: &str) -> Resu
     let mut build = cargo(&["build", "-p", PACKAGE, "--profile", profile, "--config"])?;
     build.arg(format!("profile.{profile}.package.{PACKAGE}.opt-level={level}"));
     build.current_dir(tree).arg("--target-dir").arg(target);
-    // Older revisions have all labs installed from the start.
-    if !tree.join("core/src/lab/parts.rs").exists() {
-        build.arg("--no-default-features");
-    }
     Ok(build)
 }
 

@@ -113,10 +113,6 @@ impl Clock {
     }
 }
 
-// Released under another name.
-#[doc(hidden)]
-pub use self::MAX_DRIFT_PPM as MOST_DRIFT_PPM;
-
 #[cfg(test)]
 mod tests {
     use super::*;

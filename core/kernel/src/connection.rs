@@ -375,10 +375,6 @@ impl Connection {
     }
 }
 
-// Released under another name.
-#[doc(hidden)]
-pub use self::MAX_TRANSMISSIONS as MOST_TRANSMISSIONS;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -223,19 +223,6 @@ impl Link {
     }
 }
 
-impl Link {
-    #[doc(hidden)]
-    #[deprecated = "renamed to `plan_of_copy`"]
-    #[must_use]
-    pub const fn fate_of_copy(&self, count: u32, copy: u8) -> DeliveryPlan {
-        self.plan_of_copy(count, copy)
-    }
-}
-
-// Released under another name.
-#[doc(hidden)]
-pub use self::DeliveryPlan as Fate;
-
 #[cfg(test)]
 mod tests {
     use super::*;

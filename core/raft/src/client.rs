@@ -476,9 +476,3 @@ impl<S: Sampled> Party<S> for Client<S> {
         Activity::Idle
     }
 }
-
-// The old public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::MAX_TRIES as MOST_TRIES;
-#[doc(hidden)]
-pub use self::MAX_WAITING as MOST_WAITING;

@@ -355,13 +355,6 @@ impl<S: StateMachine> Server<S> {
         &self.leader_task
     }
 
-    #[doc(hidden)]
-    #[deprecated = "renamed to `leader_task`"]
-    #[must_use]
-    pub const fn steward(&self) -> &S::Steward {
-        self.leader_task()
-    }
-
     /// Returns the client sessions.
     #[must_use]
     pub const fn sessions(&self) -> &Sessions<S::Answer> {
@@ -630,7 +623,3 @@ impl<S: StateMachine> Process for Server<S> {
         }
     }
 }
-
-// The old public name, kept for compatibility.
-#[doc(hidden)]
-pub use self::MAX_SERVERS as MOST_SERVERS;

@@ -266,12 +266,6 @@ impl Features {
     }
 }
 
-// The old public names, kept for compatibility.
-#[doc(hidden)]
-pub use self::MAX_BETWEEN_SNAPSHOTS as MOST_BETWEEN_SNAPSHOTS;
-#[doc(hidden)]
-pub use self::MAX_IN_FLIGHT as MOST_IN_FLIGHT;
-
 #[cfg(test)]
 mod tests {
     use super::*;

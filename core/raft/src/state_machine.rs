@@ -242,7 +242,3 @@ impl<S: StateMachine> LeaderTask<S> for () {
         Duties::default()
     }
 }
-
-// The old public name, kept for compatibility.
-#[doc(hidden)]
-pub use self::LeaderTask as Steward;

@@ -2,7 +2,7 @@
 //!
 //! Shared code never branches on the lab. It calls the lab through a trait
 //! ([`parts`](crate::lab::parts)), or passes lab-specific values along in one of these enums. To
-//! name the labs' types, the registry imports from the layers above it; only `compat` does so too.
+//! name the labs' types, the registry imports from the layers above it.
 //!
 //! A typed lab has its own variant in each enum that it needs. All declared labs share one variant,
 //! so a new lab needs only a line in [the list of labs](crate::each_lab).

@@ -9,7 +9,6 @@ use crate::analysis::condition::Condition;
 use crate::analysis::futures::Outcome;
 use crate::analysis::landmark::{Landmark, OwnLandmark};
 use crate::check::Check;
-pub use crate::compat::scenario::breakpoint::*;
 use crate::format::word::instead;
 use crate::lab::{Lab, Names};
 use crate::sim::process::NodeId;

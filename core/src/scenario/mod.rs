@@ -45,7 +45,6 @@ pub use question::{
 pub use report::{RunResult, event_json, ignored_text, result_json, untrue_json};
 pub use source::{Date, Source};
 
-pub use crate::compat::scenario::*;
 use crate::sim::enums::variants;
 pub use crate::sim::rules::ENGINE_VERSION;
 

@@ -10,7 +10,6 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Puts all labs in their places, before anything else is called.
 #[wasm_bindgen(start)]
 pub fn start() {
-    #[cfg(feature = "parts")]
     lockstep_core::lab::parts::install_all();
 }
 

@@ -1,14 +1,8 @@
 //! The work that is timed where two revisions are compared, natively and in WebAssembly.
-//!
-//! `cargo xtask bench --against REVISION` lays this folder over the one of the other revision and
-//! builds it there too. So that this works for old revisions, it uses little of the core: scenario
-//! files, a run's steps, the drawing of random runs, and a few functions of `core/src/bench.rs`.
-
-#![allow(deprecated, reason = "old revisions have only the released names")]
 
 use lockstep_core::bench;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::weather::{Demand, draw};
+use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::raft::setting::Features;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;

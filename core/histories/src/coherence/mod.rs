@@ -44,7 +44,3 @@ mod verdict;
 pub use judge::{Judge, judge};
 pub use memory::{Memory, MemoryAction, MemoryAnswer};
 pub use verdict::{Link, Shape, Tie, Verdict, Violation};
-
-// Released under another name.
-#[doc(hidden)]
-pub use self::Violation as Conviction;

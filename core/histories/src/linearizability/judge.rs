@@ -477,7 +477,3 @@ impl<M: Model> Judge<M> {
         self.verdict = Some(Verdict::NotLinearizable(found));
     }
 }
-
-// The old public name, kept for compatibility.
-#[doc(hidden)]
-pub use self::Violation as Conviction;

@@ -55,7 +55,3 @@ pub use history::Operation;
 pub use judge::{Judge, Verdict, Violation};
 pub use model::{Bag, Keyed, Kv, Model, Mutex, Queue, Register};
 pub use whole::{default_budget, judge, judge_beginning_with};
-
-// The old public name, kept for compatibility.
-#[doc(hidden)]
-pub use self::Violation as Conviction;

@@ -111,7 +111,7 @@ pub(crate) fn load(argument: &str) -> Result<Loaded, Failure> {
         let Some(link) = link_in_file(&file) else { return parse(file) };
         return read_link(&link).map(Loaded::of_link).map_err(|failure| in_file(&failure));
     }
-    if let Some(story) = story.or_else(|| moved_story(argument)) {
+    if let Some(story) = story {
         return parse(story.json().into());
     }
     read_link(argument).map(Loaded::of_link)
@@ -119,15 +119,6 @@ pub(crate) fn load(argument: &str) -> Result<Loaded, Failure> {
 
 fn story_named(name: &str) -> Option<Story> {
     Story::ALL.into_iter().find(|story| story.name() == name)
-}
-
-/// Finds the story whose file had this path in a released version, so that old commands still work.
-fn moved_story(path: &str) -> Option<Story> {
-    let (folder, name) = path.strip_suffix(".json")?.rsplit_once('/')?;
-    let (_, folder) = folder.rsplit_once("core/src/")?;
-    let has_moved =
-        folder == "scenario/gallery" || folder.starts_with("lab/") && folder.ends_with("/stories");
-    story_named(name).filter(|_| has_moved)
 }
 
 fn read_link(argument: &str) -> Result<Scenario, Failure> {

@@ -3,6 +3,7 @@
 //! Neither affects the run or its digest. For an absent field, the page uses its default.
 
 pub(super) mod facts;
+mod old;
 
 use strum::VariantArray;
 

@@ -10,7 +10,7 @@
 //!
 //! A story's step names its picture, which `LabPage::arrange` lays out. The parts that the step
 //! leaves out reach layouts through the room, and views through `Run::draws`. For released stories,
-//! which name no pictures, the core's `compat::pictures` supplies them.
+//! which name no pictures, the core's `show::old` supplies them.
 
 pub(crate) mod emblems;
 #[cfg(test)]
