@@ -1,15 +1,17 @@
-//! Adds the Indonesian of `locales/stories/id.po` to the built-in texts, whose files are English.
+//! Lists the stories, and adds the Indonesian of `locales/stories/id.po` to the built-in texts.
 //!
 //! It writes these files to `OUT_DIR`:
 //!
 //! - `stories/NAME.json`: each story's file, with an `"id"` after each translated `"en"`;
-//! - `story_files.rs`: the list of those files, sorted by name;
+//! - `stories.rs`: the gallery's table;
 //! - `story_questions.rs`: the question in each story's `.about.jsonc`, for the command line;
 //! - `indonesian.rs`: the English texts in ascending order, each with its translation;
 //! - `fingerprints.rs`: the fingerprint of the translation of each story and exercise.
 
 #[path = "src/scenario/translation/fingerprint.rs"]
 mod fingerprint;
+#[path = "build/table.rs"]
+mod table;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -53,7 +55,7 @@ fn main() -> io::Result<()> {
     }
     fs::create_dir(&stories)?;
 
-    let (mut fingerprints, mut rows, mut questions) = (vec![], BTreeMap::new(), BTreeMap::new());
+    let (mut fingerprints, mut questions) = (vec![], BTreeMap::new());
     for folder in ["stories", "exercises"] {
         for path in json_files(folder)? {
             let text = fs::read_to_string(&path)?;
@@ -66,23 +68,15 @@ fn main() -> io::Result<()> {
                 assert!(!copy.exists(), "{}: another lab has a story of this name", path.display());
                 fs::write(copy, with_translations(&text, &fields))?;
                 let name = path.file_stem().unwrap_or_default().display().to_string();
-                questions.extend(question(&path).map(|question| (name.clone(), question)));
-                rows.insert(name.clone(), story_row(&path, &name));
+                questions.extend(question(&path).map(|question| (name, question)));
             }
         }
     }
-    fs::write(out.join("story_files.rs"), format!("[{}]", String::from_iter(rows.into_values())))?;
+    fs::write(out.join("stories.rs"), table::source(&json_files("stories")?)?)?;
     fs::write(out.join("story_questions.rs"), format!("&{:?}", Vec::from_iter(questions)))?;
     fingerprints.sort_unstable();
     fs::write(out.join("fingerprints.rs"), format!("&{fingerprints:?}"))?;
     fs::write(out.join("indonesian.rs"), format!("&{:?}", Vec::from_iter(catalogue)))
-}
-
-/// Writes a story's row of `story_files.rs`.
-fn story_row(path: &Path, name: &str) -> String {
-    let folder = path.ancestors().nth(2).and_then(Path::file_name).unwrap_or_default().display();
-    let json = format!("crate::lab::story_files::story_file!({name:?})");
-    format!("File {{ folder: \"{folder}\", name: {name:?}, json: {json} }},\n")
 }
 
 /// Reads the question from the file beside a story. The page's build reports mistakes in that file.
@@ -154,18 +148,8 @@ fn with_translations(text: &str, fields: &[Field<'_>]) -> String {
         let space = &before[before.trim_end().len()..];
         let gap = if space.contains('\n') { space } else { " " };
         translated.extend([&text[copied..field.end], ",", gap, "\"id\": "]);
-        translated.push_str(&quoted(field.indonesian));
+        translated.push_str(&serde_json::Value::from(field.indonesian).to_string());
         copied = field.end;
     }
     translated + &text[copied..]
-}
-
-/// Writes a text as a JSON string.
-fn quoted(text: &str) -> String {
-    let escaped = |letter: char| match letter {
-        '"' | '\\' => format!("\\{letter}"),
-        ..' ' => format!("\\u{:04x}", u32::from(letter)),
-        _ => letter.to_string(),
-    };
-    format!("\"{}\"", text.chars().map(escaped).collect::<String>())
 }

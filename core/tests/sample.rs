@@ -18,7 +18,7 @@ pub(crate) fn runs(count: u64) -> u64 {
 /// A long sample has every story.
 pub(crate) fn stories() -> impl Iterator<Item = Story> {
     Story::ALL.into_iter().filter(|story| {
-        let first = Story::ALL.into_iter().find(|it| it.section().lab() == story.section().lab());
+        let first = Story::of_lab(story.section().lab()).next();
         let mut digest = Digest::new();
         digest.text(story.name());
         is_long_sample() || first == Some(*story) || mix(digest.value()).is_multiple_of(4)

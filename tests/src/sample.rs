@@ -54,7 +54,7 @@ mod tests {
 
     #[test]
     fn a_long_story_is_only_in_a_long_sample() {
-        let named = |name| Story::ALL.into_iter().find(|story| story.name() == name).unwrap();
+        let named = |name| Story::named(name).unwrap();
         assert!(has(named("leader-crash"), 1));
         assert_eq!(has(named("system-demo"), 1), is_long_sample());
     }

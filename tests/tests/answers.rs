@@ -5,11 +5,11 @@ use std::path::Path;
 use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::{LockStory, Story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::rules::Rules;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_tests::sample;
 
 /// Reads a scenario of `cases/answers`.
@@ -123,7 +123,7 @@ fn a_lock_stays_held_while_all_servers_restart() {
 
 #[test]
 fn the_last_victim_is_known_after_many_transactions_and_a_restart() {
-    let mut scenario = Story::Locks(LockStory::OppositeOrder).scenario();
+    let mut scenario = story!("lock-opposite-order").scenario();
     let end_ms = scenario.until_us / 1_000;
     let victim = at(&scenario, end_ms).answer("victim");
     assert_ne!(victim, "nobody");

@@ -4,11 +4,11 @@
 use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::raft::store::Operation;
-use lockstep_core::scenario::gallery::{DetectorStory, Story};
 use lockstep_core::scenario::{MAX_CHOICES, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 
 const A: NodeId = NodeId(0);
 const CLIENT: NodeId = NodeId(5);
@@ -77,7 +77,7 @@ fn whoever_crashes_the_leader_in_the_past_sees_the_same_requests_come() {
 
 #[test]
 fn a_shared_run_still_tells_the_script_from_what_a_person_did() {
-    let mut session = Story::LeaderCrash.scenario().open();
+    let mut session = story!("leader-crash").scenario().open();
     for (at_us, node) in [(2_500_000, 3), (1_000_000, 4)] {
         go(&mut session, 3_000_000);
         go(&mut session, at_us);
@@ -93,14 +93,14 @@ fn a_shared_run_still_tells_the_script_from_what_a_person_did() {
         go(session, 500_000);
         session.act(Choice::Pause(A));
         let others = session.choices().iter().filter(|(_, choice)| *choice != Choice::Pause(A));
-        assert_eq!(others.cloned().collect::<Vec<_>>(), Story::LeaderCrash.scenario().choices);
+        assert_eq!(others.cloned().collect::<Vec<_>>(), story!("leader-crash").scenario().choices);
         assert_eq!(session.own_choices(3).count(), 1);
     }
 }
 
 #[test]
 fn who_pauses_a_node_does_not_see_it_crash_by_the_script() {
-    let story = Story::Detectors(DetectorStory::DeadSlowCut);
+    let story = story!("detector-dead-slow-cut");
     let n3 = NodeId(2);
     let mut session = story.scenario().open();
     go(&mut session, 950_000);

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use lockstep_core::analysis::walk::Walk;
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Event, Note, Session, What};
+use lockstep_core::lab::{Event, Lab, Note, Session, What};
 use lockstep_core::labs::cache::cells::CellExample;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
@@ -15,14 +15,15 @@ use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::protocol::table::{
     Interconnect, Variant, cache_cell_is_reached, directory_cell_is_reached, is_same_cell,
 };
-use lockstep_core::scenario::gallery::{CacheStory, Story};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 
-fn at(story: CacheStory, branch: u8, at: Moment) -> Session {
+fn at(story: Story, branch: u8, at: Moment) -> Session {
     let cursor = Some(Cursor { branch: branch.into(), at });
-    let mut session = Scenario { cursor, ..Story::Cache(story).scenario() }.open();
+    let mut session = Scenario { cursor, ..story.scenario() }.open();
     while !session.work(1_000) {}
     session
 }
@@ -50,8 +51,8 @@ fn cell(event: &Event) -> Option<(CellLandmark, u8)> {
 }
 
 /// The first example of each cell on a branch of a story, and how many steps it has.
-fn of_branch(story: CacheStory, branch: u8) -> (u64, Vec<CellExample>) {
-    let until_us = Story::Cache(story).scenario().until_us;
+fn of_branch(story: Story, branch: u8) -> (u64, Vec<CellExample>) {
+    let until_us = story.scenario().until_us;
     let mut session = at(story, branch, Moment::START);
     let mut found: Vec<(u64, CellExample)> = Vec::new();
     let mut walk = Walk::forwards(&session, 1, u64::MAX);
@@ -64,6 +65,11 @@ fn of_branch(story: CacheStory, branch: u8) -> (u64, Vec<CellExample>) {
             if found.iter().all(|(_, other)| other.mark != mark) {
                 let (node, at) = (event.node, glance.moment);
                 let variant = Variant::default();
+                let story = Story::of_lab(Lab::Cache)
+                    .position(|it| it == story)
+                    .unwrap()
+                    .try_into()
+                    .unwrap();
                 let example = CellExample { mark, variant, story, branch, at, node, line };
                 found.push((glance.step, example));
             }
@@ -81,14 +87,14 @@ fn of_branch(story: CacheStory, branch: u8) -> (u64, Vec<CellExample>) {
 /// For each cell, and each of the things that variants do in it, the shortest run that shows it.
 fn found() -> Vec<CellExample> {
     let mut runs = Vec::new();
-    for story in CacheStory::ALL {
-        let branches = Story::Cache(story).scenario().branches.len();
+    for story in crate::cache_gallery::stories() {
+        let branches = story.scenario().branches.len();
         for branch in 0..=u8::try_from(branches).expect("few branches") {
             let (steps, examples) = of_branch(story, branch);
             // What breaks a rule, or what the rules rest on, is the last to learn from.
             let rank = match story {
-                CacheStory::Broken(_) => 2,
-                CacheStory::Datagrams => 1,
+                _ if story.bug().is_some() => 2,
+                _ if story == story!("cache-datagrams") => 1,
                 _ => 0,
             };
             runs.push((rank, steps, examples));
@@ -106,6 +112,10 @@ fn found() -> Vec<CellExample> {
     }
     all.sort_by_key(CellExample::bytes);
     all
+}
+
+fn story_at(index: u8) -> Story {
+    Story::of_lab(Lab::Cache).nth(index.into()).unwrap()
 }
 
 #[test]
@@ -143,7 +153,7 @@ fn cells(variant: Variant) -> Vec<CellLandmark> {
 fn an_example_shows_its_cell_on_its_line_and_in_its_node() {
     for example in CellExample::all() {
         let CellExample { mark, story, branch, at: moment, node, line, .. } = example;
-        let session = at(story, branch, moment);
+        let session = at(story_at(story), branch, moment);
         let step = session.steps();
         let shows = |event: Event| event.node == node && cell(&event) == Some((mark, line));
         assert!(session.events(step, step).into_iter().any(shows), "{example:?}");
@@ -171,6 +181,6 @@ fn more_than_half_of_mesi_is_shown_and_nothing_that_is_not_in_a_table() {
     assert!(shown * 2 > all.len(), "{shown} of {}", all.len());
     let upgrade = CellLandmark::Cache(CacheState::E, CacheEvent::Store);
     let example = CellExample::of(Variant::MESI, upgrade).expect("a story is about it");
-    assert_eq!((example.story, example.line), (CacheStory::SilentUpgrade, 0));
+    assert_eq!((story_at(example.story), example.line), (story!("cache-silent-upgrade"), 0));
     assert_eq!(CellExample::of(Variant::MSI, upgrade), None, "MSI has no such state");
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use lockstep_core::check::{Assumption, Check, Verdict};
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Event, NodeName, Note, Session, What};
+use lockstep_core::lab::{Event, Lab, NodeName, Note, Session, What};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::checks::CacheCheck;
 use lockstep_core::labs::cache::protocol::address::Line;
@@ -18,15 +18,16 @@ use lockstep_core::labs::cache::protocol::operation::Outcome;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::situation::{CacheSituation, Going};
 use lockstep_core::labs::cache::view::LineView;
-use lockstep_core::scenario::gallery::{CacheStory, Story};
+use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
+use lockstep_core::story;
 
 /// A story on one of its branches, up to a time.
-fn at(story: CacheStory, branch: usize, time_ms: u64) -> Session {
-    let scenario = Story::Cache(story).scenario();
+fn at(story: Story, branch: usize, time_ms: u64) -> Session {
+    let scenario = story.scenario();
     let cursor = Some(Cursor { branch, at: Moment::after(time_ms * MILLISECOND_US) });
     let mut session = Scenario { cursor, ..scenario }.open();
     while !session.work(1_000) {}
@@ -34,11 +35,15 @@ fn at(story: CacheStory, branch: usize, time_ms: u64) -> Session {
 }
 
 /// A story on one of its branches, at its end.
-fn grown(story: CacheStory, branch: usize) -> Session {
-    at(story, branch, Story::Cache(story).scenario().until_us / MILLISECOND_US)
+fn grown(story: Story, branch: usize) -> Session {
+    at(story, branch, story.scenario().until_us / MILLISECOND_US)
 }
 
-fn played(story: CacheStory) -> Session {
+pub(crate) fn stories() -> impl Iterator<Item = Story> {
+    Section::Of(Lab::Cache).stories().chain(Section::BrokenOf(Lab::Cache).stories())
+}
+
+fn played(story: Story) -> Session {
     grown(story, 0)
 }
 
@@ -140,15 +145,15 @@ fn hit_percent(session: &Session) -> u64 {
 
 #[test]
 fn an_exclusive_copy_is_written_without_a_message_and_a_shared_one_is_not() {
-    use CacheStory::SilentUpgrade;
-    let [read, written] = [39, 45].map(|time_ms| at(SilentUpgrade, 0, time_ms));
+    let story = story!("cache-silent-upgrade");
+    let [read, written] = [39, 45].map(|time_ms| at(story, 0, time_ms));
     assert_eq!((copy(&read, 1, 0), copy(&written, 1, 0)), (("E", 0), ("M", 7)));
     assert_eq!(messages(&read), messages(&written), "not one message");
     assert_eq!((line(&written, 0).state, memory(&written)), (Some("E"), 0));
     assert_eq!(line(&written, 0).stale, [true]);
-    let shared = at(SilentUpgrade, 0, 119);
+    let shared = at(story, 0, 119);
     assert_eq!([1, 2].map(|node| copy(&shared, node, 1).0), ["S", "S"]);
-    let session = played(SilentUpgrade);
+    let session = played(story);
     assert_eq!([1, 2].map(|node| copy(&session, node, 1).0), ["M", "I"]);
     assert!(messages(&session) > messages(&shared), "that write asked");
     assert_eq!(outcomes(&session, 1).len(), 4);
@@ -158,7 +163,7 @@ fn an_exclusive_copy_is_written_without_a_message_and_a_shared_one_is_not() {
 
 #[test]
 fn memory_is_out_of_date_until_what_its_owner_has_sent_arrives() {
-    let session = at(CacheStory::FalseSharing, 0, 750);
+    let session = at(story!("cache-false-sharing"), 0, 750);
     let there = line(&session, 0);
     assert_eq!(
         (there.state, there.memory[0], copy(&session, 1, 0)),
@@ -169,14 +174,14 @@ fn memory_is_out_of_date_until_what_its_owner_has_sent_arrives() {
 
 #[test]
 fn a_modified_line_is_read_from_its_owner_and_the_home_holds_others_up() {
-    use CacheStory::ReadModified;
-    let owned = at(ReadModified, 0, 39);
+    let story = story!("cache-read-modified");
+    let owned = at(story, 0, 39);
     assert_eq!((copy(&owned, 1, 0), memory(&owned)), (("M", 7), 0));
-    let blocked = at(ReadModified, 0, 51);
+    let blocked = at(story, 0, 51);
     let x = line(&blocked, 0);
     assert_eq!(x.state, Some("S_D"));
     assert_eq!(x.stalled, [(n(3), "GetS")]);
-    let session = played(ReadModified);
+    let session = played(story);
     assert_eq!(states(&session, 3), ["S", "S", "S"]);
     assert_eq!(memory(&session), 7);
     for node in [2, 3] {
@@ -189,14 +194,14 @@ fn a_modified_line_is_read_from_its_owner_and_the_home_holds_others_up() {
 
 #[test]
 fn of_two_sharers_that_write_one_loses_its_copy_on_the_way_and_both_write() {
-    use CacheStory::UpgradeRace;
-    assert_eq!(states(&at(UpgradeRace, 0, 59), 2), ["S", "S"]);
-    assert_eq!(states(&at(UpgradeRace, 0, 62), 2), ["SM_AD", "SM_AD"]);
-    let racing = at(UpgradeRace, 0, 72);
+    let story = story!("cache-upgrade-race");
+    assert_eq!(states(&at(story, 0, 59), 2), ["S", "S"]);
+    assert_eq!(states(&at(story, 0, 62), 2), ["SM_AD", "SM_AD"]);
+    let racing = at(story, 0, 72);
     assert_eq!(states(&racing, 2), ["SM_A", "IM_AD"]);
     let stalled = cache(&racing).caches[0].copies[0].stalled.clone();
     assert_eq!(stalled, ["Fwd-GetM"]);
-    let session = played(UpgradeRace);
+    let session = played(story);
     assert_eq!(states(&session, 2), ["I", "M"]);
     assert_eq!(copy(&session, 2, 0), ("M", 2));
     let done = |node| outcomes(&session, node).pop().map(|(time_ms, _)| time_ms);
@@ -205,12 +210,12 @@ fn of_two_sharers_that_write_one_loses_its_copy_on_the_way_and_both_write() {
 
 #[test]
 fn an_invalidation_that_overtakes_the_data_waits_for_them_or_leaves_one_load() {
-    use CacheStory::InvalidationRace;
-    let [stall, answer] = [0, 1].map(|branch| grown(InvalidationRace, branch));
-    let waits = at(InvalidationRace, 0, 72);
+    let story = story!("cache-invalidation-race");
+    let [stall, answer] = [0, 1].map(|branch| grown(story, branch));
+    let waits = at(story, 0, 72);
     assert_eq!(copy(&waits, 2, 0).0, "IS_D");
     assert_eq!(cache(&waits).caches[1].copies[0].stalled, ["Inv"]);
-    assert_eq!(copy(&at(InvalidationRace, 1, 72), 2, 0).0, "IS_D_I");
+    assert_eq!(copy(&at(story, 1, 72), 2, 0).0, "IS_D_I");
     let wrote = |session| outcomes(session, 3).pop().map(|(time_ms, _)| time_ms);
     assert_eq!((wrote(&stall), wrote(&answer)), (Some(95), Some(75)), "20 ms sooner");
     for session in [&stall, &answer] {
@@ -222,8 +227,8 @@ fn an_invalidation_that_overtakes_the_data_waits_for_them_or_leaves_one_load() {
 
 #[test]
 fn an_owner_serves_a_forward_while_it_gives_its_copy_up() {
-    use CacheStory::EvictionRace;
-    let session = played(EvictionRace);
+    let story = story!("cache-eviction-race");
+    let session = played(story);
     let expected = [
         (CacheState::M, CacheEvent::Replacement, CacheState::MI_A),
         (CacheState::MI_A, CacheEvent::ForwardGetM, CacheState::II_A),
@@ -234,12 +239,12 @@ fn an_owner_serves_a_forward_while_it_gives_its_copy_up() {
     let late = (DirectoryState::M, DirectoryEvent::PutMFromOther, DirectoryState::M);
     assert!(directory_moved(&session, late), "acknowledged, and nothing else");
     assert_eq!((copy(&session, 2, 0), memory(&session)), (("M", 9), 0));
-    assert_eq!(copy(&at(EvictionRace, 0, 49), 1, 0).0, "II_A");
+    assert_eq!(copy(&at(story, 0, 49), 1, 0).0, "II_A");
 }
 
 #[test]
 fn padding_removes_the_misses_of_false_sharing() {
-    let [shared, padded] = [CacheStory::FalseSharing, CacheStory::Padding].map(played);
+    let [shared, padded] = [story!("cache-false-sharing"), story!("cache-padding")].map(played);
     let of = |session| cache(session).metrics;
     let (before, after) = (of(&shared), of(&padded));
     assert!(before.misses.false_sharing > 50 && before.misses.coherence == 0, "{before:?}");
@@ -251,7 +256,7 @@ fn padding_removes_the_misses_of_false_sharing() {
 
 #[test]
 fn mesi_asks_once_for_a_private_line_and_msi_twice() {
-    let [mesi, msi] = [0, 1].map(|branch| grown(CacheStory::PrivateData, branch));
+    let [mesi, msi] = [0, 1].map(|branch| grown(story!("cache-private-data"), branch));
     let misses = |session| {
         let metrics = cache(session).metrics;
         metrics.accesses - metrics.hits
@@ -267,17 +272,17 @@ fn mesi_asks_once_for_a_private_line_and_msi_twice() {
 
 #[test]
 fn the_usual_workload_hits_in_85_to_95_of_100_accesses() {
-    let session = played(CacheStory::ReadMostly);
+    let session = played(story!("cache-read-mostly"));
     let metrics = cache(&session).metrics;
     assert!(metrics.accesses > 1_000, "{metrics:?}");
     let percent = hit_percent(&session);
     assert!((85..95).contains(&percent), "{percent}: {metrics:?}");
     assert!(metrics.misses.coherence > metrics.misses.cold, "{metrics:?}");
-    let early = cache(&at(CacheStory::ReadMostly, 0, 50)).metrics;
+    let early = cache(&at(story!("cache-read-mostly"), 0, 50)).metrics;
     assert!(early.hits < early.accesses / 2 + 1, "cold: {early:?}");
     // Not of this seed alone.
     for seed in 2..8 {
-        let scenario = Scenario { seed, ..Story::Cache(CacheStory::ReadMostly).scenario() };
+        let scenario = Scenario { seed, ..story!("cache-read-mostly").scenario() };
         let mut session = scenario.open();
         session.go(Goal::Moment(scenario.end()));
         let percent = hit_percent(&session);
@@ -287,7 +292,7 @@ fn the_usual_workload_hits_in_85_to_95_of_100_accesses() {
 
 #[test]
 fn what_a_crashed_owner_wrote_is_reported_and_a_bound_saves_it() {
-    let [lost, saved] = [0, 1].map(|branch| grown(CacheStory::OwnerCrash, branch));
+    let [lost, saved] = [0, 1].map(|branch| grown(story!("cache-owner-crash"), branch));
     let losses = |session| -> Vec<(String, NodeName)> {
         let homes = cache(session).homes.into_iter();
         homes.flat_map(|home| home.losses).map(|loss| (loss.line, loss.node)).collect()
@@ -308,8 +313,8 @@ fn what_a_crashed_owner_wrote_is_reported_and_a_bound_saves_it() {
 
 #[test]
 fn losses_are_said_to_be_bounded_only_where_a_bound_is_set() {
-    for story in CacheStory::ALL {
-        let scenario = Story::Cache(story).scenario();
+    for story in stories() {
+        let scenario = story.scenario();
         if !scenario.to_json().contains("write_back_within") {
             assert_ne!(
                 verdict(&played(story), CacheCheck::LossBounded).name(),
@@ -322,7 +327,7 @@ fn losses_are_said_to_be_bounded_only_where_a_bound_is_set() {
 
 #[test]
 fn the_headline_tells_whom_a_home_waits_for_and_then_what_may_be_lost() {
-    let going = |time_ms| cache(&at(CacheStory::OwnerCrash, 0, time_ms)).situation.going;
+    let going = |time_ms| cache(&at(story!("cache-owner-crash"), 0, time_ms)).situation.going;
     let line = || "x".to_owned();
     let waiting = Going::WaitingOut { node: n(1), home: NodeName::Home(1), line: line() };
     assert_eq!((going(122), going(200)), (waiting.clone(), waiting));
@@ -333,16 +338,16 @@ fn the_headline_tells_whom_a_home_waits_for_and_then_what_may_be_lost() {
 fn the_headline_tells_who_waits_and_what_is_on_its_way_before_it_says_that_nothing_is() {
     let going = |story, time_ms| cache(&at(story, 0, time_ms)).situation.going;
     let waits = Going::Pending { node: n(2), operation: "read x".to_owned() };
-    assert_eq!(going(CacheStory::PartitionedSharer, 350), waits);
+    assert_eq!(going(story!("cache-partitioned-sharer"), 350), waits);
     let (line, from, to) = ("x".to_owned(), NodeName::Home(1), n(2));
     let travels = Going::Travelling { says: "Inv", line, from, to };
-    assert_eq!(going(CacheStory::Broken(Bug::InvalidationsNotAwaited), 100), travels);
-    assert_eq!(going(CacheStory::PartitionedSharer, 590), Going::Quiet);
+    assert_eq!(going(Story::of_bug(Bug::InvalidationsNotAwaited), 100), travels);
+    assert_eq!(going(story!("cache-partitioned-sharer"), 590), Going::Quiet);
 }
 
 #[test]
 fn where_a_rule_is_broken_the_headline_tells_what_happened_and_not_the_rule() {
-    let situation = |bug, time_ms| cache(&at(CacheStory::Broken(bug), 0, time_ms)).situation;
+    let situation = |bug, time_ms| cache(&at(Story::of_bug(bug), 0, time_ms)).situation;
     let x = || "x".to_owned();
     let handing =
         |to_write, keeps| Going::Handing { from: n(1), to: n(2), line: x(), to_write, keeps };
@@ -381,7 +386,7 @@ fn it_is_not_said_that_requests_are_answered_while_somebody_waits_for_who_has_cr
 
 #[test]
 fn who_is_cut_off_reads_within_its_lease_only_and_the_writer_waits_for_that() {
-    let session = played(CacheStory::PartitionedSharer);
+    let session = played(story!("cache-partitioned-sharer"));
     let read = outcomes(&session, 2);
     let [first, within, after] = read[..] else { panic!("{read:?}") };
     assert_eq!(
@@ -403,22 +408,22 @@ fn who_is_cut_off_reads_within_its_lease_only_and_the_writer_waits_for_that() {
 
 #[test]
 fn a_bus_serves_one_transaction_at_a_time_and_shows_it_to_all() {
-    let busy = at(CacheStory::Bus, 0, 97);
+    let busy = at(story!("cache-bus"), 0, 97);
     let bus = cache(&busy).bus.expect("there is a bus");
     assert_eq!(bus.serving, Some((n(3), "GetM", "x".to_owned())));
     assert_eq!(bus.waiting, [n(1)]);
-    let session = played(CacheStory::Bus);
+    let session = played(story!("cache-bus"));
     assert_eq!((copy(&session, 1, 0), copy(&session, 3, 0)), (("M", 6), ("I", 0)));
-    assert_eq!(copy(&at(CacheStory::Bus, 0, 88), 2, 0), ("S", 0));
+    assert_eq!(copy(&at(story!("cache-bus"), 0, 88), 2, 0), ("S", 0));
     assert_eq!(failing(&session), [""; 0]);
 }
 
 #[test]
 fn every_rule_that_is_broken_is_detected_by_its_checks_and_keeps_quiet_when_fixed() {
-    let broken = CacheStory::ALL.into_iter().filter(|one| matches!(one, CacheStory::Broken(_)));
+    let broken = Section::BrokenOf(Lab::Cache).stories();
     let mut detected = 0;
     for story in broken {
-        let scenario = Story::Cache(story).scenario();
+        let scenario = story.scenario();
         let expected: Vec<&str> = scenario.expect.iter().map(|(check, _)| check.name()).collect();
         let session = played(story);
         let detecting = failing(&session);
@@ -439,8 +444,8 @@ fn every_rule_that_is_broken_is_detected_by_its_checks_and_keeps_quiet_when_fixe
 
 #[test]
 fn over_datagrams_an_overtaken_forward_is_never_answered_and_over_streams_it_is() {
-    let scenario = Story::Cache(CacheStory::Datagrams).scenario();
-    let session = played(CacheStory::Datagrams);
+    let scenario = story!("cache-datagrams").scenario();
+    let session = played(story!("cache-datagrams"));
     assert_eq!(failing(&session), [""; 0], "a message held by the user fails no check");
     for check in [CacheCheck::Answered, CacheCheck::NoUnexpected] {
         let verdict = verdict(&session, check);

@@ -12,6 +12,7 @@ use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_tests::faults::stormy;
 use lockstep_tests::sample;
 
@@ -122,7 +123,7 @@ fn clocks_tell_what_happened_before() {
     for seed in 0..6 {
         assert_clocks(&stormy(seed), 120);
     }
-    assert_clocks(&played(Story::MinorityLeader), 120);
+    assert_clocks(&played(story!("minority-leader")), 120);
 }
 
 #[test]
@@ -146,7 +147,7 @@ fn clocks_counted_in_slices_forget_only_what_has_arrived() {
 
 #[test]
 fn clocks_of_what_does_not_happen_are_none() {
-    let mut session = played(Story::FirstElection);
+    let mut session = played(story!("first-election"));
     let mut clocks = Clocks::begin(&session, EventId::new(40, 999));
     while !clocks.work(&session, 1_000) {}
     assert_eq!(clocks.stamp(), None);

@@ -8,11 +8,12 @@ use lockstep_core::analysis::condition::{Condition, Fact, Occasion, Relation};
 use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::lab::linearizability::{BUDGET, judge};
 use lockstep_core::lab::{Lab, Session};
-use lockstep_core::scenario::gallery::{LockStory, Story};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Scenario, breakpoint::read_condition};
 use lockstep_core::sim::random::mix;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 
 /// A story at its end.
 fn played(story: Story) -> Session {
@@ -115,7 +116,7 @@ fn compare(session: &mut Session, text: &str) -> usize {
 
 #[test]
 fn what_is_so_can_be_asked_at_the_cursor() {
-    let mut session = Story::LeaderCrash.scenario().open();
+    let mut session = story!("leader-crash").scenario().open();
     let mut is_so = |time_us: u64, text: &str| {
         session.go(Goal::Moment(Moment::after(time_us)));
         session.holds(&read(&session, text))
@@ -130,7 +131,7 @@ fn what_is_so_can_be_asked_at_the_cursor() {
 
 #[test]
 fn what_happens_so_many_times_is_found_the_last_of_them() {
-    let mut session = played(Story::LeaderCrash);
+    let mut session = played(story!("leader-crash"));
     session.go(Goal::Moment(Moment::START));
     let go = |session: &Session, text: &str| {
         let found = Search::forwards(session, vec![read(session, text)]);
@@ -167,7 +168,7 @@ fn drawn(seed: u64, session: &Session) -> Condition {
 #[test]
 fn every_condition_reads_back_from_texts_files_and_links() {
     for lab in Lab::with_protocol() {
-        let story = Story::ALL.into_iter().find(|story| story.section().lab() == lab);
+        let story = Story::of_lab(lab).next();
         let story = story.expect("every lab has stories");
         let (session, scenario) = (played(story), story.scenario());
         let mut breakpoints = Vec::new();
@@ -188,7 +189,7 @@ fn every_condition_reads_back_from_texts_files_and_links() {
 
 #[test]
 fn a_condition_is_read_however_it_is_written() {
-    let session = Story::FirstElection.scenario().open();
+    let session = story!("first-election").scenario().open();
     for (text, spelling) in [
         ("Leader", "leader"),
         ("role-change N2", "role_change n2"),
@@ -208,7 +209,7 @@ fn a_condition_is_read_however_it_is_written() {
 
 #[test]
 fn what_is_no_condition_is_refused_with_what_there_is() {
-    let session = Story::FirstElection.scenario().open();
+    let session = story!("first-election").scenario().open();
     let (lab, names) = (session.config().lab(), session.names());
     for (text, expected) in [
         ("leadr", "unknown name \"leadr\"; did you mean \"leader\"?"),
@@ -233,7 +234,7 @@ fn what_is_no_condition_is_refused_with_what_there_is() {
 
 #[test]
 fn a_failure_of_the_clients_history_is_found_in_the_step_that_makes_it() {
-    let mut session = played(Story::LostWrite);
+    let mut session = played(story!("lost-write"));
     let last = session.steps();
     let fails = |session: &mut Session, step: u64| {
         session.go(Goal::Steps(step));
@@ -257,7 +258,7 @@ fn a_failure_of_the_clients_history_is_found_in_the_step_that_makes_it() {
 
 #[test]
 fn a_history_that_is_sound_or_excused_does_not_fail() {
-    for story in [Story::FirstElection, Story::AppliedTwice] {
+    for story in [story!("first-election"), story!("applied-twice")] {
         let last = played(story).steps();
         let session = story.scenario().open();
         let wanted = vec![read(&session, "failure")];
@@ -273,7 +274,7 @@ mod long {
         let mut found = 0;
         for (story, texts) in [
             (
-                Story::LeaderCrash,
+                story!("leader-crash"),
                 vec![
                     "leader is nobody",
                     "leader is nobody for 100ms",
@@ -285,7 +286,7 @@ mod long {
                 ],
             ),
             (
-                Story::Locks(LockStory::OppositeOrder),
+                story!("lock-opposite-order"),
                 vec![
                     "holder stock is c1",
                     "queue stock at least 1 for 20ms",

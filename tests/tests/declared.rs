@@ -10,7 +10,7 @@ use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::NOTHING;
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Choice, Lab, LabConfig, Note, Session, What};
-use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Scenario, result_json};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -52,12 +52,12 @@ fn no_bug_setting_or_check_has_the_name_of_one_in_another_lab() {
 #[test]
 fn every_lab_has_a_story_and_every_bug_has_one_that_fails_a_check() {
     for manifest in Lab::with_protocol().filter_map(Lab::manifest) {
-        let (lab, stories) = (manifest.lab, manifest.stories);
-        assert!(!stories.questions.is_empty(), "{lab:?} has no story");
-        assert_eq!(stories.bugs.len(), manifest.bugs.len(), "{lab:?}: one story for each bug");
-        for (bug, name) in manifest.all_bugs().zip(stories.bugs) {
-            let story = Story::ALL.into_iter().find(|story| story.name() == *name);
-            let scenario = story.expect("the story is in the gallery").scenario();
+        let lab = manifest.lab;
+        assert!(Section::Of(lab).stories().next().is_some(), "{lab:?} has no story");
+        let stories = Section::BrokenOf(lab).stories().count();
+        assert_eq!(stories, manifest.bugs.len(), "{lab:?}: one story for each bug");
+        for bug in manifest.all_bugs() {
+            let (name, scenario) = (bug.name(), Story::of_bug(bug).scenario());
             assert_eq!(scenario.config.all_bugs().collect::<Vec<_>>(), [bug], "{name}");
             let session = played(&scenario);
             assert!(session.checks().iter().any(|it| it.verdict.name() == "fails"), "{name}");

@@ -26,8 +26,7 @@ fn path(name: &str) -> PathBuf {
 
 /// A line for each branch of a story, by these rules.
 fn lines(story: Story, rules: Rules) -> String {
-    // `stories.bin` may be outdated in a run that regenerates both it and the digests.
-    let mut scenario = story.scenario_of_file();
+    let mut scenario = story.scenario();
     scenario.config.rules = rules;
     let at = Moment::after(scenario.until_us);
     let mut lines = String::new();
@@ -63,7 +62,7 @@ fn every_story_goes_by_the_rules_of_its_time() {
 fn takes_the_pinned_steps(engine: u32) {
     let pinned =
         std::fs::read_to_string(path(&format!("stories-{engine}.txt"))).expect("its steps");
-    let named = |name: &str| Story::ALL.into_iter().find(|story| story.name() == name);
+    let named = |name: &str| Story::named(name);
     let mut names: Vec<&str> = pinned.lines().filter_map(|line| line.split(' ').next()).collect();
     names.dedup();
     let story = |name| named(name).unwrap_or_else(|| panic!("there is no story {name} any more"));

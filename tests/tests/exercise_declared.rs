@@ -68,7 +68,7 @@ mod long {
     fn each_bug_of_a_quiz_can_be_found_and_its_configuration_does_not_name_it() {
         for manifest in Lab::manifests() {
             let modes = |bug| [0, 1].map(|seed| mode(&manifest.quiz_config(bug, seed)));
-            for (bug, story) in manifest.all_bugs().zip(manifest.stories.bugs) {
+            for bug in manifest.all_bugs() {
                 let config = manifest.quiz_config(bug, 0);
                 assert_eq!(Scenario { config, ..Scenario::default() }.check(), Ok(()), "{bug:?}");
                 let mut missing = modes(bug).to_vec();
@@ -78,8 +78,7 @@ mod long {
                 }
                 // The bug's story shows it with its own parameters. Random runs must with any
                 // others.
-                let story =
-                    Story::ALL.into_iter().find(|it| it.name() == *story).unwrap().scenario();
+                let story = Story::of_bug(bug).scenario();
                 missing.retain(|own| *own != mode(&story.config));
                 for seed in 0..MAX_SEEDS {
                     if missing.is_empty() {

@@ -8,16 +8,16 @@ use std::path::Path;
 
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
-use lockstep_core::lab::LabView;
-use lockstep_core::lab::Note;
 use lockstep_core::lab::view::{OutcomeView, RoleView, ServerView};
-use lockstep_core::lab::{Event, NodeName, Session, What};
+use lockstep_core::lab::{Event, Lab, LabView, NodeName, Note, Session, What};
 use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::store::Answer;
-use lockstep_core::scenario::gallery::{self, Incident, Story};
+use lockstep_core::registry::numbered::AnyBug;
+use lockstep_core::scenario::gallery::{self, Section, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_tests::cluster::raft_check;
 
 fn at(scenario: &Scenario, time_ms: u64) -> Session {
@@ -65,7 +65,7 @@ fn failing(session: &Session) -> Vec<RaftCheck> {
 
 #[test]
 fn first_election_ends_with_one_leader_and_an_answered_client() {
-    let session = played(Story::FirstElection);
+    let session = played(story!("first-election"));
     let view = session.view(u64::MAX);
     let leaders = view.servers.iter().filter(|server| server.role == RoleView::Leader);
     assert_eq!(leaders.count(), 1);
@@ -75,7 +75,7 @@ fn first_election_ends_with_one_leader_and_an_answered_client() {
 
 #[test]
 fn split_vote_gives_nobody_a_majority_before_a_later_term_decides() {
-    let session = played(Story::SplitVote);
+    let session = played(story!("split-vote"));
     let candidates = |wanted| {
         let count = |note: &&Note| **note == Note::BecameCandidate { term: wanted };
         notes(&session).iter().filter(count).count()
@@ -93,12 +93,12 @@ fn split_vote_gives_nobody_a_majority_before_a_later_term_decides() {
 
 #[test]
 fn leader_crash_leaves_unknown_outcomes_and_then_goes_on() {
-    let scenario = Story::LeaderCrash.scenario();
+    let scenario = story!("leader-crash").scenario();
     let (before, after) = (at(&scenario, 1_100).view(8), at(&scenario, 2_300).view(8));
     assert_eq!(before.situation.leader, Some(NodeName::Server(2)));
     assert!(!server(&after, 2).up);
     assert!(after.situation.leader.is_some() && after.situation.term > before.situation.term);
-    let session = played(Story::LeaderCrash);
+    let session = played(story!("leader-crash"));
     let outcomes: Vec<_> = session.operations().iter().map(|operation| operation.outcome).collect();
     assert!(outcomes.contains(&OutcomeView::Unknown));
     let ok_after = session
@@ -111,11 +111,11 @@ fn leader_crash_leaves_unknown_outcomes_and_then_goes_on() {
 
 #[test]
 fn a_minority_leader_commits_nothing_and_gives_up_its_entry_when_healed() {
-    let scenario = Story::MinorityLeader.scenario();
+    let scenario = story!("minority-leader").scenario();
     let cut = at(&scenario, 2_100).view(u64::MAX);
     let old = server(&cut, 4);
     assert_eq!((old.role, old.commit_index, old.last_index), (RoleView::Leader, 1, 2));
-    let healed = played(Story::MinorityLeader);
+    let healed = played(story!("minority-leader"));
     let view = healed.view(u64::MAX);
     assert!(view.servers.iter().all(|server| server.log == view.servers[0].log));
     let said: Vec<String> = healed.operations().iter().map(|op| op.operation.to_string()).collect();
@@ -128,11 +128,11 @@ fn a_minority_leader_commits_nothing_and_gives_up_its_entry_when_healed() {
 
 #[test]
 fn conflicting_log_begins_as_figure_7_and_ends_with_the_leaders_log_everywhere() {
-    let scenario = Story::ConflictingLog.scenario();
+    let scenario = story!("conflicting-log").scenario();
     let begin = scenario.open().view(u64::MAX);
     assert_eq!(terms(server(&begin, 1)), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6]);
     assert_eq!(terms(server(&begin, 7)), [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]);
-    let session = played(Story::ConflictingLog);
+    let session = played(story!("conflicting-log"));
     let view = session.view(u64::MAX);
     assert_eq!(server(&view, 1).role, RoleView::Leader);
     for server in &view.servers {
@@ -143,12 +143,12 @@ fn conflicting_log_begins_as_figure_7_and_ends_with_the_leaders_log_everywhere()
 
 #[test]
 fn old_term_entry_is_lost_on_one_branch_and_kept_on_the_other() {
-    let scenario = Story::OldTermEntry.scenario();
+    let scenario = story!("old-term-entry").scenario();
     let stored = at(&scenario, 250).view(u64::MAX);
     let copies = stored.servers.iter().filter(|server| terms(server) == [1, 2]).count();
     assert!(copies >= 3, "a majority stores the old term's entry");
     assert_eq!(stored.situation.committed, 0, "and it is not committed");
-    let lost = played(Story::OldTermEntry).view(u64::MAX);
+    let lost = played(story!("old-term-entry")).view(u64::MAX);
     assert!(lost.servers.iter().all(|server| terms(server) == [1, 3, 5]), "figure 8 (d)");
     let cursor = Some(Cursor { branch: 1, at: Moment::before(1_500_000) });
     let mut session = Scenario { cursor, ..scenario }.open();
@@ -162,14 +162,14 @@ fn old_term_entry_is_lost_on_one_branch_and_kept_on_the_other() {
 
 #[test]
 fn old_term_counted_is_detected() {
-    let session = played(Story::OldTermCounted);
+    let session = played(story!("old-term-counted"));
     let expected = [RaftCheck::LeaderCompleteness, RaftCheck::StateMachineSafety];
     assert_eq!(failing(&session), expected);
 }
 
 #[test]
 fn the_smallest_cluster_works_with_one_down_and_stalls_with_two() {
-    let scenario = Story::SmallestCluster.scenario();
+    let scenario = story!("smallest-cluster").scenario();
     let committed = |time_ms| at(&scenario, time_ms).view(8).situation.committed;
     assert!(committed(1_700) > committed(1_100), "two of three go on");
     assert_eq!(committed(2_900), committed(1_900), "one of three cannot");
@@ -205,7 +205,7 @@ fn longest_wait_ms(session: &Session, after_ms: u64) -> u64 {
 
 #[test]
 fn a_server_that_comes_back_deposes_the_leader_unless_it_asks_first() {
-    let [plain, asking] = [0, 1].map(|branch| grown(Story::DisruptiveServer, branch));
+    let [plain, asking] = [0, 1].map(|branch| grown(story!("disruptive-server"), branch));
     assert_eq!(elections(&plain), [(NodeName::Server(1), 1), (NodeName::Server(3), 8)]);
     assert_eq!(elections(&asking), [(NodeName::Server(1), 1)]);
     let longest = |session| longest_wait_ms(session, 400);
@@ -215,7 +215,7 @@ fn a_server_that_comes_back_deposes_the_leader_unless_it_asks_first() {
 
 #[test]
 fn a_removed_server_disturbs_unless_the_others_stick_to_their_leader() {
-    let [plain, sticking, asking] = [0, 1, 2].map(|branch| grown(Story::RemovedServer, branch));
+    let [plain, sticking, asking] = [0, 1, 2].map(|branch| grown(story!("removed-server"), branch));
     let leaders = elections(&plain);
     assert!(leaders.len() > 2 && leaders.iter().all(|(node, _)| *node != NodeName::Server(4)));
     for session in [&sticking, &asking] {
@@ -230,7 +230,7 @@ fn a_removed_server_disturbs_unless_the_others_stick_to_their_leader() {
 
 #[test]
 fn the_bug_of_2015_makes_two_majorities_that_do_not_meet_and_its_correction_refuses() {
-    let [right, wrong] = [0, 1].map(|branch| grown(Story::Membership2015, branch));
+    let [right, wrong] = [0, 1].map(|branch| grown(story!("membership-2015"), branch));
     assert!(notes(&right).contains(&Note::Unwilling { reason: Unwillingness::NothingCommitted }));
     assert_eq!(failing(&right), []);
     let expected = [RaftCheck::LeaderCompleteness, RaftCheck::ConfigurationSafety];
@@ -244,7 +244,7 @@ fn the_bug_of_2015_makes_two_majorities_that_do_not_meet_and_its_correction_refu
 
 #[test]
 fn three_members_are_replaced_at_once_by_way_of_a_joint_configuration() {
-    let scenario = Story::JointChange.scenario();
+    let scenario = story!("joint-change").scenario();
     let members = |time_ms| server(&at(&scenario, time_ms).view(8), 1).members.clone();
     let servers = |numbers: [u8; 3]| numbers.map(NodeName::Server).to_vec();
     let (old, new) = (servers([1, 2, 3]), servers([4, 5, 6]));
@@ -252,7 +252,7 @@ fn three_members_are_replaced_at_once_by_way_of_a_joint_configuration() {
     assert_eq!((members(530).voters, members(530).learners), (old.clone(), new.clone()));
     assert_eq!((members(560).outgoing, members(560).voters), (old, new.clone()));
     assert_eq!((members(600).outgoing, members(600).voters), (vec![], new));
-    let session = played(Story::JointChange);
+    let session = played(story!("joint-change"));
     assert!(notes(&session).contains(&Note::LeftCluster), "n1 leads the change, and leaves");
     let last = elections(&session).pop();
     assert!(last.is_some_and(|(node, _)| node == NodeName::Server(6)));
@@ -262,7 +262,7 @@ fn three_members_are_replaced_at_once_by_way_of_a_joint_configuration() {
 
 #[test]
 fn a_late_snapshot_undoes_nothing_unless_it_replaces_the_log() {
-    let [right, wrong] = [0, 1].map(|branch| grown(Story::SnapshotRace, branch));
+    let [right, wrong] = [0, 1].map(|branch| grown(story!("snapshot-race"), branch));
     assert!(notes(&right).contains(&Note::SnapshotIgnored { index: 2 }));
     assert_eq!(server(&right.view(8), 3).role, RoleView::Leader);
     let x = |session: &Session| server(&session.view(8), 3).store.clone();
@@ -274,7 +274,7 @@ fn a_late_snapshot_undoes_nothing_unless_it_replaces_the_log() {
 
 #[test]
 fn a_command_that_is_sent_again_is_done_twice_without_sessions_and_once_with_them() {
-    let [without, with] = [0, 1].map(|branch| grown(Story::AppliedTwice, branch));
+    let [without, with] = [0, 1].map(|branch| grown(story!("applied-twice"), branch));
     let read = |session: &Session| session.operations().pop().and_then(|asked| asked.answer);
     assert_eq!(read(&without), Some(Answer::Value(Some("2".into()))));
     assert_eq!(read(&with), Some(Answer::Value(Some("1".into()))));
@@ -290,7 +290,7 @@ fn a_command_that_is_sent_again_is_done_twice_without_sessions_and_once_with_the
 
 #[test]
 fn a_lease_gives_a_stale_answer_only_while_clocks_are_wrong() {
-    let [fast, right] = [0, 1].map(|branch| grown(Story::StaleLease, branch));
+    let [fast, right] = [0, 1].map(|branch| grown(story!("stale-lease"), branch));
     let said = |session: &Session, client| {
         let mut of_client = session.operations().into_iter().filter(|asked| asked.client == client);
         of_client.next_back().expect("it asked something")
@@ -309,7 +309,7 @@ fn a_lease_gives_a_stale_answer_only_while_clocks_are_wrong() {
 
 #[test]
 fn a_leader_that_hands_over_first_leaves_no_gap() {
-    let [crashed, handed_over] = [0, 1].map(|branch| grown(Story::Maintenance, branch));
+    let [crashed, handed_over] = [0, 1].map(|branch| grown(story!("maintenance"), branch));
     let second = |session: &Session| elections(session)[1];
     assert_eq!((second(&crashed).1, second(&handed_over)), (2, (NodeName::Server(2), 2)));
     let done = |session: &Session| {
@@ -321,8 +321,9 @@ fn a_leader_that_hands_over_first_leaves_no_gap() {
 
 #[test]
 fn what_has_happened_names_its_report_and_tells_what_would_have_helped() {
-    for incident in Incident::ALL {
-        let Scenario { source, captions, branches, .. } = Story::Happened(incident).scenario();
+    for incident in Story::ALL.into_iter().filter(|it| matches!(it.section(), Section::Happened(_)))
+    {
+        let Scenario { source, captions, branches, .. } = incident.scenario();
         assert!(source.is_some(), "{incident:?}");
         // The first sentence says that the story is only a model of the report.
         let opening = captions[0].english.split(". ").next().expect("a sentence");
@@ -335,14 +336,27 @@ fn what_has_happened_names_its_report_and_tells_what_would_have_helped() {
 }
 
 #[test]
+fn the_story_of_each_bug_is_named_after_it() {
+    let is_broken =
+        |it: &Story| matches!(it.section(), Section::BrokenRules | Section::BrokenOf(_));
+    let mut broken = Vec::from_iter(Story::ALL.into_iter().filter(is_broken).map(Story::bug));
+    broken.sort();
+    assert_eq!(broken, Vec::from_iter(AnyBug::all().map(Some)));
+}
+
+#[test]
 fn the_page_has_the_stories_that_their_files_tell() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src/scenario/gallery");
-    let path = path.join("stories.bin");
-    if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {
-        std::fs::write(&path, gallery::payloads::build()).expect("the stories are written");
+    for lab in Lab::with_protocol() {
+        let folder = if lab == Lab::Brokers { "brokers" } else { lab.name() };
+        let path = format!("../core/src/labs/{folder}/stories/payloads.bin");
+        let (path, built) =
+            (Path::new(env!("CARGO_MANIFEST_DIR")).join(path), gallery::payloads::build(lab));
+        if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {
+            std::fs::write(&path, &built).expect("the stories are written");
+        }
+        let held = std::fs::read(&path).unwrap_or_default();
+        assert!(held == built, "{lab:?}: payloads.bin is outdated: see docs/adding-a-story.md");
     }
-    let held = std::fs::read(&path).expect("the stories that the page has");
-    assert!(held == gallery::payloads::build(), "stories.bin is outdated: see the gallery's docs");
 }
 
 #[test]

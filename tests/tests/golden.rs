@@ -21,6 +21,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_tests::sample;
 use similar::TextDiff;
 
@@ -75,7 +76,7 @@ fn scenario(head: &str) -> Result<Scenario, String> {
     let Some(name) = said.trim().strip_prefix("story: ") else {
         return Scenario::from_json(&said).map_err(|problem| problem.to_string());
     };
-    let story = Story::ALL.into_iter().find(|story| story.name() == name);
+    let story = Story::named(name);
     story.map(Story::scenario).ok_or_else(|| format!("there is no story {name:?}"))
 }
 
@@ -120,7 +121,7 @@ fn a_script_that_was_copied_from_a_run_passes() {
 
 #[test]
 fn a_script_of_a_branch_tells_what_was_done_there() {
-    let mut session = Story::FirstElection.scenario().open();
+    let mut session = story!("first-election").scenario().open();
     session.go(Goal::Moment(Moment::after(1_500_000)));
     session.go(Goal::Moment(Moment::after(600_000)));
     let put = Operation::Put("a b".into(), "----\n\"c\"".into());

@@ -6,19 +6,18 @@
 use lockstep_core::analysis::condition::search::{MAX_AHEAD, Progress, Search};
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::analysis::walk::{Pace, Walk};
-use lockstep_core::check::Check;
-use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::lab::Note;
+use lockstep_core::check::{Check, Verdict};
 use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::view::RoleView;
-use lockstep_core::lab::{Choice, Event, Session, What};
+use lockstep_core::lab::{Choice, Event, Note, Session, What};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_tests::faults::stormy;
 
 fn story(story: Story) -> Session {
@@ -176,7 +175,7 @@ fn compare(mut session: Session) -> usize {
 
 #[test]
 fn of_several_landmarks_the_nearest_is_found() {
-    let mut session = story(Story::MinorityLeader);
+    let mut session = story(story!("minority-leader"));
     session.go(Goal::Moment(Moment::START));
     let alone = |landmark| {
         go_on(&session, &mut Search::forwards(&session, vec![landmark]), 500).expect("it happens")
@@ -189,7 +188,7 @@ fn of_several_landmarks_the_nearest_is_found() {
 
 #[test]
 fn a_search_goes_where_nobody_has_been_and_leaves_the_cursor() {
-    let session = Story::FirstElection.scenario().open();
+    let session = story!("first-election").scenario().open();
     let (digest, steps) = (session.digest(), session.steps());
     let found = go_on(&session, &mut Search::forwards(&session, vec![Landmark::Leader]), 100);
     assert!(found.is_some());
@@ -198,7 +197,7 @@ fn a_search_goes_where_nobody_has_been_and_leaves_the_cursor() {
 
 #[test]
 fn going_ahead_of_play_stops_at_a_time_and_remembers() {
-    let session = Story::FirstElection.scenario().open();
+    let session = story!("first-election").scenario().open();
     let all = go_on(&session, &mut Search::forwards(&session, vec![Landmark::Leader]), 1_000);
     let mut ahead = Search::ahead(&session, vec![Landmark::Leader]);
     let mut until_us = 0;
@@ -219,7 +218,7 @@ fn going_ahead_of_play_stops_at_a_time_and_remembers() {
 
 #[test]
 fn a_choice_ends_a_walk() {
-    let mut session = story(Story::FirstElection);
+    let mut session = story(story!("first-election"));
     session.go(Goal::Steps(5));
     let mut walk = Walk::forwards(&session, 6, 100);
     assert_eq!(walk.work(&session, 10, &mut |_| false), Pace::Going);
@@ -229,7 +228,7 @@ fn a_choice_ends_a_walk() {
 
 #[test]
 fn a_walk_back_shows_every_step_once() {
-    let session = story(Story::LeaderCrash);
+    let session = story(story!("leader-crash"));
     let last = session.steps();
     let mut walk = Walk::backwards(&session, last);
     let mut seen = Vec::new();
@@ -256,7 +255,7 @@ mod long {
     #[test]
     fn a_search_finds_what_a_scan_finds() {
         let mut met = 0;
-        for name in [Story::SplitVote, Story::MinorityLeader, Story::OldTermCounted] {
+        for name in [story!("split-vote"), story!("minority-leader"), story!("old-term-counted")] {
             met += compare(story(name));
         }
         for seed in [1, 4, 9] {
@@ -267,7 +266,7 @@ mod long {
 
     #[test]
     fn a_search_for_what_never_comes_ends() {
-        let session = Story::FirstElection.scenario().open();
+        let session = story!("first-election").scenario().open();
         let failure = Landmark::Failure(Some(Check::Raft(RaftCheck::ElectionSafety)));
         let mut search = Search::forwards(&session, vec![failure]);
         assert_eq!(go_on(&session, &mut search, 10_000), None);

@@ -5,12 +5,11 @@
 use lockstep_core::check::Check;
 use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::Preset;
 use lockstep_core::lab::faults::{Demand, Trial, draw};
 use lockstep_core::lab::linearizability::{BUDGET, HistoryJudge, judge};
 use lockstep_core::lab::view::{OperationView, OutcomeView};
-use lockstep_core::lab::{Choice, Session};
+use lockstep_core::lab::{Choice, LabConfig, Session};
 use lockstep_core::labs::cache::checks::CacheCheck;
 use lockstep_core::labs::locks::checks::LockCheck;
 use lockstep_core::raft::bug::Bug;
@@ -20,6 +19,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
+use lockstep_core::story;
 use lockstep_tests::faults::played;
 
 /// How many runs with a bug, at most.
@@ -78,7 +78,7 @@ fn the_gallery_is_linearizable_except_where_it_is_said_not_to_be() {
                 let is_said = matches!(expected, Some(Expected::Fails | Expected::AssumptionVoid));
                 assert!(is_said && violation.is_least, "{}", story.name());
                 detected += 1;
-                if story == Story::LostWrite {
+                if story == story!("lost-write") {
                     assert_eq!(violation.unorderable.len(), 2);
                 }
             }

@@ -5,9 +5,9 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_tests::sample::is_long_sample;
 use lockstep_tests::scenarios::{cases, choice, played, scenario, short_scenario};
 use proptest::prelude::*;
@@ -261,7 +261,7 @@ mod long {
     fn no_single_character_of_a_published_link_can_be_changed_or_cut() {
         // A short sample tries every eighth character, and other ones at the next place.
         let stride = if is_long_sample() { 1 } else { 8 };
-        for story in [Story::FirstElection, Story::SplitVote] {
+        for story in [story!("first-election"), story!("split-vote")] {
             let link = story.scenario().encode();
             for place in 0..link.len() {
                 assert!(Scenario::decode(&link[..place]).is_err(), "{story:?} cut at {place}");

@@ -1,6 +1,5 @@
 //! Lists: their links, their hand-ins, and the table with a column for each task.
 
-use lockstep_core::comparison;
 use lockstep_core::exercise::{Assignment, BuiltIn, Difference};
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::declared::Program;
@@ -20,6 +19,7 @@ use lockstep_core::scenario::{Problem, Scenario, Wording, Wrong};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::words::English;
+use lockstep_core::{comparison, story};
 
 /// Links that the page has made with version 1 of both formats. **They never change.**
 const PINNED_LIST: &str = include_str!("../lists/list.txt");
@@ -57,7 +57,11 @@ fn list(targets: impl IntoIterator<Item = Target>) -> List {
 
 /// Returns a story and the first two exercises.
 fn week() -> List {
-    list([Target::Story(Story::SplitVote), own(exercise(1).handout()), own(exercise(2).handout())])
+    list([
+        Target::Story(story!("split-vote")),
+        own(exercise(1).handout()),
+        own(exercise(2).handout()),
+    ])
 }
 
 fn by(student: &str) -> HandIn {

@@ -5,25 +5,26 @@
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Event, NodeName, Note, Session, What};
+use lockstep_core::lab::{Event, Lab, NodeName, Note, Session, What};
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::note::Note as LockNote;
 use lockstep_core::labs::locks::view::{LockerView, LocksView, ShelfView};
-use lockstep_core::scenario::gallery::{LockStory, Story};
+use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
+use lockstep_core::story;
 
 /// The stories in which nothing is broken.
-fn questions() -> impl Iterator<Item = LockStory> {
-    LockStory::ALL.into_iter().filter(|story| !matches!(story, LockStory::Broken(_)))
+fn questions() -> impl Iterator<Item = Story> {
+    Section::Of(Lab::Locks).stories()
 }
 
 /// A story on one of its branches, up to a time.
-fn at(story: LockStory, branch: usize, time_us: u64) -> Session {
-    let scenario = Story::Locks(story).scenario();
+fn at(story: Story, branch: usize, time_us: u64) -> Session {
+    let scenario = story.scenario();
     let cursor = Some(Cursor { branch, at: Moment::after(time_us) });
     let mut session = Scenario { cursor, ..scenario }.open();
     while !session.work(1_000) {}
@@ -31,11 +32,11 @@ fn at(story: LockStory, branch: usize, time_us: u64) -> Session {
 }
 
 /// A story on one of its branches, at its end.
-fn grown(story: LockStory, branch: usize) -> Session {
-    at(story, branch, Story::Locks(story).scenario().until_us)
+fn grown(story: Story, branch: usize) -> Session {
+    at(story, branch, story.scenario().until_us)
 }
 
-fn played(story: LockStory) -> Session {
+fn played(story: Story) -> Session {
     grown(story, 0)
 }
 
@@ -124,9 +125,9 @@ const fn c(number: u8) -> NodeName {
 
 #[test]
 fn opposite_orders_deadlock_and_the_youngest_gives_way_and_tries_again() {
-    let waiting = at(LockStory::OppositeOrder, 0, 213 * MILLISECOND_US);
+    let waiting = at(story!("lock-opposite-order"), 0, 213 * MILLISECOND_US);
     assert_eq!(cycle(&waiting).len(), 2);
-    let session = played(LockStory::OppositeOrder);
+    let session = played(story!("lock-opposite-order"));
     assert_eq!((deadlocks(&session), aborts(&session)), (vec![2], vec![(c(2), Cause::Deadlock)]));
     assert_eq!(ended(&session), [1, 1]);
     let began = |attempt| {
@@ -140,21 +141,21 @@ fn opposite_orders_deadlock_and_the_youngest_gives_way_and_tries_again() {
 
 #[test]
 fn one_victim_breaks_a_ring_of_three() {
-    let chain = at(LockStory::Ring, 0, 244 * MILLISECOND_US);
+    let chain = at(story!("lock-ring"), 0, 244 * MILLISECOND_US);
     assert_eq!((locks(&chain).edges.len(), cycle(&chain)), (2, vec![]));
-    assert_eq!(cycle(&at(LockStory::Ring, 0, 261 * MILLISECOND_US)).len(), 3);
-    let session = played(LockStory::Ring);
+    assert_eq!(cycle(&at(story!("lock-ring"), 0, 261 * MILLISECOND_US)).len(), 3);
+    let session = played(story!("lock-ring"));
     assert_eq!((deadlocks(&session), aborts(&session)), (vec![3], vec![(c(3), Cause::Deadlock)]));
     assert_eq!(ended(&session), [1, 1, 1]);
 }
 
 #[test]
 fn two_upgrades_of_one_lock_wait_for_each_other_and_no_update_is_lost() {
-    let waiting = at(LockStory::BothUpgrade, 0, 220 * MILLISECOND_US);
+    let waiting = at(story!("lock-both-upgrade"), 0, 220 * MILLISECOND_US);
     let stock = &locks(&waiting).resources[0];
     assert_eq!((stock.holders.len(), stock.queue.len()), (2, 2));
     assert!(stock.queue.iter().all(|waiter| waiter.upgrade));
-    let session = played(LockStory::BothUpgrade);
+    let session = played(story!("lock-both-upgrade"));
     assert_eq!(aborts(&session), [(c(2), Cause::Deadlock)]);
     let modes: Vec<Mode> = grants(&session).into_iter().map(|(_, _, mode)| mode).collect();
     use Mode::{Exclusive, Shared};
@@ -166,11 +167,11 @@ fn two_upgrades_of_one_lock_wait_for_each_other_and_no_update_is_lost() {
 
 #[test]
 fn a_soft_cycle_is_resolved_by_a_reader_that_overtakes() {
-    let waiting = at(LockStory::SoftCycle, 0, 336 * MILLISECOND_US);
+    let waiting = at(story!("lock-soft-cycle"), 0, 336 * MILLISECOND_US);
     let soft: Vec<_> = locks(&waiting).edges.into_iter().filter(|edge| edge.soft).collect();
     assert_eq!(cycle(&waiting).len(), 3);
     assert_eq!(soft.iter().map(|edge| (edge.from, edge.to)).collect::<Vec<_>>(), [(c(3), c(2))]);
-    let session = played(LockStory::SoftCycle);
+    let session = played(story!("lock-soft-cycle"));
     assert_eq!((deadlocks(&session), aborts(&session)), (vec![3], vec![]));
     let [reader, writer] = [3, 2].map(|number| owner(&session, number));
     let overtook = LockNote::Overtook { owner: reader, before: writer };
@@ -180,7 +181,7 @@ fn a_soft_cycle_is_resolved_by_a_reader_that_overtakes() {
 
 #[test]
 fn a_writer_gets_its_turn_among_readers_without_end() {
-    let session = played(LockStory::ReaderStream);
+    let session = played(story!("lock-reader-stream"));
     let writer = owner(&session, 4);
     let queued =
         first(&session, |note| matches!(note, LockNote::Queued { owner, .. } if *owner == writer));
@@ -206,19 +207,19 @@ fn a_writer_gets_its_turn_among_readers_without_end() {
 #[test]
 fn a_queue_outlives_its_leader() {
     let queue = |time_ms: u64| {
-        let view = locks(&at(LockStory::LeaderCrash, 0, time_ms * MILLISECOND_US));
+        let view = locks(&at(story!("lock-leader-crash"), 0, time_ms * MILLISECOND_US));
         let queue = view.resources[0].queue.iter().map(|waiter| waiter.client);
         (view.resources[0].holders[0].client, queue.collect::<Vec<_>>())
     };
     let expected = (c(1), vec![c(2), c(3), c(4)]);
     assert_eq!((queue(300), queue(602)), (expected.clone(), expected));
-    let session = played(LockStory::LeaderCrash);
+    let session = played(story!("lock-leader-crash"));
     let who: Vec<NodeName> = grants(&session).into_iter().map(|(client, _, _)| client).collect();
     assert_eq!(who, [c(1), c(2), c(3), c(4)], "to each once, and in order");
     assert_eq!(tokens(&session), [1, 2, 3, 4]);
     assert_eq!(ended(&session), [1, 1, 1, 1]);
     let leader = |time_ms| {
-        let session = at(LockStory::LeaderCrash, 0, time_ms * MILLISECOND_US);
+        let session = at(story!("lock-leader-crash"), 0, time_ms * MILLISECOND_US);
         session.view(8).situation.leader
     };
     assert_eq!((leader(300), leader(602)), (Some(NodeName::Server(1)), Some(NodeName::Server(2))));
@@ -227,7 +228,7 @@ fn a_queue_outlives_its_leader() {
 
 #[test]
 fn a_stale_token_is_refused_and_without_fencing_an_update_is_lost() {
-    let [fenced, open] = [0, 1].map(|branch| grown(LockStory::PausedClient, branch));
+    let [fenced, open] = [0, 1].map(|branch| grown(story!("lock-paused-client"), branch));
     let stale = |session: &Session| {
         let is_stale = |note: &LockNote| matches!(note, LockNote::Stale { token: 1, seen: 2, .. });
         told(session).iter().filter(|(_, note)| is_stale(note)).count()
@@ -242,14 +243,14 @@ fn a_stale_token_is_refused_and_without_fencing_an_update_is_lost() {
         (value, writes, lost)
     };
     assert_eq!((shelf(&fenced), shelf(&open)), ((2, 2, 0), (1, 2, 1)));
-    let believing = at(LockStory::PausedClient, 0, 900 * MILLISECOND_US);
+    let believing = at(story!("lock-paused-client"), 0, 900 * MILLISECOND_US);
     let LockerView { holds, paused, .. } = &locks(&believing).clients[0];
     assert!(*paused && !holds[0].valid, "it believes what is so no more");
 }
 
 #[test]
 fn wait_die_aborts_sooner_and_more_often_than_wound_wait() {
-    let [die, wound] = [0, 1].map(|branch| grown(LockStory::Prevention, branch));
+    let [die, wound] = [0, 1].map(|branch| grown(story!("lock-prevention"), branch));
     assert_eq!(aborts(&die), [(c(2), Cause::Died); 3]);
     assert_eq!(aborts(&wound), [(c(2), Cause::Wounded)]);
     for session in [&die, &wound] {
@@ -264,7 +265,7 @@ fn wait_die_aborts_sooner_and_more_often_than_wound_wait() {
 
 #[test]
 fn only_detection_tells_slow_from_stuck() {
-    let [timed, never, found] = [0, 1, 2].map(|branch| grown(LockStory::NoDeadlock, branch));
+    let [timed, never, found] = [0, 1, 2].map(|branch| grown(story!("lock-no-deadlock"), branch));
     assert_eq!(aborts(&timed), [(c(2), Cause::WaitedTooLong); 3]);
     assert_eq!(aborts(&never), [(c(2), Cause::NoWait); 5]);
     assert_eq!(aborts(&found), []);
@@ -275,9 +276,9 @@ fn only_detection_tells_slow_from_stuck() {
 
 #[test]
 fn a_phantom_has_somebody_aborted_who_was_in_no_deadlock() {
-    let session = played(LockStory::Phantom);
+    let session = played(story!("lock-phantom"));
     let gathered = first(&session, |note| matches!(note, LockNote::CycleGathered { .. }));
-    let before = at(LockStory::Phantom, 0, gathered);
+    let before = at(story!("lock-phantom"), 0, gathered);
     assert_eq!(cycle(&before), [], "there is none in what the tables say together");
     assert_eq!(locks(&before).edges.len(), 1);
     assert_eq!(aborts(&session), [(c(2), Cause::Deadlock)]);
@@ -289,7 +290,7 @@ fn a_phantom_has_somebody_aborted_who_was_in_no_deadlock() {
 /// From asking to having, leader known, on the default network. The figure that was promised.
 #[test]
 fn a_free_lock_is_granted_within_10_to_50_milliseconds() {
-    let metrics = locks(&played(LockStory::Free)).metrics;
+    let metrics = locks(&played(story!("lock-free"))).metrics;
     assert!(metrics.free.count >= 30 && metrics.contended.count == 0, "{metrics:?}");
     for time_us in [metrics.free.p50_us, metrics.free.p95_us] {
         let promised = 10 * MILLISECOND_US..=50 * MILLISECOND_US;
@@ -299,7 +300,7 @@ fn a_free_lock_is_granted_within_10_to_50_milliseconds() {
 
 #[test]
 fn a_busy_shop_has_deadlocks_and_overtaking_and_loses_nothing() {
-    let session = played(LockStory::BusyShop);
+    let session = played(story!("lock-busy-shop"));
     let LocksView { metrics, vault, .. } = locks(&session);
     assert!(metrics.aborts[Cause::Deadlock as usize] > 10 && metrics.overtakes > 0, "{metrics:?}");
     assert!(ended(&session).iter().all(|count| *count > 20));
@@ -309,7 +310,7 @@ fn a_busy_shop_has_deadlocks_and_overtaking_and_loses_nothing() {
 #[test]
 fn stories_are_short_and_say_what_happens_in_both_languages() {
     for story in questions() {
-        let scenario = Story::Locks(story).scenario();
+        let scenario = story.scenario();
         let captions = &scenario.captions;
         assert!((1..=6).contains(&captions.len()), "{story:?}");
         assert!(captions.iter().all(|said| said.english != said.indonesian), "{story:?}");
@@ -320,7 +321,7 @@ fn stories_are_short_and_say_what_happens_in_both_languages() {
 #[test]
 fn no_check_fails_on_any_branch_of_a_story() {
     for story in questions() {
-        for branch in 0..=Story::Locks(story).scenario().branches.len() {
+        for branch in 0..=story.scenario().branches.len() {
             let session = grown(story, branch);
             let fails = |verdict: &Verdict| matches!(verdict, Verdict::Fails(_));
             let failing = session.checks().into_iter().filter(|one| fails(&one.verdict));

@@ -4,9 +4,9 @@ use lockstep_core::lab::{NodeName, Session};
 use lockstep_core::labs::locks::operation_outcome::{Became, Turn, Wait};
 use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::{LockStory, Story};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 
 const C1: NodeName = NodeName::Client(1);
 const C2: NodeName = NodeName::Client(2);
@@ -36,7 +36,7 @@ fn told(session: &Session, client: NodeName) -> Vec<String> {
 
 #[test]
 fn a_victim_is_told_round_which_circle_everybody_waited() {
-    let session = after(Story::Locks(LockStory::OppositeOrder).scenario().open(), 590);
+    let session = after(story!("lock-opposite-order").scenario().open(), 590);
     let aborted = ["has stock", "waits for orders: c1", "deadlock: c2 orders c1, c1 stock c2"];
     assert_eq!(told(&session, C2)[..3], aborted);
     assert_eq!(told(&session, C2)[3..], ["has stock", "has orders"], "it tries again");
@@ -85,7 +85,7 @@ fn whoever_yields_to_an_older_one_is_told_to_whom_and_for_what() {
 
 #[test]
 fn after_a_long_time_it_is_still_told_who_is_in_the_way() {
-    let session = after(Story::Locks(LockStory::BusyShop).scenario().open(), 9_000);
+    let session = after(story!("lock-busy-shop").scenario().open(), 9_000);
     let outcomes = session.names().nodes().map(|(_, name)| session.lock_outcome(name));
     let turns: Vec<Turn> = outcomes.flatten().collect();
     assert!(

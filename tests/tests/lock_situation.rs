@@ -10,7 +10,7 @@ use lockstep_core::labs::locks::protocol::bug::Bug;
 use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::{LockStory, Story};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
@@ -115,7 +115,7 @@ fn who_slept_past_its_lease_believes_in_what_is_gone_and_without_fencing_an_upda
 /// What is told of somebody who was aborted, in the story of a broken rule: whether there was no
 /// deadlock that it was part of, whether the collector wanted it, and what it holds all the same.
 fn aborted(bug: Bug) -> Vec<(NodeName, bool, bool, Option<String>)> {
-    let story = Story::Locks(LockStory::Broken(bug));
+    let story = Story::of_bug(bug);
     let mut session = story.scenario().open();
     let told = told(&mut session, 500).into_iter();
     let abort = |going| match going {
@@ -135,7 +135,7 @@ fn a_victim_that_keeps_its_locks_is_said_to() {
 
 #[test]
 fn who_only_waits_for_a_deadlock_is_not_said_to_be_the_one_of_its_rule() {
-    let story = Story::Locks(LockStory::Broken(Bug::WrongVictim));
+    let story = Story::of_bug(Bug::WrongVictim);
     let told = told(&mut story.scenario().open(), 400);
     let bystander = |going: &Going| match going {
         Going::Deadlock { victim, by_rule, .. } => *victim == Some(Client(3)) && !by_rule,
@@ -146,7 +146,7 @@ fn who_only_waits_for_a_deadlock_is_not_said_to_be_the_one_of_its_rule() {
 
 #[test]
 fn a_reader_does_not_wait_for_a_reader_though_nobody_wakes_it() {
-    let story = Story::Locks(LockStory::Broken(Bug::WakeOnlyOne));
+    let story = Story::of_bug(Bug::WakeOnlyOne);
     let view = at(&mut story.scenario().open(), 300);
     let (client, resource) = (Client(3), "stock".to_owned());
     assert_eq!(view.situation.going, Going::Waiting { client, resource, holders: Vec::new() });

@@ -109,7 +109,7 @@ fn no_lab_of_the_store_holds_while_a_client_loses_requests_between_its_answers()
 
 #[test]
 fn a_brief_pause_does_not_forget_a_client_that_was_never_served() {
-    let story = Story::ALL.into_iter().find(|it| it.name() == "quorums-bug-write-back-insists");
+    let story = Story::named("quorums-bug-write-back-insists");
     let answers = |scenario: &Scenario| {
         let mut session = scenario.open();
         for at_us in (500_000..8_000_000).step_by(400_000) {

@@ -6,10 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use lockstep_core::lab::metrics::{Kind, Series, Survey, text};
 use lockstep_core::lab::{Choice, Lab, Note, Session, What};
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::{LockStory, Story, TourPart};
+use lockstep_core::scenario::gallery::{Story, TourPart};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 
 fn played(story: Story) -> Session {
     let scenario = story.scenario();
@@ -35,7 +36,7 @@ fn sum(series: &Series) -> u64 {
 
 #[test]
 fn times_without_a_leader_keep_their_precision_in_a_long_run() {
-    let mut session = played(Story::LeaderCrash);
+    let mut session = played(story!("leader-crash"));
     let short = measured(&session, 100);
     let times = short.exact().leaderless_us();
     assert_eq!(times.len(), 2, "before the first election, and after the crash");
@@ -50,7 +51,7 @@ fn times_without_a_leader_keep_their_precision_in_a_long_run() {
 
 #[test]
 fn counters_count_what_happened() {
-    let session = played(Story::LeaderCrash);
+    let session = played(story!("leader-crash"));
     let survey = measured(&session, u64::MAX);
     let events = session.events(0, session.steps());
     let count = |is: fn(&What) -> bool| {
@@ -76,7 +77,7 @@ fn counters_count_what_happened() {
 
 #[test]
 fn the_time_without_a_leader_ends_at_each_election_and_starts_again_at_a_crash() {
-    let session = played(Story::LeaderCrash);
+    let session = played(story!("leader-crash"));
     let events = session.events(0, session.steps());
     let times_us = |is: fn(&What) -> bool| -> Vec<u64> {
         events.iter().filter(|event| is(&event.what)).map(|event| event.time_us).collect()
@@ -102,7 +103,7 @@ fn the_time_without_a_leader_ends_at_each_election_and_starts_again_at_a_crash()
 #[test]
 fn a_run_is_measured_alike_in_any_slices_and_wherever_one_begins_to_look() {
     for lab in Lab::with_protocol() {
-        let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+        let mut stories = Story::of_lab(lab);
         let session = played(stories.next().expect("every lab has stories"));
         let whole = measured(&session, u64::MAX);
         for slice in [1, 77] {
@@ -117,7 +118,7 @@ fn a_run_is_measured_alike_in_any_slices_and_wherever_one_begins_to_look() {
 
 #[test]
 fn a_survey_follows_a_run_that_is_played_and_changed_at_its_edge() {
-    let mut session = Story::LeaderCrash.scenario().open();
+    let mut session = story!("leader-crash").scenario().open();
     let mut survey = Survey::new(&session);
     for time_us in (0..=1_500_000).step_by(100_000) {
         session.go(Goal::Moment(Moment::after(time_us)));
@@ -138,7 +139,7 @@ fn a_survey_follows_a_run_that_is_played_and_changed_at_its_edge() {
 
 #[test]
 fn who_waits_for_a_lock_is_measured() {
-    let session = played(Story::Locks(LockStory::OppositeOrder));
+    let session = played(story!("lock-opposite-order"));
     let survey = measured(&session, u64::MAX);
     let waiters = series(&survey, "lock_waiters");
     let times = (0..session.moment().time_us).step_by(1_000);
@@ -234,7 +235,7 @@ fn are_labels(mut text: &str) -> bool {
 #[test]
 fn programs_that_know_prometheus_can_read_the_figures_of_every_lab() {
     for lab in Lab::with_protocol() {
-        let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+        let mut stories = Story::of_lab(lab);
         let session = played(stories.next().expect("every lab has stories"));
         let survey = measured(&session, u64::MAX);
         let text = text(&session, survey.record());

@@ -3,7 +3,8 @@
 use lockstep_core::list::Target;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::fragment::{Fragment, link_in_file};
-use lockstep_core::scenario::gallery::{ShortLink, Story};
+use lockstep_core::scenario::gallery::ShortLink;
+use lockstep_core::story;
 
 const PAGE: &str = "https://example.edu/lockstep/";
 
@@ -46,7 +47,7 @@ fn every_kind_of_link_opens_what_it_names() {
 
 #[test]
 fn a_story_keeps_its_step() {
-    let step = ShortLink { story: Story::MinorityLeader, step: 2 };
+    let step = ShortLink { story: story!("minority-leader"), step: 2 };
     for link in
         ["story=minority-leader&step=3", "step=3&story=minority-leader"].map(damaged).concat()
     {

@@ -12,6 +12,7 @@ use lockstep_core::scenario::{Answer, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_tests::sample;
 
 /// Three servers, and a write at one second.
@@ -20,7 +21,7 @@ const ONE_WRITE: &str = r#"{ "lockstep": 1, "lab": "raft", "until": "3s",
     "choices": [ { "at": "1s", "client": "c1", "put": ["x", "2"] } ] }"#;
 
 fn story(name: &str) -> Scenario {
-    Story::ALL.into_iter().find(|story| story.name() == name).expect(name).scenario()
+    Story::named(name).expect(name).scenario()
 }
 
 fn played(scenario: &Scenario, end: Moment) -> Session {
@@ -125,7 +126,7 @@ fn those_are_elected_in_some_future_whose_logs_allow_it() {
 
 #[test]
 fn the_same_seed_has_the_same_future_and_the_own_one_changes_nothing() {
-    let scenario = Story::MinorityLeader.scenario();
+    let scenario = story!("minority-leader").scenario();
     let digest = |luck: Option<u64>| {
         let mut changed = Scenario { cursor: None, ..scenario.clone() };
         if let Some(seed) = luck {

@@ -7,9 +7,9 @@ use lockstep_core::labs::raft::operation_outcome::{
 };
 use lockstep_core::raft::store::{Answer, Operation};
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 
 /// Every operation that was begun up to a time, with what became of it.
 fn outcomes(session: &mut Session, until_us: u64) -> Vec<(OperationView, OperationOutcome)> {
@@ -56,7 +56,7 @@ fn isolated(operation: &OperationView) -> bool {
 
 #[test]
 fn a_write_of_an_isolated_leader_is_lost_and_its_story_is_told() {
-    let mut session = Story::MinorityLeader.scenario().open();
+    let mut session = story!("minority-leader").scenario().open();
     let outcomes = outcomes(&mut session, 3_500_000);
     let (operation, operation_outcome) =
         outcomes.iter().find(|(operation, _)| isolated(operation)).expect("it is");
@@ -82,7 +82,7 @@ fn a_write_of_an_isolated_leader_is_lost_and_its_story_is_told() {
 
 #[test]
 fn a_trace_goes_on_as_the_run_does() {
-    let mut session = Story::MinorityLeader.scenario().open();
+    let mut session = story!("minority-leader").scenario().open();
     session.go(Goal::Moment(Moment::after(1_400_000)));
     let operation = session.operations().into_iter().find(isolated).expect("it is begun");
     let mut trace = Trace::begin(&session, &operation).expect("its client is there");
@@ -96,7 +96,7 @@ fn a_trace_goes_on_as_the_run_does() {
 
 #[test]
 fn what_was_answered_is_committed_whoever_crashes() {
-    let mut session = Story::LeaderCrash.scenario().open();
+    let mut session = story!("leader-crash").scenario().open();
     let outcomes = outcomes(&mut session, 3_000_000);
     let answered = || outcomes.iter().filter(|(operation, _)| operation.outcome == OutcomeView::Ok);
     assert!(answered().count() > 20, "{}", answered().count());
@@ -107,12 +107,12 @@ fn what_was_answered_is_committed_whoever_crashes() {
 
 #[test]
 fn a_read_tells_which_write_it_saw_and_agrees_with_its_answer() {
-    let mut session = Story::MinorityLeader.scenario().open();
+    let mut session = story!("minority-leader").scenario().open();
     let all = outcomes(&mut session, 3_500_000);
     let (_, operation_outcome) = all.last().expect("it is the read");
     let told: Vec<String> = operation_outcome.milestones.iter().map(turn).collect();
     assert_eq!(told[1..], ["n3 commits it", "it sees put x 3 of Some(Client(2))"]);
-    let mut session = Story::LeaderCrash.scenario().open();
+    let mut session = story!("leader-crash").scenario().open();
     let mut compared = 0;
     for (operation, operation_outcome) in outcomes(&mut session, 3_000_000) {
         let Some(Answer::Value(value)) = &operation.answer else { continue };

@@ -7,8 +7,10 @@ use lockstep_core::analysis::why::Inquiry;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Event, Note, Session, What};
-use lockstep_core::labs::paxos::{Bug, STORIES, STORY_FILES};
+use lockstep_core::labs::paxos::Bug;
+use lockstep_core::registry::numbered::AnyBug;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
@@ -89,7 +91,7 @@ fn the_schedules_of_quiz_questions_4_6_and_7_do_harm_only_with_their_bugs() {
         (Bug::BallotReused, "chosen_values", "2", "1"),
         (Bug::VoteKeepsPromise, "chosen_values", "2", "1"),
     ] {
-        let file = STORY_FILES[STORIES.questions.len() + usize::from(bug)];
+        let file = Story::of_bug(AnyBug::named(bug.name()).unwrap()).json();
         assert_eq!(played(file).answer(query), with, "{bug:?}");
         let fixed = played(&file.replace(&format!("\"{}\"", bug.name()), ""));
         assert_eq!(fixed.answer(query), without, "{bug:?}");

@@ -148,7 +148,7 @@ fn with_three_replicas_a_liar_forks_a_quorum_of_two_and_stalls_one_of_three() {
 
 #[test]
 fn a_disagreement_names_both_honest_replicas() {
-    let story = Story::ALL.into_iter().find(|story| story.name() == "pbft-two-liars");
+    let story = Story::named("pbft-two-liars");
     let scenario = story.expect("the story exists").scenario();
     let mut session = scenario.open();
     session.go(Goal::Moment(scenario.end()));
@@ -288,7 +288,7 @@ fn a_replayed_request_gets_a_second_number_but_takes_effect_once() {
 
 #[test]
 fn a_new_view_with_replayed_view_changes_is_refused() {
-    let story = Story::ALL.into_iter().find(|it| it.name() == "pbft-bug-old-view-changes-count");
+    let story = Story::named("pbft-bug-old-view-changes-count");
     let mut scenario = story.expect("the story exists").scenario();
     scenario.config.declared_mut().expect("the lab is declared").bugs.clear();
     let mut session = scenario.open();

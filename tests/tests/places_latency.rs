@@ -9,7 +9,6 @@ use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Lab, LabConfig, NodeName, Session};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::{PlaceStory, Story};
 use lockstep_core::sim::place::CITIES;
 use lockstep_core::sim::random::Luck;
 use lockstep_core::sim::run::Goal;
@@ -17,6 +16,7 @@ use lockstep_core::sim::time::Moment;
 use lockstep_tests::sample;
 
 use crate::places::dealt;
+use lockstep_core::story;
 
 const CLIENT: NodeName = NodeName::Client(1);
 /// The mean of a round trip within a place, and of a disk sync, in microseconds.
@@ -62,7 +62,7 @@ fn assert_whole(write: &WritePath) {
 
 #[test]
 fn the_path_under_a_far_leader_has_a_detour_two_round_trips_and_two_syncs() {
-    let session = played(Story::Places(PlaceStory::FarLeader).json());
+    let session = played(story!("far-leader").json());
     let write = WritePath::latest(&session, Some(CLIENT)).unwrap();
     let legs = write.legs.iter().map(|it| format!("{} {}>{}", it.kind.name(), it.from, it.to));
     assert_eq!(

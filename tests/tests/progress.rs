@@ -5,9 +5,8 @@ use lockstep_core::check::{Check, Kind, Verdict};
 use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Lab, Session};
-use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::{event_json, result_json};
+use lockstep_core::scenario::{Scenario, event_json, result_json};
 use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
@@ -44,7 +43,7 @@ pub(crate) fn verdict(session: &Session, check: &str) -> &'static str {
 fn no_lab_holds_once_its_clients_are_cut_off_for_good() {
     for lab in Lab::ALL {
         // The lab's first story with requests, without its faults. Paxos needs one with a log.
-        let stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+        let stories = Story::of_lab(lab);
         let scenarios = stories.map(Story::scenario).filter_map(|mut scenario| {
             scenario.choices.retain(|(_, choice)| matches!(choice, Choice::Operate { .. }));
             (!scenario.choices.is_empty()).then_some(scenario)

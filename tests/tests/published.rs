@@ -16,12 +16,13 @@ use std::path::PathBuf;
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::store::Operation;
-use lockstep_core::scenario::gallery::{CacheStory, LockStory, Story};
+use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{ENGINE_VERSION, Scenario};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 
 /// What the issue that asked for links promises of the first election's, in characters.
 const FIRST_ELECTION_TARGET: usize = 80;
@@ -32,11 +33,15 @@ const FIFTY_CHOICES_TARGET: usize = 600;
 const RELEASED: u32 = 8;
 
 /// The stories of the lock lab whose links are listed.
-const PUBLISHED_LOCKS: [LockStory; 2] = [LockStory::OppositeOrder, LockStory::PausedClient];
+const PUBLISHED_LOCKS: [Story; 3] =
+    [story!("lock-opposite-order"), story!("lock-paused-client"), story!("lock-holder-crash")];
 
 /// The stories of the cache lab whose links are listed.
-const PUBLISHED_CACHES: [CacheStory; 3] =
-    [CacheStory::SilentUpgrade, CacheStory::InvalidationRace, CacheStory::OwnerCrash];
+const PUBLISHED_CACHES: [Story; 3] = [
+    story!("cache-silent-upgrade"),
+    story!("cache-invalidation-race"),
+    story!("cache-owner-crash"),
+];
 
 /// A link that somebody may hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,8 +80,7 @@ fn opened(scenario: &Scenario) -> Session {
 
 /// What a story's link and its end are today.
 fn current(story: Story) -> Published {
-    // `stories.bin` may be outdated in a run that regenerates both it and the links.
-    let scenario = story.scenario_of_file();
+    let scenario = story.scenario();
     Published {
         name: story.name().to_owned(),
         engine: ENGINE_VERSION,
@@ -87,11 +91,11 @@ fn current(story: Story) -> Published {
 
 /// The stories of which a link has been published: all of Raft's, and a few of each other lab.
 fn stories() -> impl Iterator<Item = Story> {
-    Story::ALL.into_iter().filter(|story| match story {
-        Story::Locks(story) => PUBLISHED_LOCKS.contains(story),
-        Story::Cache(story) => PUBLISHED_CACHES.contains(story),
+    Story::ALL.into_iter().filter(|story| match story.section() {
+        Section::Of(Lab::Locks) | Section::BrokenOf(Lab::Locks) => PUBLISHED_LOCKS.contains(story),
+        Section::Of(Lab::Cache) | Section::BrokenOf(Lab::Cache) => PUBLISHED_CACHES.contains(story),
         // The example is never released, and its index in links changes with each new lab.
-        story => story.section().lab() != Lab::Example,
+        section => section.lab() != Lab::Example,
     })
 }
 
@@ -132,7 +136,7 @@ fn every_published_link_opens_to_its_digest() {
         let is_listed = |listed: &Published| {
             let is_same = || {
                 Scenario::decode(&listed.link).unwrap().in_english()
-                    == story.scenario_of_file().in_english()
+                    == story.scenario().in_english()
             };
             Published { link: current.link.clone(), ..listed.clone() } == current && is_same()
         };
@@ -146,7 +150,7 @@ fn every_published_link_opens_to_its_digest() {
 
 #[test]
 fn the_first_elections_link_is_short() {
-    let scenario = Story::FirstElection.scenario();
+    let scenario = story!("first-election").scenario();
     let mut session = scenario.open();
     while session.view(1).situation.leader.is_none() {
         session.go(Goal::Steps(session.steps() + 1));

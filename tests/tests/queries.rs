@@ -2,9 +2,10 @@
 
 use lockstep_core::lab::query::{NOTHING, topic};
 use lockstep_core::lab::{Lab, Session};
-use lockstep_core::scenario::gallery::{CacheStory, Story};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 
 /// A story at its end.
 fn played(story: Story) -> Session {
@@ -21,7 +22,7 @@ fn words(queries: &[String]) -> Vec<&str> {
 #[test]
 fn every_lab_offers_queries_that_its_run_answers() {
     for lab in Lab::with_protocol() {
-        let story = Story::ALL.into_iter().find(|story| story.section().lab() == lab);
+        let story = Story::of_lab(lab).next();
         let session = played(story.expect("every lab has stories"));
         let queries = session.queries();
         assert!((3..=60).contains(&queries.len()), "{lab:?}: {queries:?}");
@@ -38,13 +39,13 @@ fn every_lab_offers_queries_that_its_run_answers() {
 
 #[test]
 fn what_tells_most_is_offered_first() {
-    let session = played(Story::FirstElection);
+    let session = played(story!("first-election"));
     let queries = session.queries();
     assert_eq!(queries[0], "leader");
     let leader = session.answer("leader");
     assert_eq!(queries[1], format!("role {leader}"), "and not that of a follower");
     let all = words(&queries);
     assert!(["committed", "term", "told", "check"].into_iter().all(|word| all.contains(&word)));
-    let session = played(Story::Cache(CacheStory::SilentUpgrade));
+    let session = played(story!("cache-silent-upgrade"));
     assert!(session.queries()[0].starts_with("state n"));
 }

@@ -5,7 +5,6 @@ use lockstep_core::check::linearizability::{Register, Verdict as Checked, judge}
 use lockstep_core::recording::read::Options;
 use lockstep_core::recording::time::Scale;
 use lockstep_core::recording::{Model, Outcome, Recording, english};
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::result_json;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -15,6 +14,7 @@ use proptest::prelude::*;
 use super::recording::{
     assert_saves, case, failures, file, open, open_with, refusal, remarks, verdicts,
 };
+use lockstep_core::story;
 
 /// Events as process, type, function and value.
 type Events<'a> = [(&'a str, &'a str, &'a str, &'a str)];
@@ -208,7 +208,7 @@ fn operations_without_a_model_are_drawn_and_not_judged() {
 
 #[test]
 fn the_result_of_a_run_is_a_history() {
-    let mut session = Story::LeaderCrash.scenario().open();
+    let mut session = story!("leader-crash").scenario().open();
     session.go(Goal::Moment(Moment::after(3_000_000)));
     let recording = open(&file(&result_json(&session).to_string()));
     assert_eq!(

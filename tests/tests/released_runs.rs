@@ -34,7 +34,7 @@ fn mismatches(scenario: &Scenario, origin: Origin) -> [Vec<&'static str>; 2] {
 
 /// Returns a story's scenario, changed to expect that no check fails.
 fn expecting_nothing(name: &str) -> Scenario {
-    let story = Story::ALL.into_iter().find(|story| story.name() == name).expect(name);
+    let story = Story::named(name).expect(name);
     Scenario { expect: Vec::new(), ..story.scenario() }
 }
 

@@ -5,6 +5,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Problem, Scenario};
 use lockstep_core::sim::digest::Digest;
+use lockstep_core::story;
 use lockstep_tests::scenarios::{cases, played};
 use proptest::prelude::*;
 
@@ -91,7 +92,7 @@ fn what_was_cut_off_an_old_link_is_put_back() {
 
 #[test]
 fn a_link_that_lost_more_is_refused_as_if_nothing_had_been_tried() {
-    let link = Story::LeaderCrash.scenario().encode();
+    let link = story!("leader-crash").scenario().encode();
     let half = &link[..link.len() / 8 * 4];
     let refused = |text: &str| Scenario::decode(text).expect_err(text).to_string();
     assert_eq!(refused(&format!("#{half}.")), {

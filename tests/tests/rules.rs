@@ -3,10 +3,9 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::cluster::rules::{Part, section_of};
-use lockstep_core::lab::{Choice, Session, What};
+use lockstep_core::lab::{Choice, LabConfig, Session, What};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::setting::{Features, Reads};
 use lockstep_core::scenario::gallery::Story;
@@ -16,6 +15,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Probability;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_tests::faults::stormy;
 
 #[test]
@@ -96,7 +96,7 @@ fn beyond_the_basics(reads: Reads) -> Session {
 
 #[test]
 fn what_a_protocol_does_belongs_to_a_section_and_a_choice_to_none() {
-    let scenario = Story::SplitVote.scenario();
+    let scenario = story!("split-vote").scenario();
     let mut session = scenario.open();
     session.go(Goal::Moment(Moment::after(scenario.until_us)));
     for event in session.events(0, session.steps()) {

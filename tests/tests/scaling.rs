@@ -16,7 +16,7 @@ use serde_json::json;
 /// its first story serves.
 fn benchmark(lab: Lab) -> Scenario {
     if lab.manifest().is_some_and(|manifest| !manifest.has_store) {
-        let story = Story::ALL.into_iter().find(|story| story.section().lab() == lab);
+        let story = Story::of_lab(lab).next();
         return story.expect("every lab has a story").scenario();
     }
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scaling/{}.json", lab.name()));

@@ -9,6 +9,7 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 
 fn situation(scenario: &Scenario, time_ms: u64) -> Situation {
     let mut session = scenario.open();
@@ -22,51 +23,51 @@ fn remark(story: Story, time_ms: u64) -> Remark {
 
 #[test]
 fn before_an_election_it_says_whose_timer_runs_out_first() {
-    assert_eq!(remark(Story::FirstElection, 0), Remark::Waiting { next: Server(5) });
+    assert_eq!(remark(story!("first-election"), 0), Remark::Waiting { next: Server(5) });
 }
 
 #[test]
 fn during_an_election_it_counts_votes() {
     let expected = Remark::Electing { candidate: Server(5), votes: 1, majority: 3 };
-    assert_eq!(remark(Story::FirstElection, 195), expected);
+    assert_eq!(remark(story!("first-election"), 195), expected);
 }
 
 #[test]
 fn a_split_vote_is_called_one() {
     let candidates = vec![Server(1), Server(2)];
-    assert_eq!(remark(Story::SplitVote, 700), Remark::SplitVote { candidates });
+    assert_eq!(remark(story!("split-vote"), 700), Remark::SplitVote { candidates });
 }
 
 #[test]
 fn a_leader_without_a_majority_is_called_one_until_another_leads() {
     let expected = Remark::MinorityLeader { leader: Server(4), reaches: 2, majority: 3 };
-    assert_eq!(remark(Story::MinorityLeader, 900), expected);
+    assert_eq!(remark(story!("minority-leader"), 900), expected);
     let expected = Remark::TwoLeaders { old: Server(4), new: Server(3) };
-    assert_eq!(remark(Story::MinorityLeader, 1_200), expected);
+    assert_eq!(remark(story!("minority-leader"), 1_200), expected);
 }
 
 #[test]
 fn too_few_servers_are_too_few() {
     let expected = Remark::NoMajority { up: 1, majority: 2 };
-    assert_eq!(remark(Story::SmallestCluster, 2_500), expected);
+    assert_eq!(remark(story!("smallest-cluster"), 2_500), expected);
 }
 
 #[test]
 fn a_conflict_is_pointed_at() {
     assert_eq!(
-        remark(Story::ConflictingLog, 90),
+        remark(story!("conflicting-log"), 90),
         Remark::Conflict { follower: Server(6), index: 6 }
     );
 }
 
 #[test]
 fn an_old_terms_entry_that_must_not_be_counted_is_pointed_at() {
-    assert_eq!(remark(Story::OldTermEntry, 250), Remark::OldTermEntry { index: 2, term: 2 });
+    assert_eq!(remark(story!("old-term-entry"), 250), Remark::OldTermEntry { index: 2, term: 2 });
 }
 
 #[test]
 fn an_entry_on_its_way_is_counted_and_a_quiet_cluster_is_called_steady() {
-    let remark_at = |time_ms| remark(Story::FirstElection, time_ms);
+    let remark_at = |time_ms| remark(story!("first-election"), time_ms);
     assert!(matches!(remark_at(940), Remark::Replicating { index: 1, majority: 3, .. }));
     assert_eq!(remark_at(1_300), Remark::Steady);
 }
@@ -92,19 +93,19 @@ fn two_leaders_of_one_term_are_not_called_old_and_new() {
         }
         other => other,
     };
-    assert_eq!(named(remark(Story::Broken(Bug::VoteTwice), 500)), expected);
+    assert_eq!(named(remark(Story::of_bug(Bug::VoteTwice), 500)), expected);
 }
 
 #[test]
 fn a_leader_that_lacks_a_committed_entry_is_said_to_lack_it() {
     let expected = Remark::Behind { follower: Server(3), lacks: 1 };
-    assert_eq!(remark(Story::Broken(Bug::VoteForStaleLog), 700), expected);
+    assert_eq!(remark(Story::of_bug(Bug::VoteForStaleLog), 700), expected);
 }
 
 #[test]
 fn a_majority_is_one_of_the_members_whoever_else_runs() {
     // n4, n5 and n6 have replaced n1, n2 and n3, which are down.
-    let after = situation(&Story::JointChange.scenario(), 1_400);
+    let after = situation(&story!("joint-change").scenario(), 1_400);
     assert!(!matches!(after.remark, Remark::NoMajority { .. } | Remark::MinorityLeader { .. }));
     assert!(after.leader.is_some_and(|leader| leader > Server(3)), "{after:?}");
 
@@ -168,7 +169,7 @@ fn what_only_a_crashed_leader_knew_to_be_committed_stays_so() {
 #[test]
 fn every_member_has_the_leaders_log_where_that_is_said() {
     let (mut said, mut broken) = (0, 0);
-    for story in Story::ALL.into_iter().filter(|story| story.section().lab() == Lab::Raft) {
+    for story in Story::of_lab(Lab::Raft) {
         let scenario = story.scenario();
         let mut session = scenario.open();
         for time_us in (0..scenario.until_us).step_by(10_000) {

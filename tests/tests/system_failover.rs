@@ -7,9 +7,8 @@ use lockstep_core::check::{Assumption, Check, Verdict};
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::{Event, Session, What};
 use lockstep_core::labs::system::checks::{DEADLINE_US, ShopCheck};
-use lockstep_core::labs::system::tour::TourPart;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::{Story, SystemStory};
+use lockstep_core::scenario::gallery::{Story, TourPart};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -220,7 +219,7 @@ fn caches_are_held_to_their_promise_while_a_machine_stays_down() {
 /// Plays a part of the tour in which `machine` stops in place of `scripted`, up to each caption.
 /// Returns the answer to `query` at each.
 fn tour_with(part: TourPart, scripted: &str, machine: &str, query: &str) -> Vec<String> {
-    let mut file = Story::System(SystemStory::Tour(part)).json().to_owned();
+    let mut file = Story::of_tour(part).json().to_owned();
     for verb in ["crash", "restart"] {
         let choice = |node| format!("\"{verb}\": \"{node}\"");
         assert!(file.contains(&choice(scripted)));

@@ -64,7 +64,7 @@ fn a_transfer_is_told_to_be_dropped_unless_it_succeeds() {
 fn no_rule_fires_where_a_planted_bug_acts_in_its_place() {
     let (mut broken, mut others) = (Vec::new(), 0);
     for bug in Bug::ALL {
-        let scenario = Story::Broken(bug).scenario();
+        let scenario = Story::of_bug(bug).scenario();
         let acts: Vec<_> = noted(&scenario)
             .into_iter()
             .filter(|(_, note)| !note.keeps_rule() && !is_dropped(note))
@@ -94,7 +94,7 @@ fn no_rule_fires_where_a_planted_bug_acts_in_its_place() {
 
 #[test]
 fn where_nothing_is_broken_everything_is_done_by_the_rules() {
-    for story in Story::ALL.into_iter().filter(|story| story.section().lab() == Lab::Raft) {
+    for story in Story::of_lab(Lab::Raft) {
         let mut scenario = story.scenario();
         scenario.config.bugs.clear();
         for (_, note) in noted(&scenario) {

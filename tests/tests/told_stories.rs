@@ -1,9 +1,10 @@
 //! What stories say is true of their runs, and what they ask is answered by them.
 
 use lockstep_core::lab::query::{Answers, NOBODY, topic};
-use lockstep_core::scenario::gallery::{ExamStory, Incident, Story};
+use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Question, Scenario, Untrue};
 use lockstep_core::sim::run::Goal;
+use lockstep_core::story;
 
 /// A sentence of so many characters is read in some ten seconds, and fits into its strip.
 const READABLE: usize = 175;
@@ -58,7 +59,7 @@ fn a_run_answers_what_its_story_asks_with_something_that_can_be_chosen() {
 
 #[test]
 fn an_exam_story_asks_at_least_twice_and_explains_each_answer_in_a_step_of_its_own() {
-    for story in ExamStory::ALL.map(Story::Exam) {
+    for story in Story::ALL.into_iter().filter(|it| matches!(it.section(), Section::Exams(_))) {
         let scenario = story.scenario();
         assert_eq!(scenario.config.lab(), story.section().lab());
         let mut asked = 0;
@@ -88,14 +89,14 @@ fn a_sentence_that_is_not_true_is_found() {
 }
 
 /// Returns whether one sentence of an incident's story has these words, in English and Indonesian.
-fn says(incident: Incident, english: &str, indonesian: &str) -> bool {
+fn says(incident: Story, english: &str, indonesian: &str) -> bool {
     let captions = Scenario::from_json(incident.json()).expect("a scenario").captions;
     captions.iter().any(|one| one.english.contains(english) && one.indonesian.contains(indonesian))
 }
 
 #[test]
 fn the_cloudflare_story_says_that_it_lacks_check_quorum_which_would_keep_its_leader() {
-    let incident = Incident::Cloudflare2020;
+    let incident = story!("incident-cloudflare-2020");
     assert!(says(incident, "CheckQuorum option (off here)", "Andai opsi CheckQuorum aktif"));
     let with = r#""servers": 3, "features": { "check_quorum": true }"#;
     let text = incident.json().replace(r#""servers": 3"#, with);
@@ -109,5 +110,5 @@ fn the_cloudflare_story_says_that_it_lacks_check_quorum_which_would_keep_its_lea
 #[test]
 fn the_aws_story_says_that_its_lease_is_not_from_the_report() {
     let (english, indonesian) = ("We added the lock and its lease", "hanya ada di model ini");
-    assert!(says(Incident::Aws2025, english, indonesian));
+    assert!(says(story!("incident-aws-2025"), english, indonesian));
 }

@@ -8,6 +8,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_tests::faults::stormy;
 
 fn played(story: Story) -> Session {
@@ -34,7 +35,7 @@ const fn begins_by_itself(what: &What) -> bool {
 
 #[test]
 fn a_commit_shows_every_member_of_its_majority() {
-    let session = played(Story::FirstElection);
+    let session = played(story!("first-election"));
     let commit = first(&session, |what| matches!(what, What::Noted(Note::Committed { .. })));
     let reason = reason(&session, commit.id, u64::MAX);
     let links = &reason.chain.links;
@@ -61,7 +62,7 @@ fn a_commit_shows_every_member_of_its_majority() {
 
 #[test]
 fn a_leader_shows_who_voted_and_what_they_said() {
-    let session = played(Story::FirstElection);
+    let session = played(story!("first-election"));
     let leader = first(&session, |what| matches!(what, What::Noted(Note::BecameLeader { .. })));
     let reason = reason(&session, leader.id, u64::MAX);
     assert!(matches!(reason.chain.links[0].event.what, What::TimedOut(_)));
@@ -80,7 +81,7 @@ fn a_leader_shows_who_voted_and_what_they_said() {
 
 #[test]
 fn a_timer_that_was_made_to_run_out_was_made_by_a_choice() {
-    let session = played(Story::SplitVote);
+    let session = played(story!("split-vote"));
     let fired = first(&session, |what| matches!(what, What::Chosen(Choice::Fire { .. })));
     let events = session.events(fired.id.step(), fired.id.step());
     let candidate = events
@@ -126,7 +127,7 @@ fn under_any_faults_each_link_is_a_cause_of_the_next() {
 
 #[test]
 fn what_does_not_happen_has_no_reason() {
-    let session = played(Story::FirstElection);
+    let session = played(story!("first-election"));
     assert_eq!(reason(&session, EventId::new(3, 99), u64::MAX), Reason::default());
     let beyond = EventId::new(session.steps() + 50, 0);
     assert!(!reason(&session, beyond, 100).chain.links.is_empty(), "what will happen has");

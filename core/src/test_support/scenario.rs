@@ -1,8 +1,6 @@
 //! Private parts of links, exports and the gallery.
 
-use crate::lab::Lab;
 use crate::scenario::export::{self, mermaid};
-use crate::scenario::gallery::payloads;
 use crate::scenario::{Date, Problem, Source, link};
 
 pub use crate::scenario::gallery::short::steps;
@@ -12,14 +10,6 @@ pub use crate::scenario::source::LONGEST_ADDRESS;
 
 /// The last line of a Mermaid diagram that was cut short.
 pub const CUT_SHORT: &str = mermaid::CUT_SHORT;
-
-/// The contents of `stories.bin`.
-pub const PAYLOADS: &[u8] = payloads::ALL;
-
-/// Copies the payloads of a lab's stories to `target`.
-pub const fn copy_payloads(lab: Lab, target: &mut [u8]) {
-    payloads::copy(lab, Some(target));
-}
 
 /// Calls `mermaid::escape`.
 pub fn escape(text: &str) -> String {

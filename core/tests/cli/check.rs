@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
-use lockstep_core::scenario::gallery::Story;
+use lockstep_core::story;
 use serde_json::{Value, json};
 
 fn lockstep(arguments: &[&str]) -> Output {
@@ -291,7 +291,7 @@ fn a_spent_budget_is_said() {
 
 #[test]
 fn the_result_of_a_run_is_a_history() {
-    let link = Story::FirstElection.scenario().encode();
+    let link = story!("first-election").scenario().encode();
     let output = lockstep(&["run", &link, "--events"]);
     let path = file("run.ndjson", text(&output.stdout));
     assert_eq!(check("kv", "json", &path, &[]), ("linearizable\n".to_owned(), Some(0)));
@@ -311,7 +311,7 @@ fn the_result_of_a_run_is_a_history() {
 
 #[test]
 fn a_run_says_what_its_clients_saw() {
-    let link = Story::OldTermCounted.scenario().encode();
+    let link = story!("old-term-counted").scenario().encode();
     let result: Value = serde_json::from_slice(&lockstep(&["run", &link]).stdout).expect("JSON");
     let verdict = &result["linearizable"]["verdict"];
     assert!(["linearizable", "not linearizable"].map(Value::from).contains(verdict), "{result}");

@@ -7,10 +7,10 @@ use std::process::{Command, Stdio};
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
-use lockstep_core::scenario::gallery::Story;
 use serde_json::json;
 
 use crate::sample;
+use lockstep_core::story;
 
 /// The standard output, the standard error and the exit code.
 type Output = (String, String, Option<i32>);
@@ -125,7 +125,7 @@ fn flags_can_be_repeated_joined_to_values_and_given_values_with_hyphens() {
 
 #[test]
 fn a_file_hides_a_story_but_a_folder_does_not() {
-    let folder = folder("help-shadow", &[("leader-crash", Story::FirstElection.json())]);
+    let folder = folder("help-shadow", &[("leader-crash", story!("first-election").json())]);
     fs::create_dir(folder.join("first-election")).unwrap();
     for name in ["leader-crash", "first-election"] {
         assert_eq!(lockstep_in(&folder, &["link", name]).0, printed(&["link", "first-election"]));
@@ -166,7 +166,7 @@ mod long {
         let history = "{:process 0, :type :invoke, :f :write, :value 1}\n\
                        {:process 0, :type :ok, :f :write, :value 1}\n";
         let files = [
-            ("scenario.json", Story::FirstElection.json()),
+            ("scenario.json", story!("first-election").json()),
             ("history.edn", history),
             ("etcd.log", &fs::read_to_string(ETCD_LOG).unwrap()),
             ("echo.js", &printed(&["challenge", "echo", "--starter"])),

@@ -8,7 +8,7 @@ use std::process::{Command, Output, Stdio};
 
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::cache::protocol::bug::Bug;
-use lockstep_core::scenario::gallery::{CacheStory, Story};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{ENGINE_VERSION, Scenario, log_line};
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::process::NodeId;
@@ -18,6 +18,7 @@ use lockstep_core::sim::time::Moment;
 use serde_json::{Value, json};
 
 use crate::sample;
+use lockstep_core::story;
 
 fn lockstep() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_lockstep"));
@@ -74,7 +75,7 @@ fn file(name: &str, scenario: &Value) -> String {
 
 /// The link of the first election, without what is said about it: short enough to name a file.
 fn first_election() -> String {
-    Scenario { captions: Vec::new(), ..Story::FirstElection.scenario() }.encode()
+    Scenario { captions: Vec::new(), ..story!("first-election").scenario() }.encode()
 }
 
 fn keys(value: &Value) -> Vec<&str> {
@@ -106,14 +107,14 @@ fn the_last_line_of_a_run_is_its_result() {
     }
     let digest = result["digest"].as_str().expect("a text");
     assert!(digest.len() == 16 && u64::from_str_radix(digest, 16).is_ok(), "{digest}");
-    let scenario = Story::FirstElection.scenario();
+    let scenario = story!("first-election").scenario();
     assert_eq!(result["time_us"], scenario.end().time_us);
     assert!(result["steps"].as_u64() > Some(100));
 }
 
 #[test]
 fn a_run_can_end_where_a_condition_comes_true() {
-    let story = Story::FirstElection.scenario();
+    let story = story!("first-election").scenario();
     let link = Scenario { captions: Vec::new(), expect: Vec::new(), ..story }.encode();
     let (outcome, code) = result(&[&link, "--until", "leader is not nobody"]);
     let until = &outcome["until"];
@@ -140,7 +141,7 @@ fn a_run_can_end_where_a_condition_comes_true() {
 
 #[test]
 fn every_check_has_a_name_a_verdict_and_a_first_failure() {
-    let (result, _) = result(&[&Story::OldTermCounted.scenario().encode()]);
+    let (result, _) = result(&[&story!("old-term-counted").scenario().encode()]);
     let checks = result["checks"].as_array().expect("a list");
     assert!(checks.len() >= 5);
     for check in checks {
@@ -158,7 +159,7 @@ fn every_check_has_a_name_a_verdict_and_a_first_failure() {
 
 #[test]
 fn a_check_of_the_cache_that_fails_names_its_line() {
-    let story = Story::Cache(CacheStory::Broken(Bug::InvalidationsNotAwaited));
+    let story = Story::of_bug(Bug::InvalidationsNotAwaited);
     let (result, _) = result(&[&story.scenario().encode()]);
     let checks = result["checks"].as_array().expect("a list");
     let failed = |name: &str| {
@@ -246,7 +247,7 @@ fn a_link_is_read_with_and_without_its_sign_and_address() {
 
 #[test]
 fn link_and_decode_are_each_others_inverse() {
-    let scenario = Story::MinorityLeader.scenario();
+    let scenario = story!("minority-leader").scenario();
     let path = file("inverse.json", &serde_json::from_str(&scenario.to_json()).expect("JSON"));
     let link = printed(&["link", &path]);
     assert_eq!(link, format!("#{}\n", scenario.encode()));
@@ -269,12 +270,12 @@ fn a_file_is_preferred_to_a_link_of_the_same_name() {
 fn the_exit_code_tells_whether_exactly_the_expected_checks_fail() {
     let with = |name: &str, expect: Value| {
         let mut value: Value =
-            serde_json::from_str(&Story::OldTermCounted.scenario().to_json()).expect("JSON");
+            serde_json::from_str(&story!("old-term-counted").scenario().to_json()).expect("JSON");
         value["expect"] = expect;
         result(&[&file(name, &value)]).1
     };
     let story: Value =
-        serde_json::from_str(&Story::OldTermCounted.scenario().to_json()).expect("JSON");
+        serde_json::from_str(&story!("old-term-counted").scenario().to_json()).expect("JSON");
     assert_eq!(with("as-expected.json", story["expect"].clone()), Some(0));
     assert_eq!(with("unexpected.json", json!({})), Some(1));
     let mut too_many = story["expect"].clone();
@@ -286,7 +287,7 @@ fn the_exit_code_tells_whether_exactly_the_expected_checks_fail() {
 
 #[test]
 fn a_shared_moment_says_whether_it_was_replayed() {
-    let mut session = Story::FirstElection.scenario().open();
+    let mut session = story!("first-election").scenario().open();
     session.go(Goal::Steps(150));
     let shared = Scenario::capture(&session, 2_000_000);
     let replay = |scenario: &Scenario| {
@@ -481,7 +482,7 @@ fn a_run_is_measured_up_to_its_moment() {
         let mut lines = text.lines().filter_map(|line| line.strip_prefix(name));
         lines.next().map(|value| value.trim().to_owned()).expect("it is measured")
     };
-    let end = Story::FirstElection.scenario().end().time_us;
+    let end = story!("first-election").scenario().end().time_us;
     let seconds = format!("{}.{:06}", end / 1_000_000, end % 1_000_000);
     let seconds = seconds.trim_end_matches('0').trim_end_matches('.');
     assert_eq!(figure(&[&link], "lockstep_run_time_seconds "), seconds);
@@ -572,7 +573,7 @@ fn a_log_is_searched_as_with_grep() {
 
 #[test]
 fn a_link_to_a_branch_has_the_log_of_that_branch() {
-    let mut session = Story::LeaderCrash.scenario().open();
+    let mut session = story!("leader-crash").scenario().open();
     session.go(Goal::Moment(Moment::after(1_000_000)));
     session.go(Goal::Moment(Moment::after(300_000)));
     session.act(Choice::Crash(NodeId(0)));
@@ -678,14 +679,7 @@ fn random_runs_count_the_verdicts_of_each_check() {
 }
 
 #[test]
-fn the_released_paths_of_stories_still_open() {
-    for (released, name) in [
-        ("scenario/gallery/leader-crash", "leader-crash"),
-        ("lab/locks/stories/lock-phantom", "lock-phantom"),
-    ] {
-        let link = printed(&["link", &format!("core/src/{released}.json")]);
-        assert_eq!(link, printed(&["link", name]));
-    }
+fn a_missing_file_is_not_taken_for_the_story_of_its_name() {
     assert!(complaint(&["link", "mine/leader-crash.json"]).contains("no file of that name"));
 }
 
@@ -741,7 +735,7 @@ fn a_choice_after_the_end_gets_a_warning() {
 
 #[test]
 fn a_file_that_holds_a_link_opens_as_the_link_does() {
-    let coded = Story::SplitVote.scenario().encode();
+    let coded = story!("split-vote").scenario().encode();
     for fragment in ["story=split-vote", "exercise=two-leaders", &coded] {
         let (link, file) =
             (format!("https://example.edu/#{fragment}"), tempfile::NamedTempFile::new().unwrap());

@@ -4,6 +4,7 @@ use std::process::Command;
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::story;
 
 /// Returns the standard output, the standard error and the exit code.
 fn stories(arguments: &[&str]) -> (String, String, Option<i32>) {
@@ -30,7 +31,7 @@ fn every_story_is_listed_with_its_lab_and_question() {
 #[test]
 fn a_story_is_printed_as_its_file_and_a_wrong_name_gets_the_nearest() {
     let (file, ..) = stories(&["split-vote"]);
-    assert_eq!(Scenario::from_json(&file), Scenario::from_json(Story::SplitVote.json()));
+    assert_eq!(Scenario::from_json(&file), Scenario::from_json(story!("split-vote").json()));
     let (output, complaint, code) = stories(&["split-vot"]);
     assert_eq!((&*output, code), ("", Some(2)));
     assert!(complaint.contains("did you mean `split-vote`?"), "{complaint}");

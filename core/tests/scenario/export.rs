@@ -6,6 +6,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Scenario, event_json};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_core::story;
 use lockstep_core::test_support::scenario::comment;
 
 fn played(story: Story, time_us: u64) -> Session {
@@ -21,7 +22,7 @@ fn written(session: &mut Session, format: Format, slice: u64) -> String {
 
 #[test]
 fn events_are_those_that_the_command_line_prints() {
-    let mut session = played(Story::MinorityLeader, 2_000_000);
+    let mut session = played(story!("minority-leader"), 2_000_000);
     let printed: String = session
         .events(0, session.steps())
         .iter()
@@ -33,7 +34,7 @@ fn events_are_those_that_the_command_line_prints() {
 
 #[test]
 fn a_file_is_the_same_however_it_is_sliced() {
-    let mut session = played(Story::LeaderCrash, 900_000);
+    let mut session = played(story!("leader-crash"), 900_000);
     for format in Format::ALL {
         let whole = written(&mut session, format, u64::MAX);
         assert!(whole.lines().count() > 20, "{format:?}");
@@ -45,7 +46,7 @@ fn a_file_is_the_same_however_it_is_sliced() {
 
 #[test]
 fn a_stretch_has_the_events_of_its_steps_only() {
-    let mut session = played(Story::FirstElection, 500_000);
+    let mut session = played(story!("first-election"), 500_000);
     let mut export = Export::begin(&mut session, Format::Ndjson, 10..=12, "");
     let text: String = std::iter::from_fn(|| export.work(&session, 3)).collect();
     let ids: Vec<&str> = text.lines().filter_map(|line| line.split("\"id\":\"").nth(1)).collect();

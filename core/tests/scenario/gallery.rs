@@ -2,7 +2,6 @@
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{Story, first, first_in_english, payloads};
-use lockstep_core::test_support::scenario::PAYLOADS;
 
 #[test]
 fn the_page_begins_with_the_first_story() {
@@ -12,13 +11,10 @@ fn the_page_begins_with_the_first_story() {
 
 #[test]
 fn every_story_is_its_file_and_its_link_leads_back_to_it() {
-    assert!(
-        payloads::build() == PAYLOADS,
-        "regenerate stories.bin, as core/src/scenario/gallery/mod.rs says"
-    );
     for story in Story::ALL {
-        let scenario = story.scenario_of_file();
-        assert_eq!(story.scenario(), scenario);
+        let scenario = story.scenario();
+        let payloads = payloads::of_lab(story.section().lab());
+        assert_eq!(payloads::scenario(story, payloads), story.in_english(), "{story:?}");
         assert_eq!(Scenario::decode(&scenario.encode()).as_ref(), Ok(&scenario), "{story:?}");
         assert_eq!(Scenario::from_json(&scenario.to_json()).as_ref(), Ok(&scenario));
     }

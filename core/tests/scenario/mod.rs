@@ -5,7 +5,6 @@ mod files;
 mod gallery;
 mod log;
 mod mermaid;
-mod payloads;
 mod repair;
 mod short_links;
 mod source;

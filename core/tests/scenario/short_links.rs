@@ -5,8 +5,9 @@ use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
 use lockstep_core::test_support::scenario::steps;
 
 use crate::sample;
+use lockstep_core::story;
 
-const THIRD: ShortLink = ShortLink { story: Story::MinorityLeader, step: 2 };
+const THIRD: ShortLink = ShortLink { story: story!("minority-leader"), step: 2 };
 
 #[test]
 fn a_link_is_read_as_people_and_chats_pass_it_on() {

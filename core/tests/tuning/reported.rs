@@ -1,10 +1,11 @@
 //! Scenarios in which advice can mislead.
 
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::{Incident, Story};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::tuning::{Objection, Point, Report, Switches, Timeouts};
 
 use super::{advised, case, oracle, raft, search};
+use lockstep_core::story;
 
 const STEPS: u64 = 1_000_000;
 
@@ -118,8 +119,8 @@ mod long {
     #[test]
     fn the_cloudflare_story_needs_pre_vote_and_a_crash_needs_no_switch() {
         let switches = |story: Story| recommended(&search(&story.scenario(), STEPS)).switches;
-        assert!(switches(Story::Happened(Incident::Cloudflare2020)).pre_vote);
-        assert_eq!(switches(Story::FirstElection), Switches::default());
+        assert!(switches(story!("incident-cloudflare-2020")).pre_vote);
+        assert_eq!(switches(story!("first-election")), Switches::default());
     }
 
     #[test]

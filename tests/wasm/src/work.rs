@@ -74,7 +74,7 @@ fn random(lab: &str, runs: u32) -> Option<Done> {
     let mut all = Done { steps: 0, digest: 0 };
     for seed in 0..runs.into() {
         let drawn = draw(seed, demand);
-        std::hint::black_box(drawn.conviction());
+        std::hint::black_box(drawn.violation());
         all.steps += drawn.run.world.steps();
         all.digest ^= drawn.run.world.digest().value();
     }

@@ -15,7 +15,7 @@ pub fn outlines(book: &Book, topics: &[Vec<&str>]) -> String {
     array(book.chapters.iter().map(|chapter @ Chapter { slug, path, .. }| {
         let named = |(story, line): (&str, usize)| {
             let unknown = format!("{path}:{line}: the gallery has no such story");
-            format!("named({story:?}).expect({unknown:?})")
+            format!("Story::named({story:?}).expect({unknown:?})")
         };
         let is_own = |topic: &&Vec<&str>| closest(book, topic).is_some_and(|it| it.slug == *slug);
         let related = topics.iter().filter(is_own).flatten().map(|story| named((story, 1)));

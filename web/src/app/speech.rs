@@ -181,10 +181,10 @@ mod tests {
     use crate::app::update::tests::page;
     use crate::shared::geometry::Form;
     use lockstep_core::lab::{Choice, Session};
-    use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::process::NodeId;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
+    use lockstep_core::story;
 
     fn look(speech: &mut Speech, session: &Session, pace: Pace) -> String {
         speech.look(&page().run.with_session(session.clone(), Form::Wide), Language::ENGLISH, pace);
@@ -193,7 +193,8 @@ mod tests {
 
     #[test]
     fn while_it_is_played_there_is_one_announcement_in_two_seconds() {
-        let mut run = page().run.with_session(Story::OldTermCounted.scenario().open(), Form::Wide);
+        let mut run =
+            page().run.with_session(story!("old-term-counted").scenario().open(), Form::Wide);
         let mut speech = Speech::default();
         let mut announced = Vec::new();
         for frame in 0..1_200_u32 {
@@ -212,7 +213,7 @@ mod tests {
 
     #[test]
     fn what_happened_in_between_is_told_as_one_thing() {
-        let mut session = Story::FirstElection.scenario().open();
+        let mut session = story!("first-election").scenario().open();
         let mut speech = Speech::default();
         let first = look(&mut speech, &session, Pace::Played(0.0));
         assert!(first.starts_with("Term 0"), "{first}");
@@ -234,17 +235,17 @@ mod tests {
 
     #[test]
     fn a_check_that_fails_is_told() {
-        let mut session = Story::OldTermCounted.scenario().open();
+        let mut session = story!("old-term-counted").scenario().open();
         let mut speech = Speech::default();
         look(&mut speech, &session, Pace::Still);
-        session.go(Goal::Moment(Moment::after(Story::OldTermCounted.scenario().until_us)));
+        session.go(Goal::Moment(Moment::after(story!("old-term-counted").scenario().until_us)));
         let said = look(&mut speech, &session, Pace::Still);
         assert!(said.contains("” fails: "), "{said}");
     }
 
     #[test]
     fn a_lie_its_harm_and_its_end_are_told() {
-        let mut session = Story::LyingLeader.scenario().open();
+        let mut session = story!("lying-leader").scenario().open();
         let mut speech = Speech::default();
         look(&mut speech, &session, Pace::Still);
         session.go(Goal::Moment(Moment::after(550_000)));
@@ -258,7 +259,7 @@ mod tests {
 
     #[test]
     fn who_steps_hears_each_step_and_who_opens_a_run_how_it_stands() {
-        let mut session = Story::FirstElection.scenario().open();
+        let mut session = story!("first-election").scenario().open();
         session.go(Goal::Moment(Moment::after(300_000)));
         let mut speech = Speech::default();
         look(&mut speech, &session, Pace::Still);

@@ -60,7 +60,7 @@ pub fn listings(labs: &[Lab]) -> String {
         let no_story = format!("{path}: the gallery has no such story");
         rows += &format!(
             "Listing {{ topic: topic_key({topic:?}).expect({no_topic:?}), \
-             story: named({name:?}).expect({no_story:?}), \
+             story: Story::named({name:?}).expect({no_story:?}), \
              terms: text!({terms:?}, context = {TERMS:?}) }},\n"
         );
     }

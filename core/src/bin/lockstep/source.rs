@@ -104,7 +104,7 @@ pub(crate) fn load(argument: &str) -> Result<Loaded, Failure> {
         let scenario = Scenario::decode(&link).map_err(|problem| in_file(&problem))?;
         return Ok(Loaded::of_link(scenario));
     }
-    let (path, story) = (Path::new(argument), story_named(argument));
+    let (path, story) = (Path::new(argument), Story::named(argument));
     // A folder cannot be a scenario, so it does not hide a story.
     if is_file(argument) && !(path.is_dir() && story.is_some()) {
         let file = read_file(argument).map_err(|error| in_file(&error))?;
@@ -115,10 +115,6 @@ pub(crate) fn load(argument: &str) -> Result<Loaded, Failure> {
         return parse(story.json().into());
     }
     read_link(argument).map(Loaded::of_link)
-}
-
-fn story_named(name: &str) -> Option<Story> {
-    Story::ALL.into_iter().find(|story| story.name() == name)
 }
 
 fn read_link(argument: &str) -> Result<Scenario, Failure> {

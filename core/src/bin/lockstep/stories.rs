@@ -23,7 +23,7 @@ pub(crate) struct Arguments {
 
 pub(crate) fn run(Arguments { words }: Arguments) -> Result<ExitCode, Failure> {
     let name = words.join(" ");
-    if let Some(story) = Story::ALL.into_iter().find(|story| story.name() == name) {
+    if let Some(story) = Story::named(&name) {
         return print(story.json());
     }
     let wanted = words_of(&name);

@@ -80,20 +80,4 @@ macro_rules! declare {
     )+ };
 }
 
-/// Lists a lab's stories by name. It defines `STORIES` for the manifest, and `STORY_FILES` for the
-/// gallery: kept apart, the files stay out of the page.
-macro_rules! stories {
-    (questions: [$($question:literal),* $(,)?], bugs: [$($bug:literal),* $(,)?] $(,)?) => {
-        /// The names of the lab's stories.
-        pub const STORIES: $crate::lab::declared::Stories =
-            $crate::lab::declared::Stories { questions: &[$($question),*], bugs: &[$($bug),*] };
-
-        /// The scenario file of each story.
-        pub const STORY_FILES: &[&str] = &[
-            $($crate::lab::story_files::story_file!($question),)*
-            $($crate::lab::story_files::story_file!($bug),)*
-        ];
-    };
-}
-
-pub(crate) use {declare, stories};
+pub(crate) use declare;

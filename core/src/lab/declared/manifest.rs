@@ -11,8 +11,7 @@ use crate::check::{Check, Kind};
 use crate::format::Wrong;
 use crate::lab::faults::{FaultProfile, Rng};
 use crate::lab::metrics::Metric;
-use crate::lab::query::Question;
-use crate::lab::query::Topic;
+use crate::lab::query::{Question, Topic};
 use crate::lab::{Lab, LabConfig, Names};
 use crate::raft::participant::Timer;
 use crate::registry::numbered::{AnyBug, AnySetting};
@@ -91,8 +90,6 @@ pub struct Manifest {
     pub can_answer: fn(&LabConfig, Question<'_>) -> bool,
     /// The metrics of each node, each with the name of the field that it samples.
     pub gauges: &'static [(Metric, &'static str)],
-    /// The names of the lab's stories.
-    pub stories: Stories,
     /// Changes the default configuration so that "Find the planted bug" can expose the bug with
     /// this index. The flag is set in half of the quizzes: use it to make the same change for some
     /// other bugs, or the configuration gives the answer away.
@@ -140,7 +137,6 @@ impl Manifest {
             check_answer: |_, _, _| Ok(()),
             can_answer: |_, _| true,
             gauges: &[],
-            stories: Stories { questions: &[], bugs: &[] },
             quiz: |_, _, _| {},
             quiz_servers: |_, _| None,
             workload: |_| {},
@@ -362,23 +358,5 @@ impl TimerRole {
             Self::Silence => Timer::Silence,
             Self::Probe => Timer::Probe,
         }
-    }
-}
-
-/// The names of a lab's stories. Each is a file in the lab's `stories` folder.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Stories {
-    /// The stories that explain the protocol. The lab opens with the first. A file that is not
-    /// listed follows them in the gallery.
-    pub questions: &'static [&'static str],
-    /// One story for each planted bug, in the order of the bugs.
-    pub bugs: &'static [&'static str],
-}
-
-impl Stories {
-    /// Returns the number of stories.
-    #[must_use]
-    pub const fn count(self) -> usize {
-        self.questions.len() + self.bugs.len()
     }
 }

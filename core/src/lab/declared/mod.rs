@@ -33,10 +33,8 @@ pub use erased::{Packet, Request, TraceEvent};
 pub(crate) use fault_model::RIVALRY;
 pub use fields::{Fields, Value};
 pub use looks::{Label, Shape, Tone};
-pub(crate) use macros::{declare, stories};
-pub use manifest::{
-    Count, Manifest, Named, Number, Preset, Property, RequestKind, Stories, TimerRole,
-};
+pub(crate) use macros::declare;
+pub use manifest::{Count, Manifest, Named, Number, Preset, Property, RequestKind, TimerRole};
 pub(crate) use monitor::checker;
 pub use program::Program;
 pub use rule::Rule;

@@ -23,7 +23,6 @@ pub mod placement;
 pub mod rates;
 pub mod rules;
 pub mod situation;
-pub mod stories;
 pub mod view;
 
 #[doc(inline)]

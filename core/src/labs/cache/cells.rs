@@ -12,7 +12,6 @@
 //! The tables of two variants differ in only a few cells. One example serves all variants that do
 //! the same in its cell; variants that differ there have separate examples.
 
-use super::stories::CacheStory;
 use crate::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use crate::labs::cache::protocol::state::{CacheState, DirectoryState};
 use crate::labs::cache::protocol::table::{Variant, is_same_cell};
@@ -33,8 +32,8 @@ pub struct CellExample {
     pub mark: CellLandmark,
     /// The protocol variant in use at that moment.
     pub variant: Variant,
-    /// The story.
-    pub story: CacheStory,
+    /// The index of the story among those of the lab.
+    pub story: u8,
     /// The index of the story's branch.
     pub branch: u8,
     /// The moment just after the step that reaches the cell.
@@ -54,8 +53,6 @@ impl CellExample {
     pub fn bytes(&self) -> [u8; LENGTH] {
         let (state, event) = self.mark.numbers();
         let table = if matches!(self.mark, CellLandmark::Directory(..)) { OF_DIRECTORY } else { 0 };
-        let story = CacheStory::ALL.iter().position(|story| *story == self.story);
-        let story = story.and_then(|place| u8::try_from(place).ok()).expect("it is listed");
         let taken = u8::try_from(self.at.taken).expect("few steps at a time");
         let time_us = u32::try_from(self.at.time_us).expect("stories are short");
         let [one, two, three, four] = time_us.to_le_bytes();
@@ -64,7 +61,7 @@ impl CellExample {
         [
             table | state,
             event,
-            story,
+            self.story,
             self.branch,
             variant,
             node,
@@ -87,8 +84,7 @@ impl CellExample {
             CellLandmark::Directory(state, *DirectoryEvent::ALL.get::<usize>(event)?)
         };
         let at = Moment { time_us: u32::from_le_bytes(time_us).into(), taken: taken.into() };
-        let (variant, story) =
-            (Variant::numbered(variant), *CacheStory::ALL.get(usize::from(story))?);
+        let variant = Variant::numbered(variant);
         Some(Self { mark, variant, story, branch, at, node: NodeId(node), line })
     }
 

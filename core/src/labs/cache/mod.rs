@@ -25,7 +25,6 @@ pub mod planted;
 pub mod rules;
 pub mod seated;
 pub mod situation;
-pub mod stories;
 pub mod tally;
 pub mod view;
 

@@ -30,8 +30,7 @@ pub use lockstep_sandbox::Cause;
 
 use crate::lab::declared::{
     self, Adapter, Answers, Config, Count, Fields, Lab, Label, Manifest, Metric, Names, Number,
-    Observed, Property, Protocol, RequestKind, Shape, Stories, Subject, TimerRole, Tone, Topic,
-    declare,
+    Observed, Property, Protocol, RequestKind, Shape, Subject, TimerRole, Tone, Topic, declare,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
@@ -114,12 +113,6 @@ declare! {
         Stopped = Label::new("stopped", Tone::Red),
     }
 }
-
-/// The scenario files of the lab's stories. It has none.
-pub const STORY_FILES: &[&str] = &[];
-
-/// The names of the lab's stories.
-pub const STORIES: Stories = Stories { questions: &[], bugs: &[] };
 
 /// The lab's table.
 pub static MANIFEST: Manifest = Manifest {

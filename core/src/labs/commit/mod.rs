@@ -15,7 +15,6 @@ pub use fields::ballot_text;
 use crate::lab::declared::{
     Adapter, Config, Count, Fields, Lab, Label, Manifest, Metric, Named, Names, Number, Observed,
     Picture, Property, Protocol, RequestKind, Rule, Shape, TimerRole, Tone, Value, declare,
-    stories,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::node_set::NodeSet;
@@ -155,33 +154,6 @@ declare! {
     }
 }
 
-stories! {
-    questions: [
-        "commit-transfer",
-        "commit-no-majority",
-        "commit-blocks",
-        "commit-ask-peer",
-        "commit-lost-disk",
-        "commit-three-phase",
-        "commit-three-phase-split",
-        "commit-replicated",
-    ],
-    bugs: [
-        "commit-bug-prepared-aborts-alone",
-        "commit-bug-prepared-lost-in-restart",
-        "commit-bug-decision-not-logged",
-        "commit-bug-abort-presumed-early",
-        "commit-bug-decision-dropped-early",
-        "commit-bug-prepared-never-resolved",
-        "commit-bug-read-passes-prepared",
-        "commit-bug-commit-without-votes",
-        "commit-bug-commit-applied-twice",
-        "commit-bug-vote-deadline-truncated",
-        "commit-bug-takeover-ignores-votes",
-        "commit-bug-prepared-commits-alone",
-    ],
-}
-
 /// The initial balance of each participant.
 pub const BALANCES: [u64; 6] = [100, 50, 80, 60, 40, 70];
 
@@ -239,7 +211,6 @@ pub static MANIFEST: Manifest = Manifest {
             "unanswered",
         ),
     ],
-    stories: STORIES,
     quiz: quiz::configure,
     bias: faults::bias,
     ..Manifest::of(Lab::Commit)

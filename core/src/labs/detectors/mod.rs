@@ -18,7 +18,6 @@ mod part;
 mod party;
 pub mod rules;
 pub mod situation;
-pub mod stories;
 pub mod sweep;
 pub mod view;
 

@@ -8,7 +8,7 @@ pub mod protocol;
 
 use crate::lab::declared::{
     Adapter, Answers, Config, Count, Fields, Lab, Label, Manifest, Metric, Named, Names, Number,
-    Property, Protocol, RequestKind, Shape, Subject, TimerRole, Tone, Topic, declare, stories,
+    Property, Protocol, RequestKind, Shape, Subject, TimerRole, Tone, Topic, declare,
 };
 use crate::sim::process::NodeId;
 use protocol::{Done, Message, Node, Role, Write};
@@ -61,11 +61,6 @@ declare! {
     }
 }
 
-stories! {
-    questions: ["example-one-server-down"],
-    bugs: ["example-bug-write-acked-early", "example-bug-write-not-retried"],
-}
-
 /// The lab's table.
 pub static MANIFEST: Manifest = Manifest {
     servers: Count::new(3, 1, 9),
@@ -84,7 +79,6 @@ pub static MANIFEST: Manifest = Manifest {
         Topic::new("stores", &[Subject::Server], Answers::Open).optional(),
     ],
     gauges: &[(Metric::level("example_version", "A node's latest version.").by_node(), "version")],
-    stories: STORIES,
     ..Manifest::of(Lab::Example)
 };
 

@@ -26,7 +26,6 @@ mod part;
 pub mod rules;
 pub mod situation;
 mod standing;
-pub mod stories;
 mod victim;
 pub mod view;
 

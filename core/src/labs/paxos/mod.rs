@@ -15,7 +15,7 @@ pub use queries::{NONE, SEVERAL};
 use crate::lab::LabConfig;
 use crate::lab::declared::{
     Adapter, Config, Count, Lab, Label, Manifest, Metric, Named, Names, Number, Property,
-    RequestKind, Shape, TimerRole, Tone, declare, stories,
+    RequestKind, Shape, TimerRole, Tone, declare,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::node_set::NodeSet;
@@ -133,36 +133,6 @@ declare! {
     }
 }
 
-stories! {
-    questions: [
-        "paxos-chosen",
-        "paxos-late-vote",
-        "paxos-different-ballots",
-        "paxos-duel",
-        "paxos-flp",
-        "paxos-gap",
-        "paxos-shortest-log",
-        "paxos-flexible-quorums",
-        "paxos-disjoint-quorums",
-        "paxos-one-round",
-    ],
-    bugs: [
-        "paxos-bug-vote-keeps-promise",
-        "paxos-bug-old-promise-counts",
-        "paxos-bug-empty-disk-votes",
-        "paxos-bug-gaps-left",
-        "paxos-bug-answered-beyond-gap",
-        "paxos-bug-stale-vote-learned",
-        "paxos-bug-ballot-reused",
-        "paxos-bug-prefix-ignores-ballot",
-        "paxos-bug-promise-forgotten",
-        "paxos-bug-first-vote-adopted",
-        "paxos-bug-votes-counted-by-value",
-        "paxos-bug-store-not-rebuilt",
-        "paxos-bug-own-value-kept",
-    ],
-}
-
 const GAUGES: &[(Metric, &str)] = &[
     (Metric::level("paxos_round", "The round of a server's promise.").by_node(), "round"),
     (Metric::level("paxos_entries", "The last slot that a server holds.").by_node(), "entries"),
@@ -194,7 +164,6 @@ pub static MANIFEST: Manifest = Manifest {
     can_answer: queries::can_answer,
     check_answer: queries::check_answer,
     gauges: GAUGES,
-    stories: STORIES,
     quiz: quiz::configure,
     workload,
     fault_steps: Bounds::new(50, 800),

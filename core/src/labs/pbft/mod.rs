@@ -15,7 +15,7 @@ mod view;
 
 use crate::lab::declared::{
     Adapter, Answers, Config, Count, Edit, Lab, Label, Manifest, Max, Metric, Named, Names, Number,
-    Property, Shape, Subject, TimerRole, Tone, Topic, Values, declare, stories,
+    Property, Shape, Subject, TimerRole, Tone, Topic, Values, declare,
 };
 use crate::sim::bounds::Bounds;
 use protocol::{Cluster, Replica};
@@ -130,37 +130,6 @@ declare! {
     }
 }
 
-stories! {
-    questions: [
-        "pbft-normal-case",
-        "pbft-lying-primary",
-        "pbft-wrong-reply",
-        "pbft-three-replicas",
-        "pbft-three-unanimous",
-        "pbft-two-liars",
-        "pbft-view-change",
-        "pbft-checkpoint",
-        "pbft-fast-read",
-    ],
-    bugs: [
-        "pbft-bug-repeated-votes-count",
-        "pbft-bug-quorum-ignores-size",
-        "pbft-bug-votes-match-any-request",
-        "pbft-bug-future-view-accepted",
-        "pbft-bug-view-change-drops-prepared",
-        "pbft-bug-new-view-unchecked",
-        "pbft-bug-bad-certificate-hides-good",
-        "pbft-bug-view-change-sent-once",
-        "pbft-bug-view-timer-starts-early",
-        "pbft-bug-view-timeout-never-grows",
-        "pbft-bug-decisions-not-forwarded",
-        "pbft-bug-first-reply-believed",
-        "pbft-bug-old-view-changes-count",
-        "pbft-bug-any-request-resets-timer",
-        "pbft-bug-commit-phase-skipped",
-    ],
-}
-
 /// The answer that there is no such request.
 pub const NONE: &str = "none";
 /// The answer that honest replicas have executed different requests.
@@ -225,7 +194,6 @@ pub static MANIFEST: Manifest = Manifest {
     queries: QUERIES,
     check_answer: queries::check_answer,
     gauges: GAUGES,
-    stories: STORIES,
     quiz: quiz::configure,
     quiz_servers: quiz::servers,
     workload: |config| config.servers = 5,

@@ -12,7 +12,7 @@ use crate::format::Wrong;
 use crate::lab::LabConfig;
 use crate::lab::declared::{
     Adapter, Config, Count, Lab, Label, Manifest, Metric, Named, Names, Number, Preset, Property,
-    Shape, TimerRole, Tone, declare, stories,
+    Shape, TimerRole, Tone, declare,
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::node_set::NodeSet;
@@ -116,26 +116,6 @@ declare! {
     }
 }
 
-stories! {
-    questions: [
-        "quorums-meet",
-        "quorums-back-in-time",
-        "quorums-last-writer",
-        "quorums-two-carts",
-        "quorums-sloppy",
-        "quorums-cap",
-        "quorums-timed-out",
-    ],
-    bugs: [
-        "quorums-bug-write-back-unawaited",
-        "quorums-bug-fallback-counted",
-        "quorums-bug-counter-restarts",
-        "quorums-bug-siblings-share-vector",
-        "quorums-bug-equal-value-skipped",
-        "quorums-bug-write-back-insists",
-    ],
-}
-
 const GAUGES: &[(Metric, &str)] = &[
     (Metric::level("quorums_hints", "The hints that a fallback keeps.").by_node(), "hints"),
     (
@@ -166,7 +146,6 @@ pub static MANIFEST: Manifest = Manifest {
     states: State::ROWS,
     queries: queries::TOPICS,
     gauges: GAUGES,
-    stories: STORIES,
     quiz,
     quiz_servers,
     workload,

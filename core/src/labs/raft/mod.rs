@@ -12,7 +12,6 @@ pub(crate) mod json_codec;
 pub mod operation_outcome;
 mod part;
 pub mod planted;
-pub(crate) mod stories;
 
 pub(crate) use faults::FAULT_MODEL;
 pub use history::HISTORIES;

@@ -36,9 +36,7 @@ pub mod route;
 mod routes;
 pub mod rules;
 mod rush;
-pub mod stories;
 pub mod timing;
-pub mod tour;
 mod trade;
 pub mod view;
 

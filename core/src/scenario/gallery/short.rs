@@ -84,7 +84,7 @@ impl ShortLink {
         let fragment = Fragment::read(link)?;
         Some(match (fragment.key, fragment.value()) {
             ("story", Some(_)) => fragment
-                .named(|name| Story::ALL.into_iter().find(|story| story.name() == name))
+                .named(|name| Story::named(name))
                 .map_err(|name| Unknown::Story(quoted(&name))),
             ("tour", Some(_)) => fragment
                 .named(|number| TourPart::of_number(number).map(Story::of_tour))

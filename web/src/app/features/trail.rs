@@ -229,6 +229,7 @@ fn refresh(model: &mut Model, view: View) -> Vec<Effect> {
 #[cfg(test)]
 mod tests {
     use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::story;
 
     use super::*;
     use crate::app::action::{Action, Open};
@@ -297,7 +298,7 @@ mod tests {
         crash(&mut model);
         seek(&mut model, 500_000);
         let left = here(&model).expect("a link can say it");
-        let steps = told(&mut model, Action::Open(Open::Story(Story::SplitVote)));
+        let steps = told(&mut model, Action::Open(Open::Story(story!("split-vote"))));
         assert_eq!((steps[0].entry, &steps[0].place), (Entry::Stays, &left));
         assert_eq!((steps[1].entry, &steps[1].before), (Entry::IsNew, &None));
         let back = Open::Visit(Some(left.text()), String::new());
@@ -316,6 +317,6 @@ mod tests {
         let mut model = page();
         model.run.window.embed = Embed::of_query("?embed");
         assert_eq!(crash(&mut model), []);
-        assert_eq!(told(&mut model, Action::Open(Open::Story(Story::SplitVote))), []);
+        assert_eq!(told(&mut model, Action::Open(Open::Story(story!("split-vote")))), []);
     }
 }

@@ -1,6 +1,6 @@
 //! The search for better settings on the page: its scenario, its dialog and its requests.
 
-use lockstep_core::scenario::gallery::{Incident, PlaceStory, Story};
+use lockstep_core::scenario::gallery::Story;
 use yew::Html;
 
 use crate::app;
@@ -13,6 +13,7 @@ use crate::screens::story::Telling;
 use crate::shared::run::Origin;
 use crate::tools::settings::Pane;
 use crate::tools::tuning::{self, Action, Request};
+use lockstep_core::story;
 
 /// Applies an action of the search.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
@@ -46,19 +47,19 @@ pub(crate) fn offer(model: &Model, telling: &Telling, page: &Context) -> Option<
 }
 
 /// Tells whether timeouts, pre-vote or check quorum decide how a story goes.
-const fn is_about_timeouts(story: Story) -> bool {
-    matches!(
-        story,
-        Story::FirstElection
-            | Story::SplitVote
-            | Story::LeaderCrash
-            | Story::DisruptiveServer
-            | Story::HungDisk
-            | Story::TunedCrash
-            | Story::TunedSlowdown
-            | Story::Places(PlaceStory::FiveContinents)
-            | Story::Happened(Incident::Cloudflare2020)
-    )
+fn is_about_timeouts(story: Story) -> bool {
+    [
+        story!("first-election"),
+        story!("split-vote"),
+        story!("leader-crash"),
+        story!("disruptive-server"),
+        story!("hung-disk"),
+        story!("tuned-crash"),
+        story!("tuned-slowdown"),
+        story!("five-continents"),
+        story!("incident-cloudflare-2020"),
+    ]
+    .contains(&story)
 }
 
 fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {

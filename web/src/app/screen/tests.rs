@@ -2,7 +2,6 @@
 
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::list::{List, Target};
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use super::*;
@@ -15,6 +14,7 @@ use crate::browser::calls::{Argument, COMMANDS};
 use crate::screens::story_editor::{self, Field};
 use crate::tools::metrics;
 use crate::tools::saved::trail::{Held, View};
+use lockstep_core::story;
 
 /// Presses a shortcut's first key.
 fn action_of(shortcut: Shortcut) -> Action {
@@ -219,7 +219,7 @@ fn the_exercise_editor_enables_its_buttons_for_undo_and_redo() {
 fn a_lab_opens_on_its_picture_but_a_story_of_the_same_lab_keeps_the_charts() {
     let mut model = page();
     let toggle = Action::Metrics(metrics::Action::Toggle);
-    act(&mut model, [toggle, Action::Open(Open::Story(Story::SplitVote))]);
+    act(&mut model, [toggle, Action::Open(Open::Story(story!("split-vote")))]);
     assert!(model.per_run.metrics.is_open);
     act(&mut model, [Action::Open(Open::Lab(Lab::Paxos))]);
     assert!(!model.per_run.metrics.is_open);
@@ -239,7 +239,7 @@ mod long {
             Screen::CodeEditor,
         ];
         let mut list = List::default();
-        list.add(Target::Story(Story::SplitVote)).unwrap();
+        list.add(Target::Story(story!("split-vote"))).unwrap();
         let covers = [
             "find",
             "find=vote",

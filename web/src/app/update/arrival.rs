@@ -8,8 +8,7 @@ use crate::app::update::{Before, settle_loaded, update};
 use crate::player::interventions::Action::{Drop, Press};
 use crate::player::timeline;
 use crate::screens::story::Action::{Back, Next, RunTimers, To};
-use crate::tools::new_run;
-use crate::tools::saved;
+use crate::tools::{new_run, saved};
 
 /// The requested chunks, and the actions that wait for them.
 #[derive(Clone, Debug, Default)]
@@ -183,8 +182,9 @@ pub(crate) fn fetch(model: &mut Model, part: Part) -> Vec<Effect> {
 mod tests {
     use lockstep_core::lab::Lab;
     use lockstep_core::scenario::Scenario;
-    use lockstep_core::scenario::gallery::{LockStory, Story};
+    use lockstep_core::scenario::gallery::Story;
     use lockstep_core::scenario::show::SavedScreen;
+    use lockstep_core::story;
 
     use super::*;
     use crate::app::update::tests::page;
@@ -284,7 +284,7 @@ mod tests {
     #[test]
     fn a_lab_is_fetched_when_one_of_its_runs_is_opened_and_what_follows_waits_for_that() {
         let mut model = page();
-        let story = Story::Locks(LockStory::ALL[0]);
+        let story = story!("lock-opposite-order");
         let link = story.scenario().encode();
         let only_lazy_ui = |part| part == Part::LazyUi;
         let locks = Some(Part::Lab(Lab::Locks));
@@ -315,7 +315,7 @@ mod tests {
     #[test]
     fn who_opens_another_run_has_given_up_the_one_that_did_not_come() {
         let mut model = page();
-        let open = Action::Open(Open::Story(Story::Locks(LockStory::ALL[0])));
+        let open = Action::Open(Open::Story(story!("lock-opposite-order")));
         wait(&mut model, open, Part::Lab(Lab::Locks));
         missed(&mut model, Part::Lab(Lab::Locks));
         let other = Story::ALL[1];

@@ -1,6 +1,6 @@
 //! The laboratory's frame: the details and the timeline open on request.
 
-use lockstep_core::scenario::gallery::{ShortLink, Story};
+use lockstep_core::scenario::gallery::ShortLink;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open, Page, Window};
@@ -15,6 +15,7 @@ use crate::shared::geometry::Form;
 use crate::shared::run::Surroundings;
 use crate::tools::branches;
 use crate::tools::inspect::Tab;
+use lockstep_core::story;
 
 #[test]
 fn a_selection_leaves_the_details_closed_and_their_key_opens_them() {
@@ -43,7 +44,7 @@ fn open_details_are_remembered_only_for_a_wide_window() {
 #[test]
 fn look_inside_opens_the_details_and_does_not_set_the_start_view() {
     let mut model = page();
-    act(&mut model, [Action::Open(Open::Link(ShortLink::to(Story::SplitVote).to_string()))]);
+    act(&mut model, [Action::Open(Open::Link(ShortLink::to(story!("split-vote")).to_string()))]);
     act(&mut model, [Action::Story(story::Action::LookInside)]);
     assert!(model.story.is_none() && model.shows_details && !model.preferences.laboratory);
 }

@@ -1,7 +1,7 @@
 //! Short links, without a browser: what they open, and when sharing gives one.
 
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
+use lockstep_core::scenario::gallery::{ShortLink, Unknown};
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open};
@@ -10,6 +10,7 @@ use crate::app::update::tests::{act, fragment, open_file, page, sampled_stories,
 use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::Origin;
+use lockstep_core::story;
 
 fn visited(link: &str) -> Model {
     let mut model = page();
@@ -49,7 +50,7 @@ fn a_changed_story_and_a_moment_between_steps_get_a_full_link() {
 #[test]
 fn a_step_that_does_not_exist_opens_the_story_at_its_first() {
     let mut model = visited("story=split-vote&step=99");
-    assert_eq!(model.run.origin, Origin::Gallery(Story::SplitVote));
+    assert_eq!(model.run.origin, Origin::Gallery(story!("split-vote")));
     assert!(matches!(model.notice, Some(Notice::Unknown(Unknown::Step { .. }))));
     assert_eq!(shared(&mut model), "story=split-vote");
 }

@@ -123,7 +123,7 @@ fn every_lab_draws_each_of_its_pictures_without_any_part() {
 
 #[test]
 fn the_order_of_accesses_keeps_both_reads_of_a_lost_update() {
-    let story = Story::ALL.into_iter().find(|it| it.name() == "exam-not-two-phase");
+    let story = Story::named("exam-not-two-phase");
     let mut scenario = story.unwrap().in_english();
     let show = Show { picture: Some(Picture::Schedule), ..Show::default() };
     scenario.captions.iter_mut().for_each(|it| it.show = Some(Box::new(show.clone())));

@@ -22,10 +22,9 @@ use crate::shared::run::speed::Speed;
 use crate::shared::run::{Origin, Play, Reason, Replay, Selection, Surroundings};
 use crate::shared::words::Language;
 use crate::shared::worker::carry_out;
-use crate::tools::branches;
 use crate::tools::inspect::Tab;
-use crate::tools::new_run;
 use crate::tools::settings::Pane;
+use crate::tools::{branches, new_run};
 
 pub(crate) fn page() -> Model {
     Model::new(Preferences::default(), Surroundings::default())
@@ -95,7 +94,7 @@ pub(crate) fn seeds(short: u64, long: u64) -> Range<u64> {
 /// Returns the sampled stories and the first of each lab, or all stories under `LOCKSTEP_ALL`.
 pub(crate) fn sampled_stories() -> impl Iterator<Item = Story> {
     Story::ALL.into_iter().filter(|story| {
-        let first = Story::ALL.into_iter().find(|it| it.section().lab() == story.section().lab());
+        let first = Story::of_lab(story.section().lab()).next();
         first == Some(*story) || lockstep_tests::sample::has(*story, 4)
     })
 }

@@ -136,7 +136,7 @@ mod long {
         (phone.run.window.form, phone.run.window.stage_px) = (Form::Narrow, Some(ROOM_PX));
         let mut faults = Vec::new();
         for Practised { story, number, figure, .. } in PRACTISED {
-            let story = Story::ALL.into_iter().find(|it| it.name() == *story).unwrap();
+            let story = Story::named(story).unwrap();
             // The question, and then its answer.
             for step in [number - 1, *number] {
                 let mut model = staged(&phone, ShortLink { story, step }, figure);

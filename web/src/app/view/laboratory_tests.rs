@@ -1,7 +1,6 @@
 //! Tests of the laboratory's frame: its bars, keys, stepper, checks and playback.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::Story;
 
 use crate::app::action::{Action, Open, Page, Window};
 use crate::app::effect::Effect;
@@ -21,6 +20,7 @@ use crate::shared::run::{Play, Reason, Replay};
 use crate::tools::inspect::Tab;
 use crate::tools::settings::Action::Step;
 use crate::tools::{by_hand, quiz};
+use lockstep_core::story;
 
 #[test]
 fn keys_are_drawn_only_for_free_play() {
@@ -135,7 +135,7 @@ fn play_runs_until_pause_and_the_page_names_the_leader() {
 fn a_planted_bug_is_named_and_the_checks_show_failures_and_a_count() {
     let mut model = laboratory();
     assert_eq!((count(&model, ".planted"), count(&model, ".checks li")), (0, 0));
-    apply(&mut model, Action::Open(Open::Story(Story::OldTermCounted)));
+    apply(&mut model, Action::Open(Open::Story(story!("old-term-counted"))));
     assert_says(&model, ".planted", "Planted bug");
     let end_us = model.run.until_us;
     go_to(&mut model, end_us);
@@ -158,7 +158,7 @@ fn a_failed_check_stands_first_and_names_its_message() {
 #[test]
 fn the_clients_history_is_judged_as_it_grows_and_not_again_on_the_way_back() {
     let mut model = laboratory();
-    apply(&mut model, Action::Open(Open::Story(Story::LeaderCrash)));
+    apply(&mut model, Action::Open(Open::Story(story!("leader-crash"))));
     go_to(&mut model, 2_000_000);
     show(&mut model, Tab::Checks);
     assert_says(&model, ".reports .holds", "Linearizability");

@@ -13,10 +13,11 @@ use crate::labs::report::{Kind, Report};
 use crate::screens::{exercise, exercise_editor, story, story_editor};
 use crate::shared::run::embed::Embed;
 use crate::shared::words::Language;
+use lockstep_core::story;
 
 /// Returns a story without its captions. Its choices are moves if `as_moves`, and else a script.
 fn uncaptioned(name: &str, as_moves: bool) -> Scenario {
-    let story = Story::ALL.into_iter().find(|it| it.name() == name).expect(name);
+    let story = Story::named(name).expect(name);
     let Scenario { config, seed, until_us, choices, .. } = story.scenario();
     let by_hand = (0..choices.len()).filter(|_| as_moves).collect();
     Scenario { config, seed, until_us, choices, by_hand, ..Scenario::default() }
@@ -28,7 +29,7 @@ fn troubled_runs() -> [(Kind, Scenario); 5] {
         n1: { term: 2, log: [{ term: 1, put: ['x', '1'] }, { term: 2, put: ['x', '2'] }] },
         n2: { term: 2, log: [{ term: 2, put: ['x', '3'] }] } } } }";
     [
-        (Kind::FailedCheck, uncaptioned(Story::OldTermCounted.name(), false)),
+        (Kind::FailedCheck, uncaptioned(story!("old-term-counted").name(), false)),
         (Kind::HarmByLiars, uncaptioned("pbft-two-liars", false)),
         (Kind::SmallQuorums, uncaptioned("paxos-disjoint-quorums", false)),
         (Kind::ImpossibleLogs, Scenario::from_json(logs).unwrap()),

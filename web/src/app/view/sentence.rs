@@ -50,8 +50,7 @@ impl Sentence {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_core::lab::Choice;
-    use lockstep_core::lab::Lab;
+    use lockstep_core::lab::{Choice, Lab};
     use lockstep_core::raft::participant::Timer;
     use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::process::{NodeId, TimerKind};
@@ -107,7 +106,7 @@ mod tests {
 
     /// Shows a story in the laboratory at a time or its end, once its history has been checked.
     fn judged(story: &str, time_us: Option<u64>) -> Model {
-        let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
+        let story = Story::named(story).expect("the story exists");
         let (mut model, mut scenario) = (page(), story.scenario());
         scenario.captions = Vec::new();
         open_file(&mut model, &scenario.to_json());

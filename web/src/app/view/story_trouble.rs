@@ -51,7 +51,7 @@ mod tests {
     #[test]
     fn in_every_lab_a_failed_check_is_the_caption_unless_a_later_note_speaks() {
         for lab in Lab::with_protocol() {
-            let stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+            let stories = Story::of_lab(lab);
             let story = stories.map(Story::scenario).find(fails).expect("a story has a bug");
             let Scenario { config, seed, until_us, choices, .. } = story;
             let run = Scenario { config, seed, until_us, choices, ..Scenario::default() };

@@ -16,7 +16,6 @@ use crate::app::features::{self, members};
 use crate::app::model::Model;
 use crate::app::view::{Context, steppers};
 use crate::labs::register::what_if::{Values, Variable, variables};
-use crate::shared::run::stories;
 use crate::shared::run::words::Gravity;
 use crate::shared::ui::dropdown::Dropdown;
 use crate::shared::ui::{Page, inputs};
@@ -280,7 +279,7 @@ impl Change {
     /// Returns a story in which a changed variable matters.
     const fn story(self) -> Option<Story> {
         let Self::Variable(variable) = self else { return None };
-        stories::named(variable.story)
+        Story::named(variable.story)
     }
 }
 

@@ -9,6 +9,7 @@ use crate::app::update::tests::{page, settle};
 use crate::app::update::update;
 use crate::app::view::rendered::Rendered;
 use crate::labs::first_story;
+use lockstep_core::story;
 
 fn visit(link: &str) -> Action {
     Action::Open(Open::Visit(None, link.to_owned()))
@@ -79,7 +80,9 @@ fn lists_exercises_quizzes_and_bad_links_wait_for_the_lazy_ui() {
 
 #[test]
 fn the_viewer_opens_a_link_as_the_lazy_ui_does() {
-    for link in ["story=minority-leader&step=3".to_owned(), Story::SplitVote.scenario().encode()] {
+    for link in
+        ["story=minority-leader&step=3".to_owned(), story!("split-vote").scenario().encode()]
+    {
         let (early, mut late) = (told(&link), page());
         update(&mut late, visit(&link));
         settle(&mut late);
@@ -103,7 +106,7 @@ fn an_answer_is_taken_at_once_and_an_intervention_waits() {
 
 #[test]
 fn a_question_about_futures_waits_for_the_lazy_ui() {
-    let story = Story::WriteJustTooLate;
+    let story = story!("write-just-too-late");
     let asks = |note: &Caption| note.ask.as_ref().is_some_and(|ask| ask.query().is_none());
     let step = story.scenario().notes().iter().position(asks).unwrap();
     let model = told(&ShortLink { story, step }.to_string());

@@ -191,9 +191,10 @@ pub fn moves(events: &[Event]) -> Rc<[Move]> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::scenario::gallery::{CacheStory, Story};
+    use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
+    use lockstep_core::story;
 
     #[test]
     fn the_states_of_a_variant_are_the_rows_of_its_table() {
@@ -212,16 +213,16 @@ mod tests {
 
     #[test]
     fn what_a_home_answers_for_a_lost_cache_is_told_as_that() {
-        let told = |story: CacheStory, time_us: u64| -> Vec<_> {
-            let mut session = Story::Cache(story).scenario().open();
+        let told = |story: Story, time_us: u64| -> Vec<_> {
+            let mut session = story.scenario().open();
             session.go(Goal::Moment(Moment::after(time_us)));
             let moves = moves(&session.events(0, session.steps()));
             moves.iter().filter_map(|one| Some((one.event, one.recovered?))).collect()
         };
         let data = ("Data from owner", "Recovered data");
-        assert_eq!(told(CacheStory::OwnerCrash, 400_000), [data]);
+        assert_eq!(told(story!("cache-owner-crash"), 400_000), [data]);
         let ack = ("Last Inv-Ack", "Recovered ack");
-        assert_eq!(told(CacheStory::PartitionedSharer, 300_000), [ack]);
-        assert_eq!(told(CacheStory::UpgradeRace, 120_000), []);
+        assert_eq!(told(story!("cache-partitioned-sharer"), 300_000), [ack]);
+        assert_eq!(told(story!("cache-upgrade-race"), 120_000), []);
     }
 }

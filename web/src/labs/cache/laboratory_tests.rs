@@ -5,7 +5,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::registry::OwnLandmark;
-use lockstep_core::scenario::gallery::{CacheStory, Story};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 
@@ -23,6 +23,7 @@ use crate::shared::geometry::Form;
 use crate::shared::words::Language;
 use crate::tools::inspect::Tab;
 use crate::tools::{branches, search};
+use lockstep_core::story;
 
 /// Opens a file in the picture with all states.
 fn at(file: &str, time_us: u64) -> Model {
@@ -185,7 +186,7 @@ fn a_broken_connection_is_drawn_between_its_nodes_and_on_their_lanes() {
 
 #[test]
 fn a_failed_check_is_the_headline_with_the_values_that_show_it() {
-    let story = Story::ALL.into_iter().find(|it| it.name() == "cache-bug-swap-on-shared");
+    let story = Story::named("cache-bug-swap-on-shared");
     let mut model = at(story.expect("the story exists").json(), 20_000);
     assert!(!words(&model, ".situation").contains("” fails"));
     go_to(&mut model, 200_000);
@@ -198,7 +199,7 @@ fn a_failed_check_is_the_headline_with_the_values_that_show_it() {
 
 #[test]
 fn an_unvisited_branch_is_drawn_when_compared_and_has_a_translated_name() {
-    let mut model = at(CacheStory::OwnerCrash.json(), 300_000);
+    let mut model = at(story!("cache-owner-crash").json(), 300_000);
     model.preferences.language = Language::indonesian();
     let other = "Write-back dalam 20 ms";
     assert_eq!(Rendered::of(&model).texts(".limb text"), ["Tanpa batas", other]);

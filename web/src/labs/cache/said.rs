@@ -8,7 +8,7 @@ use lockstep_core::labs::cache::planted::Area;
 use lockstep_core::labs::cache::protocol::note::Note;
 use lockstep_core::labs::cache::protocol::setting::Setting;
 use lockstep_core::registry::OwnLandmark;
-use lockstep_core::scenario::gallery::{CacheStory, Story};
+use lockstep_core::scenario::gallery::Story;
 
 use crate::labs::cache::words::bus::message_name;
 use crate::labs::cache::words::cell_name;
@@ -42,7 +42,7 @@ impl LabWords for CacheWords {
     }
 
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
-        let Story::Cache(CacheStory::Broken(bug)) = story else {
+        let Some(AnyBug::Cache(bug)) = story.bug() else {
             return language.story_in(tables::cache, story);
         };
         let rule = language.cache_bug_rule(bug);

@@ -8,7 +8,7 @@ use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::protocol::table::{Cell, Variant, cache_cell};
 use lockstep_core::registry::OwnLandmark;
-use lockstep_core::scenario::gallery::{CacheStory, Story};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 
@@ -32,6 +32,9 @@ use crate::shared::run::{Origin, Selection};
 use crate::shared::words::Language;
 use crate::shared::words::number::whole;
 use crate::tools::search;
+use lockstep_core::lab::Lab;
+use lockstep_core::scenario::gallery::Section;
+use lockstep_core::story;
 
 /// Two caches share x; then the first writes it. Every message takes 10 ms.
 pub(super) const UPGRADE: &str = r#"{ "lockstep": 1, "lab": "cache", "until": "200ms",
@@ -169,7 +172,7 @@ fn a_cell_that_this_run_has_not_come_to_opens_the_story_that_has() {
     let mark = CellLandmark::Cache(CacheState::MI_A, CacheEvent::ForwardGetM);
     act(&mut model, [of_lab(Look::Example(mark))]);
     settle(&mut model);
-    let story = Story::Cache(CacheStory::EvictionRace);
+    let story = story!("cache-eviction-race");
     assert_eq!(model.run.origin, Origin::Gallery(story));
     assert_eq!((model.run.scene.moment.time_us, state(&model, 0)), (48_000, "II_A"));
     assert_eq!(model.run.selection, Some(Selection::Node(NodeId(0))));
@@ -384,18 +387,25 @@ fn the_tour_and_a_phone_show_the_four_states() {
 
 #[test]
 fn only_the_introductions_and_the_laboratory_start_with_the_four_states() {
-    let has_states = |story: &CacheStory| {
+    let has_states = |story: &Story| {
         let mut model = page();
         open_file(&mut model, story.json());
         model.run.lay_out(true);
         crate::labs::arrange(&mut model.run);
         shown_picture(&model) == Picture::States
     };
-    let stories: Vec<_> = CacheStory::ALL.into_iter().filter(has_states).collect();
-    assert_eq!(stories, [CacheStory::SilentUpgrade, CacheStory::ReadModified, CacheStory::Bus]);
+    let stories: Vec<_> = Section::Of(Lab::Cache)
+        .stories()
+        .chain(Section::BrokenOf(Lab::Cache).stories())
+        .filter(has_states)
+        .collect();
+    assert_eq!(
+        stories,
+        [story!("cache-silent-upgrade"), story!("cache-read-modified"), story!("cache-bus")]
+    );
     assert_eq!(shown_picture(&told("story=cache-upgrade-race")), Picture::Cards);
     assert_eq!(shown_picture(&upgrade(1_000)), Picture::States);
-    let in_laboratory = [CacheStory::OwnerCrash, CacheStory::UpgradeRace].map(|story| {
+    let in_laboratory = [story!("cache-owner-crash"), story!("cache-upgrade-race")].map(|story| {
         let mut model = page();
         open_file(&mut model, story.json());
         shown_picture(&model)

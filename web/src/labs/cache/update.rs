@@ -1,6 +1,6 @@
 //! The cache lab's actions: choosing a line, following a transaction, and requests to processors.
 
-use lockstep_core::lab::Choice;
+use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::cache::cells::CellExample;
 use lockstep_core::labs::cache::protocol::event::CellLandmark;
 use lockstep_core::registry::OwnLandmark;
@@ -14,9 +14,8 @@ use crate::labs::cache::form::{AccessForm, LONGEST_VALUE};
 use crate::labs::cache::seen::Seen;
 use crate::labs::{Changed, Labs, Request};
 use crate::player::interventions::Tool;
-use crate::shared::run::Run;
 use crate::shared::run::focus::Focus;
-use crate::shared::run::stories;
+use crate::shared::run::{Run, stories};
 
 pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
     let lines = changed.run.session.config().cache().map_or(0, |cache| cache.lines);
@@ -58,7 +57,7 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
 fn example(run: &Run, cell: CellLandmark) -> Option<Request> {
     let cache = run.scene.view.cache()?;
     let example = CellExample::of(variant(&cache.variant), cell)?;
-    let story = Story::Cache(example.story);
+    let story = story_of(&example);
     let cursor = Some(Cursor { branch: example.branch.into(), at: example.at });
     let scenario = Scenario { cursor, ..stories::scenario(story) };
     let of_directory = matches!(cell, CellLandmark::Directory(..));
@@ -93,4 +92,9 @@ pub(crate) fn confirm(tool: &mut Tool) -> Option<Request> {
     let (node, operation) = (form.cache, form.operation()?);
     *tool = Tool::None;
     Some(Request::Make(Choice::Operate { node, operation: operation.into() }))
+}
+
+/// Returns the story in which an example runs.
+pub(super) fn story_of(example: &CellExample) -> Story {
+    Story::of_lab(Lab::Cache).nth(example.story.into()).expect("a test writes the examples")
 }

@@ -15,7 +15,7 @@ use crate::shared::words::Language;
 
 fn at(story: &str, time_ms: u64) -> LabView {
     come();
-    let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
+    let story = Story::named(story).expect("the story exists");
     let mut session = story.scenario().open();
     session.go(Goal::Moment(Moment::after(time_ms * MILLISECOND_US)));
     session.view(0)

@@ -164,7 +164,7 @@ fn every_name_of_a_declared_lab_has_words() {
         };
         let missing: Vec<_> = needs.filter(is_missing).map(|(name, _)| name).collect();
         assert_eq!(missing, [""; 0], "these lack a label or `about` in {lab:?}");
-        let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+        let mut stories = Story::of_lab(lab);
         assert!(stories.all(|story| Language::ENGLISH.story(story) != story.name()));
     }
 }

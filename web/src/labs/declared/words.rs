@@ -180,8 +180,7 @@ impl LabWords for DeclaredUi {
 
     /// Returns a story's texts. A bug's story has the bug's texts.
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
-        let bug = if let Story::Declared(story) = story { story.bug() } else { None };
-        let Some(bug) = bug.and_then(|bug| manifest(self.lab).bugs.get(bug)) else {
+        let Some(bug) = manifest(self.lab).bugs.iter().find(|bug| story.shows(bug.name)) else {
             return language.story_in(self.stories, story);
         };
         let [label, about] = self.explained(language, bug.name);

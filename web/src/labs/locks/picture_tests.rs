@@ -105,7 +105,7 @@ fn opposite_arrows_are_two_lines() {
 
 /// Opens a story at one of its steps, which count from 1.
 fn at_step(name: &str, step: usize) -> Model {
-    let story = Story::ALL.into_iter().find(|story| story.name() == name).expect(name);
+    let story = Story::named(name).expect(name);
     let mut model = page();
     act(&mut model, [Action::Open(Open::Story(story))]);
     settle(&mut model);

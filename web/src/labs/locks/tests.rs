@@ -1,11 +1,10 @@
 //! Tests of the lock lab's interventions.
 
 use lockstep_core::analysis::landmark::Landmark;
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::Field;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Event, Lab, What};
+use lockstep_core::lab::{Event, Lab, LabConfig, What};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::landmarks::LockLandmark;
 use lockstep_core::labs::locks::protocol::note::Note;
@@ -28,12 +27,10 @@ use crate::player::interventions::{Action as Act, Command, Deed, Tool};
 use crate::shared::run::speed::Speed;
 use crate::shared::run::{Play, Reason, Selection};
 use crate::shared::words::Language;
-use crate::tools::branches;
-use crate::tools::new_run;
 use crate::tools::new_run::NewRun;
 use crate::tools::new_run::lab::form;
-use crate::tools::search;
 use crate::tools::settings::Pane;
+use crate::tools::{branches, new_run, search};
 
 const CLIENT: NodeId = NodeId(3);
 
@@ -208,7 +205,7 @@ fn every_node_is_reached_by_the_key_for_clients() {
 
 /// Returns the view of a story at a time.
 fn story_at(name: &str, time_ms: u64) -> LocksView {
-    let story = Story::ALL.into_iter().find(|story| story.name() == name).expect(name);
+    let story = Story::named(name).expect(name);
     let mut model = page();
     act(&mut model, [Action::Open(Open::Story(story))]);
     settle(&mut model);

@@ -12,7 +12,7 @@ use crate::shared::geometry::area::assert_apart;
 use crate::shared::words::Language;
 
 fn at(story: &str, time_ms: u64) -> LabView {
-    let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
+    let story = Story::named(story).expect("the story exists");
     let mut model = page();
     open_file(&mut model, story.json());
     seek(&mut model, time_ms * 1_000);

@@ -21,7 +21,7 @@ use crate::tools::new_run::{self, NewRun};
 use crate::tools::settings::Pane;
 
 fn board(story: &str, time_ms: u64) -> Board {
-    let story = Story::ALL.into_iter().find(|it| it.name() == story).expect("the story exists");
+    let story = Story::named(story).expect("the story exists");
     let mut model = page();
     open_file(&mut model, story.json());
     seek(&mut model, time_ms * 1_000);

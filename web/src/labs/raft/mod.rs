@@ -12,14 +12,11 @@ mod start;
 mod tests;
 
 use lockstep_core::check::{Check, LaneState};
-use lockstep_core::lab::LabConfig;
-use lockstep_core::lab::LabView;
-use lockstep_core::lab::Names;
 use lockstep_core::lab::cluster::situation::Remark;
 use lockstep_core::lab::machine::Command;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
-use lockstep_core::lab::{Lab, Session};
+use lockstep_core::lab::{Lab, LabConfig, LabView, Names, Session};
 use lockstep_core::labs::raft::planted::{Area, needs};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::message::Message;
@@ -238,7 +235,9 @@ impl LabWords for RaftWords {
     }
 
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
-        let Story::Broken(bug) = story else { return language.story_in(tables::raft, story) };
+        let Some(AnyBug::Raft(bug)) = story.bug() else {
+            return language.story_in(tables::raft, story);
+        };
         let rule = language.bug_rule(bug);
         let guide = tr!(
             language,

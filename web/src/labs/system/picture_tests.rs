@@ -55,7 +55,7 @@ fn on_a_phone(name: &str, step: usize) -> Model {
     let mut model = page();
     (model.run.window.form, model.run.window.reduced_motion) = (Form::Narrow, true);
     model.story = Some(story::Telling::default());
-    let story = Story::ALL.into_iter().find(|it| it.name() == name).expect(name);
+    let story = Story::named(name).expect(name);
     for action in [Action::Open(Open::Story(story)), Action::Story(story::Action::To(step - 1))] {
         act(&mut model, [action]);
         settle(&mut model);

@@ -7,7 +7,7 @@ use lockstep_core::lab::{Choice, Lab, LabConfig, Names, NodeName};
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::system::lab_of_topic;
 use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
-use lockstep_core::scenario::gallery::{Story, SystemStory};
+use lockstep_core::scenario::gallery::Story;
 
 use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::queries::Asked;
@@ -42,7 +42,7 @@ impl LabWords for SystemWords {
     }
 
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
-        let Story::System(SystemStory::Broken(bug)) = story else {
+        let Some(AnyBug::Shop(bug)) = story.bug() else {
             return language.story_in(tables::system, story);
         };
         let [rule, lesson] = language.shop_bug(bug);

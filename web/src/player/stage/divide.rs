@@ -286,16 +286,16 @@ fn within(layout: &Layout, area: Area, through: Point, (x, y): (f64, f64)) -> La
 #[cfg(test)]
 mod tests {
     use lockstep_core::lab::NodeName;
-    use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
+    use lockstep_core::story;
 
     use super::*;
     use crate::shared::geometry::Room;
 
     /// Five servers and two clients: n4, n5 and c1 are cut off from the others.
     fn parted() -> (LabView, Names) {
-        let mut session = Story::MinorityLeader.scenario().open();
+        let mut session = story!("minority-leader").scenario().open();
         session.go(Goal::Moment(Moment::after(900_000)));
         (session.view(1), session.names())
     }

@@ -195,7 +195,7 @@ mod tests {
     use super::*;
 
     fn at_step(name: &str, step: usize) -> LabView {
-        let story = Story::ALL.into_iter().find(|story| story.name() == name);
+        let story = Story::named(name);
         let scenario = story.expect("the story exists").scenario();
         let mut session = scenario.open();
         session.go(Goal::Moment(scenario.captions[step - 1].at));

@@ -211,7 +211,8 @@ fn arrow(class: &'static str, from: Point, to: Point, gap: f64) -> Item {
 
 #[cfg(test)]
 mod tests {
-    use lockstep_core::scenario::gallery::{ClockStory, Story};
+    use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::story;
 
     use super::*;
     use crate::app::action::{Action, Open};
@@ -229,10 +230,10 @@ mod tests {
 
     #[test]
     fn only_a_story_that_queries_clocks_has_a_diagram_and_it_hides_later_events() {
-        let [lamport, vector] = ClockStory::ALL.map(Story::Clocks);
+        let [lamport, vector] = [story!("lamport-clocks"), story!("vector-clocks")];
         assert_eq!(shown(lamport, true), Some((Clock::Lamport, 3, 8)));
         assert_eq!(shown(vector, true), Some((Clock::Vector, 3, 10)));
         assert_eq!(shown(vector, false), None);
-        assert_eq!(shown(Story::SplitVote, true), None);
+        assert_eq!(shown(story!("split-vote"), true), None);
     }
 }

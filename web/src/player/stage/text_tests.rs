@@ -22,7 +22,7 @@ fn text(story: &str, step: usize) -> String {
 #[test]
 fn the_picture_of_every_lab_has_a_text_that_follows_the_story() {
     for lab in Lab::with_protocol() {
-        let story = Story::ALL.into_iter().find(|story| story.section().lab() == lab).unwrap();
+        let story = Story::of_lab(lab).next().unwrap();
         let steps = story.scenario().notes().iter().filter(|note| note.branch == 0).count();
         let [first, last] = [1, steps].map(|step| text(story.name(), step));
         assert!(!first.is_empty() && first != last, "{}: {first}", story.name());

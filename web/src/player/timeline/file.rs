@@ -198,12 +198,12 @@ mod tests {
     use super::*;
     use crate::player::timeline::{Filter, Frame, Input, picture};
     use lockstep_core::lab::Session;
-    use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::{Moment, Window};
+    use lockstep_core::story;
 
     fn played() -> Session {
-        let mut session = Story::MinorityLeader.scenario().open();
+        let mut session = story!("minority-leader").scenario().open();
         session.go(Goal::Moment(Moment::after(2_500_000)));
         session
     }

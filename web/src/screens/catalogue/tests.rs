@@ -10,7 +10,6 @@ use crate::app::languages::{self, Languages};
 use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, sampled_stories, settle};
 use crate::app::view::rendered::Rendered;
-use crate::screens::catalogue;
 use crate::screens::catalogue::absent::Absent;
 use crate::screens::catalogue::entry::Entry;
 use crate::screens::catalogue::hints::hint;
@@ -19,12 +18,12 @@ use crate::screens::catalogue::progress::{Progress, Score};
 use crate::screens::catalogue::query::{items, versions};
 use crate::screens::catalogue::register::{ABSENT, SHELVES, WEEKS};
 use crate::screens::catalogue::shelves::{self, Group, after, labs};
-use crate::screens::chapters;
 use crate::screens::screen::Screen;
-use crate::screens::story;
+use crate::screens::{catalogue, chapters, story};
 use crate::shared::run::Origin;
 use crate::shared::words::Language;
 use crate::shared::words::stories::shows_bug;
+use lockstep_core::story;
 
 /// Returns the language of a page whose search covers both English and Indonesian.
 fn bilingual() -> Language {
@@ -167,7 +166,7 @@ fn the_letters_of_a_formula_match_only_whole_words() {
         assert_eq!(hits.first().map(Story::name), Some("quorums-meet"), "{text}");
         assert!(hits.query.marks("W") && !hits.query.marks("write"), "{text}");
     }
-    assert_eq!(hits_of("split b").first(), Some(Story::MinorityLeader));
+    assert_eq!(hits_of("split b").first(), Some(story!("minority-leader")));
 }
 
 #[test]
@@ -319,7 +318,7 @@ fn each_view_has_an_address() {
     for shown in searches.into_iter().chain([Screen::Catalogue, Screen::Course]) {
         assert_eq!(visited(&shown.fragment()).screen, shown);
     }
-    assert_eq!(visited("find=split%20brain").find.chosen, Some(Story::MinorityLeader));
+    assert_eq!(visited("find=split%20brain").find.chosen, Some(story!("minority-leader")));
     assert_eq!(visited("find=%ff%").find.chosen, None);
 }
 
@@ -336,25 +335,25 @@ fn escape_leads_from_a_search_to_the_overview_and_on_to_the_story() {
 fn a_link_to_a_story_that_does_not_exist_searches_for_its_words() {
     let model = visited("story=split-brain");
     assert!(matches!(model.notice, Some(Notice::Unknown(_))));
-    assert_eq!(model.find.chosen, Some(Story::MinorityLeader));
+    assert_eq!(model.find.chosen, Some(story!("minority-leader")));
 }
 
 #[test]
 fn the_questions_beside_the_chapters_path_follow_each_other_in_teaching_order() {
-    let first = Some(Story::FirstElection);
+    let first = Some(story!("first-election"));
     let path: Vec<_> = std::iter::successors(first, |story| after(*story)).collect();
     let all = path.iter().copied().chain(chapters::path());
     assert_eq!(sorted(all), sorted(WEEKS.iter().flat_map(|week| week.stories())));
     let mut model = visited("find");
     let last = *path.last().expect("there are questions");
-    for story in [Story::FirstElection, last] {
+    for story in [story!("first-election"), last] {
         act(&mut model, [Action::Find(catalogue::Action::Play(story))]);
         settle(&mut model);
         while model.run.origin == Origin::Gallery(story) && model.screen.shows_run() {
             act(&mut model, [Action::Story(story::Action::Next)]);
             settle(&mut model);
         }
-        if story == Story::FirstElection {
+        if story == story!("first-election") {
             assert_eq!(model.run.origin, Origin::Gallery(path[1]));
         }
     }
@@ -391,11 +390,11 @@ fn progress_has_the_stories_seen_to_their_end_and_the_latest_guess_at_each_quest
 
 #[test]
 fn progress_tells_stories_with_similar_names_apart() {
-    let (name, mut store) = (Story::SplitVote.name(), crate::store::Store::default());
+    let (name, mut store) = (story!("split-vote").name(), crate::store::Store::default());
     for subject in [format!("{name}-again"), format!("{name}-again:1"), "ü:".to_owned()] {
         super::progress::see(&mut store, &subject);
     }
-    assert_eq!(Progress::of(&store).score([Story::SplitVote]), Score::default());
+    assert_eq!(Progress::of(&store).score([story!("split-vote")]), Score::default());
 }
 
 /// Lists the addresses of the comparisons, exercises and challenges that a search finds.
@@ -588,7 +587,7 @@ mod long {
 
             // One of these words is English too.
             act(&mut model, visit("find=pemilihan+leader"));
-            assert_eq!(model.find.chosen, Some(Story::FirstElection));
+            assert_eq!(model.find.chosen, Some(story!("first-election")));
 
             act(&mut model, typing());
             assert_eq!(model.find.chosen, None, "typing searches only the page's languages");

@@ -16,7 +16,6 @@ mod words;
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 
-use crate::shared::run::stories::named;
 use crate::shared::words::stories::shows_bug;
 
 /// The facts about a chapter that need no translation.

@@ -9,15 +9,14 @@ use crate::app::languages::Languages;
 use crate::app::model::Model;
 use crate::app::update::tests::{act, page, settle};
 use crate::app::view::rendered::Rendered;
-use crate::screens::catalogue;
 use crate::screens::chapters::{Chapter, path};
 use crate::screens::screen::Screen;
-use crate::screens::story;
+use crate::screens::{catalogue, story};
 use crate::shared::run::Origin;
 use crate::shared::run::embed::Embed;
-use crate::shared::run::stories::named;
 use crate::shared::words::Language;
 use crate::store::Entries;
+use lockstep_core::story;
 
 fn go_to_end(model: &mut Model) {
     settle(model);
@@ -99,7 +98,7 @@ fn progress_counts_chapters_and_goes_on_at_the_first_unread_one() {
 #[test]
 fn a_story_s_last_step_links_to_its_chapter_in_the_reader_s_language() {
     let links = |model: &Model, selector: &str| Rendered::of(model).texts(selector).len();
-    let mut model = opened(Story::SplitVote);
+    let mut model = opened(story!("split-vote"));
     assert_eq!(links(&model, ".to-chapter"), 0);
     go_to_end(&mut model);
     assert_eq!(links(&model, ".to-chapter[href='learn/election/']"), 1);
@@ -119,7 +118,7 @@ fn each_story_and_its_lab_lead_to_a_chapter() {
             "{story:?}"
         );
     }
-    let slug = |name| Chapter::of_story(named(name).unwrap()).unwrap().slug();
+    let slug = |name| Chapter::of_story(Story::named(name).unwrap()).unwrap().slug();
     let names = ["old-term-counted", "leader-crash", "paxos-duel", "pbft-three-unanimous"];
     assert_eq!(names.map(slug), ["safe-writes", "election", "limits", "liars"]);
     let labs = [Lab::Raft, Lab::Paxos, Lab::Quorums, Lab::Generals];

@@ -52,7 +52,7 @@ impl Pool {
     /// Collects the questions that the registry lists.
     pub(super) fn new(practised: &[Practised]) -> Self {
         let linked = |question: &Practised| {
-            let story = Story::ALL.into_iter().find(|story| story.name() == question.story)?;
+            let story = Story::named(question.story)?;
             Some((ShortLink { story, step: question.number - 1 }, *question))
         };
         let questions: Vec<_> = practised.iter().filter_map(linked).collect();

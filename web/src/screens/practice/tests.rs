@@ -3,7 +3,7 @@
 use lockstep_core::analysis::futures::Tally;
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Answer;
-use lockstep_core::scenario::gallery::{ShortLink, Story};
+use lockstep_core::scenario::gallery::ShortLink;
 use lockstep_core::sim::run::Goal;
 
 use crate::app::action::{Action as PageAction, Open, Page, Window};
@@ -24,6 +24,7 @@ use crate::shared::run::Origin;
 use crate::shared::words::Language;
 use crate::shared::words::stories::shows_bug;
 use crate::store::{Kind, Store};
+use lockstep_core::story;
 
 /// The most words of a question with its setting.
 const MAX_WORDS: usize = 50;
@@ -176,7 +177,7 @@ fn no_explanation_leads_on_to_a_branch_or_a_next_step() {
             "{text}"
         );
     }
-    let cut = all_worded().into_iter().find(|it| it.link.story == Story::LocalRead).unwrap();
+    let cut = all_worded().into_iter().find(|it| it.link.story == story!("local-read")).unwrap();
     for language in Language::all() {
         let text = cut.explanation(language);
         assert!(text.ends_with(['.', '。']) && !text.contains("ReadIndex"), "{text}");
@@ -203,13 +204,13 @@ fn the_quorums_topic_asks_only_about_its_own_lab() {
 fn a_question_has_its_own_setting_or_its_steps_and_is_explained_by_the_next_step() {
     let (pool, language) = (Pool::new(PRACTISED), Language::ENGLISH);
     let question = |story, step| pool.question(ShortLink { story, step }).expect("it is listed");
-    let own = question(Story::MinorityLeader, 3);
+    let own = question(story!("minority-leader"), 3);
     assert!(own.setting(language).starts_with("The old leader n4"));
     assert_eq!(own.words(language), "Will x = 2 survive?");
     assert!(own.explanation(language).starts_with("No. n4 sees"));
-    let told = question(Story::Maintenance, 0);
+    let told = question(story!("maintenance"), 0);
     let text = format!("{} {}", told.setting(language), told.words(language));
-    assert_eq!(text, steps(Story::Maintenance)[0].english);
+    assert_eq!(text, steps(story!("maintenance"))[0].english);
 }
 
 #[test]
@@ -251,7 +252,7 @@ fn a_round_prefers_questions_not_yet_answered_right_and_follows_its_seed() {
 
 #[test]
 fn questions_of_one_story_are_asked_in_the_order_of_the_story() {
-    let candidates = [0, 1, 2].map(|step| ShortLink { story: Story::SplitVote, step });
+    let candidates = [0, 1, 2].map(|step| ShortLink { story: story!("split-vote"), step });
     for seed in 0..20 {
         assert_eq!(pool::draw(&candidates, 3, &Progress::default(), seed), candidates);
     }
@@ -288,7 +289,7 @@ fn mistakes_are_repeated_after_the_round_and_on_a_later_day() {
 
 #[test]
 fn an_answer_given_in_a_story_counts_in_practice() {
-    let (mut model, link) = (page(), ShortLink { story: Story::MinorityLeader, step: 3 });
+    let (mut model, link) = (page(), ShortLink { story: story!("minority-leader"), step: 3 });
     act(&mut model, [PageAction::Open(Open::Link(link.to_string()))]);
     settle(&mut model);
     act(&mut model, [PageAction::Story(right_answer(link))]);

@@ -139,6 +139,7 @@ fn is_inside_word(caption: &str, at: usize) -> bool {
 #[cfg(test)]
 mod tests {
     use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::story;
 
     use super::*;
     use crate::app::action::{Action, Open};
@@ -200,7 +201,7 @@ mod tests {
 
     #[test]
     fn an_author_s_caption_has_no_terms() {
-        let mut scenario = Story::FirstElection.in_english();
+        let mut scenario = story!("first-election").in_english();
         assert_eq!(opened(&scenario.encode()).texts("a.term"), ["leader"]);
         scenario.captions[0].english = "My leader is not yours.".to_owned();
         let shown = opened(&scenario.encode());

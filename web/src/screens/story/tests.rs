@@ -1,8 +1,7 @@
 //! Tests of story mode through the whole page.
 
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::{DetectorStory, Incident, Story};
+use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Bookmark, Caption, Cursor, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
@@ -19,6 +18,7 @@ use crate::shared::run::{Origin, Play, Selection, Surroundings};
 use crate::shared::ui;
 use crate::shared::words::{Language, tr};
 use crate::tools::saved::trail::Place;
+use lockstep_core::story;
 
 /// Returns the home page.
 fn welcomed() -> Model {
@@ -156,7 +156,7 @@ fn every_run_in_which_somebody_says_something_is_told() {
 
 #[test]
 fn the_report_of_what_has_happened_goes_with_a_link() {
-    let story = Story::Happened(Incident::ALL[0]);
+    let story = story!("incident-cloudflare-2020");
     let mut model = page();
     act(&mut model, [Action::Open(Open::Story(story))]);
     settle(&mut model);
@@ -297,7 +297,7 @@ fn a_question_stays_where_something_is_selected() {
 #[test]
 fn who_pauses_a_node_in_a_story_does_not_see_it_crash() {
     let mut model = welcomed();
-    let story = Story::Detectors(DetectorStory::DeadSlowCut);
+    let story = story!("detector-dead-slow-cut");
     act(&mut model, [Action::Open(Open::Story(story))]);
     settle(&mut model);
     act(&mut model, [Action::Select(Some(Selection::Node(NodeId(2))))]);
@@ -384,7 +384,7 @@ fn a_verdict_does_not_repeat_the_answer_that_its_sentence_opens_with() {
 
 #[test]
 fn the_next_question_waits_until_the_answer_has_been_read() {
-    let story = Story::ALL.into_iter().find(|it| it.name() == "commit-blocks").expect("it exists");
+    let story = Story::named("commit-blocks").expect("it exists");
     let mut model = sent(&story.scenario());
     let question = |model: &Model| {
         crate::app::view::story::texts(&model.run, telling(model), Language::ENGLISH).1

@@ -11,8 +11,7 @@ use crate::player::playback::update as playback;
 use crate::screens::story::{Action, Detour, Guess, Request, Role, Telling, Truth, Verdict};
 use crate::shared::run::player::pace::Pace;
 use crate::shared::run::player::way::Destination;
-use crate::shared::run::stories;
-use crate::shared::run::{Origin, Run};
+use crate::shared::run::{Origin, Run, stories};
 
 /// The simulated time that one press plays on the reader's own branch: a little over one election.
 pub(crate) const STRETCH_US: u64 = 600 * MILLISECOND_US;
@@ -113,7 +112,7 @@ pub(crate) fn begin(story: &mut Option<Telling>, run: &mut Run, has_cursor: bool
 /// English texts are compared. Pictures count only for the demo, whose scenes they name.
 fn told_in(lab: Lab, captions: &[Caption]) -> Option<Story> {
     let told = Scenario { captions: captions.to_vec(), ..Scenario::default() }.in_english();
-    let mut of_lab = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+    let mut of_lab = Story::of_lab(lab);
     let plain = |step: &Caption| Caption { show: None, ..step.clone() };
     of_lab.find(|story| match stories::scenario(*story).captions {
         steps if *story == Story::DEMO => steps == told.captions,

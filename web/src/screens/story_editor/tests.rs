@@ -17,6 +17,7 @@ use crate::shared::run::{Origin, Play};
 use crate::shared::words::Language;
 use crate::tools::saved::trail::Place;
 use crate::tools::saved::{self, Kept};
+use lockstep_core::story;
 
 /// Returns a page whose run has no captions, at a time.
 fn silent(time_us: u64) -> Model {
@@ -286,7 +287,7 @@ fn whatever_is_done_can_be_shared() {
 #[test]
 fn who_changes_a_story_of_the_gallery_says_the_same_in_both_languages() {
     let mut model = page();
-    act(&mut model, [PageAction::Open(Open::Story(Story::MinorityLeader))]);
+    act(&mut model, [PageAction::Open(Open::Story(story!("minority-leader")))]);
     settle(&mut model);
     does(&mut model, Action::Write(true));
     let titles = |model: &Model| {
@@ -305,7 +306,7 @@ fn who_changes_a_story_of_the_gallery_says_the_same_in_both_languages() {
 #[test]
 fn a_question_that_stood_in_a_sentence_goes_with_it() {
     let mut model = page();
-    act(&mut model, [PageAction::Open(Open::Story(Story::MinorityLeader))]);
+    act(&mut model, [PageAction::Open(Open::Story(story!("minority-leader")))]);
     settle(&mut model);
     let asks = |note: &&Caption| note.ask.is_some();
     let asking = model.run.captions.iter().find(asks).map(|note| note.at).expect("it asks");

@@ -203,12 +203,11 @@ impl Watch {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::lab::LabConfig;
-    use lockstep_core::lab::{Choice, Session};
-    use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::lab::{Choice, LabConfig, Session};
     use lockstep_core::sim::process::NodeId;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
+    use lockstep_core::story;
 
     fn under_load() -> Session {
         let config = LabConfig { clients: 2, load_us: Some(20_000), ..LabConfig::default() };
@@ -265,7 +264,7 @@ mod tests {
 
     #[test]
     fn what_is_not_linearizable_stays_so_and_is_shown_by_what_cannot_be_ordered() {
-        let mut session = Story::LostWrite.scenario().open();
+        let mut session = story!("lost-write").scenario().open();
         let mut watch = Watch::default();
         go(&mut session, 1_100_000);
         settle(&mut watch, &session);

@@ -18,7 +18,7 @@ pub static STORIES: Table<[u8]> = Table::new();
 /// UI chunk.
 pub(crate) fn scenario(story: Story) -> Scenario {
     if cfg!(development) {
-        story.scenario_of_file().in_english()
+        story.in_english()
     } else if story == Story::ALL[0] {
         // The page starts with this story, and leaves it for a link of any lab.
         gallery::first_in_english()
@@ -36,18 +36,5 @@ pub(crate) fn first() -> Scenario {
 
 /// Finds the story of a lab's planted bug, by the bug's name.
 pub(crate) fn of_bug(lab: Lab, bug: &str) -> Option<Story> {
-    let name = ["bug-", &bug.replace('_', "-")].concat();
-    Story::ALL.into_iter().find(|it| it.section().lab() == lab && it.name().ends_with(&name))
-}
-
-/// Finds a story by its name, at compile time.
-pub(crate) const fn named(name: &str) -> Option<Story> {
-    let mut stories = Story::ALL.as_slice();
-    while let [story, rest @ ..] = stories {
-        if story.name().eq_ignore_ascii_case(name) {
-            return Some(*story);
-        }
-        stories = rest;
-    }
-    None
+    Story::of_lab(lab).find(|story| story.shows(bug))
 }

@@ -60,9 +60,10 @@ mod tests {
     use super::*;
     use lockstep_core::lab::Session;
     use lockstep_core::labs::cache::protocol::bug::Bug;
-    use lockstep_core::scenario::gallery::{CacheStory, Story};
+    use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
+    use lockstep_core::story;
 
     /// Runs a story to its end.
     fn at_end(story: Story) -> Session {
@@ -75,7 +76,7 @@ mod tests {
     #[test]
     fn a_story_of_a_broken_rule_tells_the_values_or_states_that_show_it() {
         let told = |bug: Bug, language: Language| {
-            let session = at_end(Story::Cache(CacheStory::Broken(bug)));
+            let session = at_end(Story::of_bug(bug));
             language.first_failure(&session.checks(), session.names()).expect("a check fails")
         };
         let english = |bug: Bug| told(bug, Language::ENGLISH);
@@ -109,7 +110,7 @@ mod tests {
             Language::ENGLISH.first_failure(&session.checks(), session.names())
         };
         let text = "“Leader completeness” fails: n5, term 5, entry 2";
-        assert_eq!(told(Story::OldTermCounted).as_deref(), Some(text));
-        assert_eq!(told(Story::FirstElection), None);
+        assert_eq!(told(story!("old-term-counted")).as_deref(), Some(text));
+        assert_eq!(told(story!("first-election")), None);
     }
 }

@@ -268,8 +268,8 @@ mod tests {
     #[test]
     fn a_rule_is_given_as_the_reason_only_where_it_was_one() {
         let counted = "n1 commits up to entry 1: a majority stores it.";
-        assert_eq!(told(Story::Broken(Bug::CountLearners))[0], counted);
-        let has = |bug, sentence: &str| told(Story::Broken(bug)).iter().any(|one| one == sentence);
+        assert_eq!(told(Story::of_bug(Bug::CountLearners))[0], counted);
+        let has = |bug, sentence: &str| told(Story::of_bug(bug)).iter().any(|one| one == sentence);
         assert!(has(Bug::CountLearners, "n1 commits up to entry 3."), "without a majority");
         assert!(has(Bug::TruncateAlways, "n2 removes its entries from 2 on."), "no conflict");
         assert!(has(Bug::LeaderDropsEntries, "n1 removes its entries from 2 on."), "its own");

@@ -247,6 +247,7 @@ fn scenario(language: Language, link: &str) -> Result<Scenario, String> {
 mod tests {
     use super::*;
     use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::story;
 
     fn ask(errand: &Errand) -> Answer {
         let file = errand.file().unwrap_or_default().to_vec();
@@ -255,7 +256,7 @@ mod tests {
 
     #[test]
     fn a_run_is_written_down_in_pieces_to_its_last_event() {
-        let mut session = Story::LeaderCrash.scenario().open();
+        let mut session = story!("leader-crash").scenario().open();
         session.go(Goal::Moment(Moment::after(3_000_000)));
         let scenario = Scenario::capture(&session, 5_000_000);
         let errand = |format| Errand::Export {

@@ -1,7 +1,6 @@
 //! Tests of the manual mode through the whole page.
 
 use lockstep_core::lab::{Choice, Lab};
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 
@@ -20,6 +19,7 @@ use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::{Area, Font, Form};
 use crate::shared::run::{self, Play, Reason};
 use crate::tools::moves;
+use lockstep_core::story;
 
 /// The stage's room on a projector of 1280 × 720.
 const PROJECTOR_PX: [u32; 2] = [1_240, 490];
@@ -239,7 +239,7 @@ fn a_label_loses_its_weight_and_its_words_but_never_its_numbers() {
 #[test]
 fn a_story_is_taken_over_at_its_moment_and_stays_as_it_is() {
     let mut model = page();
-    act(&mut model, [Open::Welcome, Open::Story(Story::SplitVote)].map(Any::Open));
+    act(&mut model, [Open::Welcome, Open::Story(story!("split-vote"))].map(Any::Open));
     settle(&mut model);
     seek(&mut model, 100_000);
     let script = model.run.session.choices().to_vec();

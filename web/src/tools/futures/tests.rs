@@ -40,7 +40,7 @@ fn asks(model: &mut Model, actions: impl IntoIterator<Item = Action>) {
 
 /// Opens a story, and advances to its question about futures.
 fn told(name: &str) -> Model {
-    let story = Story::ALL.into_iter().find(|story| story.name() == name).expect(name);
+    let story = Story::named(name).expect(name);
     let mut model = page();
     (model.story, model.run.window.reduced_motion) = (Some(Telling::default()), true);
     does(&mut model, PageAction::Open(Open::Story(story)));

@@ -12,6 +12,7 @@ use crate::app::view::rendered::Rendered;
 use crate::labs::report::{Report, Sentence};
 use crate::shared::words::Language;
 use crate::tools::{by_hand, moves};
+use lockstep_core::story;
 
 /// Opens a cluster in the manual mode.
 fn by_hand(config: &str) -> Model {
@@ -91,7 +92,7 @@ fn logs_that_raft_cannot_produce_open_and_the_broken_rule_is_named() {
     let Sentence { headline, remark, .. } = Report::of(&model.run, Language::ENGLISH).sentence();
     assert_eq!(headline, "Raft cannot produce these logs: a term has only one leader.");
     assert_eq!(remark, "Term 2 starts at entry 2 on n1, but at entry 1 on n2.");
-    for story in Story::ALL.into_iter().filter(|story| story.section().lab() == Lab::Raft) {
+    for story in Story::of_lab(Lab::Raft) {
         let logs = start::initial_logs(&story.scenario().config);
         assert_eq!(start::forked_term(&logs), None, "{story:?}");
     }
@@ -116,6 +117,6 @@ fn only_the_laboratory_has_the_editor() {
     assert_eq!(logs(&model)[0], "1 1 1 4 4 5 5 6 6 6");
 
     let mut model = page();
-    act(&mut model, [Any::Open(Open::Story(Story::ConflictingLog))]);
+    act(&mut model, [Any::Open(Open::Story(story!("conflicting-log")))]);
     assert_eq!(Rendered::of(&model).texts(".edit-log").len(), 7, "it opens with the table");
 }

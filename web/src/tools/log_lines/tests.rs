@@ -2,7 +2,6 @@
 
 use lockstep_core::lab::{Choice, Lab, LabConfig, Session};
 use lockstep_core::scenario::LogLine;
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 
@@ -17,6 +16,7 @@ use crate::labs::first_story;
 use crate::shared::words::Language;
 use crate::tools::inspect::Tab;
 use crate::tools::search::{self, Filter};
+use lockstep_core::story;
 
 const OPEN: Action = Action::Page(Page::LogLines(NodeId(0)));
 
@@ -129,7 +129,7 @@ fn a_move_in_a_long_run_reads_no_earlier_step_again() {
 #[test]
 fn the_lines_are_those_of_the_run_after_seeks_and_on_other_branches() {
     let mut model = page();
-    act(&mut model, [Action::Open(Open::Story(Story::LeaderCrash)), OPEN]);
+    act(&mut model, [Action::Open(Open::Story(story!("leader-crash"))), OPEN]);
     let check = |model: &mut Model| {
         lines_after(model, OPEN);
         let events = model.run.session.events(0, model.run.session.steps());

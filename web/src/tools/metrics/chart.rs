@@ -172,15 +172,15 @@ pub(super) fn round(highest: f64) -> f64 {
 mod tests {
     use lockstep_core::lab::Session;
     use lockstep_core::lab::metrics::Survey;
-    use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
+    use lockstep_core::story;
 
     use super::*;
 
     /// Returns a run whose first leader crashes, and its metrics.
     fn measured() -> (Session, Survey) {
-        let mut session = Story::LeaderCrash.scenario().open();
+        let mut session = story!("leader-crash").scenario().open();
         session.go(Goal::Moment(Moment::after(4_000_000)));
         let mut survey = Survey::new(&session);
         while !survey.work(&session, u64::MAX) {}

@@ -2,7 +2,6 @@
 
 use lockstep_core::lab::Choice;
 use lockstep_core::scenario::Caption;
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use super::Action;
@@ -15,6 +14,7 @@ use crate::app::view::rendered::Rendered;
 use crate::player::interventions::{self, Way};
 use crate::player::timeline::Frame;
 use crate::shared::run::Reason;
+use lockstep_core::story;
 
 fn send(model: &mut Model, action: Action) {
     act(model, [Any::Moves(action)]);
@@ -109,7 +109,7 @@ fn a_press_without_a_pull_selects_the_mark() {
 #[test]
 fn undo_in_a_story_returns_to_the_story() {
     let mut model = page();
-    act(&mut model, [Open::Welcome, Open::Story(Story::SplitVote)].map(Any::Open));
+    act(&mut model, [Open::Welcome, Open::Story(story!("split-vote"))].map(Any::Open));
     settle(&mut model);
     let branches = model.run.scene.branches.len();
     crash(&mut model, 100_000, 0);

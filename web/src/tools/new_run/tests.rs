@@ -11,6 +11,7 @@ use crate::app::update::tests::{act, page};
 use crate::app::view::rendered::Rendered;
 use crate::shared::words::Language;
 use crate::tools::settings::Pane;
+use lockstep_core::story;
 
 fn set(new_run: &mut NewRun, field: Field, text: &str) {
     let place = Field::ALL.iter().position(|other| *other == field).expect("a field");
@@ -132,7 +133,7 @@ fn two_groups_need_servers_that_can_be_dealt_out() {
 
 #[test]
 fn another_lab_begins_as_it_usually_is_and_keeps_what_both_have() {
-    let session = Story::OldTermEntry.scenario().open();
+    let session = story!("old-term-entry").scenario().open();
     let mut new_run = NewRun::of_lab(Lab::Locks, session.config());
     assert_eq!(new_run.config(), Some(form(Lab::Locks).usual()));
     set(&mut new_run, Field::Servers, "5");

@@ -11,9 +11,8 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::{Branch, Scenario};
 
-use crate::shared::run::Origin;
 use crate::shared::run::draft::DraftKind;
-use crate::shared::run::stories;
+use crate::shared::run::{Origin, stories};
 use crate::tools::saved::draft::without_shows;
 
 /// The number of last runs that the browser keeps.
@@ -282,13 +281,14 @@ mod tests {
     use lockstep_core::scenario::Cursor;
     use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::time::Moment;
+    use lockstep_core::story;
 
     use super::*;
     use crate::tools::saved::draft::Draft;
 
     #[test]
     fn a_story_is_recognised_with_its_indonesian_but_not_with_an_author_s() {
-        let (story, mut both) = (Story::LeaderCrash, Story::LeaderCrash.scenario());
+        let (story, mut both) = (story!("leader-crash"), story!("leader-crash").scenario());
         let is_story = |run: &Scenario| Place::of(run, Origin::Gallery(story)).is_mere_story;
         assert!(is_story(&story.in_english()) && is_story(&both));
         both.captions[0].indonesian.push('!');
@@ -297,7 +297,7 @@ mod tests {
 
     #[test]
     fn a_reload_shows_an_edited_story_at_the_same_moment_and_keeps_a_changed_run() {
-        let story = Story::LeaderCrash;
+        let story = story!("leader-crash");
         let cursor = Some(Cursor { branch: 0, at: Moment::before(1_442_000) });
         let mut before_edit = Scenario { cursor, ..story.scenario() };
         before_edit.captions.pop();

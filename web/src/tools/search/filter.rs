@@ -169,11 +169,11 @@ mod tests {
     use super::*;
     use crate::tools::search::target::breakpoints;
     use lockstep_core::analysis::landmark::Landmark;
-    use lockstep_core::scenario::gallery::{CacheStory, Story};
     use lockstep_core::sim::run::Goal;
+    use lockstep_core::story;
 
     fn events() -> (Names, Vec<Event>) {
-        let mut session = Story::MinorityLeader.scenario().open();
+        let mut session = story!("minority-leader").scenario().open();
         session.go(Goal::Steps(400));
         (session.names(), session.events(0, 400))
     }
@@ -242,7 +242,7 @@ mod tests {
 
     #[test]
     fn the_cache_lab_has_no_events_and_no_breakpoints_of_raft() {
-        let mut session = Story::Cache(CacheStory::OwnerCrash).scenario().open();
+        let mut session = story!("cache-owner-crash").scenario().open();
         session.go(Goal::Steps(400));
         let (names, events) = (session.names(), session.events(0, 400));
         assert!(events.len() > 400 && events.iter().all(|event| Kind::of(event).is_of(Lab::Cache)));

@@ -241,12 +241,12 @@ impl Listing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::event::EventId;
     use lockstep_core::sim::run::Goal;
+    use lockstep_core::story;
 
     fn session(steps: u64) -> Session {
-        let mut session = Story::LeaderCrash.scenario().open();
+        let mut session = story!("leader-crash").scenario().open();
         session.go(Goal::Steps(steps));
         session
     }

@@ -1,7 +1,6 @@
 //! Tests of the search's controls, and of what the details say about its results.
 
 use lockstep_core::analysis::condition::Occasion;
-use lockstep_core::scenario::gallery::Story;
 
 use crate::app::action::{Action as Any, Open};
 use crate::app::model::{Model, Notice};
@@ -14,6 +13,7 @@ use crate::app::view::rendered::Rendered;
 use crate::shared::run::{Replay, Selection};
 use crate::tools::inspect::Tab;
 use crate::tools::search::{Action, Filter, Finding, Target};
+use lockstep_core::story;
 
 fn search(model: &mut Model, action: Action) {
     click(model, Any::Search(action));
@@ -133,7 +133,7 @@ fn cause_and_effect_are_counted_and_drawn_and_both_clocks_are_told() {
 #[test]
 fn the_events_explain_an_isolated_leaders_lost_write_and_a_link_leads_there() {
     let mut model = laboratory();
-    apply(&mut model, Any::Open(Open::Story(Story::MinorityLeader)));
+    apply(&mut model, Any::Open(Open::Story(story!("minority-leader"))));
     assert_says(&model, ".panel", "cannot commit them");
     let end_us = model.run.until_us;
     go_to(&mut model, end_us);

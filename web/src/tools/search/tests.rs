@@ -21,6 +21,7 @@ use crate::tools::branches;
 use crate::tools::inspect::Tab;
 use crate::tools::search::target::failure_of;
 use crate::tools::search::{Action as SearchAction, Filter, Finding, Target};
+use lockstep_core::story;
 
 fn does(model: &mut Model, action: SearchAction) {
     act(model, [Action::Search(action)]);
@@ -54,7 +55,7 @@ const BACK: SearchAction = SearchAction::Step { backwards: true };
 
 #[test]
 fn step_buttons_go_from_commit_to_commit_and_back() {
-    let mut model = story(Story::LeaderCrash);
+    let mut model = story(story!("leader-crash"));
     let steps = steps_with(&model, commits);
     for step in &steps[..4] {
         does(&mut model, ON);
@@ -73,7 +74,7 @@ fn step_buttons_go_from_commit_to_commit_and_back() {
 
 #[test]
 fn an_aim_at_a_node_asks_for_one() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     does(&mut model, SearchAction::Target(Target::Message));
     does(&mut model, ON);
     assert_eq!(model.notice, Some(Notice::CannotDo(Reason::SelectNode)));
@@ -87,7 +88,7 @@ fn an_aim_at_a_node_asks_for_one() {
 
 #[test]
 fn a_search_that_takes_long_can_be_stopped() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     does(&mut model, SearchAction::Target(Target::Failure));
     act(&mut model, [Action::Search(ON)]);
     assert!(matches!(model.notice, Some(Notice::Search(Finding::Searching { .. }))));
@@ -100,7 +101,7 @@ fn a_search_that_takes_long_can_be_stopped() {
 #[test]
 fn playing_stops_at_the_very_step_of_a_breakpoint_and_goes_on() {
     for speed in [0.05, 1.0, 20.0] {
-        let mut model = story(Story::MinorityLeader);
+        let mut model = story(story!("minority-leader"));
         let elected = steps_with(&model, elects);
         does(&mut model, SearchAction::Breakpoint(Landmark::Leader.into()));
         act(&mut model, [Action::Play(Play::Speed(Speed::near(speed)))]);
@@ -117,7 +118,7 @@ fn playing_stops_at_the_very_step_of_a_breakpoint_and_goes_on() {
 
 #[test]
 fn a_breakpoint_of_a_check_stops_where_it_fails() {
-    let mut model = story(Story::OldTermCounted);
+    let mut model = story(story!("old-term-counted"));
     let check = RaftCheck::LeaderCompleteness;
     does(&mut model, SearchAction::Breakpoint(failure_of(check.into()).into()));
     act(&mut model, [Action::Play(Play::Speed(Speed::near(10.0))), Action::Play(Play::Start)]);
@@ -137,7 +138,7 @@ fn a_breakpoint_of_a_check_stops_where_it_fails() {
 
 #[test]
 fn going_back_meets_the_same_breakpoint_again() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     does(&mut model, SearchAction::Breakpoint(Landmark::Leader.into()));
     for _ in 0..2 {
         seek(&mut model, 0);
@@ -149,7 +150,7 @@ fn going_back_meets_the_same_breakpoint_again() {
 
 #[test]
 fn an_event_that_is_selected_says_why() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     does(&mut model, ON);
     let Some(Notice::Search(Finding::Found(event))) = model.notice.clone() else {
         panic!("a commit is found")
@@ -170,7 +171,7 @@ fn an_event_that_is_selected_says_why() {
 
 #[test]
 fn a_server_says_why_it_leads() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     seek(&mut model, 600_000);
     let leader = model.run.scene.view.situation.leader.expect("somebody leads");
     let node = model.run.session.names().id(leader).expect("it exists");
@@ -203,16 +204,16 @@ fn why_a_server_campaigned_is_told_to_the_end() {
         assert_eq!(model.run.scene.moment.time_us, after_us, "it leads to the intervention");
         told.join(" ")
     };
-    let crashed = told(Story::LeaderCrash, 1_200_000);
+    let crashed = told(story!("leader-crash"), 1_200_000);
     assert!(crashed.contains(" has heard nothing from the leader, n2, since 1."), "{crashed}");
     assert!(crashed.ends_with(" s, because n2 crashed."), "{crashed}");
-    let cut = told(Story::MinorityLeader, 800_000);
+    let cut = told(story!("minority-leader"), 800_000);
     assert!(cut.contains("since 0.") && cut.contains(" s, because the link n4 → n"), "{cut}");
 }
 
 #[test]
 fn the_list_follows_the_cursor_and_its_rows_lead_to_events() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     act(&mut model, [Action::Page(Page::Tab(Tab::Events))]);
     seek(&mut model, 600_000);
     let filter = Filter { text: "becomes the leader".to_owned(), ..Filter::default() };
@@ -228,7 +229,7 @@ fn the_list_follows_the_cursor_and_its_rows_lead_to_events() {
 
 #[test]
 fn a_rule_goes_to_its_next_firing() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     let rule = Rule::Vote;
     for _ in 0..2 {
         let before = model.run.scene.steps();
@@ -240,7 +241,7 @@ fn a_rule_goes_to_its_next_firing() {
 
 #[test]
 fn breakpoints_travel_in_a_link() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     does(&mut model, SearchAction::Breakpoint(Landmark::Commit.into()));
     let link = model.scenario().encode();
     let mut other = page();
@@ -250,18 +251,18 @@ fn breakpoints_travel_in_a_link() {
 
 #[test]
 fn another_run_forgets_what_was_found() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     does(&mut model, SearchAction::Breakpoint(Landmark::Commit.into()));
     does(&mut model, ON);
     model.per_run.search.listing.filter.node = Some(NodeId(8));
-    update(&mut model, Action::Open(Open::Story(Story::SplitVote)));
+    update(&mut model, Action::Open(Open::Story(story!("split-vote"))));
     assert_eq!(model.per_run.search.listing.filter.node, None, "there is no such node");
     assert!(model.per_run.search.breakpoints.is_empty() && model.per_run.search.reason.is_none());
 }
 
 #[test]
 fn a_search_of_a_run_that_has_become_another_says_nothing() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     does(&mut model, SearchAction::Target(Target::Failure));
     act(&mut model, [Action::Search(ON)]);
     act(&mut model, [Action::Branches(branches::Action::Rename)]);
@@ -272,7 +273,7 @@ fn a_search_of_a_run_that_has_become_another_says_nothing() {
 
 #[test]
 fn an_event_stays_selected_only_on_a_branch_that_has_it() {
-    let mut model = story(Story::LeaderCrash);
+    let mut model = story(story!("leader-crash"));
     seek(&mut model, 2_000_000);
     seek(&mut model, 500_000);
     act(&mut model, [Action::Touch(NodeId(1)), Action::from(Command::Pause)]);
@@ -299,7 +300,7 @@ fn an_event_stays_selected_only_on_a_branch_that_has_it() {
 
 #[test]
 fn what_stays_to_be_read_outlasts_the_notice_before_it() {
-    let mut model = story(Story::FirstElection);
+    let mut model = story(story!("first-election"));
     act(&mut model, [Action::Search(BACK), Action::Open(Open::Link("x".to_owned()))]);
     act(&mut model, [Action::Page(Page::Expire)]);
     assert!(matches!(model.notice, Some(Notice::BadLink(_))), "{:?}", model.notice);
@@ -311,7 +312,7 @@ fn what_stays_to_be_read_outlasts_the_notice_before_it() {
 #[test]
 fn an_operation_that_is_looked_at_tells_what_became_of_it() {
     let mut model = page();
-    act(&mut model, [Action::Open(Open::Story(Story::MinorityLeader))]);
+    act(&mut model, [Action::Open(Open::Story(story!("minority-leader")))]);
     seek(&mut model, 3_000_000);
     act(&mut model, [Action::Page(Page::Tab(Tab::Clients))]);
     let operations = model.run.scene.operations.rows.iter();

@@ -2,7 +2,6 @@
 
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Lab};
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use super::*;
@@ -22,6 +21,7 @@ use crate::shared::run::Origin;
 use crate::shared::run::embed::Embed;
 use crate::shared::words::Language;
 use crate::tools::{by_hand, moves, new_run};
+use lockstep_core::story;
 
 const N: Counted = Counted::Named("replicas");
 const R: Counted = Counted::Named("read_replies");
@@ -229,7 +229,7 @@ fn the_panel_offers_only_possible_quorums_and_closes_with_its_only_button() {
 #[test]
 fn applying_fewer_servers_keeps_the_seed_and_the_choices_that_name_the_others() {
     let mut model = page();
-    does(&mut model, Any::Open(Open::Story(Story::OldTermEntry)));
+    does(&mut model, Any::Open(Open::Story(story!("old-term-entry"))));
     let (seed, all) = (model.run.session.seed(), model.run.session.choices().len());
     does(&mut model, Any::Page(Page::Dialog(Dialog::Settings(Pane::Values))));
     "4".clone_into(&mut model.new_run.texts[0]);

@@ -1,7 +1,7 @@
 //! The search on the whole page, with the web worker's part done in place.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::{Incident, Story};
+use lockstep_core::scenario::gallery::Story;
 use lockstep_core::tuning::{Options, Stage, Timeouts, Unsearchable};
 
 use crate::app::action::{Action as PageAction, Open};
@@ -17,6 +17,7 @@ use crate::shared::worker::{Errand, carry_out};
 use crate::tools::settings::Pane;
 use crate::tools::tuning::words::milliseconds;
 use crate::tools::tuning::{Action, Status, Tuning};
+use lockstep_core::story;
 
 fn tune(model: &mut Model, actions: impl IntoIterator<Item = Action>) -> Vec<Effect> {
     act(model, actions.into_iter().map(PageAction::Tuning))
@@ -53,7 +54,7 @@ fn searching_in(mut model: Model) -> (Model, Vec<Action>) {
 
 #[test]
 fn the_cloudflare_story_gets_pre_vote() {
-    let (mut model, findings) = searching(Story::Happened(Incident::Cloudflare2020));
+    let (mut model, findings) = searching(story!("incident-cloudflare-2020"));
     assert!(!model.run.session.config().features.pre_vote);
     tune(&mut model, findings.into_iter().chain([Action::Ended(true)]));
     assert_says(&model, ".tuning-head", "Recommended: …Pre-vote");
@@ -112,7 +113,7 @@ mod long {
 
     #[test]
     fn results_outlast_a_points_run_and_a_setting_is_taken_over() {
-        let (mut model, findings) = searching(Story::LeaderCrash);
+        let (mut model, findings) = searching(story!("leader-crash"));
         let (seed, choices) = (model.run.session.seed(), model.run.session.choices().to_vec());
         tune(&mut model, findings.into_iter().chain([Action::Ended(true), Action::OpenRun]));
         settle(&mut model);
@@ -132,7 +133,7 @@ mod long {
 
     #[test]
     fn stop_keeps_the_points_so_far() {
-        let (mut model, mut findings) = searching(Story::LeaderCrash);
+        let (mut model, mut findings) = searching(story!("leader-crash"));
         let late = findings.split_off(5);
         assert!(
             tune(&mut model, findings.into_iter().chain([Action::Stop]))

@@ -30,7 +30,7 @@ fn run_of(story: Story, time_us: Option<u64>) -> Model {
 }
 
 fn named(name: &str) -> Story {
-    Story::ALL.into_iter().find(|it| it.name() == name).expect(name)
+    Story::named(name).expect(name)
 }
 
 #[test]

@@ -24,6 +24,7 @@ use crate::tools::moves;
 use crate::tools::quiz::Quiz;
 use crate::tools::settings::replay::Wanted;
 use crate::tools::settings::{self, count};
+use lockstep_core::story;
 
 const PARTITION: [&str; 4] = ["partition", "write", "write", "partition"];
 const N3: NodeId = NodeId(2);
@@ -164,7 +165,7 @@ fn the_first_pages_story_ends_at_the_first_chapter() {
     play(model, Action::Open(Open::Welcome));
     model.run.window.reduced_motion = true;
     while Rendered::of(model).texts("a.next").is_empty() {
-        assert_eq!(model.run.captions.len(), Story::FirstElection.scenario().captions.len());
+        assert_eq!(model.run.captions.len(), story!("first-election").scenario().captions.len());
         play(model, Action::Story(story::Action::Next));
         frame(model);
     }

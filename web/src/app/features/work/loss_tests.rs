@@ -5,7 +5,6 @@ use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::Target;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
 use super::browser::{Browser, CHANGED};
@@ -16,16 +15,16 @@ use crate::app::features::work::never_stored;
 use crate::app::model::Notice;
 use crate::app::update::tests::{Random, seeds};
 use crate::app::view::rendered::Rendered;
-use crate::screens::code_editor;
 use crate::screens::exercise_editor::{self, Text};
-use crate::screens::list;
 use crate::screens::screen::Screen;
 use crate::screens::story_editor::{self, Field};
+use crate::screens::{code_editor, list};
 use crate::shared::run::Play;
 use crate::store::{Entries, Kind};
 use crate::tools::saved;
 use crate::tools::saved::draft::Draft;
 use crate::tools::saved::trail::{self, MAX_LAST};
+use lockstep_core::story;
 
 /// A story's draft, as the sixth release stored it.
 const RELEASED_DRAFT: &str = "last:own gVx397B9yT0OQDAYANAiYvUzSuQ7gNjEGQziDI02QaRN2orUZOU\
@@ -171,7 +170,7 @@ fn each_draft_is_listed_once_by_its_title_however_much_is_looked_at() {
     for exercise in BuiltIn::all().take(MAX_LAST + 1) {
         browser.visit(&format!("exercise={}", exercise.name));
     }
-    browser.visit(&Story::SplitVote.scenario().encode());
+    browser.visit(&story!("split-vote").scenario().encode());
     for (index, screen) in [Screen::ExerciseEditor, Screen::StoryEditor].into_iter().enumerate() {
         browser.open_draft(index);
         assert_eq!(browser.tab.model.screen, screen);
@@ -307,7 +306,7 @@ fn earlier_versions_of_code_stay_until_they_are_deleted() {
 #[test]
 fn a_list_that_is_replaced_or_comes_with_a_backup_becomes_a_draft() {
     let start = |name: &str| {
-        let items = vec![Target::Story(Story::SplitVote)];
+        let items = vec![Target::Story(story!("split-vote"))];
         Action::List(list::Action::Edit(list::Edit::Start(name.to_owned(), items)))
     };
     let [mut own, mut other] = <[Browser; 2]>::default();

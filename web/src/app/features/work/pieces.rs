@@ -11,19 +11,16 @@ use lockstep_core::scenario::gallery::Story;
 use super::browser::Browser;
 use crate::app::action::{Action, Page};
 use crate::screens::code_editor::{self, hand_in};
-use crate::screens::exercise;
-use crate::screens::list;
-use crate::screens::marking;
-use crate::screens::practice;
-use crate::screens::problem;
 use crate::screens::story_editor::{self, Field};
 use crate::screens::student::answers;
+use crate::screens::{exercise, list, marking, practice, problem};
 use crate::shared::run::Play;
 use crate::shared::words::Language;
 use crate::shared::worker::futures::pack;
 use crate::shared::worker::test::{Found, Reply, Subject, Tally, Work};
 use crate::store::Kind;
 use crate::tools::saved;
+use lockstep_core::story;
 
 const CHAPTERS: [(&str, &str); 2] =
     [("log", "problem=raft-append&seed=1"), ("paxos", "problem=paxos-value&seed=1")];
@@ -182,7 +179,7 @@ impl Browser {
                 self.send(Action::Author(story_editor::Action::Type(Field::Title, word(nth))));
             }
             Kind::List => {
-                let start = list::Edit::Start(word(nth), vec![Target::Story(Story::SplitVote)]);
+                let start = list::Edit::Start(word(nth), vec![Target::Story(story!("split-vote"))]);
                 self.send(Action::List(list::Action::Edit(start)));
             }
             Kind::Student => self.use_number(&format!("77{nth}")),
@@ -190,7 +187,7 @@ impl Browser {
                 self.visit(&round(nth));
                 self.solve(1);
             }
-            Kind::Place => self.visit(&list_of(&word(nth), [Target::Story(Story::SplitVote)])),
+            Kind::Place => self.visit(&list_of(&word(nth), [Target::Story(story!("split-vote"))])),
             Kind::Marking => {
                 let file = format!("Name,Student number\nAyu {},2301", word(nth));
                 let add = marking::Action::AddFile("class.csv".to_owned(), Some(file.into()));

@@ -5,13 +5,13 @@
 
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::gallery::Story;
 
 use super::browser::Browser;
 use crate::app::action::Action;
 use crate::screens::chapters::Chapter;
 use crate::screens::exercise;
 use crate::store::Entries;
+use lockstep_core::story;
 
 const ENGINE_1: &str = include_str!("../../../../../tests/storage/engine-1.json");
 const ENGINE_3: &str = include_str!("../../../../../tests/storage/engine-3.json");
@@ -55,7 +55,9 @@ fn the_keys_of_engine_1_have_no_prefix() {
 fn engine_3_has_progress_and_a_draft_among_its_autosaved_runs() {
     for mut browser in upgraded(ENGINE_3) {
         let progress = &browser.tab.model.find.progress;
-        assert!(progress.score([Story::SplitVote]).right == 1 && progress.is_solved("two-leaders"));
+        assert!(
+            progress.score([story!("split-vote")]).right == 1 && progress.is_solved("two-leaders")
+        );
         assert_eq!((browser.listed().drafts.len(), browser.listed().last.len()), (1, 1));
         assert_saved_run(&mut browser, "first", ENGINE_3);
     }
@@ -66,7 +68,7 @@ fn engine_8_has_every_kind_and_its_homework_goes_to_the_stored_number() {
     for mut browser in upgraded(ENGINE_8) {
         let model = &browser.tab.model;
         assert!(model.find.chapters.has(Chapter::of_slug("election").unwrap()));
-        assert_eq!(model.find.progress.score([Story::SplitVote]).guesses, 1);
+        assert_eq!(model.find.progress.score([story!("split-vote")]).guesses, 1);
         assert!(model.find.progress.is_solved("write-echo"));
         assert_eq!(model.lists.own().name, "Week 4");
         browser.visit(&model.lists.own().link());

@@ -3,7 +3,6 @@
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::CacheState;
-use lockstep_core::scenario::gallery::CacheStory;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open};
@@ -13,6 +12,7 @@ use crate::app::view::rendered::Rendered;
 use crate::labs::cache::coherence::Look;
 use crate::labs::head;
 use crate::shared::words::Language;
+use lockstep_core::story;
 
 /// Opens a run of three caches in which every message takes 5 ms. `config` has further fields, each
 /// with a comma before it. A step of the script is a time in milliseconds and the rest of a choice.
@@ -172,7 +172,7 @@ fn transient_states_are_named_only_on_request() {
 #[test]
 fn a_bus_has_its_own_names_for_messages() {
     let mut model = page();
-    open_file(&mut model, CacheStory::Bus.json());
+    open_file(&mut model, story!("cache-bus").json());
     let mut labels = |ms| {
         said(&mut model, ms);
         let page = Rendered::of(&model);

@@ -11,12 +11,12 @@ use lockstep_core::labs::cache::protocol::table::{
     Cell, Interconnect, Variant, cache_cell, cache_cell_is_own, cache_cell_is_reached,
     directory_cell, directory_cell_is_own, directory_cell_is_reached,
 };
-use lockstep_core::scenario::gallery::Story;
 use yew::prelude::*;
 
 use crate::labs::cache::chosen_cell;
 use crate::labs::cache::coherence::{Look, states, variant};
 use crate::labs::cache::seen::Seen;
+use crate::labs::cache::update::story_of;
 use crate::labs::cache::view::state_text;
 use crate::labs::cache::words::bus::shown_name;
 use crate::labs::cache::words::cell_name;
@@ -437,7 +437,7 @@ fn example(page: &Page<Action>, variant: Variant, mark: CellLandmark) -> Html {
     let Some(example) = CellExample::of(variant, mark) else {
         return html! { <p class="remark">{ page.language.no_story() }</p> };
     };
-    let story = page.language.story(Story::Cache(example.story));
+    let story = page.language.story(story_of(&example));
     html! {
         <button
             class="button example"

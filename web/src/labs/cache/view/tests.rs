@@ -16,7 +16,7 @@ fn on_phone(name: &str, step: usize) -> Model {
     let window = Surroundings { form, stage_px, reduced_motion: true, ..Surroundings::default() };
     let mut model = Model::new(Preferences::default(), window);
     model.story = Some(Telling::default());
-    let story = Story::ALL.into_iter().find(|it| it.name() == name).expect("the story exists");
+    let story = Story::named(name).expect("the story exists");
     for action in [Action::Open(Open::Story(story)), Action::Story(story::Action::To(step - 1))] {
         act(&mut model, [action]);
         settle(&mut model);

@@ -9,6 +9,7 @@ use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, seek};
 use crate::player::interventions::{Action as Act, Command};
 use crate::shared::words::Language;
+use lockstep_core::story;
 
 /// Opens a story in the laboratory, and makes the leader at `time_us` lie.
 fn with_lying_leader(story: Story, time_us: u64) -> (Model, NodeId) {
@@ -48,7 +49,7 @@ fn the_default_sides_divide_all_other_nodes_evenly() {
 
 #[test]
 fn with_two_idle_clients_a_lie_is_enough_to_make_the_followers_disagree() {
-    let (mut model, _) = with_lying_leader(Story::MinorityLeader, 600_000);
+    let (mut model, _) = with_lying_leader(story!("minority-leader"), 600_000);
     assert_eq!(harm(&model), None);
     seek(&mut model, 790_000);
     assert_eq!(values(&model), ["A", "A", "B", "A", "B"]);
@@ -59,7 +60,7 @@ fn with_two_idle_clients_a_lie_is_enough_to_make_the_followers_disagree() {
 
 #[test]
 fn a_single_client_writes_to_one_copy_and_then_to_the_other() {
-    let (mut model, leader) = with_lying_leader(Story::FirstElection, 1_000_000);
+    let (mut model, leader) = with_lying_leader(story!("first-election"), 1_000_000);
     let remark = view::remark(&model.run, Language::ENGLISH).expect("a server lies");
     assert!(remark.ends_with("n5b has no client: send it a write."), "{remark}");
     let write = || Action::Interventions(Act::WriteTo(leader, 1));
@@ -75,7 +76,7 @@ fn a_single_client_writes_to_one_copy_and_then_to_the_other() {
 
 #[test]
 fn a_run_with_a_workload_gets_no_extra_writes() {
-    let (model, _) = with_lying_leader(Story::LeaderCrash, 600_000);
+    let (model, _) = with_lying_leader(story!("leader-crash"), 600_000);
     let mut own = model.run.session.choices().iter().filter(|(at, _)| at.time_us == 600_000);
     assert!(matches!(own.next(), Some((_, Choice::Twin { .. }))));
     assert_eq!(own.next(), None);
@@ -83,7 +84,7 @@ fn a_run_with_a_workload_gets_no_extra_writes() {
 
 #[test]
 fn the_same_command_stops_the_lie() {
-    let (mut model, _) = with_lying_leader(Story::FirstElection, 1_000_000);
+    let (mut model, _) = with_lying_leader(story!("first-election"), 1_000_000);
     assert_eq!(model.run.scene.view.liars.len(), 1);
     act(&mut model, [Action::from(Command::Lie)]);
     assert_eq!(model.run.scene.view.liars, []);

@@ -9,7 +9,7 @@ use crate::app::update::tests::{act, open_file, page, seek, settle};
 use crate::app::view::rendered::Rendered;
 
 fn story(name: &str) -> Story {
-    Story::ALL.into_iter().find(|story| story.name() == name).expect("the story exists")
+    Story::named(name).expect("the story exists")
 }
 
 fn at(story: &str, step: usize) -> Rendered {

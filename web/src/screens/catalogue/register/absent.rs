@@ -2,17 +2,9 @@
 //!
 //! Remove a subject when a story covers it. A test fails if one of its terms is also a story's.
 
-use lockstep_core::scenario::gallery::{
-    BrokerStory, CacheStory, ClockStory, DeclaredStory, ExamStory, LockStory, Story,
-};
-
 use crate::screens::catalogue::absent::Absent;
 use crate::shared::words::text;
-
-/// Returns a declared lab's story. A wrong name does not compile.
-const fn declared(name: &str) -> Story {
-    Story::Declared(DeclaredStory::named(name))
-}
+use lockstep_core::story;
 
 pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
     // Election and mutual exclusion.
@@ -25,7 +17,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
              while Raft needs a majority of votes, so a partition cannot give one term two \
              leaders."
         ),
-        nearest: &[Story::FirstElection, Story::MinorityLeader],
+        nearest: &[story!("first-election"), story!("minority-leader")],
     },
     Absent {
         name: text!("election in a ring", context = "Lockstep does not cover …"),
@@ -39,7 +31,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "A ring election passes IDs from neighbour to neighbour and picks the highest, while a \
              Raft candidate asks all servers at once and needs a majority."
         ),
-        nearest: &[Story::FirstElection],
+        nearest: &[story!("first-election")],
     },
     Absent {
         name: text!(
@@ -56,7 +48,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "In Ricart–Agrawala, Maekawa's algorithm or a token ring, peers grant each other \
              access, while the clients here ask a lock service that Raft replicates."
         ),
-        nearest: &[Story::Locks(LockStory::Free), Story::Clocks(ClockStory::Lamport)],
+        nearest: &[story!("lock-free"), story!("lamport-clocks")],
     },
     // Time and global state.
     Absent {
@@ -72,7 +64,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
              while the stories here show what drifting clocks break, and how to order events \
              without them."
         ),
-        nearest: &[Story::StaleLease, Story::Clocks(ClockStory::Lamport)],
+        nearest: &[story!("stale-lease"), story!("lamport-clocks")],
     },
     Absent {
         name: text!("TrueTime or hybrid logical clocks", context = "Lockstep does not cover …"),
@@ -84,7 +76,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
         difference: text!(
             "Both keep timestamps close to real time, while a Lamport clock only counts events."
         ),
-        nearest: &[Story::Clocks(ClockStory::Lamport)],
+        nearest: &[story!("lamport-clocks")],
     },
     Absent {
         name: text!("distributed snapshots", context = "Lockstep does not cover …"),
@@ -99,7 +91,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
              messages, while vector clocks only order events, and a Raft snapshot compacts one \
              server's log."
         ),
-        nearest: &[Story::Clocks(ClockStory::Vector)],
+        nearest: &[story!("vector-clocks")],
     },
     Absent {
         name: text!("termination detection", context = "Lockstep does not cover …"),
@@ -109,7 +101,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Termination detection finds out that all nodes are idle with no message in flight, \
              while deadlock detection finds another lasting state: a cycle of waiting clients."
         ),
-        nearest: &[Story::Locks(LockStory::Phantom)],
+        nearest: &[story!("lock-phantom")],
     },
     Absent {
         name: text!("rollback recovery", context = "Lockstep does not cover …"),
@@ -123,7 +115,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Rollback recovery returns several nodes to checkpoints that fit together, while a \
              node here recovers from its own disk and catches up with the others."
         ),
-        nearest: &[declared("pbft-checkpoint")],
+        nearest: &[story!("pbft-checkpoint")],
     },
     // Replication and consistency.
     Absent {
@@ -138,7 +130,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "A CRDT lets every replica accept writes and merges them by a rule of its data type, \
              while the quorums lab keeps concurrent writes as siblings, for the client to merge."
         ),
-        nearest: &[declared("quorums-two-carts")],
+        nearest: &[story!("quorums-two-carts")],
     },
     Absent {
         name: text!("causal or sequential consistency", context = "Lockstep does not cover …"),
@@ -152,7 +144,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "These models allow some stale reads, while Lockstep checks histories for \
              linearizability, which allows none."
         ),
-        nearest: &[Story::LocalRead],
+        nearest: &[story!("local-read")],
     },
     Absent {
         name: text!("primary-backup or chain replication", context = "Lockstep does not cover …"),
@@ -165,7 +157,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Both wait for every replica and need another service to replace a failed one, while \
              Raft waits for a majority and elects its own leader."
         ),
-        nearest: &[Story::SmallestCluster],
+        nearest: &[story!("smallest-cluster")],
     },
     Absent {
         name: text!(
@@ -182,7 +174,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Total order broadcast delivers the same messages in the same order everywhere, which \
              is equivalent to consensus and is what the logs of Raft and Multi-Paxos provide."
         ),
-        nearest: &[declared("paxos-gap"), Story::ConflictingLog],
+        nearest: &[story!("paxos-gap"), story!("conflicting-log")],
     },
     // Other consensus protocols.
     Absent {
@@ -196,7 +188,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Like Raft, both replicate a log through a leader and majorities, but they choose the \
              leader and bring its log up to date in other ways."
         ),
-        nearest: &[Story::WhoCanBeElected, Story::ConflictingLog],
+        nearest: &[story!("who-can-be-elected"), story!("conflicting-log")],
     },
     Absent {
         name: text!("Fast Paxos or EPaxos", context = "Lockstep does not cover …"),
@@ -206,7 +198,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Both skip the trip to a leader when commands do not conflict, while Multi-Paxos sends \
              every command through its leader."
         ),
-        nearest: &[declared("paxos-gap")],
+        nearest: &[story!("paxos-gap")],
     },
     Absent {
         name: text!("randomized consensus", context = "Lockstep does not cover …"),
@@ -219,7 +211,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Ben-Or's protocol flips coins to decide with probability 1 without any timeout, while \
              Paxos here uses chance only for its waiting times."
         ),
-        nearest: &[declared("paxos-flp"), declared("paxos-duel")],
+        nearest: &[story!("paxos-flp"), story!("paxos-duel")],
     },
     Absent {
         name: text!("the oral messages algorithm", context = "Lockstep does not cover …"),
@@ -232,7 +224,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "The algorithms for the Byzantine generals need synchronous rounds, while PBFT stays \
              safe however late its messages are."
         ),
-        nearest: &[declared("pbft-three-replicas")],
+        nearest: &[story!("pbft-three-replicas")],
     },
     Absent {
         name: text!("Tendermint or HotStuff", context = "Lockstep does not cover …"),
@@ -242,7 +234,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Like PBFT, both need 3f + 1 replicas, but they can change the leader for every block, \
              while PBFT changes it only on suspicion."
         ),
-        nearest: &[declared("pbft-normal-case"), declared("pbft-view-change")],
+        nearest: &[story!("pbft-normal-case"), story!("pbft-view-change")],
     },
     Absent {
         name: text!("blockchains", context = "Lockstep does not cover …"),
@@ -255,7 +247,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Bitcoin is open to anyone and its blocks are only probably final, while PBFT has a \
              fixed set of replicas and its decisions are final."
         ),
-        nearest: &[declared("pbft-normal-case")],
+        nearest: &[story!("pbft-normal-case")],
     },
     // Transactions and locks.
     Absent {
@@ -270,7 +262,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Multi-version and optimistic methods let transactions proceed and abort them on a \
              conflict, while the transactions here take locks first."
         ),
-        nearest: &[Story::Exam(ExamStory::NotTwoPhase)],
+        nearest: &[story!("exam-not-two-phase")],
     },
     Absent {
         name: text!("sagas or the outbox pattern", context = "Lockstep does not cover …"),
@@ -283,7 +275,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Both commit each step on its own and rely on retries or compensation, while two-phase \
              commit holds locks until all steps commit together."
         ),
-        nearest: &[declared("commit-transfer"), Story::Brokers(BrokerStory::ExactlyOnce)],
+        nearest: &[story!("commit-transfer"), story!("queue-exactly-once")],
     },
     Absent {
         name: text!("deadlock detection by edge chasing", context = "Lockstep does not cover …"),
@@ -293,7 +285,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Chandy–Misra–Haas sends probes along the edges of the wait-for graph, while the lock \
              service here searches the graph in one place."
         ),
-        nearest: &[Story::Locks(LockStory::Phantom)],
+        nearest: &[story!("lock-phantom")],
     },
     Absent {
         name: text!("the banker's algorithm", context = "Lockstep does not cover …"),
@@ -303,7 +295,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "The banker's algorithm avoids deadlock by knowing each client's needs in advance, \
              while the lock service here aborts transactions to prevent or break it."
         ),
-        nearest: &[Story::Locks(LockStory::Prevention)],
+        nearest: &[story!("lock-prevention")],
     },
     Absent {
         name: text!("semaphores", context = "Lockstep does not cover …"),
@@ -313,7 +305,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "A semaphore admits a set number of holders, while a lock here has either one writer \
              or any number of readers."
         ),
-        nearest: &[Story::Locks(LockStory::ReaderStream)],
+        nearest: &[story!("lock-reader-stream")],
     },
     // Systems and products.
     Absent {
@@ -327,7 +319,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "In Chord or Kademlia, a node knows few others and a lookup takes several hops, while \
              every broker here knows the whole hash ring."
         ),
-        nearest: &[Story::Brokers(BrokerStory::OneLeaves)],
+        nearest: &[story!("queue-one-leaves")],
     },
     Absent {
         name: text!("MapReduce", context = "Lockstep does not cover …"),
@@ -337,7 +329,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "MapReduce splits a computation into tasks and reruns those of a failed worker, while \
              the queue here shows only the rerun and its duplicates."
         ),
-        nearest: &[Story::Brokers(BrokerStory::ExactlyOnce)],
+        nearest: &[story!("queue-exactly-once")],
     },
     Absent {
         name: text!("distributed file systems", context = "Lockstep does not cover …"),
@@ -350,7 +342,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Such a system stores and caches whole files or blocks, while the cache lab shows one \
              of its problems on single values: keeping copies up to date."
         ),
-        nearest: &[Story::Cache(CacheStory::PartitionedSharer)],
+        nearest: &[story!("cache-partitioned-sharer")],
     },
     Absent {
         name: text!("RPC frameworks", context = "Lockstep does not cover …"),
@@ -363,7 +355,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "A framework turns calls into messages, while the stories here show what it cannot \
              hide: after a timeout, a call may or may not have run."
         ),
-        nearest: &[Story::AppliedTwice],
+        nearest: &[story!("applied-twice")],
     },
     Absent {
         name: text!(
@@ -379,10 +371,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Publish-subscribe gives a message to every subscriber, while the queue here gives it \
              to one consumer and redelivers it after a timeout, as SQS does."
         ),
-        nearest: &[
-            Story::Brokers(BrokerStory::FiftyRuns),
-            Story::Brokers(BrokerStory::ExactlyOnce),
-        ],
+        nearest: &[story!("queue-fifty-runs"), story!("queue-exactly-once")],
     },
     Absent {
         name: text!("Redis, Chubby or Consul", context = "Lockstep does not cover …"),
@@ -392,7 +381,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "Each can grant locks that expire, as the lock service here does, but none of their \
              code runs in Lockstep."
         ),
-        nearest: &[Story::Locks(LockStory::PausedClient)],
+        nearest: &[story!("lock-paused-client")],
     },
     Absent {
         name: text!("retry storms or circuit breakers", context = "Lockstep does not cover …"),
@@ -402,7 +391,7 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "A circuit breaker stops retries from overloading a service, while the queue here \
              shows how redeliveries multiply the work."
         ),
-        nearest: &[Story::Brokers(BrokerStory::FiftyRuns)],
+        nearest: &[story!("queue-fifty-runs")],
     },
     Absent {
         name: text!("look-aside caches", context = "Lockstep does not cover …"),
@@ -415,6 +404,6 @@ pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
             "With memcached, the application fills and invalidates the cache itself, while the \
              caches here follow a coherence protocol."
         ),
-        nearest: &[Story::Cache(CacheStory::ReadMostly)],
+        nearest: &[story!("cache-read-mostly")],
     },
 ];

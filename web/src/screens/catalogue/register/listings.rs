@@ -1,8 +1,9 @@
 //! The place of each story in the catalogue, generated from the stories' `.about.jsonc` files.
 
+use lockstep_core::scenario::gallery::Story;
+
 use crate::screens::catalogue::register::{INCIDENTS, SHELVES};
 use crate::screens::catalogue::shelves::Listing;
-use crate::shared::run::stories::named;
 use crate::shared::words::text;
 
 /// The stories that have a topic, sorted by its key, and each topic's in teaching order.

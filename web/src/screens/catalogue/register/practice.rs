@@ -1,12 +1,13 @@
 //! The questions of practice, and the topics that they count for.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::{ExamStory, Story};
+use lockstep_core::scenario::gallery::Story;
 
 use crate::screens::catalogue::practised::Practised;
 use crate::screens::catalogue::register::topics::{ELECTION, EXAMS, REPLICATION, SPLIT_BRAIN};
 use crate::screens::catalogue::shelves::Topic;
 use crate::shared::words::text;
+use lockstep_core::story;
 
 /// The questions that the stories' `.about.jsonc` files list.
 pub(crate) static PRACTISED: &[Practised] =
@@ -16,8 +17,10 @@ pub(crate) static PRACTISED: &[Practised] =
 /// entries give Raft's larger topics enough questions for a round.
 pub(in crate::screens::catalogue) fn also_practised_under(story: Story) -> Option<&'static Topic> {
     match story {
-        Story::Exam(ExamStory::AcrossTheWorld | ExamStory::VoteLost) => Some(&ELECTION),
-        Story::Exam(ExamStory::EarlyStepDown) => None,
+        _ if [story!("q5-across-the-world"), story!("q6a-vote-lost")].contains(&story) => {
+            Some(&ELECTION)
+        }
+        _ if story == story!("q8-leader-leaves-too-early") => None,
         _ if EXAMS.has(story) => Some(&REPLICATION),
         _ => SPLIT_BRAIN.has(story).then_some(&ELECTION),
     }

@@ -22,7 +22,7 @@ use crate::tools::cards;
 type Fired = BTreeSet<(String, String)>;
 
 fn story(name: &str) -> Story {
-    Story::ALL.into_iter().find(|story| story.name() == name).expect(name)
+    Story::named(name).expect(name)
 }
 
 /// Lists the markers that have run in the events of one step.

@@ -110,7 +110,7 @@ mod tests {
 
     /// Lists the queries at the end of a lab's first story, with their answers.
     fn asked(lab: Lab) -> Vec<(String, String)> {
-        let mut stories = Story::ALL.into_iter().filter(|story| story.section().lab() == lab);
+        let mut stories = Story::of_lab(lab);
         let scenario = stories.next().expect("the lab has stories").scenario();
         let mut session = scenario.open();
         session.go(Goal::Moment(Moment::after(scenario.until_us)));

@@ -1,9 +1,10 @@
-//! The tour: stories that show the whole system in ten parts. Their files are in `stories`.
+//! The tour: stories that show the whole system in ten parts.
 
 use strum::VariantArray;
 
-use crate::lab::story_files::story_files;
+use super::Story;
 use crate::sim::enums::variants;
+use crate::story;
 
 /// A part of the tour. The sixth is told in three stories.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
@@ -41,7 +42,7 @@ impl TourPart {
     /// Returns the part's number as it appears in a URL, such as `6a`.
     #[must_use]
     pub fn number(self) -> &'static str {
-        self.name().trim_start_matches("system-tour-")
+        Story::of_tour(self).name().trim_start_matches("system-tour-")
     }
 
     /// Returns the part with this number, ignoring case.
@@ -51,19 +52,29 @@ impl TourPart {
     }
 }
 
-story_files! {
-    pub(super) impl TourPart {
-        Self::Introduction => "system-tour-1",
-        Self::StartUp => "system-tour-2",
-        Self::Election => "system-tour-3",
-        Self::Communication => "system-tour-4",
-        Self::Client => "system-tour-5",
-        Self::Deadlock => "system-tour-6a",
-        Self::Delivery => "system-tour-6b",
-        Self::Coherence => "system-tour-6c",
-        Self::Failure => "system-tour-7",
-        Self::Figures => "system-tour-8",
-        Self::Tests => "system-tour-9",
-        Self::Conclusion => "system-tour-10",
+impl Story {
+    /// Returns the story for a part of the tour.
+    #[must_use]
+    pub const fn of_tour(part: TourPart) -> Self {
+        match part {
+            TourPart::Introduction => story!("system-tour-1"),
+            TourPart::StartUp => story!("system-tour-2"),
+            TourPart::Election => story!("system-tour-3"),
+            TourPart::Communication => story!("system-tour-4"),
+            TourPart::Client => story!("system-tour-5"),
+            TourPart::Deadlock => story!("system-tour-6a"),
+            TourPart::Delivery => story!("system-tour-6b"),
+            TourPart::Coherence => story!("system-tour-6c"),
+            TourPart::Failure => story!("system-tour-7"),
+            TourPart::Figures => story!("system-tour-8"),
+            TourPart::Tests => story!("system-tour-9"),
+            TourPart::Conclusion => story!("system-tour-10"),
+        }
+    }
+
+    /// Returns the part of the tour that this story covers, if any.
+    #[must_use]
+    pub fn tour_part(self) -> Option<TourPart> {
+        TourPart::ALL.into_iter().find(|part| Self::of_tour(*part) == self)
     }
 }
