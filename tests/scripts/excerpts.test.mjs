@@ -23,7 +23,7 @@ const VOTE = `impl Server {
         // Past term: refuse. A second sentence makes this comment longer than one line, and all of
         // it is shown (Raft §5.1).
         if is_past(term, 1) && !self.bugs.has(Bug::Lax) {
-            context.note(|| Note::Refused);
+            context.trace(|| TraceEvent::Refused);
             // Rule: refuse, with is_past
             return false;
         }
@@ -35,7 +35,7 @@ const IS_PAST = "/// Compares terms.\nconst fn is_past(term: Term, own: Term) ->
 test("an excerpt has the rule's whole comment, its marked line, and the function that decides it", () => {
   const [{ rule, brief, functions }] = cut(VOTE, IS_PAST);
   const comment = "// Past term: refuse. A second sentence makes this comment longer than one line, and all of it is shown (Raft §5.1).";
-  assert.deepEqual([rule, ...texts(brief)], ["refuse", comment, "if is_past(term, 1) {", "context.note(|| Note::Refused);", "return false;", "}"]);
+  assert.deepEqual([rule, ...texts(brief)], ["refuse", comment, "if is_past(term, 1) {", "context.trace(|| TraceEvent::Refused);", "return false;", "}"]);
   assert.deepEqual(brief.map(({ number, role }) => role ?? number), [7, 9, "dim", "marked", 13]);
   assert.equal(brief[1].real, "if is_past(term, 1) && !self.bugs.has(Bug::Lax) {");
   assert.deepEqual(brief[3].phrases.flat()[0], ["keyword", "return"]);

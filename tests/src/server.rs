@@ -13,8 +13,7 @@ use lockstep_core::raft::log::{Index, Term};
 use lockstep_core::raft::participant::{Stored, Timer};
 use lockstep_core::raft::progress::Progress;
 use lockstep_core::raft::server::{Role, Server, Settings};
-use lockstep_core::raft::setting::Features;
-use lockstep_core::raft::setting::Setting;
+use lockstep_core::raft::setting::{Features, Setting};
 use lockstep_core::raft::store::{Operation, Store};
 use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
@@ -352,7 +351,7 @@ impl TestServer {
                 }
                 self.unsynced = Some(durable);
             }
-            Output::Note { .. } => {}
+            Output::TraceEvent { .. } => {}
         }
     }
 }

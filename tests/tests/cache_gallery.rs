@@ -7,13 +7,13 @@ use std::collections::BTreeSet;
 
 use lockstep_core::check::{Assumption, Check, Verdict};
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Event, Lab, NodeName, Note, Session, What};
+use lockstep_core::lab::{Event, Lab, NodeName, Session, TraceEvent, What};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::checks::CacheCheck;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::bug::Bug;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, DirectoryEvent};
-use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
+use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
 use lockstep_core::labs::cache::protocol::operation::Outcome;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::situation::{CacheSituation, Going};
@@ -81,7 +81,7 @@ fn memory(session: &Session) -> u32 {
 fn told(session: &Session) -> Vec<(u64, NodeName, CacheNote)> {
     let names = session.names();
     let note = |event: Event| match event.what {
-        What::Noted(Note::Own(Own::Cache(note))) => {
+        What::Noted(TraceEvent::Own(Own::Cache(note))) => {
             Some((event.time_us, names.name(event.node), note))
         }
         _ => None,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::view::message_kind_name;
-use lockstep_core::lab::{Node, Note, Session, What};
+use lockstep_core::lab::{Node, Session, TraceEvent, What};
 use lockstep_core::labs::commit::picture::Scene;
 use lockstep_core::labs::commit::protocol::TransactionId;
 use lockstep_core::scenario::Scenario;
@@ -61,7 +61,7 @@ fn events(protocol: &str, participants: u64) -> Vec<Event<Node>> {
 
 fn noted<'a>(events: &'a [Event<Node>], name: &str) -> Vec<&'a Event<Node>> {
     let has_name = |event: &&Event<Node>| match &event.what {
-        What::Noted(Note::Own(Own::Declared(note))) => note.name == name,
+        What::Noted(TraceEvent::Own(Own::Declared(note))) => note.name == name,
         _ => false,
     };
     events.iter().filter(has_name).collect()

@@ -9,7 +9,7 @@ use std::path::Path;
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::view::{OutcomeView, RoleView, ServerView};
-use lockstep_core::lab::{Event, Lab, LabView, NodeName, Note, Session, What};
+use lockstep_core::lab::{Event, Lab, LabView, NodeName, Session, TraceEvent, What};
 use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::store::Answer;
 use lockstep_core::registry::numbered::AnyBug;
@@ -49,7 +49,7 @@ fn terms(server: &ServerView) -> Vec<u64> {
     server.log.iter().map(|entry| entry.term).collect()
 }
 
-fn notes(session: &Session) -> Vec<Note> {
+fn notes(session: &Session) -> Vec<TraceEvent> {
     let note = |event: Event| match event.what {
         What::Noted(note) => Some(note),
         _ => None,
@@ -77,13 +77,13 @@ fn first_election_ends_with_one_leader_and_an_answered_client() {
 fn split_vote_gives_nobody_a_majority_before_a_later_term_decides() {
     let session = played(story!("split-vote"));
     let candidates = |wanted| {
-        let count = |note: &&Note| **note == Note::BecameCandidate { term: wanted };
+        let count = |note: &&TraceEvent| **note == TraceEvent::BecameCandidate { term: wanted };
         notes(&session).iter().filter(count).count()
     };
     let led: Vec<u64> = notes(&session)
         .iter()
         .filter_map(|note| match note {
-            Note::BecameLeader { term, .. } => Some(*term),
+            TraceEvent::BecameLeader { term, .. } => Some(*term),
             _ => None,
         })
         .collect();
@@ -179,7 +179,7 @@ fn the_smallest_cluster_works_with_one_down_and_stalls_with_two() {
 /// Who was elected, in order, and in which terms.
 fn elections(session: &Session) -> Vec<(NodeName, u64)> {
     let elected = |event: Event| match event.what {
-        What::Noted(Note::BecameLeader { term, .. }) => Some((event.node, term)),
+        What::Noted(TraceEvent::BecameLeader { term, .. }) => Some((event.node, term)),
         _ => None,
     };
     let events = session.events(0, session.steps()).into_iter().filter_map(elected);
@@ -231,7 +231,9 @@ fn a_removed_server_disturbs_unless_the_others_stick_to_their_leader() {
 #[test]
 fn the_bug_of_2015_makes_two_majorities_that_do_not_meet_and_its_correction_refuses() {
     let [right, wrong] = [0, 1].map(|branch| grown(story!("membership-2015"), branch));
-    assert!(notes(&right).contains(&Note::Unwilling { reason: Unwillingness::NothingCommitted }));
+    assert!(
+        notes(&right).contains(&TraceEvent::Unwilling { reason: Unwillingness::NothingCommitted })
+    );
     assert_eq!(failing(&right), []);
     let expected = [RaftCheck::LeaderCompleteness, RaftCheck::ConfigurationSafety];
     assert_eq!(failing(&wrong), expected);
@@ -253,7 +255,7 @@ fn three_members_are_replaced_at_once_by_way_of_a_joint_configuration() {
     assert_eq!((members(560).outgoing, members(560).voters), (old, new.clone()));
     assert_eq!((members(600).outgoing, members(600).voters), (vec![], new));
     let session = played(story!("joint-change"));
-    assert!(notes(&session).contains(&Note::LeftCluster), "n1 leads the change, and leaves");
+    assert!(notes(&session).contains(&TraceEvent::LeftCluster), "n1 leads the change, and leaves");
     let last = elections(&session).pop();
     assert!(last.is_some_and(|(node, _)| node == NodeName::Server(6)));
     let answered = session.operations().into_iter().filter(|asked| asked.invoked_us > 1_100_000);
@@ -263,7 +265,7 @@ fn three_members_are_replaced_at_once_by_way_of_a_joint_configuration() {
 #[test]
 fn a_late_snapshot_undoes_nothing_unless_it_replaces_the_log() {
     let [right, wrong] = [0, 1].map(|branch| grown(story!("snapshot-race"), branch));
-    assert!(notes(&right).contains(&Note::SnapshotIgnored { index: 2 }));
+    assert!(notes(&right).contains(&TraceEvent::SnapshotIgnored { index: 2 }));
     assert_eq!(server(&right.view(8), 3).role, RoleView::Leader);
     let x = |session: &Session| server(&session.view(8), 3).store.clone();
     assert_eq!(x(&right), [("x".to_owned(), "4".to_owned())]);
@@ -279,7 +281,8 @@ fn a_command_that_is_sent_again_is_done_twice_without_sessions_and_once_with_the
     assert_eq!(read(&without), Some(Answer::Value(Some("2".into()))));
     assert_eq!(read(&with), Some(Answer::Value(Some("1".into()))));
     for session in [&without, &with] {
-        let retried = notes(session).into_iter().filter(|n| matches!(n, Note::Retried { .. }));
+        let retried =
+            notes(session).into_iter().filter(|n| matches!(n, TraceEvent::Retried { .. }));
         assert_eq!(retried.count(), 1);
     }
     let off = Some(Assumption::SessionsOff);

@@ -10,7 +10,7 @@ use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Check, Verdict};
 use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::view::RoleView;
-use lockstep_core::lab::{Choice, Event, Note, Session, What};
+use lockstep_core::lab::{Choice, Event, Session, TraceEvent, What};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::event::EventId;
@@ -69,7 +69,7 @@ fn scan(session: &mut Session) -> Vec<Scanned> {
 }
 
 fn shows(scanned: &Scanned, landmark: Landmark) -> bool {
-    let noted = |is: fn(&Note) -> bool| {
+    let noted = |is: fn(&TraceEvent) -> bool| {
         scanned.events.iter().any(|event| matches!(&event.what, What::Noted(note) if is(note)))
     };
     match landmark {
@@ -85,8 +85,8 @@ fn shows(scanned: &Scanned, landmark: Landmark) -> bool {
                 after.0 && before.1 != after.1 && node.is_none_or(|node| node == NodeId(number))
             })
         }
-        Landmark::Leader => noted(|note| matches!(note, Note::BecameLeader { .. })),
-        Landmark::Commit => noted(|note| matches!(note, Note::Committed { .. })),
+        Landmark::Leader => noted(|note| matches!(note, TraceEvent::BecameLeader { .. })),
+        Landmark::Commit => noted(|note| matches!(note, TraceEvent::Committed { .. })),
         Landmark::Fault => scanned.events.iter().any(|event| match &event.what {
             What::Chosen(choice) => !matches!(
                 choice,

@@ -5,11 +5,11 @@
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Event, Lab, NodeName, Note, Session, What};
+use lockstep_core::lab::{Event, Lab, NodeName, Session, TraceEvent, What};
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::note::Note as LockNote;
+use lockstep_core::labs::locks::protocol::note::TraceEvent as LockNote;
 use lockstep_core::labs::locks::view::{LockerView, LocksView, ShelfView};
 use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
@@ -47,7 +47,7 @@ fn locks(session: &Session) -> LocksView {
 /// What was told of the lock manager, and when.
 fn told(session: &Session) -> Vec<(u64, LockNote)> {
     let note = |event: Event| match event.what {
-        What::Noted(Note::Own(Own::Lock(note))) => Some((event.time_us, note)),
+        What::Noted(TraceEvent::Own(Own::Lock(note))) => Some((event.time_us, note)),
         _ => None,
     };
     session.events(0, session.steps()).into_iter().filter_map(note).collect()

@@ -6,7 +6,7 @@
 use lockstep_core::analysis::why::Inquiry;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::view::message_kind_name;
-use lockstep_core::lab::{Event, Note, Session, What};
+use lockstep_core::lab::{Event, Session, TraceEvent, What};
 use lockstep_core::labs::paxos::Bug;
 use lockstep_core::registry::numbered::AnyBug;
 use lockstep_core::scenario::Scenario;
@@ -47,7 +47,7 @@ fn messages(session: &Session, from_us: u64, ignored: &[&str]) -> u64 {
 
 fn first_trace_event(session: &Session, name: &str) -> Event {
     let is_named = |event: &Event| match &event.what {
-        What::Noted(Note::Own(Own::Declared(traced))) => traced.name == name,
+        What::Noted(TraceEvent::Own(Own::Declared(traced))) => traced.name == name,
         _ => false,
     };
     events(session).into_iter().find(is_named).expect("the event happens")
@@ -77,7 +77,8 @@ fn a_stable_leader_takes_four_delays_and_two_messages_per_server_for_a_command()
     for servers in 2..=9 {
         let session = run(&format!("servers: {servers}, log: true"), choices);
         assert_eq!(messages(&session, 1_000_000, &["heartbeat"]), 2 * servers);
-        let is_answer = |event: &Event| matches!(event.what, What::Noted(Note::Completed { .. }));
+        let is_answer =
+            |event: &Event| matches!(event.what, What::Noted(TraceEvent::Completed { .. }));
         let answer = events(&session).into_iter().find(is_answer).expect("c1 is answered");
         assert_eq!(answer.time_us, 1_000_000 + 4 * DELAY_US);
         assert_eq!(session.answer(&format!("applied n{servers}")), "1");
@@ -215,7 +216,8 @@ fn served_and_ballots(head: &str, config: &str, choices: &str) -> (usize, u64) {
         r#"{{lockstep: 1, lab: "paxos", {head} until: "20s", choices: [{choices}],
             config: {{log: true, load: {{every: "300ms"}}, {config}}}}}"#
     ));
-    let is_answer = |event: &&Event| matches!(event.what, What::Noted(Note::Completed { .. }));
+    let is_answer =
+        |event: &&Event| matches!(event.what, What::Noted(TraceEvent::Completed { .. }));
     let ballots = session.answer("ballots").parse().expect("a number");
     (events(&session).iter().filter(is_answer).count(), ballots)
 }

@@ -4,7 +4,7 @@
 use lockstep_core::analysis::silence::{Awaited, Hindrance, Silence};
 use lockstep_core::analysis::why::Inquiry;
 use lockstep_core::lab::{Choice, Event, Session, What};
-use lockstep_core::raft::note::Note;
+use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
@@ -44,7 +44,7 @@ fn silence(session: &Session, event: &Event) -> Option<Silence> {
 }
 
 const fn campaigns(event: &Event) -> bool {
-    matches!(event.what, What::Noted(Note::BecameCandidate { .. }))
+    matches!(event.what, What::Noted(TraceEvent::BecameCandidate { .. }))
 }
 
 /// What kept the heartbeats of n1 from the first server that campaigns after 1 s.
@@ -121,7 +121,7 @@ fn a_leader_that_steps_down_is_silent_to_those_who_still_hear_it() {
     let silence = kept.next().expect("n2 is the first in one of them");
     let [obstacle] = &silence.obstacles[..] else { panic!("one reason: {silence:?}") };
     assert_eq!((obstacle.kind, obstacle.from), (Hindrance::SteppedDown, N1));
-    assert!(matches!(obstacle.event.what, What::Noted(Note::BecameFollower { .. })));
+    assert!(matches!(obstacle.event.what, What::Noted(TraceEvent::BecameFollower { .. })));
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn who_counts_as_failed_was_silent_for_a_reason() {
                     { "at": "2s", "crash": "n1" } ] }"#;
     let mut session = Scenario::from_json(text).expect("a scenario").open();
     session.go(Goal::Moment(Moment::after(4_000_000)));
-    let fails = |event: &Event| matches!(&event.what, What::Noted(Note::Own(_)));
+    let fails = |event: &Event| matches!(&event.what, What::Noted(TraceEvent::Own(_)));
     let silence = first_silence(&session, 2_000_000, |event| {
         fails(event)
             && matches!(silence(&session, event), Some(one) if one.awaited == Awaited::Sign(N1))

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::cluster::rules::section_of;
-use lockstep_core::lab::{Event, Lab, Note, Session, What};
+use lockstep_core::lab::{Event, Lab, Session, TraceEvent, What};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
@@ -11,7 +11,7 @@ use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
 /// What servers said of themselves in a run.
-fn noted(scenario: &Scenario) -> Vec<(Event, Note)> {
+fn noted(scenario: &Scenario) -> Vec<(Event, TraceEvent)> {
     let mut session: Session = scenario.open();
     session.go(Goal::Moment(Moment::after(scenario.until_us)));
     let noted = |event: Event| match &event.what {
@@ -23,7 +23,7 @@ fn noted(scenario: &Scenario) -> Vec<(Event, Note)> {
 
 /// The notes of a leader, `n1` of four servers, that is told to do something at 300 ms, when `n2`
 /// or `n4` is down, and loses its office to `n3` at 400 ms.
-fn deposed(down: &str, instruction: &str) -> Vec<Note> {
+fn deposed(down: &str, instruction: &str) -> Vec<TraceEvent> {
     let text = format!(
         r#"{{ "lockstep": 1, "lab": "raft", "until": "600ms",
             "config": {{ "servers": 4, "voters": 3, "election_timeout": ["2s", "3s"],
@@ -39,13 +39,13 @@ fn deposed(down: &str, instruction: &str) -> Vec<Note> {
 fn a_change_that_only_its_leader_knew_of_is_told_to_be_dropped() {
     let change = r#""reconfigure": "n1", "voters": ["n1", "n2", "n3", "n4"]"#;
     let notes = deposed(r#"{ "at": "200ms", "crash": "n4" }"#, change);
-    let dropped = Note::ChangeDropped { server: NodeId(3) };
+    let dropped = TraceEvent::ChangeDropped { server: NodeId(3) };
     assert_eq!(notes.iter().filter(|note| **note == dropped).count(), 1);
 }
 
 #[test]
 fn a_transfer_is_told_to_be_dropped_unless_it_succeeds() {
-    let dropped = Note::TransferDropped { to: NodeId(1) };
+    let dropped = TraceEvent::TransferDropped { to: NodeId(1) };
     let transfer = r#""transfer": "n1", "to": "n2""#;
     // n2 lacks an entry, and is never told to campaign; or it is told, and does not hear it.
     for down in [
@@ -56,7 +56,7 @@ fn a_transfer_is_told_to_be_dropped_unless_it_succeeds() {
         assert_eq!(notes.iter().filter(|note| **note == dropped).count(), 1, "{down}");
     }
     let notes = deposed(r#"{ "at": "200ms", "crash": "n4" }"#, transfer);
-    let elected = notes.iter().filter(|note| matches!(note, Note::BecameLeader { .. }));
+    let elected = notes.iter().filter(|note| matches!(note, TraceEvent::BecameLeader { .. }));
     assert!(elected.count() >= 2 && !notes.contains(&dropped), "it handed over");
 }
 
@@ -104,6 +104,6 @@ fn where_nothing_is_broken_everything_is_done_by_the_rules() {
 }
 
 /// Whether a leader that lost its office says what it leaves undone: no rule asks for that.
-const fn is_dropped(note: &Note) -> bool {
-    matches!(note, Note::TransferDropped { .. } | Note::ChangeDropped { .. })
+const fn is_dropped(note: &TraceEvent) -> bool {
+    matches!(note, TraceEvent::TransferDropped { .. } | TraceEvent::ChangeDropped { .. })
 }

@@ -3,7 +3,7 @@
 
 use lockstep_core::analysis::why::{Inquiry, MAX_LINKS, Reason};
 use lockstep_core::lab::{Choice, Event, Session, What};
-use lockstep_core::raft::note::Note;
+use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::run::Goal;
@@ -36,7 +36,7 @@ const fn begins_by_itself(what: &What) -> bool {
 #[test]
 fn a_commit_shows_every_member_of_its_majority() {
     let session = played(story!("first-election"));
-    let commit = first(&session, |what| matches!(what, What::Noted(Note::Committed { .. })));
+    let commit = first(&session, |what| matches!(what, What::Noted(TraceEvent::Committed { .. })));
     let reason = reason(&session, commit.id, u64::MAX);
     let links = &reason.chain.links;
     assert_eq!(links.last().map(|link| link.event.id), Some(commit.id));
@@ -63,13 +63,14 @@ fn a_commit_shows_every_member_of_its_majority() {
 #[test]
 fn a_leader_shows_who_voted_and_what_they_said() {
     let session = played(story!("first-election"));
-    let leader = first(&session, |what| matches!(what, What::Noted(Note::BecameLeader { .. })));
+    let leader =
+        first(&session, |what| matches!(what, What::Noted(TraceEvent::BecameLeader { .. })));
     let reason = reason(&session, leader.id, u64::MAX);
     assert!(matches!(reason.chain.links[0].event.what, What::TimedOut(_)));
     assert_eq!(reason.members.len(), 3);
     let voted = reason.members.iter().filter(|chain| {
         let notes = chain.links.iter().flat_map(|link| &link.notes);
-        notes.into_iter().any(|note| matches!(note.what, What::Noted(Note::Voted { .. })))
+        notes.into_iter().any(|note| matches!(note.what, What::Noted(TraceEvent::Voted { .. })))
     });
     assert_eq!(voted.count(), 2, "two others voted; the candidate's own vote needs no message");
     let also = reason.members.iter().flat_map(|chain| &chain.links).flat_map(|link| &link.also);
@@ -86,7 +87,7 @@ fn a_timer_that_was_made_to_run_out_was_made_by_a_choice() {
     let events = session.events(fired.id.step(), fired.id.step());
     let candidate = events
         .iter()
-        .find(|event| matches!(event.what, What::Noted(Note::BecameCandidate { .. })))
+        .find(|event| matches!(event.what, What::Noted(TraceEvent::BecameCandidate { .. })))
         .expect("its election timer ran out");
     let links = reason(&session, candidate.id, u64::MAX).chain.links;
     let [choice, timer, last] = &links[..] else { panic!("three links: {links:?}") };

@@ -14,8 +14,9 @@ use super::enums::variant_name;
 use super::network::MessageId;
 use super::process::{NodeId, Process};
 
-/// The first ordinal of trace events (a process's `Note`s). They are numbered separately because
-/// they are built only while events are recorded, and must not shift the IDs of other events.
+/// The first ordinal of trace events (a process's `TraceEvent`s). They are numbered separately
+/// because they are built only while events are recorded, and must not shift the IDs of other
+/// events.
 pub(super) const FIRST_NOTE: u32 = 1 << 31;
 
 /// The ID of an event in a run: its step, and its ordinal within that step.
@@ -139,7 +140,7 @@ pub enum What<P: Process> {
     /// The process requested a disk write.
     Persisted,
     /// The process emitted a trace event.
-    Noted(P::Note),
+    Noted(P::TraceEvent),
     /// A connection with a peer reopened.
     Connected {
         /// The other end.

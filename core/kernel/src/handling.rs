@@ -185,7 +185,7 @@ impl<P: Process> World<P> {
                     self.begin_sync(node);
                 }
             }
-            Output::Note { note, causes } => self.keep_note(node, event, note, causes),
+            Output::TraceEvent { note, causes } => self.keep_note(node, event, note, causes),
         }
     }
 
@@ -194,7 +194,7 @@ impl<P: Process> World<P> {
         &mut self,
         node: NodeId,
         event: EventId,
-        note: P::Note,
+        note: P::TraceEvent,
         mut causes: Vec<EventId>,
     ) {
         causes.insert(0, event);

@@ -265,7 +265,7 @@ impl<P: Process> World<P> {
                 }
                 Output::CancelTimer(timer) => self.timers.stop(row, timer.number()),
                 Output::Persist(durable) => written = Some(durable),
-                Output::Note { note, causes } => self.keep_note(node, event, note, causes),
+                Output::TraceEvent { note, causes } => self.keep_note(node, event, note, causes),
             }
         }
         if let Some(durable) = written {

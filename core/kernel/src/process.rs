@@ -76,7 +76,7 @@ pub trait Process: Clone + Eq + Hash + Debug {
     /// A request that the user or a script can give to a client.
     type Operation: Clone + Eq + Hash + Debug + Encode;
     /// A trace event, used for narration. No protocol rule and no digest depends on it.
-    type Note: Clone + Eq + Debug;
+    type TraceEvent: Clone + Eq + Debug;
 
     /// Called each time the node starts: at the beginning of the run and after every restart.
     fn start(&mut self, context: &mut Context<'_, Self>);
@@ -174,7 +174,7 @@ pub trait Process: Clone + Eq + Hash + Debug {
 
 /// An effect that a process requests from the kernel.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Output<Message, Timer, Durable, Note> {
+pub enum Output<Message, Timer, Durable, TraceEvent> {
     /// A message to send. By default it leaves once all earlier writes have reached the disk.
     Send {
         /// The receiver.
@@ -198,9 +198,9 @@ pub enum Output<Message, Timer, Durable, Note> {
     /// Durable state to write. It survives a crash once synced.
     Persist(Durable),
     /// A trace event to record.
-    Note {
+    TraceEvent {
         /// The trace event.
-        note: Note,
+        note: TraceEvent,
         /// The events that caused it, besides the one being handled.
         causes: Vec<EventId>,
     },
@@ -211,7 +211,7 @@ pub type OutputOf<P> = Output<
     <P as Process>::Message,
     <P as Process>::Timer,
     <P as Process>::Durable,
-    <P as Process>::Note,
+    <P as Process>::TraceEvent,
 >;
 
 /// The number of independent random streams that a process has. Purposes are numbered below this.
@@ -274,13 +274,13 @@ impl<Output> Outlet<'_, Output> {
 ///
 /// It is generic over the types that the process exchanges with the kernel, not over the process,
 /// so that a component of a process can use it without importing the whole process.
-pub struct Kernel<'a, Message, Timer, Durable, Note> {
+pub struct Kernel<'a, Message, Timer, Durable, TraceEvent> {
     node: NodeId,
     clock: &'a Clock,
     now_us: u64,
     event: EventId,
     luck: &'a mut NodeLuck,
-    outlet: Outlet<'a, Output<Message, Timer, Durable, Note>>,
+    outlet: Outlet<'a, Output<Message, Timer, Durable, TraceEvent>>,
     rules: Rules,
     narrates: bool,
 }
@@ -291,10 +291,10 @@ pub type Context<'a, P> = Kernel<
     <P as Process>::Message,
     <P as Process>::Timer,
     <P as Process>::Durable,
-    <P as Process>::Note,
+    <P as Process>::TraceEvent,
 >;
 
-impl<'a, Message, Timer, Durable, Note> Kernel<'a, Message, Timer, Durable, Note> {
+impl<'a, Message, Timer, Durable, TraceEvent> Kernel<'a, Message, Timer, Durable, TraceEvent> {
     /// Creates the context in which `node`, whose clock is `clock`, handles `event` at true time
     /// `now_us`, in microseconds. Trace events are kept only if `narrates` is true.
     pub const fn new(
@@ -302,7 +302,7 @@ impl<'a, Message, Timer, Durable, Note> Kernel<'a, Message, Timer, Durable, Note
         (clock, now_us): (&'a Clock, u64),
         event: EventId,
         luck: &'a mut NodeLuck,
-        outputs: &'a mut Vec<Output<Message, Timer, Durable, Note>>,
+        outputs: &'a mut Vec<Output<Message, Timer, Durable, TraceEvent>>,
         narrates: bool,
     ) -> Self {
         let outlet = Outlet::Kernel(outputs);
@@ -402,7 +402,7 @@ impl<'a, Message, Timer, Durable, Note> Kernel<'a, Message, Timer, Durable, Note
     ///
     /// # Panics
     /// If the context is nested, because it then forwards every output immediately.
-    pub fn outputs(&mut self) -> &mut [Output<Message, Timer, Durable, Note>] {
+    pub fn outputs(&mut self) -> &mut [Output<Message, Timer, Durable, TraceEvent>] {
         match &mut self.outlet {
             Outlet::Kernel(outputs) => outputs,
             Outlet::Host(_) => unreachable!("a nested context keeps no outputs"),
@@ -414,7 +414,7 @@ impl<'a, Message, Timer, Durable, Note> Kernel<'a, Message, Timer, Durable, Note
     /// another without either knowing of the other.
     pub fn nested<M, T, D, N, R>(
         &mut self,
-        translate: impl Fn(Output<M, T, D, N>) -> Output<Message, Timer, Durable, Note>,
+        translate: impl Fn(Output<M, T, D, N>) -> Output<Message, Timer, Durable, TraceEvent>,
         run: impl FnOnce(&mut Kernel<'_, M, T, D, N>) -> R,
     ) -> R {
         let outlet = &mut self.outlet;
@@ -437,18 +437,18 @@ impl<'a, Message, Timer, Durable, Note> Kernel<'a, Message, Timer, Durable, Note
     }
 
     /// Records a trace event for narration. Calls `note` only if recording is on.
-    pub fn note(&mut self, note: impl FnOnce() -> Note) {
-        self.note_because(note, Vec::new);
+    pub fn trace(&mut self, note: impl FnOnce() -> TraceEvent) {
+        self.trace_because(note, Vec::new);
     }
 
     /// Records a trace event with additional causes, such as an event for each member of a quorum.
-    pub fn note_because(
+    pub fn trace_because(
         &mut self,
-        note: impl FnOnce() -> Note,
+        note: impl FnOnce() -> TraceEvent,
         causes: impl FnOnce() -> Vec<EventId>,
     ) {
         if self.narrates {
-            self.outlet.put(|| Output::Note { note: note(), causes: causes() });
+            self.outlet.put(|| Output::TraceEvent { note: note(), causes: causes() });
         }
     }
 }

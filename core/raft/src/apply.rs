@@ -10,7 +10,7 @@ use lockstep_kernel::process::NodeId;
 use super::bug::Bug;
 use super::log::{Entry, Index, Payload, Proposal, Term};
 use super::message::{Message, Reply};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::progress::Progress;
 use super::server::{Durable, PerServer, Role, Server, ServerContext};
 use super::session::Seen;
@@ -45,7 +45,7 @@ impl<S: StateMachine> Server<S> {
         // Entry of an earlier term: a majority of copies does not commit it, because another leader
         // could still overwrite it (Raft §5.4.2).
         if term != self.current_term() && !self.bugs.has(Bug::CommitOldTerm) {
-            context.note(|| Note::DidNotCount { index, term });
+            context.trace(|| TraceEvent::DidNotCount { index, term });
             // Rule: do_not_count_old_term, with last_stored_by_majority
             return;
         }
@@ -95,11 +95,14 @@ impl<S: StateMachine> Server<S> {
     /// Records in the trace that the leader is about to commit up to `index`, an entry of `term`.
     fn note_commit(&self, index: Index, term: Term, context: &mut ServerContext<'_, S>) {
         let Role::Leader { progress } = &self.role else { return };
-        context.note_because(
+        context.trace_because(
             || {
                 let match_index = |member| self.counted_index(progress, member);
                 let stored = self.configuration().committed(match_index);
-                Note::Committed { index, by_rule: stored >= index && term == self.current_term() }
+                TraceEvent::Committed {
+                    index,
+                    by_rule: stored >= index && term == self.current_term(),
+                }
             },
             || {
                 let members = self.quorum_configuration().all_voters();
@@ -109,7 +112,7 @@ impl<S: StateMachine> Server<S> {
         );
         let changed = self.log().configuration_index();
         if (self.commit_index + 1..=index).contains(&changed) {
-            context.note(|| Note::ChangeCommitted { index: changed });
+            context.trace(|| TraceEvent::ChangeCommitted { index: changed });
         }
     }
 
@@ -131,7 +134,7 @@ impl<S: StateMachine> Server<S> {
         }
         let index = self.last_applied;
         if index > before {
-            context.note(|| Note::Applied { index });
+            context.trace(|| TraceEvent::Applied { index });
             self.run_leader_task(context);
         }
     }
@@ -151,7 +154,7 @@ impl<S: StateMachine> Server<S> {
         // (Raft §8).
         let answer = if again {
             let client = session.expect("only a session remembers");
-            context.note(|| Note::Skipped { client, request });
+            context.trace(|| TraceEvent::Skipped { client, request });
             // Rule: skip_repeated, with seen
             answer
         } else {
@@ -189,7 +192,7 @@ impl<S: StateMachine> Server<S> {
         self.leader_task.applied(&self.machine, &origin, command, context.now_us());
         if self.is_leader() {
             let Effects { answers, parcels, notes, .. } = effects;
-            notes.into_iter().for_each(|note| context.note(|| Note::Own(note)));
+            notes.into_iter().for_each(|note| context.trace(|| TraceEvent::Own(note)));
             for (client, request, answer) in answers {
                 let reply = Reply::Applied(answer);
                 context.send(client, Message::Answer { request, attempt: 0, reply });
@@ -209,7 +212,7 @@ impl<S: StateMachine> Server<S> {
         let now_us = context.now_us();
         let Duties { propose, alone, notes, next_us } =
             self.leader_task.attend(&self.machine, now_us);
-        notes.into_iter().for_each(|note| context.note(|| Note::Own(note)));
+        notes.into_iter().for_each(|note| context.trace(|| TraceEvent::Own(note)));
         for command in alone {
             let position = (self.last_applied, self.current_term());
             self.execute((None, 0), position, &command, context);

@@ -31,7 +31,7 @@ use lockstep_kernel::shared::SharedList;
 
 use super::caller::{AnyCaller, Call};
 use super::message::{Message, Reply};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::party::{Activity, Ended, Party};
 use super::server::ServerContext;
 use super::setting::{Features, Reads, Setting};
@@ -272,7 +272,7 @@ impl<S: Sampled> Client<S> {
         if self.settings.features.reads == Reads::Local {
             self.target = self.endpoint(context.node());
         }
-        context.note(|| Note::Invoked { request });
+        context.trace(|| TraceEvent::Invoked { request });
         context.set_timer(Timer::RequestTimeout, self.settings.request_timeout_us);
         self.attempt(context);
     }
@@ -322,7 +322,7 @@ impl<S: Sampled> Client<S> {
         let request = current.request;
         let to = leader.unwrap_or_else(|| self.next_target());
         self.target = to;
-        context.note(|| Note::Redirected { request, to });
+        context.trace(|| TraceEvent::Redirected { request, to });
         if leader.is_some() {
             self.attempt(context);
         } else {
@@ -381,7 +381,7 @@ impl<S: Sampled> Client<S> {
         if retries {
             current.unanswered += 1;
             let (request, to) = (current.request, self.target);
-            context.note(|| Note::Retried { request, to });
+            context.trace(|| TraceEvent::Retried { request, to });
             context.cancel_timer(Timer::Retry);
             context.set_timer(Timer::RequestTimeout, self.settings.request_timeout_us);
             // Rule: ask_again
@@ -396,8 +396,8 @@ impl<S: Sampled> Client<S> {
         context.cancel_timer(Timer::RequestTimeout);
         context.cancel_timer(Timer::Retry);
         match outcome {
-            Outcome::Ok(_) => context.note(|| Note::Completed { request }),
-            _ => context.note(|| Note::GaveUp { request }),
+            Outcome::Ok(_) => context.trace(|| TraceEvent::Completed { request }),
+            _ => context.trace(|| TraceEvent::GaveUp { request }),
         }
         let last = self.record.pop().expect("what is under way is on record");
         assert!(last.request == request && last.outcome == Outcome::Pending);

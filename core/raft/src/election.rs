@@ -18,7 +18,7 @@ use lockstep_kernel::process::NodeId;
 use super::bug::{Bug, Bugs};
 use super::log::{Index, Term, is_up_to_date};
 use super::message::Message;
-use super::note::{Note, VoteRefusal};
+use super::note::{TraceEvent, VoteRefusal};
 use super::quorum::VoteResult;
 use super::server::{Ballot, PerServer, Role, Server, ServerContext};
 use super::state_machine::StateMachine;
@@ -111,7 +111,7 @@ impl<S: StateMachine> Server<S> {
         // term (dissertation §4.2.3).
         if sticks {
             let reason = VoteRefusal::HearsLeader(self.leader);
-            context.note(|| Note::RefusedVote { candidate, reason });
+            context.trace(|| TraceEvent::RefusedVote { candidate, reason });
             let term = self.current_term();
             // Rule: stick_to_leader, with hears_leader
             context.send(candidate, Message::Vote { term, request_term, granted: false });
@@ -131,7 +131,7 @@ impl<S: StateMachine> Server<S> {
         let refusal = self.vote_refusal(candidate, (term, last), self.bugs);
         let by_rule = self.is_vote_allowed(candidate, (term, last), context.now_us());
         if let Some(reason) = refusal {
-            context.note(|| Note::RefusedVote { candidate, reason });
+            context.trace(|| TraceEvent::RefusedVote { candidate, reason });
         } else {
             // No reason to refuse: vote for the candidate, and remember that on disk (Raft §5.2).
             if self.durable.voted_for != Some(candidate) {
@@ -141,7 +141,7 @@ impl<S: StateMachine> Server<S> {
             }
             // Granting a vote restarts the election timer (figure 2, rules for followers).
             self.reset_election_timer(context);
-            context.note(|| Note::Voted { term, candidate, by_rule });
+            context.trace(|| TraceEvent::Voted { term, candidate, by_rule });
         }
         let vote = Message::Vote {
             term: self.current_term(),
@@ -223,8 +223,8 @@ impl<S: StateMachine> Server<S> {
             self.log_refusal(last, self.bugs)
         };
         match refusal {
-            Some(reason) => context.note(|| Note::RefusedPreVote { candidate, reason }),
-            None => context.note(|| Note::PreVoted { term, candidate }),
+            Some(reason) => context.trace(|| TraceEvent::RefusedPreVote { candidate, reason }),
+            None => context.trace(|| TraceEvent::PreVoted { term, candidate }),
         }
         let answer = Message::PreVoteAnswer {
             term: self.current_term(),

@@ -5,7 +5,7 @@ use lockstep_kernel::process::NodeId;
 use super::bug::Bug;
 use super::log::{Entry, Index, Term};
 use super::message::{AppendResult, Message};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::server::{Server, ServerContext};
 use super::state_machine::StateMachine;
 
@@ -89,7 +89,7 @@ impl<S: StateMachine> Server<S> {
             }
             AppendResult::Matched(last_new)
         } else {
-            context.note(|| Note::RefusedEntries { previous_index });
+            context.trace(|| TraceEvent::RefusedEntries { previous_index });
             if self.bugs.has(Bug::CommitUnmatched) {
                 self.learn_commit(leader_commit, previous_index, context);
             }
@@ -120,7 +120,7 @@ impl<S: StateMachine> Server<S> {
                 Some(_) => {
                     // Rule: remove_conflict
                     self.durable.log.truncate_from(index);
-                    context.note(|| Note::Truncated { from: index, by_rule: true });
+                    context.trace(|| TraceEvent::Truncated { from: index, by_rule: true });
                 }
                 None => {}
             }
@@ -128,14 +128,14 @@ impl<S: StateMachine> Server<S> {
             // Rule: store
             let index = self.durable.log.append(entry);
             self.dirty = true;
-            context.note(|| Note::Stored { index });
+            context.trace(|| TraceEvent::Stored { index });
         }
         if self.bugs.has(Bug::TruncateAlways)
             && (compacted..self.log().last_index()).contains(&last_new)
         {
             self.durable.log.truncate_from(last_new + 1);
             self.dirty = true;
-            context.note(|| Note::Truncated { from: last_new + 1, by_rule: false });
+            context.trace(|| TraceEvent::Truncated { from: last_new + 1, by_rule: false });
         }
     }
 

@@ -8,7 +8,7 @@ use lockstep_kernel::process::{NodeId, Output, Process};
 
 use super::log::Term;
 use super::message::Message;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::party::Party;
 use super::server::{Durable, Server, ServerContext};
 use super::state_machine::StateMachine;
@@ -77,7 +77,7 @@ impl<S: StateMachine> Process for Host<S> {
     type Timer = Timer;
     type Durable = Stored<S>;
     type Operation = S::Ask;
-    type Note = Note<S::Note>;
+    type TraceEvent = TraceEvent<S::TraceEvent>;
 
     fn start(&mut self, context: &mut ServerContext<'_, S>) {
         self.server.start(context);

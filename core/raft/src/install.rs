@@ -7,7 +7,7 @@ use lockstep_kernel::process::NodeId;
 use super::bug::Bug;
 use super::log::{Log, Term};
 use super::message::{AppendResult, Message};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::server::{Server, ServerContext};
 use super::session::Sessions;
 use super::snapshot::Snapshot;
@@ -41,7 +41,7 @@ impl<S: StateMachine> Server<S> {
             effects: self.effects,
         }));
         self.dirty = true;
-        context.note(|| Note::SnapshotTaken { index });
+        context.trace(|| TraceEvent::SnapshotTaken { index });
         assert!(self.log().base().index == self.last_applied, "what was applied is in it");
     }
 
@@ -52,7 +52,7 @@ impl<S: StateMachine> Server<S> {
             unreachable!("entries are dropped for a snapshot only")
         };
         let index = snapshot.last_index();
-        context.note(|| Note::SnapshotSent { to, index });
+        context.trace(|| TraceEvent::SnapshotSent { to, index });
         // The follower needs entries that this log no longer has: send the snapshot instead
         // (Raft §7).
         let (term, round) = (self.current_term(), self.leading.round);
@@ -75,7 +75,7 @@ impl<S: StateMachine> Server<S> {
         // Replace the state with the leader's snapshot (Raft §7). But ignore a snapshot whose
         // entries are all committed here, because it could roll the state back.
         if index <= self.commit_index && !self.bugs.has(Bug::SnapshotDropsLog) {
-            context.note(|| Note::SnapshotIgnored { index });
+            context.trace(|| TraceEvent::SnapshotIgnored { index });
         } else {
             // Rule: install_snapshot, with restore_snapshot
             self.restore_snapshot(snapshot, context);
@@ -104,7 +104,7 @@ impl<S: StateMachine> Server<S> {
         (self.commit_index, self.last_applied) = (base.index, base.index);
         self.durable.snapshot = Some(snapshot);
         self.dirty = true;
-        context.note(|| Note::SnapshotInstalled { index: base.index, kept, by_rule });
+        context.trace(|| TraceEvent::SnapshotInstalled { index: base.index, kept, by_rule });
         assert!(self.log().base().index == base.index && self.log().last_index() >= base.index);
     }
 }

@@ -29,7 +29,7 @@ use super::bug::Bug;
 use super::configuration::Configuration;
 use super::membership::Target;
 use super::message::Message;
-use super::note::{Note, Unwillingness};
+use super::note::{TraceEvent, Unwillingness};
 use super::reads::HeldRead;
 use super::server::{Role, Server, ServerContext};
 use super::state_machine::StateMachine;
@@ -156,7 +156,7 @@ impl<S: StateMachine> Server<S> {
         let now_us = context.now_us();
         // No majority heard for an election timeout: step down (dissertation §6.2).
         if self.settings.features.check_quorum && !self.is_in_touch(now_us) {
-            context.note(|| Note::LostTouch);
+            context.trace(|| TraceEvent::LostTouch);
             self.note_abandoned_work(None, context);
             // Rule: step_down
             self.become_follower(self.current_term(), None, context);
@@ -170,7 +170,7 @@ impl<S: StateMachine> Server<S> {
         {
             // Rule: lead_on
             self.leading.transfer = None;
-            context.note(|| Note::TransferGivenUp { to });
+            context.trace(|| TraceEvent::TransferGivenUp { to });
         }
         self.check_catch_up_deadline(context);
     }
@@ -204,11 +204,13 @@ impl<S: StateMachine> Server<S> {
         if let Some(Transfer { to, sent, .. }) = self.leading.transfer
             && (!sent || successor.is_some_and(|successor| successor != to))
         {
-            context.note(|| Note::TransferDropped { to });
+            context.trace(|| TraceEvent::TransferDropped { to });
         }
         if let Some(target) = self.leading.target {
             let newcomers = target.voters.minus(self.configuration().voters);
-            newcomers.iter().for_each(|server| context.note(|| Note::ChangeDropped { server }));
+            newcomers
+                .iter()
+                .for_each(|server| context.trace(|| TraceEvent::ChangeDropped { server }));
         }
     }
 
@@ -235,7 +237,7 @@ impl<S: StateMachine> Server<S> {
         let until_us = context.now_us() + self.settings.election_max_us;
         // Rule: hand_over
         self.leading.transfer = Some(Transfer { to, until_us, sent: false });
-        context.note(|| Note::TransferBegan { to });
+        context.trace(|| TraceEvent::TransferBegan { to });
         self.continue_transfer(context);
         // Send the target any entries that it lacks.
         self.replicate(false, context);
@@ -256,7 +258,7 @@ impl<S: StateMachine> Server<S> {
             transfer.sent = true;
             let to = transfer.to;
             self.leading.lease_ended = true;
-            context.note(|| Note::TransferSent { to });
+            context.trace(|| TraceEvent::TransferSent { to });
             // Rule: campaign_now
             context.send(to, Message::TimeoutNow { term: self.durable.current_term });
         }

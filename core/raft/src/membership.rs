@@ -32,7 +32,7 @@ use super::bug::Bug;
 use super::configuration::{Change, Configuration};
 use super::instruction::Instruction;
 use super::log::{Payload, Proposal};
-use super::note::{Note, Unwillingness};
+use super::note::{TraceEvent, Unwillingness};
 use super::progress::Progress;
 use super::server::{Role, Server, ServerContext};
 use super::state_machine::StateMachine;
@@ -65,7 +65,7 @@ impl<S: StateMachine> Server<S> {
             }
         };
         if let Err(reason) = done {
-            context.note(|| Note::Unwilling { reason });
+            context.trace(|| TraceEvent::Unwilling { reason });
         }
         self.save(context);
         done.is_ok()
@@ -155,7 +155,7 @@ impl<S: StateMachine> Server<S> {
         // stores the entry, without waiting for the commit (dissertation §4.1).
         // Rule: change_members
         let index = self.append(Proposal::own(Payload::Configuration(next.into())), context);
-        context.note(|| Note::ChangeBegan { index });
+        context.trace(|| TraceEvent::ChangeBegan { index });
         let heard_us = context.now_us();
         if let Role::Leader { progress } = &mut self.role {
             for newcomer in next.members().minus(before).iter() {
@@ -189,7 +189,7 @@ impl<S: StateMachine> Server<S> {
         // hold up commits (dissertation §4.2.1).
         if settled && are_near {
             self.leading.target = None;
-            newcomers.iter().for_each(|server| context.note(|| Note::CaughtUp { server }));
+            newcomers.iter().for_each(|server| context.trace(|| TraceEvent::CaughtUp { server }));
             // Rule: catch_up
             self.change_members(target.voters, target.learners, context);
         }
@@ -203,7 +203,7 @@ impl<S: StateMachine> Server<S> {
         {
             self.leading.target = None;
             let newcomers = target.voters.minus(self.configuration().voters);
-            newcomers.iter().for_each(|server| context.note(|| Note::FellBehind { server }));
+            newcomers.iter().for_each(|server| context.trace(|| TraceEvent::FellBehind { server }));
         }
     }
 
@@ -227,7 +227,7 @@ impl<S: StateMachine> Server<S> {
         } else if !now.all_voters().contains(self.id) {
             // The committed membership no longer has this leader as a voter: step down
             // (dissertation §4.2.2).
-            context.note(|| Note::LeftCluster);
+            context.trace(|| TraceEvent::LeftCluster);
             self.note_abandoned_work(None, context);
             // Rule: leave_cluster
             self.become_follower(self.current_term(), None, context);

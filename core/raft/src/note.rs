@@ -7,11 +7,11 @@ use lockstep_kernel::enums::variant_name;
 use lockstep_kernel::process::NodeId;
 
 use super::log::{Index, Term};
-use super::state_machine::OwnNote;
+use super::state_machine::NamedEvent;
 
 /// A trace event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Note<N = Infallible> {
+pub enum TraceEvent<N = Infallible> {
     /// A server starts an election (Raft §5.2).
     BecameCandidate {
         /// The new term.
@@ -37,7 +37,7 @@ pub enum Note<N = Infallible> {
         term: Term,
         /// The candidate.
         candidate: NodeId,
-        /// Whether the rules allowed the vote: see [`Note::keeps_rule`].
+        /// Whether the rules allowed the vote: see [`TraceEvent::keeps_rule`].
         by_rule: bool,
     },
     /// A server refused to vote.
@@ -62,7 +62,7 @@ pub enum Note<N = Infallible> {
     Truncated {
         /// The first removed index.
         from: Index,
-        /// Whether the entries really conflicted: see [`Note::keeps_rule`].
+        /// Whether the entries really conflicted: see [`TraceEvent::keeps_rule`].
         by_rule: bool,
     },
     /// A follower refused entries because the consistency check failed (Raft §5.3).
@@ -75,7 +75,7 @@ pub enum Note<N = Infallible> {
         /// The new commit index.
         index: Index,
         /// Whether the entry really is of the leader's term and stored on a majority: see
-        /// [`Note::keeps_rule`].
+        /// [`TraceEvent::keeps_rule`].
         by_rule: bool,
     },
     /// A majority stores an entry of an earlier term, but the leader does not commit it
@@ -208,7 +208,7 @@ pub enum Note<N = Infallible> {
         /// Whether the follower kept its entries after that index.
         kept: bool,
         /// Whether the snapshot was needed, and the log was handled by the rules: see
-        /// [`Note::keeps_rule`].
+        /// [`TraceEvent::keeps_rule`].
         by_rule: bool,
     },
     /// A follower ignored a late snapshot of entries that it has already committed (Raft §7).
@@ -236,7 +236,7 @@ pub enum Note<N = Infallible> {
         /// Whether a lease replaced the round of heartbeats (dissertation §6.4.1).
         lease: bool,
         /// Whether the leader had confirmed its leadership and knew all committed entries: see
-        /// [`Note::keeps_rule`].
+        /// [`TraceEvent::keeps_rule`].
         by_rule: bool,
     },
     /// A member answers a read from its own state, without asking any other server.
@@ -341,7 +341,7 @@ pub enum Topic {
     Own,
 }
 
-impl<N> Note<N> {
+impl<N> TraceEvent<N> {
     /// Tells whether a rule of Raft justifies the event. For example, a planted bug can make a
     /// server vote twice in one term. The second `Voted` event then returns `false`, so that its
     /// explanation does not cite the voting rule. A dropped transfer or membership change also
@@ -360,7 +360,7 @@ impl<N> Note<N> {
     }
 }
 
-impl<N: OwnNote> Note<N> {
+impl<N: NamedEvent> TraceEvent<N> {
     /// Returns the event's name in results.
     #[must_use]
     pub fn name(&self) -> &'static str {

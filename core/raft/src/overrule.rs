@@ -3,7 +3,7 @@
 use lockstep_kernel::decision::Decision;
 
 use super::log::{Entry, Index};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::server::{Role, Server, ServerContext};
 use super::state_machine::StateMachine;
 
@@ -32,7 +32,7 @@ impl<S: StateMachine> Server<S> {
         {
             return false;
         }
-        context.note(|| Note::Committed { index, by_rule: false });
+        context.trace(|| TraceEvent::Committed { index, by_rule: false });
         self.commit_index = index;
         self.apply(context);
         true
@@ -52,7 +52,7 @@ impl<S: StateMachine> Server<S> {
         let mut old = self.log().entries_from(first, u32::MAX).into_iter();
         if first < end {
             self.durable.log.truncate_from(first);
-            context.note(|| Note::Truncated { from: first, by_rule: false });
+            context.trace(|| TraceEvent::Truncated { from: first, by_rule: false });
         }
         self.dirty = true;
         for index in first.. {
@@ -60,7 +60,7 @@ impl<S: StateMachine> Server<S> {
             let sent = (previous_index + 1..).zip(entries).find(|it| it.0 == index);
             let Some(entry) = kept.or_else(|| Some(sent?.1.clone())) else { break };
             self.durable.log.append(entry);
-            context.note(|| Note::Stored { index });
+            context.trace(|| TraceEvent::Stored { index });
         }
     }
 }

@@ -23,7 +23,7 @@ use lockstep_kernel::process::NodeId;
 use super::bug::Bug;
 use super::log::Index;
 use super::message::{Message, Reply};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::server::{Served, Server, ServerContext};
 use super::setting::Reads;
 use super::state_machine::{Effects, Origin, StateMachine};
@@ -100,7 +100,7 @@ impl<S: StateMachine> Server<S> {
             }
         }
         let index = self.commit_index;
-        context.note(|| Note::ReadHeld { client, request, index });
+        context.trace(|| TraceEvent::ReadHeld { client, request, index });
         // This leader may have been replaced without knowing it: hold the read until a majority
         // answers a new round of heartbeats (dissertation §6.4, step 3).
         self.begin_round(context);
@@ -141,7 +141,7 @@ impl<S: StateMachine> Server<S> {
         // For the trace: was leadership confirmed, by a trustworthy lease or by a round?
         let leads = if lease { !self.leading.lease_ended } else { read.round > 0 };
         let by_rule = leads && self.knows_committed();
-        context.note(|| Note::ReadServed { client, request, index, lease, by_rule });
+        context.trace(|| TraceEvent::ReadServed { client, request, index, lease, by_rule });
         let reply = Reply::Applied(answer);
         context.send(client, Message::Answer { request, attempt, reply });
     }
@@ -164,7 +164,7 @@ impl<S: StateMachine> Server<S> {
         context: &mut ServerContext<'_, S>,
     ) {
         let (index, answer) = self.read(client, request, command);
-        context.note(|| Note::ReadLocally { client, request, index });
+        context.trace(|| TraceEvent::ReadLocally { client, request, index });
         // Applied entries are committed, so the answer need not wait for this server's disk.
         let reply = Reply::Applied(answer);
         context.send_without_sync(client, Message::Answer { request, attempt, reply });

@@ -19,7 +19,7 @@ use lockstep_kernel::process::NodeId;
 use super::bug::Bug;
 use super::log::{Entry, Index, Proposal, Term};
 use super::message::{AppendResult, Message, Reply};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::server::{Role, Server, ServerContext};
 use super::session::Seen;
@@ -54,11 +54,11 @@ impl<S: StateMachine> Server<S> {
                 // Duplicate of the client's last command: repeat the answer (dissertation §6.3).
                 Seen::Last(answer) => {
                     let reply = Reply::Applied(answer.clone());
-                    context.note(|| Note::Skipped { client, request });
+                    context.trace(|| TraceEvent::Skipped { client, request });
                     return context.send(client, Message::Answer { request, attempt, reply });
                 }
                 // Duplicate of an older command: drop it, since the client has moved on.
-                Seen::Earlier => return context.note(|| Note::Skipped { client, request }),
+                Seen::Earlier => return context.trace(|| TraceEvent::Skipped { client, request }),
             }
         }
         // A read may bypass the log (dissertation §6.4). Everything else becomes an entry.
@@ -100,7 +100,7 @@ impl<S: StateMachine> Server<S> {
         let term = self.current_term();
         let index = self.durable.log.append(Entry { term, proposal: Rc::new(proposal) });
         self.dirty = true;
-        context.note(|| Note::Proposed { index });
+        context.trace(|| TraceEvent::Proposed { index });
         index
     }
 
@@ -325,7 +325,7 @@ impl<S: StateMachine> Server<S> {
             if peer.streaming {
                 // Rule: stop_streaming
                 peer.probe();
-                context.note(|| Note::StreamBroken { follower });
+                context.trace(|| TraceEvent::StreamBroken { follower });
             }
             self.back_up(follower, (previous_index, term, index), context);
             self.send_entries(follower, context);
@@ -346,7 +346,7 @@ impl<S: StateMachine> Server<S> {
             let from = index.max(self.log().first_index());
             self.durable.log.truncate_from(from);
             self.dirty = true;
-            context.note(|| Note::Truncated { from, by_rule: false });
+            context.trace(|| TraceEvent::Truncated { from, by_rule: false });
         }
         let shared = term
             .and_then(|term| self.log().last_of_term_before(term, previous_index))

@@ -6,7 +6,7 @@ use lockstep_kernel::process::NodeId;
 
 use super::leadership::Leading;
 use super::log::{Payload, Proposal, Term};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::progress::Progress;
 use super::server::{Ballot, MAX_SERVERS, PerServer, Role, Server, ServerContext};
@@ -53,7 +53,7 @@ impl<S: StateMachine> Server<S> {
             if leader.is_some() {
                 self.vote_refusal_us = self.settings.election_min_us;
             }
-            context.note(|| Note::BecameFollower { term, leader });
+            context.trace(|| TraceEvent::BecameFollower { term, leader });
         }
         assert!(matches!(self.role, Role::Follower) && self.current_term() == term);
     }
@@ -88,7 +88,7 @@ impl<S: StateMachine> Server<S> {
         self.role = Role::PreCandidate { ballots: self.own_ballot(context) };
         self.role_since_us = context.now_us();
         self.leader = None;
-        context.note(|| Note::BecamePreCandidate { term });
+        context.trace(|| TraceEvent::BecamePreCandidate { term });
         self.back_off();
         self.reset_election_timer(context);
         context.set_timer(Timer::Heartbeat, self.settings.heartbeat_us);
@@ -125,7 +125,7 @@ impl<S: StateMachine> Server<S> {
         self.role = Role::Candidate { ballots: self.own_ballot(context), transfer };
         self.role_since_us = context.now_us();
         self.leader = None;
-        context.note(|| Note::BecameCandidate { term });
+        context.trace(|| TraceEvent::BecameCandidate { term });
         self.reset_election_timer(context);
         context.set_timer(Timer::Heartbeat, self.settings.heartbeat_us);
         self.save(context);
@@ -143,8 +143,8 @@ impl<S: StateMachine> Server<S> {
         let granted = ballots.iter().flatten().filter(|ballot| ballot.granted);
         let votes = u8::try_from(granted.clone().count()).unwrap_or(u8::MAX);
         let term = self.current_term();
-        context.note_because(
-            || Note::BecameLeader { term, votes },
+        context.trace_because(
+            || TraceEvent::BecameLeader { term, votes },
             || granted.map(|ballot| ballot.event).collect(),
         );
         // Assume that every follower has our whole log. A refusal will correct that guess

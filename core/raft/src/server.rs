@@ -19,7 +19,7 @@ use super::instruction::Instruction;
 use super::leadership::Leading;
 use super::log::{Index, Log, Term};
 use super::message::Message;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::progress::Progress;
 use super::session::Sessions;
@@ -38,7 +38,7 @@ pub type PerServer<T> = [T; MAX_SERVERS];
 
 /// The context that all nodes of a cluster run in, whether or not they are servers.
 pub type ServerContext<'a, S> =
-    Kernel<'a, Message<S>, Timer, Stored<S>, Note<<S as StateMachine>::Note>>;
+    Kernel<'a, Message<S>, Timer, Stored<S>, TraceEvent<<S as StateMachine>::TraceEvent>>;
 
 /// A cluster's settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -510,7 +510,7 @@ impl<S: StateMachine> Process for Server<S> {
     type Timer = Timer;
     type Durable = Stored<S>;
     type Operation = S::Ask;
-    type Note = Note<S::Note>;
+    type TraceEvent = TraceEvent<S::TraceEvent>;
 
     /// Starts the server as a follower, whatever it was before a crash (Raft §5.2).
     fn start(&mut self, context: &mut ServerContext<'_, S>) {

@@ -52,7 +52,7 @@ pub struct Effects<S: StateMachine> {
     /// Payloads to send, each with its receiver.
     pub parcels: Vec<(NodeId, S::Parcel)>,
     /// Trace events.
-    pub notes: Vec<S::Note>,
+    pub notes: Vec<S::TraceEvent>,
 }
 
 impl<S: StateMachine> Default for Effects<S> {
@@ -68,12 +68,12 @@ impl<S: StateMachine> Default for Effects<S> {
 }
 
 /// A state machine's trace event, used to explain a run to the user.
-pub trait OwnNote: Clone + Eq + Hash + Debug {
+pub trait NamedEvent: Clone + Eq + Hash + Debug {
     /// Returns the event's name in results.
     fn name(&self) -> &'static str;
 }
 
-impl OwnNote for Infallible {
+impl NamedEvent for Infallible {
     fn name(&self) -> &'static str {
         match *self {}
     }
@@ -94,7 +94,7 @@ pub trait StateMachine: Clone + Eq + Hash + Debug {
     /// The leader task, which proposes time-driven commands.
     type Steward: LeaderTask<Self>;
     /// A trace event, used to explain a run to the user.
-    type Note: OwnNote;
+    type TraceEvent: NamedEvent;
 
     /// Executes a command. The result must depend only on the machine's state, the command and its
     /// origin.
@@ -154,7 +154,7 @@ pub struct Duties<S: StateMachine> {
     /// this.
     pub alone: Vec<S::Command>,
     /// Trace events.
-    pub notes: Vec<S::Note>,
+    pub notes: Vec<S::TraceEvent>,
     /// The latest local time at which to run the task again, in microseconds.
     pub next_us: Option<u64>,
 }

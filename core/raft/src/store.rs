@@ -20,7 +20,7 @@ impl StateMachine for Store {
     type Ask = Operation;
     type Parcel = Infallible;
     type Steward = ();
-    type Note = Infallible;
+    type TraceEvent = Infallible;
 
     fn apply(&mut self, _: &Origin, command: &Operation, _: &mut Effects<Self>) -> Answer {
         self.carry_out(command)

@@ -7,9 +7,8 @@
 
 use super::walk::Glance;
 use crate::check::Check;
-use crate::lab::Note;
 use crate::lab::cluster::Rule;
-use crate::lab::{Choice, Event, What};
+use crate::lab::{Choice, Event, TraceEvent, What};
 pub use crate::registry::OwnLandmark;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::event::EventId;
@@ -58,10 +57,10 @@ impl Landmark {
                 if wanted { first(turns).or_else(root) } else { None }
             }
             Self::Leader => {
-                first(|event| matches!(event.what, What::Noted(Note::BecameLeader { .. })))
+                first(|event| matches!(event.what, What::Noted(TraceEvent::BecameLeader { .. })))
             }
             Self::Commit => {
-                first(|event| matches!(event.what, What::Noted(Note::Committed { .. })))
+                first(|event| matches!(event.what, What::Noted(TraceEvent::Committed { .. })))
             }
             Self::Fault => first(is_fault),
             Self::Failure(check) => {
@@ -71,7 +70,7 @@ impl Landmark {
             }
             Self::Own(mark) => {
                 let tells = |event: &&Event| match &event.what {
-                    What::Noted(Note::Own(note)) => mark.is_told_by(note),
+                    What::Noted(TraceEvent::Own(note)) => mark.is_told_by(note),
                     _ => false,
                 };
                 glance.events.iter().find(tells).map(|event| event.id)
@@ -97,7 +96,9 @@ const fn turns(event: &Event) -> bool {
     matches!(
         event.what,
         What::Noted(
-            Note::BecameCandidate { .. } | Note::BecameLeader { .. } | Note::BecameFollower { .. }
+            TraceEvent::BecameCandidate { .. }
+                | TraceEvent::BecameLeader { .. }
+                | TraceEvent::BecameFollower { .. }
         )
     )
 }

@@ -8,7 +8,7 @@
 mod past;
 
 use crate::lab::reader::EventReader;
-use crate::lab::{Event, Note, Session, What};
+use crate::lab::{Event, Session, TraceEvent, What};
 use crate::raft::client::Client;
 use crate::raft::participant::Timer;
 use crate::sim::event::EventId;
@@ -100,7 +100,7 @@ pub(super) fn awaited_since(session: &Session, event: &Event) -> Option<EventId>
         (What::TimedOut(timer), &[since]) if timer.awaits_others() => {
             Some(since).filter(|since| since.step() < event.id.step())
         }
-        (What::Noted(Note::Own(note)), &[_, since]) => {
+        (What::Noted(TraceEvent::Own(note)), &[_, since]) => {
             session.config().lab().part().silent(note).map(|_| since)
         }
         _ => None,
@@ -126,7 +126,7 @@ impl Silence {
                 let asked = process.client().map(Client::target).or_else(|| past.asked(node))?;
                 (Awaited::Answer(asked), past.unanswered(node, asked))
             }
-            What::Noted(Note::Own(note)) => {
+            What::Noted(TraceEvent::Own(note)) => {
                 let silent = session.config().lab().part().silent(note)?;
                 (Awaited::Sign(silent), past.unheard(silent, node))
             }

@@ -10,10 +10,9 @@
 //! the keyframe before.
 
 use super::silence::{Silence, awaited_since};
-use crate::lab::Note;
 use crate::lab::machine::Own;
 use crate::lab::session::EventReader;
-use crate::lab::{Event, Session, What};
+use crate::lab::{Event, Session, TraceEvent, What};
 use crate::sim::event::EventId;
 
 /// How many links a chain has at most.
@@ -213,8 +212,8 @@ impl Inquiry {
 /// Tells whether a quorum brought the event about. A declared lab says so by naming more causes.
 const fn is_quorum(event: &Event) -> bool {
     match event.what {
-        What::Noted(Note::Committed { .. } | Note::BecameLeader { .. }) => true,
-        What::Noted(Note::Own(Own::Declared(_))) => event.causes.len() > 1,
+        What::Noted(TraceEvent::Committed { .. } | TraceEvent::BecameLeader { .. }) => true,
+        What::Noted(TraceEvent::Own(Own::Declared(_))) => event.causes.len() > 1,
         _ => false,
     }
 }

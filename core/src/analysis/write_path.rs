@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 
 use crate::lab::machine::Machine;
 use crate::lab::view::{MessageKind, message_kind};
-use crate::lab::{Event, Names, NodeName, Note, Session, What};
+use crate::lab::{Event, Names, NodeName, Session, TraceEvent, What};
 use crate::raft::client::{Operated, Outcome};
 use crate::raft::store::Operation;
 use crate::sim::enums::variant_name;
@@ -138,7 +138,7 @@ impl WritePath {
         let events = session.events(steps(Moment::before(begun_us)), last);
         let trace = Trace { events: &events, names: session.names(), client, begun_us };
         let completion = events.iter().rfind(|event| {
-            let What::Noted(Note::Completed { request }) = event.what else { return false };
+            let What::Noted(TraceEvent::Completed { request }) = event.what else { return false };
             event.node == client && request == write.request
         })?;
         let (request, served) = trace.served(trace.cause(completion)?)?;

@@ -6,21 +6,18 @@
 use serde::Serialize;
 
 use super::Lab;
-use crate::lab::declared::{Fields, Packet, TraceEvent};
+use crate::lab::declared::{DeclaredEvent, Fields, Packet};
 use crate::lab::view::kind::MessageKind;
-use crate::labs::brokers::messages as of_brokers;
-use crate::labs::brokers::protocol as broker;
+use crate::labs::brokers::{messages as of_brokers, protocol as broker};
 use crate::labs::cache::messages::{CoherenceView, packet_kind};
 use crate::labs::cache::protocol as cache;
 use crate::labs::cache::seated::Seated;
-use crate::labs::detectors::messages as of_detectors;
-use crate::labs::detectors::protocol as detector;
-use crate::labs::generals::message_kind;
-use crate::labs::generals::protocol as generals;
+use crate::labs::detectors::{messages as of_detectors, protocol as detector};
+use crate::labs::generals::{message_kind, protocol as generals};
 use crate::labs::locks::fields::payload_kind;
 use crate::labs::locks::protocol as lock;
 use crate::labs::system::protocol as shop;
-use crate::raft::state_machine::OwnNote;
+use crate::raft::state_machine::NamedEvent;
 use crate::sim::digest::{Digest, Encode};
 
 /// A lab-specific message to a party (non-server node), from another party or from a server.
@@ -120,19 +117,19 @@ pub enum OwnMessageView {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Own {
     /// The lock manager.
-    Lock(lock::note::Note),
+    Lock(lock::note::TraceEvent),
     /// The cache.
-    Cache(cache::note::Note),
+    Cache(cache::note::TraceEvent),
     /// The two generals.
-    Generals(generals::Note),
+    Generals(generals::TraceEvent),
     /// The queue.
-    Broker(broker::note::Note),
+    Broker(broker::note::TraceEvent),
     /// A node with failure detectors.
-    Detector(detector::note::Note),
+    Detector(detector::note::TraceEvent),
     /// The shop.
-    Shop(shop::note::Note),
+    Shop(shop::note::TraceEvent),
     /// A node of a declared lab.
-    Declared(Box<TraceEvent>),
+    Declared(Box<DeclaredEvent>),
 }
 
 impl Own {
@@ -151,7 +148,7 @@ impl Own {
     }
 }
 
-impl OwnNote for Own {
+impl NamedEvent for Own {
     fn name(&self) -> &'static str {
         match self {
             Self::Lock(note) => note.name(),
@@ -165,14 +162,14 @@ impl OwnNote for Own {
     }
 }
 
-impl From<lock::note::Note> for Own {
-    fn from(note: lock::note::Note) -> Self {
+impl From<lock::note::TraceEvent> for Own {
+    fn from(note: lock::note::TraceEvent) -> Self {
         Self::Lock(note)
     }
 }
 
-impl From<cache::note::Note> for Own {
-    fn from(note: cache::note::Note) -> Self {
+impl From<cache::note::TraceEvent> for Own {
+    fn from(note: cache::note::TraceEvent) -> Self {
         Self::Cache(note)
     }
 }

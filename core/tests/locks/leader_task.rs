@@ -6,7 +6,7 @@ use lockstep_core::labs::locks::protocol::command::{Action, Ask, Call, Cause, Co
 use lockstep_core::labs::locks::protocol::effects::{Effects, Origin};
 use lockstep_core::labs::locks::protocol::leader_task::{Duties, LeaderTask};
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::note::Note;
+use lockstep_core::labs::locks::protocol::note::TraceEvent;
 use lockstep_core::labs::locks::protocol::policy::Policy;
 use lockstep_core::labs::locks::protocol::setting::{Features, Setting};
 use lockstep_core::labs::locks::protocol::table::LockTable;
@@ -214,7 +214,7 @@ fn a_deadlock_is_found_when_it_arises_and_its_end_proposed_once() {
     let duties = office.attend();
     assert_eq!(duties.propose.len(), 1);
     assert_eq!(duties.propose[0].action, abort(2, 2));
-    let found = Note::DeadlockFound { length: 2, victim: Some(Owner(2)) };
+    let found = TraceEvent::DeadlockFound { length: 2, victim: Some(Owner(2)) };
     assert_eq!(duties.notes, [found]);
     assert!(office.proposals().is_empty(), "it is under way");
     office.apply(Origin::default(), &duties.propose[0]);

@@ -1,6 +1,6 @@
 //! The lines of a node's log.
 
-use lockstep_core::lab::{Event, Names, Note, What};
+use lockstep_core::lab::{Event, Names, TraceEvent, What};
 use lockstep_core::raft::note::VoteRefusal;
 use lockstep_core::scenario::log_line;
 use lockstep_core::sim::event::EventId;
@@ -33,14 +33,20 @@ fn a_line_says_when_where_what_and_on_what_it_rests() {
     let (node, peer) = (NodeId(2), NodeId(0));
     for (what, expected) in [
         (What::Started, "Started"),
-        (What::Noted(Note::LostTouch), "Lost touch"),
-        (What::Noted(Note::BecameLeader { term: 2, votes: 3 }), "Became leader term=2 votes=3"),
+        (What::Noted(TraceEvent::LostTouch), "Lost touch"),
         (
-            What::Noted(Note::BecameFollower { term: 2, leader: None }),
+            What::Noted(TraceEvent::BecameLeader { term: 2, votes: 3 }),
+            "Became leader term=2 votes=3",
+        ),
+        (
+            What::Noted(TraceEvent::BecameFollower { term: 2, leader: None }),
             "Became follower leader=- term=2",
         ),
         (
-            What::Noted(Note::RefusedVote { candidate: node, reason: VoteRefusal::Voted(peer) }),
+            What::Noted(TraceEvent::RefusedVote {
+                candidate: node,
+                reason: VoteRefusal::Voted(peer),
+            }),
             "Refused vote candidate=n3 reason=voted_for:n1",
         ),
         (What::Disconnected { peer, epoch: 4 }, "Disconnected epoch=4 peer=n1"),

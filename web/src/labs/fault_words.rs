@@ -1,6 +1,6 @@
 //! The sentences that several labs share: for faults, forced timers and refused instructions.
 
-use lockstep_core::lab::{Choice, NodeName, Note, What};
+use lockstep_core::lab::{Choice, NodeName, TraceEvent, What};
 use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::node_set::NodeSet;
@@ -78,11 +78,12 @@ pub(crate) fn of_client(language: Language, moved: &Moved<'_>) -> Option<Answer>
 pub(crate) fn refusal(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let [Choice::Instruct { .. }] = moved.choices else { return None };
     let (names, events) = (moved.session.names(), moved.last.first_events());
-    let event = events.iter().find(|it| matches!(it.what, What::Noted(Note::Unwilling { .. })));
+    let event =
+        events.iter().find(|it| matches!(it.what, What::Noted(TraceEvent::Unwilling { .. })));
     let event = event.or_else(|| events.iter().find(|it| matches!(it.what, What::Ignored(..))))?;
     let needs_commit = matches!(
         event.what,
-        What::Noted(Note::Unwilling { reason: Unwillingness::NothingCommitted })
+        What::Noted(TraceEvent::Unwilling { reason: Unwillingness::NothingCommitted })
     );
     let advice = needs_commit.then(|| say!(language, "Write a value first."));
     Some(Answer::result(sentences([language.event(names, event)?, advice.unwrap_or_default()])))
@@ -96,8 +97,8 @@ pub(crate) fn timeout(language: Language, moved: &Moved<'_>) -> Option<Answer> {
         > moved.session.config().sync_max_us + 2 * moved.session.network().delay_max_us;
     let reply = moved.find(|event, note| {
         let is_reply = match *note {
-            Note::RefusedPreVote { candidate, .. } => candidate == *node,
-            Note::BecameLeader { .. } => event.node == *node,
+            TraceEvent::RefusedPreVote { candidate, .. } => candidate == *node,
+            TraceEvent::BecameLeader { .. } => event.node == *node,
             _ => false,
         };
         is_reply.then(|| language.event(names, event))?

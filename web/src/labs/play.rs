@@ -7,7 +7,7 @@
 //! Keys record ordinary choices, even for a timed fault (see `plan`), so links and Undo need no
 //! code for them.
 
-use lockstep_core::lab::{Choice, Event, Lab, LabView, Note, Session, What};
+use lockstep_core::lab::{Choice, Event, Lab, LabView, Session, TraceEvent, What};
 use lockstep_core::scenario::fragment::Fragment;
 use lockstep_core::scenario::show::Parts;
 use lockstep_core::sim::process::NodeId;
@@ -113,7 +113,7 @@ impl Moved<'_> {
     }
 
     /// Reads the first trace event since the move that `read` accepts.
-    pub(crate) fn find<T>(&self, read: impl Fn(&Event, &Note) -> Option<T>) -> Option<T> {
+    pub(crate) fn find<T>(&self, read: impl Fn(&Event, &TraceEvent) -> Option<T>) -> Option<T> {
         let mut aftermath = self.last.aftermath.borrow_mut();
         aftermath.events(self.session).iter().find_map(|event| match &event.what {
             What::Noted(note) => read(event, note),

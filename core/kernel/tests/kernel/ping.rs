@@ -98,7 +98,7 @@ impl Encode for Request {
 
 /// What a node says about itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Note {
+pub(crate) enum TraceEvent {
     /// It heard a ping.
     Heard(u32),
     /// Nobody answers.
@@ -185,7 +185,7 @@ impl Process for Ping {
     type Timer = Bell;
     type Durable = Notebook;
     type Operation = Request;
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn start(&mut self, context: &mut Context<'_, Self>) {
         self.beat(context);
@@ -196,7 +196,7 @@ impl Process for Ping {
             Word::Ping(counter) => {
                 let heard = self.notebook.heard.entry(from).or_default();
                 *heard = counter.max(*heard);
-                context.note(|| Note::Heard(counter));
+                context.trace(|| TraceEvent::Heard(counter));
                 context.persist(self.notebook.clone());
                 if self.hasty {
                     context.send_without_sync(from, Word::Answer(counter));
@@ -220,7 +220,7 @@ impl Process for Ping {
                 }
                 self.beat(context);
             }
-            Bell::Patience => context.note(|| Note::Lonely),
+            Bell::Patience => context.trace(|| TraceEvent::Lonely),
         }
     }
 
@@ -231,7 +231,7 @@ impl Process for Ping {
 
     fn disconnected(&mut self, _peer: NodeId, context: &mut Context<'_, Self>) {
         self.disconnected += 1;
-        context.note(|| Note::Lonely);
+        context.trace(|| TraceEvent::Lonely);
     }
 
     fn synced(&mut self, durable: &Notebook, _context: &mut Context<'_, Self>) {

@@ -46,7 +46,7 @@ impl Encode for Say {
 
 /// What a relay does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Note {
+pub(crate) enum TraceEvent {
     Said(NodeId, Saying),
     Heard(NodeId, Saying),
     Reset(NodeId),
@@ -102,8 +102,10 @@ impl Relay {
         for action in self.actions.drain(..) {
             match action {
                 Action::Send { to, frame } => context.send(to, frame),
-                Action::Deliver { from, message } => context.note(|| Note::Heard(from, message)),
-                Action::Reset { peer } => context.note(|| Note::Reset(peer)),
+                Action::Deliver { from, message } => {
+                    context.trace(|| TraceEvent::Heard(from, message))
+                }
+                Action::Reset { peer } => context.trace(|| TraceEvent::Reset(peer)),
             }
         }
     }
@@ -114,7 +116,7 @@ impl Process for Relay {
     type Timer = Alarm;
     type Durable = u32;
     type Operation = Say;
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn start(&mut self, context: &mut Context<'_, Self>) {
         self.incarnation += 1;
@@ -138,7 +140,7 @@ impl Process for Relay {
         let (by, step) = (context.node(), context.event().step());
         for place in 0..say.count {
             let saying = Saying { by, step, place };
-            context.note(|| Note::Said(say.to, saying));
+            context.trace(|| TraceEvent::Said(say.to, saying));
             self.links(context, |links, actions| links.send(say.to, saying, now_us, actions));
         }
         true

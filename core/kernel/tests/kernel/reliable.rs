@@ -19,7 +19,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 
 use crate::bench::{one_in, rough, steady};
-use crate::relay::{Note, Relay, Say, Saying};
+use crate::relay::{Relay, Say, Saying, TraceEvent};
 use crate::travel::config;
 
 const NODES: u8 = 3;
@@ -88,15 +88,15 @@ impl Record {
                     self.series.entry((node, to)).or_default().push(Series::default());
                 }
             }
-            What::Noted(Note::Said(to, saying)) => {
+            What::Noted(TraceEvent::Said(to, saying)) => {
                 let series = self.series.get_mut(&(node, *to)).and_then(|all| all.last_mut());
                 series.expect("a node starts first").said.push(*saying);
             }
-            What::Noted(Note::Reset(peer)) => {
+            What::Noted(TraceEvent::Reset(peer)) => {
                 self.resets += 1;
                 self.series.entry((node, *peer)).or_default().push(Series::default());
             }
-            What::Noted(Note::Heard(from, saying)) => {
+            What::Noted(TraceEvent::Heard(from, saying)) => {
                 let incarnation = self.incarnations[&node];
                 let all = self.series.get_mut(&(*from, node)).expect("somebody said it");
                 let series = all.iter_mut().find(|series| series.said.contains(saying));

@@ -24,7 +24,7 @@ use lockstep_kernel::shared::SharedList;
 use super::bug::Bug;
 use super::kernel::{Kernel, Timer, set_timer, steady_us};
 use super::message::Packet;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::record::{Content, Id};
 use super::setup::{RETRY_US, Setup};
@@ -395,7 +395,7 @@ impl Consumer {
         let Some(held) = self.prefetched.front().filter(|_| self.run.is_none()) else { return };
         self.schedule_work(kernel);
         let (id, content) = (held.id, Rc::clone(&held.content));
-        kernel.note(|| Note::Began(id));
+        kernel.trace(|| TraceEvent::Began(id));
         self.run = Some(self.runs.len());
         self.runs.push(Run {
             id,
@@ -472,13 +472,13 @@ impl Consumer {
         let (id, delivery) = (held.id, held.delivery);
         let draft = &held.content.draft;
         let (outcome, note) = match () {
-            () if draft.kills => (Outcome::Killed, Note::Killed(id)),
-            () if delivery <= draft.fails.into() => (Outcome::Failed, Note::Failed(id)),
-            () => (Outcome::Done, Note::Worked(id)),
+            () if draft.kills => (Outcome::Killed, TraceEvent::Killed(id)),
+            () if delivery <= draft.fails.into() => (Outcome::Failed, TraceEvent::Failed(id)),
+            () => (Outcome::Done, TraceEvent::Worked(id)),
         };
         let now_us = kernel.true_now_us();
         self.runs.update(run, |run| (run.outcome, run.ended_us) = (outcome, Some(now_us)));
-        kernel.note(|| note);
+        kernel.trace(|| note);
         match outcome {
             Outcome::Killed => {
                 // Poison message: a supervisor restarts the consumer at once, without its messages.

@@ -22,7 +22,7 @@ use super::bug::Bug;
 use super::kernel::Kernel;
 use super::member::{Broker, Subscription};
 use super::message::Packet;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::queue::InFlight;
 use super::record::{Content, Id, Record, State};
@@ -84,7 +84,7 @@ impl Broker {
             if self.setup.has(Bug::LeaverTakesAll) {
                 self.forget(id);
             } else {
-                self.trace(kernel, Note::Requeued(id));
+                self.trace(kernel, TraceEvent::Requeued(id));
                 self.requeue(id, kernel);
             }
         }
@@ -164,7 +164,7 @@ impl Broker {
         self.queue.hide(id, record, self.now_us(kernel) + visible_us);
         self.queue.mark_in_flight(id, InFlight { consumer: Some(consumer), delivery });
         self.record_promise((id, delivery), consumer, true, kernel);
-        self.trace(kernel, Note::Delivered(id, consumer, delivery));
+        self.trace(kernel, TraceEvent::Delivered(id, consumer, delivery));
         let mut content = Rc::clone(&record.content);
         if self.setup.has(Bug::SlotReused)
             && let Some(other) = self.content_of_done(id)
@@ -202,7 +202,7 @@ impl Broker {
             }
             let was_in_flight = in_flight.is_some();
             if was_in_flight {
-                self.trace(kernel, Note::TimedOut(id));
+                self.trace(kernel, TraceEvent::TimedOut(id));
             }
             if was_in_flight && self.setup.has(Bug::NeverReclaimed) {
                 self.queue.hide(id, &record, u64::MAX);
@@ -226,7 +226,7 @@ impl Broker {
         let Some(record) = self.store.get(id).cloned() else { return };
         // Delivery limit reached: the message becomes a dead letter (as in RabbitMQ).
         if self.is_exhausted(&record) {
-            self.trace(kernel, Note::DeadLettered(id));
+            self.trace(kernel, TraceEvent::DeadLettered(id));
             // Rule: dead_letter
             return self.set_state(id, State::Dead);
         }
@@ -302,7 +302,7 @@ impl Broker {
 
         // Late, and late acknowledgements do not count: tell the consumer, and change nothing.
         if !is_valid {
-            self.trace(kernel, Note::TooLate(id));
+            self.trace(kernel, TraceEvent::TooLate(id));
             return self.send(by, Packet::TooLate { id });
         }
         // The consumer has acknowledged the message: only now is it done, and never delivered
@@ -324,7 +324,7 @@ impl Broker {
     }
 
     fn finish(&mut self, id: Id, kernel: &mut Kernel<'_>) {
-        self.trace(kernel, Note::Done(id));
+        self.trace(kernel, TraceEvent::Done(id));
         self.set_state(id, State::Done);
     }
 
@@ -343,7 +343,7 @@ impl Broker {
         }
         let Some(record) = self.store.get(id).cloned() else { return };
         self.queue.clear_in_flight(id);
-        self.trace(kernel, Note::Requeued(id));
+        self.trace(kernel, TraceEvent::Requeued(id));
         if self.is_exhausted(&record) || self.setup.features.rest_us == 0 {
             return self.requeue(id, kernel);
         }

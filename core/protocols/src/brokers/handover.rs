@@ -22,7 +22,7 @@ use super::bug::Bug;
 use super::kernel::Kernel;
 use super::member::Broker;
 use super::message::Packet;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::queue::InFlight;
 use super::record::{Id, Record, State};
@@ -70,7 +70,7 @@ impl Broker {
         }
         self.table = Rc::new(Table::new(ring, self.seed()));
         self.append(Entry::Ring(ring));
-        self.trace(kernel, Note::RingChanged(ring));
+        self.trace(kernel, TraceEvent::RingChanged(ring));
         // A broker that has missed a ring does not know who owned which messages under it.
         let is_next = !self.has_lost && ring.epoch == before.ring().epoch + 1;
         if std::mem::take(&mut self.is_settled) {
@@ -287,7 +287,7 @@ impl Broker {
         (self.is_settled, self.has_newcomers) = (true, false);
         self.earlier_tables = None;
         self.append(Entry::Settled(self.table.ring().epoch));
-        self.trace(kernel, Note::Settled);
+        self.trace(kernel, TraceEvent::Settled);
         self.rebuild_queue();
     }
 }

@@ -18,7 +18,7 @@ use lockstep_kernel::process::NodeId;
 use super::bug::Bug;
 use super::kernel::{Kernel, Timer, set_timer, steady_us};
 use super::message::Packet;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::ring::{MAX_BROKERS, Placement, Ring};
 use super::setup::{HEARTBEAT_US, Setup};
@@ -173,7 +173,7 @@ impl Keeper {
         let has_changed =
             Ring { fresh: self.ring.fresh, outside: self.ring.outside, ..wanted } != self.ring;
         for node in missing.minus(self.missing).intersection(self.replaceable()).iter() {
-            kernel.note(|| Note::Missed(node));
+            kernel.trace(|| TraceEvent::Missed(node));
         }
         self.missing = missing;
         // The ring's settings or its membership have changed: start a new epoch.
@@ -193,7 +193,7 @@ impl Keeper {
             return false;
         }
         self.excluded = if is_in { self.excluded.without(node) } else { self.excluded.with(node) };
-        kernel.note(|| if is_in { Note::Joined(node) } else { Note::Removed(node) });
+        kernel.trace(|| if is_in { TraceEvent::Joined(node) } else { TraceEvent::Removed(node) });
         self.publish_ring(kernel);
         true
     }

@@ -3,12 +3,12 @@
 use lockstep_kernel::process::{self, TimerKind};
 
 use super::message::Packet;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::store::File;
 
 /// The context in which a node handles one event.
-pub type Kernel<'a> = process::Kernel<'a, Packet, Timer, File, Note>;
+pub type Kernel<'a> = process::Kernel<'a, Packet, Timer, File, TraceEvent>;
 
 /// The timers of all nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

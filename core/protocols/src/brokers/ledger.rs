@@ -11,7 +11,7 @@ use lockstep_kernel::shared_map::SharedMap;
 use super::bug::Bug;
 use super::kernel::Kernel;
 use super::message::Packet;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::record::Id;
 use super::setup::Setup;
 
@@ -59,11 +59,11 @@ impl Ledger {
         // With `effects_once`, a repeated effect is confirmed but not recorded again.
         // Rule: book_once
         if before > 0 && self.setup.features.effects_once && !self.setup.has(Bug::LedgerForgets) {
-            kernel.note(|| Note::BookedBefore(id));
+            kernel.trace(|| TraceEvent::BookedBefore(id));
         } else {
             self.effects.insert(id, before + 1);
             self.booked += 1;
-            kernel.note(|| Note::Booked(id));
+            kernel.trace(|| TraceEvent::Booked(id));
         }
         kernel.send(from, Packet::Booked { id });
     }

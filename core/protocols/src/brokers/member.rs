@@ -27,7 +27,7 @@ use lockstep_kernel::shared_map::{SharedMap, SharedSet};
 use super::bug::Bug;
 use super::kernel::{Kernel, Timer, set_timer, steady_us, uses_wall_clock};
 use super::message::Packet;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::queue::Queue;
 use super::record::{Id, Record, State};
@@ -634,7 +634,7 @@ impl Broker {
         }
     }
 
-    pub(super) fn trace(&self, kernel: &mut Kernel<'_>, note: Note) {
-        kernel.note(|| note);
+    pub(super) fn trace(&self, kernel: &mut Kernel<'_>, note: TraceEvent) {
+        kernel.trace(|| note);
     }
 }

@@ -9,7 +9,7 @@ use super::kernel::{Kernel, Timer};
 use super::ledger::Ledger;
 use super::member::Broker;
 use super::message::{Order, Packet};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::producer::{Pace, Producer};
 use super::setting::Features;
 use super::setup::{Layout, Setup};
@@ -126,7 +126,7 @@ impl Process for Node {
     type Timer = Timer;
     type Durable = File;
     type Operation = Order;
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn start(&mut self, kernel: &mut Kernel<'_>) {
         match self {

@@ -9,10 +9,10 @@ use lockstep_kernel::process::NodeId;
 use super::record::Id;
 use super::ring::Ring;
 
-/// A trace event. The results of a run identify it by the string that [`Note::name`] returns. That
-/// string must never change, even if the variant is renamed.
+/// A trace event. The results of a run identify it by the string that [`TraceEvent::name`] returns.
+/// That string must never change, even if the variant is renamed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Note {
+pub enum TraceEvent {
     /// A broker has accepted a message.
     Accepted(Id),
     /// A broker has recognised a repeated put.
@@ -64,7 +64,7 @@ pub enum Note {
     Skipped,
 }
 
-impl Note {
+impl TraceEvent {
     /// Returns the event's name in results.
     #[must_use]
     pub const fn name(&self) -> &'static str {

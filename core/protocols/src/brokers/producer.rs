@@ -23,7 +23,7 @@ use super::bug::Bug;
 use super::kernel::{Kernel, Timer, set_timer, steady_us};
 use super::load::LoadShape;
 use super::message::{Attempt, Packet, Passing};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::record::{Content, Draft, Id};
 use super::ring::{Ring, Table};
@@ -245,7 +245,7 @@ impl Producer {
         } else {
             // Backpressure: skip the message while the brokers cannot keep up.
             if !self.is_skipping(now_us) {
-                kernel.note(|| Note::Skipped);
+                kernel.trace(|| TraceEvent::Skipped);
             }
             (self.skipped, self.skipped_us) = (self.skipped + 1, Some(now_us));
         }
@@ -284,7 +284,7 @@ impl Producer {
             let number = u32::try_from(self.puts.len() + 1).unwrap_or(u32::MAX);
             let content = Rc::new(Content::new(self.setup.node, number, draft));
             let put = Unanswered { content: Rc::clone(&content), attempts: 0, retry_us: 0 };
-            kernel.note(|| Note::Put(put.id()));
+            kernel.trace(|| TraceEvent::Put(put.id()));
             let began_us = kernel.true_now_us();
             let (held_back_us, stored_us) = (began_us - wanted_us, None);
             self.puts.push(Put { content, began_us, held_back_us, stored_us, is_forgotten: false });
@@ -375,7 +375,7 @@ impl Producer {
             Packet::Stored { number } if let Some(slot) = self.slot_of(number) => {
                 let put = self.window.remove(slot);
                 self.set_retry_timer(kernel);
-                kernel.note(|| Note::Stored(put.id()));
+                kernel.trace(|| TraceEvent::Stored(put.id()));
                 self.puts.update(put.index(), |put| put.stored_us = Some(kernel.true_now_us()));
                 self.fill_window(kernel);
             }

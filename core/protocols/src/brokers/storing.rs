@@ -19,7 +19,7 @@ use super::bug::Bug;
 use super::kernel::Kernel;
 use super::member::Broker;
 use super::message::{Attempt, Packet, Passing, Replica};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
 use super::record::{Content, Id, Record, State};
 use super::replication::MAX_BATCH;
@@ -67,7 +67,7 @@ impl Broker {
                 return self.send(to, Packet::Put { content, attempt, passing });
             }
             // The owner has this message already: answer the repeat once the copies are stored.
-            self.trace(kernel, Note::Deduplicated(id));
+            self.trace(kernel, TraceEvent::Deduplicated(id));
             self.puts.insert(id);
             // Rule: deduplicate
             return self.answer_clients(id);
@@ -86,7 +86,7 @@ impl Broker {
             if onward > shift {
                 self.append(Entry::PassedOn(producer, number, onward));
                 let to = self.places(key, onward).owner;
-                self.trace(kernel, Note::PassedOn(id, to));
+                self.trace(kernel, TraceEvent::PassedOn(id, to));
                 let content = Rc::clone(content);
                 let passing = Passing { shift: onward, copy, load: self.queue.len() };
                 return self.send(to, Packet::Put { content, attempt, passing });
@@ -102,7 +102,7 @@ impl Broker {
             by: self.setup.node,
             is_replicated: false,
         };
-        self.trace(kernel, Note::Accepted(id));
+        self.trace(kernel, TraceEvent::Accepted(id));
         // This broker owns the new message: store it. The producer gets its answer once the
         // replicas have their copies.
         // Rule: accept_put, with walk
@@ -395,7 +395,8 @@ impl Broker {
             let Some(record) = self.store.get(*id) else { continue };
             // The other broker's state is higher: it wins.
             if record.state < *state {
-                let outcome = if *state == State::Dead { Note::DeadLettered } else { Note::Done };
+                let outcome =
+                    if *state == State::Dead { TraceEvent::DeadLettered } else { TraceEvent::Done };
                 self.trace(kernel, outcome(*id));
                 self.set_state(*id, *state);
             }

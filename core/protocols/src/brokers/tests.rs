@@ -13,7 +13,7 @@ use lockstep_kernel::world::{Surroundings, World};
 use super::load::LoadShape;
 use super::message::Order;
 use super::node::{Node, NodeSettings};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::producer::{Pace, Producer};
 use super::record::{Draft, State};
 use super::setting::{Features, Setting};
@@ -136,7 +136,9 @@ fn a_dead_letter_learned_from_a_confirmation_is_not_traced_as_done() {
     world.apply(&Choice::Restart(owner));
     run(&mut world, 12 * SECOND_US);
     let outcomes = world.take_events().into_iter().filter_map(|event| match event.what {
-        What::Noted(note @ (Note::Done(_) | Note::DeadLettered(_))) => Some(note.name()),
+        What::Noted(note @ (TraceEvent::Done(_) | TraceEvent::DeadLettered(_))) => {
+            Some(note.name())
+        }
         _ => None,
     });
     assert_eq!(outcomes.collect::<Vec<_>>(), ["message_died"]);

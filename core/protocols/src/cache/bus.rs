@@ -18,7 +18,7 @@ use lockstep_kernel::process::NodeId;
 use super::address::{Line, Words};
 use super::bug::Bug;
 use super::message::{Message, Request, Transaction, What};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::placement::Placement;
 use super::setting::Features;
@@ -137,7 +137,7 @@ impl Bus {
             }
             _ => {
                 self.unexpected += 1;
-                outlet.note(Note::Unexpected { line });
+                outlet.trace(TraceEvent::Unexpected { line });
             }
         }
         self.serve(outlet);

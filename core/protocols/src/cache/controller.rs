@@ -30,7 +30,7 @@ use super::assignment::Assignment;
 use super::event::CacheEvent;
 use super::lease::{MAX_HOMES, Session};
 use super::message::{Message, Request, Transaction, What};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::operation::Operation;
 use super::outlet::Outlet;
 use super::placement::Placement;
@@ -254,7 +254,7 @@ impl CacheController {
             }
         }
         self.enter(line, next);
-        outlet.note(Note::Moved { line, from, event, to: next });
+        outlet.trace(TraceEvent::Moved { line, from, event, to: next });
         hit
     }
 

@@ -25,7 +25,7 @@ use super::bug::Bug;
 use super::event::{CellLandmark, DirectoryEvent};
 use super::lease::{Tenancy, patience_us};
 use super::message::{Message, Request, Transaction, What};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::placement::Placement;
 use super::setting::Features;
@@ -196,7 +196,7 @@ impl Home {
             // The table has no rule for this message: count it for the checks, and drop it.
             (None, _) | (_, Cell::Impossible) => {
                 self.unexpected += 1;
-                outlet.note(Note::Unexpected { line });
+                outlet.trace(TraceEvent::Unexpected { line });
             }
             // Stall: hold the message until the line is unblocked (Primer §8.2).
             (_, Cell::Stall) => {
@@ -208,7 +208,7 @@ impl Home {
                     |event: &DirectoryEvent| self.cell(before.state, *event) == Cell::Stall;
                 let cell = event.filter(by_table);
                 let cell = cell.map(|event| CellLandmark::Directory(before.state, event));
-                outlet.note(Note::Stalled { line, cell });
+                outlet.trace(TraceEvent::Stalled { line, cell });
             }
             (Some(event), Cell::Do { actions, next }) => {
                 let trigger = Trigger { line, from, event, transaction, what };
@@ -278,7 +278,7 @@ impl Home {
         }
         self.line_mut(line).state = next;
         let transaction = Some(transaction);
-        outlet.note(Note::DirectoryMoved { line, from, event, to: next, transaction });
+        outlet.trace(TraceEvent::DirectoryMoved { line, from, event, to: next, transaction });
     }
 
     fn execute_action(

@@ -28,7 +28,7 @@ use lockstep_kernel::process::{Context, NodeId, Process};
 use super::address::{MAX_LINES, MAX_WORDS};
 use super::bus::Bus;
 use super::home::Home;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::operation::Operation;
 use super::placement::Placement;
 use super::setting::Features;
@@ -264,7 +264,7 @@ impl Process for Node {
     type Timer = Timer;
     type Durable = ();
     type Operation = Operation;
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn start(&mut self, context: &mut Context<'_, Self>) {
         self.before_event(context);

@@ -10,7 +10,7 @@ use super::state::{CacheState, DirectoryState};
 
 /// A trace event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Note {
+pub enum TraceEvent {
     /// A cache has executed a cell of its table.
     Moved {
         /// The line.
@@ -109,7 +109,7 @@ pub enum Note {
     },
 }
 
-impl Note {
+impl TraceEvent {
     /// Returns the table cell that was executed or caused a stall.
     #[must_use]
     pub const fn cell(&self) -> Option<CellLandmark> {

@@ -8,7 +8,7 @@
 use lockstep_kernel::process::NodeId;
 
 use super::message::Message;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::operation::Outcome;
 use super::store::StoreMessage;
 
@@ -25,7 +25,7 @@ pub trait Outlet {
     fn send_unlinked(&mut self, _to: NodeId, _message: StoreMessage) {}
 
     /// Emits a trace event.
-    fn note(&mut self, note: Note);
+    fn trace(&mut self, note: TraceEvent);
 
     /// Returns the outcome of the pending operation to the processor.
     fn answer(&mut self, outcome: Outcome);
@@ -37,7 +37,7 @@ pub enum Effect {
     /// A message to send.
     Send(NodeId, Message),
     /// A trace event.
-    Note(Note),
+    TraceEvent(TraceEvent),
     /// The outcome of the processor's operation.
     Answer(Outcome),
 }
@@ -56,7 +56,7 @@ impl Effects {
     pub fn sent(&self) -> impl Iterator<Item = (NodeId, Message)> {
         self.list.iter().filter_map(|effect| match effect {
             Effect::Send(to, message) => Some((*to, *message)),
-            Effect::Note(_) | Effect::Answer(_) => None,
+            Effect::TraceEvent(_) | Effect::Answer(_) => None,
         })
     }
 
@@ -65,7 +65,7 @@ impl Effects {
     pub fn answered(&self) -> Option<Outcome> {
         self.list.iter().find_map(|effect| match effect {
             Effect::Answer(outcome) => Some(*outcome),
-            Effect::Send(..) | Effect::Note(_) => None,
+            Effect::Send(..) | Effect::TraceEvent(_) => None,
         })
     }
 }
@@ -79,8 +79,8 @@ impl Outlet for Effects {
         self.list.push(Effect::Send(to, message));
     }
 
-    fn note(&mut self, note: Note) {
-        self.list.push(Effect::Note(note));
+    fn trace(&mut self, note: TraceEvent) {
+        self.list.push(Effect::TraceEvent(note));
     }
 
     fn answer(&mut self, outcome: Outcome) {

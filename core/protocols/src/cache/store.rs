@@ -35,7 +35,7 @@ use lockstep_kernel::time::MILLISECOND_US;
 use super::address::{Line, Words};
 use super::assignment::{Assignment, Seat};
 use super::lease::{MAX_HOMES, patience_us, renewal_us};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::setting::Features;
 use super::setup::Setup;
@@ -306,7 +306,7 @@ impl Store {
             if let Some((_, words)) = entry.returned {
                 *entry = Entry { words, ..Entry::default() };
             }
-            outlet.note(Note::HomeMoved { line, from: before.home, to: home });
+            outlet.trace(TraceEvent::HomeMoved { line, from: before.home, to: home });
         }
         self.reply(home, outlet);
     }

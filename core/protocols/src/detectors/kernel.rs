@@ -3,10 +3,10 @@
 use lockstep_kernel::process::{self, TimerKind};
 
 use super::message::{Group, Packet};
-use super::note::Note;
+use super::note::TraceEvent;
 
 /// The context in which a node handles one event.
-pub type Kernel<'a> = process::Kernel<'a, Packet, Timer, Kept, Note>;
+pub type Kernel<'a> = process::Kernel<'a, Packet, Timer, Kept, TraceEvent>;
 
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

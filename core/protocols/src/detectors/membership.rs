@@ -21,7 +21,7 @@ use super::claim::{Claim, Rumour};
 use super::gossip::QueuedRumour;
 use super::kernel::Kernel;
 use super::message::{Group, Packet, Speech};
-use super::note::{Evidence, Note};
+use super::note::{Evidence, TraceEvent};
 use super::old::OldRule;
 use super::opinion::Opinion;
 use super::probing::{IndirectProbe, Probe};
@@ -344,21 +344,21 @@ impl Membership {
         (member.claim, member.told_by, member.since_us) = (claim, sender, now_us);
         match (before, claim.opinion) {
             (Opinion::Alive, Opinion::Alive) | (Opinion::Suspect, Opinion::Suspect) => {}
-            (_, Opinion::Suspect) => kernel.note(|| Note::Suspected(about, by, from)),
+            (_, Opinion::Suspect) => kernel.trace(|| TraceEvent::Suspected(about, by, from)),
             (Opinion::Failed, Opinion::Failed) | (_, Opinion::Forgotten) => {}
-            (_, Opinion::Failed) => kernel.note(|| {
+            (_, Opinion::Failed) => kernel.trace(|| {
                 let waited = suspicion.filter(|_| sender == setup.node);
                 let evidence = waited.map_or(Evidence::Told(sender), |suspicion| {
                     Evidence::NoObjection(now_us - suspicion.since_us)
                 });
-                Note::Failed(about, by, evidence)
+                TraceEvent::Failed(about, by, evidence)
             }),
-            (before, Opinion::Alive) => kernel.note(|| {
+            (before, Opinion::Alive) => kernel.trace(|| {
                 let own = Evidence::OwnWord(claim.incarnation);
                 let evidence = if from == about { own } else { Evidence::Told(sender) };
                 match before {
-                    Opinion::Suspect => Note::Cleared(about, by, evidence),
-                    _ => Note::Recovered(about, by, evidence),
+                    Opinion::Suspect => TraceEvent::Cleared(about, by, evidence),
+                    _ => TraceEvent::Recovered(about, by, evidence),
                 }
             }),
         }
@@ -407,7 +407,7 @@ impl Membership {
         }
         let (by, incarnation) = (self.group.detector(), self.incarnation);
         if is_accused {
-            kernel.note(|| Note::Objected(by, incarnation));
+            kernel.trace(|| TraceEvent::Objected(by, incarnation));
         }
         let (about, claim) = (setup.node, Claim::alive(incarnation));
         self.queue_rumour(Rumour { about, claim, from: about });
@@ -418,7 +418,7 @@ impl Membership {
         let score = self.score.saturating_add_signed(by).min(MAX_SCORE);
         if self.is_lifeguard() && score != self.score {
             self.score = score;
-            kernel.note(|| Note::ScoreChanged(score));
+            kernel.trace(|| TraceEvent::ScoreChanged(score));
         }
     }
 }

@@ -10,7 +10,7 @@ use super::claim::Rumour;
 use super::kernel::{Kept, Kernel, Timer};
 use super::membership::Membership;
 use super::message::{Group, Order, Packet, Speech};
-use super::note::{Evidence, Note};
+use super::note::{Evidence, TraceEvent};
 use super::old::OldRule;
 use super::opinion::{Detector, Detectors, Opinion};
 use super::probing::START_DELAY_STREAM;
@@ -306,9 +306,9 @@ impl Node {
         let before = std::mem::replace(&mut self.connected[peer.index()], connected);
         if before != connected {
             let (by, evidence) = (Detector::Connection, Evidence::Connection);
-            kernel.note(|| match connected {
-                true => Note::Recovered(peer, by, evidence),
-                false => Note::Failed(peer, by, evidence),
+            kernel.trace(|| match connected {
+                true => TraceEvent::Recovered(peer, by, evidence),
+                false => TraceEvent::Failed(peer, by, evidence),
             });
         }
     }
@@ -319,7 +319,7 @@ impl Process for Node {
     type Timer = Timer;
     type Durable = Kept;
     type Operation = Order;
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn start(&mut self, kernel: &mut Kernel<'_>) {
         // Settings may have changed while the node was down.
@@ -413,7 +413,9 @@ impl Process for Node {
         match order {
             Order::Work(works) if works != self.worker.is_stuck() => return false,
             Order::Work(works) => {
-                kernel.note(|| if works { Note::WorkResumed } else { Note::WorkStopped });
+                kernel.trace(
+                    || if works { TraceEvent::WorkResumed } else { TraceEvent::WorkStopped },
+                );
                 for (by, number) in self.worker.set_stuck(!works) {
                     kernel.send_without_sync(by, Packet::Done(number));
                 }

@@ -48,7 +48,7 @@ impl Evidence {
 
 /// A trace event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Note {
+pub enum TraceEvent {
     /// A node is declared failed.
     Failed(NodeId, Detector, Evidence),
     /// A node that was considered failed is alive.
@@ -72,7 +72,7 @@ pub enum Note {
     WorkResumed,
 }
 
-impl Note {
+impl TraceEvent {
     /// Returns the event's name in results and logs.
     #[must_use]
     pub const fn name(&self) -> &'static str {

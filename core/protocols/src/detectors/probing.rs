@@ -11,7 +11,7 @@ use super::claim::{Claim, Rumour};
 use super::kernel::Kernel;
 use super::membership::Membership;
 use super::message::Speech;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::opinion::Opinion;
 use super::setting::Features;
 use super::setup::Setup;
@@ -145,7 +145,7 @@ impl Membership {
                 member.claim = Claim { incarnation: 0, opinion: Opinion::Forgotten };
                 self.drop_rumour(about);
                 let by = self.group.detector();
-                kernel.note(|| Note::Forgotten(about, by));
+                kernel.trace(|| TraceEvent::Forgotten(about, by));
             }
         }
         if self.sync_us.is_none_or(|sync_us| sync_us <= now_us) {
@@ -251,7 +251,7 @@ impl Membership {
         }
         if !helpers.is_empty() {
             let by = self.group.detector();
-            kernel.note(|| Note::HelpersAsked(target, by));
+            kernel.trace(|| TraceEvent::HelpersAsked(target, by));
         }
         // The target has not answered a ping: ask other nodes to ping it, because only the link to
         // it may be at fault (SWIM §3.1).

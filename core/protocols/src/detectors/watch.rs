@@ -9,7 +9,7 @@ use lockstep_kernel::process::NodeId;
 use super::accrual::{Habit, allowed_us, first_guess, learns};
 use super::bug::Bug;
 use super::kernel::Kernel;
-use super::note::{Evidence, Note};
+use super::note::{Evidence, TraceEvent};
 use super::opinion::{Detector, Detectors};
 use super::setting::Features;
 use super::setup::Setup;
@@ -154,7 +154,7 @@ impl Watch {
             // A node that was declared failed is heard again: take the verdict back.
             // Rule: hear_again
             if estimate.failed_us.take().is_some() {
-                kernel.note(|| Note::Recovered(from, by, evidence.after(silent_us)));
+                kernel.trace(|| TraceEvent::Recovered(from, by, evidence.after(silent_us)));
             }
         }
     }
@@ -208,7 +208,7 @@ impl Watch {
                 let evidence = Evidence::Silence { silent_us, allowed_us };
                 // The trace names the last sign of life as the cause.
                 let causes = || self.alive_in.into_iter().collect();
-                kernel.note_because(|| Note::Failed(about, by, evidence), causes);
+                kernel.trace_because(|| TraceEvent::Failed(about, by, evidence), causes);
             }
         }
     }

@@ -62,14 +62,14 @@ impl TimerKind for Hour {
 
 /// A general's trace event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Note {
+pub enum TraceEvent {
     /// The general attacked at the hour.
     Attacked,
     /// The general did not attack at the hour.
     Stayed,
 }
 
-impl Note {
+impl TraceEvent {
     /// Returns the event's name in results.
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -137,7 +137,7 @@ impl Process for General {
     type Timer = Hour;
     type Durable = ();
     type Operation = Infallible;
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn start(&mut self, context: &mut Context<'_, Self>) {
         let Some(left_us) = self.hour_us.checked_sub(context.now_us()) else {
@@ -168,7 +168,7 @@ impl Process for General {
         // plan is enough.
         let attacks = self.is_sure() || self.attacks_unconfirmed && has_plan;
         self.attacked = Some(attacks);
-        context.note(|| if attacks { Note::Attacked } else { Note::Stayed });
+        context.trace(|| if attacks { TraceEvent::Attacked } else { TraceEvent::Stayed });
     }
 
     fn plant(&mut self, bug: u16, planted: bool) {

@@ -52,8 +52,8 @@ use serde::Serialize;
 use super::bug::{Bug, Bugs};
 use super::command::Ask;
 use super::mode::Mode;
-use super::note::Note;
-use super::party::{LockContext, Locks, own_note};
+use super::note::TraceEvent;
+use super::party::{LockContext, Locks, wrap_event};
 use super::payload::Order;
 use super::script::Script;
 use super::setting::{Features, Setting};
@@ -449,8 +449,8 @@ impl Client {
     }
 
     /// Records a trace event.
-    fn note<S: Locks>(note: Note, context: &mut LockContext<'_, S>) {
-        context.note(|| own_note(note));
+    fn trace<S: Locks>(note: TraceEvent, context: &mut LockContext<'_, S>) {
+        context.trace(|| wrap_event(note));
     }
 }
 

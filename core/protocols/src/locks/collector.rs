@@ -34,9 +34,9 @@ use lockstep_raft::timer::Timer;
 use super::Owner;
 use super::client::link::{Group, Route};
 use super::command::{Action, Answer, Ask, Call, Command, Edge};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::old::OldRule;
-use super::party::{LockContext, Locks, own_note};
+use super::party::{LockContext, Locks, wrap_event};
 
 /// The number of times that a client is aborted before another becomes the victim.
 const ABORTS_IN_A_ROW: u64 = 4;
@@ -300,7 +300,7 @@ impl Collector {
         let abort = AbortRequest { request, at_us: context.now_us(), settled: false };
         self.aborts.insert((group, owner, waiting_request), abort);
         let length = u8::try_from(cycle.len()).unwrap_or(u8::MAX);
-        context.note(|| own_note(Note::CycleGathered { length, victim: owner }));
+        context.trace(|| wrap_event(TraceEvent::CycleGathered { length, victim: owner }));
         let at_us = context.true_now_us();
         self.record.push(Found { at_us, cycle, victim: owner, group, request: waiting_request });
     }

@@ -2,7 +2,7 @@
 
 use super::Owner;
 use super::command::Answer;
-use super::note::Note;
+use super::note::TraceEvent;
 
 /// The origin of a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -23,14 +23,14 @@ pub struct Effects {
     /// New answers to earlier requests: the client, its request number and the answer.
     pub answers: Vec<(Owner, u64, Answer)>,
     /// The trace events.
-    pub notes: Vec<Note>,
+    pub notes: Vec<TraceEvent>,
     /// Whether tracing is off, so that no trace events are collected.
     pub is_quiet: bool,
 }
 
 impl Effects {
     /// Records a trace event, unless tracing is off.
-    pub(super) fn note(&mut self, note: Note) {
+    pub(super) fn trace(&mut self, note: TraceEvent) {
         if !self.is_quiet {
             self.notes.push(note);
         }

@@ -28,7 +28,7 @@ use super::bug::{Bug, Bugs};
 use super::command::{Action, Ask, Call, Command, Patience};
 use super::effects::Origin;
 use super::journal::What;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::policy::Policy;
 use super::resolution::{Resolution, Rules, Whose, resolve};
 use super::session::Session;
@@ -110,7 +110,7 @@ pub struct Duties {
     /// The commands to apply to this server's table alone, for [`Bug::LeaseByOwnClock`].
     pub alone: Vec<Command>,
     /// The trace events.
-    pub notes: Vec<Note>,
+    pub notes: Vec<TraceEvent>,
     /// The time at which to run the task again, if nothing happens earlier.
     pub next_us: Option<u64>,
 }
@@ -385,7 +385,7 @@ impl LeaderTask {
         for Resolution { cycle, action } in resolve(table, whose, &rules, &self.under_way) {
             let victim = if let Action::Abort { owner, .. } = action { Some(owner) } else { None };
             let length = u8::try_from(cycle.len()).unwrap_or(u8::MAX);
-            duties.notes.push(Note::DeadlockFound { length, victim });
+            duties.notes.push(TraceEvent::DeadlockFound { length, victim });
             // Clients wait for each other in a cycle, so none can go on: propose the remedy. It
             // goes through the log, so that all servers apply it.
             // Rule: find_deadlock, with cycle_within

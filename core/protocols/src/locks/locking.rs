@@ -7,7 +7,7 @@ use super::bug::Bug;
 use super::command::{Answer, Patience, Refusal};
 use super::journal::{Ending, What};
 use super::mode::Mode;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::queue::{Grant, Waiter};
 use super::step::{Step, WakeReason};
 use super::{Owner, Place, Token};
@@ -84,9 +84,9 @@ impl Step<'_> {
         let position = lock.enqueue(asked);
         self.session(owner).waiting = Some((place, position));
         self.record(owner, What::Queued { place, mode, request, upgrade });
-        self.note_at(place, |resource| {
+        self.trace_at(place, |resource| {
             let ahead = u8::try_from(ahead).unwrap_or(u8::MAX);
-            Note::Queued { owner, resource, mode, ahead }
+            TraceEvent::Queued { owner, resource, mode, ahead }
         });
         Answer::Queued { ahead }
     }
@@ -106,7 +106,7 @@ impl Step<'_> {
         self.lock(place).give(owner, Grant { mode, token });
         self.session(owner).held.insert(place);
         self.record(owner, What::Granted { place, mode, token, request, waited });
-        self.note_at(place, |resource| Note::Granted { owner, resource, mode, token });
+        self.trace_at(place, |resource| TraceEvent::Granted { owner, resource, mode, token });
         Answer::Granted { token, mode }
     }
 
@@ -136,7 +136,7 @@ impl Step<'_> {
         };
         self.lock(place).give(owner, Grant { mode: Mode::Shared, token });
         self.record(owner, What::Downgraded { place, token });
-        self.note_at(place, |resource| Note::Downgraded { owner, resource });
+        self.trace_at(place, |resource| TraceEvent::Downgraded { owner, resource });
         self.mark_for_waking(place, WakeReason::Other);
         Answer::Downgraded { token }
     }
@@ -176,7 +176,7 @@ impl Step<'_> {
         self.session(holder).held.remove(&place);
         let Some(Grant { mode, token }) = self.lock(place).take(holder) else { return };
         self.record(owner, What::Released { place, mode, token, ending });
-        self.note_at(place, |resource| Note::Released { owner: holder, resource });
+        self.trace_at(place, |resource| TraceEvent::Released { owner: holder, resource });
         let itself = matches!(ending, Ending::Released | Ending::Ended);
         if itself && self.has(Bug::LostWakeUp) {
             return;

@@ -9,15 +9,14 @@ use lockstep_raft::state_machine::{self, Duties, Effects, Origin, StateMachine};
 
 use super::bug::Bug;
 use super::command::{Action, Answer, Ask, Call, Command};
-use super::effects;
 use super::journal::What;
 use super::leader_task::{self, LeaderTask};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::party::Party;
 use super::payload::{Order, Payload};
 use super::setting::Setting;
 use super::table::LockTable;
-use super::{Owner, Place};
+use super::{Owner, Place, effects};
 
 impl StateMachine for LockTable {
     type Command = Command;
@@ -26,7 +25,7 @@ impl StateMachine for LockTable {
     type Ask = Order;
     type Parcel = Payload;
     type Steward = LeaderTask;
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn overrule(&mut self, decision: Decision) -> bool {
         self.is_told_to_grant |= decision == Decision::Grant;

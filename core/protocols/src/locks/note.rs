@@ -3,7 +3,7 @@
 //! The *vault* is the store that checks fencing tokens. The *collector* detects deadlocks across
 //! several lock tables.
 
-use lockstep_raft::state_machine::OwnNote;
+use lockstep_raft::state_machine::NamedEvent;
 
 use super::command::{Cause, Refusal};
 use super::mode::Mode;
@@ -11,7 +11,7 @@ use super::{Owner, Resource, Token};
 
 /// A trace event.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Note {
+pub enum TraceEvent {
     /// The table granted a lock. Only the leader reports it.
     Granted {
         /// The new holder.
@@ -187,7 +187,7 @@ pub enum Note {
     },
 }
 
-impl Note {
+impl TraceEvent {
     /// Returns the name used in results.
     #[must_use]
     pub const fn name(&self) -> &'static str {
@@ -220,7 +220,7 @@ impl Note {
     }
 }
 
-impl OwnNote for Note {
+impl NamedEvent for TraceEvent {
     fn name(&self) -> &'static str {
         Self::name(self)
     }

@@ -4,7 +4,7 @@
 use lockstep_kernel::numbers::picked;
 use lockstep_kernel::process::NodeId;
 use lockstep_raft::message::Message;
-use lockstep_raft::note::Note as RaftNote;
+use lockstep_raft::note::TraceEvent as RaftNote;
 use lockstep_raft::party::{self, Activity};
 use lockstep_raft::server::ServerContext;
 use lockstep_raft::state_machine::{OWN, StateMachine};
@@ -14,19 +14,31 @@ use super::bug::Bug;
 use super::client::Client;
 use super::collector::Collector;
 use super::command::{Answer, Command};
-use super::note::Note;
+use super::note::TraceEvent;
 use super::payload::{Order, Payload};
 use super::setting::Setting;
 use super::vault::Vault;
 
 /// A state machine with the commands and answers of a lock table.
 pub trait Locks:
-    StateMachine<Command = Command, Answer = Answer, Ask = Order, Parcel = Payload, Note = Note>
+    StateMachine<
+        Command = Command,
+        Answer = Answer,
+        Ask = Order,
+        Parcel = Payload,
+        TraceEvent = TraceEvent,
+    >
 {
 }
 
 impl<S> Locks for S where
-    S: StateMachine<Command = Command, Answer = Answer, Ask = Order, Parcel = Payload, Note = Note>
+    S: StateMachine<
+            Command = Command,
+            Answer = Answer,
+            Ask = Order,
+            Parcel = Payload,
+            TraceEvent = TraceEvent,
+        >
 {
 }
 
@@ -34,7 +46,7 @@ impl<S> Locks for S where
 pub(super) type LockContext<'a, S> = ServerContext<'a, S>;
 
 /// Wraps a trace event of the lock manager as one of Raft's.
-pub(super) const fn own_note(note: Note) -> RaftNote<Note> {
+pub(super) const fn wrap_event(note: TraceEvent) -> RaftNote<TraceEvent> {
     RaftNote::Own(note)
 }
 

@@ -15,15 +15,14 @@ use litemap::LiteMap;
 use super::bug::Bug;
 use super::command::{Answer, Ask, Call, Cause, Refusal};
 use super::effects::{Effects, Origin};
-use super::graph;
 use super::journal::{Ending, Happening, What};
 use super::mode::Mode;
-use super::note::Note;
+use super::note::TraceEvent;
 use super::queue::{Lock, Waiter};
 use super::session::{Entry, Session};
 use super::setting::Directives;
 use super::table::LockTable;
-use super::{Owner, Place, Resource};
+use super::{Owner, Place, Resource, graph};
 
 /// The execution of one command.
 pub(super) struct Step<'a> {
@@ -72,10 +71,10 @@ impl<'a> Step<'a> {
     }
 
     /// Records a trace event about the resource at `place`, unless tracing is off.
-    pub(super) fn note_at(&mut self, place: Place, note: impl FnOnce(Resource) -> Note) {
+    pub(super) fn trace_at(&mut self, place: Place, note: impl FnOnce(Resource) -> TraceEvent) {
         if !self.effects.is_quiet {
             let resource = self.table.resources[usize::from(place)].clone();
-            self.effects.note(note(resource));
+            self.effects.trace(note(resource));
         }
     }
 
@@ -129,7 +128,7 @@ impl<'a> Step<'a> {
     }
 
     pub(super) fn refused(&mut self, owner: Owner, refusal: Refusal) -> Answer {
-        self.effects.note(Note::Refused { owner, refusal });
+        self.effects.trace(TraceEvent::Refused { owner, refusal });
         Answer::Refused(refusal)
     }
 
@@ -273,7 +272,7 @@ impl<'a> Step<'a> {
         }
         let waited = self.table.waiting(owner).map(|(_, waiter)| waiter.request);
         self.record(owner, What::Expired { session, renewals, found });
-        self.effects.note(Note::Expired { owner });
+        self.effects.trace(TraceEvent::Expired { owner });
         // The client has not renewed its lease in time: end its session, which releases its locks
         // (Burrows §2.8).
         // Rule: expire_session, with end_session
@@ -296,7 +295,7 @@ impl<'a> Step<'a> {
 
     /// Reports that a proposal is out of date, and returns `false`.
     fn void(&mut self, owner: Owner) -> bool {
-        self.effects.note(Note::Void { owner });
+        self.effects.trace(TraceEvent::Void { owner });
         false
     }
 
@@ -321,7 +320,7 @@ impl<'a> Step<'a> {
                 self.to_wake.remove(&place);
             }
             self.record(owner, What::TimedOut { place, request });
-            self.effects.note(Note::TimedOut { owner });
+            self.effects.trace(TraceEvent::TimedOut { owner });
             self.send_answer(owner, request, Answer::TimedOut);
         }
         self.settle();
@@ -367,7 +366,7 @@ impl<'a> Step<'a> {
         let position = self.lock(place).overtake(behind, ahead);
         self.session(owner).waiting = position.map(|position| (place, position));
         self.record(owner, What::Overtook { place, before });
-        self.effects.note(Note::Overtook { owner, before });
+        self.effects.trace(TraceEvent::Overtook { owner, before });
         self.mark_for_waking(place, WakeReason::Other);
         self.settle();
         true
@@ -405,7 +404,7 @@ impl<'a> Step<'a> {
         session.over = Some(cause);
         let Session { transaction, attempt, .. } = *session;
         self.record(owner, What::Aborted { transaction, attempt, cause, on_cycle, claimed });
-        self.effects.note(Note::Aborted { owner, cause });
+        self.effects.trace(TraceEvent::Aborted { owner, cause });
         self.withdraw(owner);
         if !self.has(Bug::VictimKeepsLocks) {
             self.release_all(owner, Ending::Aborted);

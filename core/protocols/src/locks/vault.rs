@@ -35,8 +35,8 @@ use lockstep_raft::message::Message;
 
 use super::bug::{Bug, Bugs};
 use super::mode::Mode;
-use super::note::Note;
-use super::party::{LockContext, Locks, own_note};
+use super::note::TraceEvent;
+use super::party::{LockContext, Locks, wrap_event};
 use super::payload::{Access, Payload, Sale, Verdict};
 use super::{Owner, Resource, Token};
 
@@ -315,14 +315,14 @@ impl Vault {
     ) {
         let Access { ref resource, token, .. } = *access;
         let resource = resource.clone();
-        context.note(|| {
-            own_note(match verdict {
-                Verdict::Read { .. } => Note::Read { owner, resource, token },
-                Verdict::Wrote => Note::Wrote { owner, resource, token },
-                Verdict::Stale { seen } => Note::Stale { owner, resource, token, seen },
-                Verdict::Unheard { .. } => Note::Unheard { owner, resource, token },
-                Verdict::SharedOnly => Note::SharedOnly { owner, resource, token },
-                Verdict::UnknownResource => Note::UnknownResource { owner, resource },
+        context.trace(|| {
+            wrap_event(match verdict {
+                Verdict::Read { .. } => TraceEvent::Read { owner, resource, token },
+                Verdict::Wrote => TraceEvent::Wrote { owner, resource, token },
+                Verdict::Stale { seen } => TraceEvent::Stale { owner, resource, token, seen },
+                Verdict::Unheard { .. } => TraceEvent::Unheard { owner, resource, token },
+                Verdict::SharedOnly => TraceEvent::SharedOnly { owner, resource, token },
+                Verdict::UnknownResource => TraceEvent::UnknownResource { owner, resource },
             })
         });
     }

@@ -5,7 +5,7 @@ use crate::cache::address::Word;
 
 /// A trace event about an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Note {
+pub enum TraceEvent {
     /// A shop has begun the order.
     Began(OrderId),
     /// The till has read the order's price.
@@ -18,7 +18,7 @@ pub enum Note {
     ShippedBefore(OrderId),
 }
 
-impl Note {
+impl TraceEvent {
     /// Returns the event's name in results.
     #[must_use]
     pub const fn name(self) -> &'static str {

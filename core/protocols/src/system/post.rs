@@ -7,7 +7,7 @@
 use lockstep_kernel::shared::SharedList;
 use lockstep_kernel::shared_map::SharedSet;
 
-use super::note::Note;
+use super::note::TraceEvent;
 use super::order::OrderId;
 use super::rules::{Bug, Bugs};
 
@@ -36,16 +36,16 @@ impl Post {
 
     /// Ships a worker's parcel for `order`. If `once` is true, skips an order that was shipped
     /// before.
-    pub fn ship(&mut self, order: OrderId, once: bool) -> Note {
+    pub fn ship(&mut self, order: OrderId, once: bool) -> TraceEvent {
         // Duplicate: a redelivery or a retry must not ship a second parcel.
         if once && self.known.contains(&order) {
             // Rule: ship_once
-            return Note::ShippedBefore(order);
+            return TraceEvent::ShippedBefore(order);
         }
         // Not known as a duplicate: ship the order, and remember its number to recognise one.
         self.known.insert(order);
         // Rule: ship
         self.parcels.push(order);
-        Note::Shipped(order)
+        TraceEvent::Shipped(order)
     }
 }

@@ -10,7 +10,7 @@
 
 use lockstep_kernel::shared::SharedList;
 
-use super::note::Note;
+use super::note::TraceEvent;
 use super::order::{End, Order, OrderId};
 use super::rules::{Bug, Bugs};
 use crate::brokers::producer;
@@ -44,7 +44,7 @@ pub enum Wish {
     /// A signal that the errand is done and the lock client may continue.
     GoOn,
     /// A trace event to emit.
-    Note(Note),
+    TraceEvent(TraceEvent),
 }
 
 /// A price quoted for an order.
@@ -130,7 +130,7 @@ impl Till {
     pub fn wish(&mut self, neighbours: Neighbours<'_>, bugs: Bugs, now_us: u64) -> Option<Wish> {
         let Neighbours { client, processor, producer } = neighbours;
         if let Some(note) = self.follow(client, now_us) {
-            return Some(Wish::Note(note));
+            return Some(Wish::TraceEvent(note));
         }
         if self.has_crashed && bugs.has(Bug::TillNotRestarted) {
             return None;
@@ -159,7 +159,7 @@ impl Till {
     }
 
     /// Ends or begins an order, if the client has ended or begun its transaction.
-    fn follow(&mut self, client: &Client, now_us: u64) -> Option<Note> {
+    fn follow(&mut self, client: &Client, now_us: u64) -> Option<TraceEvent> {
         let current = client.current().filter(|current| *current.phase() != Phase::Resting);
         if let Some(open) = &mut self.open {
             if let Some(current) = current.filter(|current| current.number() == open.id.number) {
@@ -179,17 +179,17 @@ impl Till {
         let (began_us, held_back_us) = (now_us, current.held_back_us());
         self.open =
             Some(Order { id, item, price: None, began_us, held_back_us, sent_us: None, end: None });
-        Some(Note::Began(id))
+        Some(TraceEvent::Began(id))
     }
 
     /// Ends the open order, if any. If its message was sent, the order ends as `End::Sent`.
     /// Otherwise it ends as `unsent`.
-    fn close(&mut self, unsent: End) -> Option<Note> {
+    fn close(&mut self, unsent: End) -> Option<TraceEvent> {
         let order = self.open.take()?;
         let (id, end) = (order.id, if order.sent_us.is_some() { End::Sent } else { unsent });
         self.ended.push(Order { end: Some(end), ..order });
         self.sent_early = None;
-        Some(Note::Ended(id, end))
+        Some(TraceEvent::Ended(id, end))
     }
 
     /// Advances a price errand: requests a read of `line`, waits for it, and quotes the result.
@@ -206,7 +206,7 @@ impl Till {
                 order.price = Some(price);
                 self.quotes.push(Quote { line, price, since_us: order.began_us });
                 self.progress = Progress::Done;
-                Some(Wish::Note(Note::Priced(order.id, price)))
+                Some(Wish::TraceEvent(TraceEvent::Priced(order.id, price)))
             }
             _ => {
                 // Not yet requested, or the read returned no price: ask the cache.

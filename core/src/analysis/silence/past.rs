@@ -2,7 +2,7 @@
 
 use super::{Awaited, Hindrance, Obstacle};
 use crate::lab::machine::Machine;
-use crate::lab::{Choice, Event, Node, Note, Session, Timed, What};
+use crate::lab::{Choice, Event, Node, Session, Timed, TraceEvent, What};
 use crate::raft::message::Message;
 use crate::raft::server::{Ballot, Role, Server};
 use crate::sim::event::{EventId, LossReason};
@@ -61,7 +61,7 @@ impl Past<'_> {
         if found.is_empty() && !leads {
             let steps_down = |event: &&Event| {
                 event.node == leader
-                    && matches!(event.what, What::Noted(Note::BecameFollower { .. }))
+                    && matches!(event.what, What::Noted(TraceEvent::BecameFollower { .. }))
             };
             let event = self.events.iter().rfind(steps_down).unwrap_or(self.since);
             found.push(Obstacle::new(Hindrance::SteppedDown, (leader, node), event.clone()));
@@ -90,7 +90,7 @@ impl Past<'_> {
     fn no_vote(&self, voter: NodeId, node: NodeId, ballot: Option<Ballot>) -> Option<Obstacle> {
         if let Some(Ballot { granted, event }) = ballot {
             let refuses = |event: &&Event| {
-                let What::Noted(Note::RefusedVote { candidate, .. }) = event.what else {
+                let What::Noted(TraceEvent::RefusedVote { candidate, .. }) = event.what else {
                     return false;
                 };
                 event.node == voter && candidate == node

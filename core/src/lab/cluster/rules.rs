@@ -7,9 +7,8 @@
 
 use strum::{VariantArray, VariantNames};
 
-use crate::lab::Note;
 use crate::lab::view::{MessageKind, message_kind};
-use crate::lab::{Event, What};
+use crate::lab::{Event, TraceEvent, What};
 use crate::raft::message::{AppendResult, Message, Reply};
 use crate::raft::note::VoteRefusal;
 use crate::raft::participant::Timer;
@@ -189,7 +188,7 @@ impl Rule {
         }
     }
 
-    const fn fires_in_note(self, note: &Note) -> bool {
+    const fn fires_in_note(self, note: &TraceEvent) -> bool {
         match Self::of_note(note) {
             Some(rule) => self as u8 == rule as u8 && note.keeps_rule(),
             None => false,
@@ -197,14 +196,14 @@ impl Rule {
     }
 
     /// Returns the rule that a trace event is about.
-    const fn of_note(note: &Note) -> Option<Self> {
+    const fn of_note(note: &TraceEvent) -> Option<Self> {
         Some(match note {
-            Note::BecameCandidate { .. } => Self::StandForElection,
-            Note::BecameLeader { .. } => Self::WinElection,
-            Note::BecameFollower { leader: None, .. } => Self::HigherTerm,
-            Note::BecameFollower { leader: Some(_), .. } => Self::FollowLeader,
-            Note::Voted { .. } => Self::Vote,
-            Note::RefusedVote { reason, .. } | Note::RefusedPreVote { reason, .. } => {
+            TraceEvent::BecameCandidate { .. } => Self::StandForElection,
+            TraceEvent::BecameLeader { .. } => Self::WinElection,
+            TraceEvent::BecameFollower { leader: None, .. } => Self::HigherTerm,
+            TraceEvent::BecameFollower { leader: Some(_), .. } => Self::FollowLeader,
+            TraceEvent::Voted { .. } => Self::Vote,
+            TraceEvent::RefusedVote { reason, .. } | TraceEvent::RefusedPreVote { reason, .. } => {
                 match reason {
                     VoteRefusal::OldTerm => Self::RefuseOldCandidate,
                     VoteRefusal::Voted(_) => Self::RefuseSecondVote,
@@ -212,41 +211,43 @@ impl Rule {
                     VoteRefusal::HearsLeader(_) => Self::StickToLeader,
                 }
             }
-            Note::Proposed { .. } => Self::TakeCommand,
-            Note::Stored { .. } => Self::Store,
-            Note::Truncated { .. } => Self::RemoveConflict,
-            Note::RefusedEntries { .. } => Self::RefuseGap,
-            Note::Committed { .. } => Self::Commit,
-            Note::DidNotCount { .. } => Self::DoNotCountOldTerm,
-            Note::Applied { .. } => Self::Apply,
-            Note::BecamePreCandidate { .. } => Self::AskBeforehand,
-            Note::PreVoted { .. } => Self::WouldVote,
-            Note::LostTouch => Self::StepDown,
-            Note::TransferBegan { .. } => Self::HandOver,
-            Note::TransferSent { .. } => Self::CampaignNow,
-            Note::TransferGivenUp { .. } | Note::TransferDropped { .. } => Self::LeadOn,
-            Note::ChangeBegan { .. } => Self::ChangeMembers,
-            Note::ChangeCommitted { .. } => Self::CommitMembers,
-            Note::CaughtUp { .. } | Note::FellBehind { .. } | Note::ChangeDropped { .. } => {
-                Self::CatchUp
+            TraceEvent::Proposed { .. } => Self::TakeCommand,
+            TraceEvent::Stored { .. } => Self::Store,
+            TraceEvent::Truncated { .. } => Self::RemoveConflict,
+            TraceEvent::RefusedEntries { .. } => Self::RefuseGap,
+            TraceEvent::Committed { .. } => Self::Commit,
+            TraceEvent::DidNotCount { .. } => Self::DoNotCountOldTerm,
+            TraceEvent::Applied { .. } => Self::Apply,
+            TraceEvent::BecamePreCandidate { .. } => Self::AskBeforehand,
+            TraceEvent::PreVoted { .. } => Self::WouldVote,
+            TraceEvent::LostTouch => Self::StepDown,
+            TraceEvent::TransferBegan { .. } => Self::HandOver,
+            TraceEvent::TransferSent { .. } => Self::CampaignNow,
+            TraceEvent::TransferGivenUp { .. } | TraceEvent::TransferDropped { .. } => Self::LeadOn,
+            TraceEvent::ChangeBegan { .. } => Self::ChangeMembers,
+            TraceEvent::ChangeCommitted { .. } => Self::CommitMembers,
+            TraceEvent::CaughtUp { .. }
+            | TraceEvent::FellBehind { .. }
+            | TraceEvent::ChangeDropped { .. } => Self::CatchUp,
+            TraceEvent::LeftCluster => Self::LeaveCluster,
+            TraceEvent::Unwilling { .. } => Self::RefuseInstruction,
+            TraceEvent::SnapshotTaken { .. } => Self::TakeSnapshot,
+            TraceEvent::SnapshotSent { .. } => Self::SendSnapshot,
+            TraceEvent::SnapshotInstalled { .. } | TraceEvent::SnapshotIgnored { .. } => {
+                Self::InstallSnapshot
             }
-            Note::LeftCluster => Self::LeaveCluster,
-            Note::Unwilling { .. } => Self::RefuseInstruction,
-            Note::SnapshotTaken { .. } => Self::TakeSnapshot,
-            Note::SnapshotSent { .. } => Self::SendSnapshot,
-            Note::SnapshotInstalled { .. } | Note::SnapshotIgnored { .. } => Self::InstallSnapshot,
-            Note::StreamBroken { .. } => Self::StopStreaming,
-            Note::Own(_) => return None,
-            Note::ReadHeld { .. } => Self::HoldRead,
-            Note::ReadServed { lease: false, .. } => Self::ServeRead,
-            Note::ReadServed { lease: true, .. } => Self::ServeOnLease,
-            Note::Skipped { .. } => Self::SkipRepeated,
-            Note::Retried { .. } => Self::AskAgain,
-            Note::Invoked { .. }
-            | Note::Completed { .. }
-            | Note::Redirected { .. }
-            | Note::ReadLocally { .. }
-            | Note::GaveUp { .. } => return None,
+            TraceEvent::StreamBroken { .. } => Self::StopStreaming,
+            TraceEvent::Own(_) => return None,
+            TraceEvent::ReadHeld { .. } => Self::HoldRead,
+            TraceEvent::ReadServed { lease: false, .. } => Self::ServeRead,
+            TraceEvent::ReadServed { lease: true, .. } => Self::ServeOnLease,
+            TraceEvent::Skipped { .. } => Self::SkipRepeated,
+            TraceEvent::Retried { .. } => Self::AskAgain,
+            TraceEvent::Invoked { .. }
+            | TraceEvent::Completed { .. }
+            | TraceEvent::Redirected { .. }
+            | TraceEvent::ReadLocally { .. }
+            | TraceEvent::GaveUp { .. } => return None,
         })
     }
 

@@ -1,6 +1,6 @@
 //! Leaders that have entries to commit, and commit none.
 
-use crate::lab::{Event, Note, What};
+use crate::lab::{Event, TraceEvent, What};
 use crate::raft::log::Index;
 use crate::sim::process::NodeId;
 
@@ -22,13 +22,13 @@ impl Stalls {
         self.0.resize(self.0.len().max(event.node.index() + 1), None);
         let (wait, now_us) = (&mut self.0[event.node.index()], event.time_us);
         *wait = match *note {
-            Note::Proposed { index } => {
+            TraceEvent::Proposed { index } => {
                 Some(Wait { since_us: wait.map_or(now_us, |it| it.since_us), last_proposed: index })
             }
-            Note::Committed { index, .. } => {
+            TraceEvent::Committed { index, .. } => {
                 wait.filter(|it| it.last_proposed > index).map(|it| Wait { since_us: now_us, ..it })
             }
-            Note::BecameCandidate { .. } => None,
+            TraceEvent::BecameCandidate { .. } => None,
             _ => return,
         };
     }

@@ -4,17 +4,16 @@ use std::marker::PhantomData;
 
 use super::config::own;
 use super::monitor::Monitor;
-use super::{Packet, Protocol, TraceEvent, Value, Values, store};
+use super::{DeclaredEvent, Packet, Protocol, Value, Values, store};
 use crate::check::raft::RaftCheck;
 use crate::check::{Check, LaneState};
 use crate::lab::about::Field;
-use crate::lab::cluster;
 use crate::lab::machine::{Ask, Kept, Machine, Own, Party, Payload, ProtocolAdapter};
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::monitor::OwnMonitor;
 use crate::lab::parts::Part;
 use crate::lab::query::{NOBODY, Witness};
-use crate::lab::{Lab, LabConfig, LabView, Names, NodeName};
+use crate::lab::{Lab, LabConfig, LabView, Names, NodeName, cluster};
 use crate::raft::client::Client;
 use crate::raft::message::Message;
 use crate::raft::participant::Timer;
@@ -75,10 +74,10 @@ impl<P: Protocol> ProtocolAdapter for P {
         P::MANIFEST.has_disks.then(|| Kept::new(self.durable()))
     }
 
-    fn own_note(note: P::Note) -> Own {
+    fn wrap_event(note: P::TraceEvent) -> Own {
         let rule = P::rule(&note);
         let (name, fields) = P::trace_event(note);
-        Own::Declared(Box::new(TraceEvent { lab: P::MANIFEST.lab, name, fields, rule }))
+        Own::Declared(Box::new(DeclaredEvent { lab: P::MANIFEST.lab, name, fields, rule }))
     }
 
     fn operation(ask: Ask) -> Option<P::Operation> {

@@ -100,7 +100,7 @@ impl fmt::Debug for Packet {
 
 /// A trace event of a declared lab's node. It is built only while events are recorded.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct TraceEvent {
+pub struct DeclaredEvent {
     /// The lab.
     pub lab: Lab,
     /// The name in results.

@@ -29,7 +29,7 @@ mod view;
 pub use adapter::Adapter;
 pub use checking::{Observed, ObservedNode, Report};
 pub use config::Config;
-pub use erased::{Packet, Request, TraceEvent};
+pub use erased::{DeclaredEvent, Packet, Request};
 pub(crate) use fault_model::RIVALRY;
 pub use fields::{Fields, Value};
 pub use looks::{Label, Shape, Tone};
@@ -89,10 +89,10 @@ pub trait Protocol: Process<Message: 'static, Durable: 'static> + 'static {
     }
 
     /// Returns the name and the contents of a trace event.
-    fn trace_event(note: Self::Note) -> (&'static str, Fields);
+    fn trace_event(note: Self::TraceEvent) -> (&'static str, Fields);
 
     /// Returns the rule that a trace event reports: a row of [`Manifest::rules`].
-    fn rule(_note: &Self::Note) -> Option<&'static Rule> {
+    fn rule(_note: &Self::TraceEvent) -> Option<&'static Rule> {
         None
     }
 

@@ -6,7 +6,7 @@
 
 use super::{Config, Manifest};
 use crate::lab::machine::Own;
-use crate::lab::{Event, Note, What};
+use crate::lab::{Event, TraceEvent, What};
 
 /// A rule of a protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -62,8 +62,8 @@ impl Manifest {
     #[must_use]
     pub fn rule_in(&self, event: &Event) -> Option<&'static Rule> {
         match &event.what {
-            What::Noted(Note::Own(Own::Declared(event))) => event.rule,
-            What::Noted(Note::Completed { .. }) => self.answer_rule,
+            What::Noted(TraceEvent::Own(Own::Declared(event))) => event.rule,
+            What::Noted(TraceEvent::Completed { .. }) => self.answer_rule,
             _ => None,
         }
     }

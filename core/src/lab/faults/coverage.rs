@@ -11,7 +11,7 @@ use super::Lab;
 use super::own::FaultModel;
 use super::trial::Trial;
 use crate::lab::view::messages::message_kind;
-use crate::lab::{Event, Note, What};
+use crate::lab::{Event, TraceEvent, What};
 use crate::raft::message::Message;
 use crate::sim::run::Goal;
 
@@ -156,7 +156,7 @@ pub(crate) const BRANCHES: [&str; 72] = [
 /// Returns the branch that an event belongs to.
 fn branch(event: &Event, own: &dyn FaultModel) -> Option<&'static str> {
     match &event.what {
-        What::Noted(Note::Own(note)) => own.note(note),
+        What::Noted(TraceEvent::Own(note)) => own.note(note),
         What::Noted(note) => note_branch(note, own),
         What::Delivered { id, .. } if id.copy > 0 => Some("copy_arrived"),
         What::Delivered { message, .. } => {
@@ -172,15 +172,17 @@ fn branch(event: &Event, own: &dyn FaultModel) -> Option<&'static str> {
 }
 
 /// Returns a trace event's branch: its name, followed by its case if it has several.
-fn note_branch(note: &Note, own: &dyn FaultModel) -> Option<&'static str> {
+fn note_branch(note: &TraceEvent, own: &dyn FaultModel) -> Option<&'static str> {
     let case = match note {
-        Note::RefusedVote { reason, .. } | Note::RefusedPreVote { reason, .. } => reason.name(),
-        Note::Unwilling { reason } => reason.name(),
-        Note::SnapshotInstalled { kept, .. } => ["whole", "kept"][usize::from(*kept)],
-        Note::ReadServed { lease, .. } => ["round", "lease"][usize::from(*lease)],
+        TraceEvent::RefusedVote { reason, .. } | TraceEvent::RefusedPreVote { reason, .. } => {
+            reason.name()
+        }
+        TraceEvent::Unwilling { reason } => reason.name(),
+        TraceEvent::SnapshotInstalled { kept, .. } => ["whole", "kept"][usize::from(*kept)],
+        TraceEvent::ReadServed { lease, .. } => ["round", "lease"][usize::from(*lease)],
         // These occur constantly in nearly every run.
-        Note::Proposed { .. } | Note::Applied { .. } => return None,
-        Note::Invoked { .. } | Note::Completed { .. } => return None,
+        TraceEvent::Proposed { .. } | TraceEvent::Applied { .. } => return None,
+        TraceEvent::Invoked { .. } | TraceEvent::Completed { .. } => return None,
         _ => return Some(note.name()),
     };
     own.branch(note.name(), case)

@@ -9,7 +9,7 @@ use super::{Ask, Context, Kept, Machine, Own, OwnParty, Payload};
 use crate::check::LaneState;
 use crate::raft::Participant;
 use crate::raft::message::Message;
-use crate::raft::note::Note;
+use crate::raft::note::TraceEvent;
 use crate::raft::participant::{Stored, Timer};
 use crate::sim::decision::Decision;
 use crate::sim::liar::Edit;
@@ -46,7 +46,7 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
     }
 
     /// Wraps a trace event in the shared type.
-    fn own_note(note: Self::Note) -> Own;
+    fn wrap_event(note: Self::TraceEvent) -> Own;
 
     /// Unwraps a request, if this process accepts it.
     fn operation(_ask: Ask) -> Option<Self::Operation> {
@@ -101,8 +101,8 @@ fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<Participant<Machi
         }
         Output::CancelTimer(timer) => Output::CancelTimer(shared(timer)),
         Output::Persist(durable) => Output::Persist(Stored::Party(Kept::new(durable))),
-        Output::Note { note, causes } => {
-            Output::Note { note: Note::Own(G::own_note(note)), causes }
+        Output::TraceEvent { note, causes } => {
+            Output::TraceEvent { note: TraceEvent::Own(G::wrap_event(note)), causes }
         }
     }
 }

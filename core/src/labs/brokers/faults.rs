@@ -3,18 +3,17 @@
 //! changes.
 
 use super::BrokerConfig;
-use crate::lab::Choice;
-use crate::lab::LabConfig;
 use crate::lab::faults::{
     Aim, Apart, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng,
     Shrinker, network_of,
 };
 use crate::lab::machine::{Machine, Own, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::{Choice, LabConfig};
 use crate::labs::brokers::protocol::bug::Bug;
 use crate::labs::brokers::protocol::message::Order;
 use crate::labs::brokers::protocol::node::Node;
-use crate::labs::brokers::protocol::note::Note;
+use crate::labs::brokers::protocol::note::TraceEvent;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::brokers::protocol::ring::Placement;
 use crate::labs::brokers::protocol::setting::{Features, Setting, Sync};
@@ -189,7 +188,7 @@ impl FaultModel for BrokerFaults {
 
     fn note(&self, note: &Own) -> Option<&'static str> {
         let Own::Broker(note) = note else { return None };
-        if matches!(note, Note::Put(_)) { None } else { Some(note.name()) }
+        if matches!(note, TraceEvent::Put(_)) { None } else { Some(note.name()) }
     }
 }
 

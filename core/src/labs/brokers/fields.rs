@@ -3,7 +3,7 @@
 use crate::lab::Names;
 use crate::lab::about::Field;
 use crate::labs::brokers::protocol::message::Packet;
-use crate::labs::brokers::protocol::note::Note;
+use crate::labs::brokers::protocol::note::TraceEvent;
 use crate::labs::brokers::protocol::record::Id;
 use crate::labs::brokers::protocol::ring::Ring;
 use crate::sim::node_set::NodeSet;
@@ -35,15 +35,15 @@ fn ring_fields(ring: &Ring, names: Names) -> Vec<Field> {
 
 /// Returns the fields of a trace event, besides its name.
 #[must_use]
-pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
+pub fn note_fields(note: &TraceEvent, names: Names) -> Vec<Field> {
     let message = note.id().map(|id| ("message", id_name(id, names)));
     let more = match note {
-        Note::PassedOn(_, to) => vec![("to", names.name(*to).to_string())],
-        Note::Delivered(_, to, delivery) => {
+        TraceEvent::PassedOn(_, to) => vec![("to", names.name(*to).to_string())],
+        TraceEvent::Delivered(_, to, delivery) => {
             vec![("to", names.name(*to).to_string()), ("delivery", delivery.to_string())]
         }
-        Note::RingChanged(ring) => ring_fields(ring, names),
-        Note::Missed(node) | Note::Joined(node) | Note::Removed(node) => {
+        TraceEvent::RingChanged(ring) => ring_fields(ring, names),
+        TraceEvent::Missed(node) | TraceEvent::Joined(node) | TraceEvent::Removed(node) => {
             vec![("broker", names.name(*node).to_string())]
         }
         _ => Vec::new(),

@@ -5,7 +5,7 @@ use crate::lab::machine::{Ask, Kept, KeptTogether, Machine, Own, Payload, Protoc
 use crate::labs::brokers::protocol::consumer::Outcome;
 use crate::labs::brokers::protocol::message::{Order, Packet};
 use crate::labs::brokers::protocol::node::Node;
-use crate::labs::brokers::protocol::note::Note;
+use crate::labs::brokers::protocol::note::TraceEvent;
 use crate::labs::brokers::protocol::setting::Setting;
 use crate::labs::brokers::protocol::store::File;
 use crate::raft::participant::{Stored, Timer};
@@ -38,7 +38,7 @@ impl ProtocolAdapter for Node {
         if let Payload::Broker(packet) = payload { Some(packet) } else { None }
     }
 
-    fn own_note(note: Note) -> Own {
+    fn wrap_event(note: TraceEvent) -> Own {
         Own::Broker(note)
     }
 

@@ -1,6 +1,6 @@
 //! The queue's main rules, and the trace events in which they fire.
 
-use super::protocol::note::Note;
+use super::protocol::note::TraceEvent;
 use crate::lab::declared::{Rule as Row, declare};
 
 declare! {
@@ -30,18 +30,18 @@ declare! {
 }
 
 /// Returns the rule that fires in a trace event, if any.
-pub(crate) const fn of(note: &Note) -> Option<Rule> {
+pub(crate) const fn of(note: &TraceEvent) -> Option<Rule> {
     Some(match note {
-        Note::Accepted(_) => Rule::AcceptPut,
-        Note::Delivered(..) => Rule::Deliver,
-        Note::TimedOut(_) => Rule::Redeliver,
-        Note::Done(_) => Rule::Acknowledge,
-        Note::RingChanged(_) => Rule::Rebalance,
-        Note::BookedBefore(_) => Rule::BookOnce,
-        Note::Put(_) => Rule::SendPut,
-        Note::Deduplicated(_) => Rule::Deduplicate,
-        Note::DeadLettered(_) => Rule::DeadLetter,
-        Note::Worked(_) => Rule::FinishWork,
+        TraceEvent::Accepted(_) => Rule::AcceptPut,
+        TraceEvent::Delivered(..) => Rule::Deliver,
+        TraceEvent::TimedOut(_) => Rule::Redeliver,
+        TraceEvent::Done(_) => Rule::Acknowledge,
+        TraceEvent::RingChanged(_) => Rule::Rebalance,
+        TraceEvent::BookedBefore(_) => Rule::BookOnce,
+        TraceEvent::Put(_) => Rule::SendPut,
+        TraceEvent::Deduplicated(_) => Rule::Deduplicate,
+        TraceEvent::DeadLettered(_) => Rule::DeadLetter,
+        TraceEvent::Worked(_) => Rule::FinishWork,
         _ => return None,
     })
 }

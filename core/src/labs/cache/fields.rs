@@ -6,7 +6,7 @@ use crate::labs::cache::protocol::address::{Line, Words};
 use crate::labs::cache::protocol::event::CellLandmark;
 use crate::labs::cache::protocol::message::{Message, What};
 use crate::labs::cache::protocol::node::Packet;
-use crate::labs::cache::protocol::note::Note;
+use crate::labs::cache::protocol::note::TraceEvent;
 use crate::labs::cache::protocol::operation::Outcome;
 use crate::labs::cache::protocol::store::StoreMessage;
 
@@ -33,16 +33,16 @@ pub const fn outcome_name(outcome: Outcome) -> &'static str {
 
 /// Returns the fields of a trace event.
 #[must_use]
-pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
+pub fn note_fields(note: &TraceEvent, names: Names) -> Vec<Field> {
     let text = |name, value: &dyn std::fmt::Display| (name, value.to_string());
     match note {
-        Note::Moved { line, from, event, to } => vec![
+        TraceEvent::Moved { line, from, event, to } => vec![
             text("line", line),
             text("from", &from.name()),
             text("on", &event.name()),
             text("to", &to.name()),
         ],
-        Note::DirectoryMoved { line, from, event, to, transaction } => {
+        TraceEvent::DirectoryMoved { line, from, event, to, transaction } => {
             let asked = transaction
                 .map(|of| ("transaction", format!("{}#{}", names.name(of.requester), of.number)));
             let moved = [
@@ -53,7 +53,7 @@ pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
             ];
             moved.into_iter().chain(asked).collect()
         }
-        Note::Stalled { line, cell } => {
+        TraceEvent::Stalled { line, cell } => {
             let cell = cell.map(|cell| match cell {
                 CellLandmark::Cache(state, event) => (state.name(), event.name()),
                 CellLandmark::Directory(state, event) => (state.name(), event.name()),
@@ -61,11 +61,15 @@ pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
             let cell = cell.map(|(state, event)| [text("in", &state), text("on", &event)]);
             [text("line", line)].into_iter().chain(cell.into_iter().flatten()).collect()
         }
-        Note::Unexpected { line } | Note::Replaced { line } | Note::WriteBackDue { line } => {
+        TraceEvent::Unexpected { line }
+        | TraceEvent::Replaced { line }
+        | TraceEvent::WriteBackDue { line } => {
             vec![text("line", line)]
         }
-        Note::Began { operation, hit } => vec![text("operation", operation), text("hit", hit)],
-        Note::Finished { operation, outcome } => {
+        TraceEvent::Began { operation, hit } => {
+            vec![text("operation", operation), text("hit", hit)]
+        }
+        TraceEvent::Finished { operation, outcome } => {
             let value = match outcome {
                 Outcome::Read(value) | Outcome::Differed(value) => Some(text("value", value)),
                 _ => None,
@@ -73,17 +77,17 @@ pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
             let done = [text("operation", operation), text("outcome", &outcome_name(*outcome))];
             done.into_iter().chain(value).collect()
         }
-        Note::LeaseOver { home, lines } => {
+        TraceEvent::LeaseOver { home, lines } => {
             vec![text("home", &names.name(*home)), text("lines", lines)]
         }
-        Note::GivenUp { node } => vec![text("whom", &names.name(*node))],
-        Note::PossiblyLost { line, node } => {
+        TraceEvent::GivenUp { node } => vec![text("whom", &names.name(*node))],
+        TraceEvent::PossiblyLost { line, node } => {
             vec![text("line", line), text("whose", &names.name(*node))]
         }
-        Note::SessionBegan { with, session } => {
+        TraceEvent::SessionBegan { with, session } => {
             vec![text("with", &names.name(*with)), text("session", session)]
         }
-        Note::HomeMoved { line, from, to } => {
+        TraceEvent::HomeMoved { line, from, to } => {
             vec![text("line", line), text("from", &names.name(*from)), text("to", &names.name(*to))]
         }
     }

@@ -1,30 +1,30 @@
 //! The log lines of caches and their homes.
 
-use crate::labs::cache::protocol::note::Note;
+use crate::labs::cache::protocol::note::TraceEvent;
 
 /// Returns the words of a trace event's line, with the names of its fields in braces.
-pub(crate) const fn phrase(note: &Note) -> Option<&'static str> {
+pub(crate) const fn phrase(note: &TraceEvent) -> Option<&'static str> {
     Some(match note {
-        Note::Moved { .. } => "{line} went from {from} to {to}",
-        Note::DirectoryMoved { .. } => "directory entry of {line} went from {from} to {to}",
-        Note::Unexpected { .. } => "dropped an unexpected message about {line}",
-        Note::Began { .. } => "began {operation}",
-        Note::Finished { .. } => "finished {operation}",
-        Note::Replaced { .. } => "evicted {line} to make room",
-        Note::LeaseOver { .. } => "lease from {home} ended",
-        Note::GivenUp { .. } => "gave up on the silent cache {whom}",
-        Note::PossiblyLost { .. } => "{whose}'s writes to {line} may be lost",
-        Note::SessionBegan { .. } => "began session {session} with {with}",
-        Note::HomeMoved { .. } => "moved the home of {line} from {from} to {to}",
+        TraceEvent::Moved { .. } => "{line} went from {from} to {to}",
+        TraceEvent::DirectoryMoved { .. } => "directory entry of {line} went from {from} to {to}",
+        TraceEvent::Unexpected { .. } => "dropped an unexpected message about {line}",
+        TraceEvent::Began { .. } => "began {operation}",
+        TraceEvent::Finished { .. } => "finished {operation}",
+        TraceEvent::Replaced { .. } => "evicted {line} to make room",
+        TraceEvent::LeaseOver { .. } => "lease from {home} ended",
+        TraceEvent::GivenUp { .. } => "gave up on the silent cache {whom}",
+        TraceEvent::PossiblyLost { .. } => "{whose}'s writes to {line} may be lost",
+        TraceEvent::SessionBegan { .. } => "began session {session} with {with}",
+        TraceEvent::HomeMoved { .. } => "moved the home of {line} from {from} to {to}",
         _ => return None,
     })
 }
 
 /// Tells whether a trace event only renews a session, or leaves a copy's state as it is.
-pub(crate) fn is_routine(note: &Note) -> bool {
+pub(crate) fn is_routine(note: &TraceEvent) -> bool {
     match note {
-        Note::Moved { from, to, .. } => from == to,
-        Note::SessionBegan { .. } | Note::LeaseOver { lines: 0, .. } => true,
+        TraceEvent::Moved { from, to, .. } => from == to,
+        TraceEvent::SessionBegan { .. } | TraceEvent::LeaseOver { lines: 0, .. } => true,
         _ => false,
     }
 }

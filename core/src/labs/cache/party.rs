@@ -4,7 +4,7 @@ use crate::check::{First, LaneState};
 use crate::lab::machine::{Ask, Machine, Own, Payload, ProtocolAdapter};
 use crate::labs::cache::protocol::address::Line;
 use crate::labs::cache::protocol::node::{Node, Packet};
-use crate::labs::cache::protocol::note::Note;
+use crate::labs::cache::protocol::note::TraceEvent;
 use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::cache::protocol::setting::Setting;
 use crate::raft::Participant;
@@ -41,7 +41,7 @@ impl ProtocolAdapter for Node {
         if let Payload::Cache(packet) = payload { Some(packet) } else { None }
     }
 
-    fn own_note(note: Note) -> Own {
+    fn wrap_event(note: TraceEvent) -> Own {
         Own::Cache(note)
     }
 

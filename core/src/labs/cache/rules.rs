@@ -3,7 +3,7 @@
 use CacheState::{E, I, IM_AD, IS_D, M, S, SM_A, SM_AD};
 
 use super::protocol::event::{CacheEvent as On, DirectoryEvent};
-use super::protocol::note::Note;
+use super::protocol::note::TraceEvent;
 use super::protocol::state::{CacheState, DirectoryState};
 use crate::lab::declared::{Rule as Row, declare};
 
@@ -54,11 +54,11 @@ declare! {
 }
 
 /// Returns the rule that fires in a trace event, if any.
-pub(crate) const fn of(note: &Note) -> Option<Rule> {
+pub(crate) const fn of(note: &TraceEvent) -> Option<Rule> {
     match *note {
-        Note::Moved { from, event, to, .. } => of_cache(from, event, to),
-        Note::DirectoryMoved { from, event, .. } => of_directory(from, event),
-        Note::Stalled { .. } => Some(Rule::Stall),
+        TraceEvent::Moved { from, event, to, .. } => of_cache(from, event, to),
+        TraceEvent::DirectoryMoved { from, event, .. } => of_directory(from, event),
+        TraceEvent::Stalled { .. } => Some(Rule::Stall),
         _ => None,
     }
 }

@@ -34,7 +34,7 @@ use crate::lab::declared::{
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
-use node::{Ask, Note};
+use node::{Ask, TraceEvent};
 
 declare! {
     /// A number that is fixed for a run.
@@ -189,7 +189,7 @@ impl Protocol for Node {
         message.fields()
     }
 
-    fn trace_event(Note(name, fields): Note) -> (&'static str, Fields) {
+    fn trace_event(TraceEvent(name, fields): TraceEvent) -> (&'static str, Fields) {
         (name, fields)
     }
 

@@ -3,7 +3,7 @@
 use super::protocol::coordinator::{Coordinator, Phase, Round};
 use super::protocol::participant::Account;
 use super::protocol::{
-    Answer, Ballot, Body, Event, Message, Note, Outcome, Role, Standing, TransactionId, Vote,
+    Answer, Ballot, Body, Event, Message, Outcome, Role, Standing, TraceEvent, TransactionId, Vote,
 };
 use super::{MessageKind, State};
 use crate::lab::declared::{Fields, Value};
@@ -151,7 +151,7 @@ pub(super) fn of_message(&Message { transaction, body }: &Message) -> Fields {
     }
 }
 
-pub(super) fn of_note(Note(id, event): Note) -> (&'static str, Fields) {
+pub(super) fn of_note(TraceEvent(id, event): TraceEvent) -> (&'static str, Fields) {
     let fields = Fields::new().with("transaction", id);
     match event {
         Event::VotedYes => ("voted_yes", fields),

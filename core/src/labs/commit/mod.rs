@@ -25,7 +25,7 @@ use protocol::acceptor::Acceptor;
 use protocol::client::Client;
 use protocol::coordinator::Coordinator;
 use protocol::participant::Participant;
-use protocol::{Message, Node, Note, Request, Role, Setup, Variant};
+use protocol::{Message, Node, Request, Role, Setup, TraceEvent, Variant};
 
 declare! {
     /// A number that is fixed for a run.
@@ -284,11 +284,11 @@ impl Protocol for Node {
         fields::of_message(message)
     }
 
-    fn rule(note: &Note) -> Option<&'static Rule> {
+    fn rule(note: &TraceEvent) -> Option<&'static Rule> {
         rules::of(note.1).map(rules::Rule::row)
     }
 
-    fn trace_event(note: Note) -> (&'static str, Fields) {
+    fn trace_event(note: TraceEvent) -> (&'static str, Fields) {
         fields::of_note(note)
     }
 

@@ -5,7 +5,7 @@ use crate::lab::Names;
 use crate::lab::about::Field;
 use crate::labs::detectors::protocol::claim::Rumour;
 use crate::labs::detectors::protocol::message::{Packet, Speech};
-use crate::labs::detectors::protocol::note::{Evidence, Note};
+use crate::labs::detectors::protocol::note::{Evidence, TraceEvent};
 
 /// Returns the fields of the evidence for a conclusion.
 fn evidence_fields(evidence: Evidence, names: Names) -> Vec<Field> {
@@ -28,19 +28,20 @@ fn evidence_fields(evidence: Evidence, names: Names) -> Vec<Field> {
 
 /// Returns the fields of a trace event, without its name.
 #[must_use]
-pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
+pub fn note_fields(note: &TraceEvent, names: Names) -> Vec<Field> {
     let about = note.about().map(|node| ("about", names.name(node).to_string()));
     let by = note.detector().map(|detector| ("by", detector.name().to_owned()));
     let more = match *note {
-        Note::Failed(.., evidence)
-        | Note::Recovered(.., evidence)
-        | Note::Cleared(.., evidence) => evidence_fields(evidence, names),
-        Note::Suspected(_, _, accuser) => vec![("accuser", names.name(accuser).to_string())],
-        Note::Objected(_, incarnation) => vec![("incarnation", incarnation.to_string())],
-        Note::ScoreChanged(score) => vec![("score", score.to_string())],
-        Note::Forgotten(..) | Note::HelpersAsked(..) | Note::WorkStopped | Note::WorkResumed => {
-            Vec::new()
-        }
+        TraceEvent::Failed(.., evidence)
+        | TraceEvent::Recovered(.., evidence)
+        | TraceEvent::Cleared(.., evidence) => evidence_fields(evidence, names),
+        TraceEvent::Suspected(_, _, accuser) => vec![("accuser", names.name(accuser).to_string())],
+        TraceEvent::Objected(_, incarnation) => vec![("incarnation", incarnation.to_string())],
+        TraceEvent::ScoreChanged(score) => vec![("score", score.to_string())],
+        TraceEvent::Forgotten(..)
+        | TraceEvent::HelpersAsked(..)
+        | TraceEvent::WorkStopped
+        | TraceEvent::WorkResumed => Vec::new(),
     };
     about.into_iter().chain(by).chain(more).collect()
 }

@@ -5,9 +5,9 @@ use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::{Choice, Event, What};
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::detectors::protocol::node::Node;
-use crate::labs::detectors::protocol::note::Note as DetectorNote;
+use crate::labs::detectors::protocol::note::TraceEvent as DetectorNote;
 use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
-use crate::raft::note::Note;
+use crate::raft::note::TraceEvent;
 use crate::sim::process::NodeId;
 
 /// The detectors' names, in the order of [`Detector::ALL`].
@@ -60,7 +60,7 @@ impl Meter for DetectorMeter {
                 self.down.push((*node, event.time_us));
             }
             What::Started => self.down.retain(|(node, _)| *node != event.node),
-            What::Noted(Note::Own(Own::Detector(DetectorNote::Failed(about, by, _)))) => {
+            What::Noted(TraceEvent::Own(Own::Detector(DetectorNote::Failed(about, by, _)))) => {
                 let down = self.down.iter().find(|(node, _)| node == about);
                 if let Some((_, since_us)) = down {
                     record.took(&DETECTION, event.time_us - since_us);

@@ -8,8 +8,6 @@ use super::messages::speech_view;
 use super::meter::DetectorMeter;
 use super::sweep::sweep;
 use crate::check::Check;
-use crate::lab::LabConfig;
-use crate::lab::LabView;
 use crate::lab::about::Field;
 use crate::lab::config::{ConfigProblem, Must};
 use crate::lab::machine::{Ask, Own, Party, Payload};
@@ -18,9 +16,9 @@ use crate::lab::monitor::OwnMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
-use crate::lab::{Lab, Names, Session};
+use crate::lab::{Lab, LabConfig, LabView, Names, Session};
 use crate::labs::detectors::checks::{DetectorCheck, DetectorMonitor};
-use crate::labs::detectors::protocol::note::{Evidence, Note};
+use crate::labs::detectors::protocol::note::{Evidence, TraceEvent};
 use crate::registry::messages::OwnMessageView;
 use crate::sim::process::NodeId;
 
@@ -127,7 +125,7 @@ impl Part for DetectorsPart {
     }
 
     fn silent(&self, note: &Own) -> Option<NodeId> {
-        let Own::Detector(Note::Failed(node, _, Evidence::Silence { .. })) = note else {
+        let Own::Detector(TraceEvent::Failed(node, _, Evidence::Silence { .. })) = note else {
             return None;
         };
         Some(*node)

@@ -4,7 +4,7 @@ use crate::check::{First, LaneState};
 use crate::lab::machine::{Ask, Own, Payload, ProtocolAdapter};
 use crate::labs::detectors::protocol::message::{Order, Packet};
 use crate::labs::detectors::protocol::node::Node;
-use crate::labs::detectors::protocol::note::Note;
+use crate::labs::detectors::protocol::note::TraceEvent;
 use crate::labs::detectors::protocol::opinion::{Detector, Votes};
 use crate::labs::detectors::protocol::setting::Setting;
 use crate::raft::participant::Timer;
@@ -23,7 +23,7 @@ impl ProtocolAdapter for Node {
         if let Payload::Detector(packet) = payload { Some(packet) } else { None }
     }
 
-    fn own_note(note: Note) -> Own {
+    fn wrap_event(note: TraceEvent) -> Own {
         Own::Detector(note)
     }
 

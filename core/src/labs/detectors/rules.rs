@@ -1,6 +1,6 @@
 //! The failure detectors' main rules, and the trace events in which they fire.
 
-use super::protocol::note::{Evidence, Note};
+use super::protocol::note::{Evidence, TraceEvent};
 use crate::lab::declared::{Rule as Row, declare};
 use crate::sim::process::NodeId;
 
@@ -23,14 +23,16 @@ declare! {
 }
 
 /// Returns the rule that fires in a trace event of `node`, if any.
-pub(crate) fn of(note: &Note, node: NodeId) -> Option<Rule> {
+pub(crate) fn of(note: &TraceEvent, node: NodeId) -> Option<Rule> {
     Some(match *note {
-        Note::Failed(_, _, Evidence::Silence { .. }) => Rule::MissHeartbeats,
-        Note::Recovered(_, _, Evidence::Heartbeat { .. } | Evidence::Traffic(_)) => Rule::HearAgain,
-        Note::HelpersAsked(..) => Rule::AskHelpers,
-        Note::Suspected(_, _, accuser) if accuser == node => Rule::Suspect,
-        Note::Failed(_, _, Evidence::NoObjection(_)) => Rule::ConfirmFailure,
-        Note::Objected(..) => Rule::Refute,
+        TraceEvent::Failed(_, _, Evidence::Silence { .. }) => Rule::MissHeartbeats,
+        TraceEvent::Recovered(_, _, Evidence::Heartbeat { .. } | Evidence::Traffic(_)) => {
+            Rule::HearAgain
+        }
+        TraceEvent::HelpersAsked(..) => Rule::AskHelpers,
+        TraceEvent::Suspected(_, _, accuser) if accuser == node => Rule::Suspect,
+        TraceEvent::Failed(_, _, Evidence::NoObjection(_)) => Rule::ConfirmFailure,
+        TraceEvent::Objected(..) => Rule::Refute,
         _ => return None,
     })
 }

@@ -113,7 +113,7 @@ impl Node {
         if self.acks.take_if(|acks| acks.len() >= quorum).is_some() {
             self.finished = self.latest.version;
             context.cancel_timer(Timer::Retry);
-            context.note(|| Done(self.latest));
+            context.trace(|| Done(self.latest));
         }
     }
 }
@@ -123,7 +123,7 @@ impl Process for Node {
     type Timer = Timer;
     type Durable = Versioned;
     type Operation = Write;
-    type Note = Done;
+    type TraceEvent = Done;
 
     fn start(&mut self, _: &mut Context<'_, Self>) {}
 

@@ -3,7 +3,7 @@
 use crate::check::{First, LaneState};
 use crate::lab::machine::{Own, Payload, ProtocolAdapter};
 use crate::lab::view::kind::MessageKind;
-use crate::labs::generals::protocol::{General, Message, Note};
+use crate::labs::generals::protocol::{General, Message, TraceEvent};
 use crate::raft::participant::Timer;
 
 /// Returns the kind that a message is drawn as: the plan is a request, a confirmation an answer.
@@ -24,7 +24,7 @@ impl ProtocolAdapter for General {
         if let Payload::Generals(message) = payload { Some(message) } else { None }
     }
 
-    fn own_note(note: Note) -> Own {
+    fn wrap_event(note: TraceEvent) -> Own {
         Own::Generals(note)
     }
 

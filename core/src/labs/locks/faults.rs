@@ -8,17 +8,16 @@
 //! - A setting changes while clients wait.
 
 use super::LockConfig;
-use crate::lab::LabConfig;
 use crate::lab::faults::{
     Apart, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Rng, Shrinker,
 };
 use crate::lab::machine::{Machine, Own};
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::{Choice, Lab};
+use crate::lab::{Choice, Lab, LabConfig};
 use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::bug::Bug;
 use crate::labs::locks::protocol::mode::Mode;
-use crate::labs::locks::protocol::note::Note;
+use crate::labs::locks::protocol::note::TraceEvent;
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::script::{Script, Step};
@@ -188,8 +187,8 @@ impl FaultModel for LockFaults {
     fn note(&self, note: &Own) -> Option<&'static str> {
         let Own::Lock(note) = note else { return None };
         let case = match note {
-            Note::Refused { refusal, .. } => refusal.name(),
-            Note::Aborted { cause, .. } => cause.name(),
+            TraceEvent::Refused { refusal, .. } => refusal.name(),
+            TraceEvent::Aborted { cause, .. } => cause.name(),
             _ => return Some(note.name()),
         };
         self.branch(note.name(), case)

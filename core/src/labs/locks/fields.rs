@@ -5,7 +5,7 @@ use crate::lab::about::Field;
 use crate::lab::view::kind::MessageKind;
 use crate::labs::locks::protocol::Owner;
 use crate::labs::locks::protocol::command::{Action, Command};
-use crate::labs::locks::protocol::note::Note;
+use crate::labs::locks::protocol::note::TraceEvent;
 use crate::labs::locks::protocol::payload::{Access, Payload, Verdict};
 use crate::sim::process::NodeId;
 
@@ -17,62 +17,68 @@ pub fn owner_name(owner: Owner, names: Names) -> String {
 
 /// Returns the fields of a trace event.
 #[must_use]
-pub fn note_fields(note: &Note, names: Names) -> Vec<Field> {
+pub fn note_fields(note: &TraceEvent, names: Names) -> Vec<Field> {
     let whose = |owner: &Owner| ("client", owner_name(*owner, names));
     let text = |name, value: &dyn std::fmt::Display| (name, value.to_string());
     match note {
-        Note::Granted { owner, resource, mode, token } => vec![
+        TraceEvent::Granted { owner, resource, mode, token } => vec![
             whose(owner),
             text("resource", resource),
             text("mode", &mode.name()),
             text("token", token),
         ],
-        Note::Queued { owner, resource, mode, ahead } => vec![
+        TraceEvent::Queued { owner, resource, mode, ahead } => vec![
             whose(owner),
             text("resource", resource),
             text("mode", &mode.name()),
             text("ahead", ahead),
         ],
-        Note::Released { owner, resource } | Note::Downgraded { owner, resource } => {
+        TraceEvent::Released { owner, resource } | TraceEvent::Downgraded { owner, resource } => {
             vec![whose(owner), text("resource", resource)]
         }
-        Note::Refused { owner, refusal } => vec![whose(owner), text("reason", &refusal.name())],
-        Note::TimedOut { owner } | Note::Expired { owner } | Note::Void { owner } => {
+        TraceEvent::Refused { owner, refusal } => {
+            vec![whose(owner), text("reason", &refusal.name())]
+        }
+        TraceEvent::TimedOut { owner }
+        | TraceEvent::Expired { owner }
+        | TraceEvent::Void { owner } => {
             vec![whose(owner)]
         }
-        Note::Aborted { owner, cause } => vec![whose(owner), text("reason", &cause.name())],
-        Note::DeadlockFound { length, victim } => {
+        TraceEvent::Aborted { owner, cause } => vec![whose(owner), text("reason", &cause.name())],
+        TraceEvent::DeadlockFound { length, victim } => {
             let victim = victim.map(|victim| ("victim", owner_name(victim, names)));
             [text("length", length)].into_iter().chain(victim).collect()
         }
-        Note::Overtook { owner, before } => {
+        TraceEvent::Overtook { owner, before } => {
             vec![whose(owner), ("before", owner_name(*before, names))]
         }
-        Note::Began { transaction, attempt } => {
+        TraceEvent::Began { transaction, attempt } => {
             vec![text("transaction", transaction), text("attempt", attempt)]
         }
-        Note::Ended { transaction } | Note::GaveUp { transaction } => {
+        TraceEvent::Ended { transaction } | TraceEvent::GaveUp { transaction } => {
             vec![text("transaction", transaction)]
         }
-        Note::BackedOff { transaction, delay_us } => {
+        TraceEvent::BackedOff { transaction, delay_us } => {
             vec![text("transaction", transaction), text("delay_us", delay_us)]
         }
-        Note::Holds { resource, token } => vec![text("resource", resource), text("token", token)],
-        Note::LostSession => Vec::new(),
-        Note::Wrote { owner, resource, token }
-        | Note::Read { owner, resource, token }
-        | Note::SharedOnly { owner, resource, token }
-        | Note::Unheard { owner, resource, token } => {
+        TraceEvent::Holds { resource, token } => {
+            vec![text("resource", resource), text("token", token)]
+        }
+        TraceEvent::LostSession => Vec::new(),
+        TraceEvent::Wrote { owner, resource, token }
+        | TraceEvent::Read { owner, resource, token }
+        | TraceEvent::SharedOnly { owner, resource, token }
+        | TraceEvent::Unheard { owner, resource, token } => {
             vec![whose(owner), text("resource", resource), text("token", token)]
         }
-        Note::UnknownResource { owner, resource } => {
+        TraceEvent::UnknownResource { owner, resource } => {
             let reason = Verdict::UnknownResource.name();
             vec![whose(owner), text("resource", resource), text("reason", &reason)]
         }
-        Note::Stale { owner, resource, token, seen } => {
+        TraceEvent::Stale { owner, resource, token, seen } => {
             vec![whose(owner), text("resource", resource), text("token", token), text("seen", seen)]
         }
-        Note::CycleGathered { length, victim } => {
+        TraceEvent::CycleGathered { length, victim } => {
             vec![text("length", length), ("victim", owner_name(*victim, names))]
         }
     }

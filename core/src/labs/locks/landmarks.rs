@@ -1,6 +1,6 @@
 //! The lock lab's landmarks: events that a user can jump to or stop at.
 
-use crate::labs::locks::protocol::note::Note;
+use crate::labs::locks::protocol::note::TraceEvent;
 
 /// An event of the lock manager that a user can jump to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,14 +37,14 @@ impl LockLandmark {
     }
 
     /// Tells whether the trace event `note` reports this landmark.
-    pub(crate) const fn is_told_by(self, note: &Note) -> bool {
+    pub(crate) const fn is_told_by(self, note: &TraceEvent) -> bool {
         match self {
             Self::Deadlock => {
-                matches!(note, Note::DeadlockFound { .. } | Note::CycleGathered { .. })
+                matches!(note, TraceEvent::DeadlockFound { .. } | TraceEvent::CycleGathered { .. })
             }
-            Self::Abort => matches!(note, Note::Aborted { .. }),
-            Self::Expiry => matches!(note, Note::Expired { .. }),
-            Self::Stale => matches!(note, Note::Stale { .. }),
+            Self::Abort => matches!(note, TraceEvent::Aborted { .. }),
+            Self::Expiry => matches!(note, TraceEvent::Expired { .. }),
+            Self::Stale => matches!(note, TraceEvent::Stale { .. }),
         }
     }
 }

@@ -41,7 +41,7 @@ impl Carried for LockTable {
         if let Ask::Lock(order) = ask { Some(order) } else { None }
     }
 
-    fn note(note: note::Note) -> Own {
+    fn note(note: note::TraceEvent) -> Own {
         Own::Lock(note)
     }
 

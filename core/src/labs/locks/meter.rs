@@ -3,11 +3,11 @@
 use super::metrics::got;
 use crate::lab::machine::Own;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
-use crate::lab::{Event, Note, What};
+use crate::lab::{Event, TraceEvent, What};
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
 use crate::labs::locks::protocol::client::{Client, Doing};
 use crate::labs::locks::protocol::command::{Ask, Cause};
-use crate::labs::locks::protocol::note::Note as LockNote;
+use crate::labs::locks::protocol::note::TraceEvent as LockNote;
 
 static WAIT: Metric =
     Metric::duration("lock_wait", "Time from a client's wanting a lock to its having it.");
@@ -42,8 +42,10 @@ impl Meter for LockMeter {
 
     fn see(&mut self, event: &Event, record: &mut Record) {
         match &event.what {
-            What::Noted(Note::Own(Own::Lock(LockNote::Granted { .. }))) => record.count(&GRANTS, 0),
-            What::Noted(Note::Own(Own::Lock(LockNote::Aborted { cause, .. }))) => {
+            What::Noted(TraceEvent::Own(Own::Lock(LockNote::Granted { .. }))) => {
+                record.count(&GRANTS, 0)
+            }
+            What::Noted(TraceEvent::Own(Own::Lock(LockNote::Aborted { cause, .. }))) => {
                 record.count(&ABORTS, *cause as usize);
             }
             _ => {}

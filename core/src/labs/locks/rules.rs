@@ -1,7 +1,7 @@
 //! The lock manager's main rules, and the trace events in which they fire.
 
 use super::protocol::command::Cause;
-use super::protocol::note::Note;
+use super::protocol::note::TraceEvent;
 use crate::lab::declared::{Rule as Row, declare};
 
 declare! {
@@ -31,18 +31,18 @@ declare! {
 }
 
 /// Returns the rule that fires in a trace event, if any.
-pub(crate) const fn of(note: &Note) -> Option<Rule> {
+pub(crate) const fn of(note: &TraceEvent) -> Option<Rule> {
     Some(match *note {
-        Note::Granted { .. } => Rule::GrantLock,
-        Note::Queued { .. } => Rule::QueueRequest,
-        Note::Released { .. } => Rule::ReleaseLock,
-        Note::DeadlockFound { .. } => Rule::FindDeadlock,
-        Note::Aborted { cause: Cause::Deadlock, .. } => Rule::AbortVictim,
-        Note::Expired { .. } => Rule::ExpireSession,
-        Note::Stale { .. } => Rule::RefuseStaleToken,
-        Note::Wrote { .. } | Note::Read { .. } => Rule::AcceptAccess,
-        Note::Holds { .. } => Rule::HoldLock,
-        Note::LostSession => Rule::LoseSession,
+        TraceEvent::Granted { .. } => Rule::GrantLock,
+        TraceEvent::Queued { .. } => Rule::QueueRequest,
+        TraceEvent::Released { .. } => Rule::ReleaseLock,
+        TraceEvent::DeadlockFound { .. } => Rule::FindDeadlock,
+        TraceEvent::Aborted { cause: Cause::Deadlock, .. } => Rule::AbortVictim,
+        TraceEvent::Expired { .. } => Rule::ExpireSession,
+        TraceEvent::Stale { .. } => Rule::RefuseStaleToken,
+        TraceEvent::Wrote { .. } | TraceEvent::Read { .. } => Rule::AcceptAccess,
+        TraceEvent::Holds { .. } => Rule::HoldLock,
+        TraceEvent::LostSession => Rule::LoseSession,
         _ => return None,
     })
 }

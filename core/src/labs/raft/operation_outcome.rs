@@ -13,7 +13,7 @@ use crate::lab::cluster::members::{MembersView, members_view};
 use crate::lab::machine::{Command, Machine};
 use crate::lab::reader::EventReader;
 use crate::lab::view::OperationView;
-use crate::lab::{Choice, Event, Names, NodeName, Note, Session, Timed, What};
+use crate::lab::{Choice, Event, Names, NodeName, Session, Timed, TraceEvent, What};
 use crate::raft::log::{Index, Log, Term};
 use crate::raft::server::Server;
 use crate::raft::store::{Answer, Operation, Store, Text};
@@ -246,7 +246,8 @@ impl Trace {
             }
         }
         let is_cut = |node| {
-            let cuts = |event: &&Event| matches!(event.what, What::Noted(Note::Truncated { .. }));
+            let cuts =
+                |event: &&Event| matches!(event.what, What::Noted(TraceEvent::Truncated { .. }));
             events.iter().filter(cuts).any(|event| event.node == node)
         };
         let servers = servers(&self.reader);
@@ -277,11 +278,11 @@ impl Trace {
     }
 
     /// Returns the effect of a server's trace event on the operation, if any.
-    fn turn(&mut self, node: NodeId, note: &Note) -> Option<Turn> {
+    fn turn(&mut self, node: NodeId, note: &TraceEvent) -> Option<Turn> {
         let (_, server) = servers(&self.reader).find(|(other, _)| *other == node)?;
         let leader = self.names.name(node);
         match *note {
-            Note::Proposed { index } => {
+            TraceEvent::Proposed { index } => {
                 let entry = server.log().entry(index)?;
                 let asked = (entry.proposal.client, entry.proposal.request);
                 if asked != (Some(self.client), self.request) {
@@ -294,7 +295,7 @@ impl Trace {
                 self.trails.push(trail);
                 Some(Turn::Taken { leader, index, term })
             }
-            Note::Committed { index, .. } => {
+            TraceEvent::Committed { index, .. } => {
                 let log = server.log();
                 let mut any = false;
                 for trail in self.trails.iter_mut().filter(|trail| !trail.committed) {
@@ -303,7 +304,7 @@ impl Trace {
                 }
                 any.then_some(Turn::Committed { leader })
             }
-            Note::BecameLeader { term, .. } => {
+            TraceEvent::BecameLeader { term, .. } => {
                 let mut open = self.trails.iter().filter(|trail| trail.is_open()).peekable();
                 open.peek()?;
                 if open.any(|trail| trail.is_in(server.log())) {

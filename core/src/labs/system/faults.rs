@@ -8,22 +8,21 @@ use super::LAYERS;
 use super::conditions::{MAX_SERVICE_US, MIN_PERCENT, deadline_us, timeouts};
 use super::config::{MAX_LINES, Size, SystemConfig, own, own_mut};
 use crate::check::MAX_DRIFT_PPM;
-use crate::lab::LabConfig;
 use crate::lab::faults::{
     Apart, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Rng, Shrinker,
 };
 use crate::lab::machine::{Own, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::{Choice, Lab, Node};
+use crate::lab::{Choice, Lab, LabConfig, Node};
 use crate::labs::brokers::protocol::setting::Sync;
 use crate::labs::cache::protocol::address::{Address, Line};
-use crate::labs::cache::protocol::note::Note as CacheNote;
+use crate::labs::cache::protocol::note::TraceEvent as CacheNote;
 use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::detectors::protocol::opinion::Detector;
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::locks::protocol::policy::Victim;
 use crate::labs::locks::protocol::script::Script;
-use crate::labs::system::protocol::note::Note;
+use crate::labs::system::protocol::note::TraceEvent;
 use crate::labs::system::protocol::rules::{Bug, Features, Setting};
 use crate::registry::OwnConfig;
 use crate::sim::bounds::Bounds;
@@ -189,7 +188,7 @@ impl FaultModel for SystemFaults {
 
     fn note(&self, note: &Own) -> Option<&'static str> {
         match note {
-            Own::Shop(note @ Note::Ended(_, end)) => self.branch(note.name(), end.name()),
+            Own::Shop(note @ TraceEvent::Ended(_, end)) => self.branch(note.name(), end.name()),
             Own::Shop(note) => Some(note.name()),
             Own::Cache(note @ CacheNote::HomeMoved { .. }) => Some(note.name()),
             _ => None,

@@ -12,10 +12,9 @@ use super::lanes;
 use super::rush::{Customers, VISIT_TIMER};
 use super::trade::Trade;
 use crate::check::{First, LaneState};
-use crate::lab::LabConfig;
-use crate::lab::Names;
 use crate::lab::machine::carried::PartyOf;
 use crate::lab::machine::{Ask, Context, Kept, KeptTogether, Machine, OwnParty, Payload};
+use crate::lab::{LabConfig, Names};
 use crate::labs::brokers::protocol::node::Node as QueueNode;
 use crate::labs::cache::protocol::node::Node as CacheNode;
 use crate::labs::cache::seated::Seated;
@@ -191,7 +190,7 @@ impl Layers {
                     self.detector_waits |= layer == Layer::Detector;
                     *stored = Stored::Party(Kept::new(self.written.clone()));
                 }
-                Output::Note { .. } => {}
+                Output::TraceEvent { .. } => {}
             }
         }
     }

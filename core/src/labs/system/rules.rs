@@ -1,6 +1,6 @@
 //! The shop's own rules, beside those of its layers, and the trace events in which they fire.
 
-use super::protocol::note::Note;
+use super::protocol::note::TraceEvent;
 use crate::lab::declared::{Rule as Row, declare};
 
 declare! {
@@ -14,10 +14,10 @@ declare! {
 }
 
 /// Returns the rule that fires in a trace event, if any.
-pub(crate) const fn of(note: Note) -> Option<Rule> {
+pub(crate) const fn of(note: TraceEvent) -> Option<Rule> {
     Some(match note {
-        Note::Shipped(_) => Rule::Ship,
-        Note::ShippedBefore(_) => Rule::ShipOnce,
+        TraceEvent::Shipped(_) => Rule::Ship,
+        TraceEvent::ShippedBefore(_) => Rule::ShipOnce,
         _ => return None,
     })
 }

@@ -7,10 +7,9 @@ use std::rc::Rc;
 use super::config::{memory_store, own};
 use super::layers::{Layer, Layers};
 use super::rush::PACKING_US;
-use crate::lab::LabConfig;
 use crate::lab::machine::carried::PartyOf;
 use crate::lab::machine::{Context, Own, Payload};
-use crate::lab::{NodeName, Note};
+use crate::lab::{LabConfig, NodeName, TraceEvent};
 use crate::labs::brokers::protocol::message::{Order as QueueOrder, Packet};
 use crate::labs::brokers::protocol::node::Node as QueueNode;
 use crate::labs::brokers::protocol::record::Draft;
@@ -194,7 +193,7 @@ impl Layers {
                     client.timeout(Timer::Work, context)
                 });
             }
-            Wish::Note(note) => context.note(|| Note::Own(Own::Shop(note))),
+            Wish::TraceEvent(note) => context.trace(|| TraceEvent::Own(Own::Shop(note))),
         }
     }
 
@@ -204,7 +203,7 @@ impl Layers {
             && let Some(order) = OrderId::of_message(&content.draft.body)
         {
             let note = post.ship(order, self.queue.setup().features.effects_once);
-            context.note(|| Note::Own(Own::Shop(note)));
+            context.trace(|| TraceEvent::Own(Own::Shop(note)));
         }
     }
 

@@ -4,8 +4,8 @@ use super::{quoted, raft, seconds, simulator};
 use crate::lab::about::Field;
 use crate::lab::machine::{Ask, Own};
 use crate::lab::view::{message_fields, message_kind_name};
-use crate::lab::{Choice, Event, Lab, LabConfig, Names, Note, What};
-use crate::raft::state_machine::OwnNote;
+use crate::lab::{Choice, Event, Lab, LabConfig, Names, TraceEvent, What};
+use crate::raft::state_machine::NamedEvent;
 use crate::sim::network::Transport;
 use crate::sim::process::NodeId;
 
@@ -41,7 +41,7 @@ impl LogLine {
             | What::Connected { .. }
             | What::Disconnected { .. }
             | What::Chosen(Choice::Operate { operation: Ask::Store(_), .. }) => (false, false),
-            What::Noted(Note::Own(note)) => (false, note.is_routine()),
+            What::Noted(TraceEvent::Own(note)) => (false, note.is_routine()),
             // Other state machines than the store add an entry for every renewal of a lease.
             What::Noted(note) => (false, raft::is_replication(note) && !lab.has_store()),
             What::Sent { .. } | What::Delivered { .. } | What::Unanswered { .. } => (false, true),
@@ -78,7 +78,7 @@ impl LogLine {
         let name = |node: &NodeId| names.name(*node);
         let kind = |message| message_kind_name(message).replace('_', " ");
         let words = match &self.event.what {
-            What::Noted(Note::Own(note)) => return LogText::of_lab(note, names),
+            What::Noted(TraceEvent::Own(note)) => return LogText::of_lab(note, names),
             What::Noted(note) => raft::words(note, names),
             What::Started => {
                 let peers = (0..names.servers).map(NodeId).filter(|it| *it != self.event.node);

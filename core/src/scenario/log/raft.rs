@@ -1,15 +1,18 @@
 //! The log lines of Raft's servers, and of the store's clients.
 
-use crate::lab::{Names, Note};
+use crate::lab::{Names, TraceEvent};
 use crate::raft::note::VoteRefusal;
 use crate::raft::store::Operation;
 use crate::sim::process::NodeId;
 
 /// Tells whether every entry causes this trace event.
-pub(super) const fn is_replication(note: &Note) -> bool {
+pub(super) const fn is_replication(note: &TraceEvent) -> bool {
     matches!(
         note,
-        Note::Proposed { .. } | Note::Stored { .. } | Note::Committed { .. } | Note::Applied { .. }
+        TraceEvent::Proposed { .. }
+            | TraceEvent::Stored { .. }
+            | TraceEvent::Committed { .. }
+            | TraceEvent::Applied { .. }
     )
 }
 
@@ -23,7 +26,7 @@ pub(super) fn request(operation: &Operation) -> String {
 }
 
 /// Describes a trace event.
-pub(super) fn words(note: &Note, names: Names) -> String {
+pub(super) fn words(note: &TraceEvent, names: Names) -> String {
     let name = |node: NodeId| names.name(node);
     let why = |reason: VoteRefusal| match reason {
         VoteRefusal::OldTerm => "stale term".to_owned(),
@@ -32,82 +35,92 @@ pub(super) fn words(note: &Note, names: Names) -> String {
         VoteRefusal::HearsLeader(_) => "leader seems alive".to_owned(),
     };
     match *note {
-        Note::BecameCandidate { term } => format!("became candidate for term {term}"),
-        Note::BecameLeader { term, .. } => format!("became leader for term {term}"),
-        Note::BecameFollower { term, leader: None } => format!("became follower in term {term}"),
-        Note::BecameFollower { term, leader: Some(leader) } => {
+        TraceEvent::BecameCandidate { term } => format!("became candidate for term {term}"),
+        TraceEvent::BecameLeader { term, .. } => format!("became leader for term {term}"),
+        TraceEvent::BecameFollower { term, leader: None } => {
+            format!("became follower in term {term}")
+        }
+        TraceEvent::BecameFollower { term, leader: Some(leader) } => {
             format!("follows leader {} in term {term}", name(leader))
         }
-        Note::Voted { term, candidate, .. } => {
+        TraceEvent::Voted { term, candidate, .. } => {
             format!("voted for {} in term {term}", name(candidate))
         }
-        Note::RefusedVote { candidate, reason } => {
+        TraceEvent::RefusedVote { candidate, reason } => {
             format!("refused to vote for {}: {}", name(candidate), why(reason))
         }
-        Note::BecamePreCandidate { term } => format!("began a pre-vote for term {term}"),
-        Note::PreVoted { term, candidate } => {
+        TraceEvent::BecamePreCandidate { term } => format!("began a pre-vote for term {term}"),
+        TraceEvent::PreVoted { term, candidate } => {
             format!("gave {} a pre-vote for term {term}", name(candidate))
         }
-        Note::RefusedPreVote { candidate, reason } => {
+        TraceEvent::RefusedPreVote { candidate, reason } => {
             format!("refused {} a pre-vote: {}", name(candidate), why(reason))
         }
-        Note::LostTouch => "stepped down as leader: no majority answers".to_owned(),
-        Note::LeftCluster => "stepped down as leader: no longer a member".to_owned(),
-        Note::Proposed { index } => format!("appended entry {index}"),
-        Note::Stored { index } => format!("stored entry {index}"),
-        Note::Truncated { from, .. } => format!("removed entries from index {from} on"),
-        Note::RefusedEntries { previous_index } => {
+        TraceEvent::LostTouch => "stepped down as leader: no majority answers".to_owned(),
+        TraceEvent::LeftCluster => "stepped down as leader: no longer a member".to_owned(),
+        TraceEvent::Proposed { index } => format!("appended entry {index}"),
+        TraceEvent::Stored { index } => format!("stored entry {index}"),
+        TraceEvent::Truncated { from, .. } => format!("removed entries from index {from} on"),
+        TraceEvent::RefusedEntries { previous_index } => {
             format!("rejected entries: no match at index {previous_index}")
         }
-        Note::Committed { index, .. } => format!("committed up to entry {index}"),
-        Note::DidNotCount { index, term } => {
+        TraceEvent::Committed { index, .. } => format!("committed up to entry {index}"),
+        TraceEvent::DidNotCount { index, term } => {
             format!("left entry {index} uncommitted: it is from term {term}")
         }
-        Note::Applied { index } => format!("applied up to entry {index}"),
-        Note::StreamBroken { follower } => format!("stopped pipelining to {}", name(follower)),
-        Note::Invoked { request } => format!("sent request {request}"),
-        Note::Completed { request } => format!("got the answer to request {request}"),
-        Note::Redirected { request, to } => {
+        TraceEvent::Applied { index } => format!("applied up to entry {index}"),
+        TraceEvent::StreamBroken { follower } => {
+            format!("stopped pipelining to {}", name(follower))
+        }
+        TraceEvent::Invoked { request } => format!("sent request {request}"),
+        TraceEvent::Completed { request } => format!("got the answer to request {request}"),
+        TraceEvent::Redirected { request, to } => {
             format!("request {request} was turned away, trying {}", name(to))
         }
-        Note::Retried { request, to } => {
+        TraceEvent::Retried { request, to } => {
             format!("request {request} timed out, trying {}", name(to))
         }
-        Note::GaveUp { request } => format!("gave up on request {request}"),
-        Note::TransferBegan { to } => format!("began transferring leadership to {}", name(to)),
-        Note::TransferSent { to } => format!("told {} to start an election", name(to)),
-        Note::TransferGivenUp { to } => format!("transfer to {} timed out", name(to)),
-        Note::TransferDropped { to } => format!("cancelled the transfer to {}", name(to)),
-        Note::Unwilling { reason } => {
+        TraceEvent::GaveUp { request } => format!("gave up on request {request}"),
+        TraceEvent::TransferBegan { to } => {
+            format!("began transferring leadership to {}", name(to))
+        }
+        TraceEvent::TransferSent { to } => format!("told {} to start an election", name(to)),
+        TraceEvent::TransferGivenUp { to } => format!("transfer to {} timed out", name(to)),
+        TraceEvent::TransferDropped { to } => format!("cancelled the transfer to {}", name(to)),
+        TraceEvent::Unwilling { reason } => {
             format!("refused an instruction: {}", reason.name().replace('_', " "))
         }
-        Note::ChangeBegan { index } => format!("began a membership change in entry {index}"),
-        Note::ChangeCommitted { index } => {
+        TraceEvent::ChangeBegan { index } => format!("began a membership change in entry {index}"),
+        TraceEvent::ChangeCommitted { index } => {
             format!("committed the membership change in entry {index}")
         }
-        Note::CaughtUp { server } => format!("{} caught up", name(server)),
-        Note::FellBehind { server } => format!("{} did not catch up in time", name(server)),
-        Note::ChangeDropped { server } => format!("cancelled making {} a voter", name(server)),
-        Note::SnapshotTaken { index } => format!("took a snapshot up to entry {index}"),
-        Note::SnapshotSent { to, index } => {
+        TraceEvent::CaughtUp { server } => format!("{} caught up", name(server)),
+        TraceEvent::FellBehind { server } => format!("{} did not catch up in time", name(server)),
+        TraceEvent::ChangeDropped { server } => {
+            format!("cancelled making {} a voter", name(server))
+        }
+        TraceEvent::SnapshotTaken { index } => format!("took a snapshot up to entry {index}"),
+        TraceEvent::SnapshotSent { to, index } => {
             format!("sent {} a snapshot up to entry {index}", name(to))
         }
-        Note::SnapshotInstalled { index, .. } => {
+        TraceEvent::SnapshotInstalled { index, .. } => {
             format!("installed a snapshot up to entry {index}")
         }
-        Note::SnapshotIgnored { index } => format!("ignored a stale snapshot up to entry {index}"),
-        Note::ReadHeld { client, .. } => {
+        TraceEvent::SnapshotIgnored { index } => {
+            format!("ignored a stale snapshot up to entry {index}")
+        }
+        TraceEvent::ReadHeld { client, .. } => {
             format!("held {}'s read to confirm leadership", name(client))
         }
-        Note::ReadServed { client, index, .. } => {
+        TraceEvent::ReadServed { client, index, .. } => {
             format!("answered {}'s read as of entry {index}", name(client))
         }
-        Note::ReadLocally { client, index, .. } => {
+        TraceEvent::ReadLocally { client, index, .. } => {
             format!("answered {}'s read locally as of entry {index}", name(client))
         }
-        Note::Skipped { client, request } => {
+        TraceEvent::Skipped { client, request } => {
             format!("skipped a duplicate of {}'s request {request}", name(client))
         }
-        Note::Own(_) => note.name().to_owned(),
+        TraceEvent::Own(_) => note.name().to_owned(),
     }
 }

@@ -12,7 +12,7 @@ use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::{Event, What};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
 use lockstep_core::labs::cache::protocol::message::Transaction;
-use lockstep_core::labs::cache::protocol::note::Note;
+use lockstep_core::labs::cache::protocol::note::TraceEvent;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::protocol::table::{Cell, Interconnect, Variant, cache_cell};
@@ -95,12 +95,14 @@ impl Move {
     /// Returns the transition that an event records, if any.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
-        let What::Noted(raft::note::Note::Own(Own::Cache(note))) = &event.what else { return None };
+        let What::Noted(raft::note::TraceEvent::Own(Own::Cache(note))) = &event.what else {
+            return None;
+        };
         let (line, from, column, to) = match *note {
-            Note::Moved { line, from, event, to } => {
+            TraceEvent::Moved { line, from, event, to } => {
                 (line, LineState::Cache(from), event.name(), LineState::Cache(to))
             }
-            Note::DirectoryMoved { line, from, event, to, .. } => {
+            TraceEvent::DirectoryMoved { line, from, event, to, .. } => {
                 (line, LineState::Directory(from), event.name(), LineState::Directory(to))
             }
             _ => return None,
@@ -114,11 +116,13 @@ impl Move {
 /// Returns the line that an event moves or stalls, if any.
 #[must_use]
 pub const fn line_of(event: &Event) -> Option<u8> {
-    let What::Noted(raft::note::Note::Own(Own::Cache(note))) = &event.what else { return None };
+    let What::Noted(raft::note::TraceEvent::Own(Own::Cache(note))) = &event.what else {
+        return None;
+    };
     match note {
-        Note::Moved { line, .. }
-        | Note::DirectoryMoved { line, .. }
-        | Note::Stalled { line, .. } => Some(line.0),
+        TraceEvent::Moved { line, .. }
+        | TraceEvent::DirectoryMoved { line, .. }
+        | TraceEvent::Stalled { line, .. } => Some(line.0),
         _ => None,
     }
 }

@@ -5,7 +5,7 @@ use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::cache::planted::Area;
-use lockstep_core::labs::cache::protocol::note::Note;
+use lockstep_core::labs::cache::protocol::note::TraceEvent;
 use lockstep_core::labs::cache::protocol::setting::Setting;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::gallery::Story;
@@ -33,7 +33,7 @@ impl LabWords for CacheWords {
     }
 
     fn is_minor(&self, note: &Own) -> bool {
-        matches!(note, Own::Cache(Note::DirectoryMoved { .. }))
+        matches!(note, Own::Cache(TraceEvent::DirectoryMoved { .. }))
     }
 
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {

@@ -10,7 +10,7 @@ use lockstep_core::lab::{Event, What};
 use lockstep_core::labs::cache::protocol::event::CacheEvent;
 use lockstep_core::labs::cache::protocol::message::Message::Coherence;
 use lockstep_core::labs::cache::protocol::node::Packet;
-use lockstep_core::labs::cache::protocol::note::Note;
+use lockstep_core::labs::cache::protocol::note::TraceEvent;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 use lockstep_core::labs::cache::protocol::state::DirectoryState;
 use lockstep_core::raft;
@@ -146,18 +146,20 @@ impl Activity {
                         messages.push(message_name(about.says, has_data(message), false));
                     }
                 }
-                What::Noted(raft::note::Note::Own(Own::Cache(note))) => match *note {
-                    Note::Began { operation, hit } if operation.line().0 == line => {
+                What::Noted(raft::note::TraceEvent::Own(Own::Cache(note))) => match *note {
+                    TraceEvent::Began { operation, hit } if operation.line().0 == line => {
                         if open == 0 {
                             activity = Self { taken: Vec::new(), messages: Some(Vec::new()) };
                         }
                         open += 1;
                         is_hit = hit;
                     }
-                    Note::Finished { operation, .. } if operation.line().0 == line => {
+                    TraceEvent::Finished { operation, .. } if operation.line().0 == line => {
                         (open, is_hit) = (open.saturating_sub(1), false);
                     }
-                    Note::Moved { line: moved, from, event: column, to } if moved.0 == line => {
+                    TraceEvent::Moved { line: moved, from, event: column, to }
+                        if moved.0 == line =>
+                    {
                         let hit = Transition::of_hit(from, column).filter(|_| is_hit);
                         is_hit = false;
                         if let Some(transition) = Transition::of_cell(from, column, to).or(hit) {

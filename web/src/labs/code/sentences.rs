@@ -1,7 +1,7 @@
 //! The sentences that quote a user's names and values, which stay as the code has them.
 
 use lockstep_core::check::Check;
-use lockstep_core::lab::declared::{TraceEvent, Value};
+use lockstep_core::lab::declared::{DeclaredEvent, Value};
 use lockstep_core::lab::{LabView, Names, NodeName};
 use lockstep_core::labs::code::{Halt, Picture, Trigger};
 
@@ -39,7 +39,7 @@ pub(super) fn stopped(language: Language, node: NodeName, stop: &str) -> String 
 }
 
 impl Sentences for CodeSentences {
-    fn event(&self, language: Language, node: NodeName, event: &TraceEvent) -> Option<String> {
+    fn event(&self, language: Language, node: NodeName, event: &DeclaredEvent) -> Option<String> {
         let field = |name| event.fields.get(name).map(plain).unwrap_or_default();
         let (value, request) = (field("value"), field("request"));
         Some(match event.name {
@@ -80,7 +80,7 @@ impl Sentences for CodeSentences {
         })
     }
 
-    fn is_minor(&self, event: &TraceEvent) -> bool {
+    fn is_minor(&self, event: &DeclaredEvent) -> bool {
         matches!(event.name, "timer_expired" | "printed" | "saved")
     }
 

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 
 use lockstep_core::check::{Check, LaneState};
-use lockstep_core::lab::declared::{Number, Rule, TraceEvent};
+use lockstep_core::lab::declared::{DeclaredEvent, Number, Rule};
 use lockstep_core::lab::machine::{Ask, Own};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::{NOBODY, NOTHING};
@@ -34,12 +34,12 @@ pub struct DeclaredUi {
 /// The sentences of a lab for which a dictionary's placeholders are not enough.
 pub trait Sentences: Debug + Sync {
     /// Describes a trace event. Returns `None` to leave it to the dictionary.
-    fn event(&self, _: Language, _: NodeName, _: &TraceEvent) -> Option<String> {
+    fn event(&self, _: Language, _: NodeName, _: &DeclaredEvent) -> Option<String> {
         None
     }
 
     /// See [`LabWords::is_minor`].
-    fn is_minor(&self, _: &TraceEvent) -> bool {
+    fn is_minor(&self, _: &DeclaredEvent) -> bool {
         false
     }
 

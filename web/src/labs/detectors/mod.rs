@@ -16,13 +16,12 @@ mod verbs;
 pub(crate) mod view;
 pub(crate) mod words;
 
-use lockstep_core::lab::LabView;
 use lockstep_core::lab::machine::Own;
 use lockstep_core::lab::view::{MessageKind, MessageView};
-use lockstep_core::lab::{Event, Lab, LabConfig, Session};
+use lockstep_core::lab::{Event, Lab, LabConfig, LabView, Session};
 use lockstep_core::labs::detectors::DetectorsView;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
-use lockstep_core::raft::note::Note;
+use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::show::Show;
 use lockstep_core::sim::event::What;
@@ -89,7 +88,7 @@ impl LabStage for DetectorsPage {
 
     /// Returns the number of the detector that an event comes from. 0 stands for all detectors.
     fn line_of(&self, event: &Event) -> Option<u8> {
-        let What::Noted(Note::Own(Own::Detector(note))) = &event.what else { return None };
+        let What::Noted(TraceEvent::Own(Own::Detector(note))) = &event.what else { return None };
         let place = Detector::ALL.iter().position(|by| Some(*by) == note.detector())?;
         u8::try_from(place + 1).ok()
     }

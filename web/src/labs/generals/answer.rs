@@ -1,9 +1,8 @@
 //! The answers to the moves of the two generals lab.
 
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Choice, LabView, NodeName, Note, What};
-use lockstep_core::labs::generals::GeneralView;
-use lockstep_core::labs::generals::protocol as generals;
+use lockstep_core::lab::{Choice, LabView, NodeName, TraceEvent, What};
+use lockstep_core::labs::generals::{GeneralView, protocol as generals};
 
 use crate::labs::fault_words;
 use crate::labs::generals::{attackers, chain, own};
@@ -54,10 +53,10 @@ fn decisions(moved: &Moved<'_>) -> Vec<(NodeName, u64, bool)> {
     let mut all: Vec<(NodeName, u64, bool)> = Vec::new();
     for event in moved.session.events(0, moved.now.steps) {
         let name = moved.session.names().name(event.node);
-        if let What::Noted(Note::Own(Own::Generals(note))) = event.what
+        if let What::Noted(TraceEvent::Own(Own::Generals(note))) = event.what
             && all.iter().all(|it| it.0 != name)
         {
-            all.push((name, event.id.step(), note == generals::Note::Attacked));
+            all.push((name, event.id.step(), note == generals::TraceEvent::Attacked));
         }
     }
     all

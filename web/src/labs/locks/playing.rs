@@ -2,10 +2,10 @@
 //! delivers.
 
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Choice, Event, NodeName, Note, Session, What};
+use lockstep_core::lab::{Choice, Event, NodeName, Session, TraceEvent, What};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
-use lockstep_core::labs::locks::protocol::note::Note as LockNote;
+use lockstep_core::labs::locks::protocol::note::TraceEvent as LockNote;
 use lockstep_core::labs::locks::situation::{Going, is_undecided};
 use lockstep_core::labs::locks::view::{LockerView, TableView};
 use lockstep_core::raft::participant::Timer;
@@ -50,7 +50,7 @@ pub(super) fn is_under_way(view: &LocksView, node: NodeId) -> bool {
 
 /// Tells whether a leader or the collector finds a cycle in this event.
 pub(super) fn finds_cycle(event: &Event) -> bool {
-    let What::Noted(Note::Own(Own::Lock(note))) = &event.what else { return false };
+    let What::Noted(TraceEvent::Own(Own::Lock(note))) = &event.what else { return false };
     matches!(note, LockNote::DeadlockFound { .. } | LockNote::CycleGathered { .. })
 }
 

@@ -7,10 +7,10 @@ use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Event, Lab, LabConfig, What};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::landmarks::LockLandmark;
-use lockstep_core::labs::locks::protocol::note::Note;
+use lockstep_core::labs::locks::protocol::note::TraceEvent;
 use lockstep_core::labs::locks::protocol::setting::Setting;
 use lockstep_core::labs::locks::view::LockerView;
-use lockstep_core::raft::note::Note as RaftNote;
+use lockstep_core::raft::note::TraceEvent as RaftNote;
 use lockstep_core::registry::OwnLandmark;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
@@ -150,7 +150,10 @@ fn playing_stops_where_a_deadlock_is_found() {
     act(&mut model, [Action::Play(Play::Speed(Speed::near(10.0))), Action::Play(Play::Start)]);
     settle(&mut model);
     let found = |event: &Event| {
-        matches!(&event.what, What::Noted(RaftNote::Own(Own::Lock(Note::DeadlockFound { .. }))))
+        matches!(
+            &event.what,
+            What::Noted(RaftNote::Own(Own::Lock(TraceEvent::DeadlockFound { .. })))
+        )
     };
     let steps = model.run.session.steps();
     assert!(model.run.session.events(steps, steps).iter().any(found));

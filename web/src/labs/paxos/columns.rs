@@ -1,8 +1,8 @@
 //! Draws a single decree in the manual mode: a column for each ballot, with its tally below it.
 
-use lockstep_core::lab::declared::{NodeView, TraceEvent};
+use lockstep_core::lab::declared::{DeclaredEvent, NodeView};
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Names, Note, What};
+use lockstep_core::lab::{Names, TraceEvent, What};
 use lockstep_core::labs::paxos::picture::{BallotRow, Decree};
 use lockstep_core::labs::paxos::protocol::Letter;
 use lockstep_core::sim::process::NodeId;
@@ -62,7 +62,7 @@ pub(super) fn draw(language: Language, run: &Run, rows: &Rows, decree: &Decree) 
 
 /// Lists the promises, votes and refusals of the last move.
 fn answers(run: &Run) -> Vec<Answer> {
-    let answer = |server, TraceEvent { name, fields, .. }: &TraceEvent| {
+    let answer = |server, DeclaredEvent { name, fields, .. }: &DeclaredEvent| {
         let is_refusal = *name == "ballot_refused";
         let ballot = fields.get("ballot")?.text(Names::default())?;
         (is_refusal || matches!(*name, "ballot_promised" | "vote_cast")).then_some(Answer {
@@ -73,7 +73,7 @@ fn answers(run: &Run) -> Vec<Answer> {
     };
     let events = run.last_events();
     let answers = events.iter().filter_map(|event| match &event.what {
-        What::Noted(Note::Own(Own::Declared(note))) => answer(event.node, note),
+        What::Noted(TraceEvent::Own(Own::Declared(note))) => answer(event.node, note),
         _ => None,
     });
     answers.collect()

@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use lockstep_core::lab::cluster::Rule as RaftRule;
-use lockstep_core::lab::{Event, Lab, Note, What, declared};
+use lockstep_core::lab::{Event, Lab, TraceEvent, What, declared};
 
 use crate::shared::words::{Language, Text, words};
 
@@ -33,7 +33,9 @@ impl Rule {
     /// Returns the rule that fires in an event of `lab`, if any.
     pub(crate) fn of(lab: Lab, event: &Event) -> Option<Self> {
         match &event.what {
-            What::Noted(Note::Own(own)) => Some(Self::Listed(own.lab(), own.rule(event.node)?)),
+            What::Noted(TraceEvent::Own(own)) => {
+                Some(Self::Listed(own.lab(), own.rule(event.node)?))
+            }
             _ => Self::cited(lab, event),
         }
     }

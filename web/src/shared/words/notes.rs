@@ -1,6 +1,6 @@
 //! The sentences for the trace events of Raft's servers and clients.
 
-use lockstep_core::lab::{Names, Note};
+use lockstep_core::lab::{Names, TraceEvent};
 use lockstep_core::raft::note::{Unwillingness, VoteRefusal};
 use lockstep_core::sim::process::NodeId;
 
@@ -8,104 +8,105 @@ use crate::shared::words::joining::without_reason;
 use crate::shared::words::{Language, plural, say, tr, words};
 
 impl Language {
-    pub(crate) fn note(self, names: Names, node: NodeId, note: &Note) -> String {
+    pub(crate) fn note(self, names: Names, node: NodeId, note: &TraceEvent) -> String {
         let text = self.told_note(names, node, note);
         // The reason for a removal or a commit is only true if the server followed the rule.
         match note {
-            Note::Truncated { by_rule: false, .. } | Note::Committed { by_rule: false, .. } => {
-                without_reason(text)
-            }
+            TraceEvent::Truncated { by_rule: false, .. }
+            | TraceEvent::Committed { by_rule: false, .. } => without_reason(text),
             _ => text,
         }
     }
 
-    fn told_note(self, names: Names, node: NodeId, note: &Note) -> String {
+    fn told_note(self, names: Names, node: NodeId, note: &TraceEvent) -> String {
         let node = names.name(node);
         match *note {
-            Note::Own(ref note) => words(note.lab()).note(self, names, node, note),
-            Note::BecameCandidate { term } => {
+            TraceEvent::Own(ref note) => words(note.lab()).note(self, names, node, note),
+            TraceEvent::BecameCandidate { term } => {
                 say!(self, "{node} becomes a candidate in term {term} and votes for itself.")
             }
-            Note::BecameLeader { term, votes } => plural!(
+            TraceEvent::BecameLeader { term, votes } => plural!(
                 self,
                 votes,
                 "{node} becomes the leader of term {term} with {votes} vote.",
                 "{node} becomes the leader of term {term} with {votes} votes.",
             ),
-            Note::BecameFollower { term, leader: Some(leader) } => {
+            TraceEvent::BecameFollower { term, leader: Some(leader) } => {
                 let leader = names.name(leader);
                 say!(self, "{node} follows {leader} in term {term}.")
             }
-            Note::BecameFollower { term, leader: None } => {
+            TraceEvent::BecameFollower { term, leader: None } => {
                 say!(self, "{node} becomes a follower in term {term}.")
             }
-            Note::Voted { term, candidate, .. } => {
+            TraceEvent::Voted { term, candidate, .. } => {
                 let candidate = names.name(candidate);
                 say!(self, "{node} votes for {candidate} in term {term}.")
             }
-            Note::RefusedVote { candidate, reason } => {
+            TraceEvent::RefusedVote { candidate, reason } => {
                 let candidate = names.name(candidate);
                 let why = self.vote_refusal(names, reason);
                 say!(self, "{node} refuses to vote for {candidate}: {why}.")
             }
-            Note::BecamePreCandidate { term } => {
+            TraceEvent::BecamePreCandidate { term } => {
                 say!(self, "{node} asks whether it would be elected in term {term}.")
             }
-            Note::PreVoted { term, candidate } => {
+            TraceEvent::PreVoted { term, candidate } => {
                 let candidate = names.name(candidate);
                 say!(self, "{node} would vote for {candidate} in term {term}.")
             }
-            Note::RefusedPreVote { candidate, reason } => {
+            TraceEvent::RefusedPreVote { candidate, reason } => {
                 let candidate = names.name(candidate);
                 let why = self.vote_refusal(names, reason);
                 say!(self, "{node} would not vote for {candidate}: {why}.")
             }
-            Note::LostTouch => say!(self, "{node} has not heard from a majority and steps down."),
-            Note::TransferBegan { to } => {
+            TraceEvent::LostTouch => {
+                say!(self, "{node} has not heard from a majority and steps down.")
+            }
+            TraceEvent::TransferBegan { to } => {
                 let to = names.name(to);
                 say!(self, "{node} starts transferring leadership to {to}.")
             }
-            Note::TransferSent { to } => {
+            TraceEvent::TransferSent { to } => {
                 let to = names.name(to);
                 say!(self, "{to} is up to date: {node} tells it to start an election now.")
             }
-            Note::TransferGivenUp { to } => {
+            TraceEvent::TransferGivenUp { to } => {
                 let to = names.name(to);
                 say!(self, "{node} stays leader: the transfer to {to} timed out.")
             }
-            Note::TransferDropped { to } => {
+            TraceEvent::TransferDropped { to } => {
                 let to = names.name(to);
                 say!(self, "{node} is no longer leader and cancels the transfer to {to}.")
             }
-            Note::Proposed { index } => {
+            TraceEvent::Proposed { index } => {
                 say!(self, "{node} appends a command to its log as entry {index}.")
             }
-            Note::Stored { index } => say!(self, "{node} stores entries up to {index}."),
+            TraceEvent::Stored { index } => say!(self, "{node} stores entries up to {index}."),
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
-            Note::Truncated { from, .. } => say!(
+            TraceEvent::Truncated { from, .. } => say!(
                 self,
                 "{node} removes its entries from {from} on: they conflict with the leader's log.",
             ),
-            Note::RefusedEntries { previous_index } => say!(
+            TraceEvent::RefusedEntries { previous_index } => say!(
                 self,
                 "{node} rejects entries: its log does not match at index {previous_index}.",
             ),
             // Translators: Keep the colon. The part after it is left out in a run with a bug.
-            Note::Committed { index, .. } => {
+            TraceEvent::Committed { index, .. } => {
                 say!(self, "{node} commits up to entry {index}: a majority stores it.")
             }
-            Note::DidNotCount { index, term } => say!(
+            TraceEvent::DidNotCount { index, term } => say!(
                 self,
                 "{node} does not commit entry {index} yet: a majority stores it, but it is from an \
                  earlier term ({term}).",
             ),
-            Note::Applied { index } => {
+            TraceEvent::Applied { index } => {
                 say!(self, "{node} applies entries up to {index} to its store.")
             }
-            Note::SnapshotTaken { index } => {
+            TraceEvent::SnapshotTaken { index } => {
                 say!(self, "{node} takes a snapshot and drops its log up to entry {index}.")
             }
-            Note::SnapshotSent { to, index } => {
+            TraceEvent::SnapshotSent { to, index } => {
                 let to = names.name(to);
                 say!(
                     self,
@@ -113,17 +114,17 @@ impl Language {
                      entry {index}.",
                 )
             }
-            Note::SnapshotInstalled { index, kept: true, .. } => say!(
+            TraceEvent::SnapshotInstalled { index, kept: true, .. } => say!(
                 self,
                 "{node} installs the snapshot up to entry {index} and keeps later entries.",
             ),
-            Note::SnapshotInstalled { index, kept: false, .. } => {
+            TraceEvent::SnapshotInstalled { index, kept: false, .. } => {
                 say!(self, "{node} replaces its log with the snapshot up to entry {index}.")
             }
-            Note::SnapshotIgnored { index } => {
+            TraceEvent::SnapshotIgnored { index } => {
                 say!(self, "{node} ignores the snapshot up to entry {index}: it is stale.")
             }
-            Note::StreamBroken { follower } => {
+            TraceEvent::StreamBroken { follower } => {
                 let follower = names.name(follower);
                 say!(
                     self,
@@ -131,20 +132,20 @@ impl Language {
                      match.",
                 )
             }
-            Note::Invoked { request } => {
+            TraceEvent::Invoked { request } => {
                 say!(self, "{node} starts operation {request}.")
             }
-            Note::Completed { request } => {
+            TraceEvent::Completed { request } => {
                 say!(self, "{node} gets the answer to operation {request}.")
             }
-            Note::Redirected { request, to } => {
+            TraceEvent::Redirected { request, to } => {
                 let to = names.name(to);
                 say!(self, "{node} is turned away and will send operation {request} to {to}.")
             }
-            Note::GaveUp { request } => {
+            TraceEvent::GaveUp { request } => {
                 say!(self, "{node} gives up waiting for operation {request}.")
             }
-            Note::ReadHeld { client, request, index } => {
+            TraceEvent::ReadHeld { client, request, index } => {
                 let client = names.name(client);
                 say!(
                     self,
@@ -152,7 +153,7 @@ impl Language {
                      and applied entry {index}.",
                 )
             }
-            Note::ReadServed { client, request, index, lease: true, .. } => {
+            TraceEvent::ReadServed { client, request, index, lease: true, .. } => {
                 let client = names.name(client);
                 say!(
                     self,
@@ -160,42 +161,42 @@ impl Language {
                      lease.",
                 )
             }
-            Note::ReadServed { client, request, index, lease: false, .. } => {
+            TraceEvent::ReadServed { client, request, index, lease: false, .. } => {
                 let client = names.name(client);
                 say!(self, "{node} answers {client}'s read {request} as of entry {index}.")
             }
-            Note::ReadLocally { client, request, index } => {
+            TraceEvent::ReadLocally { client, request, index } => {
                 let client = names.name(client);
                 say!(self, "{node} answers {client}'s read {request} locally, as of entry {index}.")
             }
-            Note::Skipped { client, request } => {
+            TraceEvent::Skipped { client, request } => {
                 let client = names.name(client);
                 say!(self, "{node} skips {client}'s command {request}: it is already applied.")
             }
-            Note::Retried { request, to } => {
+            TraceEvent::Retried { request, to } => {
                 let to = names.name(to);
                 say!(self, "{node} has no answer to operation {request} and retries at {to}.")
             }
-            Note::LeftCluster => say!(self, "{node} is no longer a member and steps down."),
-            Note::Unwilling { reason } => {
+            TraceEvent::LeftCluster => say!(self, "{node} is no longer a member and steps down."),
+            TraceEvent::Unwilling { reason } => {
                 let why = self.unwillingness(reason);
                 say!(self, "{node} refuses: {why}.")
             }
-            Note::ChangeBegan { index } => {
+            TraceEvent::ChangeBegan { index } => {
                 say!(self, "{node} starts a membership change with entry {index}.")
             }
-            Note::ChangeCommitted { index } => {
+            TraceEvent::ChangeCommitted { index } => {
                 say!(self, "{node}: the membership change in entry {index} is committed.")
             }
-            Note::CaughtUp { server } => {
+            TraceEvent::CaughtUp { server } => {
                 let server = names.name(server);
                 say!(self, "{node}: {server} has caught up and may vote.")
             }
-            Note::FellBehind { server } => {
+            TraceEvent::FellBehind { server } => {
                 let server = names.name(server);
                 say!(self, "{node}: {server} is not catching up, so the change is cancelled.")
             }
-            Note::ChangeDropped { server } => {
+            TraceEvent::ChangeDropped { server } => {
                 let server = names.name(server);
                 say!(
                     self,
@@ -257,7 +258,7 @@ mod tests {
         session.go(Goal::Moment(Moment::after(scenario.until_us)));
         let events = session.events(0, session.steps()).into_iter();
         let told = events.filter_map(|event| match &event.what {
-            What::Noted(note @ (Note::Committed { .. } | Note::Truncated { .. })) => {
+            What::Noted(note @ (TraceEvent::Committed { .. } | TraceEvent::Truncated { .. })) => {
                 Some(Language::ENGLISH.note(session.names(), event.node, note))
             }
             _ => None,

@@ -5,7 +5,7 @@ use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::{Event, Lab, What};
-use lockstep_core::raft::note::Note;
+use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 
@@ -43,11 +43,11 @@ fn steps_with(model: &Model, is: impl Fn(&What) -> bool) -> Vec<u64> {
 }
 
 const fn commits(what: &What) -> bool {
-    matches!(what, What::Noted(Note::Committed { .. }))
+    matches!(what, What::Noted(TraceEvent::Committed { .. }))
 }
 
 const fn elects(what: &What) -> bool {
-    matches!(what, What::Noted(Note::BecameLeader { .. }))
+    matches!(what, What::Noted(TraceEvent::BecameLeader { .. }))
 }
 
 const ON: SearchAction = SearchAction::Step { backwards: false };
@@ -191,7 +191,7 @@ fn why_a_server_campaigned_is_told_to_the_end() {
         let events = model.run.session.events(0, model.run.session.steps());
         let campaigns = |event: &&Event| {
             event.time_us > after_us
-                && matches!(event.what, What::Noted(Note::BecameCandidate { .. }))
+                && matches!(event.what, What::Noted(TraceEvent::BecameCandidate { .. }))
         };
         let campaign = events.iter().find(campaigns).expect("somebody campaigns");
         does(&mut model, SearchAction::Why(campaign.id));

@@ -7,7 +7,7 @@ use super::super::assignment::Seat;
 use super::super::bug::Bug;
 use super::super::event::{CacheEvent, CellLandmark};
 use super::super::message::{Message, Request, What};
-use super::super::note::Note;
+use super::super::note::TraceEvent;
 use super::super::outlet::Outlet;
 use super::super::state::CacheState;
 use super::super::table::Cell;
@@ -41,14 +41,14 @@ impl CacheController {
             // The table has no rule for this message: count it for the checks, and drop it.
             (None, _) | (_, Cell::Impossible) => {
                 self.unexpected += 1;
-                outlet.note(Note::Unexpected { line });
+                outlet.trace(TraceEvent::Unexpected { line });
             }
             // Stall: hold the message until the line changes state (Primer §8.2).
             (_, Cell::Stall) => {
                 self.touched |= line.bit();
                 self.stalled.push((from, message));
                 let cell = event.map(|event| CellLandmark::Cache(state, event));
-                outlet.note(Note::Stalled { line, cell });
+                outlet.trace(TraceEvent::Stalled { line, cell });
             }
             (Some(event), Cell::Do { actions, next }) => {
                 self.copy_payload(line, event, &what);

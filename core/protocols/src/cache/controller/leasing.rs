@@ -10,7 +10,7 @@ use super::super::bug::Bug;
 use super::super::event::CacheEvent;
 use super::super::lease::{MAX_UNANSWERED_REQUESTS, Session, renewal_us};
 use super::super::message::{Message, Transaction, What};
-use super::super::note::Note;
+use super::super::note::TraceEvent;
 use super::super::operation::{Operation, Outcome};
 use super::super::outlet::Outlet;
 use super::super::state::CacheState;
@@ -246,7 +246,7 @@ impl CacheController {
         let assignment = self.assignment;
         let dropped = self.drop_lines(|line| assignment.home_of(line) == home, outlet);
         if had_lease {
-            outlet.note(Note::LeaseOver { home, lines: dropped });
+            outlet.trace(TraceEvent::LeaseOver { home, lines: dropped });
         }
         self.say_hello(home, outlet);
         assert!(self.sessions[index].renewed_us.is_none());
@@ -332,7 +332,7 @@ impl CacheController {
         session.renewed_us = session.renewed_us.max(Some(sent_us));
         session.in_vain = 0;
         if begins {
-            outlet.note(Note::SessionBegan { with: from, session: number });
+            outlet.trace(TraceEvent::SessionBegan { with: from, session: number });
         }
         if let Some(asked) = self.asked {
             let line = asked.operation.line();
@@ -401,7 +401,7 @@ impl CacheController {
             let line = Line(number);
             let is_due = |due_us: u64| due_us <= outlet.now_us();
             if self.line(line).due_us.is_some_and(is_due) {
-                outlet.note(Note::WriteBackDue { line });
+                outlet.trace(TraceEvent::WriteBackDue { line });
                 self.present(line, CacheEvent::Replacement, outlet);
             }
         }

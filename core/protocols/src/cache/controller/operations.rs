@@ -4,7 +4,7 @@ use super::super::address::{Address, Line, Word};
 use super::super::bug::Bug;
 use super::super::event::{CacheEvent, CellLandmark};
 use super::super::message::Transaction;
-use super::super::note::Note;
+use super::super::note::TraceEvent;
 use super::super::operation::{Operation, Outcome};
 use super::super::outlet::Outlet;
 use super::super::state::CacheState;
@@ -75,7 +75,7 @@ impl CacheController {
         };
         if state.is_given_up() && self.cell(state, event) == Cell::Stall {
             let cell = Some(CellLandmark::Cache(state, event));
-            outlet.note(Note::Stalled { line, cell });
+            outlet.trace(TraceEvent::Stalled { line, cell });
         }
     }
 
@@ -213,7 +213,7 @@ impl CacheController {
         while !self.recency.has_room(limit) {
             let is_stable = |line: &&Line| self.line(**line).state.is_stable();
             let Some(line) = self.recency.lines().iter().find(is_stable).copied() else { return };
-            outlet.note(Note::Replaced { line });
+            outlet.trace(TraceEvent::Replaced { line });
             self.present(line, CacheEvent::Replacement, outlet);
         }
     }

@@ -35,7 +35,7 @@ use super::super::bug::Bug;
 use super::super::event::DirectoryEvent;
 use super::super::lease::{Tenancy, patience_us, renewal_us};
 use super::super::message::{Message, Transaction, What};
-use super::super::note::Note;
+use super::super::note::TraceEvent;
 use super::super::outlet::Outlet;
 use super::super::state::DirectoryState;
 use super::super::table::Cell;
@@ -175,7 +175,7 @@ impl Home {
     /// Public for the exhaustive search. In a run, the home calls it when the timeout expires.
     pub fn give_up(&mut self, node: NodeId, outlet: &mut dyn Outlet) {
         self.tenancies[node.index()].heard_us = None;
-        outlet.note(Note::GivenUp { node });
+        outlet.trace(TraceEvent::GivenUp { node });
         self.end_session(node, outlet);
     }
 
@@ -194,7 +194,7 @@ impl Home {
         if session > number {
             // A higher session number means that the cache has dropped all its copies.
             self.end_session(from, outlet);
-            outlet.note(Note::SessionBegan { with: from, session });
+            outlet.trace(TraceEvent::SessionBegan { with: from, session });
             // Announce the shards (groups of lines) that this home has taken over, because the
             // cache may have been down when they moved.
             self.assignment.seats().for_each(|(shard, _)| self.announce_shard(shard, from, outlet));
@@ -444,7 +444,7 @@ impl Home {
         self.losses.retain(|loss| loss.line != line);
         self.losses.push(Loss { number, line, node, at_us: outlet.now_us() });
         assert!(self.losses.len() <= self.lines.len(), "each line has at most one loss report");
-        outlet.note(Note::PossiblyLost { line, node });
+        outlet.trace(TraceEvent::PossiblyLost { line, node });
     }
 }
 

@@ -7,7 +7,7 @@ use super::packet::Timer;
 use super::{Node, NodeSettings, clock};
 use crate::cache::controller::CacheController;
 use crate::cache::message::Message;
-use crate::cache::note::Note;
+use crate::cache::note::TraceEvent;
 use crate::cache::operation::{Operation, Outcome};
 use crate::cache::processor::Processor;
 use crate::cache::workload::Source;
@@ -207,13 +207,13 @@ impl CacheNode {
     fn begin(&mut self, operation: Operation, wanted_us: u64, context: &mut Context<'_, Node>) {
         let hit = self.controller.serves(operation);
         self.processor.begin(operation, hit, wanted_us, context.true_now_us());
-        context.note(|| Note::Began { operation, hit });
+        context.trace(|| TraceEvent::Began { operation, hit });
         self.with_controller(context, |controller, kernel| controller.begin(operation, kernel));
     }
 
     fn finish(&mut self, outcome: Outcome, context: &mut Context<'_, Node>) {
         let operation = self.processor.finish(outcome, context.true_now_us());
-        context.note(|| Note::Finished { operation, outcome });
+        context.trace(|| TraceEvent::Finished { operation, outcome });
         self.schedule_next_operation(context);
     }
 }

@@ -10,7 +10,7 @@ use super::links::Links;
 use super::packet::{Packet, Timer};
 use super::{Node, NodeSettings, clock};
 use crate::cache::message::Message;
-use crate::cache::note::Note;
+use crate::cache::note::TraceEvent;
 use crate::cache::operation::Outcome;
 use crate::cache::outlet::Outlet;
 use crate::cache::setup::Setup;
@@ -166,7 +166,7 @@ impl Outlet for OutletAdapter<'_, '_, '_> {
         self.context.send(to, Packet::Store(Rc::new(message)));
     }
 
-    fn note(&mut self, note: Note) {
+    fn trace(&mut self, note: TraceEvent) {
         if let Some(cell) = note.cell() {
             let (row, column) = cell.numbers();
             let (row, Common { seen, correct_coverage, .. }) =
@@ -174,7 +174,7 @@ impl Outlet for OutletAdapter<'_, '_, '_> {
             seen[row] |= 1 << column;
             correct_coverage.rows[row] |= u32::from(!correct_coverage.broken) << column;
         }
-        self.context.note(|| note);
+        self.context.trace(|| note);
     }
 
     fn answer(&mut self, outcome: Outcome) {

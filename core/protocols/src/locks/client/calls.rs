@@ -18,7 +18,7 @@ use super::{Client, Held};
 use crate::locks::Resource;
 use crate::locks::bug::Bug;
 use crate::locks::command::{Action, Answer, Ask, Call, Cause, Refusal};
-use crate::locks::note::Note;
+use crate::locks::note::TraceEvent;
 use crate::locks::old::OldRule;
 
 impl Client {
@@ -279,8 +279,8 @@ impl Client {
         // The lock is granted: keep its token, which each access must show to the store.
         // Rule: hold_lock
         self.holds.insert(resource.clone(), held);
-        let note = Note::Holds { resource: resource.clone(), token: held.token };
-        Self::note(note, context);
+        let note = TraceEvent::Holds { resource: resource.clone(), token: held.token };
+        Self::trace(note, context);
     }
 
     /// Handles the abort of the current attempt by the table of group `link`.
@@ -308,7 +308,7 @@ impl Client {
         let touched = self.links[link].is_touched();
         let releases = self.current.as_mut().and_then(|current| current.calling(link)).is_some();
         // The lease has run out, so its locks are lost: begin the transaction again (Burrows §2.8).
-        Self::note(Note::LostSession, context);
+        Self::trace(TraceEvent::LostSession, context);
         // Rule: lose_session
         self.links[link].end_session();
         if (touched || releases) && self.is_gone(link, (request, answer), context) {

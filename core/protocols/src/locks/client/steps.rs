@@ -15,7 +15,7 @@ use crate::locks::Token;
 use crate::locks::bug::Bug;
 use crate::locks::command::{Ask, Patience};
 use crate::locks::mode::Mode;
-use crate::locks::note::Note;
+use crate::locks::note::TraceEvent;
 use crate::locks::old::OldRule;
 use crate::locks::payload::{Access, Payload, Verdict};
 use crate::locks::script::{Script, Step};
@@ -65,7 +65,7 @@ impl Client {
         assert!(self.holds.is_empty(), "an attempt begins with nothing");
         if let Some(current) = &self.current {
             let (transaction, attempt) = (current.number(), current.attempt());
-            Self::note(Note::Began { transaction, attempt }, context);
+            Self::trace(TraceEvent::Began { transaction, attempt }, context);
         }
         self.advance(context);
     }
@@ -354,11 +354,11 @@ impl Client {
             Ending::Again => return self.back_off(context),
             Ending::Done => {
                 self.tally.ended += 1;
-                Self::note(Note::Ended { transaction }, context);
+                Self::trace(TraceEvent::Ended { transaction }, context);
             }
             Ending::GivenUp => {
                 self.tally.given_up += 1;
-                Self::note(Note::GaveUp { transaction }, context);
+                Self::trace(TraceEvent::GaveUp { transaction }, context);
             }
         }
         if let Some(pause_us) = current.pause_us() {
@@ -387,7 +387,7 @@ impl Client {
         let (first_us, max_us) = self.settings.back_off_us;
         let bound_us = first_us.saturating_mul(1 << doublings).min(max_us).max(1);
         let delay_us = context.random_between(BACK_OFF_RNG_STREAM, bound_us / 2, bound_us);
-        Self::note(Note::BackedOff { transaction, delay_us }, context);
+        Self::trace(TraceEvent::BackedOff { transaction, delay_us }, context);
         self.set_phase(Phase::BackingOff);
         context.set_timer(Timer::Work, delay_us);
     }

@@ -18,7 +18,7 @@ struct Bench {
     rng: NodeLuck,
     steps: u64,
     passed_us: u64,
-    notes: Vec<Note>,
+    notes: Vec<TraceEvent>,
     timers: Vec<(Timer, u64)>,
 }
 
@@ -67,7 +67,7 @@ impl Bench {
                     message => panic!("no collector says this: {message:?}"),
                 },
                 Output::SetTimer { timer, delay_us, .. } => self.timers.push((timer, delay_us)),
-                Output::Note { note: lockstep_raft::note::Note::Own(note), .. } => {
+                Output::TraceEvent { note: lockstep_raft::note::TraceEvent::Own(note), .. } => {
                     self.notes.push(note);
                 }
                 output => panic!("no collector does this: {output:?}"),
@@ -142,7 +142,7 @@ fn a_cycle_through_two_tables_is_broken_where_its_victim_waits() {
     assert_eq!(bench.answer(0, 1, graph(&[(7, 8, 4)])), []);
     let sent = bench.answer(3, 1, graph(&[(8, 7, 9)]));
     assert_eq!(sent, [(3, 2, 1, abort(8, 9))]);
-    assert_eq!(bench.notes, [Note::CycleGathered { length: 2, victim: Owner(8) }]);
+    assert_eq!(bench.notes, [TraceEvent::CycleGathered { length: 2, victim: Owner(8) }]);
     let found = bench.collector.record().last().expect("it is on record");
     let around: Vec<_> = found.cycle.iter().map(|(group, edge)| (*group, edge.from.0)).collect();
     assert_eq!((around, found.victim, found.request), (vec![(0, 7), (1, 8)], Owner(8), 9));

@@ -9,7 +9,7 @@ use crate::lab::faults::prefixed as branch_of;
 use crate::labs::cache::protocol::event::CacheEvent;
 use crate::labs::cache::protocol::message::Message;
 use crate::labs::cache::protocol::node::Packet;
-use crate::labs::cache::protocol::note::Note;
+use crate::labs::cache::protocol::note::TraceEvent;
 use crate::labs::cache::protocol::operation::Outcome;
 use crate::labs::cache::protocol::state::CacheState;
 
@@ -117,23 +117,25 @@ pub(super) fn packet_branch(packet: &Packet) -> Option<&'static str> {
 }
 
 /// Returns the branch that the trace event `note` covers.
-pub(super) fn note_branch(note: &Note) -> Option<&'static str> {
+pub(super) fn note_branch(note: &TraceEvent) -> Option<&'static str> {
     match note {
-        Note::Moved { from, event, to, .. } => move_branch(*from, *event, *to),
-        Note::DirectoryMoved { event, .. } => prefixed("home", event.name()),
-        Note::Finished { outcome: Outcome::Swapped, .. } => Some("swapped"),
-        Note::Finished { outcome: Outcome::Differed(_), .. } => Some("differed"),
+        TraceEvent::Moved { from, event, to, .. } => move_branch(*from, *event, *to),
+        TraceEvent::DirectoryMoved { event, .. } => prefixed("home", event.name()),
+        TraceEvent::Finished { outcome: Outcome::Swapped, .. } => Some("swapped"),
+        TraceEvent::Finished { outcome: Outcome::Differed(_), .. } => Some("differed"),
         // These occur in every run, or in no correct run.
-        Note::Began { .. } | Note::Finished { .. } | Note::Unexpected { .. } => None,
+        TraceEvent::Began { .. } | TraceEvent::Finished { .. } | TraceEvent::Unexpected { .. } => {
+            None
+        }
         // The whole-system lab counts this one.
-        Note::HomeMoved { .. } => None,
-        Note::Stalled { .. }
-        | Note::Replaced { .. }
-        | Note::WriteBackDue { .. }
-        | Note::LeaseOver { .. }
-        | Note::GivenUp { .. }
-        | Note::PossiblyLost { .. }
-        | Note::SessionBegan { .. } => Some(note.name()),
+        TraceEvent::HomeMoved { .. } => None,
+        TraceEvent::Stalled { .. }
+        | TraceEvent::Replaced { .. }
+        | TraceEvent::WriteBackDue { .. }
+        | TraceEvent::LeaseOver { .. }
+        | TraceEvent::GivenUp { .. }
+        | TraceEvent::PossiblyLost { .. }
+        | TraceEvent::SessionBegan { .. } => Some(note.name()),
     }
 }
 

@@ -6,7 +6,7 @@ use std::fmt;
 
 use serde_json::Value as Json;
 
-use super::{Context, Message, Note, shortened};
+use super::{Context, Message, TraceEvent, shortened};
 use crate::lab::declared::{Fields, Names};
 use crate::labs::code::{Challenge, MessageKind, Timer};
 use crate::raft::store::Text;
@@ -247,7 +247,9 @@ impl Client {
             let server = context.random_between(TIMING, 0, u64::from(self.names.servers) - 1);
             self.target = NodeId(server.try_into().expect("the number is that of a server"));
         }
-        context.note(|| Note("client_asks", Fields::new().with("request", request.to_string())));
+        context.trace(|| {
+            TraceEvent("client_asks", Fields::new().with("request", request.to_string()))
+        });
         let id = self.call.as_ref().map_or(1, |call| call.id + 1);
         self.call = Some(Call { id, request, outcome: Outcome::Open });
         self.send(context);
@@ -271,10 +273,10 @@ impl Client {
             self.pause(context);
         }
         self.call.iter_mut().for_each(|call| call.outcome = outcome.clone());
-        context.note(|| {
+        context.trace(|| {
             let shown = self.fields();
             let kept = shown.iter().filter(|(name, _)| *name != "id");
-            Note(name, kept.fold(Fields::new(), |all, (name, it)| all.with(name, it.clone())))
+            TraceEvent(name, kept.fold(Fields::new(), |all, (name, it)| all.with(name, it.clone())))
         });
     }
 

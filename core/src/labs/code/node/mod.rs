@@ -69,7 +69,7 @@ impl Encode for Ask {
 
 /// A trace event: its name and its contents.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Note(pub(super) &'static str, pub(super) Fields);
+pub struct TraceEvent(pub(super) &'static str, pub(super) Fields);
 
 /// A node of the lab.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -135,7 +135,7 @@ impl Process for Node {
     type Timer = Timer;
     type Durable = Disk;
     type Operation = Ask;
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn start(&mut self, context: &mut Context<'_>) {
         match &mut self.0 {

@@ -14,8 +14,8 @@ use super::effect::{Effect, file_and_line};
 use super::statement::Stated;
 use super::timers::Timers;
 use super::{
-    Activity, Change, Context, Disk, Halt, Hint, Limit, Line, Message, Note, Reason, Shown,
-    Statement, Trigger, shortened, unquoted,
+    Activity, Change, Context, Disk, Halt, Hint, Limit, Line, Message, Reason, Shown, Statement,
+    TraceEvent, Trigger, shortened, unquoted,
 };
 use crate::lab::declared::{Config, Fields, Names};
 use crate::labs::code::{Challenge, MessageKind, Part, Timer, part};
@@ -167,7 +167,7 @@ impl Server {
         let Some(timer) = self.timers.expire(timer, context) else { return };
         // Most timers of a Go program only poll.
         if !self.is_go() {
-            context.note(|| Note("timer_expired", Fields::new().with("timer", timer.name)));
+            context.trace(|| TraceEvent("timer_expired", Fields::new().with("timer", timer.name)));
         }
         self.run(Trigger::Timer(timer.name), &format!(r#""timer",{}"#, timer.key), context);
     }
@@ -233,7 +233,7 @@ impl Server {
         let old_log = self.shown.log.clone();
         effects.into_iter().try_for_each(|it| self.perform(it, activity, context)).map_err(halt)?;
         for change in self.shown.log_changes(&old_log) {
-            context.note(|| changed(&change));
+            context.trace(|| changed(&change));
             activity.changes.push(change);
         }
         self.heap = Some(heap);
@@ -249,9 +249,9 @@ impl Server {
             self.disk.bytes += key.len() + value.len();
             self.disk.bytes -= old.map_or(0, |old| key.len() + old.len());
             has_written = true;
-            context.note(|| {
+            context.trace(|| {
                 let fields = Fields::new().with("key", &*shortened(&unquoted(key), MAX_CHARS));
-                Note("saved", fields.with("value", &*shortened(value, MAX_CHARS)))
+                TraceEvent("saved", fields.with("value", &*shortened(value, MAX_CHARS)))
             });
         }
         if self.disk.bytes > MAX_DISK_BYTES {
@@ -292,7 +292,8 @@ impl Server {
             Effect::Missing { key, line } => activity.missing.push((shortened(key, 40), line)),
             Effect::Deliver { value } => {
                 let value = shortened(value, MAX_CHARS);
-                context.note(|| Note("value_delivered", Fields::new().with("value", &*value)));
+                context
+                    .trace(|| TraceEvent("value_delivered", Fields::new().with("value", &*value)));
                 keep(&mut self.delivered, value.clone());
                 activity.delivered.push(value);
             }
@@ -307,7 +308,7 @@ impl Server {
             Effect::ForgetFields => self.shown.forget_fields(),
             Effect::Field { name, value } => {
                 if let Some(change) = self.shown.set(name, value)? {
-                    context.note(|| changed(&change));
+                    context.trace(|| changed(&change));
                     activity.changes.push(change);
                 }
             }
@@ -323,7 +324,7 @@ impl Server {
     /// Adds a line to the console, and returns it as it is kept.
     fn print(&mut self, text: &str, context: &mut Context<'_>) -> Text {
         let text = shortened(text, MAX_CHARS);
-        context.note(|| Note("printed", Fields::new().with("text", &*text)));
+        context.trace(|| TraceEvent("printed", Fields::new().with("text", &*text)));
         let (time_us, step) = (context.true_now_us(), context.event().step());
         keep(&mut self.console, Line { time_us, step, text: text.clone() });
         text
@@ -332,9 +333,9 @@ impl Server {
     fn stop(&mut self, halt: Halt, context: &mut Context<'_>) {
         self.timers = Timers::default();
         Timer::ALL.into_iter().for_each(|timer| context.cancel_timer(timer));
-        context.note(|| {
+        context.trace(|| {
             let fields = Fields::new().with("reason", halt.reason.predicate());
-            Note("stopped", fields.with("line", halt.line))
+            TraceEvent("stopped", fields.with("line", halt.line))
         });
         let script = self.compiled.as_ref().filter(|_| !self.is_go());
         let hint = script.and_then(|it| Hint::of(&halt, &it.program.source));
@@ -353,9 +354,9 @@ impl Server {
     }
 }
 
-fn changed(Change { field, old, new }: &Change) -> Note {
+fn changed(Change { field, old, new }: &Change) -> TraceEvent {
     let fields = Fields::new().with("field", *field).with("old", &**old).with("new", &**new);
-    Note("field_changed", fields)
+    TraceEvent("field_changed", fields)
 }
 
 /// Appends an item, and drops the oldest beyond [`KEPT_LINES`].

@@ -46,7 +46,7 @@ impl Acceptor {
         // Rule: reject
         let (event, reply) =
             result.unwrap_or_else(|promised| (Event::Rejected(promised), Body::Nack(promised)));
-        transaction.note(event, context);
+        transaction.trace(event, context);
         if result.is_ok() {
             self.instances.insert(transaction.id, instance);
             self.latest = Some(transaction.id);

@@ -45,7 +45,7 @@ impl Client {
             && self.waiting.contains(&transaction.id)
         {
             self.waiting.remove(&transaction.id);
-            transaction.note(Event::Told(answer), context);
+            transaction.trace(Event::Told(answer), context);
         }
     }
 }

@@ -103,7 +103,7 @@ impl Coordinator {
             // vote (Gray and Lamport §3.1).
             (Body::Prepared, None) if is_new => {
                 self.enter(transaction, Phase::Voting, setup, context);
-                transaction.note(Event::AskedForVotes, context);
+                transaction.trace(Event::AskedForVotes, context);
                 let others = transaction.participants().without(from);
                 // Rule: ask_for_votes
                 transaction.broadcast(others, Body::Prepare, context);
@@ -121,7 +121,7 @@ impl Coordinator {
                 transaction.send(from, Body::Decision(Outcome::Committed), context);
             }
             (Body::Inquire, Some(Phase::Voting)) if setup.bugs.has(Bug::PresumesEarly) => {
-                transaction.note(Event::PresumedAbort, context);
+                transaction.trace(Event::PresumedAbort, context);
                 transaction.send(from, Body::Decision(Outcome::Aborted), context);
             }
             // There is no record yet, but there may be one soon: presume nothing.
@@ -132,7 +132,7 @@ impl Coordinator {
             // that it has aborted (Mohan et al., 1986).
             (Body::Prepared | Body::Inquire, None) if setup.variant == Variant::TwoPhase => {
                 self.close(transaction, setup, context);
-                transaction.note(Event::PresumedAbort, context);
+                transaction.trace(Event::PresumedAbort, context);
                 // Rule: presume_abort
                 transaction.send(from, Body::Decision(Outcome::Aborted), context);
             }
@@ -163,7 +163,7 @@ impl Coordinator {
         }
         // Rule: await_all
         if !is_complete {
-            return transaction.note(Event::Counted(replies.nodes), context);
+            return transaction.trace(Event::Counted(replies.nodes), context);
         }
         // Round 0 is the coordinator's. No ballot is lower, so it needs no phase 1 (4.1). It only
         // ever carries commit, so a restarted coordinator can safely use it again.
@@ -220,7 +220,7 @@ impl Coordinator {
                 self.abort(transaction, setup, context);
             }
             (Phase::Committing, _) if setup.bugs.has(Bug::ForgetsEarly) => {
-                transaction.note(Event::Forgot, context);
+                transaction.trace(Event::Forgot, context);
                 self.forget(transaction.id, context);
             }
             // A commit is repeated until every participant has acknowledged it (R*).
@@ -233,7 +233,7 @@ impl Coordinator {
             // abort. Leave the decision to the participants, who can finish without the
             // coordinator.
             _ => {
-                transaction.note(Event::GaveUp, context);
+                transaction.trace(Event::GaveUp, context);
                 // Rule: give_up
                 self.rounds.remove(&transaction.id);
             }
@@ -244,7 +244,7 @@ impl Coordinator {
     /// Reports the commit point of each record that has just reached the disk.
     pub(super) fn synced(&mut self, log: &Log, context: &mut Context<'_>) {
         for transaction in self.unsynced.extract_if(.., |it| log.commits.contains(it)) {
-            transaction.note(Event::CommitPoint, context);
+            transaction.trace(Event::CommitPoint, context);
         }
     }
 

@@ -21,7 +21,7 @@ pub mod termination;
 mod transaction;
 
 pub use message::{Answer, Body, Message, Standing};
-pub use note::{Event, Note};
+pub use note::{Event, TraceEvent};
 pub use transaction::{Outcome, Request, Transaction, TransactionId};
 
 pub use crate::labs::paxos::protocol::synod::Ballot;
@@ -109,7 +109,7 @@ impl Replies {
 
     /// Records a trace event that the replies have caused.
     fn explain(&self, id: TransactionId, event: Event, context: &mut Context<'_>) {
-        context.note_because(|| Note(id, event), || self.events.clone());
+        context.trace_because(|| TraceEvent(id, event), || self.events.clone());
     }
 }
 
@@ -125,8 +125,8 @@ impl Transaction {
     }
 
     /// Records a trace event about this transaction.
-    fn note(self, event: Event, context: &mut Context<'_>) {
-        context.note(|| Note(self.id, event));
+    fn trace(self, event: Event, context: &mut Context<'_>) {
+        context.trace(|| TraceEvent(self.id, event));
     }
 }
 
@@ -173,7 +173,7 @@ impl Process for Node {
     type Timer = Timer;
     type Durable = Disk;
     type Operation = Request;
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn start(&mut self, context: &mut Context<'_>) {
         match &mut self.role {

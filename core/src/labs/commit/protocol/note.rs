@@ -5,7 +5,7 @@ use crate::sim::node_set::NodeSet;
 
 /// A trace event about one transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Note(pub TransactionId, pub Event);
+pub struct TraceEvent(pub TransactionId, pub Event);
 
 /// The contents of a trace event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

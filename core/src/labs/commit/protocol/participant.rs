@@ -112,7 +112,7 @@ impl Participant {
             // All have voted yes: record that on disk, and acknowledge it. This is not yet a commit
             // (Bernstein et al., chapter 7).
             (Body::PreCommit, Some(_), _) => {
-                transaction.note(Event::PreCommitted, context);
+                transaction.trace(Event::PreCommitted, context);
                 // Rule: precommit
                 self.precommit(context);
                 transaction.send(from, Body::PreCommitted, context);
@@ -127,14 +127,14 @@ impl Participant {
             // A peer in doubt asks, and this participant knows the decision: pass it on (Bernstein
             // et al., chapter 7).
             (Body::Inquire, _, Some(outcome)) => {
-                transaction.note(Event::Shared(outcome), context);
+                transaction.trace(Event::Shared(outcome), context);
                 // Rule: share_decision
                 transaction.send(from, Body::Decision(outcome), context);
             }
             // A peer in doubt asks, and this participant has not voted: abort. Without its vote,
             // nobody can commit (Bernstein et al., chapter 7).
             (Body::Inquire, None, None) => {
-                transaction.note(Event::AbortedUnasked, context);
+                transaction.trace(Event::AbortedUnasked, context);
                 // Rule: abort_unasked
                 self.finish(transaction, Outcome::Aborted, context);
                 transaction.send(from, Body::Decision(Outcome::Aborted), context);
@@ -142,7 +142,7 @@ impl Participant {
             // A peer asks, but this participant has voted yes and is in doubt too: it can only
             // report its own state (Gray and Lamport §3.3).
             (Body::Inquire, Some(Lock { is_precommitted, .. }), None) => {
-                transaction.note(Event::Unsure, context);
+                transaction.trace(Event::Unsure, context);
                 let has_restarted = self.doubt.has_restarted;
                 let standing = Standing::Prepared { is_precommitted, has_restarted };
                 // Rule: stay_unsure
@@ -159,7 +159,7 @@ impl Participant {
     fn read(&self, transaction: Transaction, setup: &Setup, context: &mut Context<'_>) {
         let answer = match self.account.lock {
             Some(lock) if !setup.bugs.has(Bug::ReadPassesLock) => {
-                transaction.note(Event::RefusedAtLock(lock.transaction.id), context);
+                transaction.trace(Event::RefusedAtLock(lock.transaction.id), context);
                 Answer::Locked
             }
             _ => Answer::Balance(self.account.balance),
@@ -187,14 +187,14 @@ impl Participant {
                 self.account.lock = Some(Lock { transaction, is_precommitted: false });
                 self.doubt = Doubt::default();
                 self.persist(context);
-                transaction.note(Event::VotedYes, context);
+                transaction.trace(Event::VotedYes, context);
                 context.set_timer(Timer::Decision, setup.decision_timeout_us);
                 return true;
             }
         };
         // The account is locked, or its balance is too low: vote no, and abort at once (Gray and
         // Lamport §3.1).
-        transaction.note(refusal, context);
+        transaction.trace(refusal, context);
         // Rule: vote_no
         self.finish(transaction, Outcome::Aborted, context);
         false
@@ -250,7 +250,7 @@ impl Participant {
         }
         self.account.outcomes.insert(transaction.id, outcome);
         self.persist(context);
-        transaction.note(Event::Finished(outcome), context);
+        transaction.trace(Event::Finished(outcome), context);
         if context.node() == transaction.payer {
             transaction.send(transaction.client, Body::Answer(Answer::Transfer(outcome)), context);
         }

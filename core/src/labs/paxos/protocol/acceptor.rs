@@ -14,7 +14,7 @@ impl Server {
         // the votes so far (Paxos Made Simple §2.2).
         // Rule: promise, with prepare
         self.promised = acceptor.promised;
-        context.note(|| Event::Promised(ballot));
+        context.trace(|| Event::Promised(ballot));
         self.write(Record::Promised(ballot), context);
         let votes = self.votes.range(first..).map(|(slot, vote)| (*slot, vote.clone())).collect();
         self.reply(ballot, Message::Promise { ballot, votes }, context);
@@ -46,7 +46,7 @@ impl Server {
         // No higher ballot has been promised: vote for the value, and reply once the vote is on
         // disk (Paxos Made Simple §2.2).
         let vote = Vote { ballot, value };
-        context.note(|| Event::Voted(slot, vote.clone()));
+        context.trace(|| Event::Voted(slot, vote.clone()));
         // Rule: vote, with accept
         // Rule: vote_in_slot, with accept
         self.votes.insert(slot, vote.clone());
@@ -73,7 +73,7 @@ impl Server {
     ) {
         // A second copy of a `Prepare` needs no answer.
         if promised > ballot && ballot.server != self.id {
-            context.note(event);
+            context.trace(event);
             context.send(ballot.server, Message::Nack { promised });
         }
     }

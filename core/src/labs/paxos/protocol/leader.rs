@@ -80,7 +80,7 @@ impl Server {
             if self.learner.get(slot).is_none()
                 && let Some(value) = leadership.queue.pop_front().map(Command::Request)
             {
-                context.note(|| Event::Proposed(slot, Vote { ballot, value: value.clone() }));
+                context.trace(|| Event::Proposed(slot, Vote { ballot, value: value.clone() }));
                 // Rule: take_request
                 self.propose(slot, value, NodeSet::EMPTY, context);
             }
@@ -117,7 +117,7 @@ impl Server {
         // Only the leader takes requests: send the client to the server with the highest known
         // ballot (Paxos Made Simple §3).
         let leader = self.highest.map(|ballot| ballot.server).filter(|leader| *leader != self.id);
-        context.note(|| Event::Redirected(request.client));
+        context.trace(|| Event::Redirected(request.client));
         // Rule: redirect
         send_reply(request, attempt, Reply::NotLeader(leader), context);
     }

@@ -74,7 +74,7 @@ impl Server {
         if self.learner.get(slot).is_some() {
             return;
         }
-        context.note(|| Event::Learned(slot, value.clone()));
+        context.trace(|| Event::Learned(slot, value.clone()));
         // The record reaches the disk with the next write: no message needs to wait for it.
         self.disk.journal.push(Record::Learned(slot, value.clone()));
         // A quorum of votes, or a server that knows of one, shows that the value is chosen:

@@ -148,7 +148,7 @@ impl Process for Server {
     type Timer = Timer;
     type Durable = Disk;
     type Operation = Letter;
-    type Note = Event;
+    type TraceEvent = Event;
 
     fn start(&mut self, context: &mut Context<'_>) {
         self.wait_for_turn(context);

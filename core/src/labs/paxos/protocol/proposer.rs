@@ -89,7 +89,7 @@ impl Server {
         let first = self.prefix() + 1;
         self.highest = Some(ballot);
         self.role = Role::Preparing(Candidacy { ballot, first, promises: Vec::new() });
-        context.note(|| Event::Began(ballot));
+        context.trace(|| Event::Began(ballot));
         // Its own promise puts the ballot on disk before anybody else sees it (section 2.5).
         self.on_prepare(ballot, first, context);
         // Phase 1a: ask all acceptors to promise a new ballot, higher than any that this server has
@@ -123,12 +123,12 @@ impl Server {
         if quorum.len() >= self.cluster.quorums.phase1 {
             let candidacy = candidacy.clone();
             let arrivals = || candidacy.promises.iter().map(|(.., arrival)| *arrival).collect();
-            context.note_because(|| Event::Prepared(candidacy.ballot, quorum), arrivals);
+            context.trace_because(|| Event::Prepared(candidacy.ballot, quorum), arrivals);
             // Rule: count_promises
             self.lead(&candidacy, context);
         } else {
             let needed = self.cluster.quorums.phase1;
-            context.note(|| Event::LacksPromises(candidacy.ballot, quorum, needed));
+            context.trace(|| Event::LacksPromises(candidacy.ballot, quorum, needed));
         }
     }
 
@@ -182,7 +182,7 @@ impl Server {
             voters = alike.map(|(acceptor, _)| acceptor).collect();
         }
         let vote = || Vote { ballot: candidacy.ballot, value: value.clone() };
-        context.note(|| match source {
+        context.trace(|| match source {
             Some(acceptor) => Event::Adopted(slot, vote(), acceptor),
             None => Event::Proposed(slot, vote()),
         });
@@ -227,12 +227,12 @@ impl Server {
         // Rule: await_votes
         if proposal.voters.len() < needed {
             let vote = || Vote { ballot, value: proposal.value.clone() };
-            return context.note(|| Event::LacksVotes(vote(), proposal.voters, needed));
+            return context.trace(|| Event::LacksVotes(vote(), proposal.voters, needed));
         }
 
         let (value, voters) = (proposal.value.clone(), proposal.voters);
         let counted = || Event::Counted(slot, Vote { ballot, value: value.clone() }, voters);
-        context.note_because(counted, || proposal.arrivals.clone());
+        context.trace_because(counted, || proposal.arrivals.clone());
         // A quorum of acceptors has voted for the value in one ballot: it is chosen (Paxos Made
         // Simple §2.3).
         // Rule: count_votes
@@ -256,7 +256,7 @@ impl Server {
             // Another proposer has a higher ballot: give up this one, because two proposers can
             // keep each other from finishing (Paxos Made Simple §2.4).
             Some(own) if own < ballot => {
-                context.note(|| Event::Preempted(own, ballot));
+                context.trace(|| Event::Preempted(own, ballot));
                 // Rule: yield
                 self.step_down(context);
                 // Without backoff it tries again at once. Two such proposers can duel forever.

@@ -94,7 +94,7 @@ impl Replica {
             && self.log.get(&number).is_none_or(|slot| slot.decided.is_none())
             && self.is_certified(&commits)
         {
-            context.note(|| Event::Adopted(commits.clone()));
+            context.trace(|| Event::Adopted(commits.clone()));
             // Rule: adopt
             self.write(Record::Decided(commits), context);
         }

@@ -210,7 +210,7 @@ impl Process for Replica {
     type Timer = Timer;
     type Durable = Journal;
     type Operation = Infallible;
-    type Note = Event;
+    type TraceEvent = Event;
 
     fn start(&mut self, context: &mut Context<'_>) {
         if self.has_crashed {
@@ -240,7 +240,7 @@ impl Process for Replica {
         self.running[usize::from(timer)] = false;
         match timer {
             Timer::View => {
-                context.note(|| Event::Suspected(self.view + 1));
+                context.trace(|| Event::Suspected(self.view + 1));
                 self.leave_view(self.view + 1, context);
             }
             Timer::Resend => self.resend(context),

@@ -81,7 +81,7 @@ impl Replica {
         // A request waits: the primary gives it the next sequence number, and sends that to all
         // backups in a pre-prepare (Castro and Liskov §4.2).
         let vote = Vote { view: self.view, number, command };
-        context.note(|| Event::Proposed(vote.clone()));
+        context.trace(|| Event::Proposed(vote.clone()));
         self.write(Record::Accepted(vote.clone()), context);
         // Rule: assign
         self.multicast(&Message::Vote(Phase::PrePrepare, vote), context);
@@ -144,13 +144,13 @@ impl Replica {
         // A backup accepts one request for each view and number, and only if its client has signed
         // it. It then sends a prepare to all (Castro and Liskov §4.2).
         if accepted.is_none() && vote.number > taken && is_genuine {
-            context.note(|| Event::Accepted(vote.clone()));
+            context.trace(|| Event::Accepted(vote.clone()));
             // Rule: accept, with accept
             self.accept(vote, context);
         } else {
             // The number is taken, or the signature is missing: refuse, and send no prepare.
             // Rule: refuse
-            context.note(|| Event::Refused(vote));
+            context.trace(|| Event::Refused(vote));
         }
     }
 
@@ -176,7 +176,7 @@ impl Replica {
         {
             let vote = Vote { view: self.view, number, command: command.clone() };
             let prepares = Signed::new(vote.clone(), signers);
-            context.note_because(|| Event::Prepared(prepares.clone()), || causes);
+            context.trace_because(|| Event::Prepared(prepares.clone()), || causes);
             if self.bugs.has(Bug::CommitPhaseSkipped) {
                 let shortcut = slot.decided.is_none().then(|| prepares.clone());
                 self.write(Record::Prepared(prepares), context);
@@ -200,7 +200,7 @@ impl Replica {
         {
             let vote = Vote { view: self.view, number, command: command.clone() };
             let commits = Signed::new(vote, signers);
-            context.note_because(|| Event::Decided(commits.clone()), || causes);
+            context.trace_because(|| Event::Decided(commits.clone()), || causes);
             // A quorum has sent matching commits: the request keeps this number for good, even if
             // the primary is replaced (Castro and Liskov §4.2).
             // Rule: decide, with quorum_for

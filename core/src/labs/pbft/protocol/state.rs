@@ -114,7 +114,7 @@ impl Replica {
         // log up to its number (Castro and Liskov §4.3).
         if signers.len() >= self.quorum() {
             let stable = Stable { proof: Signed::new(checkpoint, signers), state: state.clone() };
-            context.note(|| Event::Stabilized(stable.proof.clone()));
+            context.trace(|| Event::Stabilized(stable.proof.clone()));
             // Rule: stabilize
             self.write(Record::Stable(Rc::new(stable)), context);
         }
@@ -130,7 +130,7 @@ impl Replica {
             return;
         }
         let is_behind = self.state.executed < stable.number();
-        context.note(|| {
+        context.trace(|| {
             let proof = stable.proof.clone();
             if is_behind { Event::Installed(proof.number) } else { Event::Stabilized(proof) }
         });
@@ -145,7 +145,7 @@ impl Replica {
     pub(super) fn execute_decided(&mut self, context: &mut Context<'_>) {
         while let Some(command) = self.execute_next() {
             let number = self.state.executed;
-            context.note(|| Event::Executed(number, command.clone()));
+            context.trace(|| Event::Executed(number, command.clone()));
             if let Command::Request(request) = &command {
                 self.reply(request, context);
             }

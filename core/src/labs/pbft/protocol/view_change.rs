@@ -85,7 +85,7 @@ impl Replica {
         let views = self.view_changes.iter().map(|it| it.view).filter(|view| *view > self.view);
         match views.filter(|view| self.wanting(*view).len() > self.cluster.tolerated()).max() {
             Some(view) => {
-                context.note(|| Event::Joined(view, self.wanting(view)));
+                context.trace(|| Event::Joined(view, self.wanting(view)));
                 // Rule: join
                 self.leave_view(view, context);
             }
@@ -164,7 +164,7 @@ impl Replica {
             // The message lacks the new primary's signature, or does not follow from the view
             // changes of a quorum: do not enter the view (Castro and Liskov §4.4).
             // Rule: refuse_view, with carry_over
-            context.note(|| Event::NewViewRefused(view));
+            context.trace(|| Event::NewViewRefused(view));
         }
     }
 
@@ -178,7 +178,7 @@ impl Replica {
             self.stop(Timer::View, context);
         }
         self.stop(Timer::Resend, context);
-        context.note(|| Event::Entered(view, commands.len() as u64));
+        context.trace(|| Event::Entered(view, commands.len() as u64));
         // Unlike in section 4.4, the view's checkpoint is not adopted here: `catch_up` brings it.
         self.write(Record::Entered(new_view.clone()), context);
         // A quorum has asked for this view, and it begins: each request that one of them has

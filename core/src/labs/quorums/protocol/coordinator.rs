@@ -129,21 +129,21 @@ impl Server {
             // The client repeats a write that already has a version: keep that version. With a
             // second one, the write could take effect twice.
             Some((number, object)) if number == request.number => {
-                context.note(|| Event::PutResumed(request.client));
+                context.trace(|| Event::PutResumed(request.client));
                 // Rule: keep_version
                 self.jobs[job].object = object;
                 self.begin_phase(job, Phase::Store, context);
             }
             // A read: ask all N replicas for their copies (Dynamo 4.5).
             _ if is_read => {
-                context.note(|| Event::ReadBegun(key));
+                context.trace(|| Event::ReadBegun(key));
                 // Rule: ask_all
                 self.begin_phase(job, Phase::Query, context);
             }
             // A write's counter must exceed that of every finished write: first read the versions
             // of a quorum (the ABD algorithm).
             _ if self.cluster.versions == Versions::Counter => {
-                context.note(|| Event::VersionsQueried(key));
+                context.trace(|| Event::VersionsQueried(key));
                 // Rule: read_versions
                 self.begin_phase(job, Phase::Query, context);
             }
@@ -197,19 +197,19 @@ impl Server {
             {
                 // Rule: give_up
                 self.jobs[job].phase = Phase::Abandoned;
-                context.note(|| Event::Abandoned(round.request.client));
+                context.trace(|| Event::Abandoned(round.request.client));
                 continue;
             }
             // No quorum has replied in time: ask the silent replicas again.
             self.jobs[job].repeats += 1;
             // Rule: ask_again
             let silent = self.ask_replicas(job, context);
-            context.note(|| Event::Repeated(silent));
+            context.trace(|| Event::Repeated(silent));
             // A silent replica's request also goes to a fallback (Dynamo 4.6). A query does so only
             // if the reply would count.
             if phase == Phase::Store || self.settings.fallbacks == Fallbacks::Sloppy {
                 for (replica, fallback) in self.stand_ins(silent, repeats) {
-                    context.note(|| Event::FallbackAsked(replica, fallback));
+                    context.trace(|| Event::FallbackAsked(replica, fallback));
                     self.send(fallback, self.jobs[job].message(Some(replica)), context);
                 }
             }
@@ -265,13 +265,13 @@ impl Server {
             && put.is_none()
             && !replied.minus(holders).is_empty()
         {
-            return context.note(|| Event::AckCounted(acks, needed));
+            return context.trace(|| Event::AckCounted(acks, needed));
         }
         match phase {
             // Fewer than R servers have replied: keep waiting (Dynamo 4.5).
             // Rule: await_replies
             Phase::Query if replies < read_replies => {
-                context.note(|| Event::ReplyCounted(replies, read_replies));
+                context.trace(|| Event::ReplyCounted(replies, read_replies));
             }
             Phase::Query if put.is_some() => self.begin_write(job, context),
             Phase::Query => self.finish_query(job, context),
@@ -279,7 +279,7 @@ impl Server {
             // 4.5).
             // Rule: await_acks
             Phase::Store if acks < needed => {
-                context.note(|| Event::AckCounted(acks, needed));
+                context.trace(|| Event::AckCounted(acks, needed));
             }
             // Cassandra keeps no hints for a repair.
             Phase::Store if self.is_repairing_read_quorum(job) => self.answer(job, context),
@@ -304,7 +304,7 @@ impl Server {
         // The read's result is not yet on a quorum: write it back before answering, so that no
         // later read returns anything older (the ABD algorithm).
         if repair == ReadRepair::Blocking && !is_safe && !self.bugs.has(Bug::WriteBackUnawaited) {
-            context.note(|| Event::WriteBackBegun(object.clone()));
+            context.trace(|| Event::WriteBackBegun(object.clone()));
             // Rule: write_back
             self.begin_phase(job, Phase::Store, context);
             return self.await_late_replies(job, self.cluster.replicas, context);
@@ -319,7 +319,7 @@ impl Server {
         if repair != ReadRepair::Off && holders != replied {
             // Rule: repair_later
             let repaired = self.ask_replicas(job, context);
-            context.note(|| Event::RepairSent(repaired));
+            context.trace(|| Event::RepairSent(repaired));
             updated = updated.union(repaired);
         }
         self.await_late_replies(job, updated, context);
@@ -328,7 +328,7 @@ impl Server {
     fn answer(&mut self, job: usize, context: &mut Context<'_>) {
         self.jobs[job].phase = Phase::Answered;
         let Job { round, ref put, ref object, replied, holders, .. } = self.jobs[job];
-        context.note(|| match put {
+        context.trace(|| match put {
             Some(_) => Event::WriteAnswered(self.counted(holders)),
             None => Event::ReadAnswered(object.clone(), self.counted(replied)),
         });

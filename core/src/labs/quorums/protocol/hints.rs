@@ -59,7 +59,7 @@ impl Server {
         while let Some(write) = self.unconfirmed.pop_front_if(|write| write.due_us <= now_us) {
             for (replica, fallback) in self.stand_ins(write.silent, 0) {
                 let Unconfirmed { round, key, object, .. } = write.clone();
-                context.note(|| Event::FallbackAsked(replica, fallback));
+                context.trace(|| Event::FallbackAsked(replica, fallback));
                 let store = Message::Store { round, key, object, hint_for: Some(replica) };
                 self.send(fallback, store, context);
             }
@@ -80,7 +80,7 @@ impl Server {
         let place = (key, replica);
         let known = self.disk.hints.get(&place).cloned().unwrap_or_default();
         let hint = known.merged(object);
-        context.note(|| Event::HintKept(replica, hint.clone()));
+        context.trace(|| Event::HintKept(replica, hint.clone()));
         // The write is meant for a silent replica: keep it on disk as a hint, until that replica
         // has acknowledged it (Dynamo 4.6).
         if hint != known {
@@ -115,7 +115,7 @@ impl Server {
         }
         self.disk.hints.remove(&place);
         self.persist(context);
-        context.note(|| Event::HintDropped(replica));
+        context.trace(|| Event::HintDropped(replica));
         if self.disk.hints.is_empty() {
             context.cancel_timer(Timer::Handoff);
         }

@@ -159,7 +159,7 @@ impl Process for Server {
     type Timer = Timer;
     type Durable = Disk;
     type Operation = std::convert::Infallible;
-    type Note = Event;
+    type TraceEvent = Event;
 
     fn start(&mut self, context: &mut Context<'_>) {
         self.take_identity(context);

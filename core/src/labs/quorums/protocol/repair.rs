@@ -85,7 +85,7 @@ impl Server {
         if !stale.is_empty() {
             read.updated = read.updated.union(stale);
             let (key, object) = (read.key.clone(), read.object.clone());
-            context.note(|| Event::LateRepairSent(from, object.clone(), stale));
+            context.trace(|| Event::LateRepairSent(from, object.clone(), stale));
             let store = Message::Store { round, key, object, hint_for: None };
             // Rule: use_late_reply
             stale.iter().for_each(|replica| self.send(replica, store.clone(), context));

@@ -23,7 +23,7 @@ impl Server {
         // (Dynamo 4.5).
         let object = self.held(key);
         if from != self.id {
-            context.note(|| Event::Replied(object.clone()));
+            context.trace(|| Event::Replied(object.clone()));
         }
         // Rule: report_copy
         self.send(from, Message::Reply { round, object }, context);
@@ -34,7 +34,7 @@ impl Server {
         if self.merge(&key, object, context) {
             self.persist(context);
         } else {
-            context.note(|| Event::Kept(self.disk.copy(&key)));
+            context.trace(|| Event::Kept(self.disk.copy(&key)));
         }
     }
 
@@ -50,7 +50,7 @@ impl Server {
         if merged == copy {
             return false;
         }
-        context.note(|| Event::Merged(key.clone(), merged.clone()));
+        context.trace(|| Event::Merged(key.clone(), merged.clone()));
         // Rule: merge, with merged
         self.disk.copies.insert(key.clone(), merged);
         true

@@ -15,7 +15,7 @@ impl Server {
             // Rule: new_identity
             self.disk.incarnation = Some(context.random_between(NAMES_LUCK, 1, u32::MAX.into()));
             self.persist(context);
-            context.note(|| Event::IdentityTaken);
+            context.trace(|| Event::IdentityTaken);
         }
     }
 
@@ -61,7 +61,7 @@ impl Server {
         self.disk.issued.insert(key, counter);
         self.disk.puts.insert(round.request.client, (round.request.number, object.clone()));
         self.persist(context);
-        context.note(|| Event::VersionIssued(versions, value, object.version_text(version)));
+        context.trace(|| Event::VersionIssued(versions, value, object.version_text(version)));
         object
     }
 }

@@ -3,7 +3,7 @@
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::brokers::fields::id_name;
 use lockstep_core::labs::brokers::protocol::message::Order;
-use lockstep_core::labs::brokers::protocol::note::Note;
+use lockstep_core::labs::brokers::protocol::note::TraceEvent;
 use lockstep_core::labs::brokers::protocol::record::Draft;
 use lockstep_core::labs::brokers::protocol::ring::Ring;
 use lockstep_core::sim::process::NodeId;
@@ -16,83 +16,85 @@ impl Language {
         self,
         names: Names,
         node: NodeName,
-        note: &Note,
+        note: &TraceEvent,
     ) -> String {
         let message = note.id().map(|id| short(names, &id_name(id, names))).unwrap_or_default();
         match note {
-            Note::Accepted(_) => {
+            TraceEvent::Accepted(_) => {
                 say!(self, "{node} accepts message {message}.")
             }
-            Note::Deduplicated(_) => say!(
+            TraceEvent::Deduplicated(_) => say!(
                 self,
                 "{node} recognises message {message} as a duplicate, and stores it only once.",
             ),
-            Note::PassedOn(_, to) => {
+            TraceEvent::PassedOn(_, to) => {
                 let to = names.name(*to);
                 say!(self, "{node} is at its load limit and forwards message {message} to {to}.")
             }
-            Note::Delivered(_, to, 1) => {
+            TraceEvent::Delivered(_, to, 1) => {
                 let to = names.name(*to);
                 say!(self, "{node} delivers message {message} to {to}.")
             }
-            Note::Delivered(_, to, delivery) => {
+            TraceEvent::Delivered(_, to, delivery) => {
                 let to = names.name(*to);
                 say!(self, "{node} redelivers message {message} to {to} (delivery {delivery}).")
             }
-            Note::TimedOut(_) => {
+            TraceEvent::TimedOut(_) => {
                 say!(self, "The timeout of message {message} expires, so it can be redelivered.")
             }
-            Note::Requeued(_) => {
+            TraceEvent::Requeued(_) => {
                 say!(self, "{node} requeues message {message}.")
             }
-            Note::DeadLettered(_) => {
+            TraceEvent::DeadLettered(_) => {
                 say!(
                     self,
                     "Message {message} reaches the delivery limit and becomes a dead letter."
                 )
             }
-            Note::Done(_) => say!(self, "{node} learns that message {message} is done."),
-            Note::TooLate(_) => {
+            TraceEvent::Done(_) => say!(self, "{node} learns that message {message} is done."),
+            TraceEvent::TooLate(_) => {
                 say!(self, "The ack for message {message} arrives too late, so {node} rejects it.")
             }
-            Note::RingChanged(Ring { epoch, members, .. }) => {
+            TraceEvent::RingChanged(Ring { epoch, members, .. }) => {
                 let members: Vec<String> =
                     members.iter().map(|node| names.name(node).to_string()).collect();
                 let members = self.enumerated(&members);
                 say!(self, "{node} switches to ring {epoch}: {members}.")
             }
-            Note::Skipped => say!(self, "{node} holds too many messages back, and skips new ones."),
-            Note::Settled => say!(self, "{node} now has all the messages it owns."),
-            Note::Missed(broker) => {
+            TraceEvent::Skipped => {
+                say!(self, "{node} holds too many messages back, and skips new ones.")
+            }
+            TraceEvent::Settled => say!(self, "{node} now has all the messages it owns."),
+            TraceEvent::Missed(broker) => {
                 let broker = names.name(*broker);
                 say!(self, "{broker} has been silent for too long and is removed from the ring.")
             }
-            Note::Joined(broker) => {
+            TraceEvent::Joined(broker) => {
                 let broker = names.name(*broker);
                 say!(self, "{node} adds {broker} to the ring.")
             }
-            Note::Removed(broker) => {
+            TraceEvent::Removed(broker) => {
                 let broker = names.name(*broker);
                 say!(self, "{node} removes {broker} from the ring.")
             }
-            Note::Began(_) => {
+            TraceEvent::Began(_) => {
                 say!(self, "{node} starts processing message {message}.")
             }
-            Note::Worked(_) => {
+            TraceEvent::Worked(_) => {
                 say!(self, "{node} finishes processing message {message}.")
             }
-            Note::Failed(_) => {
+            TraceEvent::Failed(_) => {
                 say!(self, "{node} fails to process message {message} and rejects it.")
             }
-            Note::Killed(_) => {
+            TraceEvent::Killed(_) => {
                 say!(self, "{node} crashes on message {message} and restarts with an empty buffer.")
             }
-            Note::Put(_) => say!(self, "{node} sends message {message}."),
-            Note::Stored(_) => say!(self, "{node} is told that message {message} is stored."),
-            Note::Booked(_) => {
+            TraceEvent::Put(_) => say!(self, "{node} sends message {message}."),
+            TraceEvent::Stored(_) => say!(self, "{node} is told that message {message} is stored."),
+            TraceEvent::Booked(_) => {
                 say!(self, "The ledger records message {message}.")
             }
-            Note::BookedBefore(_) => {
+            TraceEvent::BookedBefore(_) => {
                 say!(
                     self,
                     "The ledger has already recorded message {message} and ignores the duplicate."

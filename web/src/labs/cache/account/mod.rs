@@ -7,7 +7,7 @@ use lockstep_core::analysis::timeline_data::about;
 use lockstep_core::lab::machine::Own as LabNote;
 use lockstep_core::lab::{Event, Lab, What};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
-use lockstep_core::labs::cache::protocol::note::Note;
+use lockstep_core::labs::cache::protocol::note::TraceEvent;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::protocol::workload::Pattern;
@@ -109,7 +109,7 @@ impl Reader {
                 What::Delivered { message, .. } => {
                     reader.delivered = about(message).map(|it| (it.line, it.transaction.requester));
                 }
-                What::Noted(raft::note::Note::Own(LabNote::Cache(note))) => {
+                What::Noted(raft::note::TraceEvent::Own(LabNote::Cache(note))) => {
                     reader.note(event.node, *note);
                 }
                 _ => {}
@@ -118,9 +118,9 @@ impl Reader {
         reader
     }
 
-    fn note(&mut self, node: NodeId, note: Note) {
+    fn note(&mut self, node: NodeId, note: TraceEvent) {
         match note {
-            Note::Began { operation, hit: is_hit } => {
+            TraceEvent::Began { operation, hit: is_hit } => {
                 // A queued access begins in the step that ends the last one, which is still told.
                 if self.latest != Some(self.step) {
                     self.set(None);
@@ -128,20 +128,20 @@ impl Reader {
                 let (has_changed, effects, evicted) = (false, Vec::new(), None);
                 self.open.push(Access { node, operation, is_hit, has_changed, effects, evicted });
             }
-            Note::Finished { operation, .. } => self.finish(node, operation),
-            Note::Moved { line, from, event, to } => {
+            TraceEvent::Finished { operation, .. } => self.finish(node, operation),
+            TraceEvent::Moved { line, from, event, to } => {
                 let requester = self.requester((node, line.0), event);
                 if let Some(transition) = Transition::of_cell(from, event, to) {
                     self.change((node, line.0), transition, requester);
                 }
             }
-            Note::Stalled { line, cell: Some(CellLandmark::Cache(_, event)) }
+            TraceEvent::Stalled { line, cell: Some(CellLandmark::Cache(_, event)) }
                 if Cause::is_request(event) =>
             {
                 let requester = self.delivered.take().map(|(_, requester)| requester);
                 self.stalled.push(((node, line.0), requester));
             }
-            Note::Replaced { line } => {
+            TraceEvent::Replaced { line } => {
                 let access = self.open.iter_mut().find(|access| access.node == node);
                 let why = access.is_none().then_some(Why::Full);
                 if let Some(access) = access {
@@ -149,7 +149,7 @@ impl Reader {
                 }
                 self.evictions.push(((node, line.0), why));
             }
-            Note::WriteBackDue { line } => {
+            TraceEvent::WriteBackDue { line } => {
                 self.evictions.push(((node, line.0), Some(Why::WriteBack)));
             }
             _ => {}

@@ -1,10 +1,10 @@
 //! The result of a fault in the cache lab, and of its end.
 
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Choice, LabView, Note};
+use lockstep_core::lab::{Choice, LabView, TraceEvent};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
-use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
+use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::view::CacheNodeView;
 use lockstep_core::sim::network::Transport;
@@ -163,7 +163,7 @@ fn obstacle(moved: &Moved<'_>, cache: &CacheNodeView) -> Option<Fault> {
 pub(super) fn loss(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let names = moved.session.names();
     moved.find(|event, note| {
-        let Note::Own(Own::Cache(CacheNote::PossiblyLost { line, node: id })) = *note else {
+        let TraceEvent::Own(Own::Cache(CacheNote::PossiblyLost { line, node: id })) = *note else {
             return None;
         };
         let was = own(moved.before).caches.iter().find(|it| it.node == id)?;

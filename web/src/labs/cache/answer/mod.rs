@@ -7,12 +7,11 @@ mod fault;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::Lab;
 use lockstep_core::lab::machine::{Ask, Own};
-use lockstep_core::lab::{Choice, NodeName, Note};
+use lockstep_core::lab::{Choice, Lab, NodeName, TraceEvent};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
-use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
+use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 use lockstep_core::labs::cache::protocol::workload::Pattern;
@@ -149,7 +148,7 @@ impl Access<'_> {
     /// Returns the cache that has given up a Modified copy for a reader since the move.
     fn supplier(&self) -> Option<NodeId> {
         self.moved.find(|event, note| match *note {
-            Note::Own(Own::Cache(CacheNote::Moved { line, from: M, to: S, .. })) => {
+            TraceEvent::Own(Own::Cache(CacheNote::Moved { line, from: M, to: S, .. })) => {
                 (line == self.line).then_some(event.node)
             }
             _ => None,

@@ -6,7 +6,7 @@
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
-use lockstep_core::labs::cache::protocol::note::Note;
+use lockstep_core::labs::cache::protocol::note::TraceEvent;
 use lockstep_core::labs::cache::protocol::operation::{Operation, Outcome};
 use lockstep_core::labs::cache::protocol::state::CacheState;
 
@@ -15,12 +15,12 @@ use crate::labs::cache::words::bus::shown_name;
 use crate::shared::words::{Language, plural, say};
 
 impl Language {
-    pub(crate) fn cache_note(self, names: Names, node: NodeName, note: &Note) -> String {
+    pub(crate) fn cache_note(self, names: Names, node: NodeName, note: &TraceEvent) -> String {
         match note {
-            Note::Moved { line, from, event, to } => {
+            TraceEvent::Moved { line, from, event, to } => {
                 self.moved(node, *line, (*from, *event, *to), names.bus)
             }
-            Note::DirectoryMoved { line, from, event, to, transaction } => {
+            TraceEvent::DirectoryMoved { line, from, event, to, transaction } => {
                 let (from, event, to) = (stable_name(*from), event.name(), stable_name(*to));
                 let requester = transaction.as_ref().map(|it| names.name(it.requester));
                 match (from == to, requester) {
@@ -41,47 +41,51 @@ impl Language {
                     ),
                 }
             }
-            Note::Stalled { line, cell: Some(cell) } => {
+            TraceEvent::Stalled { line, cell: Some(cell) } => {
                 let cell = match cell {
                     CellLandmark::Cache(_, event) => event.name(),
                     CellLandmark::Directory(_, event) => event.name(),
                 };
                 say!(self, "{node} cannot handle {line} yet: {cell} stalls.")
             }
-            Note::Stalled { line, cell: None } => {
+            TraceEvent::Stalled { line, cell: None } => {
                 say!(self, "{node} cannot handle {line} yet: the message stalls.")
             }
-            Note::Unexpected { line } => say!(
+            TraceEvent::Unexpected { line } => say!(
                 self,
                 "{node} drops a message about {line}: its transition table has no entry for it.",
             ),
-            Note::Began { operation: operation @ Operation::Evict(_), hit: true } => {
+            TraceEvent::Began { operation: operation @ Operation::Evict(_), hit: true } => {
                 say!(self, "{node} begins {operation}: it has no copy, so there is nothing to do.")
             }
-            Note::Began { operation: operation @ Operation::Flush(_), hit: true } => say!(
+            TraceEvent::Began { operation: operation @ Operation::Flush(_), hit: true } => say!(
                 self,
                 "{node} begins {operation}: the line is not modified, so there is nothing to do.",
             ),
-            Note::Began { operation, hit: true } => {
+            TraceEvent::Began { operation, hit: true } => {
                 say!(self, "{node} begins {operation}: a hit, served from its own copy.")
             }
-            Note::Began { operation, hit: false } => match operation.address() {
+            TraceEvent::Began { operation, hit: false } => match operation.address() {
                 Some(_) => say!(self, "{node} begins {operation}: a miss."),
                 None => say!(self, "{node} begins {operation}."),
             },
-            Note::Finished { operation, outcome } => self.finished(node, *operation, *outcome),
-            Note::Replaced { line } => {
+            TraceEvent::Finished { operation, outcome } => {
+                self.finished(node, *operation, *outcome)
+            }
+            TraceEvent::Replaced { line } => {
                 say!(self, "{node} is full and evicts {line}, its least recently used line.")
             }
-            Note::WriteBackDue { line } => {
+            TraceEvent::WriteBackDue { line } => {
                 say!(self, "{node} writes {line} back: its write-back timer has expired.")
             }
-            Note::LeaseOver { home, lines } => self.session_ended(node, names.name(*home), *lines),
-            Note::GivenUp { node: given_up } => {
+            TraceEvent::LeaseOver { home, lines } => {
+                self.session_ended(node, names.name(*home), *lines)
+            }
+            TraceEvent::GivenUp { node: given_up } => {
                 let given_up = names.name(*given_up);
                 say!(self, "{node} gives up on {given_up} and reclaims its lines.")
             }
-            Note::PossiblyLost { line, node: owner } => {
+            TraceEvent::PossiblyLost { line, node: owner } => {
                 let owner = names.name(*owner);
                 say!(
                     self,
@@ -89,14 +93,14 @@ impl Language {
                      it.",
                 )
             }
-            Note::HomeMoved { line, from, to } => {
+            TraceEvent::HomeMoved { line, from, to } => {
                 let (from, to) = (names.name(*from), names.name(*to));
                 say!(
                     self,
                     "{node} moves {line} from {from} to {to}: the leases of {from} have expired.",
                 )
             }
-            Note::SessionBegan { with, session } => {
+            TraceEvent::SessionBegan { with, session } => {
                 let with = names.name(*with);
                 say!(self, "{node} and {with} start session {session}.")
             }

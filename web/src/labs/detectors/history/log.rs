@@ -5,10 +5,10 @@ use lockstep_core::lab::reader::EventReader;
 use lockstep_core::lab::{Event, Session, What};
 use lockstep_core::labs::detectors::protocol::claim::Claim;
 use lockstep_core::labs::detectors::protocol::message::{Group, Packet, Speech};
-use lockstep_core::labs::detectors::protocol::note::Note;
+use lockstep_core::labs::detectors::protocol::note::TraceEvent;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::raft::message::Message;
-use lockstep_core::raft::note::Note as AnyNote;
+use lockstep_core::raft::note::TraceEvent as AnyNote;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
@@ -240,15 +240,15 @@ impl Log {
         });
     }
 
-    fn record_note(&mut self, node: NodeId, note: &Note, at: Stamp) {
+    fn record_note(&mut self, node: NodeId, note: &TraceEvent, at: Stamp) {
         let (observer, watched) = self.key.pair;
         let opinion = match note {
-            Note::Objected(..) if node == watched => None,
+            TraceEvent::Objected(..) if node == watched => None,
             _ if note.about() != Some(watched) => return,
-            Note::Failed(..) => Some(Opinion::Failed),
-            Note::Recovered(..) | Note::Cleared(..) => Some(Opinion::Alive),
-            Note::Suspected(..) => Some(Opinion::Suspect),
-            Note::Forgotten(..) => Some(Opinion::Forgotten),
+            TraceEvent::Failed(..) => Some(Opinion::Failed),
+            TraceEvent::Recovered(..) | TraceEvent::Cleared(..) => Some(Opinion::Alive),
+            TraceEvent::Suspected(..) => Some(Opinion::Suspect),
+            TraceEvent::Forgotten(..) => Some(Opinion::Forgotten),
             _ => return,
         };
         if let Some(opinion) = opinion.filter(|_| node == observer) {
@@ -267,14 +267,14 @@ impl Log {
 }
 
 /// Returns the opinion that a trace event replaces, if only one is possible.
-fn opinion_before(note: &Note) -> Option<Opinion> {
+fn opinion_before(note: &TraceEvent) -> Option<Opinion> {
     // Gossip can replace any opinion. The other detectors have only two.
     let gossips = matches!(note.detector(), Some(Detector::Swim | Detector::Lifeguard));
     match note {
-        Note::Cleared(..) => Some(Opinion::Suspect),
-        Note::Forgotten(..) => Some(Opinion::Failed),
-        Note::Recovered(..) => (!gossips).then_some(Opinion::Failed),
-        Note::Failed(..) => (!gossips).then_some(Opinion::Alive),
+        TraceEvent::Cleared(..) => Some(Opinion::Suspect),
+        TraceEvent::Forgotten(..) => Some(Opinion::Failed),
+        TraceEvent::Recovered(..) => (!gossips).then_some(Opinion::Failed),
+        TraceEvent::Failed(..) => (!gossips).then_some(Opinion::Alive),
         _ => None,
     }
 }
@@ -283,11 +283,12 @@ fn opinion_before(note: &Note) -> Option<Opinion> {
 mod tests {
     use lockstep_core::labs::detectors::protocol::note::Evidence;
 
-    use super::{Detector, NodeId, Note, Opinion, opinion_before};
+    use super::{Detector, NodeId, Opinion, TraceEvent, opinion_before};
 
     #[test]
     fn a_node_that_gossip_revives_may_have_been_failed_or_forgotten() {
-        let revived = |by, evidence| opinion_before(&Note::Recovered(NodeId(1), by, evidence));
+        let revived =
+            |by, evidence| opinion_before(&TraceEvent::Recovered(NodeId(1), by, evidence));
         assert_eq!(revived(Detector::Swim, Evidence::OwnWord(1)), None);
         assert_eq!(revived(Detector::Connection, Evidence::Connection), Some(Opinion::Failed));
     }

@@ -3,7 +3,7 @@
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::detectors::protocol::membership::MAX_SCORE;
 use lockstep_core::labs::detectors::protocol::message::Order;
-use lockstep_core::labs::detectors::protocol::note::{Evidence, Note};
+use lockstep_core::labs::detectors::protocol::note::{Evidence, TraceEvent};
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 
 use crate::shared::words::{Language, say, tr};
@@ -13,58 +13,58 @@ impl Language {
         self,
         names: Names,
         node: NodeName,
-        note: &Note,
+        note: &TraceEvent,
     ) -> String {
         let about = note.about().map(|about| names.name(about).to_string()).unwrap_or_default();
         let by = note.detector().map(|by| self.detector_name(by)).unwrap_or_default();
         let why = |evidence| self.detector_evidence(names, node, evidence);
         match *note {
-            Note::Failed(.., Evidence::Connection) => {
+            TraceEvent::Failed(.., Evidence::Connection) => {
                 say!(self, "{node} declares {about} failed: the connection is broken.")
             }
-            Note::Failed(.., evidence) => {
+            TraceEvent::Failed(.., evidence) => {
                 let why = why(evidence);
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
                 say!(self, "{node} declares {about} failed: {why} ({by}).")
             }
-            Note::Recovered(.., Evidence::Connection) => {
+            TraceEvent::Recovered(.., Evidence::Connection) => {
                 say!(self, "{node} trusts {about} again: the connection is restored.")
             }
-            Note::Recovered(.., evidence) => {
+            TraceEvent::Recovered(.., evidence) => {
                 let why = why(evidence);
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
                 say!(self, "{node} trusts {about} again: {why} ({by}).")
             }
-            Note::Suspected(.., accuser) => {
+            TraceEvent::Suspected(.., accuser) => {
                 let why = why(Evidence::Told(accuser));
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
                 say!(self, "{node} suspects {about}: {why} ({by}).")
             }
-            Note::Cleared(.., evidence) => {
+            TraceEvent::Cleared(.., evidence) => {
                 let why = why(evidence);
                 // Translators: {why} is a clause, such as "its probe got no ack";
                 // {by} is a detector.
                 say!(self, "{node} no longer suspects {about}: {why} ({by}).")
             }
-            Note::Forgotten(..) => say!(
+            TraceEvent::Forgotten(..) => say!(
                 self,
                 "{node} removes {about} from its member list: it failed long enough ago ({by}).",
             ),
-            Note::HelpersAsked(..) => say!(
+            TraceEvent::HelpersAsked(..) => say!(
                 self,
                 "{node} gets no ack from {about} and asks helpers for an indirect ping ({by}).",
             ),
-            Note::Objected(_, incarnation) => {
+            TraceEvent::Objected(_, incarnation) => {
                 say!(self, "{node} refutes a suspicion with incarnation {incarnation} ({by}).")
             }
-            Note::ScoreChanged(0) => say!(
+            TraceEvent::ScoreChanged(0) => say!(
                 self,
                 "{node}'s local health penalty is back to 0: it probes at the normal rate ({by}).",
             ),
-            Note::ScoreChanged(score) => {
+            TraceEvent::ScoreChanged(score) => {
                 let times = score + 1;
                 say!(
                     self,
@@ -72,10 +72,10 @@ impl Language {
                      {times} times as long ({by}).",
                 )
             }
-            Note::WorkStopped => {
+            TraceEvent::WorkStopped => {
                 say!(self, "{node}'s worker is stuck.")
             }
-            Note::WorkResumed => {
+            TraceEvent::WorkResumed => {
                 say!(self, "{node}'s worker resumes.")
             }
         }

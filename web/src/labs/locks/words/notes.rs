@@ -3,18 +3,18 @@
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::locks::fields::owner_name;
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::note::Note;
+use lockstep_core::labs::locks::protocol::note::TraceEvent;
 
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
-    pub(crate) fn lock_note(self, names: Names, node: NodeName, note: &Note) -> String {
+    pub(crate) fn lock_note(self, names: Names, node: NodeName, note: &TraceEvent) -> String {
         match note {
-            Note::Granted { owner, resource, mode, token } => {
+            TraceEvent::Granted { owner, resource, mode, token } => {
                 let (owner, mode) = (owner_name(*owner, names), self.mode(*mode));
                 say!(self, "{node} grants {resource} ({mode}) to {owner}, with token {token}.")
             }
-            Note::Queued { owner, resource, mode, ahead } => {
+            TraceEvent::Queued { owner, resource, mode, ahead } => {
                 let (owner, mode) = (owner_name(*owner, names), self.mode(*mode));
                 match ahead {
                     0 => say!(self, "{owner} waits for {resource} ({mode}), first in the queue."),
@@ -24,52 +24,52 @@ impl Language {
                     ),
                 }
             }
-            Note::Released { owner, resource } => {
+            TraceEvent::Released { owner, resource } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "{owner} no longer holds {resource}.")
             }
-            Note::Downgraded { owner, resource } => {
+            TraceEvent::Downgraded { owner, resource } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "{owner}'s lock on {resource} is downgraded to shared.")
             }
-            Note::Refused { owner, refusal } => {
+            TraceEvent::Refused { owner, refusal } => {
                 let (owner, why) = (owner_name(*owner, names), self.lock_refusal(*refusal));
                 // Translators: {why} is a few words, such as "not held".
                 say!(self, "{node} refuses {owner}: {why}.")
             }
-            Note::TimedOut { owner } => {
+            TraceEvent::TimedOut { owner } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "{owner}'s lock request times out.")
             }
-            Note::Aborted { owner, cause } => {
+            TraceEvent::Aborted { owner, cause } => {
                 let (owner, why) = (owner_name(*owner, names), self.abort_cause(*cause));
                 // Translators: {why} is a few words, such as "deadlock".
                 say!(self, "{owner}'s transaction is aborted: {why}.")
             }
-            Note::Expired { owner } => {
+            TraceEvent::Expired { owner } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "{owner}'s lease is declared expired, so its session ends.")
             }
-            Note::DeadlockFound { length, victim: Some(victim) } => {
+            TraceEvent::DeadlockFound { length, victim: Some(victim) } => {
                 let victim = owner_name(*victim, names);
                 say!(
                     self,
                     "{node} finds a cycle of {length} clients and proposes to abort {victim}.",
                 )
             }
-            Note::DeadlockFound { length, victim: None } => say!(
+            TraceEvent::DeadlockFound { length, victim: None } => say!(
                 self,
                 "{node} finds a cycle of {length} clients. Reordering a queue will break it.",
             ),
-            Note::Overtook { owner, before } => {
+            TraceEvent::Overtook { owner, before } => {
                 let (owner, before) = (owner_name(*owner, names), owner_name(*before, names));
                 say!(self, "{owner} moves ahead of {before} in the queue, so no abort is needed.")
             }
-            Note::Void { owner } => {
+            TraceEvent::Void { owner } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "The proposal about {owner} is out of date and is skipped.")
             }
-            Note::CycleGathered { length, victim } => {
+            TraceEvent::CycleGathered { length, victim } => {
                 let victim = owner_name(*victim, names);
                 say!(
                     self,
@@ -77,58 +77,58 @@ impl Language {
                      {victim} as the victim.",
                 )
             }
-            Note::Began { transaction, attempt: 1 } => {
+            TraceEvent::Began { transaction, attempt: 1 } => {
                 say!(self, "{node} begins transaction {transaction}.")
             }
-            Note::Began { transaction, attempt } => {
+            TraceEvent::Began { transaction, attempt } => {
                 say!(self, "{node} retries transaction {transaction}: attempt {attempt}.")
             }
-            Note::Ended { transaction } => {
+            TraceEvent::Ended { transaction } => {
                 say!(self, "{node}'s transaction {transaction} is done.")
             }
-            Note::GaveUp { transaction } => {
+            TraceEvent::GaveUp { transaction } => {
                 say!(self, "{node} gives up on transaction {transaction}.")
             }
-            Note::BackedOff { transaction, delay_us } => {
+            TraceEvent::BackedOff { transaction, delay_us } => {
                 let delay = self.duration(*delay_us);
                 say!(
                     self,
                     "{node} backs off for {delay} before retrying transaction {transaction}.",
                 )
             }
-            Note::Holds { resource, token } => {
+            TraceEvent::Holds { resource, token } => {
                 say!(self, "{node} now holds {resource}, with token {token}.")
             }
-            Note::LostSession => {
+            TraceEvent::LostSession => {
                 say!(self, "{node} learns that its session has ended and its locks are gone.")
             }
-            Note::Wrote { owner, resource, token } => {
+            TraceEvent::Wrote { owner, resource, token } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "The store accepts {owner}'s write to {resource}, token {token}.")
             }
-            Note::Read { owner, resource, token } => {
+            TraceEvent::Read { owner, resource, token } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "The store lets {owner} read {resource}, token {token}.")
             }
-            Note::Stale { owner, resource, token, seen } => {
+            TraceEvent::Stale { owner, resource, token, seen } => {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
                     "The store refuses {owner}'s token {token} for {resource}: it has seen {seen}.",
                 )
             }
-            Note::SharedOnly { owner, resource, .. } => {
+            TraceEvent::SharedOnly { owner, resource, .. } => {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,
                     "The store refuses {owner}'s write to {resource}: its lock is not exclusive.",
                 )
             }
-            Note::UnknownResource { owner, resource } => {
+            TraceEvent::UnknownResource { owner, resource } => {
                 let owner = owner_name(*owner, names);
                 say!(self, "The store refuses {owner}'s access to {resource}: it has no such name.")
             }
-            Note::Unheard { owner, resource, token } => {
+            TraceEvent::Unheard { owner, resource, token } => {
                 let owner = owner_name(*owner, names);
                 say!(
                     self,

@@ -12,7 +12,7 @@ mod request;
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::view::ServerView;
-use lockstep_core::lab::{Choice, LabView, Note};
+use lockstep_core::lab::{Choice, LabView, TraceEvent};
 
 use crate::labs::fault_words;
 use crate::labs::play::{Answer, Claim, Moved};
@@ -40,7 +40,7 @@ pub(super) fn facts(moved: &Moved<'_>) -> Vec<u64> {
         [moved.before, moved.now].map(|it| majority_leader(it).map(|it| it.current_term));
     let is_request = matches!(moved.choices.last(), Some(Choice::Operate { .. }));
     let snapshot =
-        moved.find(|_, note| matches!(note, Note::SnapshotInstalled { .. }).then_some(()));
+        moved.find(|_, note| matches!(note, TraceEvent::SnapshotInstalled { .. }).then_some(()));
     [!is_request && was.is_some() && was != is, snapshot.is_some()].map(u64::from).into()
 }
 

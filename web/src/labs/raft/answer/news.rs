@@ -1,7 +1,7 @@
 //! The trace events that matter more than the move: refused votes, snapshots, and changes of
 //! members.
 
-use lockstep_core::lab::Note;
+use lockstep_core::lab::TraceEvent;
 use lockstep_core::lab::view::ServerView;
 use lockstep_core::raft::note::VoteRefusal;
 use lockstep_core::sim::process::NodeId;
@@ -18,7 +18,9 @@ pub(super) fn stale_candidate(
 ) -> Option<Answer> {
     let names = moved.session.names();
     moved.find(|event, note| match *note {
-        Note::RefusedVote { candidate: id, reason: VoteRefusal::StaleLog } if id != winner => {
+        TraceEvent::RefusedVote { candidate: id, reason: VoteRefusal::StaleLog }
+            if id != winner =>
+        {
             let (voter, candidate) = (names.name(event.node), names.name(id));
             let text =
                 say!(language, "{voter} refuses to vote for {candidate}, whose log is behind.");
@@ -36,7 +38,7 @@ pub(super) fn refused_pre_vote(
 ) -> Option<Answer> {
     let names = moved.session.names();
     moved.find(|event, note| {
-        let Note::RefusedPreVote { candidate, reason } = *note else { return None };
+        let TraceEvent::RefusedPreVote { candidate, reason } = *note else { return None };
         let (voter, node) = (names.name(event.node), names.name(id));
         let text = match reason {
             _ if candidate != id => return None,
@@ -59,7 +61,7 @@ pub(super) fn snapshot(
     server: &ServerView,
 ) -> Option<Answer> {
     moved.find(|event, note| match *note {
-        Note::SnapshotInstalled { index, .. } if event.node == server.node => {
+        TraceEvent::SnapshotInstalled { index, .. } if event.node == server.node => {
             let node = server.name;
             let text =
                 say!(language, "{node} catches up by a snapshot, which ends at entry {index}.");
@@ -73,7 +75,8 @@ pub(super) fn snapshot(
 pub(super) fn change_of_members(language: Language, moved: &Moved<'_>, asked: String) -> Answer {
     let names = moved.session.names();
     let failure = moved.find(|event, note| {
-        let has_failed = matches!(note, Note::FellBehind { .. } | Note::ChangeDropped { .. });
+        let has_failed =
+            matches!(note, TraceEvent::FellBehind { .. } | TraceEvent::ChangeDropped { .. });
         Some(moved.telling(has_failed.then(|| language.event(names, event))??, event, &[]))
     });
     let success = || {
@@ -84,7 +87,7 @@ pub(super) fn change_of_members(language: Language, moved: &Moved<'_>, asked: St
         let needed = all / 2 + 1;
         let majority = say!(language, "A majority is now {needed} of {all}.");
         moved.find(|event, note| {
-            (is_settled && matches!(note, Note::ChangeCommitted { .. })).then(|| {
+            (is_settled && matches!(note, TraceEvent::ChangeCommitted { .. })).then(|| {
                 let leader = names.name(event.node);
                 let text = say!(language, "{leader} commits the change. The voters are {voters}.");
                 moved.telling(sentences([&text, &majority]), event, &[])

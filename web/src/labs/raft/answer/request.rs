@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::view::{EntryView, OperationView, OutcomeView, ServerView};
-use lockstep_core::lab::{Choice, NodeName, Note};
+use lockstep_core::lab::{Choice, NodeName, TraceEvent};
 use lockstep_core::raft::setting::Reads;
 use lockstep_core::raft::store::{Answer as Reply, Operation};
 use lockstep_core::sim::process::NodeId;
@@ -99,18 +99,18 @@ impl Request<'_> {
         let is_own = |client, request| client == self.node && request == self.record.request;
         // A read that was held until a later step has waited for a majority, also under a lease.
         let held = self.moved.find(|event, note| match *note {
-            Note::ReadHeld { client, request, .. } if is_own(client, request) => {
+            TraceEvent::ReadHeld { client, request, .. } if is_own(client, request) => {
                 Some(event.id.step())
             }
             _ => None,
         });
         let alone = self.moved.find(|event, note| match *note {
-            Note::ReadServed { client, request, lease: true, .. }
+            TraceEvent::ReadServed { client, request, lease: true, .. }
                 if is_own(client, request) && held.is_none_or(|step| step == event.id.step()) =>
             {
                 Some(say!(language, "{server} answers alone while it has a lease."))
             }
-            Note::ReadLocally { client, request, .. } if is_own(client, request) => {
+            TraceEvent::ReadLocally { client, request, .. } if is_own(client, request) => {
                 Some(say!(language, "{server} answers from its own state, which may be old."))
             }
             _ => None,

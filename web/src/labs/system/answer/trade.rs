@@ -1,9 +1,9 @@
 //! The answers about orders, prices and the rush.
 
 use lockstep_core::lab::machine::Own;
-use lockstep_core::lab::{Choice, LabView, NodeName, Note};
+use lockstep_core::lab::{Choice, LabView, NodeName, TraceEvent};
 use lockstep_core::labs::cache::protocol::address::Line;
-use lockstep_core::labs::cache::protocol::note::Note as CacheNote;
+use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::view::CopyView;
 use lockstep_core::labs::system::timing::Stage;
@@ -111,8 +111,10 @@ pub(super) fn lost_price(language: Language, moved: &Moved<'_>) -> Option<String
         .flat_map(|cache| cache.copies.iter().map(move |it| (cache.node, it)));
     copies.filter(|(_, it)| it.status == CacheState::M).find_map(|(id, copy)| {
         let (line, price) = (usize::from(copy.line), *copy.words.first()?);
-        let loss =
-            Note::Own(Own::Cache(CacheNote::PossiblyLost { line: Line(copy.line), node: id }));
+        let loss = TraceEvent::Own(Own::Cache(CacheNote::PossiblyLost {
+            line: Line(copy.line),
+            node: id,
+        }));
         let is_lost = before.cache.lines.get(line)?.memory.first() != Some(&price)
             && (moved.choices.contains(&Choice::Crash(id))
                 || moved.find(|_, note| (*note == loss).then_some(())).is_some());

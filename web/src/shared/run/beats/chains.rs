@@ -5,7 +5,7 @@
 
 use lockstep_core::lab::machine::Machine;
 use lockstep_core::lab::view::{MessageKind, MessageView};
-use lockstep_core::lab::{Event, Lab, Names, NodeName, Note, Session, What};
+use lockstep_core::lab::{Event, Lab, Names, NodeName, Session, TraceEvent, What};
 use lockstep_core::raft::message::Message;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::event::EventId;
@@ -246,25 +246,27 @@ impl Chains {
     }
 
     /// Records the trace event that a link has caused.
-    fn note(&mut self, link: usize, note: &Note, event: &Event) {
+    fn note(&mut self, link: usize, note: &TraceEvent, event: &Event) {
         let link = &mut self.links[link];
         let changes = match note {
-            Note::BecameCandidate { .. } | Note::BecamePreCandidate { .. } => {
+            TraceEvent::BecameCandidate { .. } | TraceEvent::BecamePreCandidate { .. } => {
                 self.candidates = self.candidates.with(event.node);
                 true
             }
-            Note::BecameLeader { .. } => true,
+            TraceEvent::BecameLeader { .. } => true,
             // A follower that only learns its leader's name looks as before.
-            Note::BecameFollower { leader, .. } => {
+            TraceEvent::BecameFollower { leader, .. } => {
                 leader.is_none() || self.candidates.contains(event.node)
             }
-            Note::Own(_) => is_notable(self.lab, event),
+            TraceEvent::Own(_) => is_notable(self.lab, event),
             // Below another protocol, Raft's log is a detail.
             _ => self.lab == Lab::Raft || !self.lab.has_raft(),
         };
         match (note, &mut link.what) {
-            (Note::Truncated { from, .. }, Source::Message(hop)) => hop.replaces = Some(*from),
-            (Note::Own(_), what) if changes && link.is_timer && !link.changes => {
+            (TraceEvent::Truncated { from, .. }, Source::Message(hop)) => {
+                hop.replaces = Some(*from)
+            }
+            (TraceEvent::Own(_), what) if changes && link.is_timer && !link.changes => {
                 *what = Source::Timer(Some(Box::new(event.clone())));
             }
             _ => {}

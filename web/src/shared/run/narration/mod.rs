@@ -9,7 +9,7 @@ mod repair;
 use std::borrow::Cow;
 use std::cmp::Reverse;
 
-use lockstep_core::lab::{Choice, Event, Lab, Note, Session, What};
+use lockstep_core::lab::{Choice, Event, Lab, Session, TraceEvent, What};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
@@ -49,12 +49,12 @@ impl Weight {
     fn of(lab: Lab, event: &Event) -> Option<Self> {
         Some(match &event.what {
             What::Synced | What::Persisted | What::Sent { .. } => return None,
-            What::Chosen(_) | What::Noted(Note::Invoked { .. }) => return None,
+            What::Chosen(_) | What::Noted(TraceEvent::Invoked { .. }) => return None,
             What::Noted(_) if Rule::cited(lab, event).is_some_and(Rule::is_minor) => {
                 Self::MinorNote
             }
-            What::Noted(Note::Own(own)) if words(lab).is_minor(own) => Self::MinorNote,
-            What::Noted(Note::Own(_)) if lab.has_raft() => Self::LabNote,
+            What::Noted(TraceEvent::Own(own)) if words(lab).is_minor(own) => Self::MinorNote,
+            What::Noted(TraceEvent::Own(_)) if lab.has_raft() => Self::LabNote,
             What::Noted(_) => Self::Note,
             _ => Self::Cause,
         })
@@ -173,7 +173,7 @@ impl Run {
 
     /// Describes an event. An answer to a client is named, while it is that client's last one.
     fn sentence(&self, language: Language, event: &Event) -> Option<String> {
-        if let What::Noted(Note::Completed { request }) = event.what
+        if let What::Noted(TraceEvent::Completed { request }) = event.what
             && let Some(client) = self.scene.view.clients.iter().find(|it| it.node == event.node)
             && let Some(operation) = client.last.as_ref().filter(|last| last.request == request)
         {

@@ -1,6 +1,6 @@
 //! The steps of Raft's log repair in words, with the terms and indexes that decide them.
 
-use lockstep_core::lab::{Event, Note, What};
+use lockstep_core::lab::{Event, TraceEvent, What};
 use lockstep_core::raft::message::{AppendResult, Message};
 use lockstep_core::raft::note::VoteRefusal;
 
@@ -19,8 +19,8 @@ impl Run {
         let is_refusal = matches!(
             event.what,
             What::Noted(
-                Note::RefusedEntries { .. }
-                    | Note::RefusedVote { reason: VoteRefusal::StaleLog, .. }
+                TraceEvent::RefusedEntries { .. }
+                    | TraceEvent::RefusedVote { reason: VoteRefusal::StaleLog, .. }
             )
         );
         let mut step = events.iter().filter(|it| it.id.step() == event.id.step());

@@ -32,7 +32,7 @@ fn a_client_that_gets_no_lock_abandons_the_transaction() {
         let mishap = bench.client().last_mishap().expect("it is remembered");
         let expected = Mishap { transaction: 1, attempt: 1, place: 1, why, ..mishap };
         assert_eq!(mishap, expected, "{step}");
-        assert_eq!(bench.reply(RELEASED).notes, [Note::GaveUp { transaction: 1 }]);
+        assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::GaveUp { transaction: 1 }]);
         assert_eq!(bench.client().doing(), Doing::Idle);
     }
 }
@@ -57,12 +57,12 @@ fn an_aborted_transaction_is_tried_again_as_another_attempt() {
     let wanted = bench.answer(N0, 2, aborted(1, 1));
     assert_eq!(wanted.calls(), [], "its locks are gone already");
     let delay_us = wanted.delay_us(Timer::Work).expect("a pause");
-    assert_eq!(wanted.notes, [Note::BackedOff { transaction: 1, delay_us }]);
+    assert_eq!(wanted.notes, [TraceEvent::BackedOff { transaction: 1, delay_us }]);
     assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), Doing::BackingOff));
     assert_eq!(bench.client().activity(), Activity::BackingOff);
     assert_eq!(bench.why(), Some(Why::Aborted(Some(Cause::Deadlock))));
     let wanted = bench.time_out(Timer::Work);
-    assert_eq!(wanted.notes, [Note::Began { transaction: 1, attempt: 2 }]);
+    assert_eq!(wanted.notes, [TraceEvent::Began { transaction: 1, attempt: 2 }]);
     let call = &wanted.calls()[0].3;
     assert_eq!((call.transaction, call.attempt, call.session), (1, 2, 1));
     assert!(matches!(&call.ask, Ask::Acquire { resource, .. } if **resource == *"a"));
@@ -107,7 +107,7 @@ fn what_is_done_is_done_whatever_became_of_the_locks() {
         let mut bench = Bench::holding(7, "lock a x");
         assert_eq!(bench.last.ask(), Ask::ReleaseAll);
         let wanted = bench.reply(answer);
-        assert_eq!(wanted.notes.last(), Some(&Note::Ended { transaction: 1 }));
+        assert_eq!(wanted.notes.last(), Some(&TraceEvent::Ended { transaction: 1 }));
         assert_eq!(bench.client().doing(), Doing::Idle);
     }
 }
@@ -116,7 +116,7 @@ fn what_is_done_is_done_whatever_became_of_the_locks() {
 fn a_lost_session_is_replaced_and_the_transaction_tried_again() {
     let mut bench = Bench::holding(7, "lock a x; work 1s; write");
     let wanted = bench.answer(N0, 1, Answer::Refused(Refusal::SessionOver));
-    assert_eq!(wanted.notes[0], Note::LostSession);
+    assert_eq!(wanted.notes[0], TraceEvent::LostSession);
     assert!(wanted.delay_us(Timer::Work).is_some());
     assert_eq!((bench.held(), bench.why()), (Vec::new(), Some(Why::LostSession)));
     let calls = bench.time_out(Timer::Work).calls();
@@ -133,7 +133,7 @@ fn a_stale_token_says_that_the_lock_is_gone() {
     assert_eq!(bench.give_verdict(stale).ask(), Ask::ReleaseAll);
     assert_eq!((bench.held(), bench.why()), (Vec::new(), Some(Why::Judged(stale))));
     let wanted = bench.reply(Answer::Refused(Refusal::SessionOver));
-    assert!(matches!(wanted.notes[..], [Note::LostSession, Note::BackedOff { .. }]));
+    assert!(matches!(wanted.notes[..], [TraceEvent::LostSession, TraceEvent::BackedOff { .. }]));
     let calls = bench.time_out(Timer::Work).calls();
     assert_eq!((calls[0].3.session, calls[0].3.attempt), (2, 2));
 }
@@ -158,7 +158,7 @@ fn a_script_that_repeats_goes_on_with_new_transactions_however_they_end() {
         }
         assert_eq!(bench.reply(RELEASED).delay_us(Timer::Work), Some(50_000));
         assert_eq!(bench.client().doing(), Doing::Resting);
-        let began = Note::Began { transaction: transaction + 1, attempt: 1 };
+        let began = TraceEvent::Began { transaction: transaction + 1, attempt: 1 };
         assert_eq!(bench.time_out(Timer::Work).notes, [began]);
     }
     let mut bench = Bench::holding(7, "lock a x; repeat");
@@ -177,7 +177,7 @@ fn a_stopped_client_releases_its_locks_and_does_not_repeat() {
         let wanted = bench.reply(RELEASED);
         assert_eq!(
             (&wanted.notes[..], wanted.timers.len()),
-            (&[Note::GaveUp { transaction: 1 }][..], 0)
+            (&[TraceEvent::GaveUp { transaction: 1 }][..], 0)
         );
         assert_eq!(bench.client().doing(), Doing::Idle);
     }
@@ -190,7 +190,7 @@ fn a_stopped_client_releases_its_locks_and_does_not_repeat() {
 fn a_client_stopped_in_a_pause_has_nothing_to_release() {
     let mut bench = aborted_times(1);
     bench.order(Order::Stop);
-    assert_eq!(bench.last.notes, [Note::GaveUp { transaction: 1 }]);
+    assert_eq!(bench.last.notes, [TraceEvent::GaveUp { transaction: 1 }]);
     assert_eq!(bench.last.stopped, [Timer::Work]);
     let mut bench = Bench::holding(7, "lock a x; repeat");
     bench.reply(RELEASED);
@@ -205,7 +205,7 @@ fn a_client_stopped_while_releasing_does_not_retry() {
     bench.give_verdict(Verdict::Stale { seen: 9 });
     let (to, request, ..) = bench.last.calls().pop().expect("it lets go");
     bench.order(Order::Stop);
-    assert_eq!(bench.answer(to, request, RELEASED).notes, [Note::GaveUp { transaction: 1 }]);
+    assert_eq!(bench.answer(to, request, RELEASED).notes, [TraceEvent::GaveUp { transaction: 1 }]);
     assert_eq!(bench.client().doing(), Doing::Idle);
 }
 
@@ -216,8 +216,8 @@ fn scripts_are_done_in_the_order_in_which_they_were_ordered() {
     assert_eq!(bench.last.sent, []);
     assert_eq!(bench.client().waiting().count(), 2);
     let wanted = bench.answer(N0, 2, RELEASED);
-    let began = Note::Began { transaction: 2, attempt: 1 };
-    assert_eq!(wanted.notes, [Note::Ended { transaction: 1 }, began]);
+    let began = TraceEvent::Began { transaction: 2, attempt: 1 };
+    assert_eq!(wanted.notes, [TraceEvent::Ended { transaction: 1 }, began]);
     bench.order(Order::Stop);
     let ask = bench.reply(RELEASED).ask();
     assert!(matches!(ask, Ask::Acquire { resource, .. } if *resource == *"c"), "the next one");

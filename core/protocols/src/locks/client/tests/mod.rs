@@ -11,7 +11,7 @@ use lockstep_kernel::event::EventId;
 use lockstep_kernel::process::{Kernel, NodeLuck, Output};
 use lockstep_kernel::random::Luck;
 use lockstep_raft::message::{Message, Reply};
-use lockstep_raft::note::Note as RaftNote;
+use lockstep_raft::note::TraceEvent as RaftNote;
 use lockstep_raft::party::Party as Trait;
 use lockstep_raft::server::ServerContext;
 use lockstep_raft::state_machine::{Effects, OWN, Origin, StateMachine};
@@ -34,7 +34,7 @@ impl StateMachine for Nothing {
     type Ask = Order;
     type Parcel = Payload;
     type Steward = ();
-    type Note = Note;
+    type TraceEvent = TraceEvent;
 
     fn apply(&mut self, _: &Origin, _: &Command, _: &mut Effects<Self>) -> Answer {
         Answer::Alive
@@ -55,7 +55,7 @@ struct Wanted {
     sent: Vec<(NodeId, Message<Nothing>)>,
     timers: Vec<(Timer, u64)>,
     stopped: Vec<Timer>,
-    notes: Vec<Note>,
+    notes: Vec<TraceEvent>,
 }
 
 impl Wanted {
@@ -167,8 +167,8 @@ impl Bench {
                 Output::Send { to, message, .. } => wanted.sent.push((to, message)),
                 Output::SetTimer { timer, delay_us, .. } => wanted.timers.push((timer, delay_us)),
                 Output::CancelTimer(timer) => wanted.stopped.push(timer),
-                Output::Note { note: RaftNote::Own(note), .. } => wanted.notes.push(note),
-                Output::Note { .. } | Output::Persist(_) => panic!("no client does this"),
+                Output::TraceEvent { note: RaftNote::Own(note), .. } => wanted.notes.push(note),
+                Output::TraceEvent { .. } | Output::Persist(_) => panic!("no client does this"),
             }
         }
         self.last = wanted;

@@ -32,7 +32,7 @@ fn an_open_transaction_idles_until_it_has_released_its_last_lock() {
     assert_eq!(bench.reply(RELEASED).sent, []);
     assert!(bench.extend("release b"));
     assert_eq!(bench.reply(RELEASED).ask(), Ask::ReleaseAll);
-    assert_eq!(bench.reply(RELEASED).notes, [Note::Ended { transaction: 1 }]);
+    assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::Ended { transaction: 1 }]);
     assert!(bench.client().current().is_none());
 }
 
@@ -59,7 +59,7 @@ fn extensions_queue_behind_an_outstanding_call() {
 fn an_aborted_open_transaction_is_not_retried() {
     let mut bench = Bench::open();
     bench.extend("lock b x");
-    assert_eq!(bench.abort().notes, [Note::GaveUp { transaction: 1 }]);
+    assert_eq!(bench.abort().notes, [TraceEvent::GaveUp { transaction: 1 }]);
     assert!(bench.client().current().is_none());
 }
 
@@ -74,7 +74,7 @@ fn an_extension_between_repetitions_begins_a_transaction_ahead_of_queued_scripts
     let mut bench = Bench::holding(7, "lock a x; repeat after 1s");
     bench.reply(RELEASED);
     assert!(bench.run("lock c x") && bench.extend("lock b x"));
-    assert_eq!(bench.last.notes, [Note::Began { transaction: 2, attempt: 1 }]);
+    assert_eq!(bench.last.notes, [TraceEvent::Began { transaction: 2, attempt: 1 }]);
     assert_eq!((&*bench.script(), bench.client().waiting().count()), ("lock b x", 1));
 }
 
@@ -83,6 +83,6 @@ fn a_script_ends_an_open_transaction() {
     let mut bench = Bench::open();
     assert!(bench.run("lock b x"));
     assert_eq!(bench.last.ask(), Ask::ReleaseAll);
-    let began = Note::Began { transaction: 2, attempt: 1 };
-    assert_eq!(bench.reply(RELEASED).notes, [Note::Ended { transaction: 1 }, began]);
+    let began = TraceEvent::Began { transaction: 2, attempt: 1 };
+    assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::Ended { transaction: 1 }, began]);
 }

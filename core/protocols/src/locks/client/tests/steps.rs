@@ -15,12 +15,12 @@ fn a_script_is_worked_through_step_by_step() {
     let [(N0, 1, 1, call)] = &bench.last.calls()[..] else { panic!("{:?}", bench.last) };
     assert_eq!((call.session, call.transaction, call.attempt), (1, 1, 1));
     assert_eq!(call.ask, acquire("a", Mode::Exclusive, Patience::Endless));
-    assert_eq!(bench.last.notes, [Note::Began { transaction: 1, attempt: 1 }]);
+    assert_eq!(bench.last.notes, [TraceEvent::Began { transaction: 1, attempt: 1 }]);
     assert_eq!(bench.client().doing(), Doing::Asking);
 
     let wanted = bench.grant(7);
     assert_eq!(wanted.delay_us(Timer::Work), Some(5_000));
-    assert_eq!(wanted.notes, [Note::Holds { resource: "a".into(), token: 7 }]);
+    assert_eq!(wanted.notes, [TraceEvent::Holds { resource: "a".into(), token: 7 }]);
     assert!(wanted.stopped.contains(&Timer::RequestTimeout));
     assert_eq!(bench.held(), [("a", 7, Mode::Exclusive)]);
     assert_eq!(bench.client().doing(), Doing::Working);
@@ -31,7 +31,7 @@ fn a_script_is_worked_through_step_by_step() {
     assert_eq!(ask, acquire("b", Mode::Shared, Patience::Endless));
     assert_eq!(bench.grant(8).ask(), Ask::ReleaseAll, "at the end all is let go of");
     assert_eq!(bench.client().doing(), Doing::LettingGo);
-    assert_eq!(bench.reply(RELEASED).notes, [Note::Ended { transaction: 1 }]);
+    assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::Ended { transaction: 1 }]);
     assert_eq!(bench.client().doing(), Doing::Idle);
     assert_eq!(bench.client().tally(), Tally { ended: 1, ..Tally::default() });
 }
@@ -122,7 +122,7 @@ fn a_client_without_a_lock_presents_no_token() {
     let mut bench = Bench::running("write a");
     assert_eq!(bench.last.access().1.token, 0);
     let refused = Verdict::Stale { seen: 4 };
-    assert_eq!(bench.give_verdict(refused).notes, [Note::Ended { transaction: 1 }]);
+    assert_eq!(bench.give_verdict(refused).notes, [TraceEvent::Ended { transaction: 1 }]);
     assert_eq!(bench.why(), Some(Why::Judged(refused)));
 }
 
@@ -134,7 +134,7 @@ fn without_a_vault_reading_and_writing_take_a_moment() {
         assert_eq!(bench.last.timers, [(Timer::Work, 1)]);
         bench.time_out(Timer::Work);
     }
-    assert_eq!(bench.last.notes, [Note::Ended { transaction: 1 }]);
+    assert_eq!(bench.last.notes, [TraceEvent::Ended { transaction: 1 }]);
 }
 
 #[test]

@@ -106,7 +106,7 @@ fn a_renewal_can_reveal_that_the_session_has_ended() {
     let mut bench = Bench::holding(7, "lock a x; work 1s");
     bench.time_out(Timer::Renewal);
     let wanted = bench.reply(Answer::Refused(Refusal::SessionOver));
-    assert_eq!(wanted.notes[0], Note::LostSession);
+    assert_eq!(wanted.notes[0], TraceEvent::LostSession);
     assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), Doing::BackingOff));
     let wanted = bench.time_out(Timer::Renewal);
     assert_eq!((wanted.sent.len(), wanted.timers.len()), (0, 0), "there is no session");
@@ -119,7 +119,7 @@ fn a_session_that_ends_between_transactions_costs_nothing_but_its_number() {
     bench.reply(RELEASED);
     bench.time_out(Timer::Renewal);
     let wanted = bench.reply(Answer::Refused(Refusal::SessionOver));
-    assert_eq!(wanted.notes, [Note::LostSession]);
+    assert_eq!(wanted.notes, [TraceEvent::LostSession]);
     bench.run("lock a x");
     assert_eq!(bench.last.calls()[0].3.session, 2);
     assert_eq!(bench.client().tally(), Tally { ended: 1, ..Tally::default() });
@@ -154,7 +154,7 @@ fn what_it_was_set_up_to_do_it_does_whenever_it_comes_up() {
     let script = Some("lock a x; work 1s".parse().expect("it is a script"));
     let mut bench = Bench::with(ClientSettings { script, ..settings() });
     for attempt in 1..=2 {
-        let began = Note::Began { transaction: attempt, attempt: 1 };
+        let began = TraceEvent::Began { transaction: attempt, attempt: 1 };
         assert_eq!(bench.last.notes, [began]);
         bench.grant(7);
         bench.crash();
@@ -186,7 +186,7 @@ fn each_table_is_asked_for_what_it_has_and_told_when_it_is_over() {
     assert_eq!((asked(&bench), bench.last.ask()), ((0, 2), Ask::ReleaseAll));
     bench.reply(RELEASED);
     assert_eq!((asked(&bench), bench.last.ask()), ((3, 3), Ask::ReleaseAll));
-    assert_eq!(bench.reply(RELEASED).notes, [Note::Ended { transaction: 1 }]);
+    assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::Ended { transaction: 1 }]);
     let wanted = bench.time_out(Timer::Renewal);
     let told: Vec<u8> = wanted.calls().iter().map(|(to, ..)| to.0).collect();
     assert_eq!(told, [0, 3], "both are to know that it lives");
@@ -211,7 +211,7 @@ fn who_was_aborted_in_one_table_lets_go_in_the_other() {
     bench.reply(Answer::Queued { ahead: 0 });
     let wanted = bench.answer(NodeId(3), 1, aborted(1, 1));
     assert_eq!((wanted.calls()[0].0, wanted.ask()), (N0, Ask::ReleaseAll));
-    assert!(matches!(bench.reply(RELEASED).notes[..], [Note::BackedOff { .. }]));
+    assert!(matches!(bench.reply(RELEASED).notes[..], [TraceEvent::BackedOff { .. }]));
     assert_eq!(bench.time_out(Timer::Work).calls()[0].3.attempt, 2);
 }
 

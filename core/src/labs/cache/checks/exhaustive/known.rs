@@ -10,7 +10,7 @@ use super::fingerprint::Fingerprint;
 use super::local::{Event, Flight, Local};
 use super::table::Table;
 use crate::labs::cache::protocol::address::Line;
-use crate::labs::cache::protocol::note::Note;
+use crate::labs::cache::protocol::note::TraceEvent;
 use crate::labs::cache::protocol::operation::{Operation, Outcome};
 use crate::labs::cache::protocol::outlet::{Effect, Effects};
 use crate::sim::process::NodeId;
@@ -140,11 +140,11 @@ impl Known {
                 Effect::Answer(outcome) => {
                     asked.map(|asked| Consequence::Answered(asked, *outcome))
                 }
-                Effect::Note(Note::PossiblyLost { line, .. }) => {
+                Effect::TraceEvent(TraceEvent::PossiblyLost { line, .. }) => {
                     Some(Consequence::PossiblyLost(*line))
                 }
-                Effect::Note(Note::Unexpected { .. }) => Some(Consequence::Unexpected),
-                Effect::Note(_) => None,
+                Effect::TraceEvent(TraceEvent::Unexpected { .. }) => Some(Consequence::Unexpected),
+                Effect::TraceEvent(_) => None,
             });
         }
         Step { once: local.invalidated(), to: self.locals.number(local), consequences, cells }

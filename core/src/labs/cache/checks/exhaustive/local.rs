@@ -7,7 +7,7 @@ use crate::labs::cache::protocol::controller::CacheController;
 use crate::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use crate::labs::cache::protocol::home::Home;
 use crate::labs::cache::protocol::message::{Message, Request, What};
-use crate::labs::cache::protocol::note::Note;
+use crate::labs::cache::protocol::note::TraceEvent;
 use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::cache::protocol::outlet::{Effect, Effects};
 use crate::labs::cache::protocol::state::{CacheState, DirectoryState};
@@ -76,7 +76,9 @@ impl Local {
             Self::Home(home) => {
                 let cell = cell_of_request(home, &message);
                 home.receive(from, message, effects);
-                let stalls = |effect: &Effect| matches!(effect, Effect::Note(Note::Stalled { .. }));
+                let stalls = |effect: &Effect| {
+                    matches!(effect, Effect::TraceEvent(TraceEvent::Stalled { .. }))
+                };
                 if let Some((state, event)) = cell.filter(|_| effects.list.iter().any(stalls)) {
                     cells.sees_directory(state, event);
                 }
@@ -129,11 +131,13 @@ impl Local {
     pub(super) fn note_cells(&self, effects: &Effects, cells: &mut Cells) {
         for effect in &effects.list {
             match effect {
-                Effect::Note(Note::Moved { from, event, .. }) => cells.sees_cache(*from, *event),
-                Effect::Note(Note::DirectoryMoved { from, event, .. }) => {
+                Effect::TraceEvent(TraceEvent::Moved { from, event, .. }) => {
+                    cells.sees_cache(*from, *event)
+                }
+                Effect::TraceEvent(TraceEvent::DirectoryMoved { from, event, .. }) => {
                     cells.sees_directory(*from, *event);
                 }
-                Effect::Note(Note::Stalled {
+                Effect::TraceEvent(TraceEvent::Stalled {
                     cell: Some(CellLandmark::Cache(state, event)),
                     ..
                 }) => {

@@ -67,7 +67,7 @@ const fn peers(transaction: Transaction, context: &Context<'_>) -> NodeSet {
 impl Participant {
     pub(super) fn timeout(&mut self, setup: &Setup, context: &mut Context<'_>) {
         let Some(transaction) = self.account.lock.map(|lock| lock.transaction) else { return };
-        transaction.note(Event::Overdue, context);
+        transaction.trace(Event::Overdue, context);
         if setup.bugs.has(Bug::AbortsAlone) {
             return self.finish(transaction, Outcome::Aborted, context);
         }

@@ -28,7 +28,7 @@ impl Participant {
         // ballot (Gray and Lamport §4.1).
         let ballot = Ballot { round: self.account.round, server: context.node() };
         self.doubt.enter(Step::Claiming(ballot, Promises::default()));
-        transaction.note(Event::TookOver(ballot), context);
+        transaction.trace(Event::TookOver(ballot), context);
         // Rule: take_over
         transaction.broadcast(setup.acceptors, Body::NewBallot(ballot), context);
         // Retry after a random time, so that two proposers do not preempt each other forever.

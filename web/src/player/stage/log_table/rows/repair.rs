@@ -1,7 +1,7 @@
 //! The facts of log repair (Raft §5.3) that the last move has brought about.
 
 use lockstep_core::lab::view::{RoleView, ServerView};
-use lockstep_core::lab::{LabView, Note, What};
+use lockstep_core::lab::{LabView, TraceEvent, What};
 use lockstep_core::raft::message::{AppendResult, Message};
 use lockstep_core::raft::note::VoteRefusal;
 use lockstep_core::sim::process::NodeId;
@@ -71,11 +71,14 @@ impl Repair {
                     let peer = server.and_then(|it| it.peers.iter().find(|it| it.name == follower));
                     repair.focus = peer.map(|peer| peer.next_index).or(repair.focus);
                 }
-                What::Noted(Note::RefusedEntries { .. }) => {
+                What::Noted(TraceEvent::RefusedEntries { .. }) => {
                     let last = repair.comparisons.last_mut().filter(|it| it.follower == node);
                     last.into_iter().for_each(|comparison| comparison.is_match = false);
                 }
-                What::Noted(Note::RefusedVote { candidate, reason: VoteRefusal::StaleLog }) => {
+                What::Noted(TraceEvent::RefusedVote {
+                    candidate,
+                    reason: VoteRefusal::StaleLog,
+                }) => {
                     // An empty log is marked at its first place.
                     let last = |node: NodeId| view.servers[node.index()].last_index.max(1);
                     repair.comparisons.push(Comparison {
@@ -86,7 +89,7 @@ impl Repair {
                         is_match: false,
                     });
                 }
-                What::Noted(Note::Stored { index } | Note::Proposed { index }) => {
+                What::Noted(TraceEvent::Stored { index } | TraceEvent::Proposed { index }) => {
                     repair.stored.push((node, *index));
                 }
                 _ => {}
