@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Node, Session, TraceEvent, What};
 use lockstep_core::labs::commit::picture::Scene;
@@ -61,7 +61,7 @@ fn events(protocol: &str, participants: u64) -> Vec<Event<Node>> {
 
 fn noted<'a>(events: &'a [Event<Node>], name: &str) -> Vec<&'a Event<Node>> {
     let has_name = |event: &&Event<Node>| match &event.what {
-        What::Noted(TraceEvent::Own(Own::Declared(note))) => note.name == name,
+        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(note))) => note.name == name,
         _ => false,
     };
     events.iter().filter(has_name).collect()

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_core::check::Check;
 use lockstep_core::lab::declared::{Manifest, Subject, Topic};
 use lockstep_core::lab::faults::{Demand, draw};
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::NOTHING;
 use lockstep_core::lab::view::message_kind_name;
@@ -196,7 +196,7 @@ mod long {
                 for event in run.world.take_events() {
                     match event.what {
                         What::Sent { message, .. } => seen.extend([message_kind_name(&message)]),
-                        What::Noted(TraceEvent::Own(Own::Declared(event))) => {
+                        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(event))) => {
                             let clash =
                                 event.fields.iter().find(|(key, _)| EVENT_KEYS.contains(key));
                             assert_eq!(

@@ -51,7 +51,7 @@ impl Cluster {
         leaders.map(|id| (id, self.server(id).current_term())).max_by_key(|(_, term)| *term)
     }
 
-    fn server(&self, id: NodeId) -> &Server<lockstep_core::lab::machine::Machine> {
+    fn server(&self, id: NodeId) -> &Server<lockstep_core::lab::machine::AnyStateMachine> {
         self.world.node(id).process.server().expect("it is a server")
     }
 

@@ -4,7 +4,7 @@
 //! engine cannot quietly turn a story into another one.
 
 use lockstep_core::check::Verdict;
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::{Event, Lab, NodeName, Session, TraceEvent, What};
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::protocol::command::Cause;
@@ -47,7 +47,7 @@ fn locks(session: &Session) -> LocksView {
 /// What was told of the lock manager, and when.
 fn told(session: &Session) -> Vec<(u64, LockNote)> {
     let note = |event: Event| match event.what {
-        What::Noted(TraceEvent::Own(Own::Lock(note))) => Some((event.time_us, note)),
+        What::Noted(TraceEvent::Own(AnyTraceEvent::Lock(note))) => Some((event.time_us, note)),
         _ => None,
     };
     session.events(0, session.steps()).into_iter().filter_map(note).collect()

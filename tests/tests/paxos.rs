@@ -4,7 +4,7 @@
 //! `cases/paxos-quiz-2.json`.
 
 use lockstep_core::analysis::why::Inquiry;
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Event, Session, TraceEvent, What};
 use lockstep_core::labs::paxos::Bug;
@@ -47,7 +47,7 @@ fn messages(session: &Session, from_us: u64, ignored: &[&str]) -> u64 {
 
 fn first_trace_event(session: &Session, name: &str) -> Event {
     let is_named = |event: &Event| match &event.what {
-        What::Noted(TraceEvent::Own(Own::Declared(traced))) => traced.name == name,
+        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(traced))) => traced.name == name,
         _ => false,
     };
     events(session).into_iter().find(is_named).expect("the event happens")

@@ -1,6 +1,6 @@
 //! Comparing two branches of a run, behind the lab's closed interface: see [`crate::sim::compare`].
 
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::session::excess;
 use crate::lab::{LabMonitor, Session};
 use crate::raft::Participant;
@@ -9,12 +9,12 @@ pub use crate::sim::compare::Finding;
 use crate::sim::time::Moment;
 
 /// What is known of one of two branches that are compared.
-pub type Side = compare::Side<Participant<Machine>>;
+pub type Side = compare::Side<Participant<AnyStateMachine>>;
 
 /// Two branches being compared. What it finds holds for the session as it was
 /// ([`Session::revision`]).
 #[derive(Clone, Debug)]
-pub struct Comparison(compare::Comparison<Participant<Machine>, LabMonitor>);
+pub struct Comparison(compare::Comparison<Participant<AnyStateMachine>, LabMonitor>);
 
 impl Comparison {
     /// What is known of the two.

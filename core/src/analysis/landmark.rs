@@ -9,7 +9,7 @@ use super::walk::Glance;
 use crate::check::Check;
 use crate::lab::cluster::Rule;
 use crate::lab::{Choice, Event, TraceEvent, What};
-pub use crate::registry::OwnLandmark;
+pub use crate::registry::AnyLandmark;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::event::EventId;
 use crate::sim::process::NodeId;
@@ -34,7 +34,7 @@ pub enum Landmark {
     /// A rule fires.
     Rule(Rule),
     /// Something that only one lab has.
-    Own(OwnLandmark),
+    Own(AnyLandmark),
 }
 
 impl Landmark {

@@ -5,7 +5,7 @@
 //! moments, and one thing set otherwise. What came of it is what a comparison of the two branches
 //! tells.
 
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::numbered::AnySetting;
 use crate::lab::{Choice, Session};
 use crate::raft::server::Server;
@@ -17,7 +17,7 @@ use crate::sim::time::Moment;
 impl Session {
     /// Who is asked how things are set, where there is Raft: every node is told of a change, so any
     /// server knows.
-    fn first_server(&self) -> Option<&Server<Machine>> {
+    fn first_server(&self) -> Option<&Server<AnyStateMachine>> {
         self.history().run().world.node(NodeId(0)).process.server()
     }
 

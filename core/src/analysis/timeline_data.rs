@@ -11,7 +11,7 @@
 use std::rc::Rc;
 
 use crate::lab::about::About;
-use crate::lab::machine::{Answer, Command, Machine};
+use crate::lab::machine::{Answer, AnyStateMachine, Command};
 use crate::lab::reader::EventReader;
 use crate::lab::view::{MessageKind, OutcomeView, message_kind, message_kind_name};
 use crate::lab::{Event, Session, What};
@@ -44,7 +44,7 @@ pub enum End {
 
 /// What a message is about, if it belongs to a transaction.
 #[must_use]
-pub fn about(message: &Message<Machine>) -> Option<About> {
+pub fn about(message: &Message<AnyStateMachine>) -> Option<About> {
     let Message::Parcel(payload) = message else { return None };
     payload.lab().part().about(payload)
 }
@@ -131,7 +131,7 @@ pub struct Bar {
 }
 
 impl Bar {
-    fn new(client: NodeId, operated: &Operated<Machine>) -> Self {
+    fn new(client: NodeId, operated: &Operated<AnyStateMachine>) -> Self {
         Self {
             client,
             request: operated.request,
@@ -247,7 +247,7 @@ impl TimelineData {
     fn end(
         &mut self,
         event: &Event,
-        (id, message): (MessageId, &Message<Machine>),
+        (id, message): (MessageId, &Message<AnyStateMachine>),
         [sent_us, due_us]: [u64; 2],
         end: End,
     ) {
@@ -404,7 +404,7 @@ impl TimelineData {
     }
 }
 
-fn entries_of(message: &Message<Machine>) -> u32 {
+fn entries_of(message: &Message<AnyStateMachine>) -> u32 {
     match message {
         Message::AppendEntries { entries, .. } => u32::try_from(entries.len()).unwrap_or(u32::MAX),
         _ => 0,
@@ -412,7 +412,7 @@ fn entries_of(message: &Message<Machine>) -> u32 {
 }
 
 /// How many operations of a record were begun before a time.
-fn begun_before(record: &SharedList<Operated<Machine>>, time_us: u64) -> usize {
+fn begun_before(record: &SharedList<Operated<AnyStateMachine>>, time_us: u64) -> usize {
     let (mut low, mut high) = (0, record.len());
     while low < high {
         let middle = usize::midpoint(low, high);

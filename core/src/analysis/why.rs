@@ -10,7 +10,7 @@
 //! the keyframe before.
 
 use super::silence::{Silence, awaited_since};
-use crate::lab::machine::Own;
+use crate::lab::machine::AnyTraceEvent;
 use crate::lab::session::EventReader;
 use crate::lab::{Event, Session, TraceEvent, What};
 use crate::sim::event::EventId;
@@ -213,7 +213,7 @@ impl Inquiry {
 const fn is_quorum(event: &Event) -> bool {
     match event.what {
         What::Noted(TraceEvent::Committed { .. } | TraceEvent::BecameLeader { .. }) => true,
-        What::Noted(TraceEvent::Own(Own::Declared(_))) => event.causes.len() > 1,
+        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(_))) => event.causes.len() > 1,
         _ => false,
     }
 }

@@ -3,7 +3,7 @@
 use crate::lab::LabConfig;
 use crate::lab::declared::Manifest;
 use crate::lab::faults::Rng;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::raft::Participant;
 use crate::sim::monitor::Monitor;
 use crate::sim::run::{Goal, Run};
@@ -23,12 +23,12 @@ pub(super) fn config(manifest: &Manifest) -> LabConfig {
 }
 
 /// Takes `steps` steps. Whenever the run comes to rest, it gets a random request.
-pub(super) fn keep_busy<M: Monitor<Participant<Machine>>>(
-    mut run: Run<Participant<Machine>, M>,
+pub(super) fn keep_busy<M: Monitor<Participant<AnyStateMachine>>>(
+    mut run: Run<Participant<AnyStateMachine>, M>,
     manifest: &Manifest,
     config: &LabConfig,
     steps: u64,
-) -> World<Participant<Machine>> {
+) -> World<Participant<AnyStateMachine>> {
     let (mut rng, mut choices) = (Rng::new(1), Vec::new());
     while run.step(&choices, Goal::Steps(steps)).is_some() {}
     while run.world.steps() < steps

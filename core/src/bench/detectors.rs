@@ -7,7 +7,7 @@ use crate::labs::detectors::protocol::bug::Bug;
 use crate::labs::detectors::protocol::message::Group;
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::opinion::Detector;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::choice::Choice;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::process::NodeId;
@@ -24,7 +24,7 @@ pub fn first_detection(nodes: u8, runs: u64) -> u64 {
     let mut own = DetectorConfig { nodes, bugs: vec![Bug::RandomTarget], ..Default::default() };
     own.features.heartbeats = false;
     let period_us = own.features.period_us;
-    let config = LabConfig { own: OwnConfig::Detectors(own), ..LabConfig::of_detectors() };
+    let config = LabConfig { own: AnyConfig::Detectors(own), ..LabConfig::of_detectors() };
     let crashed = NodeId(0);
     let periods = (0..runs).map(|seed| {
         let mut run = config.begin(seed, false);
@@ -68,7 +68,7 @@ fn mistakes(seed: u64, per_mille: u64, by: Detector, set: impl FnOnce(&mut Detec
     let loss = Probability::from_parts((per_mille << 32) / 1_000).unwrap_or_default();
     let (delay_min_us, delay_max_us) = (5 * MILLISECOND_US, 15 * MILLISECOND_US);
     let config = LabConfig {
-        own: OwnConfig::Detectors(own),
+        own: AnyConfig::Detectors(own),
         transport: Transport::Datagrams,
         network: LinkSettings { delay_min_us, delay_max_us, loss, ..LinkSettings::default() },
         ..LabConfig::of_detectors()

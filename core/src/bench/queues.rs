@@ -2,23 +2,22 @@
 //! costs where many wait, how even the ring is, and how much moves when a broker comes.
 
 use super::{take_steps, unwatched};
-use crate::lab::LabConfig;
-use crate::lab::LabMonitor;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
+use crate::lab::{LabConfig, LabMonitor};
 use crate::labs::brokers::BrokerConfig;
 use crate::labs::brokers::protocol::message::Order;
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::brokers::protocol::ring::{Key, Placement, Ring, Table, hash};
 use crate::raft::Participant;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::choice::Choice;
 use crate::sim::monitor::Monitor;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::run::{Goal, Run};
 
-type Bench = Run<Participant<Machine>, LabMonitor>;
+type Bench = Run<Participant<AnyStateMachine>, LabMonitor>;
 
 /// How many messages wait, in turn, where it is measured what one costs.
 pub const SIZES: [u32; 4] = [100, 1_000, 10_000, 100_000];
@@ -43,7 +42,7 @@ pub fn config() -> LabConfig {
         work_us: (1_000, 5_000),
         ..BrokerConfig::default()
     };
-    let own = OwnConfig::Brokers(own);
+    let own = AnyConfig::Brokers(own);
     LabConfig { own, load_us: Some(5_000), ..LabConfig::of_brokers() }
 }
 

@@ -4,7 +4,7 @@
 use super::session::{Excess, MAX_STEPS, excess};
 use super::view::{MessageKind, message_kind};
 use super::{Event, LabMonitor, Session};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::raft::Participant;
 use crate::sim::density::Density;
 use crate::sim::event::EventId;
@@ -15,11 +15,11 @@ use crate::sim::time::Moment;
 
 /// A replay of a branch that yields its events: see [`crate::sim::reader`].
 #[derive(Clone, Debug)]
-pub struct EventReader(Reader<Participant<Machine>, LabMonitor>);
+pub struct EventReader(Reader<Participant<AnyStateMachine>, LabMonitor>);
 
 impl EventReader {
     /// Returns the run at the reader's position.
-    pub(crate) const fn run(&self) -> &Run<Participant<Machine>, LabMonitor> {
+    pub(crate) const fn run(&self) -> &Run<Participant<AnyStateMachine>, LabMonitor> {
         self.0.run()
     }
 

@@ -1,6 +1,6 @@
 //! A uniform view of a server that replicates the key-value store, whatever its protocol.
 
-use super::machine::Machine;
+use super::machine::AnyStateMachine;
 use crate::raft::server::Server;
 use crate::raft::store::Operation;
 
@@ -32,7 +32,7 @@ impl<'a> LogCommand<'a> {
     }
 }
 
-impl Replica for Server<Machine> {
+impl Replica for Server<AnyStateMachine> {
     fn leads(&self) -> Option<u64> {
         self.is_leader().then(|| self.current_term())
     }

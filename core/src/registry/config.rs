@@ -5,8 +5,7 @@
 //! variant are in its own folder.
 
 use super::Lab;
-use crate::lab::LabConfig;
-use crate::lab::declared;
+use crate::lab::{LabConfig, declared};
 use crate::labs::brokers::BrokerConfig;
 use crate::labs::cache::CacheConfig;
 use crate::labs::detectors::DetectorConfig;
@@ -16,7 +15,7 @@ use crate::labs::system::SystemConfig;
 
 /// The lab-specific part of a configuration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub enum OwnConfig {
+pub enum AnyConfig {
     /// The Raft lab, which needs nothing more.
     #[default]
     Raft,
@@ -42,14 +41,14 @@ impl LabConfig {
     #[must_use]
     pub const fn lab(&self) -> Lab {
         match self.own {
-            OwnConfig::Raft => Lab::Raft,
-            OwnConfig::Locks(_) => Lab::Locks,
-            OwnConfig::Cache(_) => Lab::Cache,
-            OwnConfig::Generals(_) => Lab::Generals,
-            OwnConfig::Brokers(_) => Lab::Brokers,
-            OwnConfig::Detectors(_) => Lab::Detectors,
-            OwnConfig::System(_) => Lab::System,
-            OwnConfig::Declared(declared::Config { lab, .. }) => lab,
+            AnyConfig::Raft => Lab::Raft,
+            AnyConfig::Locks(_) => Lab::Locks,
+            AnyConfig::Cache(_) => Lab::Cache,
+            AnyConfig::Generals(_) => Lab::Generals,
+            AnyConfig::Brokers(_) => Lab::Brokers,
+            AnyConfig::Detectors(_) => Lab::Detectors,
+            AnyConfig::System(_) => Lab::System,
+            AnyConfig::Declared(declared::Config { lab, .. }) => lab,
         }
     }
 }

@@ -5,11 +5,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::OwnConfig;
+use super::AnyConfig;
 use super::parts::Part;
 use super::pictures::{Detail, Picture};
-use crate::lab::Choice;
-use crate::lab::LabConfig;
+use crate::lab::{Choice, LabConfig};
 use crate::labs::cache::protocol::workload::Workload;
 use crate::labs::locks::protocol::script::Script;
 use crate::raft::store::Operation;
@@ -198,13 +197,13 @@ pub(crate) struct Deed(pub(crate) u64, pub(crate) u32, pub(crate) Choice);
 /// Returns the facts for the lab-specific configuration that differs from the default, `usual`.
 pub(crate) fn own_facts(config: &LabConfig, usual: &LabConfig) -> Vec<Fact> {
     match (&config.own, &usual.own) {
-        (OwnConfig::Locks(locks), OwnConfig::Locks(usual)) => locks.facts(usual),
-        (OwnConfig::Cache(cache), OwnConfig::Cache(usual)) => cache.facts(usual),
-        (OwnConfig::Generals(generals), OwnConfig::Generals(usual)) => generals.facts(usual),
-        (OwnConfig::Brokers(brokers), OwnConfig::Brokers(usual)) => brokers.facts(usual),
-        (OwnConfig::Detectors(own), OwnConfig::Detectors(usual)) => own.facts(usual),
-        (OwnConfig::System(own), OwnConfig::System(usual)) => own.facts(usual),
-        (OwnConfig::Declared(own), OwnConfig::Declared(usual)) => own.facts(usual),
+        (AnyConfig::Locks(locks), AnyConfig::Locks(usual)) => locks.facts(usual),
+        (AnyConfig::Cache(cache), AnyConfig::Cache(usual)) => cache.facts(usual),
+        (AnyConfig::Generals(generals), AnyConfig::Generals(usual)) => generals.facts(usual),
+        (AnyConfig::Brokers(brokers), AnyConfig::Brokers(usual)) => brokers.facts(usual),
+        (AnyConfig::Detectors(own), AnyConfig::Detectors(usual)) => own.facts(usual),
+        (AnyConfig::System(own), AnyConfig::System(usual)) => own.facts(usual),
+        (AnyConfig::Declared(own), AnyConfig::Declared(usual)) => own.facts(usual),
         _ => Vec::new(),
     }
 }
@@ -212,13 +211,13 @@ pub(crate) fn own_facts(config: &LabConfig, usual: &LabConfig) -> Vec<Fact> {
 /// Applies a lab-specific fact. Returns `false` if the lab does not know the fact.
 pub(crate) fn set_own(config: &mut LabConfig, fact: Fact) -> bool {
     match &mut config.own {
-        OwnConfig::Raft => false,
-        OwnConfig::Locks(locks) => locks.set_fact(fact),
-        OwnConfig::Cache(cache) => cache.set_fact(fact),
-        OwnConfig::Generals(generals) => generals.set_fact(&fact),
-        OwnConfig::Brokers(brokers) => brokers.set_fact(&fact),
-        OwnConfig::Detectors(detectors) => detectors.set_fact(&fact),
-        OwnConfig::System(system) => system.set_fact(fact),
-        OwnConfig::Declared(own) => own.set_fact(&fact),
+        AnyConfig::Raft => false,
+        AnyConfig::Locks(locks) => locks.set_fact(fact),
+        AnyConfig::Cache(cache) => cache.set_fact(fact),
+        AnyConfig::Generals(generals) => generals.set_fact(&fact),
+        AnyConfig::Brokers(brokers) => brokers.set_fact(&fact),
+        AnyConfig::Detectors(detectors) => detectors.set_fact(&fact),
+        AnyConfig::System(system) => system.set_fact(fact),
+        AnyConfig::Declared(own) => own.set_fact(&fact),
     }
 }

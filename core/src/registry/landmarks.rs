@@ -1,13 +1,13 @@
 //! Lab-specific landmarks: events to jump to or to stop at.
 
 use super::Lab;
-use super::messages::Own;
+use super::messages::AnyTraceEvent;
 use crate::labs::cache::protocol::event::CellLandmark;
 use crate::labs::locks::landmarks::LockLandmark;
 
 /// A lab-specific landmark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OwnLandmark {
+pub enum AnyLandmark {
     /// An event of the lock manager.
     Lock(LockLandmark),
     /// A cell of a cache's transition table executes or stalls. The user can jump to it, but a
@@ -15,7 +15,7 @@ pub enum OwnLandmark {
     Cell(CellLandmark),
 }
 
-impl OwnLandmark {
+impl AnyLandmark {
     /// Lists the landmarks that a scenario can stop at.
     pub fn all() -> impl Iterator<Item = Self> {
         LockLandmark::ALL.into_iter().map(Self::Lock)
@@ -51,10 +51,10 @@ impl OwnLandmark {
 
     /// Tells whether a trace event matches the landmark.
     #[must_use]
-    pub fn is_told_by(self, note: &Own) -> bool {
+    pub fn is_told_by(self, note: &AnyTraceEvent) -> bool {
         match (self, note) {
-            (Self::Lock(mark), Own::Lock(note)) => mark.is_told_by(note),
-            (Self::Cell(mark), Own::Cache(note)) => note.cell() == Some(mark),
+            (Self::Lock(mark), AnyTraceEvent::Lock(note)) => mark.is_told_by(note),
+            (Self::Cell(mark), AnyTraceEvent::Cache(note)) => note.cell() == Some(mark),
             _ => false,
         }
     }

@@ -1,11 +1,11 @@
 //! The fields and log phrases of lab-specific trace events.
 
-use super::messages::Own;
+use super::messages::AnyTraceEvent;
 use crate::lab::Names;
 use crate::lab::about::Field;
 use crate::labs::{brokers, cache, detectors, locks, system};
 
-impl Own {
+impl AnyTraceEvent {
     /// Returns the fields in results, apart from the name.
     pub(crate) fn fields(&self, names: Names) -> Vec<Field> {
         match self {

@@ -100,7 +100,7 @@ impl Encode for Payload {
 /// The lab-specific part of a message's view. Its key in results is the variant's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum OwnMessageView {
+pub enum AnyMessageView {
     /// A message of the cache.
     Coherence(CoherenceView),
     /// The number of a message of the two generals.
@@ -115,7 +115,7 @@ pub enum OwnMessageView {
 
 /// A lab-specific trace event, emitted by a state machine or a party.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Own {
+pub enum AnyTraceEvent {
     /// The lock manager.
     Lock(lock::note::TraceEvent),
     /// The cache.
@@ -132,7 +132,7 @@ pub enum Own {
     Declared(Box<DeclaredEvent>),
 }
 
-impl Own {
+impl AnyTraceEvent {
     /// Returns the lab that the trace event belongs to.
     #[must_use]
     pub const fn lab(&self) -> Lab {
@@ -148,7 +148,7 @@ impl Own {
     }
 }
 
-impl NamedEvent for Own {
+impl NamedEvent for AnyTraceEvent {
     fn name(&self) -> &'static str {
         match self {
             Self::Lock(note) => note.name(),
@@ -162,13 +162,13 @@ impl NamedEvent for Own {
     }
 }
 
-impl From<lock::note::TraceEvent> for Own {
+impl From<lock::note::TraceEvent> for AnyTraceEvent {
     fn from(note: lock::note::TraceEvent) -> Self {
         Self::Lock(note)
     }
 }
 
-impl From<cache::note::TraceEvent> for Own {
+impl From<cache::note::TraceEvent> for AnyTraceEvent {
     fn from(note: cache::note::TraceEvent) -> Self {
         Self::Cache(note)
     }

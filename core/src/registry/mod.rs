@@ -42,10 +42,10 @@ pub mod requests;
 mod rules;
 pub mod view;
 
-pub use config::OwnConfig;
+pub use config::AnyConfig;
 pub use lab::Lab;
-pub use landmarks::OwnLandmark;
-pub use view::OwnView;
+pub use landmarks::AnyLandmark;
+pub use view::AnyView;
 
 pub use crate::labs::locks::protocol::script::ScriptError;
 

@@ -2,7 +2,7 @@
 //! a declared lab's in its manifest.
 
 use super::Lab;
-use super::messages::Own;
+use super::messages::AnyTraceEvent;
 use crate::lab::declared::Rule;
 use crate::labs::{brokers, cache, detectors, locks, system};
 use crate::sim::process::NodeId;
@@ -22,7 +22,7 @@ impl Lab {
     }
 }
 
-impl Own {
+impl AnyTraceEvent {
     /// Returns the rule that fires in this trace event of `node`, if any.
     #[must_use]
     pub fn rule(&self, node: NodeId) -> Option<&'static Rule> {

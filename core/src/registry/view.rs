@@ -4,8 +4,7 @@
 
 use serde::Serialize;
 
-use crate::lab::NodeName;
-use crate::lab::declared;
+use crate::lab::{NodeName, declared};
 use crate::labs::brokers::QueueView;
 use crate::labs::cache::CacheView;
 use crate::labs::detectors::DetectorsView;
@@ -18,7 +17,7 @@ use crate::sim::process::NodeId;
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[allow(clippy::large_enum_variant, reason = "there is one for each view")]
-pub enum OwnView {
+pub enum AnyView {
     /// The lock manager that the cluster replicates.
     Locks(LocksView),
     /// The cache.
@@ -36,7 +35,7 @@ pub enum OwnView {
     Declared(declared::View),
 }
 
-impl OwnView {
+impl AnyView {
     /// Returns the leader of a server's cluster, if the lab has several clusters.
     #[must_use]
     pub fn leader_of(&self, server: NodeName) -> Option<Option<NodeName>> {

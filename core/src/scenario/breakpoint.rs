@@ -7,7 +7,7 @@
 use super::{Problem, Scenario, Unit, Wrong};
 use crate::analysis::condition::Condition;
 use crate::analysis::futures::Outcome;
-use crate::analysis::landmark::{Landmark, OwnLandmark};
+use crate::analysis::landmark::{AnyLandmark, Landmark};
 use crate::check::Check;
 use crate::format::word::instead;
 use crate::lab::{Lab, Names};
@@ -45,7 +45,7 @@ pub(super) fn numbered(kind: u8, detail: u16) -> Option<Landmark> {
             None => None,
             Some(check) => Some(Check::numbered(check)?),
         }),
-        _ => OwnLandmark::all()
+        _ => AnyLandmark::all()
             .find(|mark| mark.numbers() == Some((kind, detail)))
             .map(Landmark::Own)?,
     };

@@ -1,7 +1,7 @@
 //! Private parts of sessions and of fault injection.
 
 use crate::lab::faults::{Demand, FaultProfile};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::reader::EventReader;
 use crate::lab::view::EntryView;
 use crate::lab::{Lab, LabConfig, LabMonitor, LabView, Session};
@@ -23,12 +23,12 @@ pub fn drawn_config(seed: u64, demand: Demand) -> LabConfig {
 }
 
 /// Returns the run at a session's cursor.
-pub fn session_run(session: &Session) -> &Run<Participant<Machine>, LabMonitor> {
+pub fn session_run(session: &Session) -> &Run<Participant<AnyStateMachine>, LabMonitor> {
     session.history().run()
 }
 
 /// Returns the run that a reader replays.
-pub const fn reader_run(reader: &EventReader) -> &Run<Participant<Machine>, LabMonitor> {
+pub const fn reader_run(reader: &EventReader) -> &Run<Participant<AnyStateMachine>, LabMonitor> {
     reader.run()
 }
 

@@ -1,6 +1,6 @@
 //! A message as a part of a beat, which a lab's layout and its words are asked about.
 
-use lockstep_core::lab::machine::Machine;
+use lockstep_core::lab::machine::AnyStateMachine;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::raft::message::Message;
 use lockstep_core::sim::time::Moment;
@@ -9,7 +9,7 @@ use lockstep_core::sim::time::Moment;
 #[derive(Clone, Debug)]
 pub struct Hop {
     pub(crate) message: MessageView,
-    pub(crate) payload: Message<Machine>,
+    pub(crate) payload: Message<AnyStateMachine>,
     /// The moment of its arrival or its loss, or else the end of the beats.
     pub(crate) end: Moment,
     pub(crate) outcome: Outcome,

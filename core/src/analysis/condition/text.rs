@@ -6,7 +6,7 @@
 use std::fmt::Write;
 
 use super::{Condition, Fact, MAX_TIMES, Occasion, Relation, amount};
-use crate::analysis::landmark::{Landmark, OwnLandmark};
+use crate::analysis::landmark::{AnyLandmark, Landmark};
 use crate::check::Check;
 use crate::format::text::{duration, parse_duration};
 use crate::format::word::{meant, plain, shortened};
@@ -69,7 +69,7 @@ impl Landmark {
         let nodes = || names.nodes().map(|(node, _)| node);
         let general = [Self::Leader, Self::Commit, Self::Fault];
         let general = general.into_iter().chain([Self::RoleChange(None), Self::Failure(None)]);
-        let own = OwnLandmark::all().map(Self::Own);
+        let own = AnyLandmark::all().map(Self::Own);
         let roles = nodes().map(|node| Self::RoleChange(Some(node)));
         let messages = nodes().map(Self::MessageTo);
         let failures = Check::all().map(|check| Self::Failure(Some(check)));

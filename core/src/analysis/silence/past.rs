@@ -1,7 +1,7 @@
 //! The stretch of a run in which somebody was waited for: what became of what they sent.
 
 use super::{Awaited, Hindrance, Obstacle};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::{Choice, Event, Node, Session, Timed, TraceEvent, What};
 use crate::raft::message::Message;
 use crate::raft::server::{Ballot, Role, Server};
@@ -26,7 +26,7 @@ pub(super) struct Past<'a> {
 
 impl Past<'_> {
     /// What a server's election timer had waited for.
-    pub(super) fn election(&self, server: &Server<Machine>) -> (Awaited, Vec<Obstacle>) {
+    pub(super) fn election(&self, server: &Server<AnyStateMachine>) -> (Awaited, Vec<Obstacle>) {
         let node = server.id();
         let known = server.leader().filter(|leader| *leader != node);
         if let Some(leader) = known.or_else(|| self.unknown_leader(server)) {
@@ -44,7 +44,7 @@ impl Past<'_> {
     }
 
     /// The leader of a server's cluster, where the server has not heard of it.
-    fn unknown_leader(&self, server: &Server<Machine>) -> Option<NodeId> {
+    fn unknown_leader(&self, server: &Server<AnyStateMachine>) -> Option<NodeId> {
         let members = server.configuration().members().without(server.id()).iter();
         let term_of = |member: &NodeId| {
             let other = self.world.node(*member).process.server()?;

@@ -1,6 +1,6 @@
 //! Merges the operations that the key-value store's clients have recorded.
 
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::view::{OperationView, operation_view};
 use crate::lab::{Names, NodeName};
 use crate::raft::Participant;
@@ -8,7 +8,7 @@ use crate::sim::world::World;
 
 /// Returns the last `most` operations across all clients, in invocation order.
 pub(crate) fn operations(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     most: usize,
 ) -> Vec<OperationView> {
@@ -19,7 +19,7 @@ pub(crate) fn operations(
 
 /// Merges the last `most` operations of each client, in invocation order.
 pub(crate) fn merged_records(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     most: usize,
 ) -> impl Iterator<Item = OperationView> {

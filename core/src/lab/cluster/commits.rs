@@ -9,7 +9,7 @@
 use std::rc::Rc;
 
 use crate::lab::Node;
-use crate::lab::machine::{Command, Machine};
+use crate::lab::machine::{AnyStateMachine, Command};
 use crate::raft::log::{Entry, Index, Log, Term};
 use crate::raft::server::{PerServer, Server};
 use crate::sim::node_set::NodeSet;
@@ -52,7 +52,7 @@ pub(crate) struct Commits {
     /// The term in which the last of them was committed.
     term: Term,
     /// The most advanced state machine that a crash has wiped, and its last applied index.
-    wiped: Option<Rc<(Index, Machine)>>,
+    wiped: Option<Rc<(Index, AnyStateMachine)>>,
     /// The first of the committed entries that were lost last, if a server still stored it then.
     lost: Option<Rc<(Index, Entry<Command>)>>,
     /// By client: the entries of its requests to the key-value store, sorted by request.
@@ -67,7 +67,10 @@ impl Commits {
         Self { servers, ..Self::default() }
     }
 
-    fn servers<'a>(&self, world: &'a World<Node>) -> impl Iterator<Item = &'a Server<Machine>> {
+    fn servers<'a>(
+        &self,
+        world: &'a World<Node>,
+    ) -> impl Iterator<Item = &'a Server<AnyStateMachine>> {
         self.servers.iter().filter_map(|node| world.node(node).process.server())
     }
 
@@ -75,7 +78,7 @@ impl Commits {
         &self,
         node: NodeId,
         world: &'a World<Node>,
-    ) -> Option<&'a Server<Machine>> {
+    ) -> Option<&'a Server<AnyStateMachine>> {
         self.servers.contains(node).then(|| world.node(node).process.server())?
     }
 
@@ -161,7 +164,7 @@ impl Commits {
     }
 
     /// Adds the entries that a server is the first to apply, in place of any that they contradict.
-    fn note_applied(&mut self, server: &Server<Machine>) {
+    fn note_applied(&mut self, server: &Server<AnyStateMachine>) {
         let (log, applied) = (server.log(), server.last_applied());
         let common = self.common_prefix(log, applied);
         if common < applied {
@@ -212,8 +215,9 @@ impl Commits {
     pub(crate) fn is_kept(&self, (client, request): (NodeId, u64), world: &World<Node>) -> bool {
         self.entries(client, request).iter().any(|entry| {
             // Where a bug has split the cluster, each side commits entries of its own.
-            let knows =
-                |it: &Server<Machine>| entry.index <= it.commit_index() && entry.is_in(it.log());
+            let knows = |it: &Server<AnyStateMachine>| {
+                entry.index <= it.commit_index() && entry.is_in(it.log())
+            };
             self.is_committed(entry.index, entry.prefix_hash) || self.servers(world).any(knows)
         })
     }
@@ -221,7 +225,7 @@ impl Commits {
     /// Counts the servers that store a client's request, in their log or in their snapshot.
     pub(crate) fn copies(&self, (client, request): (NodeId, u64), world: &World<Node>) -> usize {
         let entries = self.entries(client, request);
-        let stores = |server: &&Server<Machine>| {
+        let stores = |server: &&Server<AnyStateMachine>| {
             let (log, base) = (server.log(), server.log().base());
             let is_in_snapshot = |entry: &Logged| {
                 entry.index <= base.index
@@ -234,7 +238,7 @@ impl Commits {
     }
 
     /// Returns the state machine that a crash has wiped, until a server has applied as much again.
-    pub(crate) fn wiped(&self, world: &World<Node>) -> Option<&Machine> {
+    pub(crate) fn wiped(&self, world: &World<Node>) -> Option<&AnyStateMachine> {
         let (applied, machine) = self.wiped.as_deref()?;
         self.servers(world).all(|server| server.last_applied() < *applied).then_some(machine)
     }

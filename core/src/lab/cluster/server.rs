@@ -2,10 +2,11 @@
 
 use serde::Serialize;
 
-use super::leader::{ReadView, SessionView, SnapshotView};
-use super::leader::{reads_view, sessions_view, snapshot_view};
+use super::leader::{
+    ReadView, SessionView, SnapshotView, reads_view, sessions_view, snapshot_view,
+};
 use super::members::{EntryContent, MembersView, content, members_view};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::{Names, NodeName};
 use crate::raft::Participant;
 use crate::raft::configuration::Configuration;
@@ -163,13 +164,13 @@ pub struct ServerView {
 }
 
 /// A node, with its number and its name.
-pub(crate) type Named<'a> = (NodeId, NodeName, &'a Node<Participant<Machine>>);
+pub(crate) type Named<'a> = (NodeId, NodeName, &'a Node<Participant<AnyStateMachine>>);
 
 pub(crate) fn server_view(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     (id, name, node): Named<'_>,
-    server: &Server<Machine>,
+    server: &Server<AnyStateMachine>,
     first_index: Index,
 ) -> ServerView {
     let (role, granted, peers) = role_view(server, names);
@@ -233,7 +234,7 @@ pub(crate) fn server_view(
 /// Returns a node's timer, if it is running.
 #[must_use]
 pub fn countdown(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     node: NodeId,
     timer: Timer,
 ) -> Option<Countdown> {
@@ -242,7 +243,7 @@ pub fn countdown(
 }
 
 pub(crate) fn entry_view(
-    server: &Server<Machine>,
+    server: &Server<AnyStateMachine>,
     names: Names,
     index: Index,
 ) -> Option<EntryView> {
@@ -261,7 +262,7 @@ fn granted(ballots: &[Option<Ballot>]) -> NodeSet {
     (0..).map(NodeId).zip(ballots).filter(|(_, ballot)| granted(ballot)).map(|(id, _)| id).collect()
 }
 
-fn role_view(server: &Server<Machine>, names: Names) -> (RoleView, NodeSet, Vec<PeerView>) {
+fn role_view(server: &Server<AnyStateMachine>, names: Names) -> (RoleView, NodeSet, Vec<PeerView>) {
     match server.role() {
         Role::Follower => (RoleView::Follower, NodeSet::EMPTY, Vec::new()),
         Role::PreCandidate { ballots } => (RoleView::PreCandidate, granted(ballots), Vec::new()),

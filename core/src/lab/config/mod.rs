@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 use super::config::bounds::check_texts;
 pub use crate::format::{ConfigProblem, Must};
-use crate::lab::machine::{Command, Machine};
+use crate::lab::machine::{AnyStateMachine, Command};
 use crate::lab::{Choice, LabMonitor, Names, NodeName};
 use crate::raft::Participant;
 use crate::raft::bug::Bug;
@@ -27,7 +27,7 @@ use crate::raft::log::{Entry, Log, Proposal, Term};
 use crate::raft::server::{Durable, Server, Settings};
 use crate::raft::setting::{Features, Setting};
 use crate::raft::store::Operation;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::node_set::NodeSet;
@@ -103,7 +103,7 @@ pub struct LabConfig {
     /// The rules of the engine version that the run was recorded with.
     pub rules: Rules,
     /// The lab-specific configuration.
-    pub own: OwnConfig,
+    pub own: AnyConfig,
 }
 
 impl Default for LabConfig {
@@ -130,7 +130,7 @@ impl Default for LabConfig {
             features: Features::default(),
             voters: 0,
             rules: Rules::TODAY,
-            own: OwnConfig::Raft,
+            own: AnyConfig::Raft,
         }
     }
 }
@@ -232,7 +232,11 @@ impl LabConfig {
 
     /// Creates a run at its start. The caller must have validated the configuration.
     #[must_use]
-    pub fn begin(&self, seed: u64, narrates: bool) -> Run<Participant<Machine>, LabMonitor> {
+    pub fn begin(
+        &self,
+        seed: u64,
+        narrates: bool,
+    ) -> Run<Participant<AnyStateMachine>, LabMonitor> {
         let world = self.world(seed, narrates, |server| self.initial_disk(server));
         Run::new(world, LabMonitor::new(self))
     }
@@ -242,8 +246,8 @@ impl LabConfig {
         &self,
         seed: u64,
         narrates: bool,
-        disk: impl Fn(NodeId) -> Durable<Machine>,
-    ) -> World<Participant<Machine>> {
+        disk: impl Fn(NodeId) -> Durable<AnyStateMachine>,
+    ) -> World<Participant<AnyStateMachine>> {
         assert_eq!(self.check(), Ok(()), "a configuration is checked before it runs");
         let surroundings = Surroundings {
             seed,
@@ -265,7 +269,7 @@ impl LabConfig {
     }
 
     /// Returns the contents of a server's disk at the start of a run.
-    pub(crate) fn initial_disk(&self, id: NodeId) -> Durable<Machine> {
+    pub(crate) fn initial_disk(&self, id: NodeId) -> Durable<AnyStateMachine> {
         let preset = self.presets.iter().find(|(server, _)| *server == id);
         preset.map_or_else(Durable::default, |(_, preset)| preset.durable())
     }
@@ -284,7 +288,7 @@ impl LabConfig {
         (0..groups).map(move |group| first(group + 1).minus(first(group)))
     }
 
-    fn server(&self, id: NodeId, durable: Durable<Machine>) -> Server<Machine> {
+    fn server(&self, id: NodeId, durable: Durable<AnyStateMachine>) -> Server<AnyStateMachine> {
         let share = self.servers / self.groups();
         let group = id.0 / share;
         let settings = Settings {
@@ -385,7 +389,7 @@ impl Preset {
         })
     }
 
-    fn durable(&self) -> Durable<Machine> {
+    fn durable(&self) -> Durable<AnyStateMachine> {
         let mut log = Log::default();
         for (term, command) in self.operations() {
             let proposal = Rc::new(Proposal::preset(Command::Store(command)));

@@ -8,9 +8,11 @@ use super::{DeclaredEvent, Packet, Protocol, Value, Values, store};
 use crate::check::raft::RaftCheck;
 use crate::check::{Check, LaneState};
 use crate::lab::about::Field;
-use crate::lab::machine::{Ask, Kept, Machine, Own, Party, Payload, ProtocolAdapter};
+use crate::lab::machine::{
+    AnyDurable, AnyStateMachine, AnyTraceEvent, Ask, Party, Payload, ProtocolAdapter,
+};
 use crate::lab::metrics::{Meter, Metric, Record, Run};
-use crate::lab::monitor::OwnMonitor;
+use crate::lab::monitor::AnyMonitor;
 use crate::lab::parts::Part;
 use crate::lab::query::{NOBODY, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names, NodeName, cluster};
@@ -18,7 +20,7 @@ use crate::raft::client::Client;
 use crate::raft::message::Message;
 use crate::raft::participant::Timer;
 use crate::raft::party::Party as _;
-use crate::registry::messages::OwnMessageView;
+use crate::registry::messages::AnyMessageView;
 use crate::sim::liar::Edit;
 use crate::sim::process::{NodeId, Process, TimerKind};
 
@@ -56,28 +58,33 @@ impl<P: Protocol> ProtocolAdapter for P {
         if let Payload::Declared(packet) = payload { packet.take::<P>() } else { None }
     }
 
-    fn wrap(message: P::Message) -> Message<Machine> {
+    fn wrap(message: P::Message) -> Message<AnyStateMachine> {
         match P::as_exchange(&message) {
             Some(exchange) => store::message(exchange),
             None => Message::Parcel(Self::parcel(message)),
         }
     }
 
-    fn unwrap(message: Message<Machine>) -> Option<P::Message> {
+    fn unwrap(message: Message<AnyStateMachine>) -> Option<P::Message> {
         match message {
             Message::Parcel(payload) => Self::message(payload),
             other => P::from_exchange(store::exchange(&other)?),
         }
     }
 
-    fn initial_disk(&self) -> Option<Kept> {
-        P::MANIFEST.has_disks.then(|| Kept::new(self.durable()))
+    fn initial_disk(&self) -> Option<AnyDurable> {
+        P::MANIFEST.has_disks.then(|| AnyDurable::new(self.durable()))
     }
 
-    fn wrap_event(note: P::TraceEvent) -> Own {
+    fn wrap_event(note: P::TraceEvent) -> AnyTraceEvent {
         let rule = P::rule(&note);
         let (name, fields) = P::trace_event(note);
-        Own::Declared(Box::new(DeclaredEvent { lab: P::MANIFEST.lab, name, fields, rule }))
+        AnyTraceEvent::Declared(Box::new(DeclaredEvent {
+            lab: P::MANIFEST.lab,
+            name,
+            fields,
+            rule,
+        }))
     }
 
     fn operation(ask: Ask) -> Option<P::Operation> {
@@ -85,7 +92,7 @@ impl<P: Protocol> ProtocolAdapter for P {
         <P as Protocol>::operation(request.kind.into(), &request.arguments)
     }
 
-    fn edit(&self, edit: Edit, message: &mut Message<Machine>) {
+    fn edit(&self, edit: Edit, message: &mut Message<AnyStateMachine>) {
         if !P::MANIFEST.edits.is_empty()
             && let Some(mut own) = Self::unwrap(message.clone())
         {
@@ -94,7 +101,7 @@ impl<P: Protocol> ProtocolAdapter for P {
         }
     }
 
-    fn client_of(&self, message: &Message<Machine>) -> Option<NodeId> {
+    fn client_of(&self, message: &Message<AnyStateMachine>) -> Option<NodeId> {
         let Message::Parcel(Payload::Declared(packet)) = message else { return None };
         <P as Process>::requester(self, packet.get::<P>()?)
     }
@@ -134,7 +141,7 @@ impl<P: Protocol> Part for Adapter<P> {
         names.nodes().map(party).collect()
     }
 
-    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn AnyMonitor>> {
         Some(Box::new(Monitor::<P>::new(config)))
     }
 
@@ -165,8 +172,8 @@ impl<P: Protocol> Part for Adapter<P> {
         text.or_else(|| names_node.then(|| NOBODY.to_owned()))
     }
 
-    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
-        Some(OwnMessageView::Fields(P::message_fields(message::<P>(payload)?).named(names)))
+    fn message(&self, payload: &Payload, names: Names) -> Option<AnyMessageView> {
+        Some(AnyMessageView::Fields(P::message_fields(message::<P>(payload)?).named(names)))
     }
 
     fn fields(&self, payload: &Payload, names: Names) -> Vec<Field> {

@@ -7,7 +7,7 @@ use super::{Manifest, Protocol};
 use crate::check::findings::Findings;
 use crate::check::{Assumption, Check, Kind, Now, outage};
 use crate::lab::Node;
-use crate::lab::machine::{Machine, Payload};
+use crate::lab::machine::{AnyStateMachine, Payload};
 use crate::raft::client::Client;
 use crate::raft::message::Message;
 use crate::sim::clock::TRUE_RATE_PPM;
@@ -127,7 +127,7 @@ impl<'a, P: Protocol> Observed<'a, P> {
     /// Lists the store's clients that are up.
     pub fn store_clients(
         &self,
-    ) -> impl Iterator<Item = (NodeId, &'a Client<Machine>)> + use<'a, P> {
+    ) -> impl Iterator<Item = (NodeId, &'a Client<AnyStateMachine>)> + use<'a, P> {
         let nodes = self.world.nodes().iter().zip(0..).filter(|(node, _)| node.up);
         nodes.filter_map(|(node, id)| Some((NodeId(id), node.process.client()?)))
     }
@@ -135,7 +135,7 @@ impl<'a, P: Protocol> Observed<'a, P> {
     /// Lists those of [`Self::store_clients`] that the last step can have changed.
     pub fn changed_clients(
         &self,
-    ) -> impl Iterator<Item = (NodeId, &'a Client<Machine>)> + use<'a, P> {
+    ) -> impl Iterator<Item = (NodeId, &'a Client<AnyStateMachine>)> + use<'a, P> {
         let (first, count) = self.stepped.map_or((0, usize::MAX), |id| (id.0, 1));
         let nodes = self.world.nodes()[first.into()..].iter().take(count).zip(first..);
         let up = nodes.filter(|(node, _)| node.up);

@@ -7,7 +7,7 @@ use crate::lab::machine::Ask;
 use crate::lab::parts::Setup;
 use crate::lab::query::Topic;
 use crate::lab::{Lab, LabConfig, Names};
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::registry::facts::Fact;
 use crate::registry::numbered::{AnyBug, AnySetting};
 use crate::sim::bounds::Bounds;
@@ -73,7 +73,7 @@ impl LabConfig {
     /// Returns the declared lab's part, if the lab is a declared one.
     #[must_use]
     pub const fn declared(&self) -> Option<&Config> {
-        if let OwnConfig::Declared(config) = &self.own { Some(config) } else { None }
+        if let AnyConfig::Declared(config) = &self.own { Some(config) } else { None }
     }
 
     /// Returns the user's program, if the run has one.
@@ -108,7 +108,7 @@ impl LabConfig {
 
     /// Returns the declared lab's part for editing, if the lab is a declared one.
     pub const fn declared_mut(&mut self) -> Option<&mut Config> {
-        if let OwnConfig::Declared(config) = &mut self.own { Some(config) } else { None }
+        if let AnyConfig::Declared(config) = &mut self.own { Some(config) } else { None }
     }
 }
 
@@ -191,7 +191,7 @@ impl Setup for Manifest {
         let defaults = |rows: &[Number]| rows.iter().map(|row| row.default).collect();
         let (parameters, settings) = (defaults(self.parameters), defaults(self.settings));
         let own = Config { lab: self.lab, parameters, settings, bugs: Vec::new(), program: None };
-        let mut config = LabConfig { own: OwnConfig::Declared(own), ..LabConfig::default() };
+        let mut config = LabConfig { own: AnyConfig::Declared(own), ..LabConfig::default() };
         (config.servers, config.clients) = (self.servers.default, self.clients.default);
         config.network.delay_min_us = self.delay_us.low;
         config.network.delay_max_us = self.delay_us.high;

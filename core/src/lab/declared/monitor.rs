@@ -10,12 +10,12 @@ use crate::check::findings::Findings;
 use crate::check::outage::{MAX_WAIT_US, Outage, all_nodes, hung};
 use crate::check::{Assumption, Check, Failure, Kind, OVERDUE_TIMEOUTS, Overdue, Verdict, Work};
 use crate::lab::machine::{Payload, ProtocolAdapter};
-use crate::lab::monitor::OwnMonitor;
+use crate::lab::monitor::AnyMonitor;
 use crate::lab::progress::{last_answer_us, unserved_client};
 use crate::lab::{Choice, LabConfig, LabMonitor, LabView, Names, Node};
 use crate::raft::message::Message;
 use crate::raft::participant::Timer;
-use crate::registry::OwnView;
+use crate::registry::AnyView;
 use crate::sim::monitor::{Coming, Load};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
@@ -105,7 +105,7 @@ impl<P: Protocol> Monitor<P> {
     }
 }
 
-impl<P: Protocol> OwnMonitor for Monitor<P> {
+impl<P: Protocol> AnyMonitor for Monitor<P> {
     fn foresee(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
         match coming {
             Coming::Choice(choice) => {
@@ -219,14 +219,14 @@ impl<P: Protocol> OwnMonitor for Monitor<P> {
         self.progress.is_settling
     }
 
-    fn view(&self, world: &World<Node>, names: Names, _: &LabView) -> Option<OwnView> {
+    fn view(&self, world: &World<Node>, names: Names, _: &LabView) -> Option<AnyView> {
         let world = self.observed(world);
         let view = |node: &ObservedNode<'_, P>, process: &P| {
             let ObservedNode { id, up, paused, .. } = node;
             let (state, fields) = (process.state(), process.fields().named(names));
             NodeView { node: *id, name: names.name(*id), up: *up, paused: *paused, state, fields }
         };
-        Some(OwnView::Declared(View {
+        Some(AnyView::Declared(View {
             nodes: world.nodes().map(|node| view(&node, node.process())).collect(),
             twins: world.nodes().filter_map(|node| Some(view(&node, node.twin()?))).collect(),
             facts: P::facts(&self.checker, &world).named(names),

@@ -5,7 +5,7 @@
 //! stories show that line.
 
 use super::{Config, Manifest};
-use crate::lab::machine::Own;
+use crate::lab::machine::AnyTraceEvent;
 use crate::lab::{Event, TraceEvent, What};
 
 /// A rule of a protocol.
@@ -62,7 +62,7 @@ impl Manifest {
     #[must_use]
     pub fn rule_in(&self, event: &Event) -> Option<&'static Rule> {
         match &event.what {
-            What::Noted(TraceEvent::Own(Own::Declared(event))) => event.rule,
+            What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(event))) => event.rule,
             What::Noted(TraceEvent::Completed { .. }) => self.answer_rule,
             _ => None,
         }

@@ -3,16 +3,16 @@
 use std::rc::Rc;
 
 use super::Protocol;
-use crate::lab::machine::{Answer, Command, Machine, ProtocolAdapter};
+use crate::lab::machine::{Answer, AnyStateMachine, Command, ProtocolAdapter};
 use crate::raft::caller::{AnyCaller, ServedBy};
 use crate::raft::exchange::Exchange;
 use crate::raft::message::{Message, Reply};
 use crate::raft::store::{self, Operation};
 
 /// A lab's own [`Caller`](crate::raft::caller::Caller). `Box::new` makes one.
-pub type BoxedCaller = Box<dyn AnyCaller<Machine>>;
+pub type BoxedCaller = Box<dyn AnyCaller<AnyStateMachine>>;
 
-impl<P: Protocol> ServedBy<P> for Machine {
+impl<P: Protocol> ServedBy<P> for AnyStateMachine {
     const FIRST: u16 = P::FIRST;
 
     fn accepted(command: Command) -> Command {
@@ -42,7 +42,7 @@ impl<P: Protocol> ServedBy<P> for Machine {
 }
 
 /// Converts a client's request, or the answer to it. Returns `None` for other messages.
-pub(super) fn exchange(message: &Message<Machine>) -> Option<Exchange> {
+pub(super) fn exchange(message: &Message<AnyStateMachine>) -> Option<Exchange> {
     match *message {
         Message::Request { request, attempt, ref command } => {
             Some(Exchange::Request { request, attempt, operation: command.operation().clone() })
@@ -59,7 +59,7 @@ pub(super) fn exchange(message: &Message<Machine>) -> Option<Exchange> {
 }
 
 /// Converts a request or an answer to the message that the store's clients use.
-pub(super) fn message(exchange: &Exchange) -> Message<Machine> {
+pub(super) fn message(exchange: &Exchange) -> Message<AnyStateMachine> {
     match *exchange {
         Exchange::Request { request, attempt, ref operation } => {
             let command = Rc::new(Command::Store(operation.clone()));

@@ -9,7 +9,7 @@ use serde::{Serialize, Serializer};
 use super::{Fields, Label, Tone};
 use crate::lab::machine::own::Value;
 use crate::lab::{LabView, NodeName};
-use crate::registry::OwnView;
+use crate::registry::AnyView;
 use crate::sim::process::NodeId;
 
 /// The lab-specific part of a declared lab's view.
@@ -80,7 +80,7 @@ impl LabView {
     /// Returns the lab-specific part, if the lab is a declared one.
     #[must_use]
     pub const fn declared(&self) -> Option<&View> {
-        if let Some(OwnView::Declared(view)) = &self.own { Some(view) } else { None }
+        if let Some(AnyView::Declared(view)) = &self.own { Some(view) } else { None }
     }
 
     /// Returns the nodes of a declared lab; none in other labs.

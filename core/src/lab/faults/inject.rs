@@ -2,7 +2,7 @@
 
 use super::fault::Fault;
 use super::nemesis::{Nemesis, Run};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::view::messages::{MessageKind, message_kind};
 use crate::lab::{Choice, Lab};
 use crate::raft::instruction::Instruction;
@@ -121,7 +121,7 @@ impl Nemesis {
     /// Returns the leader with the highest term among the servers that are up.
     pub(crate) fn leader(&self, run: &Run) -> Option<NodeId> {
         let nodes = run.world.nodes().iter().filter(|node| node.up);
-        let leads = |server: &&Server<Machine>| server.is_leader();
+        let leads = |server: &&Server<AnyStateMachine>| server.is_leader();
         let leaders = nodes.filter_map(|node| node.process.server()).filter(leads);
         leaders.max_by_key(|server| server.current_term()).map(Server::id)
     }

@@ -43,7 +43,7 @@ pub use trial::{Outcome, Trial, Violation};
 pub use trouble::Trouble;
 
 use crate::check::{Check, Verdict};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::numbered::AnyBug;
 use crate::lab::{Lab, LabMonitor, liars};
 use crate::raft::Participant;
@@ -91,7 +91,7 @@ pub struct Drawn {
     /// The inputs that reproduce the run.
     pub trial: Trial,
     /// The run's final state.
-    pub run: Run<Participant<Machine>, LabMonitor>,
+    pub run: Run<Participant<AnyStateMachine>, LabMonitor>,
 }
 
 /// Generates the run for `seed`. The run ends early if a check fails.

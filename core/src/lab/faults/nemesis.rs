@@ -17,7 +17,7 @@ use super::rng::Rng;
 use super::trial::first_failure;
 use super::trouble::Sequel;
 use crate::check::Check;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::session::MAX_STEPS;
 use crate::lab::{Choice, LabMonitor, Timed};
 use crate::raft::Participant;
@@ -41,7 +41,7 @@ const MAX_FAULT_FREE_STEPS: u64 = 100_000;
 const HEAVY_LOSS_US: u64 = 60_000 * MILLISECOND_US;
 const MAX_HEAVY_LOSS_STEPS: u64 = 4_000;
 
-pub(crate) type Run = AnyRun<Participant<Machine>, LabMonitor>;
+pub(crate) type Run = AnyRun<Participant<AnyStateMachine>, LabMonitor>;
 
 /// The reason why the nemesis stopped advancing a run.
 enum Stop {

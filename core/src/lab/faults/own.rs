@@ -7,7 +7,7 @@ use super::rng::Rng;
 use super::shrink::Shrinker;
 use super::{AnyBug, Demand, Family};
 use crate::lab::LabConfig;
-use crate::lab::machine::{Machine, Own, Payload};
+use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::raft::Participant;
 use crate::sim::process::NodeId;
 
@@ -37,7 +37,7 @@ pub(crate) trait FaultModel: Sync {
     }
 
     /// Tells whether a node is in a short-lived state that a randomly timed fault would seldom hit.
-    fn is_exposed(&self, _: &Participant<Machine>) -> bool {
+    fn is_exposed(&self, _: &Participant<AnyStateMachine>) -> bool {
         false
     }
 
@@ -83,7 +83,7 @@ pub(crate) trait FaultModel: Sync {
     }
 
     /// Returns the branch of a lab-specific trace event.
-    fn note(&self, _: &Own) -> Option<&'static str> {
+    fn note(&self, _: &AnyTraceEvent) -> Option<&'static str> {
         None
     }
 

@@ -5,7 +5,7 @@
 //! is the same for all such labs: the adapter forwards the kernel's calls to the node, and
 //! translates the node's outputs.
 
-use super::{Ask, Context, Kept, Machine, Own, OwnParty, Payload};
+use super::{AnyDurable, AnyStateMachine, AnyTraceEvent, Ask, Context, ErasedActor, Payload};
 use crate::check::LaneState;
 use crate::raft::Participant;
 use crate::raft::message::Message;
@@ -30,23 +30,23 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
 
     /// Converts a message to the shared type. By default it travels as a payload.
     #[inline]
-    fn wrap(message: Self::Message) -> Message<Machine> {
+    fn wrap(message: Self::Message) -> Message<AnyStateMachine> {
         Message::Parcel(Self::parcel(message))
     }
 
     /// Converts a shared message, if it belongs to this protocol.
     #[inline]
-    fn unwrap(message: Message<Machine>) -> Option<Self::Message> {
+    fn unwrap(message: Message<AnyStateMachine>) -> Option<Self::Message> {
         if let Message::Parcel(payload) = message { Self::message(payload) } else { None }
     }
 
     /// Returns the initial content of the node's disk. By default the disk is empty.
-    fn initial_disk(&self) -> Option<Kept> {
+    fn initial_disk(&self) -> Option<AnyDurable> {
         None
     }
 
     /// Wraps a trace event in the shared type.
-    fn wrap_event(note: Self::TraceEvent) -> Own;
+    fn wrap_event(note: Self::TraceEvent) -> AnyTraceEvent;
 
     /// Unwraps a request, if this process accepts it.
     fn operation(_ask: Ask) -> Option<Self::Operation> {
@@ -54,10 +54,10 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
     }
 
     /// See [`Process::tamper`].
-    fn edit(&self, _edit: Edit, _message: &mut Message<Machine>) {}
+    fn edit(&self, _edit: Edit, _message: &mut Message<AnyStateMachine>) {}
 
     /// See [`Process::requester`].
-    fn client_of(&self, _message: &Message<Machine>) -> Option<NodeId> {
+    fn client_of(&self, _message: &Message<AnyStateMachine>) -> Option<NodeId> {
         None
     }
 
@@ -74,23 +74,23 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
         0
     }
 
-    /// See [`OwnParty::aspects`].
+    /// See [`ErasedActor::aspects`].
     fn aspects(&self) -> u8 {
         1
     }
 
-    /// See [`OwnParty::touched`].
+    /// See [`ErasedActor::touched`].
     fn touched(&self) -> u64 {
         1
     }
 
-    /// See [`OwnParty::lane`].
+    /// See [`ErasedActor::lane`].
     fn lane(&self, aspect: u8) -> LaneState;
 }
 
 /// Translates an output of the adapted process to the shared types.
 #[inline]
-fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<Participant<Machine>> {
+fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<Participant<AnyStateMachine>> {
     let shared = |timer: G::Timer| G::TIMERS[usize::from(timer.number())];
     match output {
         Output::Send { to, message, waits } => {
@@ -100,27 +100,27 @@ fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<Participant<Machi
             Output::SetTimer { timer: shared(timer), delay_us, steady }
         }
         Output::CancelTimer(timer) => Output::CancelTimer(shared(timer)),
-        Output::Persist(durable) => Output::Persist(Stored::Party(Kept::new(durable))),
+        Output::Persist(durable) => Output::Persist(Stored::Party(AnyDurable::new(durable))),
         Output::TraceEvent { note, causes } => {
             Output::TraceEvent { note: TraceEvent::Own(G::wrap_event(note)), causes }
         }
     }
 }
 
-impl<G: ProtocolAdapter + 'static> OwnParty for G {
-    fn copied(&self) -> Box<dyn OwnParty> {
+impl<G: ProtocolAdapter + 'static> ErasedActor for G {
+    fn copied(&self) -> Box<dyn ErasedActor> {
         Box::new(self.clone())
     }
 
-    fn recovered(&self) -> Box<dyn OwnParty> {
+    fn recovered(&self) -> Box<dyn ErasedActor> {
         Box::new(self.recover(&G::Durable::default()))
     }
 
-    fn initial_disk(&self) -> Option<Kept> {
+    fn initial_disk(&self) -> Option<AnyDurable> {
         ProtocolAdapter::initial_disk(self)
     }
 
-    fn recovered_from(&self, kept: &Kept) -> Box<dyn OwnParty> {
+    fn recovered_from(&self, kept: &AnyDurable) -> Box<dyn ErasedActor> {
         kept.get().map_or_else(|| self.recovered(), |durable| Box::new(self.recover(durable)))
     }
 
@@ -128,7 +128,12 @@ impl<G: ProtocolAdapter + 'static> OwnParty for G {
         context.nested(output::<G>, |context| Process::start(self, context));
     }
 
-    fn receive(&mut self, from: NodeId, message: Message<Machine>, context: &mut Context<'_>) {
+    fn receive(
+        &mut self,
+        from: NodeId,
+        message: Message<AnyStateMachine>,
+        context: &mut Context<'_>,
+    ) {
         if let Some(message) = G::unwrap(message) {
             context.nested(output::<G>, |context| Process::receive(self, from, message, context));
         }
@@ -149,7 +154,7 @@ impl<G: ProtocolAdapter + 'static> OwnParty for G {
         context.nested(output::<G>, |context| Process::disconnected(self, peer, context));
     }
 
-    fn synced(&mut self, kept: &Kept, context: &mut Context<'_>) {
+    fn synced(&mut self, kept: &AnyDurable, context: &mut Context<'_>) {
         if let Some(durable) = kept.get() {
             context.nested(output::<G>, |context| Process::synced(self, durable, context));
         }
@@ -184,11 +189,11 @@ impl<G: ProtocolAdapter + 'static> OwnParty for G {
         }
     }
 
-    fn tamper(&self, edit: Edit, message: &mut Message<Machine>) {
+    fn tamper(&self, edit: Edit, message: &mut Message<AnyStateMachine>) {
         self.edit(edit, message);
     }
 
-    fn requester(&self, message: &Message<Machine>) -> Option<NodeId> {
+    fn requester(&self, message: &Message<AnyStateMachine>) -> Option<NodeId> {
         self.client_of(message)
     }
 

@@ -1,7 +1,7 @@
 //! The user's moves in a session: making, undoing and changing them.
 
 use super::Session;
-use crate::lab::machine::{Ask, Machine};
+use crate::lab::machine::{AnyStateMachine, Ask};
 use crate::lab::view::Countdown;
 use crate::lab::{Choice, Node};
 use crate::raft::client::{MAX_TRIES, Outcome};
@@ -34,7 +34,7 @@ pub struct Waiting {
 /// A move with the content of each message that it names.
 struct Recorded {
     at: Moment,
-    choices: Vec<(Choice, Option<Message<Machine>>)>,
+    choices: Vec<(Choice, Option<Message<AnyStateMachine>>)>,
 }
 
 impl Session {
@@ -268,7 +268,11 @@ impl Session {
     }
 
     /// Returns a choice of another branch as it applies here, if its message or timer exists.
-    fn matched(&self, choice: &Choice, content: Option<&Message<Machine>>) -> Option<Choice> {
+    fn matched(
+        &self,
+        choice: &Choice,
+        content: Option<&Message<AnyStateMachine>>,
+    ) -> Option<Choice> {
         let world = self.world();
         if matches!(choice, Choice::Fire { .. } | Choice::FireTwin { .. }) {
             return world.fired_by(choice).map(|_| choice.clone());

@@ -3,11 +3,10 @@
 use super::liar::liar_view;
 use super::messages::message_view;
 use super::{ClientView, operation_view};
-use crate::lab::LabView;
 use crate::lab::cluster::server::{Named, ServerView, server_view};
 use crate::lab::cluster::situation::situation;
-use crate::lab::machine::Machine;
-use crate::lab::{LabMonitor, Names, NodeName};
+use crate::lab::machine::AnyStateMachine;
+use crate::lab::{LabMonitor, LabView, Names, NodeName};
 use crate::raft::Participant;
 use crate::raft::client::Client;
 use crate::raft::log::Index;
@@ -21,7 +20,7 @@ use crate::sim::world::World;
 /// The monitor supplies facts that only servers that have since crashed knew.
 #[must_use]
 pub(crate) fn view(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     max_entries: u64,
     monitor: &LabMonitor,
@@ -34,7 +33,7 @@ pub(crate) fn view(
 
 /// Builds the views of all servers, with their logs from `first_index` on.
 pub(super) fn server_views(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     first_index: Index,
 ) -> Vec<ServerView> {
@@ -47,7 +46,7 @@ pub(super) fn server_views(
 
 /// Completes a view from the views of its servers, whose logs are shown from `first_index` on.
 pub(super) fn view_of_servers(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     (servers, first_index): (Vec<ServerView>, Index),
     monitor: &LabMonitor,
@@ -111,7 +110,11 @@ fn links(names: Names, is_so: impl Fn(NodeId, NodeId) -> bool) -> Vec<(NodeName,
         .collect()
 }
 
-fn client_view(names: Names, (id, name, node): Named<'_>, client: &Client<Machine>) -> ClientView {
+fn client_view(
+    names: Names,
+    (id, name, node): Named<'_>,
+    client: &Client<AnyStateMachine>,
+) -> ClientView {
     ClientView {
         node: id,
         name,

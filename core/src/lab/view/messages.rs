@@ -4,11 +4,11 @@ use serde::Serialize;
 
 pub use super::kind::MessageKind;
 use crate::lab::cluster::members::content;
-use crate::lab::machine::{Machine, Payload};
+use crate::lab::machine::{AnyStateMachine, Payload};
 use crate::lab::{MessageName, Names, NodeName};
 use crate::raft::log::Term;
 use crate::raft::message::{AppendResult, Message, Reply};
-use crate::registry::messages::OwnMessageView;
+use crate::registry::messages::AnyMessageView;
 use crate::sim::network::MessageId;
 use crate::sim::world::Flight;
 
@@ -46,12 +46,12 @@ pub struct MessageView {
     pub held_us: Option<u64>,
     /// The lab-specific details, if any.
     #[serde(flatten)]
-    pub own: Option<OwnMessageView>,
+    pub own: Option<AnyMessageView>,
 }
 
 /// Returns the kind of a message.
 #[must_use]
-pub fn message_kind(message: &Message<Machine>) -> MessageKind {
+pub fn message_kind(message: &Message<AnyStateMachine>) -> MessageKind {
     match message {
         Message::RequestVote { .. } => MessageKind::VoteRequest,
         Message::Vote { granted: true, .. } => MessageKind::VoteGranted,
@@ -76,7 +76,7 @@ pub fn message_kind(message: &Message<Machine>) -> MessageKind {
 
 /// Returns the name that the kind of a message has in its lab.
 #[must_use]
-pub fn message_kind_name(message: &Message<Machine>) -> &'static str {
+pub fn message_kind_name(message: &Message<AnyStateMachine>) -> &'static str {
     match message {
         Message::Parcel(Payload::Declared(packet)) => packet.kind().name,
         _ => message_kind(message).name(),
@@ -89,7 +89,7 @@ impl MessageView {
     #[must_use]
     pub fn of(
         id: MessageId,
-        message: &Message<Machine>,
+        message: &Message<AnyStateMachine>,
         times_us: (u64, u64),
         names: Names,
     ) -> Self {
@@ -120,7 +120,7 @@ impl MessageView {
     }
 }
 
-pub(super) fn message_view(flight: &Flight<Message<Machine>>, names: Names) -> MessageView {
+pub(super) fn message_view(flight: &Flight<Message<AnyStateMachine>>, names: Names) -> MessageView {
     MessageView {
         breaks_us: flight.breaks.map(|(time_us, _)| time_us),
         held: flight.held_us.is_some(),
@@ -135,7 +135,10 @@ fn round_field(round: u64) -> Option<(&'static str, String)> {
 
 /// Returns the fields of a message, named as in figures 2 and 13 of the Raft paper.
 #[must_use]
-pub fn message_fields(message: &Message<Machine>, names: Names) -> Vec<(&'static str, String)> {
+pub fn message_fields(
+    message: &Message<AnyStateMachine>,
+    names: Names,
+) -> Vec<(&'static str, String)> {
     let text = |value: &dyn std::fmt::Display| value.to_string();
     match message {
         Message::RequestVote { term, last_log_index, last_log_term, transfer } => {
@@ -201,7 +204,7 @@ pub fn message_fields(message: &Message<Machine>, names: Names) -> Vec<(&'static
     }
 }
 
-fn entries_fields(message: &Message<Machine>, names: Names) -> Vec<(&'static str, String)> {
+fn entries_fields(message: &Message<AnyStateMachine>, names: Names) -> Vec<(&'static str, String)> {
     let Message::AppendEntries {
         term,
         previous_index,

@@ -21,11 +21,11 @@ pub use super::view::messages::{
     MessageKind, MessageView, message_fields, message_kind, message_kind_name,
 };
 use crate::lab::NodeName;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::raft::client::{Operated, Outcome};
 use crate::raft::log::Index;
 use crate::raft::store::{Answer, Operation};
-pub use crate::registry::view::OwnView;
+pub use crate::registry::view::AnyView;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
@@ -74,7 +74,7 @@ pub struct LabView {
     pub hung_disks: NodeSet,
     /// The lab-specific view, if any.
     #[serde(flatten)]
-    pub own: Option<OwnView>,
+    pub own: Option<AnyView>,
 }
 
 /// A client.
@@ -130,7 +130,7 @@ pub enum OutcomeView {
 
 /// Builds the view of an operation from a client's record.
 #[must_use]
-pub fn operation_view(client: NodeName, operated: &Operated<Machine>) -> OperationView {
+pub fn operation_view(client: NodeName, operated: &Operated<AnyStateMachine>) -> OperationView {
     let (outcome, answer) = match &operated.outcome {
         Outcome::Pending => (OutcomeView::Pending, None),
         Outcome::Ok(answer) => (OutcomeView::Ok, Some(answer.of_store().clone())),

@@ -6,10 +6,9 @@
 use std::collections::BTreeSet;
 
 use super::build::{server_views, view_of_servers};
-use crate::lab::LabView;
-use crate::lab::Session;
 use crate::lab::cluster::server::{EntryView, entry_view};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
+use crate::lab::{LabView, Session};
 use crate::raft::log::Index;
 use crate::raft::server::Server;
 use crate::sim::process::NodeId;
@@ -47,7 +46,7 @@ impl Session {
 }
 
 /// Finds the first index at which both servers have an entry, and the terms differ.
-fn first_conflict(one: &Server<Machine>, other: &Server<Machine>) -> Option<Index> {
+fn first_conflict(one: &Server<AnyStateMachine>, other: &Server<AnyStateMachine>) -> Option<Index> {
     let (one, other) = (one.log(), other.log());
     let first = one.first_index().max(other.first_index());
     let last = one.last_index().min(other.last_index());

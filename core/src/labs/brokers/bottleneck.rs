@@ -2,7 +2,7 @@
 
 use super::rates::busy_percent;
 use crate::check::outage::all_nodes;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::producer::Producer;
 use crate::labs::brokers::protocol::setting::Sync;
@@ -35,7 +35,7 @@ impl Bottleneck {
     /// Finds the bottleneck of a queue that is `offered` so many messages a second. A fault that
     /// stops one of the ring's `members` or cuts a link is none: it holds messages up by itself.
     pub(super) fn find(
-        world: &World<Participant<Machine>>,
+        world: &World<Participant<AnyStateMachine>>,
         members: NodeSet,
         offered: u64,
     ) -> Option<Self> {

@@ -1,8 +1,7 @@
 //! The queue lab's configuration.
 
-use crate::lab::LabConfig;
-use crate::lab::Names;
 use crate::lab::config::{ConfigProblem, LONGEST_TEXT, Must};
+use crate::lab::{LabConfig, Names};
 use crate::labs::brokers::protocol::bug::{Bug, Bugs};
 use crate::labs::brokers::protocol::load::LoadShape;
 use crate::labs::brokers::protocol::message::Order;
@@ -12,7 +11,7 @@ use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::brokers::protocol::ring::MAX_BROKERS;
 use crate::labs::brokers::protocol::setting::{Features, Setting};
 use crate::labs::brokers::protocol::setup::Layout;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::time::{LONGEST_RUN_US, MILLISECOND_US, SECOND_US};
@@ -156,7 +155,7 @@ impl LabConfig {
             },
             transport: Transport::Streams,
             request_timeout_us: 100 * MILLISECOND_US,
-            own: OwnConfig::Brokers(BrokerConfig::default()),
+            own: AnyConfig::Brokers(BrokerConfig::default()),
             ..Self::default()
         }
     }
@@ -182,13 +181,13 @@ impl LabConfig {
             ..BrokerConfig::default()
         };
         let (load_us, request_timeout_us) = (Some(2 * MILLISECOND_US), 500 * MILLISECOND_US);
-        Self { load_us, request_timeout_us, own: OwnConfig::Brokers(own), ..Self::of_brokers() }
+        Self { load_us, request_timeout_us, own: AnyConfig::Brokers(own), ..Self::of_brokers() }
     }
 
     /// Returns the messages a second that the queue lab's load offers at 100 percent.
     #[must_use]
     pub fn queue_load_rate(&self) -> u64 {
-        let (OwnConfig::Brokers(queue), Some(load_us)) = (&self.own, self.load_us) else {
+        let (AnyConfig::Brokers(queue), Some(load_us)) = (&self.own, self.load_us) else {
             return 0;
         };
         u64::from(queue.producers) * SECOND_US / load_us
@@ -198,8 +197,8 @@ impl LabConfig {
     #[must_use]
     pub const fn brokers(&self) -> Option<&BrokerConfig> {
         match &self.own {
-            OwnConfig::Brokers(brokers) => Some(brokers),
-            OwnConfig::System(system) => Some(&system.queue),
+            AnyConfig::Brokers(brokers) => Some(brokers),
+            AnyConfig::System(system) => Some(&system.queue),
             _ => None,
         }
     }
@@ -207,8 +206,8 @@ impl LabConfig {
     /// Returns the queue's configuration for modification, if this lab has a queue.
     pub const fn brokers_mut(&mut self) -> Option<&mut BrokerConfig> {
         match &mut self.own {
-            OwnConfig::Brokers(brokers) => Some(brokers),
-            OwnConfig::System(system) => Some(&mut system.queue),
+            AnyConfig::Brokers(brokers) => Some(brokers),
+            AnyConfig::System(system) => Some(&mut system.queue),
             _ => None,
         }
     }

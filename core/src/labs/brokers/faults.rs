@@ -7,7 +7,7 @@ use crate::lab::faults::{
     Aim, Apart, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng,
     Shrinker, network_of,
 };
-use crate::lab::machine::{Machine, Own, Payload};
+use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::{Choice, LabConfig};
 use crate::labs::brokers::protocol::bug::Bug;
@@ -18,7 +18,7 @@ use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::brokers::protocol::ring::Placement;
 use crate::labs::brokers::protocol::setting::{Features, Setting, Sync};
 use crate::raft::Participant;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
 use crate::sim::process::NodeId;
@@ -143,7 +143,7 @@ impl FaultModel for BrokerFaults {
 
     /// Tells whether `node` is a broker that is unsettled or has several unconfirmed copies, or a
     /// consumer with an unanswered acknowledgement.
-    fn is_exposed(&self, node: &Participant<Machine>) -> bool {
+    fn is_exposed(&self, node: &Participant<AnyStateMachine>) -> bool {
         match node.own::<Node>() {
             Some(Node::Broker(broker)) => !broker.is_settled() || broker.uncopied() > 1,
             Some(Node::Consumer(consumer)) => consumer.pending_acks().next().is_some(),
@@ -186,8 +186,8 @@ impl FaultModel for BrokerFaults {
         self.branch("message", packet.name())
     }
 
-    fn note(&self, note: &Own) -> Option<&'static str> {
-        let Own::Broker(note) = note else { return None };
+    fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
+        let AnyTraceEvent::Broker(note) = note else { return None };
         if matches!(note, TraceEvent::Put(_)) { None } else { Some(note.name()) }
     }
 }
@@ -260,7 +260,7 @@ fn draw(rng: &mut Rng) -> FaultProfile {
             sync_min_us: sync_us / 4,
             sync_max_us: sync_us,
             load_us: Some(rng.scale(8, 128) * MILLISECOND_US),
-            own: OwnConfig::Brokers(own),
+            own: AnyConfig::Brokers(own),
             ..LabConfig::of_brokers()
         },
         weights,

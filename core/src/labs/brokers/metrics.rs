@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::times::Times;
 use crate::labs::brokers::checks::{BrokerMonitor, Moved, Totals};
 use crate::labs::brokers::protocol::node::Node;
@@ -50,13 +50,13 @@ pub struct Metrics {
 }
 
 /// Returns the time at which the application wanted to put a message.
-pub(super) fn wanted_us(world: &World<Participant<Machine>>, id: Id) -> Option<u64> {
+pub(super) fn wanted_us(world: &World<Participant<AnyStateMachine>>, id: Id) -> Option<u64> {
     world.node(id.producer()).process.own::<Node>()?.producer()?.put(id).map(Put::wanted_us)
 }
 
 /// Returns that time for the oldest message that is unfinished or held back.
 pub(super) fn oldest_wanted_us(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     monitor: &BrokerMonitor,
 ) -> Option<u64> {
     let stored = monitor.undone().take(MAX_EXAMINED).filter_map(|(id, _)| wanted_us(world, id));
@@ -65,7 +65,10 @@ pub(super) fn oldest_wanted_us(
 }
 
 /// Computes the metrics of the run so far.
-pub(super) fn metrics(world: &World<Participant<Machine>>, monitor: &BrokerMonitor) -> Metrics {
+pub(super) fn metrics(
+    world: &World<Participant<AnyStateMachine>>,
+    monitor: &BrokerMonitor,
+) -> Metrics {
     let nodes = || world.nodes().iter().filter_map(|node| node.process.own::<Node>());
     let queues = || nodes().filter_map(Node::broker).map(|broker| broker.queue());
     let mut stored = Vec::new();

@@ -4,11 +4,10 @@ use super::party::file;
 use super::view::{QueueView, queue_view};
 use crate::check::outage::all_nodes;
 use crate::check::{Check, Failure, Overdue, Verdict};
-use crate::lab::LabView;
-use crate::lab::Names;
-use crate::lab::machine::{Machine, Payload};
-use crate::lab::monitor::OwnMonitor;
-use crate::lab::view::OwnView;
+use crate::lab::machine::{AnyStateMachine, Payload};
+use crate::lab::monitor::AnyMonitor;
+use crate::lab::view::AnyView;
+use crate::lab::{LabView, Names};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::brokers::protocol::node::Node;
 use crate::raft::Participant;
@@ -23,18 +22,18 @@ impl LabView {
     #[must_use]
     pub const fn queue(&self) -> Option<&QueueView> {
         match &self.own {
-            Some(OwnView::Queue(queue)) => Some(queue),
-            Some(OwnView::System(system)) => Some(&system.queue),
+            Some(AnyView::Queue(queue)) => Some(queue),
+            Some(AnyView::System(system)) => Some(&system.queue),
             _ => None,
         }
     }
 }
 
-impl OwnMonitor for BrokerMonitor {
+impl AnyMonitor for BrokerMonitor {
     fn foresee(
         &mut self,
-        coming: &Coming<'_, Participant<Machine>>,
-        world: &World<Participant<Machine>>,
+        coming: &Coming<'_, Participant<AnyStateMachine>>,
+        world: &World<Participant<AnyStateMachine>>,
     ) {
         if let Coming::Message(flight) = coming
             && let Message::Parcel(Payload::Broker(packet)) = &flight.message
@@ -45,7 +44,7 @@ impl OwnMonitor for BrokerMonitor {
         }
     }
 
-    fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {
+    fn observe(&mut self, stepped: Stepped, world: &World<Participant<AnyStateMachine>>) {
         Self::observe(self, stepped, world, Participant::own::<Node>, file);
     }
 
@@ -56,12 +55,20 @@ impl OwnMonitor for BrokerMonitor {
         }
     }
 
-    fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+    fn overdue(
+        &self,
+        check: Check,
+        world: &World<Participant<AnyStateMachine>>,
+    ) -> Option<Overdue> {
         let Check::Broker(check) = check else { return None };
         Self::overdue(self, check, world, Participant::own::<Node>)
     }
 
-    fn needed_clients(&self, check: Check, world: &World<Participant<Machine>>) -> Option<NodeSet> {
+    fn needed_clients(
+        &self,
+        check: Check,
+        world: &World<Participant<AnyStateMachine>>,
+    ) -> Option<NodeSet> {
         // A stored message needs no producer, and only its delivery needs a consumer.
         let is_needed = |id: &NodeId| {
             let node = world.node(*id).process.own::<Node>();
@@ -71,7 +78,11 @@ impl OwnMonitor for BrokerMonitor {
         Some(all_nodes(world).iter().filter(is_needed).collect())
     }
 
-    fn uninspected(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+    fn uninspected(
+        &self,
+        check: Check,
+        world: &World<Participant<AnyStateMachine>>,
+    ) -> Option<Overdue> {
         let Check::Broker(check) = check else { return None };
         Self::uninspected(self, check, world.now_us())
     }
@@ -86,10 +97,10 @@ impl OwnMonitor for BrokerMonitor {
 
     fn view(
         &self,
-        world: &World<Participant<Machine>>,
+        world: &World<Participant<AnyStateMachine>>,
         names: Names,
         _: &LabView,
-    ) -> Option<OwnView> {
-        queue_view(world, names, self).map(OwnView::Queue)
+    ) -> Option<AnyView> {
+        queue_view(world, names, self).map(AnyView::Queue)
     }
 }

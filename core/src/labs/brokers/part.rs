@@ -7,19 +7,17 @@ use super::fields::packet_fields;
 use super::messages::{about, packet_view};
 use super::meter::BrokerMeter;
 use crate::check::Check;
-use crate::lab::LabConfig;
-use crate::lab::LabView;
 use crate::lab::about::{About, Field};
 use crate::lab::config::{ConfigProblem, Must};
 use crate::lab::machine::{Ask, Party, Payload};
 use crate::lab::metrics::Meter;
-use crate::lab::monitor::OwnMonitor;
+use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
-use crate::lab::{Lab, Names};
+use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
-use crate::registry::messages::OwnMessageView;
+use crate::registry::messages::AnyMessageView;
 
 /// The queue lab's part.
 #[derive(Debug)]
@@ -95,7 +93,7 @@ impl Part for BrokerPart {
         nodes.map(|node| Party::Own(Box::new(node))).collect()
     }
 
-    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn AnyMonitor>> {
         Some(Box::new(BrokerMonitor::default()))
     }
 
@@ -127,9 +125,9 @@ impl Part for BrokerPart {
         }
     }
 
-    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+    fn message(&self, payload: &Payload, names: Names) -> Option<AnyMessageView> {
         let Payload::Broker(packet) = payload else { return None };
-        Some(OwnMessageView::Packet(packet_view(packet, names)))
+        Some(AnyMessageView::Packet(packet_view(packet, names)))
     }
 
     fn about(&self, payload: &Payload) -> Option<About> {

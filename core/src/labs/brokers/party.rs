@@ -1,7 +1,9 @@
 //! The protocol adapter that runs the queue's nodes in the lab framework.
 
 use crate::check::{First, LaneState};
-use crate::lab::machine::{Ask, Kept, KeptTogether, Machine, Own, Payload, ProtocolAdapter};
+use crate::lab::machine::{
+    AnyDurable, AnyStateMachine, AnyTraceEvent, Ask, Payload, ProtocolAdapter, SharedDurable,
+};
 use crate::labs::brokers::protocol::consumer::Outcome;
 use crate::labs::brokers::protocol::message::{Order, Packet};
 use crate::labs::brokers::protocol::node::Node;
@@ -12,9 +14,9 @@ use crate::raft::participant::{Stored, Timer};
 use crate::sim::numbers::picked;
 
 /// Returns the file on a node's disk, if the node belongs to the queue.
-pub(super) fn file(stored: &Stored<Machine>) -> Option<&File> {
+pub(super) fn file(stored: &Stored<AnyStateMachine>) -> Option<&File> {
     let kept = stored.party()?;
-    kept.get().or_else(|| kept.get::<KeptTogether>()?.iter().flatten().find_map(Kept::get))
+    kept.get().or_else(|| kept.get::<SharedDurable>()?.iter().flatten().find_map(AnyDurable::get))
 }
 
 impl ProtocolAdapter for Node {
@@ -38,8 +40,8 @@ impl ProtocolAdapter for Node {
         if let Payload::Broker(packet) = payload { Some(packet) } else { None }
     }
 
-    fn wrap_event(note: TraceEvent) -> Own {
-        Own::Broker(note)
+    fn wrap_event(note: TraceEvent) -> AnyTraceEvent {
+        AnyTraceEvent::Broker(note)
     }
 
     fn operation(ask: Ask) -> Option<Order> {

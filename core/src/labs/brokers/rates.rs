@@ -1,7 +1,7 @@
 //! The queue's throughput: the messages that each node has handled in the last second.
 
 use super::bottleneck::Bottleneck;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::labs::brokers::checks::BrokerMonitor;
 use crate::labs::brokers::protocol::node::Node;
 use crate::raft::Participant;
@@ -32,7 +32,7 @@ pub struct Rates {
 
 impl Rates {
     /// Measures the last second of `world`.
-    pub(super) fn of(world: &World<Participant<Machine>>, monitor: &BrokerMonitor) -> Self {
+    pub(super) fn of(world: &World<Participant<AnyStateMachine>>, monitor: &BrokerMonitor) -> Self {
         let (mut rates, mut wanted, now_us) = (Self::default(), 0, world.now_us());
         for (id, node) in (0..).map(NodeId).zip(world.nodes()) {
             let rate = match node.process.own::<Node>() {
@@ -78,7 +78,11 @@ impl Rates {
 
 /// Returns the share of the second before `now_us` for which a broker was busy, in percent.
 /// Returns 0 for a crashed or paused broker.
-pub(super) fn busy_percent(world: &World<Participant<Machine>>, id: NodeId, now_us: u64) -> u64 {
+pub(super) fn busy_percent(
+    world: &World<Participant<AnyStateMachine>>,
+    id: NodeId,
+    now_us: u64,
+) -> u64 {
     let node = world.node(id);
     let broker = node.process.own().and_then(Node::broker).filter(|_| node.runs());
     let span_us = now_us.min(SECOND_US);

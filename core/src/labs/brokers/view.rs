@@ -11,7 +11,7 @@ use super::metrics::{Metrics, metrics};
 use super::placement::{PlacementView, placement_view};
 use super::rates::Rates;
 use super::situation::{QueueSituation, situation};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::{Names, NodeName};
 use crate::labs::brokers::checks::{BrokerMonitor, Message};
 use crate::labs::brokers::protocol::consumer::{Consumer, Outcome};
@@ -304,11 +304,11 @@ impl QueueView {
     }
 }
 
-type Seat = world::Node<Participant<Machine>>;
+type Seat = world::Node<Participant<AnyStateMachine>>;
 
 /// Builds the view from `world` and from the `monitor` that has observed it.
 pub(super) fn queue_view(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     monitor: &BrokerMonitor,
 ) -> Option<QueueView> {
@@ -359,7 +359,7 @@ pub(super) fn queue_view(
 
 /// Describes any message of the run, whether a view lists it or not.
 pub(super) fn any_message(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     monitor: &BrokerMonitor,
     id: Id,
@@ -400,7 +400,7 @@ fn ring_view(table: &Table, names: Names) -> RingView {
 fn broker_view(
     (node, name, seat): (NodeId, NodeName, &Seat),
     broker: &Broker,
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     (monitor, table): (&BrokerMonitor, &Table),
 ) -> BrokerView {
@@ -432,7 +432,7 @@ fn broker_view(
 fn consumer_view(
     (node, name, seat): (NodeId, NodeName, &Seat),
     consumer: &Consumer,
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
 ) -> ConsumerView {
     // The consumer's deadlines are on its steady clock, except under the old rule.

@@ -1,10 +1,8 @@
 //! The cache lab's configuration.
 
-use crate::lab::LabConfig;
-use crate::lab::Names;
 use crate::lab::config::{ConfigProblem, Must};
-use crate::labs::cache::protocol::address::Words;
-use crate::labs::cache::protocol::address::{MAX_LINES, MAX_WORDS};
+use crate::lab::{LabConfig, Names};
+use crate::labs::cache::protocol::address::{MAX_LINES, MAX_WORDS, Words};
 use crate::labs::cache::protocol::bug::Bug;
 use crate::labs::cache::protocol::node::{LinkLayer, Node, NodeSettings};
 use crate::labs::cache::protocol::operation::Operation;
@@ -12,11 +10,10 @@ use crate::labs::cache::protocol::placement::Placement;
 use crate::labs::cache::protocol::setting::{Features, Setting};
 use crate::labs::cache::protocol::table::Interconnect;
 use crate::labs::cache::protocol::workload::Workload;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
-use crate::sim::process::NodeId;
-use crate::sim::process::Process;
+use crate::sim::process::{NodeId, Process};
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
 
 /// The bounds of the number of caches.
@@ -193,8 +190,8 @@ impl LabConfig {
     #[must_use]
     pub const fn cache(&self) -> Option<&CacheConfig> {
         match &self.own {
-            OwnConfig::Cache(cache) => Some(cache),
-            OwnConfig::System(system) => Some(&system.cache),
+            AnyConfig::Cache(cache) => Some(cache),
+            AnyConfig::System(system) => Some(&system.cache),
             _ => None,
         }
     }
@@ -202,8 +199,8 @@ impl LabConfig {
     /// Returns the cache's configuration for modification, if this lab has a cache.
     pub const fn cache_mut(&mut self) -> Option<&mut CacheConfig> {
         match &mut self.own {
-            OwnConfig::Cache(cache) => Some(cache),
-            OwnConfig::System(system) => Some(&mut system.cache),
+            AnyConfig::Cache(cache) => Some(cache),
+            AnyConfig::System(system) => Some(&mut system.cache),
             _ => None,
         }
     }

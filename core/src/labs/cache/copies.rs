@@ -4,12 +4,11 @@ use serde::Serialize;
 
 use super::fields::outcome_name;
 use super::tally::Tally;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::{Names, NodeName};
 use crate::labs::cache::checks::CacheMonitor;
 use crate::labs::cache::protocol::address::{Line, Word, Words};
-use crate::labs::cache::protocol::node::CacheNode;
-use crate::labs::cache::protocol::node::time_on_us;
+use crate::labs::cache::protocol::node::{CacheNode, time_on_us};
 use crate::labs::cache::protocol::operation::{Operated, Outcome};
 use crate::labs::cache::protocol::state::CacheState;
 use crate::raft::Participant;
@@ -121,10 +120,10 @@ pub(super) fn stale_words(words: &Words, latest: &Words, count: u8) -> Vec<bool>
     (0..count).map(|word| latest.get(word) != words.get(word)).collect()
 }
 
-pub(super) type Named<'a> = (NodeId, NodeName, &'a Node<Participant<Machine>>);
+pub(super) type Named<'a> = (NodeId, NodeName, &'a Node<Participant<AnyStateMachine>>);
 
 pub(super) fn cache_node_view(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     (id, name, node): Named<'_>,
     words: u8,

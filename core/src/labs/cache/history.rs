@@ -12,7 +12,7 @@ use crate::check::Assumption;
 use crate::check::coherence::{self, Memory, MemoryAction, MemoryAnswer};
 use crate::check::linearizability::{Operation, Verdict, Violation};
 use crate::lab::linearizability::{BUDGET, Charge, Histories, Judging, Seen, first_in_vain_us};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::{Lab, Names, NodeName, Session};
 use crate::labs::cache::checks::CacheCheck;
 use crate::labs::cache::protocol::home::Home;
@@ -24,7 +24,7 @@ use crate::sim::world::World;
 
 /// Returns the reads and writes of all processors, sorted by start time. Each processor's
 /// operations stay in program order.
-fn history(names: Names, world: &World<Participant<Machine>>) -> Vec<Operation<Memory>> {
+fn history(names: Names, world: &World<Participant<AnyStateMachine>>) -> Vec<Operation<Memory>> {
     let of_node = |(node, name): (_, NodeName)| {
         let cache = world.node(node).process.cache_node()?.cache()?;
         let client = Text::from(name.to_string());

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::tally::Tally;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::times::Times;
 use crate::raft::Participant;
 use crate::sim::world::World;
@@ -51,7 +51,7 @@ pub struct Misses {
 }
 
 /// Computes the metrics of the run so far.
-pub(super) fn metrics(world: &World<Participant<Machine>>, tally: &Tally) -> Metrics {
+pub(super) fn metrics(world: &World<Participant<AnyStateMachine>>, tally: &Tally) -> Metrics {
     let (mut all, mut missed) = (Vec::new(), Vec::new());
     let caches = world.nodes().iter().filter_map(|node| node.process.cache_node()?.cache());
     for cache in caches {

@@ -5,14 +5,13 @@ use super::messages::{CoherenceView, Travelling};
 use super::tally::Tally;
 use super::view::{CacheView, cache_view};
 use crate::check::{Check, Failure, Overdue, Verdict};
-use crate::lab::LabView;
-use crate::lab::machine::Machine;
-use crate::lab::monitor::OwnMonitor;
-use crate::lab::view::{MessageView, OwnView};
-use crate::lab::{LabMonitor, Names, NodeName};
+use crate::lab::machine::AnyStateMachine;
+use crate::lab::monitor::AnyMonitor;
+use crate::lab::view::{AnyView, MessageView};
+use crate::lab::{LabMonitor, LabView, Names, NodeName};
 use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
 use crate::raft::Participant;
-use crate::registry::messages::OwnMessageView;
+use crate::registry::messages::AnyMessageView;
 use crate::sim::network::Transport;
 use crate::sim::world::{Stepped, World};
 
@@ -46,8 +45,8 @@ impl LabView {
     #[must_use]
     pub const fn cache(&self) -> Option<&CacheView> {
         match &self.own {
-            Some(OwnView::Cache(cache)) => Some(cache),
-            Some(OwnView::System(system)) => Some(&system.cache),
+            Some(AnyView::Cache(cache)) => Some(cache),
+            Some(AnyView::System(system)) => Some(&system.cache),
             _ => None,
         }
     }
@@ -57,12 +56,12 @@ impl MessageView {
     /// Returns the message's contents, if it is a coherence message.
     #[must_use]
     pub const fn coherence(&self) -> Option<&CoherenceView> {
-        if let Some(OwnMessageView::Coherence(about)) = &self.own { Some(about) } else { None }
+        if let Some(AnyMessageView::Coherence(about)) = &self.own { Some(about) } else { None }
     }
 }
 
-impl OwnMonitor for CacheWatch {
-    fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {
+impl AnyMonitor for CacheWatch {
+    fn observe(&mut self, stepped: Stepped, world: &World<Participant<AnyStateMachine>>) {
         self.tally.observe(stepped, world);
         self.checks.observe(stepped, world, |process, place| match place {
             0 => process.cache_node(),
@@ -77,7 +76,11 @@ impl OwnMonitor for CacheWatch {
         }
     }
 
-    fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+    fn overdue(
+        &self,
+        check: Check,
+        world: &World<Participant<AnyStateMachine>>,
+    ) -> Option<Overdue> {
         let is_own = check == CacheCheck::Answered || check == CacheCheck::DeadGivenUp;
         self.checks.overdue(world.now_us()).filter(|_| is_own)
     }
@@ -92,12 +95,12 @@ impl OwnMonitor for CacheWatch {
 
     fn view(
         &self,
-        world: &World<Participant<Machine>>,
+        world: &World<Participant<AnyStateMachine>>,
         names: Names,
         view: &LabView,
-    ) -> Option<OwnView> {
+    ) -> Option<AnyView> {
         let messages: Vec<_> = view.messages.iter().filter_map(travelling).collect();
-        cache_view(world, names, &messages, (&self.checks, &self.tally)).map(OwnView::Cache)
+        cache_view(world, names, &messages, (&self.checks, &self.tally)).map(AnyView::Cache)
     }
 }
 

@@ -8,20 +8,18 @@ use super::messages::{about, coherence_view};
 use super::meter::CacheMeter;
 use super::monitor::CacheWatch;
 use crate::check::Check;
-use crate::lab::LabConfig;
-use crate::lab::LabView;
 use crate::lab::about::{About, Field};
 use crate::lab::config::{ConfigProblem, Must};
 use crate::lab::machine::{Ask, Party, Payload};
 use crate::lab::metrics::Meter;
-use crate::lab::monitor::OwnMonitor;
+use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic};
-use crate::lab::{Lab, Names};
+use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::cache::checks::CacheCheck;
-use crate::registry::OwnConfig;
-use crate::registry::messages::OwnMessageView;
+use crate::registry::AnyConfig;
+use crate::registry::messages::AnyMessageView;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::time::MILLISECOND_US;
 
@@ -51,7 +49,7 @@ impl LabConfig {
                 ..LinkSettings::default()
             },
             transport: Transport::Streams,
-            own: OwnConfig::Cache(CacheConfig::default()),
+            own: AnyConfig::Cache(CacheConfig::default()),
             ..Self::default()
         }
     }
@@ -118,7 +116,7 @@ impl Part for CachePart {
         nodes.map(|node| Party::Own(Box::new(node))).collect()
     }
 
-    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn AnyMonitor>> {
         Some(Box::new(CacheWatch::new(own(config), config.transport)))
     }
 
@@ -142,12 +140,12 @@ impl Part for CachePart {
         payload.cache_packet().map_or_else(Vec::new, |packet| packet_fields(packet, names))
     }
 
-    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+    fn message(&self, payload: &Payload, names: Names) -> Option<AnyMessageView> {
         let mut view = coherence_view(payload.cache_packet()?, names)?;
         if let Payload::Seated(seated) = payload {
             view.homes = (seated.from_home, seated.to_home);
         }
-        Some(OwnMessageView::Coherence(view))
+        Some(AnyMessageView::Coherence(view))
     }
 
     fn about(&self, payload: &Payload) -> Option<About> {

@@ -1,7 +1,7 @@
 //! The adapter that runs the cache protocol's nodes in the lab framework.
 
 use crate::check::{First, LaneState};
-use crate::lab::machine::{Ask, Machine, Own, Payload, ProtocolAdapter};
+use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Ask, Payload, ProtocolAdapter};
 use crate::labs::cache::protocol::address::Line;
 use crate::labs::cache::protocol::node::{Node, Packet};
 use crate::labs::cache::protocol::note::TraceEvent;
@@ -11,7 +11,7 @@ use crate::raft::Participant;
 use crate::raft::participant::Timer;
 use crate::sim::numbers::picked;
 
-impl Participant<Machine> {
+impl Participant<AnyStateMachine> {
     /// Returns the cache protocol's node, if this participant is one.
     #[must_use]
     pub fn cache_node(&self) -> Option<&Node> {
@@ -41,8 +41,8 @@ impl ProtocolAdapter for Node {
         if let Payload::Cache(packet) = payload { Some(packet) } else { None }
     }
 
-    fn wrap_event(note: TraceEvent) -> Own {
-        Own::Cache(note)
+    fn wrap_event(note: TraceEvent) -> AnyTraceEvent {
+        AnyTraceEvent::Cache(note)
     }
 
     fn operation(ask: Ask) -> Option<Operation> {

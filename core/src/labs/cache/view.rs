@@ -14,7 +14,7 @@ use super::messages::Travelling;
 use super::metrics::{Metrics, metrics};
 use super::situation::{CacheSituation, situation};
 use super::tally::Tally;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::{MessageName, Names, NodeName};
 use crate::labs::cache::checks::CacheMonitor;
 use crate::labs::cache::protocol::address::Line;
@@ -110,7 +110,7 @@ pub struct SeenView {
 /// `tally` must have observed the run.
 #[must_use]
 pub fn cache_view(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     messages: &[Travelling<'_>],
     (monitor, tally): (&CacheMonitor, &Tally),
@@ -159,7 +159,7 @@ fn variant_view(variant: Variant) -> VariantView {
 }
 
 /// Collects the cells that any node has reached.
-fn seen(world: &World<Participant<Machine>>) -> SeenView {
+fn seen(world: &World<Participant<AnyStateMachine>>) -> SeenView {
     let caches = || vec![0; CacheState::ALL.len()];
     let directories = || vec![0; DirectoryState::ALL.len()];
     let mut seen = SeenView {
@@ -186,7 +186,7 @@ fn seen(world: &World<Participant<Machine>>) -> SeenView {
 /// Lists the transactions in progress: the caches' pending requests, and finished requests that
 /// still have messages in flight.
 fn transactions(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     messages: &[Travelling<'_>],
 ) -> Vec<TransactionView> {

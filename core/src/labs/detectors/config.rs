@@ -1,14 +1,13 @@
 //! The configuration of the failure detector lab.
 
-use crate::lab::LabConfig;
-use crate::lab::Names;
 use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::{LabConfig, Names};
 use crate::labs::detectors::protocol::bug::{Bug, Bugs};
 use crate::labs::detectors::protocol::message::Order;
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::setting::{Features, Setting};
 use crate::labs::detectors::protocol::setup::Setup;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::process::NodeId;
@@ -83,7 +82,7 @@ impl LabConfig {
                 ..LinkSettings::default()
             },
             transport: Transport::Streams,
-            own: OwnConfig::Detectors(DetectorConfig::default()),
+            own: AnyConfig::Detectors(DetectorConfig::default()),
             ..Self::default()
         }
     }
@@ -92,8 +91,8 @@ impl LabConfig {
     #[must_use]
     pub const fn detectors(&self) -> Option<&DetectorConfig> {
         match &self.own {
-            OwnConfig::Detectors(detectors) => Some(detectors),
-            OwnConfig::System(system) => Some(&system.detectors),
+            AnyConfig::Detectors(detectors) => Some(detectors),
+            AnyConfig::System(system) => Some(&system.detectors),
             _ => None,
         }
     }
@@ -101,8 +100,8 @@ impl LabConfig {
     /// Returns the detectors' configuration for modification, if this lab has one.
     pub const fn detectors_mut(&mut self) -> Option<&mut DetectorConfig> {
         match &mut self.own {
-            OwnConfig::Detectors(detectors) => Some(detectors),
-            OwnConfig::System(system) => Some(&mut system.detectors),
+            AnyConfig::Detectors(detectors) => Some(detectors),
+            AnyConfig::System(system) => Some(&mut system.detectors),
             _ => None,
         }
     }

@@ -1,21 +1,20 @@
 //! Fault injection for failure detectors: nodes and links fail as in every lab, clocks jump, and
 //! workers get stuck.
 
-use crate::lab::Choice;
-use crate::lab::LabConfig;
 use crate::lab::faults::{
     Aim, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker,
     network_of,
 };
-use crate::lab::machine::{Machine, Own, Payload};
+use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
+use crate::lab::{Choice, LabConfig};
 use crate::labs::detectors::DetectorConfig;
 use crate::labs::detectors::protocol::bug::Bug;
 use crate::labs::detectors::protocol::message::{Group, Order};
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::setting::{Features, Sender, Setting};
 use crate::raft::Participant;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
 use crate::sim::process::NodeId;
@@ -95,7 +94,7 @@ impl FaultModel for DetectorsFaults {
     }
 
     /// Tells whether a node currently suspects another.
-    fn is_exposed(&self, node: &Participant<Machine>) -> bool {
+    fn is_exposed(&self, node: &Participant<AnyStateMachine>) -> bool {
         node.own::<Node>().is_some_and(|node| {
             let suspects = |about| {
                 Group::ALL.iter().any(|group| node.group(*group).member(about).suspicion.is_some())
@@ -151,8 +150,8 @@ impl FaultModel for DetectorsFaults {
         self.branch("message", packet.name())
     }
 
-    fn note(&self, note: &Own) -> Option<&'static str> {
-        if let Own::Detector(note) = note { Some(note.name()) } else { None }
+    fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
+        if let AnyTraceEvent::Detector(note) = note { Some(note.name()) } else { None }
     }
 }
 
@@ -187,7 +186,7 @@ fn draw(rng: &mut Rng) -> FaultProfile {
             sync_min_us: sync_us / 4,
             sync_max_us: sync_us,
             load_us: rng.once_in(3).then(|| rng.scale(20, 500) * MILLISECOND_US),
-            own: OwnConfig::Detectors(own),
+            own: AnyConfig::Detectors(own),
             ..LabConfig::of_detectors()
         },
         weights,

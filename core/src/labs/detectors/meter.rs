@@ -1,6 +1,6 @@
 //! The metrics of the failure detectors: false positives and detection times.
 
-use crate::lab::machine::Own;
+use crate::lab::machine::AnyTraceEvent;
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::{Choice, Event, What};
 use crate::labs::detectors::checks::DetectorMonitor;
@@ -60,7 +60,11 @@ impl Meter for DetectorMeter {
                 self.down.push((*node, event.time_us));
             }
             What::Started => self.down.retain(|(node, _)| *node != event.node),
-            What::Noted(TraceEvent::Own(Own::Detector(DetectorNote::Failed(about, by, _)))) => {
+            What::Noted(TraceEvent::Own(AnyTraceEvent::Detector(DetectorNote::Failed(
+                about,
+                by,
+                _,
+            )))) => {
                 let down = self.down.iter().find(|(node, _)| node == about);
                 if let Some((_, since_us)) = down {
                     record.took(&DETECTION, event.time_us - since_us);

@@ -2,11 +2,10 @@
 
 use super::view::{DetectorsView, detectors_view};
 use crate::check::{Check, Failure, Overdue, Verdict};
-use crate::lab::LabView;
-use crate::lab::machine::{Machine, Payload};
-use crate::lab::monitor::OwnMonitor;
-use crate::lab::view::OwnView;
-use crate::lab::{Choice, Names};
+use crate::lab::machine::{AnyStateMachine, Payload};
+use crate::lab::monitor::AnyMonitor;
+use crate::lab::view::AnyView;
+use crate::lab::{Choice, LabView, Names};
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::detectors::protocol::message::Packet;
 use crate::labs::detectors::protocol::node::Node;
@@ -20,23 +19,23 @@ impl LabView {
     #[must_use]
     pub const fn detectors(&self) -> Option<&DetectorsView> {
         match &self.own {
-            Some(OwnView::Detectors(detectors)) => Some(detectors),
-            Some(OwnView::System(system)) => Some(&system.detectors),
+            Some(AnyView::Detectors(detectors)) => Some(detectors),
+            Some(AnyView::System(system)) => Some(&system.detectors),
             _ => None,
         }
     }
 }
 
 /// Returns the detector packet in a message, if it has one.
-const fn packet(message: &Message<Machine>) -> Option<&Packet> {
+const fn packet(message: &Message<AnyStateMachine>) -> Option<&Packet> {
     if let Message::Parcel(Payload::Detector(packet)) = message { Some(packet) } else { None }
 }
 
-impl OwnMonitor for DetectorMonitor {
+impl AnyMonitor for DetectorMonitor {
     fn foresee(
         &mut self,
-        coming: &Coming<'_, Participant<Machine>>,
-        _: &World<Participant<Machine>>,
+        coming: &Coming<'_, Participant<AnyStateMachine>>,
+        _: &World<Participant<AnyStateMachine>>,
     ) {
         match coming {
             Coming::Message(flight) => {
@@ -49,7 +48,7 @@ impl OwnMonitor for DetectorMonitor {
         }
     }
 
-    fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {
+    fn observe(&mut self, stepped: Stepped, world: &World<Participant<AnyStateMachine>>) {
         Self::observe(self, stepped, world, Participant::own::<Node>, packet);
     }
 
@@ -60,7 +59,11 @@ impl OwnMonitor for DetectorMonitor {
         }
     }
 
-    fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+    fn overdue(
+        &self,
+        check: Check,
+        world: &World<Participant<AnyStateMachine>>,
+    ) -> Option<Overdue> {
         let Check::Detector(check) = check else { return None };
         Self::overdue(self, check, world, Participant::own::<Node>)
     }
@@ -75,10 +78,10 @@ impl OwnMonitor for DetectorMonitor {
 
     fn view(
         &self,
-        world: &World<Participant<Machine>>,
+        world: &World<Participant<AnyStateMachine>>,
         names: Names,
         _: &LabView,
-    ) -> Option<OwnView> {
-        Some(OwnView::Detectors(detectors_view(world, names, self)))
+    ) -> Option<AnyView> {
+        Some(AnyView::Detectors(detectors_view(world, names, self)))
     }
 }

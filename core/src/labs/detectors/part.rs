@@ -10,16 +10,16 @@ use super::sweep::sweep;
 use crate::check::Check;
 use crate::lab::about::Field;
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{Ask, Own, Party, Payload};
+use crate::lab::machine::{AnyTraceEvent, Ask, Party, Payload};
 use crate::lab::metrics::Meter;
-use crate::lab::monitor::OwnMonitor;
+use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names, Session};
 use crate::labs::detectors::checks::{DetectorCheck, DetectorMonitor};
 use crate::labs::detectors::protocol::note::{Evidence, TraceEvent};
-use crate::registry::messages::OwnMessageView;
+use crate::registry::messages::AnyMessageView;
 use crate::sim::process::NodeId;
 
 /// This lab's part.
@@ -96,7 +96,7 @@ impl Part for DetectorsPart {
         nodes.map(|node| Party::Own(Box::new(node))).collect()
     }
 
-    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn AnyMonitor>> {
         Some(Box::new(DetectorMonitor::default()))
     }
 
@@ -124,8 +124,9 @@ impl Part for DetectorsPart {
         named(view)
     }
 
-    fn silent(&self, note: &Own) -> Option<NodeId> {
-        let Own::Detector(TraceEvent::Failed(node, _, Evidence::Silence { .. })) = note else {
+    fn silent(&self, note: &AnyTraceEvent) -> Option<NodeId> {
+        let AnyTraceEvent::Detector(TraceEvent::Failed(node, _, Evidence::Silence { .. })) = note
+        else {
             return None;
         };
         Some(*node)
@@ -143,8 +144,8 @@ impl Part for DetectorsPart {
         Some((lines.join("\n"), percent))
     }
 
-    fn message(&self, payload: &Payload, names: Names) -> Option<OwnMessageView> {
+    fn message(&self, payload: &Payload, names: Names) -> Option<AnyMessageView> {
         let Payload::Detector(packet) = payload else { return None };
-        Some(OwnMessageView::Speech(speech_view(packet, names)))
+        Some(AnyMessageView::Speech(speech_view(packet, names)))
     }
 }

@@ -1,7 +1,7 @@
 //! The protocol adapter that runs a detector node in the lab framework.
 
 use crate::check::{First, LaneState};
-use crate::lab::machine::{Ask, Own, Payload, ProtocolAdapter};
+use crate::lab::machine::{AnyTraceEvent, Ask, Payload, ProtocolAdapter};
 use crate::labs::detectors::protocol::message::{Order, Packet};
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::note::TraceEvent;
@@ -23,8 +23,8 @@ impl ProtocolAdapter for Node {
         if let Payload::Detector(packet) = payload { Some(packet) } else { None }
     }
 
-    fn wrap_event(note: TraceEvent) -> Own {
-        Own::Detector(note)
+    fn wrap_event(note: TraceEvent) -> AnyTraceEvent {
+        AnyTraceEvent::Detector(note)
     }
 
     fn operation(ask: Ask) -> Option<Order> {

@@ -9,13 +9,12 @@
 
 use std::fmt;
 
-use crate::lab::LabConfig;
-use crate::lab::{Choice, Session, Timed};
+use crate::lab::{Choice, LabConfig, Session, Timed};
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::detectors::protocol::message::Order;
 use crate::labs::detectors::protocol::opinion::Detector;
 use crate::labs::detectors::protocol::setting::Features;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::process::NodeId;
@@ -86,7 +85,7 @@ pub fn sweep(session: &Session, number: usize) -> Option<(Vec<Dot>, u64)> {
         ..set
     };
     let of = |nodes: u8| {
-        let own = OwnConfig::Detectors(DetectorConfig { nodes, features, bugs: Vec::new() });
+        let own = AnyConfig::Detectors(DetectorConfig { nodes, features, bugs: Vec::new() });
         LabConfig { own, load_us: None, ..session.config().clone() }
     };
     let pairs = u64::from(nodes) * u64::from(nodes - 1);

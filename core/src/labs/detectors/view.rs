@@ -3,7 +3,7 @@
 use serde::{Serialize, Serializer};
 
 use super::situation::{DetectorSituation, situation};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::times::Times;
 use crate::lab::{Names, NodeName};
 use crate::labs::detectors::checks::{DetectorMonitor, Trace};
@@ -171,7 +171,7 @@ impl DetectorsView {
 
 /// Builds the view from the world and from the `monitor` that has observed it.
 pub(super) fn detectors_view(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     monitor: &DetectorMonitor,
 ) -> DetectorsView {

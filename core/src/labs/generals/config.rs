@@ -3,7 +3,7 @@
 use crate::format::{ConfigProblem, Must};
 use crate::lab::LabConfig;
 use crate::labs::generals::protocol::rules::{Bug, Setting};
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::registry::facts::Fact;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::LinkSettings;
@@ -76,7 +76,7 @@ impl LabConfig {
                 delay_max_us: 100 * MILLISECOND_US,
                 ..LinkSettings::default()
             },
-            own: OwnConfig::Generals(GeneralsConfig::default()),
+            own: AnyConfig::Generals(GeneralsConfig::default()),
             ..Self::default()
         }
     }
@@ -84,11 +84,11 @@ impl LabConfig {
     /// Returns the generals' configuration, or `None` in another lab.
     #[must_use]
     pub const fn generals(&self) -> Option<&GeneralsConfig> {
-        if let OwnConfig::Generals(generals) = &self.own { Some(generals) } else { None }
+        if let AnyConfig::Generals(generals) = &self.own { Some(generals) } else { None }
     }
 
     /// Returns the generals' configuration mutably, or `None` in another lab.
     pub const fn generals_mut(&mut self) -> Option<&mut GeneralsConfig> {
-        if let OwnConfig::Generals(generals) = &mut self.own { Some(generals) } else { None }
+        if let AnyConfig::Generals(generals) = &mut self.own { Some(generals) } else { None }
     }
 }

@@ -8,9 +8,9 @@ use crate::lab::LabConfig;
 use crate::lab::faults::{
     Aim, Demand, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker, network_of,
 };
-use crate::lab::machine::Own;
+use crate::lab::machine::AnyTraceEvent;
 use crate::labs::generals::protocol::rules::Setting;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;
 
@@ -59,7 +59,7 @@ impl FaultModel for GeneralsFaults {
         Some(FaultProfile {
             config: LabConfig {
                 network,
-                own: OwnConfig::Generals(own),
+                own: AnyConfig::Generals(own),
                 ..LabConfig::of_generals()
             },
             weights,
@@ -107,7 +107,7 @@ impl FaultModel for GeneralsFaults {
         ]
     }
 
-    fn note(&self, note: &Own) -> Option<&'static str> {
-        if let Own::Generals(note) = note { Some(note.name()) } else { None }
+    fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
+        if let AnyTraceEvent::Generals(note) = note { Some(note.name()) } else { None }
     }
 }

@@ -2,11 +2,10 @@
 
 use super::view::GeneralView;
 use crate::check::{Check, Failure, Verdict};
-use crate::lab::LabView;
-use crate::lab::Names;
-use crate::lab::machine::Machine;
-use crate::lab::monitor::OwnMonitor;
-use crate::lab::view::OwnView;
+use crate::lab::machine::AnyStateMachine;
+use crate::lab::monitor::AnyMonitor;
+use crate::lab::view::AnyView;
+use crate::lab::{LabView, Names};
 use crate::labs::generals::checks::{GeneralsCheck, GeneralsMonitor};
 use crate::labs::generals::protocol::General;
 use crate::raft::Participant;
@@ -16,7 +15,7 @@ impl LabView {
     /// Returns the views of the two generals, or `None` in another lab.
     #[must_use]
     pub fn generals(&self) -> Option<&[GeneralView]> {
-        if let Some(OwnView::Generals(generals)) = &self.own { Some(generals) } else { None }
+        if let Some(AnyView::Generals(generals)) = &self.own { Some(generals) } else { None }
     }
 }
 
@@ -26,8 +25,8 @@ pub(super) struct GeneralsWatch {
     pub(super) checks: GeneralsMonitor,
 }
 
-impl OwnMonitor for GeneralsWatch {
-    fn observe(&mut self, _: Stepped, world: &World<Participant<Machine>>) {
+impl AnyMonitor for GeneralsWatch {
+    fn observe(&mut self, _: Stepped, world: &World<Participant<AnyStateMachine>>) {
         self.checks.observe(world, Participant::own::<General>);
     }
 
@@ -45,10 +44,10 @@ impl OwnMonitor for GeneralsWatch {
 
     fn view(
         &self,
-        world: &World<Participant<Machine>>,
+        world: &World<Participant<AnyStateMachine>>,
         names: Names,
         _: &LabView,
-    ) -> Option<OwnView> {
+    ) -> Option<AnyView> {
         let view = |(node, name)| {
             let there = world.node(node);
             let general: &General = there.process.own()?;
@@ -62,6 +61,6 @@ impl OwnMonitor for GeneralsWatch {
                 attacked: general.attacked(),
             })
         };
-        Some(OwnView::Generals(names.nodes().filter_map(view).collect()))
+        Some(AnyView::Generals(names.nodes().filter_map(view).collect()))
     }
 }

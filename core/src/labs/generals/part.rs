@@ -5,21 +5,19 @@ use super::GeneralsConfig;
 use super::meter::GeneralsMeter;
 use super::monitor::GeneralsWatch;
 use crate::check::Check;
-use crate::lab::LabConfig;
-use crate::lab::LabView;
 use crate::lab::about::Field;
 use crate::lab::config::{ConfigProblem, Must};
 use crate::lab::machine::{Party, Payload};
 use crate::lab::metrics::Meter;
-use crate::lab::monitor::OwnMonitor;
+use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Answers, Subject, Topic, Witness};
-use crate::lab::{Lab, Names};
+use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::generals::checks::GeneralsCheck;
 use crate::labs::generals::protocol::General;
 use crate::labs::generals::protocol::rules::Setting;
-use crate::registry::messages::OwnMessageView;
+use crate::registry::messages::AnyMessageView;
 use crate::sim::process::Process;
 
 /// This lab's [`Setup`], which describes and validates its configurations.
@@ -106,7 +104,7 @@ impl Part for GeneralsPart {
         vec![Party::Own(Box::new(general)); 2]
     }
 
-    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, _: &LabConfig) -> Option<Box<dyn AnyMonitor>> {
         Some(Box::new(GeneralsWatch::default()))
     }
 
@@ -132,9 +130,9 @@ impl Part for GeneralsPart {
         Some(if attacked { "yes" } else { "no" }.to_owned())
     }
 
-    fn message(&self, payload: &Payload, _: Names) -> Option<OwnMessageView> {
+    fn message(&self, payload: &Payload, _: Names) -> Option<AnyMessageView> {
         let Payload::Generals(message) = payload else { return None };
-        Some(OwnMessageView::Number(message.0))
+        Some(AnyMessageView::Number(message.0))
     }
 
     fn fields(&self, payload: &Payload, _: Names) -> Vec<Field> {

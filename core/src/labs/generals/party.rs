@@ -1,7 +1,7 @@
 //! The protocol adapter that runs the generals in the lab framework.
 
 use crate::check::{First, LaneState};
-use crate::lab::machine::{Own, Payload, ProtocolAdapter};
+use crate::lab::machine::{AnyTraceEvent, Payload, ProtocolAdapter};
 use crate::lab::view::kind::MessageKind;
 use crate::labs::generals::protocol::{General, Message, TraceEvent};
 use crate::raft::participant::Timer;
@@ -24,8 +24,8 @@ impl ProtocolAdapter for General {
         if let Payload::Generals(message) = payload { Some(message) } else { None }
     }
 
-    fn wrap_event(note: TraceEvent) -> Own {
-        Own::Generals(note)
+    fn wrap_event(note: TraceEvent) -> AnyTraceEvent {
+        AnyTraceEvent::Generals(note)
     }
 
     /// Returns the only setting: the number of confirmations.

@@ -4,7 +4,7 @@
 use serde::{Serialize, Serializer};
 
 use super::view::LabNode;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::{Names, NodeName};
 use crate::labs::locks::protocol::client::transaction::{Mishap, Phase, Transaction, Why};
 use crate::labs::locks::protocol::client::{Client, Doing};
@@ -113,7 +113,7 @@ pub struct MishapView {
 pub(super) fn locker_view(
     (node, name, seat): (NodeId, NodeName, &LabNode),
     client: &Client,
-    tables: &[(&Server<Machine>, &LockTable)],
+    tables: &[(&Server<AnyStateMachine>, &LockTable)],
     names: Names,
 ) -> LockerView {
     let current = client.current();

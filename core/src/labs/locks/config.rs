@@ -2,9 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::lab::LabConfig;
-use crate::lab::NodeName;
 use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::{LabConfig, NodeName};
 use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::bug::{Bug, Bugs};
 use crate::labs::locks::protocol::client::link::Group;
@@ -16,7 +15,7 @@ use crate::labs::locks::protocol::script::{Script, is_name};
 use crate::labs::locks::protocol::setting::{Features, Setting};
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::vault::Vault;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
@@ -183,8 +182,8 @@ impl LabConfig {
     #[must_use]
     pub const fn locks(&self) -> Option<&LockConfig> {
         match &self.own {
-            OwnConfig::Locks(locks) => Some(locks),
-            OwnConfig::System(system) => Some(&system.locks),
+            AnyConfig::Locks(locks) => Some(locks),
+            AnyConfig::System(system) => Some(&system.locks),
             _ => None,
         }
     }
@@ -192,8 +191,8 @@ impl LabConfig {
     /// Returns the lock manager's configuration for modification, if this lab has a lock manager.
     pub const fn locks_mut(&mut self) -> Option<&mut LockConfig> {
         match &mut self.own {
-            OwnConfig::Locks(locks) => Some(locks),
-            OwnConfig::System(system) => Some(&mut system.locks),
+            AnyConfig::Locks(locks) => Some(locks),
+            AnyConfig::System(system) => Some(&mut system.locks),
             _ => None,
         }
     }

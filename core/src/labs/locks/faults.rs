@@ -11,7 +11,7 @@ use super::LockConfig;
 use crate::lab::faults::{
     Apart, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Rng, Shrinker,
 };
-use crate::lab::machine::{Machine, Own};
+use crate::lab::machine::{AnyStateMachine, AnyTraceEvent};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::{Choice, Lab, LabConfig};
 use crate::labs::locks::protocol::Resource;
@@ -23,7 +23,7 @@ use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::script::{Script, Step};
 use crate::labs::locks::protocol::setting::{Features, Setting};
 use crate::raft::Participant;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
 use crate::sim::time::MILLISECOND_US;
@@ -115,7 +115,7 @@ impl FaultModel for LockFaults {
 
     /// Tells whether `node` is a leader whose last entry is its own proposal and not yet applied,
     /// or a client that waits while it holds a lock.
-    fn is_exposed(&self, node: &Participant<Machine>) -> bool {
+    fn is_exposed(&self, node: &Participant<AnyStateMachine>) -> bool {
         if let Some(server) = node.server() {
             let last = server
                 .log()
@@ -184,8 +184,8 @@ impl FaultModel for LockFaults {
         &BRANCHES
     }
 
-    fn note(&self, note: &Own) -> Option<&'static str> {
-        let Own::Lock(note) = note else { return None };
+    fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
+        let AnyTraceEvent::Lock(note) = note else { return None };
         let case = match note {
             TraceEvent::Refused { refusal, .. } => refusal.name(),
             TraceEvent::Aborted { cause, .. } => cause.name(),
@@ -211,7 +211,7 @@ fn draw(profile: &mut FaultProfile, rng: &mut Rng) {
         }
     }
     let resources = NAMES.map(Resource::from)[..rng.place(NAMES.len()) + 1].to_vec();
-    profile.config.own = OwnConfig::Locks(LockConfig {
+    profile.config.own = AnyConfig::Locks(LockConfig {
         resources,
         scripts: Vec::new(),
         features: draw_features(rng),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::view::tables;
 use crate::lab::LabConfig;
-use crate::lab::machine::{Machine, Payload};
+use crate::lab::machine::{AnyStateMachine, Payload};
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::payload::{self, Access, Verdict};
 use crate::labs::locks::protocol::vault::Vault;
@@ -19,7 +19,7 @@ use crate::sim::process::NodeId;
 use crate::sim::shared::SharedList;
 use crate::sim::world::{Stepped, World};
 
-type LabWorld = World<Participant<Machine>>;
+type LabWorld = World<Participant<AnyStateMachine>>;
 
 /// The condition of a client's machine.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -212,7 +212,12 @@ impl LeaseRecorder {
     }
 
     /// Reads a server's table if it is the most recent one so far, or if `is_forced`, as recent.
-    fn observe_table(&mut self, server: &Server<Machine>, is_forced: bool, world: &LabWorld) {
+    fn observe_table(
+        &mut self,
+        server: &Server<AnyStateMachine>,
+        is_forced: bool,
+        world: &LabWorld,
+    ) {
         let Some(table) = server.machine().locks() else { return };
         let groups = self.read.len();
         let group = server.id().index() * groups / usize::from(self.servers);
@@ -276,7 +281,7 @@ fn latest(tenures: &SharedList<Tenure>) -> Tenure {
 
 /// Returns the lease of `owner` according to `server`. `before` is the last one recorded.
 fn lease(
-    server: &Server<Machine>,
+    server: &Server<AnyStateMachine>,
     owner: Owner,
     before: Option<Lease>,
     world: &LabWorld,

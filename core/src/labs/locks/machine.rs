@@ -1,7 +1,9 @@
 //! The adapter that runs a lock table as the state machine of a Raft cluster.
 
 use crate::lab::machine::carried::{Carried, LeaderTaskOf, PartyOf};
-use crate::lab::machine::{Answer, Ask, Command, LeaderTask, Machine, Own, Payload};
+use crate::lab::machine::{
+    Answer, AnyLeaderTask, AnyStateMachine, AnyTraceEvent, Ask, Command, Payload,
+};
 use crate::labs::locks::protocol::party::Party;
 use crate::labs::locks::protocol::setting::Setting;
 use crate::labs::locks::protocol::table::LockTable;
@@ -41,8 +43,8 @@ impl Carried for LockTable {
         if let Ask::Lock(order) = ask { Some(order) } else { None }
     }
 
-    fn note(note: note::TraceEvent) -> Own {
-        Own::Lock(note)
+    fn note(note: note::TraceEvent) -> AnyTraceEvent {
+        AnyTraceEvent::Lock(note)
     }
 
     fn setting(leader_task: &leader_task::LeaderTask, setting: u16) -> Option<u64> {
@@ -58,7 +60,7 @@ impl Carried for LockTable {
     }
 }
 
-impl Machine {
+impl AnyStateMachine {
     /// Returns the lock table, if this state machine is one.
     #[must_use]
     pub fn locks(&self) -> Option<&LockTable> {
@@ -66,7 +68,7 @@ impl Machine {
     }
 }
 
-impl LeaderTask {
+impl AnyLeaderTask {
     /// Returns the lock table's leader task, if this is one.
     #[must_use]
     pub fn locks(&self) -> Option<&leader_task::LeaderTask> {
@@ -74,7 +76,7 @@ impl LeaderTask {
     }
 }
 
-impl Participant<Machine> {
+impl Participant<AnyStateMachine> {
     /// Returns the lock lab's client, vault or collector, if this node is one.
     #[must_use]
     pub fn lock_party(&self) -> Option<&Party> {

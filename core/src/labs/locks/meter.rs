@@ -1,7 +1,7 @@
 //! The lock lab's meter: wait times, waiters, grants and aborts.
 
 use super::metrics::got;
-use crate::lab::machine::Own;
+use crate::lab::machine::AnyTraceEvent;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
 use crate::lab::{Event, TraceEvent, What};
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
@@ -42,10 +42,12 @@ impl Meter for LockMeter {
 
     fn see(&mut self, event: &Event, record: &mut Record) {
         match &event.what {
-            What::Noted(TraceEvent::Own(Own::Lock(LockNote::Granted { .. }))) => {
+            What::Noted(TraceEvent::Own(AnyTraceEvent::Lock(LockNote::Granted { .. }))) => {
                 record.count(&GRANTS, 0)
             }
-            What::Noted(TraceEvent::Own(Own::Lock(LockNote::Aborted { cause, .. }))) => {
+            What::Noted(TraceEvent::Own(AnyTraceEvent::Lock(LockNote::Aborted {
+                cause, ..
+            }))) => {
                 record.count(&ABORTS, *cause as usize);
             }
             _ => {}

@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::view::{lockers, tables};
 use crate::lab::Names;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::times::Times;
 use crate::labs::locks::checks::LockMonitor;
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
@@ -57,7 +57,7 @@ pub(super) fn got(operated: &Operated) -> Option<(u64, bool)> {
 
 /// Computes the metrics of the run so far.
 pub(super) fn metrics(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     monitor: &LockMonitor,
 ) -> Metrics {

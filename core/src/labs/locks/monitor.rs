@@ -4,11 +4,10 @@ use super::leases::LeaseRecorder;
 use super::view::{LocksView, locks_view};
 use crate::check::outage::{MAX_WAIT_US, clocks_recover_us};
 use crate::check::{Check, Failure, MAX_DRIFT_PPM, Now, OVERDUE_TIMEOUTS, Overdue, Verdict};
-use crate::lab::LabView;
-use crate::lab::machine::{Answer, Ask, Command, Machine, Payload};
-use crate::lab::monitor::OwnMonitor;
-use crate::lab::view::OwnView;
-use crate::lab::{Choice, LabConfig, LabMonitor, Names};
+use crate::lab::machine::{Answer, AnyStateMachine, Ask, Command, Payload};
+use crate::lab::monitor::AnyMonitor;
+use crate::lab::view::AnyView;
+use crate::lab::{Choice, LabConfig, LabMonitor, LabView, Names};
 use crate::labs::locks::checks::{
     Asker, Circumstances, Entry, Leader, LockCheck, LockMonitor, Look, Peace,
 };
@@ -40,18 +39,18 @@ impl LabView {
     #[must_use]
     pub const fn locks(&self) -> Option<&LocksView> {
         match &self.own {
-            Some(OwnView::Locks(locks)) => Some(locks),
-            Some(OwnView::System(system)) => Some(&system.locks),
+            Some(AnyView::Locks(locks)) => Some(locks),
+            Some(AnyView::System(system)) => Some(&system.locks),
             _ => None,
         }
     }
 }
 
-impl OwnMonitor for LockMonitor {
+impl AnyMonitor for LockMonitor {
     fn foresee(
         &mut self,
-        coming: &Coming<'_, Participant<Machine>>,
-        world: &World<Participant<Machine>>,
+        coming: &Coming<'_, Participant<AnyStateMachine>>,
+        world: &World<Participant<AnyStateMachine>>,
     ) {
         let client = |node: NodeId| {
             world.node(node).process.lock_party()?.client().filter(|_| world.node(node).runs())
@@ -89,7 +88,7 @@ impl OwnMonitor for LockMonitor {
         }
     }
 
-    fn observe(&mut self, stepped: Stepped, world: &World<Participant<Machine>>) {
+    fn observe(&mut self, stepped: Stepped, world: &World<Participant<AnyStateMachine>>) {
         if stepped.meddled {
             self.survey(circumstances(world), world.now_us());
         } else {
@@ -126,7 +125,11 @@ impl OwnMonitor for LockMonitor {
         }
     }
 
-    fn overdue(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+    fn overdue(
+        &self,
+        check: Check,
+        world: &World<Participant<AnyStateMachine>>,
+    ) -> Option<Overdue> {
         if check != LockCheck::ClientsAgree {
             return None;
         }
@@ -139,12 +142,20 @@ impl OwnMonitor for LockMonitor {
             .or_else(|| Overdue::longest(self.waits.for_locks(runs), MAX_WAIT_US, world.now_us()))
     }
 
-    fn uninspected(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+    fn uninspected(
+        &self,
+        check: Check,
+        world: &World<Participant<AnyStateMachine>>,
+    ) -> Option<Overdue> {
         let Check::Lock(check) = check else { return None };
         Self::uninspected(self, check, world.now_us())
     }
 
-    fn unjudged(&self, check: Check, world: &World<Participant<Machine>>) -> Option<Overdue> {
+    fn unjudged(
+        &self,
+        check: Check,
+        world: &World<Participant<AnyStateMachine>>,
+    ) -> Option<Overdue> {
         let since_us = (check == LockCheck::DeadlockBroken).then(|| self.deadlocked_us())??;
         Overdue::after(since_us, MAX_WAIT_US, world.now_us())
     }
@@ -159,15 +170,15 @@ impl OwnMonitor for LockMonitor {
 
     fn view(
         &self,
-        world: &World<Participant<Machine>>,
+        world: &World<Participant<AnyStateMachine>>,
         names: Names,
         view: &LabView,
-    ) -> Option<OwnView> {
-        locks_view(world, names, (&view.servers, &view.cuts), self).map(OwnView::Locks)
+    ) -> Option<AnyView> {
+        locks_view(world, names, (&view.servers, &view.cuts), self).map(AnyView::Locks)
     }
 }
 
-fn observe_node(locks: &mut LockMonitor, id: NodeId, world: &World<Participant<Machine>>) {
+fn observe_node(locks: &mut LockMonitor, id: NodeId, world: &World<Participant<AnyStateMachine>>) {
     let node = world.node(id);
     if let Some(server) = node.process.server() {
         observe_server(locks, (server, node.up), world);
@@ -184,8 +195,8 @@ fn observe_node(locks: &mut LockMonitor, id: NodeId, world: &World<Participant<M
 
 fn observe_server(
     locks: &mut LockMonitor,
-    (server, up): (&Server<Machine>, bool),
-    world: &World<Participant<Machine>>,
+    (server, up): (&Server<AnyStateMachine>, bool),
+    world: &World<Participant<AnyStateMachine>>,
 ) {
     let Some(table) = server.machine().locks() else { return };
     if up && locks.is_as_before(server.id(), server.last_applied(), table) {
@@ -216,7 +227,7 @@ fn observe_server(
 
 /// Collects the conditions that the checks depend on, such as settings, clock accuracy and
 /// reachability. All servers have the same settings.
-fn circumstances(world: &World<Participant<Machine>>) -> Circumstances {
+fn circumstances(world: &World<Participant<AnyStateMachine>>) -> Circumstances {
     let nodes = world.nodes();
     let strays = nodes.iter().any(|node| node.clock.strays(MAX_DRIFT_PPM));
     let leader_task = nodes.iter().find_map(|node| node.process.server()?.leader_task().locks());
@@ -228,13 +239,13 @@ fn circumstances(world: &World<Participant<Machine>>) -> Circumstances {
         let links = one == other || world.link(one, other).up && world.link(other, one).up;
         there.up && !there.paused && links
     };
-    let is_able = |(id, node): (NodeId, &Node<Participant<Machine>>)| {
+    let is_able = |(id, node): (NodeId, &Node<Participant<AnyStateMachine>>)| {
         let members = node.process.server()?.configuration();
         let reached = members.all_voters().iter().filter(|other| reaches(id, *other)).collect();
         (reaches(id, id) && members.reached(reached)).then_some(id)
     };
     let able: NodeSet = ids().filter_map(is_able).collect();
-    let collects = |(id, node): (NodeId, &Node<Participant<Machine>>)| {
+    let collects = |(id, node): (NodeId, &Node<Participant<AnyStateMachine>>)| {
         let collector = node.process.lock_party().and_then(|party| party.collector());
         collector.is_some() && reaches(id, id) && able.iter().all(|server| reaches(id, server))
     };
@@ -261,7 +272,7 @@ fn circumstances(world: &World<Participant<Machine>>) -> Circumstances {
 /// Returns the leader with the highest term among `servers`. Returns `None` if a removed server is
 /// up while another server is down: the removed one may not know the leader, and may redirect
 /// clients to the crashed server forever.
-fn leader_of(world: &World<Participant<Machine>>, servers: NodeSet) -> Option<Leader> {
+fn leader_of(world: &World<Participant<AnyStateMachine>>, servers: NodeSet) -> Option<Leader> {
     let running = servers.iter().map(|server| world.node(server)).filter(|node| node.up);
     let leads = running.filter_map(|node| node.process.server()).filter(|one| one.is_leader());
     let leader = leads.max_by_key(|server| server.current_term())?;
@@ -275,7 +286,7 @@ fn leader_of(world: &World<Participant<Machine>>, servers: NodeSet) -> Option<Le
     Some(Leader { node, term, last_index, applied, has_backlog })
 }
 
-fn askers(world: &World<Participant<Machine>>) -> Vec<Asker<'_>> {
+fn askers(world: &World<Participant<AnyStateMachine>>) -> Vec<Asker<'_>> {
     let mut found = Vec::new();
     for (node, one) in (0..).map(NodeId).zip(world.nodes()) {
         if let Some(client) = one.process.lock_party().and_then(|party| party.client()) {
@@ -290,29 +301,31 @@ fn askers(world: &World<Participant<Machine>>) -> Vec<Asker<'_>> {
 /// servers, no link is cut, no message is lost, and the clocks are right. `able` holds the servers
 /// that reach a majority.
 fn fault_free_period(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     features: &Features,
     able: NodeSet,
 ) -> Option<Peace> {
     let lease_us = features.lease_us;
     let nodes = || (0..).map(NodeId).zip(world.nodes());
-    let client = |node: &'_ Node<Participant<Machine>>| {
+    let client = |node: &'_ Node<Participant<AnyStateMachine>>| {
         node.process
             .lock_party()
             .and_then(|party| party.client())
             .map(|client| client.settings().clone())
     };
-    let runs = |node: &Node<Participant<Machine>>| node.up && !node.paused;
+    let runs = |node: &Node<Participant<AnyStateMachine>>| node.up && !node.paused;
     // A non-member may not know the leader, and may redirect a client forever.
-    let is_member = |node: &Node<Participant<Machine>>| {
+    let is_member = |node: &Node<Participant<AnyStateMachine>>| {
         let server = node.process.server();
         server.is_none_or(|server| server.configuration().members().contains(server.id()))
     };
-    let is_absent = |node: &Node<Participant<Machine>>| !node.up && node.process.server().is_some();
-    let is_well = |(id, node): (NodeId, &Node<Participant<Machine>>)| match node.process.server() {
-        Some(_) => is_absent(node) || able.contains(id) && is_member(node),
-        None => runs(node) || client(node).is_some(),
-    };
+    let is_absent =
+        |node: &Node<Participant<AnyStateMachine>>| !node.up && node.process.server().is_some();
+    let is_well =
+        |(id, node): (NodeId, &Node<Participant<AnyStateMachine>>)| match node.process.server() {
+            Some(_) => is_absent(node) || able.contains(id) && is_member(node),
+            None => runs(node) || client(node).is_some(),
+        };
     if world.is_stream_held() || !nodes().all(is_well) {
         return None;
     }
@@ -356,7 +369,7 @@ fn fault_free_period(
 /// A leader ends leases and waits when its timer fires or when it applies an entry. If no client
 /// calls any more, a timer that was set under a longer lease must still expire, and a timer that
 /// was forced to fire early is not set again.
-fn attended_us(world: &World<Participant<Machine>>) -> Option<u64> {
+fn attended_us(world: &World<Participant<AnyStateMachine>>) -> Option<u64> {
     let now_us = world.now_us();
     let mut attended_us = now_us;
     for (id, node) in (0..).map(NodeId).zip(world.nodes()) {

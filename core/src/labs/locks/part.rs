@@ -7,23 +7,21 @@ use super::config::MAX_LOCKERS;
 use super::fields::{command_words, payload_fields};
 use super::meter::LockMeter;
 use crate::check::Check;
-use crate::lab::LabConfig;
-use crate::lab::LabView;
 use crate::lab::about::Field;
 use crate::lab::config::{ConfigProblem, Must};
 use crate::lab::machine::carried::{LeaderTaskOf, PartyOf};
-use crate::lab::machine::{Ask, Command, LeaderTask, Machine, Party, Payload};
+use crate::lab::machine::{AnyLeaderTask, AnyStateMachine, Ask, Command, Party, Payload};
 use crate::lab::metrics::Meter;
-use crate::lab::monitor::OwnMonitor;
+use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
-use crate::lab::{Lab, Names};
+use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::locks::checks::{LockCheck, LockMonitor};
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::raft::setting::Features;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::network::LinkSettings;
 use crate::sim::process::NodeId;
 use crate::sim::time::MILLISECOND_US;
@@ -63,7 +61,7 @@ impl LabConfig {
             },
             request_timeout_us: 300 * MILLISECOND_US,
             features,
-            own: OwnConfig::Locks(LockConfig::default()),
+            own: AnyConfig::Locks(LockConfig::default()),
             ..Self::default()
         }
     }
@@ -140,10 +138,13 @@ impl Part for LocksPart {
         Some(LockCheck::LockHistory.into())
     }
 
-    fn carried(&self, config: &LabConfig, group: u8) -> (Machine, LeaderTask) {
+    fn carried(&self, config: &LabConfig, group: u8) -> (AnyStateMachine, AnyLeaderTask) {
         let locks = own(config);
         let leader_task = LeaderTaskOf::<LockTable>(locks.leader_task());
-        (Machine::Own(Box::new(locks.table(config, group))), LeaderTask::Own(Box::new(leader_task)))
+        (
+            AnyStateMachine::Own(Box::new(locks.table(config, group))),
+            AnyLeaderTask::Own(Box::new(leader_task)),
+        )
     }
 
     fn parties(&self, config: &LabConfig) -> Vec<Party> {
@@ -151,7 +152,7 @@ impl Part for LocksPart {
         parties.map(|party| Party::Own(Box::new(PartyOf::<LockTable>(party)))).collect()
     }
 
-    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn AnyMonitor>> {
         Some(Box::new(LockMonitor::of(config.clusters())))
     }
 

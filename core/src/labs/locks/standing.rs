@@ -1,6 +1,6 @@
 //! The servers' record of each client: its lease and the age of its transaction.
 
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::labs::locks::protocol::Owner;
 use crate::labs::locks::protocol::command::Action;
 use crate::labs::locks::protocol::table::LockTable;
@@ -32,12 +32,12 @@ pub enum LeaseView {
 
 /// Returns the servers' record of `client`.
 pub(super) fn standing(
-    world: &World<Participant<Machine>>,
-    tables: &[(&Server<Machine>, &LockTable)],
+    world: &World<Participant<AnyStateMachine>>,
+    tables: &[(&Server<AnyStateMachine>, &LockTable)],
     client: &LockerView,
 ) -> StandingView {
     let owner = Owner::from(client.node);
-    let lease = |(server, table): &(&Server<Machine>, &LockTable)| {
+    let lease = |(server, table): &(&Server<AnyStateMachine>, &LockTable)| {
         let Some(session) = table.session(owner) else {
             let is_relied_on = client.holds.iter().any(|it| table.place(&it.resource).is_some());
             return is_relied_on.then_some(LeaseView::Expired);

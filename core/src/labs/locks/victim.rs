@@ -1,6 +1,6 @@
 //! The victim of a deadlock that the leader has not searched for yet.
 
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::labs::locks::protocol::Owner;
 use crate::labs::locks::protocol::command::{Action, Edge};
 use crate::labs::locks::protocol::policy::Policy;
@@ -11,7 +11,7 @@ use crate::raft::server::Server;
 /// Returns the client on `cycle` that the leader would abort if it searched its table now. Returns
 /// `None` if it does not search, sees no cycle, or would reorder a queue instead.
 pub(super) fn next_victim(
-    tables: &[(&Server<Machine>, &LockTable)],
+    tables: &[(&Server<AnyStateMachine>, &LockTable)],
     cycle: &[(u8, Edge)],
 ) -> Option<Owner> {
     let (server, table) = tables.get(usize::from(cycle.first()?.0))?;

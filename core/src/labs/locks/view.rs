@@ -15,7 +15,7 @@ pub use super::standing::{LeaseView, StandingView};
 use super::victim::next_victim;
 use crate::lab::cluster::server::ServerView;
 use crate::lab::cluster::situation::{Situation, situation as raft_situation};
-use crate::lab::machine::{Command, Machine};
+use crate::lab::machine::{AnyStateMachine, Command};
 use crate::lab::{Names, NodeName};
 use crate::labs::locks::checks::LockMonitor;
 use crate::labs::locks::protocol::client::Client;
@@ -260,11 +260,11 @@ impl LocksView {
     }
 }
 
-pub(super) type LabNode = Node<Participant<Machine>>;
+pub(super) type LabNode = Node<Participant<AnyStateMachine>>;
 
 /// Lists the lock manager's clients with their IDs, names and nodes.
 pub(super) fn lockers(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
 ) -> impl Iterator<Item = (NodeId, NodeName, &LabNode, &Client)> {
     names.nodes().filter_map(|(id, name)| {
@@ -277,7 +277,7 @@ pub(super) fn lockers(
 /// cut links. `monitor` must have observed the run.
 #[must_use]
 pub fn locks_view(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
     raft: (&[ServerView], &[(NodeName, NodeName)]),
     monitor: &LockMonitor,
@@ -330,13 +330,15 @@ pub fn locks_view(
 
 /// Returns, for each cluster, the server that has applied the most entries, and its table. The
 /// leader wins a tie.
-pub(super) fn tables(world: &World<Participant<Machine>>) -> Vec<(&Server<Machine>, &LockTable)> {
-    let mut best: Vec<(&Server<Machine>, &LockTable)> = Vec::new();
+pub(super) fn tables(
+    world: &World<Participant<AnyStateMachine>>,
+) -> Vec<(&Server<AnyStateMachine>, &LockTable)> {
+    let mut best: Vec<(&Server<AnyStateMachine>, &LockTable)> = Vec::new();
     for node in world.nodes() {
         let Some(server) = node.process.server() else { continue };
         let Some(table) = server.machine().locks() else { continue };
         let first = server.settings().first;
-        let rank = |server: &Server<Machine>| (server.last_applied(), server.is_leader());
+        let rank = |server: &Server<AnyStateMachine>| (server.last_applied(), server.is_leader());
         match best.iter_mut().find(|(other, _)| other.settings().first == first) {
             Some(other) if rank(server) > rank(other.0) => *other = (server, table),
             Some(_) => {}
@@ -347,9 +349,9 @@ pub(super) fn tables(world: &World<Participant<Machine>>) -> Vec<(&Server<Machin
 }
 
 fn table_view(
-    world: &World<Participant<Machine>>,
+    world: &World<Participant<AnyStateMachine>>,
     names: Names,
-    (server, table): (&Server<Machine>, &LockTable),
+    (server, table): (&Server<AnyStateMachine>, &LockTable),
     (servers, cuts): (&[ServerView], &[(NodeName, NodeName)]),
     was_needless: impl Fn(u64) -> bool,
 ) -> TableView {
@@ -393,7 +395,11 @@ fn table_view(
 }
 
 /// Finds a resource that is held in `table`, at index `applied`, but that `other` has freed.
-fn freed_alone(other: &Server<Machine>, applied: Index, table: &LockTable) -> Option<String> {
+fn freed_alone(
+    other: &Server<AnyStateMachine>,
+    applied: Index,
+    table: &LockTable,
+) -> Option<String> {
     let own = other.machine().locks()?;
     let is_freed = |owner: Owner| {
         // A server that only lags behind has not ended a session that is still open here.
@@ -408,7 +414,7 @@ fn freed_alone(other: &Server<Machine>, applied: Index, table: &LockTable) -> Op
 }
 
 /// Lists the actions in the server's log that it has not applied yet.
-pub(super) fn pending(server: &Server<Machine>) -> impl Iterator<Item = &Action> {
+pub(super) fn pending(server: &Server<AnyStateMachine>) -> impl Iterator<Item = &Action> {
     let log = server.log();
     (server.last_applied() + 1..=log.last_index()).filter_map(|index| {
         let Payload::Command(command) = &log.entry(index)?.proposal.payload else { return None };
@@ -419,7 +425,7 @@ pub(super) fn pending(server: &Server<Machine>) -> impl Iterator<Item = &Action>
 
 /// Returns the client that an unapplied entry of the server's log will abort, and whether the
 /// collector requested the abort.
-fn condemned(server: &Server<Machine>, names: Names) -> Option<(NodeName, bool)> {
+fn condemned(server: &Server<AnyStateMachine>, names: Names) -> Option<(NodeName, bool)> {
     pending(server).find_map(|action| {
         let Action::Abort { owner, claimed, .. } = *action else { return None };
         owner.node().map(|node| (names.name(node), claimed))
@@ -427,7 +433,7 @@ fn condemned(server: &Server<Machine>, names: Names) -> Option<(NodeName, bool)>
 }
 
 fn resources(
-    tables: &[(&Server<Machine>, &LockTable)],
+    tables: &[(&Server<AnyStateMachine>, &LockTable)],
     vault: &Vault,
     clients: &[LockerView],
     names: Names,
@@ -465,7 +471,10 @@ fn resources(
     all.filter_map(view).collect()
 }
 
-fn collector_view(world: &World<Participant<Machine>>, names: Names) -> Option<CollectorView> {
+fn collector_view(
+    world: &World<Participant<AnyStateMachine>>,
+    names: Names,
+) -> Option<CollectorView> {
     let node = names.id(NodeName::Collector)?;
     let seat = world.node(node);
     let collector = seat.process.lock_party()?.collector()?;

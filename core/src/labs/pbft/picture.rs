@@ -4,7 +4,7 @@ use super::checks::Checks;
 use super::phases::Beginning;
 use super::protocol::{Client, Command, Number, Replica, Seats, Slot, View, ViewChange};
 use crate::lab::declared::Observed;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::raft::client::{Client as StoreClient, Outcome};
 use crate::raft::store::{Answer, Operation};
 use crate::sim::node_set::NodeSet;
@@ -269,7 +269,7 @@ pub(super) fn round(checks: &Checks, replica: &Replica, number: Number) -> Round
 pub(super) fn client_card(
     checks: &Checks,
     node: NodeId,
-    client: &StoreClient<Machine>,
+    client: &StoreClient<AnyStateMachine>,
 ) -> Option<ClientCard> {
     let (caller, last) = (client.caller::<Client>()?, client.record().last());
     let outcome = match last.map(|last| &last.outcome) {

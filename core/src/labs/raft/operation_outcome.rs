@@ -10,7 +10,7 @@
 //! A [`Trace`] replays a branch in slices, from the invocation to the last step simulated so far.
 
 use crate::lab::cluster::members::{MembersView, members_view};
-use crate::lab::machine::{Command, Machine};
+use crate::lab::machine::{AnyStateMachine, Command};
 use crate::lab::reader::EventReader;
 use crate::lab::view::OperationView;
 use crate::lab::{Choice, Event, Names, NodeName, Session, Timed, TraceEvent, What};
@@ -384,7 +384,9 @@ impl Trace {
 }
 
 /// Lists the servers at the reader's position.
-fn servers(reader: &EventReader) -> impl Iterator<Item = (NodeId, &Server<Machine>)> + Clone {
+fn servers(
+    reader: &EventReader,
+) -> impl Iterator<Item = (NodeId, &Server<AnyStateMachine>)> + Clone {
     let nodes = (0..).zip(reader.run().world.nodes());
     nodes.filter_map(|(node, there)| Some((NodeId(node), there.process.server()?)))
 }

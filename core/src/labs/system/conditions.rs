@@ -3,13 +3,12 @@
 use super::checks::DEADLINE_US;
 use super::config::{SystemConfig, own, own_mut};
 use crate::check::Assumption;
-use crate::lab::Choice;
-use crate::lab::LabConfig;
 use crate::lab::machine::Ask;
 use crate::lab::numbered::AnySetting;
+use crate::lab::{Choice, LabConfig};
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::system::protocol::rules::Setting;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::time::MILLISECOND_US;
 
@@ -24,7 +23,7 @@ const SERVICES: u64 = 100;
 /// timeout, the client's request timeout, the visibility timeout, the leases of the locks and of
 /// the cache, and the keeper's grace period.
 pub(super) const fn timeouts(config: &mut LabConfig) -> [&mut u64; 6] {
-    let LabConfig { election_max_us, request_timeout_us, own: OwnConfig::System(system), .. } =
+    let LabConfig { election_max_us, request_timeout_us, own: AnyConfig::System(system), .. } =
         config
     else {
         panic!("it is the whole system")

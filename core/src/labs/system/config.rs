@@ -1,8 +1,7 @@
 //! The configuration of the whole system: that of each layer, and the shop's items.
 
-use crate::lab::LabConfig;
-use crate::lab::Names;
 use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::{LabConfig, Names};
 use crate::labs::brokers::BrokerConfig;
 use crate::labs::cache::CacheConfig;
 use crate::labs::cache::config::{CACHES, MAX_HOMES};
@@ -17,7 +16,7 @@ use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::script::{Errand, Script, Step};
 use crate::labs::system::protocol::rules::{Bug, Features};
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
 use crate::sim::process::NodeId;
@@ -199,7 +198,7 @@ impl LabConfig {
         };
         own.cache.features.lease_us = 1_000 * MILLISECOND_US;
         own.queue.features.effects_once = true;
-        let own = OwnConfig::System(Box::new(own));
+        let own = AnyConfig::System(Box::new(own));
         let mut config = Self { transport: Transport::Streams, own, ..Self::of_locks() };
         config.resize_system(Size { machines: 3, workers: 2, shops: 1 });
         config
@@ -219,12 +218,12 @@ impl LabConfig {
     /// Returns the system's configuration, or `None` in another lab.
     #[must_use]
     pub const fn system(&self) -> Option<&SystemConfig> {
-        if let OwnConfig::System(system) = &self.own { Some(system) } else { None }
+        if let AnyConfig::System(system) = &self.own { Some(system) } else { None }
     }
 
     /// Returns the system's configuration mutably, or `None` in another lab.
     pub const fn system_mut(&mut self) -> Option<&mut SystemConfig> {
-        if let OwnConfig::System(system) = &mut self.own { Some(system) } else { None }
+        if let AnyConfig::System(system) = &mut self.own { Some(system) } else { None }
     }
 
     /// Sets the node counts of all layers. Does nothing in another lab.

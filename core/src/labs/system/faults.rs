@@ -11,7 +11,7 @@ use crate::check::MAX_DRIFT_PPM;
 use crate::lab::faults::{
     Apart, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Rng, Shrinker,
 };
-use crate::lab::machine::{Own, Payload};
+use crate::lab::machine::{AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::{Choice, Lab, LabConfig, Node};
 use crate::labs::brokers::protocol::setting::Sync;
@@ -24,7 +24,7 @@ use crate::labs::locks::protocol::policy::Victim;
 use crate::labs::locks::protocol::script::Script;
 use crate::labs::system::protocol::note::TraceEvent;
 use crate::labs::system::protocol::rules::{Bug, Features, Setting};
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
 use crate::sim::time::MILLISECOND_US;
@@ -186,11 +186,13 @@ impl FaultModel for SystemFaults {
         matches!(payload, Payload::Shop(_)).then_some("message:report")
     }
 
-    fn note(&self, note: &Own) -> Option<&'static str> {
+    fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
         match note {
-            Own::Shop(note @ TraceEvent::Ended(_, end)) => self.branch(note.name(), end.name()),
-            Own::Shop(note) => Some(note.name()),
-            Own::Cache(note @ CacheNote::HomeMoved { .. }) => Some(note.name()),
+            AnyTraceEvent::Shop(note @ TraceEvent::Ended(_, end)) => {
+                self.branch(note.name(), end.name())
+            }
+            AnyTraceEvent::Shop(note) => Some(note.name()),
+            AnyTraceEvent::Cache(note @ CacheNote::HomeMoved { .. }) => Some(note.name()),
             _ => None,
         }
     }
@@ -252,10 +254,10 @@ fn config_of(layers: &[FaultProfile], leading: usize, rng: &mut Rng) -> LabConfi
     let own = own_mut(&mut config);
     for layer in layers {
         match layer.config.own.clone() {
-            OwnConfig::Locks(locks) => own.locks = locks,
-            OwnConfig::Cache(cache) => own.cache = cache,
-            OwnConfig::Brokers(queue) => own.queue = queue,
-            OwnConfig::Detectors(detectors) => own.detectors = detectors,
+            AnyConfig::Locks(locks) => own.locks = locks,
+            AnyConfig::Cache(cache) => own.cache = cache,
+            AnyConfig::Brokers(queue) => own.queue = queue,
+            AnyConfig::Detectors(detectors) => own.detectors = detectors,
             _ => unreachable!("there is no other layer"),
         }
     }

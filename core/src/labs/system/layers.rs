@@ -13,7 +13,9 @@ use super::rush::{Customers, VISIT_TIMER};
 use super::trade::Trade;
 use crate::check::{First, LaneState};
 use crate::lab::machine::carried::PartyOf;
-use crate::lab::machine::{Ask, Context, Kept, KeptTogether, Machine, OwnParty, Payload};
+use crate::lab::machine::{
+    AnyDurable, AnyStateMachine, Ask, Context, ErasedActor, Payload, SharedDurable,
+};
 use crate::lab::{LabConfig, Names};
 use crate::labs::brokers::protocol::node::Node as QueueNode;
 use crate::labs::cache::protocol::node::Node as CacheNode;
@@ -71,7 +73,7 @@ pub(super) struct Layers {
     pub(super) features: Features,
     pub(super) bugs: Bugs,
     /// The last state that each layer has written.
-    written: KeptTogether,
+    written: SharedDurable,
     /// Whether the detectors have written something that is not on the disk yet.
     detector_waits: bool,
     has_crashed: bool,
@@ -112,7 +114,7 @@ impl Layers {
             customers: Customers::new(own.locks.resources.len()),
             features: own.features,
             bugs,
-            written: KeptTogether::default(),
+            written: SharedDurable::default(),
             detector_waits: false,
             has_crashed: false,
             turns: Turns::default(),
@@ -122,7 +124,7 @@ impl Layers {
         layers
     }
 
-    fn party(&self, layer: Layer) -> Option<&dyn OwnParty> {
+    fn party(&self, layer: Layer) -> Option<&dyn ErasedActor> {
         Some(match layer {
             Layer::Locks => self.locks.as_ref()?,
             Layer::Queue => &self.queue,
@@ -132,7 +134,7 @@ impl Layers {
         })
     }
 
-    fn party_mut(&mut self, layer: Layer) -> Option<&mut dyn OwnParty> {
+    fn party_mut(&mut self, layer: Layer) -> Option<&mut dyn ErasedActor> {
         Some(match layer {
             Layer::Locks => self.locks.as_mut()?,
             Layer::Queue => &mut self.queue,
@@ -142,7 +144,7 @@ impl Layers {
         })
     }
 
-    fn parties(&self) -> impl Iterator<Item = &dyn OwnParty> {
+    fn parties(&self) -> impl Iterator<Item = &dyn ErasedActor> {
         Layer::ALL.into_iter().filter_map(|layer| self.party(layer))
     }
 
@@ -151,7 +153,7 @@ impl Layers {
         &mut self,
         layer: Layer,
         context: &mut Context<'_>,
-        run: impl FnOnce(&mut dyn OwnParty, &mut Context<'_>) -> R,
+        run: impl FnOnce(&mut dyn ErasedActor, &mut Context<'_>) -> R,
     ) -> Option<R> {
         let party = self.party_mut(layer)?;
         let before = context.outputs().len();
@@ -188,7 +190,7 @@ impl Layers {
                     let slot = layer.disk_slot().expect("who writes has a place on the disk");
                     self.written[slot] = stored.party().cloned();
                     self.detector_waits |= layer == Layer::Detector;
-                    *stored = Stored::Party(Kept::new(self.written.clone()));
+                    *stored = Stored::Party(AnyDurable::new(self.written.clone()));
                 }
                 Output::TraceEvent { .. } => {}
             }
@@ -244,7 +246,7 @@ impl Layers {
     }
 
     /// Returns a layer as it restarts after a crash.
-    fn back<P: 'static>(&self, layer: Layer, written: &KeptTogether) -> Option<P> {
+    fn back<P: 'static>(&self, layer: Layer, written: &SharedDurable) -> Option<P> {
         let party = self.party(layer)?;
         let back: Box<dyn Any> = match layer.disk_slot().and_then(|slot| written[slot].as_ref()) {
             Some(kept) => party.recovered_from(kept),
@@ -254,17 +256,17 @@ impl Layers {
     }
 }
 
-impl OwnParty for Layers {
-    fn copied(&self) -> Box<dyn OwnParty> {
+impl ErasedActor for Layers {
+    fn copied(&self) -> Box<dyn ErasedActor> {
         Box::new(self.clone())
     }
 
-    fn recovered(&self) -> Box<dyn OwnParty> {
-        self.recovered_from(&Kept::new(KeptTogether::default()))
+    fn recovered(&self) -> Box<dyn ErasedActor> {
+        self.recovered_from(&AnyDurable::new(SharedDurable::default()))
     }
 
-    fn recovered_from(&self, kept: &Kept) -> Box<dyn OwnParty> {
-        let written: &KeptTogether = kept.get().expect("it reads what it has written");
+    fn recovered_from(&self, kept: &AnyDurable) -> Box<dyn ErasedActor> {
+        let written: &SharedDurable = kept.get().expect("it reads what it has written");
         Box::new(Self {
             locks: self.back(Layer::Locks, written),
             queue: self.back(Layer::Queue, written).expect("each node has a part in the queue"),
@@ -298,9 +300,9 @@ impl OwnParty for Layers {
         self.do_business(context);
     }
 
-    fn synced(&mut self, kept: &Kept, context: &mut Context<'_>) {
+    fn synced(&mut self, kept: &AnyDurable, context: &mut Context<'_>) {
         if self.detector_waits
-            && let Some([_, on_disk]) = kept.get::<KeptTogether>()
+            && let Some([_, on_disk]) = kept.get::<SharedDurable>()
         {
             let [_, written] = &self.written;
             self.detector_waits = on_disk != written;
@@ -322,7 +324,12 @@ impl OwnParty for Layers {
         self.do_business(context);
     }
 
-    fn receive(&mut self, from: NodeId, message: Message<Machine>, context: &mut Context<'_>) {
+    fn receive(
+        &mut self,
+        from: NodeId,
+        message: Message<AnyStateMachine>,
+        context: &mut Context<'_>,
+    ) {
         let (layer, from, message) = match message {
             Message::Parcel(Payload::Shop(report)) => return self.hear(report, context),
             Message::Parcel(Payload::Seated(seated)) => {
@@ -414,15 +421,15 @@ impl OwnParty for Layers {
     }
 
     fn begun(&self) -> u64 {
-        self.parties().map(OwnParty::begun).sum()
+        self.parties().map(ErasedActor::begun).sum()
     }
 
     fn completed(&self) -> u64 {
-        self.parties().map(OwnParty::completed).sum()
+        self.parties().map(ErasedActor::completed).sum()
     }
 
     fn activity(&self) -> Activity {
-        self.locks.as_ref().map_or(Activity::Serving, OwnParty::activity)
+        self.locks.as_ref().map_or(Activity::Serving, ErasedActor::activity)
     }
 
     fn aspects(&self) -> u8 {

@@ -12,12 +12,10 @@ use super::routes::{Places, Routes};
 use super::timing::Timings;
 use super::view::{SystemView, shop_view};
 use crate::check::{Assumption, Check, Failure, Overdue, Verdict, Void};
-use crate::lab::LabConfig;
-use crate::lab::LabView;
 use crate::lab::machine::{Ask, Payload};
-use crate::lab::monitor::OwnMonitor;
-use crate::lab::view::OwnView;
-use crate::lab::{Choice, Names, Node, NodeName};
+use crate::lab::monitor::AnyMonitor;
+use crate::lab::view::AnyView;
+use crate::lab::{Choice, LabConfig, LabView, Names, Node, NodeName};
 use crate::labs::brokers::checks::BrokerMonitor;
 use crate::labs::brokers::protocol::message::Order as QueueOrder;
 use crate::labs::brokers::protocol::setting::Sync;
@@ -93,7 +91,7 @@ impl SystemMonitor {
         }
     }
 
-    fn all(&self) -> [&dyn OwnMonitor; 4] {
+    fn all(&self) -> [&dyn AnyMonitor; 4] {
         [&self.locks, &self.cache, &self.queue, &self.detectors]
     }
 
@@ -228,11 +226,11 @@ impl SystemMonitor {
     }
 }
 
-impl OwnMonitor for SystemMonitor {
+impl AnyMonitor for SystemMonitor {
     fn foresee(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
-        OwnMonitor::foresee(&mut self.locks, coming, world);
-        OwnMonitor::foresee(&mut self.queue, coming, world);
-        OwnMonitor::foresee(&mut self.detectors, coming, world);
+        AnyMonitor::foresee(&mut self.locks, coming, world);
+        AnyMonitor::foresee(&mut self.queue, coming, world);
+        AnyMonitor::foresee(&mut self.detectors, coming, world);
         self.foresee_for_shop(coming, world);
         if self.routes.is_some() {
             self.foresee_for_routes(coming);
@@ -250,14 +248,14 @@ impl OwnMonitor for SystemMonitor {
         // The lock table belongs to the server, which is not a co-located layer.
         let is_machine = stepped.node.is_some_and(|node| node.0 < self.names.servers);
         if is_machine || had_turn(Layer::Locks) {
-            OwnMonitor::observe(&mut self.locks, stepped, world);
+            AnyMonitor::observe(&mut self.locks, stepped, world);
         }
         if had_turn(Layer::Cache) || had_turn(Layer::Home) {
             self.cache.observe(stepped, world);
             self.shop.observe_prices(&self.cache.checks, world.now_us());
         }
         if had_turn(Layer::Detector) {
-            OwnMonitor::observe(&mut self.detectors, stepped, world);
+            AnyMonitor::observe(&mut self.detectors, stepped, world);
         }
         self.shop.observe_deadlines(&self.queue, world.into());
         if let Some(node) = stepped.node.filter(|_| is_machine) {
@@ -279,7 +277,7 @@ impl OwnMonitor for SystemMonitor {
             None => self.names.nodes().for_each(|(node, _)| self.read_records(node, true, world)),
         }
         if had_turn(Layer::Queue) {
-            OwnMonitor::observe(&mut self.queue, stepped, world);
+            AnyMonitor::observe(&mut self.queue, stepped, world);
             let till = |shop| layers(world, shop).till().expect("a shop has a till");
             self.shop.observe_fault_free(&self.queue, till, world.into());
         }
@@ -330,11 +328,11 @@ impl OwnMonitor for SystemMonitor {
 
     fn failures(&self) -> Vec<(Check, &Failure)> {
         let of_shop = self.shop.failures().map(|(check, failure)| (check.into(), failure));
-        self.all().into_iter().flat_map(OwnMonitor::failures).chain(of_shop).collect()
+        self.all().into_iter().flat_map(AnyMonitor::failures).chain(of_shop).collect()
     }
 
     fn is_settling(&self) -> bool {
-        self.all().into_iter().any(OwnMonitor::is_settling)
+        self.all().into_iter().any(AnyMonitor::is_settling)
     }
 
     fn layers(&self) -> Vec<&dyn Any> {
@@ -346,18 +344,18 @@ impl OwnMonitor for SystemMonitor {
         self.routes = Some(Box::default());
     }
 
-    fn view(&self, world: &World<Node>, names: Names, view: &LabView) -> Option<OwnView> {
+    fn view(&self, world: &World<Node>, names: Names, view: &LabView) -> Option<AnyView> {
         let [
-            Some(OwnView::Locks(locks)),
-            Some(OwnView::Cache(cache)),
-            Some(OwnView::Queue(queue)),
-            Some(OwnView::Detectors(detectors)),
+            Some(AnyView::Locks(locks)),
+            Some(AnyView::Cache(cache)),
+            Some(AnyView::Queue(queue)),
+            Some(AnyView::Detectors(detectors)),
         ] = self.all().map(|layer| layer.view(world, names, view))
         else {
             unreachable!("each layer has its view")
         };
         let records = (&self.timings, self.routes.as_deref());
         let shop = shop_view(world, names, (view, &locks), &self.shop, records);
-        Some(OwnView::System(Box::new(SystemView { locks, cache, queue, detectors, shop })))
+        Some(AnyView::System(Box::new(SystemView { locks, cache, queue, detectors, shop })))
     }
 }

@@ -10,18 +10,16 @@ use super::layers::Layers;
 use super::meter::SystemMeter;
 use super::monitor::SystemMonitor;
 use crate::check::Check;
-use crate::lab::LabConfig;
-use crate::lab::LabView;
 use crate::lab::about::Field;
 use crate::lab::cluster::answers::listed;
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{Ask, LeaderTask, Machine, Own, Party, Payload};
+use crate::lab::machine::{AnyLeaderTask, AnyStateMachine, AnyTraceEvent, Ask, Party, Payload};
 use crate::lab::metrics::Meter;
-use crate::lab::monitor::OwnMonitor;
+use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Subject, Topic, Witness};
-use crate::lab::{Lab, Names, Node};
+use crate::lab::{Lab, LabConfig, LabView, Names, Node};
 use crate::labs::locks::protocol::payload::Order;
 use crate::labs::system::checks::ShopCheck;
 use crate::labs::system::protocol::old::OldRule;
@@ -143,11 +141,11 @@ impl Part for SystemPart {
         Lab::System
     }
 
-    fn carried(&self, config: &LabConfig, group: u8) -> (Machine, LeaderTask) {
+    fn carried(&self, config: &LabConfig, group: u8) -> (AnyStateMachine, AnyLeaderTask) {
         Lab::Locks.part().carried(config, group)
     }
 
-    fn housed(&self, config: &LabConfig, server: Server<Machine>) -> Node {
+    fn housed(&self, config: &LabConfig, server: Server<AnyStateMachine>) -> Node {
         let party = party(config, server.id());
         Node::Host(Box::new(Host::new(server, party)))
     }
@@ -161,7 +159,7 @@ impl Part for SystemPart {
         NodeSet::first(if config.rules.has(OldRule::NoDetours) { 0 } else { config.servers })
     }
 
-    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn OwnMonitor>> {
+    fn monitor(&self, config: &LabConfig) -> Option<Box<dyn AnyMonitor>> {
         Some(Box::new(SystemMonitor::new(config)))
     }
 
@@ -203,7 +201,7 @@ impl Part for SystemPart {
         vec![("term", report.term.to_string()), ("failed", failed)]
     }
 
-    fn silent(&self, note: &Own) -> Option<NodeId> {
+    fn silent(&self, note: &AnyTraceEvent) -> Option<NodeId> {
         Lab::Detectors.part().silent(note)
     }
 }

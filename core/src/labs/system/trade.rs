@@ -8,7 +8,7 @@ use super::config::{memory_store, own};
 use super::layers::{Layer, Layers};
 use super::rush::PACKING_US;
 use crate::lab::machine::carried::PartyOf;
-use crate::lab::machine::{Context, Own, Payload};
+use crate::lab::machine::{AnyTraceEvent, Context, Payload};
 use crate::lab::{LabConfig, NodeName, TraceEvent};
 use crate::labs::brokers::protocol::message::{Order as QueueOrder, Packet};
 use crate::labs::brokers::protocol::node::Node as QueueNode;
@@ -193,7 +193,7 @@ impl Layers {
                     client.timeout(Timer::Work, context)
                 });
             }
-            Wish::TraceEvent(note) => context.trace(|| TraceEvent::Own(Own::Shop(note))),
+            Wish::TraceEvent(note) => context.trace(|| TraceEvent::Own(AnyTraceEvent::Shop(note))),
         }
     }
 
@@ -203,7 +203,7 @@ impl Layers {
             && let Some(order) = OrderId::of_message(&content.draft.body)
         {
             let note = post.ship(order, self.queue.setup().features.effects_once);
-            context.trace(|| TraceEvent::Own(Own::Shop(note)));
+            context.trace(|| TraceEvent::Own(AnyTraceEvent::Shop(note)));
         }
     }
 

@@ -6,9 +6,8 @@ use super::monitor::layers;
 use super::route::Route;
 use super::routes::Routes;
 use super::timing::{Stage, Timing, Timings};
-use crate::lab::LabView;
-use crate::lab::view::OwnView;
-use crate::lab::{Names, Node, NodeName};
+use crate::lab::view::AnyView;
+use crate::lab::{LabView, Names, Node, NodeName};
 use crate::labs::brokers::QueueView;
 use crate::labs::cache::CacheView;
 use crate::labs::cache::protocol::address::Line;
@@ -150,7 +149,7 @@ impl LabView {
     /// Returns the view of the whole system, or `None` in another lab.
     #[must_use]
     pub const fn system(&self) -> Option<&SystemView> {
-        if let Some(OwnView::System(system)) = &self.own { Some(system) } else { None }
+        if let Some(AnyView::System(system)) = &self.own { Some(system) } else { None }
     }
 }
 

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::check::LaneState;
 use crate::lab::cluster::server::entry_view;
-use crate::lab::machine::{Command, Machine};
+use crate::lab::machine::{AnyStateMachine, Command};
 use crate::lab::session::{EventReader, Lane};
 use crate::lab::{Event, Names, Session, What};
 use crate::raft::log::{Index, Log};
@@ -118,7 +118,11 @@ impl Writer {
 
 impl Written {
     /// Lists the entries that differ from the log as it was last written, and the one before them.
-    fn new_entries(&mut self, server: &Server<Machine>, names: Names) -> Option<Vec<Value>> {
+    fn new_entries(
+        &mut self,
+        server: &Server<AnyStateMachine>,
+        names: Names,
+    ) -> Option<Vec<Value>> {
         let log = server.log();
         let is_kept = |index: &Index| {
             self.log.as_ref().is_some_and(|old| old.prefix_hash(*index) == log.prefix_hash(*index))

@@ -2,7 +2,7 @@
 
 use super::{quoted, raft, seconds, simulator};
 use crate::lab::about::Field;
-use crate::lab::machine::{Ask, Own};
+use crate::lab::machine::{AnyTraceEvent, Ask};
 use crate::lab::view::{message_fields, message_kind_name};
 use crate::lab::{Choice, Event, Lab, LabConfig, Names, TraceEvent, What};
 use crate::raft::state_machine::NamedEvent;
@@ -136,7 +136,7 @@ impl LogText {
     }
 
     /// Fills a trace event's fields into its lab's phrase, and lists the others after it.
-    fn of_lab(note: &Own, names: Names) -> Self {
+    fn of_lab(note: &AnyTraceEvent, names: Names) -> Self {
         let mut fields = note.log_fields(names);
         let Some(phrase) = note.log_phrase() else {
             return Self::new(note.name().replace('_', " "), &fields);

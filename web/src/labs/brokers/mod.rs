@@ -15,12 +15,11 @@ mod verbs;
 pub(crate) mod view;
 pub(crate) mod words;
 
-use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{MessageKind, MessageView};
-use lockstep_core::lab::{Lab, LabConfig, Names, NodeName, Session};
+use lockstep_core::lab::{Lab, LabConfig, LabView, Names, NodeName, Session};
 use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::brokers::view::{MessageItem, MessageState};
-use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::registry::messages::AnyMessageView;
 use lockstep_core::scenario::show::Show;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
@@ -64,13 +63,13 @@ fn named(names: Names, name: &str) -> Option<Transaction> {
 
 /// Returns the name of the queue message that a network message is about.
 fn about(message: &MessageView) -> Option<&str> {
-    let Some(OwnMessageView::Packet(packet)) = &message.own else { return None };
+    let Some(AnyMessageView::Packet(packet)) = &message.own else { return None };
     packet.message.as_deref()
 }
 
 /// Returns the queue message that a put or a delivery carries, and the number of the delivery.
 fn enveloped(message: &MessageView) -> Option<(&str, u32)> {
-    let Some(OwnMessageView::Packet(packet)) = &message.own else { return None };
+    let Some(AnyMessageView::Packet(packet)) = &message.own else { return None };
     let delivery = packet.delivery.or((packet.says == "put").then_some(0))?;
     Some((packet.message.as_deref()?, delivery))
 }
@@ -190,7 +189,7 @@ impl LabPage for BrokersPage {
     }
 
     fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
-        let Some(OwnMessageView::Packet(packet)) = &message.own else { return None };
+        let Some(AnyMessageView::Packet(packet)) = &message.own else { return None };
         let names = shown.run.session.names();
         let short = |name: &String| view::short(names, name);
         let text = match (&packet.message, packet.carries) {

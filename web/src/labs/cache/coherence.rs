@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use lockstep_core::analysis::timeline_data::about;
 use lockstep_core::lab::about::About;
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::{Event, What};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
 use lockstep_core::labs::cache::protocol::message::Transaction;
@@ -95,7 +95,8 @@ impl Move {
     /// Returns the transition that an event records, if any.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
-        let What::Noted(raft::note::TraceEvent::Own(Own::Cache(note))) = &event.what else {
+        let What::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what
+        else {
             return None;
         };
         let (line, from, column, to) = match *note {
@@ -116,7 +117,7 @@ impl Move {
 /// Returns the line that an event moves or stalls, if any.
 #[must_use]
 pub const fn line_of(event: &Event) -> Option<u8> {
-    let What::Noted(raft::note::TraceEvent::Own(Own::Cache(note))) = &event.what else {
+    let What::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what else {
         return None;
     };
     match note {

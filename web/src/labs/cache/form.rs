@@ -9,7 +9,7 @@ use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::table::Interconnect;
 use lockstep_core::labs::cache::protocol::workload::Pattern;
 use lockstep_core::labs::cache::{CacheConfig, planted};
-use lockstep_core::registry::OwnConfig;
+use lockstep_core::registry::AnyConfig;
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -147,7 +147,7 @@ impl LabQuiz for CachesForm {
             bugs: vec![bug],
             ..CacheConfig::default()
         };
-        LabConfig { own: OwnConfig::Cache(cache), ..LabConfig::usual(Lab::Cache) }
+        LabConfig { own: AnyConfig::Cache(cache), ..LabConfig::usual(Lab::Cache) }
     }
 }
 
@@ -298,7 +298,7 @@ mod tests {
     use lockstep_core::labs::cache::protocol::workload::Workload;
 
     fn form_of(cache: &CacheConfig) -> NewRun {
-        let own = OwnConfig::Cache(cache.clone());
+        let own = AnyConfig::Cache(cache.clone());
         NewRun::of(&LabConfig { own, ..LabConfig::usual(Lab::Cache) })
     }
 

@@ -1,13 +1,13 @@
 //! The cache lab's texts, which load with the lab or with the lazy UI chunk.
 
 use lockstep_core::check::{Check, Evidence, Failure};
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::cache::planted::Area;
 use lockstep_core::labs::cache::protocol::note::TraceEvent;
 use lockstep_core::labs::cache::protocol::setting::Setting;
-use lockstep_core::registry::OwnLandmark;
+use lockstep_core::registry::AnyLandmark;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::labs::cache::words::bus::message_name;
@@ -32,8 +32,8 @@ impl LabWords for CacheWords {
         Some(message_name(about.says, about.words.is_some(), names.bus).to_owned())
     }
 
-    fn is_minor(&self, note: &Own) -> bool {
-        matches!(note, Own::Cache(TraceEvent::DirectoryMoved { .. }))
+    fn is_minor(&self, note: &AnyTraceEvent) -> bool {
+        matches!(note, AnyTraceEvent::Cache(TraceEvent::DirectoryMoved { .. }))
     }
 
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
@@ -112,12 +112,18 @@ impl LabWords for CacheWords {
         true
     }
 
-    fn mark(&self, _: Language, mark: OwnLandmark) -> String {
-        if let OwnLandmark::Cell(mark) = mark { cell_name(mark) } else { String::new() }
+    fn mark(&self, _: Language, mark: AnyLandmark) -> String {
+        if let AnyLandmark::Cell(mark) = mark { cell_name(mark) } else { String::new() }
     }
 
-    fn note(&self, language: Language, names: Names, node: NodeName, note: &Own) -> String {
-        if let Own::Cache(note) = note {
+    fn note(
+        &self,
+        language: Language,
+        names: Names,
+        node: NodeName,
+        note: &AnyTraceEvent,
+    ) -> String {
+        if let AnyTraceEvent::Cache(note) = note {
             language.cache_note(names, node, note)
         } else {
             String::new()

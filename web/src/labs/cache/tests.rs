@@ -7,7 +7,7 @@ use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, Dire
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::protocol::table::{Cell, Variant, cache_cell};
-use lockstep_core::registry::OwnLandmark;
+use lockstep_core::registry::AnyLandmark;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
@@ -118,13 +118,13 @@ fn a_cell_leads_back_and_forth_to_where_it_was_carried_out() {
     let mark = CellLandmark::Cache(CacheState::S, CacheEvent::Store);
     act(
         &mut model,
-        [Action::Search(search::Action::Previous(Landmark::Own(OwnLandmark::Cell(mark))))],
+        [Action::Search(search::Action::Previous(Landmark::Own(AnyLandmark::Cell(mark))))],
     );
     settle(&mut model);
     assert_eq!((model.run.scene.moment.time_us, state(&model, 0)), (80_000, "SM_AD"));
     let lost_by = CacheEvent::Invalidate;
     let lost = CellLandmark::Cache(CacheState::S, lost_by);
-    act(&mut model, [Action::Search(search::Action::Next(Landmark::Own(OwnLandmark::Cell(lost))))]);
+    act(&mut model, [Action::Search(search::Action::Next(Landmark::Own(AnyLandmark::Cell(lost))))]);
     settle(&mut model);
     assert_eq!((model.run.scene.moment.time_us, state(&model, 1)), (100_000, "I"));
     let last = moves_of(&model.run).last().expect("something has happened");
@@ -176,7 +176,7 @@ fn a_cell_that_this_run_has_not_come_to_opens_the_story_that_has() {
     assert_eq!(model.run.origin, Origin::Gallery(story));
     assert_eq!((model.run.scene.moment.time_us, state(&model, 0)), (48_000, "II_A"));
     assert_eq!(model.run.selection, Some(Selection::Node(NodeId(0))));
-    assert_eq!((model.run.focus.line, model.run.focus.mark), (0, Some(OwnLandmark::Cell(mark))));
+    assert_eq!((model.run.focus.line, model.run.focus.mark), (0, Some(AnyLandmark::Cell(mark))));
     let never = CellLandmark::Cache(CacheState::EI_A, CacheEvent::ForwardGetM);
     assert_eq!(act(&mut model, [of_lab(Look::Example(never))]), [], "no story shows it");
 }

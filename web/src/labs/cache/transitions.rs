@@ -4,7 +4,7 @@
 //! being in the stable state that it set out from until it reaches the next one.
 
 use lockstep_core::analysis::timeline_data::about;
-use lockstep_core::lab::machine::{Machine, Own};
+use lockstep_core::lab::machine::{AnyStateMachine, AnyTraceEvent};
 use lockstep_core::lab::view::{MessageKind, message_kind};
 use lockstep_core::lab::{Event, What};
 use lockstep_core::labs::cache::protocol::event::CacheEvent;
@@ -118,7 +118,7 @@ pub(crate) fn stable_name(state: DirectoryState) -> &'static str {
 }
 
 /// Tells whether a message carries the words of a line.
-fn has_data(message: &Message<Machine>) -> bool {
+fn has_data(message: &Message<AnyStateMachine>) -> bool {
     let Message::Parcel(payload) = message else { return false };
     let said = payload.cache_packet().and_then(Packet::message);
     matches!(said, Some(Coherence { what, .. }) if what.words().is_some())
@@ -146,7 +146,8 @@ impl Activity {
                         messages.push(message_name(about.says, has_data(message), false));
                     }
                 }
-                What::Noted(raft::note::TraceEvent::Own(Own::Cache(note))) => match *note {
+                What::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) => match *note
+                {
                     TraceEvent::Began { operation, hit } if operation.line().0 == line => {
                         if open == 0 {
                             activity = Self { taken: Vec::new(), messages: Some(Vec::new()) };

@@ -16,7 +16,7 @@ use lockstep_core::lab::declared::{Label, NodeView, Shape};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, NodeName, Session};
 use lockstep_core::labs::code::{Challenge, LINE_FIELD, Part, Picture, message_kinds};
-use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::registry::messages::AnyMessageView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -48,7 +48,7 @@ pub struct CodeDrawing;
 /// Returns a message's type, followed by as many of its fields as fit the width `room`.
 fn message_text(message: &MessageView, room: f64) -> AttrValue {
     let mut text = clipped(message.kind_name, room.max(120.0));
-    let Some(OwnMessageView::Fields(fields)) = &message.own else { return text.into() };
+    let Some(AnyMessageView::Fields(fields)) = &message.own else { return text.into() };
     for (name, value) in fields.iter().filter(|(name, _)| *name != LINE_FIELD) {
         let field = format!(" {name}:{}", plain(value));
         if Font::PLAIN.width(&text) + Font::PLAIN.width(&field) <= room {

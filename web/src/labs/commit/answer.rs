@@ -1,6 +1,6 @@
 //! The answers to the moves of the commit lab.
 
-use lockstep_core::lab::machine::{Ask, Own};
+use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
 use lockstep_core::lab::{Choice, Event, LabView, TraceEvent};
 use lockstep_core::labs::commit::State;
 use lockstep_core::labs::commit::picture::{ParticipantView, Scene};
@@ -86,7 +86,7 @@ impl Change<'_> {
         read: impl Fn(&Event) -> Option<T>,
     ) -> Option<T> {
         self.moved.find(|event, note| {
-            let TraceEvent::Own(Own::Declared(note)) = note else { return None };
+            let TraceEvent::Own(AnyTraceEvent::Declared(note)) = note else { return None };
             let is_about = note.fields.get("transaction") == Some(&id.into());
             (is_about && names.contains(&note.name)).then(|| read(event))?
         })
@@ -171,7 +171,7 @@ impl Change<'_> {
         let (language, Transaction { id, payer, amount, .. }) = (self.language, transaction);
         let (accounts, all) = (&self.before.participants, transaction.participants());
         let locked = self.moved.find(|event, note| {
-            let TraceEvent::Own(Own::Declared(note)) = note else { return None };
+            let TraceEvent::Own(AnyTraceEvent::Declared(note)) = note else { return None };
             let is_own = note.fields.get("transaction") == Some(&id.into());
             let mut texts = note.fields.texts(self.moved.session.names()).into_iter();
             let (_, holder) = texts.find(|(name, _)| *name == "holder").filter(|_| is_own)?;

@@ -26,14 +26,13 @@ mod tests;
 mod text;
 mod verbs;
 
-use lockstep_core::lab::Choice;
 use lockstep_core::lab::declared::Value;
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Lab, LabView, NodeName, Session};
+use lockstep_core::lab::{Choice, Lab, LabView, NodeName, Session};
 use lockstep_core::labs::commit::picture::{CommitPoint, Scene};
 use lockstep_core::labs::commit::protocol::Outcome;
 use lockstep_core::labs::commit::{MessageKind, State};
-use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::registry::messages::AnyMessageView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -168,7 +167,7 @@ impl Drawing for Accounts {
     /// Adds a message's content to its kind, if that decides the receiver's next step.
     fn text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
         let (language, kind) = (shown.language, Cards.text(shown, message)?);
-        let Some(OwnMessageView::Fields(fields)) = &message.own else { return Some(kind) };
+        let Some(AnyMessageView::Fields(fields)) = &message.own else { return Some(kind) };
         let text = |name| match fields.get(name) {
             Some(Value::Text(text)) => Some(text.as_str()),
             _ => None,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lockstep_core::lab::declared::{Fields, Number};
 use lockstep_core::lab::faults::{Demand, draw};
-use lockstep_core::lab::machine::Own as LabNote;
+use lockstep_core::lab::machine::AnyTraceEvent as LabNote;
 use lockstep_core::lab::{Lab, TraceEvent, What};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;

@@ -4,7 +4,7 @@ use std::fmt::Debug;
 
 use lockstep_core::check::{Check, LaneState};
 use lockstep_core::lab::declared::{DeclaredEvent, Number, Rule};
-use lockstep_core::lab::machine::{Ask, Own};
+use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::{NOBODY, NOTHING};
 use lockstep_core::lab::view::MessageKind;
@@ -134,8 +134,8 @@ impl LabWords for DeclaredUi {
         label.map_or_else(|| language.lane_state(state), |label| self.term(language, label.name))
     }
 
-    fn is_minor(&self, note: &Own) -> bool {
-        matches!((self.sentences, note), (Some(own), Own::Declared(event)) if own.is_minor(event))
+    fn is_minor(&self, note: &AnyTraceEvent) -> bool {
+        matches!((self.sentences, note), (Some(own), AnyTraceEvent::Declared(event)) if own.is_minor(event))
     }
 
     fn finding(
@@ -226,8 +226,14 @@ impl LabWords for DeclaredUi {
         gauge.map(|(_, field)| self.term(language, field))
     }
 
-    fn note(&self, language: Language, names: Names, node: NodeName, note: &Own) -> String {
-        let Own::Declared(event) = note else { return String::new() };
+    fn note(
+        &self,
+        language: Language,
+        names: Names,
+        node: NodeName,
+        note: &AnyTraceEvent,
+    ) -> String {
+        let AnyTraceEvent::Declared(event) = note else { return String::new() };
         if let Some(own) = self.sentences.and_then(|own| own.event(language, node, event)) {
             return own;
         }

@@ -16,7 +16,7 @@ mod verbs;
 pub(crate) mod view;
 pub(crate) mod words;
 
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::lab::{Event, Lab, LabConfig, LabView, Session};
 use lockstep_core::labs::detectors::DetectorsView;
@@ -88,7 +88,9 @@ impl LabStage for DetectorsPage {
 
     /// Returns the number of the detector that an event comes from. 0 stands for all detectors.
     fn line_of(&self, event: &Event) -> Option<u8> {
-        let What::Noted(TraceEvent::Own(Own::Detector(note))) = &event.what else { return None };
+        let What::Noted(TraceEvent::Own(AnyTraceEvent::Detector(note))) = &event.what else {
+            return None;
+        };
         let place = Detector::ALL.iter().position(|by| Some(*by) == note.detector())?;
         u8::try_from(place + 1).ok()
     }

@@ -6,7 +6,7 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Event, What};
 use lockstep_core::labs::generals::GeneralView;
 use lockstep_core::raft::message::Message;
-use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::registry::messages::AnyMessageView;
 use lockstep_core::sim::event::LossReason;
 
 use crate::labs::generals::own;
@@ -92,7 +92,7 @@ pub(super) struct Chain<'a> {
 
 /// Returns a message's number.
 pub(super) const fn number(message: &MessageView) -> u8 {
-    if let Some(OwnMessageView::Number(number)) = message.own { number } else { 0 }
+    if let Some(AnyMessageView::Number(number)) = message.own { number } else { 0 }
 }
 
 /// Returns the general who sends the message with this number.

@@ -1,7 +1,7 @@
 //! The extent of a tap in the lock lab: how far the run plays, or which messages a move by hand
 //! delivers.
 
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::{Choice, Event, NodeName, Session, TraceEvent, What};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
@@ -50,7 +50,7 @@ pub(super) fn is_under_way(view: &LocksView, node: NodeId) -> bool {
 
 /// Tells whether a leader or the collector finds a cycle in this event.
 pub(super) fn finds_cycle(event: &Event) -> bool {
-    let What::Noted(TraceEvent::Own(Own::Lock(note))) = &event.what else { return false };
+    let What::Noted(TraceEvent::Own(AnyTraceEvent::Lock(note))) = &event.what else { return false };
     matches!(note, LockNote::DeadlockFound { .. } | LockNote::CycleGathered { .. })
 }
 

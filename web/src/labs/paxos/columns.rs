@@ -1,7 +1,7 @@
 //! Draws a single decree in the manual mode: a column for each ballot, with its tally below it.
 
 use lockstep_core::lab::declared::{DeclaredEvent, NodeView};
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::{Names, TraceEvent, What};
 use lockstep_core::labs::paxos::picture::{BallotRow, Decree};
 use lockstep_core::labs::paxos::protocol::Letter;
@@ -73,7 +73,7 @@ fn answers(run: &Run) -> Vec<Answer> {
     };
     let events = run.last_events();
     let answers = events.iter().filter_map(|event| match &event.what {
-        What::Noted(TraceEvent::Own(Own::Declared(note))) => answer(event.node, note),
+        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(note))) => answer(event.node, note),
         _ => None,
     });
     answers.collect()

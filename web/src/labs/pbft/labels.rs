@@ -4,7 +4,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::lab::declared::Value;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::labs::pbft::picture::Tag;
-use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::registry::messages::AnyMessageView;
 use yew::prelude::*;
 
 use crate::labs::declared::shapes::clipped;
@@ -15,7 +15,7 @@ use crate::shared::ui::kinds::is_routine;
 const MAX_LABELS: usize = 3;
 
 fn field<'a>(message: &'a MessageView, name: &str) -> Option<&'a Value> {
-    if let Some(OwnMessageView::Fields(fields)) = &message.own { fields.get(name) } else { None }
+    if let Some(AnyMessageView::Fields(fields)) = &message.own { fields.get(name) } else { None }
 }
 
 /// Returns the label of a message, if it is among those that the picture has room for.

@@ -1,12 +1,11 @@
 //! Assigns the whole system's messages and lanes to its layers.
 
-use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::view::kind::MessageKind;
-use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::lab::{Lab, LabView, NodeName};
 use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::system::lanes;
-use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::registry::messages::AnyMessageView;
 
 use crate::labs::system::{own, traffic};
 use crate::shared::geometry::{Layout, STAGES};
@@ -19,9 +18,9 @@ pub(super) const LAYERS: [Lab; 5] =
 /// Returns the layer that a message belongs to.
 pub(super) const fn of(message: &MessageView) -> Lab {
     match (&message.own, message.from, message.to) {
-        (Some(OwnMessageView::Coherence(_)), ..) => Lab::Cache,
-        (Some(OwnMessageView::Packet(_)), ..) => Lab::Brokers,
-        (Some(OwnMessageView::Speech(_)), ..) => Lab::Detectors,
+        (Some(AnyMessageView::Coherence(_)), ..) => Lab::Cache,
+        (Some(AnyMessageView::Packet(_)), ..) => Lab::Brokers,
+        (Some(AnyMessageView::Speech(_)), ..) => Lab::Detectors,
         // Leases, and messages to the cache's store, belong to no transaction.
         _ if matches!(
             message.kind,
@@ -37,7 +36,7 @@ pub(super) const fn of(message: &MessageView) -> Lab {
 
 /// Returns the name of the queue message that a network message is about.
 pub(super) fn carried(message: &MessageView) -> Option<&str> {
-    let Some(OwnMessageView::Packet(packet)) = &message.own else { return None };
+    let Some(AnyMessageView::Packet(packet)) = &message.own else { return None };
     packet.message.as_deref()
 }
 

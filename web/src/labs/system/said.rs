@@ -1,7 +1,7 @@
 //! The whole-system lab's texts, which load with the lab or with the lazy UI chunk.
 
 use lockstep_core::check::Check;
-use lockstep_core::lab::machine::{Ask, Own};
+use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names, NodeName};
 use lockstep_core::labs::cache::protocol::operation::Operation;
@@ -110,8 +110,12 @@ impl LabWords for SystemWords {
         })
     }
 
-    fn note(&self, language: Language, _: Names, node: NodeName, note: &Own) -> String {
-        if let Own::Shop(note) = note { language.shop_note(node, *note) } else { String::new() }
+    fn note(&self, language: Language, _: Names, node: NodeName, note: &AnyTraceEvent) -> String {
+        if let AnyTraceEvent::Shop(note) = note {
+            language.shop_note(node, *note)
+        } else {
+            String::new()
+        }
     }
 
     fn hint(&self, language: Language) -> &'static str {

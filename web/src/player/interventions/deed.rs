@@ -4,9 +4,8 @@
 //! selection, and holds no protocol logic. The core would ignore a meaningless choice; the page
 //! explains the problem beforehand.
 
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::LabView;
-use lockstep_core::lab::view::{OwnView, RoleView, ServerView};
+use lockstep_core::lab::view::{AnyView, RoleView, ServerView};
+use lockstep_core::lab::{Choice, LabView};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::setting::Reads;
 use lockstep_core::sim::process::{NodeId, TimerKind};
@@ -131,7 +130,7 @@ pub fn condition(view: &LabView, node: NodeId) -> (bool, bool) {
         return (server.up, server.paused);
     }
     let clients = view.clients.iter().map(|client| (client.node, client.up, client.paused));
-    let others = view.own.as_ref().map(OwnView::nodes).unwrap_or_default();
+    let others = view.own.as_ref().map(AnyView::nodes).unwrap_or_default();
     let mut all = clients.chain(others);
     all.find(|(other, ..)| *other == node).map_or((false, false), |(_, up, paused)| (up, paused))
 }

@@ -4,7 +4,7 @@
 //! the chosen one. Following a transaction keeps its messages lit and dims the rest.
 
 use lockstep_core::lab::view::{MessageKind, MessageView};
-use lockstep_core::registry::OwnLandmark;
+use lockstep_core::registry::AnyLandmark;
 use lockstep_core::scenario::show::{Part, Parts, Picture, Show};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
@@ -46,7 +46,7 @@ pub struct Focus {
     /// Whether the reader has chosen another layer since. It stays until the next step.
     pub keeps_layer: bool,
     /// The item that is highlighted in a lab's table.
-    pub mark: Option<OwnLandmark>,
+    pub mark: Option<AnyLandmark>,
 }
 
 impl Focus {

@@ -2,12 +2,12 @@
 
 use lockstep_core::check::{Check, Failure, LaneState};
 use lockstep_core::lab::declared::Rule;
-use lockstep_core::lab::machine::{Ask, Own};
+use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::MessageKind;
 use lockstep_core::lab::{Choice, Lab, LabConfig, LabView, Names, NodeName};
 use lockstep_core::raft::participant::Timer;
-use lockstep_core::registry::OwnLandmark;
+use lockstep_core::registry::AnyLandmark;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::shared::hop::Hop;
@@ -54,7 +54,7 @@ pub trait LabWords: Sync {
     }
 
     /// Tells whether any other trace event of the same step or tap describes it better.
-    fn is_minor(&self, _: &Own) -> bool {
+    fn is_minor(&self, _: &AnyTraceEvent) -> bool {
         false
     }
 
@@ -121,12 +121,12 @@ pub trait LabWords: Sync {
     }
 
     /// Names a landmark.
-    fn mark(&self, _: Language, _: OwnLandmark) -> String {
+    fn mark(&self, _: Language, _: AnyLandmark) -> String {
         String::new()
     }
 
     /// Describes a node's trace event in a sentence.
-    fn note(&self, _: Language, _: Names, _: NodeName, _: &Own) -> String {
+    fn note(&self, _: Language, _: Names, _: NodeName, _: &AnyTraceEvent) -> String {
         String::new()
     }
 

@@ -2,8 +2,7 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::machine::Ask;
-use lockstep_core::lab::machine::Machine;
+use lockstep_core::lab::machine::{AnyStateMachine, Ask};
 use lockstep_core::lab::view::{
     MessageKind, OperationView, OutcomeView, RoleView, message_kind, message_kind_name,
 };
@@ -39,7 +38,7 @@ impl Language {
 
     /// Returns the name of a message's kind.
     #[must_use]
-    pub fn kind_of(self, message: &Message<Machine>) -> &'static str {
+    pub fn kind_of(self, message: &Message<AnyStateMachine>) -> &'static str {
         let lab = if let Message::Parcel(payload) = message { payload.lab() } else { Lab::Raft };
         self.message_in(lab, message_kind(message), message_kind_name(message))
     }

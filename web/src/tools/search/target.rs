@@ -1,6 +1,6 @@
 //! The targets of the step buttons, and the events that can be breakpoints.
 
-use lockstep_core::analysis::landmark::{Landmark, OwnLandmark};
+use lockstep_core::analysis::landmark::{AnyLandmark, Landmark};
 use lockstep_core::check::Check;
 use lockstep_core::lab::{Lab, Names};
 use lockstep_core::sim::process::NodeId;
@@ -21,7 +21,7 @@ pub enum Target {
     Fault,
     Failure,
     /// An event that is specific to one lab.
-    Own(OwnLandmark),
+    Own(AnyLandmark),
 }
 
 impl Target {
@@ -36,7 +36,7 @@ impl Target {
             Self::Fault,
             Self::Failure,
         ];
-        shared.into_iter().chain(OwnLandmark::all().map(Self::Own))
+        shared.into_iter().chain(AnyLandmark::all().map(Self::Own))
     }
 
     /// Tells whether `lab` has events of this kind.
@@ -80,7 +80,7 @@ pub fn breakpoints(lab: Lab, names: Names) -> Vec<Landmark> {
     let of_raft = [Landmark::Leader, Landmark::Commit, Landmark::RoleChange(None)];
     let mut all: Vec<_> = of_raft.into_iter().filter(|_| has_roles).collect();
     all.extend([Landmark::Fault, Landmark::Failure(None)]);
-    all.extend(OwnLandmark::all().filter(|mark| Target::Own(*mark).is_of(lab)).map(Landmark::Own));
+    all.extend(AnyLandmark::all().filter(|mark| Target::Own(*mark).is_of(lab)).map(Landmark::Own));
     let servers = names.nodes().filter(|(node, _)| has_roles && node.0 < names.servers);
     all.extend(servers.map(|(node, _)| Landmark::RoleChange(Some(node))));
     all.extend(names.nodes().map(|(node, _)| Landmark::MessageTo(node)));

@@ -25,14 +25,14 @@ use crate::lab::faults::{
     Aim, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker,
     USUAL_STEPS, network_of,
 };
-use crate::lab::machine::{Machine, Own, Payload};
+use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::labs::cache::protocol::setting::{Features, Setting};
 use crate::labs::cache::protocol::state::CacheState;
 use crate::labs::cache::protocol::table::Interconnect;
 use crate::labs::cache::protocol::workload::{Pattern, Workload};
 use crate::raft::Participant;
-use crate::registry::OwnConfig;
+use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::process::NodeId;
@@ -95,7 +95,7 @@ impl FaultModel for CacheFaults {
 
     /// Tells whether `node` is a cache that is evicting a copy, or that waits only for other caches
     /// to invalidate theirs.
-    fn is_exposed(&self, node: &Participant<Machine>) -> bool {
+    fn is_exposed(&self, node: &Participant<AnyStateMachine>) -> bool {
         let is_between = |state: CacheState| {
             state.is_given_up() && state != CacheState::I
                 || state.awaits_acks() && !state.awaits_data()
@@ -161,8 +161,8 @@ impl FaultModel for CacheFaults {
         if let Payload::Cache(packet) = payload { coverage::packet_branch(packet) } else { None }
     }
 
-    fn note(&self, note: &Own) -> Option<&'static str> {
-        if let Own::Cache(note) = note { coverage::note_branch(note) } else { None }
+    fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
+        if let AnyTraceEvent::Cache(note) = note { coverage::note_branch(note) } else { None }
     }
 }
 
@@ -229,7 +229,7 @@ fn draw_config(rng: &mut Rng, wild: bool) -> LabConfig {
         (false, true) if rng.once_in(2) => Transport::Datagrams,
         _ => Transport::Streams,
     };
-    LabConfig { network, transport, own: OwnConfig::Cache(cache), ..LabConfig::of_cache() }
+    LabConfig { network, transport, own: AnyConfig::Cache(cache), ..LabConfig::of_cache() }
 }
 
 fn draw_network(rng: &mut Rng) -> LinkSettings {

@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 
 use super::shown::{MAX_FIELDS, displayed};
 use crate::lab::declared::{Fields, Label, Shape};
-use crate::lab::machine::{Machine, Payload};
+use crate::lab::machine::{AnyStateMachine, Payload};
 use crate::labs::code::{MessageKind, Node, names};
 use crate::raft::message::Message as Packet;
 use crate::raft::store::Text;
@@ -58,7 +58,7 @@ impl Message {
     }
 
     /// Returns the message inside one of the kernel.
-    pub(in crate::labs::code) fn within(packet: &Packet<Machine>) -> Option<&Self> {
+    pub(in crate::labs::code) fn within(packet: &Packet<AnyStateMachine>) -> Option<&Self> {
         let Packet::Parcel(Payload::Declared(packet)) = packet else { return None };
         packet.get::<Node>()
     }

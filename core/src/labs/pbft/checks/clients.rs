@@ -1,7 +1,7 @@
 //! The check that a client accepts only the right result, and only from enough replicas.
 
 use super::Oracle;
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::labs::pbft::protocol::{Number, Reply};
 use crate::raft::client::{Client, Outcome};
 use crate::raft::store::{Answer, Operation};
@@ -42,7 +42,7 @@ impl ClientWatch {
     }
 
     /// Returns the end of the request that the client was waiting for, if it has come.
-    pub(super) fn end<'a>(&self, client: &'a Client<Machine>) -> Option<End<'a>> {
+    pub(super) fn end<'a>(&self, client: &'a Client<AnyStateMachine>) -> Option<End<'a>> {
         self.waiting_since_us?;
         match &client.record().get(usize::try_from(self.timestamp - 1).ok()?)?.outcome {
             Outcome::Pending => None,
@@ -54,7 +54,7 @@ impl ClientWatch {
     /// Records the request that the client has just begun, if any.
     pub(super) fn read_new_request(
         &mut self,
-        (id, client): (NodeId, &Client<Machine>),
+        (id, client): (NodeId, &Client<AnyStateMachine>),
         floor: Number,
         oracle: &mut Oracle,
     ) {

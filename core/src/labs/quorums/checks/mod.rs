@@ -19,7 +19,7 @@ use super::protocol::{
 use super::{Check, cluster};
 use crate::check::WrongResult;
 use crate::lab::declared::{Assumption, Checker, Config, Names, Observed, ObservedNode, Report};
-use crate::lab::machine::Machine;
+use crate::lab::machine::AnyStateMachine;
 use crate::raft::client::{self, Operated};
 use crate::raft::store::{self, Text};
 use crate::sim::node_set::NodeSet;
@@ -136,7 +136,7 @@ impl Checks {
     /// Follows a client's record: the end of its pending operation, and the start of the next.
     fn observe_client(
         &mut self,
-        (id, client): (NodeId, &client::Client<Machine>),
+        (id, client): (NodeId, &client::Client<AnyStateMachine>),
         world: &Observed<'_, Server>,
         report: &mut Report<'_>,
     ) {
@@ -153,7 +153,7 @@ impl Checks {
         }
     }
 
-    fn begin(&mut self, client: NodeId, coordinator: NodeId, operated: &Operated<Machine>) {
+    fn begin(&mut self, client: NodeId, coordinator: NodeId, operated: &Operated<AnyStateMachine>) {
         let request = RequestId { client, number: operated.request };
         let key = operated.command.operation().key().clone();
         let value = match operated.command.operation() {

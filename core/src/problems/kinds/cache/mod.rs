@@ -12,7 +12,7 @@ use crate::problems::dealer::{Dealer, Dealt};
 use crate::problems::rng::Rng;
 use crate::problems::script::{Script, config};
 use crate::problems::{Answer, Board, Cell, Lesson, Part, Row, Sheet};
-use crate::registry::messages::OwnMessageView;
+use crate::registry::messages::AnyMessageView;
 use crate::scenario::show::Picture;
 use crate::sim::process::NodeId;
 
@@ -68,7 +68,7 @@ fn access(script: &mut Script, node: NodeId, is_write: bool) -> Vec<u8> {
     let mut sent = Vec::new();
     script.until(|script| {
         let names = script.view().messages.into_iter().filter_map(|it| match it.own? {
-            OwnMessageView::Coherence(message) => {
+            AnyMessageView::Coherence(message) => {
                 message.says.strip_suffix("-Ack").is_none().then_some(message.says)
             }
             _ => None,

@@ -4,7 +4,7 @@
 //! lasts until the next access begins or another copy changes its state.
 
 use lockstep_core::analysis::timeline_data::about;
-use lockstep_core::lab::machine::Own as LabNote;
+use lockstep_core::lab::machine::AnyTraceEvent as LabNote;
 use lockstep_core::lab::{Event, Lab, What};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
 use lockstep_core::labs::cache::protocol::note::TraceEvent;

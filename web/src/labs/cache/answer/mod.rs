@@ -7,7 +7,7 @@ mod fault;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::machine::{Ask, Own};
+use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
 use lockstep_core::lab::{Choice, Lab, NodeName, TraceEvent};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
@@ -148,9 +148,12 @@ impl Access<'_> {
     /// Returns the cache that has given up a Modified copy for a reader since the move.
     fn supplier(&self) -> Option<NodeId> {
         self.moved.find(|event, note| match *note {
-            TraceEvent::Own(Own::Cache(CacheNote::Moved { line, from: M, to: S, .. })) => {
-                (line == self.line).then_some(event.node)
-            }
+            TraceEvent::Own(AnyTraceEvent::Cache(CacheNote::Moved {
+                line,
+                from: M,
+                to: S,
+                ..
+            })) => (line == self.line).then_some(event.node),
             _ => None,
         })
     }

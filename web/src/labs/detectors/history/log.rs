@@ -1,6 +1,6 @@
 //! The messages and verdicts of one branch that concern a pair of nodes.
 
-use lockstep_core::lab::machine::{Machine, Own, Payload};
+use lockstep_core::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use lockstep_core::lab::reader::EventReader;
 use lockstep_core::lab::{Event, Session, What};
 use lockstep_core::labs::detectors::protocol::claim::Claim;
@@ -176,7 +176,7 @@ impl Log {
                     hop.end = Some(at);
                 }
             }
-            What::Noted(AnyNote::Own(Own::Detector(note))) => {
+            What::Noted(AnyNote::Own(AnyTraceEvent::Detector(note))) => {
                 self.record_note(event.node, note, at);
             }
             _ => {}
@@ -184,7 +184,11 @@ impl Log {
     }
 
     /// Returns a message's packet, if it belongs in this log.
-    fn packet<'a>(&self, id: MessageId, message: &'a Message<Machine>) -> Option<&'a Packet> {
+    fn packet<'a>(
+        &self,
+        id: MessageId,
+        message: &'a Message<AnyStateMachine>,
+    ) -> Option<&'a Packet> {
         let Message::Parcel(Payload::Detector(packet)) = message else { return None };
         let is_wanted = match packet {
             Packet::Member { .. } => true,

@@ -4,7 +4,7 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::labs::detectors::DetectorsView;
 use lockstep_core::labs::detectors::messages::SpeechView;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
-use lockstep_core::registry::messages::OwnMessageView;
+use lockstep_core::registry::messages::AnyMessageView;
 
 use crate::labs::Shown;
 use crate::labs::detectors::geometry::Places;
@@ -14,7 +14,7 @@ use crate::labs::detectors::subject;
 const MAX_LABELLED: usize = 6;
 
 fn speech(message: &MessageView) -> Option<&SpeechView> {
-    let Some(OwnMessageView::Speech(speech)) = &message.own else { return None };
+    let Some(AnyMessageView::Speech(speech)) = &message.own else { return None };
     Some(speech)
 }
 

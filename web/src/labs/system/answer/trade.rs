@@ -1,6 +1,6 @@
 //! The answers about orders, prices and the rush.
 
-use lockstep_core::lab::machine::Own;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::{Choice, LabView, NodeName, TraceEvent};
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
@@ -111,7 +111,7 @@ pub(super) fn lost_price(language: Language, moved: &Moved<'_>) -> Option<String
         .flat_map(|cache| cache.copies.iter().map(move |it| (cache.node, it)));
     copies.filter(|(_, it)| it.status == CacheState::M).find_map(|(id, copy)| {
         let (line, price) = (usize::from(copy.line), *copy.words.first()?);
-        let loss = TraceEvent::Own(Own::Cache(CacheNote::PossiblyLost {
+        let loss = TraceEvent::Own(AnyTraceEvent::Cache(CacheNote::PossiblyLost {
             line: Line(copy.line),
             node: id,
         }));

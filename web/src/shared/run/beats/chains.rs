@@ -3,7 +3,7 @@
 //! A chain begins with a choice or a timer, and goes on through messages. A message matters if it
 //! changes its receiver, leads to one that does, or is neither routine nor part of periodic upkeep.
 
-use lockstep_core::lab::machine::Machine;
+use lockstep_core::lab::machine::AnyStateMachine;
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::lab::{Event, Lab, Names, NodeName, Session, TraceEvent, What};
 use lockstep_core::raft::message::Message;
@@ -24,7 +24,7 @@ const SLICE_STEPS: u64 = 500;
 /// The most operations that a load may begin. More are a crowd, in which nobody follows one.
 const MAX_LOADS: usize = 8;
 
-type Payload = Message<Machine>;
+type Payload = Message<AnyStateMachine>;
 
 /// A message, or the beginning of a chain.
 #[derive(Debug)]

@@ -1,7 +1,7 @@
 //! Each lab's requests: whether one waits, and whether a new one is served.
 
 use lockstep_core::lab::machine::Ask;
-use lockstep_core::lab::view::{OutcomeView, OwnView};
+use lockstep_core::lab::view::{AnyView, OutcomeView};
 use lockstep_core::lab::{Choice, LabView, NodeName, Session};
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::operation::Operation;
@@ -35,17 +35,17 @@ pub(super) fn waits(view: &LabView, node: NodeId) -> bool {
         return state != State::Idle.row() && state != State::LearningOnly.row();
     }
     match &view.own {
-        Some(OwnView::Cache(own)) => {
+        Some(AnyView::Cache(own)) => {
             own.caches.iter().any(|it| it.node == node && it.operation.is_some())
         }
-        Some(OwnView::System(own)) => {
+        Some(AnyView::System(own)) => {
             own.cache.caches.iter().any(|it| it.node == node && it.operation.is_some())
         }
-        Some(OwnView::Queue(own)) => {
+        Some(AnyView::Queue(own)) => {
             own.producers.iter().any(|it| it.node == node && it.putting.is_some())
                 || own.consumers.iter().any(|it| it.node == node && it.unconfirmed.is_some())
         }
-        Some(OwnView::Locks(own)) => own.clients.iter().any(|it| {
+        Some(AnyView::Locks(own)) => own.clients.iter().any(|it| {
             it.node == node && !matches!(it.doing, Doing::Idle | Doing::Working | Doing::Waiting)
         }),
         _ => view.clients.iter().any(|it| {
@@ -71,7 +71,7 @@ pub(super) fn serves(run: &Run, mut session: Session) -> Option<bool> {
     pass(&mut session, 2 * SECOND_US);
     let mut run = Run { session, ..run.copy(Form::Wide) };
     run.refresh();
-    if let Some(OwnView::Cache(own)) = &run.scene.view.own {
+    if let Some(AnyView::Cache(own)) = &run.scene.view.own {
         let idle = own.caches.iter().filter(|it| it.up && !it.paused && it.operation.is_none());
         return idle.map(|it| serves_miss(run.session.clone(), it.node)).reduce(|a, b| a || b);
     }
@@ -126,7 +126,7 @@ fn progress(view: &LabView) -> u64 {
     }
     match &view.own {
         // The machines' log also grows on a side that has no shop.
-        Some(OwnView::System(own)) => own.locks.metrics.grants,
+        Some(AnyView::System(own)) => own.locks.metrics.grants,
         _ => view.situation.committed,
     }
 }
