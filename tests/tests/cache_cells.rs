@@ -7,7 +7,7 @@ use std::path::Path;
 
 use lockstep_core::analysis::walk::Walk;
 use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Event, Lab, Session, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Lab, Session, TraceEvent};
 use lockstep_core::labs::cache::cells::CellExample;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
@@ -40,7 +40,9 @@ fn variant(session: &Session) -> Variant {
 
 /// The cell that an event tells of, and the line.
 fn cell(event: &Event) -> Option<(CellLandmark, u8)> {
-    let What::Noted(TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what else { return None };
+    let EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what else {
+        return None;
+    };
     let (CacheNote::Moved { line, .. }
     | CacheNote::DirectoryMoved { line, .. }
     | CacheNote::Stalled { line, .. }) = *note

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use lockstep_core::check::{Assumption, Check, Verdict};
 use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Event, Lab, NodeName, Session, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Lab, NodeName, Session, TraceEvent};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::checks::CacheCheck;
 use lockstep_core::labs::cache::protocol::address::Line;
@@ -81,7 +81,7 @@ fn memory(session: &Session) -> u32 {
 fn told(session: &Session) -> Vec<(u64, NodeName, CacheNote)> {
     let names = session.names();
     let note = |event: Event| match event.what {
-        What::Noted(TraceEvent::Own(AnyTraceEvent::Cache(note))) => {
+        EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Cache(note))) => {
             Some((event.time_us, names.name(event.node), note))
         }
         _ => None,

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use lockstep_core::analysis::causality::{Clocks, Cone, Counter, Relation, Stamp, process_of};
-use lockstep_core::lab::{Choice, Event, Session, What};
+use lockstep_core::lab::{Choice, Event, EventKind, Session};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
@@ -160,9 +160,9 @@ fn clocks_of_what_does_not_happen_are_none() {
 fn a_crash_belongs_to_its_node_and_a_loss_to_nobody() {
     let session = stormy(4);
     let events = session.events(0, session.steps());
-    let crash = |event: &&Event| matches!(event.what, What::Chosen(Choice::Crash(_)));
+    let crash = |event: &&Event| matches!(event.what, EventKind::Chosen(Choice::Crash(_)));
     let crash = events.iter().find(crash).expect("a node crashes in this run");
     assert_eq!(process_of(crash), Some(crash.node));
-    let lost = events.iter().find(|event| matches!(event.what, What::Lost { .. }));
+    let lost = events.iter().find(|event| matches!(event.what, EventKind::Lost { .. }));
     assert_eq!(process_of(lost.expect("a message is lost in this run")), None);
 }

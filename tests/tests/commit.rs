@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::view::message_kind_name;
-use lockstep_core::lab::{Node, Session, TraceEvent, What};
+use lockstep_core::lab::{EventKind, Node, Session, TraceEvent};
 use lockstep_core::labs::commit::picture::Scene;
 use lockstep_core::labs::commit::protocol::TransactionId;
 use lockstep_core::scenario::Scenario;
@@ -61,7 +61,7 @@ fn events(protocol: &str, participants: u64) -> Vec<Event<Node>> {
 
 fn noted<'a>(events: &'a [Event<Node>], name: &str) -> Vec<&'a Event<Node>> {
     let has_name = |event: &&Event<Node>| match &event.what {
-        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(note))) => note.name == name,
+        EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Declared(note))) => note.name == name,
         _ => false,
     };
     events.iter().filter(has_name).collect()
@@ -75,11 +75,11 @@ fn cost(protocol: &str, participants: u64) -> [u64; 3] {
     assert_eq!(finished.len() as u64, participants);
     let span_us = noted(&events, "voted_yes")[0].time_us..finished[finished.len() - 1].time_us;
     let is_message = |event: &&Event<Node>| {
-        matches!(&event.what, What::Sent { message, .. }
+        matches!(&event.what, EventKind::Sent { message, .. }
             if !["transfer", "answer", "ack"].contains(&message_kind_name(message)))
     };
     let is_write =
-        |event: &&Event<Node>| event.what == What::Synced && span_us.contains(&event.time_us);
+        |event: &&Event<Node>| event.what == EventKind::Synced && span_us.contains(&event.time_us);
     [
         events.iter().filter(is_message).count() as u64,
         (span_us.end - span_us.start) / DELAY_US,
@@ -102,7 +102,7 @@ fn a_decision_names_every_vote_as_its_cause_and_has_one_commit_point() {
     let causes = &noted(&events, "decided")[0].causes;
     let votes = events.iter().filter(|event| causes.contains(&event.id));
     let voters = votes.filter_map(|event| match &event.what {
-        What::Delivered { id, message, .. } => Some((id.from.0, message_kind_name(message))),
+        EventKind::Delivered { id, message, .. } => Some((id.from.0, message_kind_name(message))),
         _ => None,
     });
     assert_eq!(voters.collect::<Vec<_>>(), [0, 1, 2, 3].map(|node| (node, "prepared")));

@@ -9,7 +9,7 @@ use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::NOTHING;
 use lockstep_core::lab::view::message_kind_name;
-use lockstep_core::lab::{Choice, Lab, LabConfig, Session, TraceEvent, What};
+use lockstep_core::lab::{Choice, EventKind, Lab, LabConfig, Session, TraceEvent};
 use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Scenario, result_json};
 use lockstep_core::sim::run::Goal;
@@ -195,8 +195,10 @@ mod long {
                 }
                 for event in run.world.take_events() {
                     match event.what {
-                        What::Sent { message, .. } => seen.extend([message_kind_name(&message)]),
-                        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(event))) => {
+                        EventKind::Sent { message, .. } => {
+                            seen.extend([message_kind_name(&message)])
+                        }
+                        EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Declared(event))) => {
                             let clash =
                                 event.fields.iter().find(|(key, _)| EVENT_KEYS.contains(key));
                             assert_eq!(

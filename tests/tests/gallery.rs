@@ -9,7 +9,7 @@ use std::path::Path;
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::view::{OutcomeView, RoleView, ServerView};
-use lockstep_core::lab::{Event, Lab, LabView, NodeName, Session, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Lab, LabView, NodeName, Session, TraceEvent};
 use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::store::Answer;
 use lockstep_core::registry::numbered::AnyBug;
@@ -51,7 +51,7 @@ fn terms(server: &ServerView) -> Vec<u64> {
 
 fn notes(session: &Session) -> Vec<TraceEvent> {
     let note = |event: Event| match event.what {
-        What::Noted(note) => Some(note),
+        EventKind::Noted(note) => Some(note),
         _ => None,
     };
     session.events(0, session.steps()).into_iter().filter_map(note).collect()
@@ -179,7 +179,7 @@ fn the_smallest_cluster_works_with_one_down_and_stalls_with_two() {
 /// Who was elected, in order, and in which terms.
 fn elections(session: &Session) -> Vec<(NodeName, u64)> {
     let elected = |event: Event| match event.what {
-        What::Noted(TraceEvent::BecameLeader { term, .. }) => Some((event.node, term)),
+        EventKind::Noted(TraceEvent::BecameLeader { term, .. }) => Some((event.node, term)),
         _ => None,
     };
     let events = session.events(0, session.steps()).into_iter().filter_map(elected);

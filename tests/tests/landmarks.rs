@@ -10,7 +10,7 @@ use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Check, Verdict};
 use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::view::RoleView;
-use lockstep_core::lab::{Choice, Event, Session, TraceEvent, What};
+use lockstep_core::lab::{Choice, Event, EventKind, Session, TraceEvent};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::event::EventId;
@@ -70,14 +70,14 @@ fn scan(session: &mut Session) -> Vec<Scanned> {
 
 fn shows(scanned: &Scanned, landmark: Landmark) -> bool {
     let noted = |is: fn(&TraceEvent) -> bool| {
-        scanned.events.iter().any(|event| matches!(&event.what, What::Noted(note) if is(note)))
+        scanned.events.iter().any(|event| matches!(&event.what, EventKind::Noted(note) if is(note)))
     };
     match landmark {
         Landmark::Event => true,
         Landmark::MessageTo(node) => scanned
             .events
             .iter()
-            .any(|event| event.node == node && matches!(event.what, What::Delivered { .. })),
+            .any(|event| event.node == node && matches!(event.what, EventKind::Delivered { .. })),
         Landmark::RoleChange(node) => {
             let [before, after] = &scanned.roles;
             let mut pairs = (0..).zip(before.iter().zip(after));
@@ -88,7 +88,7 @@ fn shows(scanned: &Scanned, landmark: Landmark) -> bool {
         Landmark::Leader => noted(|note| matches!(note, TraceEvent::BecameLeader { .. })),
         Landmark::Commit => noted(|note| matches!(note, TraceEvent::Committed { .. })),
         Landmark::Fault => scanned.events.iter().any(|event| match &event.what {
-            What::Chosen(choice) => !matches!(
+            EventKind::Chosen(choice) => !matches!(
                 choice,
                 Choice::Restart(_)
                     | Choice::Resume(_)

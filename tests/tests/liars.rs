@@ -4,7 +4,7 @@ use lockstep_core::check::{Assumption, Kind, Verdict};
 use lockstep_core::exercise::{Assignment, Attempt, Breach};
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::view::message_kind_name;
-use lockstep_core::lab::{Choice, Session, What};
+use lockstep_core::lab::{Choice, EventKind, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::sim::process::NodeId;
@@ -43,7 +43,7 @@ fn sent_to(session: &Session, to: &str) -> Vec<(u64, &'static str)> {
     let to = session.names().id(to.parse().expect("a name"));
     let events = session.events(0, session.steps());
     let sent = events.iter().filter_map(|event| match &event.what {
-        What::Sent { id, message, .. } if id.from == NodeId(0) && Some(id.to) == to => {
+        EventKind::Sent { id, message, .. } if id.from == NodeId(0) && Some(id.to) == to => {
             Some((event.time_us / MILLISECOND_US, message_kind_name(message)))
         }
         _ => None,

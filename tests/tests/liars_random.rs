@@ -5,10 +5,9 @@ use lockstep_core::analysis::why::Inquiry;
 use lockstep_core::lab::faults::shrink::shrink_disagreement;
 use lockstep_core::lab::faults::{Demand, Drawn, draw, draw_with_liars};
 use lockstep_core::lab::metrics::{Survey, text};
-use lockstep_core::lab::{Choice, Lab, Session, What};
-use lockstep_core::scenario::Scenario;
+use lockstep_core::lab::{Choice, EventKind, Lab, Session};
 use lockstep_core::scenario::export::{Export, Format};
-use lockstep_core::scenario::result_json;
+use lockstep_core::scenario::{Scenario, result_json};
 use lockstep_core::sim::run::Goal;
 use lockstep_tests::faults::played;
 use lockstep_tests::sample::is_long_sample;
@@ -64,8 +63,9 @@ fn read_everything(session: &mut Session) {
     let events = session.events(0, steps).into_iter();
     let of_liars =
         events.filter(|event| liars.contains(&session.names().name(event.node).to_string()));
-    let asked: Vec<_> =
-        of_liars.filter(|it| matches!(it.what, What::Noted(_) | What::TimedOut(_))).collect();
+    let asked: Vec<_> = of_liars
+        .filter(|it| matches!(it.what, EventKind::Noted(_) | EventKind::TimedOut(_)))
+        .collect();
     for event in asked.iter().rev().step_by(asked.len() / 4 + 1) {
         let mut inquiry = Inquiry::begin(session, event.id);
         while !inquiry.work(session, u64::MAX) {}

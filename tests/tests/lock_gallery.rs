@@ -5,7 +5,7 @@
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Event, Lab, NodeName, Session, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Lab, NodeName, Session, TraceEvent};
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::labs::locks::protocol::mode::Mode;
@@ -47,7 +47,7 @@ fn locks(session: &Session) -> LocksView {
 /// What was told of the lock manager, and when.
 fn told(session: &Session) -> Vec<(u64, LockNote)> {
     let note = |event: Event| match event.what {
-        What::Noted(TraceEvent::Own(AnyTraceEvent::Lock(note))) => Some((event.time_us, note)),
+        EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Lock(note))) => Some((event.time_us, note)),
         _ => None,
     };
     session.events(0, session.steps()).into_iter().filter_map(note).collect()

@@ -3,7 +3,7 @@
 
 use lockstep_core::analysis::causality::{Cone, Relation};
 use lockstep_core::analysis::message_clocks::{MAX_STEPS, Tick, ticks};
-use lockstep_core::lab::What;
+use lockstep_core::lab::EventKind;
 use lockstep_core::scenario::{Scenario, caption_answer};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -21,8 +21,9 @@ fn vectors_give_the_causal_order_and_lamport_times_respect_it() {
     let ticks = ticks(&session, session.moment()).expect("the run is short");
     assert!(ticks.iter().any(|tick| tick.message.copy > 0), "a duplicate arrives");
     let events = session.events(0, session.steps());
-    let counted =
-        events.iter().filter(|it| matches!(it.what, What::Sent { .. } | What::Delivered { .. }));
+    let counted = events
+        .iter()
+        .filter(|it| matches!(it.what, EventKind::Sent { .. } | EventKind::Delivered { .. }));
     let ids: Vec<_> = counted.map(|event| event.id).collect();
     assert_eq!(ids.len(), ticks.len());
     for (id, tick) in ids.iter().zip(&ticks) {

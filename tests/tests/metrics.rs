@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_core::lab::metrics::{Kind, Series, Survey, text};
-use lockstep_core::lab::{Choice, Lab, Session, TraceEvent, What};
+use lockstep_core::lab::{Choice, EventKind, Lab, Session, TraceEvent};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{Story, TourPart};
 use lockstep_core::sim::process::NodeId;
@@ -54,23 +54,26 @@ fn counters_count_what_happened() {
     let session = played(story!("leader-crash"));
     let survey = measured(&session, u64::MAX);
     let events = session.events(0, session.steps());
-    let count = |is: fn(&What) -> bool| {
+    let count = |is: fn(&EventKind) -> bool| {
         u64::try_from(events.iter().filter(|event| is(&event.what)).count()).expect("few")
     };
-    let led = count(|what| matches!(what, What::Noted(TraceEvent::BecameLeader { .. })));
-    let crashed = count(|what| matches!(what, What::Chosen(Choice::Crash(_))));
+    let led = count(|what| matches!(what, EventKind::Noted(TraceEvent::BecameLeader { .. })));
+    let crashed = count(|what| matches!(what, EventKind::Chosen(Choice::Crash(_))));
     assert!(led == 2 && crashed == 1, "another leads after the crash");
     assert_eq!(sum(series(&survey, "elections")), led);
     assert_eq!(series(&survey, "election_duration").total().0, led);
     assert_eq!(sum(series(&survey, "crashes")), crashed);
-    let sent = count(|what| matches!(what, What::Sent { .. }));
+    let sent = count(|what| matches!(what, EventKind::Sent { .. }));
     assert_eq!(sum(series(&survey, "messages_sent")), sent);
     assert_eq!(
         sum(series(&survey, "messages_lost")),
-        count(|what| matches!(what, What::Lost { .. }))
+        count(|what| matches!(what, EventKind::Lost { .. }))
     );
-    assert_eq!(sum(series(&survey, "disk_writes")), count(|what| matches!(what, What::Synced)));
-    let answered = count(|what| matches!(what, What::Noted(TraceEvent::Completed { .. })));
+    assert_eq!(
+        sum(series(&survey, "disk_writes")),
+        count(|what| matches!(what, EventKind::Synced))
+    );
+    let answered = count(|what| matches!(what, EventKind::Noted(TraceEvent::Completed { .. })));
     assert_eq!(series(&survey, "requests").now(0), answered);
     assert_eq!(series(&survey, "request_latency").total().0, answered);
 }
@@ -79,11 +82,12 @@ fn counters_count_what_happened() {
 fn the_time_without_a_leader_ends_at_each_election_and_starts_again_at_a_crash() {
     let session = played(story!("leader-crash"));
     let events = session.events(0, session.steps());
-    let times_us = |is: fn(&What) -> bool| -> Vec<u64> {
+    let times_us = |is: fn(&EventKind) -> bool| -> Vec<u64> {
         events.iter().filter(|event| is(&event.what)).map(|event| event.time_us).collect()
     };
-    let elected_us = times_us(|what| matches!(what, What::Noted(TraceEvent::BecameLeader { .. })));
-    let crashed_us = times_us(|what| matches!(what, What::Chosen(Choice::Crash(_))));
+    let elected_us =
+        times_us(|what| matches!(what, EventKind::Noted(TraceEvent::BecameLeader { .. })));
+    let crashed_us = times_us(|what| matches!(what, EventKind::Chosen(Choice::Crash(_))));
     let until_elected_us = elected_us[0] + elected_us[1] - crashed_us[0];
     let survey = measured(&session, u64::MAX);
     let measured_us = series(&survey, "leaderless_time").now(0);
@@ -94,7 +98,7 @@ fn the_time_without_a_leader_ends_at_each_election_and_starts_again_at_a_crash()
         "{measured_us}"
     );
     let committed = events.iter().filter_map(|event| match event.what {
-        What::Noted(TraceEvent::Committed { index, .. }) => Some(index),
+        EventKind::Noted(TraceEvent::Committed { index, .. }) => Some(index),
         _ => None,
     });
     assert_eq!(Some(series(&survey, "commit_index").now(0)), committed.max());

@@ -3,7 +3,7 @@
 use lockstep_core::analysis::message_clocks::ticks;
 use lockstep_core::lab::declared::Program;
 use lockstep_core::lab::view::message_kind_name;
-use lockstep_core::lab::{Choice, LabConfig, Session, What};
+use lockstep_core::lab::{Choice, EventKind, LabConfig, Session};
 use lockstep_core::labs::code::{
     Cause, Challenge, Finding, LINE_FIELD, Limit, Picture, Reason, search,
 };
@@ -151,7 +151,7 @@ fn messages_timers_and_fields_carry_the_programs_names_and_lines() {
     assert_eq!(session.message_fields(message.id), Some(fields.to_vec()));
     let events = session.events(0, session.steps());
     let mut sent = events.iter().filter_map(|event| match &event.what {
-        What::Sent { message, .. } => Some(message_kind_name(message)),
+        EventKind::Sent { message, .. } => Some(message_kind_name(message)),
         _ => None,
     });
     assert_eq!(sent.next(), Some("ping"));
@@ -217,7 +217,8 @@ fn logical_clocks_count_all_messages_of_code_that_takes_much_fuel() {
     let mut session = open(2, source);
     go(&mut session, 1_250);
     let events = session.events(0, session.steps());
-    let is_message = |what: &&What| matches!(what, What::Sent { .. } | What::Delivered { .. });
+    let is_message =
+        |what: &&EventKind| matches!(what, EventKind::Sent { .. } | EventKind::Delivered { .. });
     let count = events.iter().map(|event| &event.what).filter(is_message).count();
     assert!(count >= 48, "{count}");
     assert_eq!(ticks(&session, session.moment()).map(|ticks| ticks.len()), Some(count));

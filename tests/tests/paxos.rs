@@ -6,7 +6,7 @@
 use lockstep_core::analysis::why::Inquiry;
 use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::view::message_kind_name;
-use lockstep_core::lab::{Event, Session, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Session, TraceEvent};
 use lockstep_core::labs::paxos::Bug;
 use lockstep_core::registry::numbered::AnyBug;
 use lockstep_core::scenario::Scenario;
@@ -39,7 +39,7 @@ fn events(session: &Session) -> Vec<Event> {
 /// Counts the messages sent from `from_us` on, except those of the kinds in `ignored`.
 fn messages(session: &Session, from_us: u64, ignored: &[&str]) -> u64 {
     let counts = |event: &&Event| match &event.what {
-        What::Sent { message, .. } => !ignored.contains(&message_kind_name(message)),
+        EventKind::Sent { message, .. } => !ignored.contains(&message_kind_name(message)),
         _ => false,
     };
     events(session).iter().filter(|event| event.time_us >= from_us).filter(counts).count() as u64
@@ -47,7 +47,7 @@ fn messages(session: &Session, from_us: u64, ignored: &[&str]) -> u64 {
 
 fn first_trace_event(session: &Session, name: &str) -> Event {
     let is_named = |event: &Event| match &event.what {
-        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(traced))) => traced.name == name,
+        EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Declared(traced))) => traced.name == name,
         _ => false,
     };
     events(session).into_iter().find(is_named).expect("the event happens")
@@ -78,7 +78,7 @@ fn a_stable_leader_takes_four_delays_and_two_messages_per_server_for_a_command()
         let session = run(&format!("servers: {servers}, log: true"), choices);
         assert_eq!(messages(&session, 1_000_000, &["heartbeat"]), 2 * servers);
         let is_answer =
-            |event: &Event| matches!(event.what, What::Noted(TraceEvent::Completed { .. }));
+            |event: &Event| matches!(event.what, EventKind::Noted(TraceEvent::Completed { .. }));
         let answer = events(&session).into_iter().find(is_answer).expect("c1 is answered");
         assert_eq!(answer.time_us, 1_000_000 + 4 * DELAY_US);
         assert_eq!(session.answer(&format!("applied n{servers}")), "1");
@@ -217,7 +217,7 @@ fn served_and_ballots(head: &str, config: &str, choices: &str) -> (usize, u64) {
             config: {{log: true, load: {{every: "300ms"}}, {config}}}}}"#
     ));
     let is_answer =
-        |event: &&Event| matches!(event.what, What::Noted(TraceEvent::Completed { .. }));
+        |event: &&Event| matches!(event.what, EventKind::Noted(TraceEvent::Completed { .. }));
     let ballots = session.answer("ballots").parse().expect("a number");
     (events(&session).iter().filter(is_answer).count(), ballots)
 }

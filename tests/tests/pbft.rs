@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::faults::{Demand, draw, draw_with_liars};
 use lockstep_core::lab::view::message_kind_name;
-use lockstep_core::lab::{Event, Lab, Session, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Lab, Session, TraceEvent};
 use lockstep_core::labs::pbft::picture::{Board, Stage, Tag};
 use lockstep_core::labs::pbft::protocol::{Journal, Replica, records_from, records_written};
 use lockstep_core::scenario::Scenario;
@@ -37,7 +37,7 @@ fn events(session: &Session) -> Vec<Event> {
 /// Lists the kinds of all messages sent.
 fn sent(session: &Session) -> Vec<&'static str> {
     let kind = |event: Event| match &event.what {
-        What::Sent { message, .. } => Some(message_kind_name(message)),
+        EventKind::Sent { message, .. } => Some(message_kind_name(message)),
         _ => None,
     };
     events(session).into_iter().filter_map(kind).collect()
@@ -48,7 +48,8 @@ fn count(session: &Session, kind: &str) -> usize {
 }
 
 fn last_answered_us(session: &Session) -> u64 {
-    let is_answer = |event: &Event| matches!(event.what, What::Noted(TraceEvent::Completed { .. }));
+    let is_answer =
+        |event: &Event| matches!(event.what, EventKind::Noted(TraceEvent::Completed { .. }));
     events(session).into_iter().rfind(is_answer).expect("a client is answered").time_us
 }
 

@@ -1,7 +1,7 @@
 //! Places: their delays, the choices that name them, and their form in files and links.
 
 use lockstep_core::lab::config::Places;
-use lockstep_core::lab::{Choice, Lab, LabConfig, NodeName, Session, What};
+use lockstep_core::lab::{Choice, EventKind, Lab, LabConfig, NodeName, Session};
 use lockstep_core::labs::raft::advice::{Warning, warnings};
 use lockstep_core::scenario::{Scenario, result_json};
 use lockstep_core::sim::choice::Refusal;
@@ -48,7 +48,8 @@ fn cut_from(session: &Session, server: u8) -> String {
 
 fn refusals(session: &Session) -> Vec<Refusal> {
     let events = session.events(0, session.steps()).into_iter();
-    let refusal = |what| if let What::Ignored(_, refusal) = what { Some(refusal) } else { None };
+    let refusal =
+        |what| if let EventKind::Ignored(_, refusal) = what { Some(refusal) } else { None };
     events.filter_map(|event| refusal(event.what)).collect()
 }
 
@@ -80,7 +81,7 @@ fn in_every_lab_even_the_first_messages_travel_the_distance() {
         assert_eq!(Scenario::decode(&scenario.encode()).as_ref(), Ok(&scenario));
         let session = played(&scenario, 400);
         for event in session.events(0, session.steps()) {
-            let What::Sent { id, due_us, .. } = event.what else { continue };
+            let EventKind::Sent { id, due_us, .. } = event.what else { continue };
             let [from, to] = [id.from, id.to].map(|node| session.place_of(node).unwrap());
             let Some(trip_us) = scenario.config.places.round_trip_us(from, to) else { continue };
             let delay_us = due_us - event.time_us;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use lockstep_core::recording::read::Options;
 use lockstep_core::recording::time::{HOUR_US, Scale, parse_date, parse_zone, rfc_3339};
-use lockstep_core::recording::{Fate, Recording, What, english};
+use lockstep_core::recording::{EventKind, Fate, Recording, english};
 use lockstep_tests::scenarios::cases;
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -400,7 +400,7 @@ fn a_long_log_opens_round_the_first_change_of_leader_and_has_other_hours() {
     assert!(excerpt.period.contains(killed_us) && excerpt.summary.gaps.len() == 1);
     assert_eq!((excerpt.hours.len(), excerpt.later_us), (2, None));
     let earlier = recording.excerpt_from(excerpt.earlier_us.unwrap());
-    assert!(earlier.events.iter().any(|it| matches!(it.what, What::Started { .. })));
+    assert!(earlier.events.iter().any(|it| matches!(it.what, EventKind::Started { .. })));
     assert_eq!(earlier.events.len() + excerpt.events.len(), recording.trace.events.len());
     let saved =
         open(&file(&recording.trace.write(Some(earlier.period.from_us)).collect::<String>()));

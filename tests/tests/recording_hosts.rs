@@ -3,7 +3,7 @@
 
 use lockstep_core::recording::read::Options;
 use lockstep_core::recording::time::{date, parse_zone};
-use lockstep_core::recording::{Reason, Recording, Remark, What};
+use lockstep_core::recording::{EventKind, Reason, Recording, Remark};
 
 use super::recording::{
     assert_saves, case, failures, file, leaders, open, open_with, refusal, remarks, verdicts,
@@ -236,7 +236,7 @@ fn pds_lines_give_leaders_names_and_settings() {
     assert_eq!(leaders(&recording), [format!("pd-1 {elected}")]);
     assert_eq!(recording.summary.name(1), "pd-2");
     let settings = recording.trace.events.iter().find_map(|event| match event.what {
-        What::Configured(settings) => Some((settings.election_us, settings.has_pre_vote)),
+        EventKind::Configured(settings) => Some((settings.election_us, settings.has_pre_vote)),
         _ => None,
     });
     assert_eq!(settings, Some((Some(3_000_000), Some(true))));

@@ -2,7 +2,7 @@
 //! that may accuse a healthy cluster.
 
 use lockstep_core::recording::read::Options;
-use lockstep_core::recording::{Begin, Cause, Check, Recording, What};
+use lockstep_core::recording::{Begin, Cause, Check, EventKind, Recording};
 use lockstep_tests::sample::is_long_sample;
 use lockstep_tests::scenarios::cases;
 use proptest::prelude::*;
@@ -144,7 +144,7 @@ fn has_led(files: &Files, name: &str, term: Option<u64>) -> bool {
 
 /// Lists the stops, each with its file and time.
 fn stops(recording: &Recording) -> Vec<(&str, u64)> {
-    let stops = recording.trace.events.iter().filter(|event| event.what == What::Stopped);
+    let stops = recording.trace.events.iter().filter(|event| event.what == EventKind::Stopped);
     stops.map(|it| (&*recording.trace.sources[it.place.file].name, it.time_us)).collect()
 }
 

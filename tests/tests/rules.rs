@@ -5,7 +5,7 @@ use std::path::Path;
 
 use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::cluster::rules::{Part, section_of};
-use lockstep_core::lab::{Choice, LabConfig, Session, What};
+use lockstep_core::lab::{Choice, EventKind, LabConfig, Session};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::setting::{Features, Reads};
 use lockstep_core::scenario::gallery::Story;
@@ -100,7 +100,8 @@ fn what_a_protocol_does_belongs_to_a_section_and_a_choice_to_none() {
     let mut session = scenario.open();
     session.go(Goal::Moment(Moment::after(scenario.until_us)));
     for event in session.events(0, session.steps()) {
-        let is_choice = matches!(event.what, What::Chosen(_) | What::Ignored(..) | What::Queued);
+        let is_choice =
+            matches!(event.what, EventKind::Chosen(_) | EventKind::Ignored(..) | EventKind::Queued);
         let section = section_of(&event);
         assert_eq!(section.is_none(), is_choice, "{event:?}");
         if let Some(rule) = Rule::of(&event) {
@@ -137,7 +138,8 @@ mod long {
                 if let Some(rule) = fires.first() {
                     *counts.entry(*rule).or_default() += 1;
                 }
-                let is_root_of_nothing = matches!(event.what, What::Synced | What::TimedOut(_));
+                let is_root_of_nothing =
+                    matches!(event.what, EventKind::Synced | EventKind::TimedOut(_));
                 assert!(!is_root_of_nothing || fires.is_empty());
             }
         }

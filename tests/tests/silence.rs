@@ -3,7 +3,7 @@
 
 use lockstep_core::analysis::silence::{Awaited, Hindrance, Silence};
 use lockstep_core::analysis::why::Inquiry;
-use lockstep_core::lab::{Choice, Event, Session, What};
+use lockstep_core::lab::{Choice, Event, EventKind, Session};
 use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::Scenario;
@@ -44,7 +44,7 @@ fn silence(session: &Session, event: &Event) -> Option<Silence> {
 }
 
 const fn campaigns(event: &Event) -> bool {
-    matches!(event.what, What::Noted(TraceEvent::BecameCandidate { .. }))
+    matches!(event.what, EventKind::Noted(TraceEvent::BecameCandidate { .. }))
 }
 
 /// What kept the heartbeats of n1 from the first server that campaigns after 1 s.
@@ -75,10 +75,10 @@ fn the_event_is_the_choice_that_began_it() {
     let cut = r#", { "at": "1s", "cut": ["n1", "n2"], "one_way": true }"#;
     let silence = first_silence(&played("", cut), 1_000_000, campaigns);
     let [obstacle] = &silence.obstacles[..] else { panic!("one reason: {silence:?}") };
-    assert!(matches!(obstacle.event.what, What::Chosen(Choice::Cut { from: N1, to: N2, .. })));
+    assert!(matches!(obstacle.event.what, EventKind::Chosen(Choice::Cut { from: N1, to: N2, .. })));
     assert!(obstacle.messages >= 2, "several heartbeats in vain: {}", obstacle.messages);
     assert!(silence.since.time_us < 1_020_000, "the last heartbeat was on its way");
-    assert!(matches!(silence.since.what, What::Delivered { id, .. } if id.from == N1));
+    assert!(matches!(silence.since.what, EventKind::Delivered { id, .. } if id.from == N1));
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn a_leader_that_steps_down_is_silent_to_those_who_still_hear_it() {
     let silence = kept.next().expect("n2 is the first in one of them");
     let [obstacle] = &silence.obstacles[..] else { panic!("one reason: {silence:?}") };
     assert_eq!((obstacle.kind, obstacle.from), (Hindrance::SteppedDown, N1));
-    assert!(matches!(obstacle.event.what, What::Noted(TraceEvent::BecameFollower { .. })));
+    assert!(matches!(obstacle.event.what, EventKind::Noted(TraceEvent::BecameFollower { .. })));
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn a_client_waits_for_an_answer() {
     let choices = r#", { "at": "1s", "client": "c1", "put": ["x", "1"] },
                        { "at": "1.001s", "crash": "n1" }"#;
     let session = played(r#", "clients": 1"#, choices);
-    let gives_up = |event: &Event| matches!(event.what, What::TimedOut(Timer::RequestTimeout));
+    let gives_up = |event: &Event| matches!(event.what, EventKind::TimedOut(Timer::RequestTimeout));
     let silence = first_silence(&session, 1_000_000, gives_up);
     assert_eq!(silence.awaited, Awaited::Answer(N1));
     assert_eq!(silence.obstacles[0].kind, Hindrance::Crashed);
@@ -141,7 +141,7 @@ fn who_counts_as_failed_was_silent_for_a_reason() {
                     { "at": "2s", "crash": "n1" } ] }"#;
     let mut session = Scenario::from_json(text).expect("a scenario").open();
     session.go(Goal::Moment(Moment::after(4_000_000)));
-    let fails = |event: &Event| matches!(&event.what, What::Noted(TraceEvent::Own(_)));
+    let fails = |event: &Event| matches!(&event.what, EventKind::Noted(TraceEvent::Own(_)));
     let silence = first_silence(&session, 2_000_000, |event| {
         fails(event)
             && matches!(silence(&session, event), Some(one) if one.awaited == Awaited::Sign(N1))
@@ -162,7 +162,7 @@ fn every_campaign_has_a_reason(session: &Session) {
     let events = session.events(0, session.steps());
     let timeouts = events.iter().filter(|event| {
         let forced = event.causes.first().is_some_and(|cause| cause.step() == event.id.step());
-        matches!(event.what, What::TimedOut(Timer::Election)) && !forced
+        matches!(event.what, EventKind::TimedOut(Timer::Election)) && !forced
     });
     for event in timeouts.take(20) {
         let silence = silence(session, event).unwrap_or_else(|| panic!("{event:?}"));

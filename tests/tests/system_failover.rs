@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use lockstep_core::check::{Assumption, Check, Verdict};
 use lockstep_core::lab::linearizability::BUDGET;
-use lockstep_core::lab::{Event, Session, What};
+use lockstep_core::lab::{Event, EventKind, Session};
 use lockstep_core::labs::system::checks::{DEADLINE_US, ShopCheck};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{Story, TourPart};
@@ -259,7 +259,7 @@ fn a_detour_moves_to_another_machine_when_its_relay_stops_or_loses_a_leg() {
         let choices = [cut(500, ("c1", "store"), false), fault, order(2_010, "pen")];
         let session = sound("", &choices, 2_010 + DEADLINE_MS);
         let via = |event: Event| match event.what {
-            What::Connected { peer: NodeId(6), via, .. } if event.node == NodeId(5) => via,
+            EventKind::Connected { peer: NodeId(6), via, .. } if event.node == NodeId(5) => via,
             _ => None,
         };
         let relays: Vec<_> =
@@ -276,7 +276,9 @@ fn a_detour_takes_the_delays_of_both_legs_until_the_link_heals() {
     let session = sound(head, &[cut(500, ("n1", "store"), false), heal], 4_000);
     let delays_us = |from_ms: u64, to_ms: u64| {
         let delay_us = |event: Event| match event.what {
-            What::Delivered { id, sent_us, .. } if (id.from, id.to) == (NodeId(0), NodeId(6)) => {
+            EventKind::Delivered { id, sent_us, .. }
+                if (id.from, id.to) == (NodeId(0), NodeId(6)) =>
+            {
                 (from_ms..to_ms).contains(&(sent_us / 1_000)).then(|| event.time_us - sent_us)
             }
             _ => None,

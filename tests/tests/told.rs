@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::cluster::rules::section_of;
-use lockstep_core::lab::{Event, Lab, Session, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Lab, Session, TraceEvent};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
@@ -15,7 +15,7 @@ fn noted(scenario: &Scenario) -> Vec<(Event, TraceEvent)> {
     let mut session: Session = scenario.open();
     session.go(Goal::Moment(Moment::after(scenario.until_us)));
     let noted = |event: Event| match &event.what {
-        What::Noted(note) => Some((event.clone(), note.clone())),
+        EventKind::Noted(note) => Some((event.clone(), note.clone())),
         _ => None,
     };
     session.events(0, session.steps()).into_iter().filter_map(noted).collect()

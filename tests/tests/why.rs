@@ -2,7 +2,7 @@
 //! majority shows all its members.
 
 use lockstep_core::analysis::why::{Inquiry, MAX_LINKS, Reason};
-use lockstep_core::lab::{Choice, Event, Session, What};
+use lockstep_core::lab::{Choice, Event, EventKind, Session};
 use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::event::EventId;
@@ -24,31 +24,35 @@ fn reason(session: &Session, event: EventId, slice: u64) -> Reason {
     inquiry.reason()
 }
 
-fn first(session: &Session, is: impl Fn(&What) -> bool) -> Event {
+fn first(session: &Session, is: impl Fn(&EventKind) -> bool) -> Event {
     let events = session.events(0, session.steps());
     events.into_iter().find(|event| is(&event.what)).expect("it happens")
 }
 
-const fn begins_by_itself(what: &What) -> bool {
-    matches!(what, What::TimedOut(_) | What::Chosen(_) | What::Started)
+const fn begins_by_itself(what: &EventKind) -> bool {
+    matches!(what, EventKind::TimedOut(_) | EventKind::Chosen(_) | EventKind::Started)
 }
 
 #[test]
 fn a_commit_shows_every_member_of_its_majority() {
     let session = played(story!("first-election"));
-    let commit = first(&session, |what| matches!(what, What::Noted(TraceEvent::Committed { .. })));
+    let commit =
+        first(&session, |what| matches!(what, EventKind::Noted(TraceEvent::Committed { .. })));
     let reason = reason(&session, commit.id, u64::MAX);
     let links = &reason.chain.links;
     assert_eq!(links.last().map(|link| link.event.id), Some(commit.id));
     let begin = &links.first().expect("a chain").event.what;
-    assert!(matches!(begin, What::Chosen(Choice::Operate { .. })), "a client's wish: {begin:?}");
+    assert!(
+        matches!(begin, EventKind::Chosen(Choice::Operate { .. })),
+        "a client's wish: {begin:?}"
+    );
     assert!(!reason.chain.is_cut);
     assert_eq!(reason.members.len(), 3, "a majority of five");
     let mut stored_by: Vec<_> = reason
         .members
         .iter()
         .map(|chain| match &chain.links.last().expect("a member's part").event {
-            Event { what: What::Delivered { id, .. }, .. } => id.from,
+            Event { what: EventKind::Delivered { id, .. }, .. } => id.from,
             event => event.node,
         })
         .collect();
@@ -64,18 +68,20 @@ fn a_commit_shows_every_member_of_its_majority() {
 fn a_leader_shows_who_voted_and_what_they_said() {
     let session = played(story!("first-election"));
     let leader =
-        first(&session, |what| matches!(what, What::Noted(TraceEvent::BecameLeader { .. })));
+        first(&session, |what| matches!(what, EventKind::Noted(TraceEvent::BecameLeader { .. })));
     let reason = reason(&session, leader.id, u64::MAX);
-    assert!(matches!(reason.chain.links[0].event.what, What::TimedOut(_)));
+    assert!(matches!(reason.chain.links[0].event.what, EventKind::TimedOut(_)));
     assert_eq!(reason.members.len(), 3);
     let voted = reason.members.iter().filter(|chain| {
         let notes = chain.links.iter().flat_map(|link| &link.notes);
-        notes.into_iter().any(|note| matches!(note.what, What::Noted(TraceEvent::Voted { .. })))
+        notes
+            .into_iter()
+            .any(|note| matches!(note.what, EventKind::Noted(TraceEvent::Voted { .. })))
     });
     assert_eq!(voted.count(), 2, "two others voted; the candidate's own vote needs no message");
     let also = reason.members.iter().flat_map(|chain| &chain.links).flat_map(|link| &link.also);
     assert!(
-        also.into_iter().any(|event| matches!(event.what, What::Synced)),
+        also.into_iter().any(|event| matches!(event.what, EventKind::Synced)),
         "a vote leaves only once it is on disk"
     );
 }
@@ -83,23 +89,24 @@ fn a_leader_shows_who_voted_and_what_they_said() {
 #[test]
 fn a_timer_that_was_made_to_run_out_was_made_by_a_choice() {
     let session = played(story!("split-vote"));
-    let fired = first(&session, |what| matches!(what, What::Chosen(Choice::Fire { .. })));
+    let fired = first(&session, |what| matches!(what, EventKind::Chosen(Choice::Fire { .. })));
     let events = session.events(fired.id.step(), fired.id.step());
     let candidate = events
         .iter()
-        .find(|event| matches!(event.what, What::Noted(TraceEvent::BecameCandidate { .. })))
+        .find(|event| matches!(event.what, EventKind::Noted(TraceEvent::BecameCandidate { .. })))
         .expect("its election timer ran out");
     let links = reason(&session, candidate.id, u64::MAX).chain.links;
     let [choice, timer, last] = &links[..] else { panic!("three links: {links:?}") };
     assert_eq!((choice.event.id, last.event.id), (fired.id, candidate.id));
-    assert!(matches!(timer.event.what, What::TimedOut(_)));
+    assert!(matches!(timer.event.what, EventKind::TimedOut(_)));
 }
 
 /// Whether `effect` names `cause` as a cause, or something that only stands between them does.
 fn leads_to(events: &[Event], cause: EventId, effect: &Event) -> bool {
     let between = |id: &EventId| {
         let event = events.iter().find(|event| event.id == *id);
-        let event = event.filter(|event| matches!(event.what, What::Sent { .. } | What::Persisted));
+        let event = event
+            .filter(|event| matches!(event.what, EventKind::Sent { .. } | EventKind::Persisted));
         event.is_some_and(|event| leads_to(events, cause, event))
     };
     effect.causes.contains(&cause) || effect.causes.iter().any(between)

@@ -9,7 +9,7 @@
 //!
 //! Like a [reader](super::reader), a comparison runs incrementally and does not move the cursor.
 
-use super::event::{Event, What};
+use super::event::{Event, EventKind};
 use super::history::History;
 use super::monitor::Monitor;
 use super::process::Process;
@@ -178,7 +178,10 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
 
 /// Tells whether `events` belong to a step that applies a choice.
 fn is_choice<P: Process>(events: &[Event<P>]) -> bool {
-    matches!(events.first().map(|root| &root.what), Some(What::Chosen(_) | What::Ignored(..)))
+    matches!(
+        events.first().map(|root| &root.what),
+        Some(EventKind::Chosen(_) | EventKind::Ignored(..))
+    )
 }
 
 /// Tells whether two steps have the same events, ignoring event IDs and causes.

@@ -86,14 +86,14 @@ pub struct Event<P: Process> {
     /// The node on which it happened.
     pub node: NodeId,
     /// The kind of event, with its data.
-    pub what: What<P>,
+    pub what: EventKind<P>,
     /// The events that caused it.
     pub causes: Vec<EventId>,
 }
 
 /// The kinds of events.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum What<P: Process> {
+pub enum EventKind<P: Process> {
     /// The node started or restarted.
     Started,
     /// A message arrived.

@@ -9,7 +9,7 @@
 use super::connection::{Connection, Ending};
 use super::digest::Encode;
 use super::disk::DiskSpeed;
-use super::event::{EventId, LossReason, What};
+use super::event::{EventId, EventKind, LossReason};
 use super::network::{DeliveryPlan, MessageId};
 use super::process::{Context, Kernel, NodeId, Output, OutputOf, Process, TimerKind};
 use super::queue::HELD;
@@ -40,7 +40,7 @@ pub(super) struct Departure<M> {
 
 impl<P: Process> World<P> {
     pub(super) fn start(&mut self, node: NodeId, causes: &[EventId]) {
-        let event = self.emit(node, causes, || What::Started);
+        let event = self.emit(node, causes, || EventKind::Started);
         self.call(node, event, |process, _, context| process.start(context));
     }
 
@@ -61,7 +61,7 @@ impl<P: Process> World<P> {
     pub(super) fn ring(&mut self, node: NodeId, timer: u8, cause: EventId) {
         assert!(self.nodes[node.index()].up, "timers of a node that is down are stopped");
         let timer = P::Timer::ALL[usize::from(timer)];
-        let event = self.emit(node, &[cause], || What::TimedOut(timer));
+        let event = self.emit(node, &[cause], || EventKind::TimedOut(timer));
         self.call(node, event, |process, _, context| process.timeout(timer, context));
     }
 
@@ -77,7 +77,7 @@ impl<P: Process> World<P> {
         self.record(DELIVER, id.to, 0);
         id.encode(&mut self.digest);
         message.encode(&mut self.digest);
-        let event = self.emit_on_the_way((id, cause, meddling), || What::Delivered {
+        let event = self.emit_on_the_way((id, cause, meddling), || EventKind::Delivered {
             id,
             sent_us,
             message: message.clone(),
@@ -106,7 +106,7 @@ impl<P: Process> World<P> {
             self.record(QUEUE, to, 0);
             flight.id.encode(&mut self.digest);
             let Flight { id, cause, meddling, .. } = flight;
-            self.emit_on_the_way((id, cause, meddling), || What::Queued);
+            self.emit_on_the_way((id, cause, meddling), || EventKind::Queued);
             self.nodes[to.index()].backlog.push(Item::Arrived(flight));
         }
     }
@@ -114,7 +114,7 @@ impl<P: Process> World<P> {
     pub(super) fn lose(&mut self, flight: &Flight<P::Message>, reason: LossReason) -> EventId {
         flight.id.encode(&mut self.digest);
         let Flight { id, sent_us, due_us, ref message, cause, meddling, .. } = *flight;
-        self.emit_on_the_way((id, cause, meddling), || What::Lost {
+        self.emit_on_the_way((id, cause, meddling), || EventKind::Lost {
             id,
             sent_us,
             due_us,
@@ -128,7 +128,7 @@ impl<P: Process> World<P> {
     fn emit_on_the_way(
         &mut self,
         (id, cause, meddling): (MessageId, EventId, Option<EventId>),
-        what: impl FnOnce() -> What<P>,
+        what: impl FnOnce() -> EventKind<P>,
     ) -> EventId {
         match meddling {
             Some(meddling) => self.emit(id.to, &[cause, meddling], what),
@@ -180,7 +180,7 @@ impl<P: Process> World<P> {
             }
             Output::CancelTimer(timer) => self.timers.stop(node, timer.number()),
             Output::Persist(durable) => {
-                let cause = self.emit(node, &[event], || What::Persisted);
+                let cause = self.emit(node, &[event], || EventKind::Persisted);
                 if self.nodes[node.index()].disk.persist(durable, cause) {
                     self.begin_sync(node);
                 }
@@ -200,7 +200,7 @@ impl<P: Process> World<P> {
         causes.insert(0, event);
         let id = EventId::new(self.steps, self.note_ordinal);
         self.note_ordinal += 1;
-        self.keep(id, node, &causes, || What::Noted(note));
+        self.keep(id, node, &causes, || EventKind::Noted(note));
     }
 
     pub(super) fn send(
@@ -217,7 +217,8 @@ impl<P: Process> World<P> {
         let (count, plan, doubled) = self.links[place].accept();
         let id = MessageId { from, to, count, copy: 0 };
         let due_us = self.now_us + plan.delay_us;
-        let cause = self.emit(from, causes, || What::Sent { id, due_us, message: message.clone() });
+        let cause =
+            self.emit(from, causes, || EventKind::Sent { id, due_us, message: message.clone() });
         let meddling = self.links[place].cut_by;
         let copies = u8::from(doubled.is_some());
         if let Some(plan) = doubled {
@@ -310,12 +311,12 @@ impl<P: Process> World<P> {
             let cause = node.disk.cause();
             node.backlog.push(Item::Sync { node: at, number });
             self.record(QUEUE, at, number);
-            self.emit(at, cause.as_slice(), || What::Queued);
+            self.emit(at, cause.as_slice(), || EventKind::Queued);
             return;
         }
         let cause = node.disk.complete();
         self.record(SYNC, at, number);
-        let event = self.emit(at, &[cause], || What::Synced);
+        let event = self.emit(at, &[cause], || EventKind::Synced);
         if self.nodes[at.index()].disk.running().is_some() {
             self.begin_sync(at);
         }

@@ -6,7 +6,7 @@
 use super::choice::{Choice, Ignored, Refusal};
 use super::connection::Ending;
 use super::digest::Encode;
-use super::event::{EventId, LossReason, What};
+use super::event::{EventId, EventKind, LossReason};
 use super::handling::{CHOOSE, Departure};
 use super::liar::Tampering;
 use super::network::{Link, LinkSettings, MessageId};
@@ -33,7 +33,8 @@ impl<P: Process> World<P> {
     #[cold]
     pub(super) fn apply_part(&mut self, part: &Choice<P::Operation>) -> Stepped {
         let node = part.nodes()[0];
-        let event = self.emit(node, &[EventId::new(self.steps, 0)], || What::Chosen(part.clone()));
+        let event =
+            self.emit(node, &[EventId::new(self.steps, 0)], || EventKind::Chosen(part.clone()));
         self.intervene(part, event);
         Stepped { node: Some(node), meddled: true }
     }
@@ -59,7 +60,7 @@ impl<P: Process> World<P> {
                     let (time_us, refusal) = (self.now_us, Refusal::AlreadySo);
                     self.ignored.push(Ignored { time_us, choice: choice.clone(), refusal });
                 }
-                let event = self.emit(node, &[], || What::Chosen(choice.clone()));
+                let event = self.emit(node, &[], || EventKind::Chosen(choice.clone()));
                 self.intervene(choice, event);
             }
             Some(refusal) => self.ignore(node, &[], choice.clone(), refusal),
@@ -81,7 +82,7 @@ impl<P: Process> World<P> {
         choice: Choice<P::Operation>,
         refusal: Refusal,
     ) {
-        self.emit(node, causes, || What::Ignored(choice.clone(), refusal));
+        self.emit(node, causes, || EventKind::Ignored(choice.clone(), refusal));
         self.ignored.push(Ignored { time_us: self.now_us, choice, refusal });
     }
 

@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use strum::VariantArray;
 
 use super::enums::{variant_name, variants};
-use super::event::{EventId, What};
+use super::event::{EventId, EventKind};
 use super::network::MessageId;
 use super::node_set::NodeSet;
 use super::process::{Context, Kernel, NodeId, Output, OutputOf, Process, TimerKind};
@@ -229,7 +229,7 @@ impl<P: Process> World<P> {
     #[cold]
     pub(super) fn ring_twin(&mut self, node: NodeId, timer: u8, cause: EventId) {
         let timer = P::Timer::ALL[usize::from(timer)];
-        let event = self.emit(node, &[cause], || What::TimedOut(timer));
+        let event = self.emit(node, &[cause], || EventKind::TimedOut(timer));
         self.call_twin(node, event, &mut |process, context| process.timeout(timer, context));
     }
 

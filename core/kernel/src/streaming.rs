@@ -6,7 +6,7 @@
 
 use super::connection::{Connection, Ending, Journey, Phase, Signal, SignalKind};
 use super::detour::DETOUR_AFTER_US;
-use super::event::{EventId, LossReason, What};
+use super::event::{EventId, EventKind, LossReason};
 use super::handling::{CONNECT, DISCONNECT, QUEUE, UNANSWERED};
 use super::network::{MessageId, Transport};
 use super::order::arrange;
@@ -73,7 +73,8 @@ impl<P: Process> World<P> {
         } else {
             (alone_us, Some((sent_us + journey.delay_us / 2, LossReason::Disconnected)))
         };
-        let cause = self.emit(from, causes, || What::Sent { id, due_us, message: message.clone() });
+        let cause =
+            self.emit(from, causes, || EventKind::Sent { id, due_us, message: message.clone() });
         let sequence = self.next_sequence();
         let key = if held { HELD } else { (breaks.map_or(due_us, |(at_us, _)| at_us), sequence) };
         let held_us = held.then_some(sent_us);
@@ -235,7 +236,7 @@ impl<P: Process> World<P> {
         let Signal { node, peer, kind, cause } = *signal;
         if self.nodes[node.index()].paused {
             self.record(QUEUE, node, 1 << 40 | (kind as u64) << 8 | u64::from(peer.0));
-            self.emit(node, &[cause], || What::Queued);
+            self.emit(node, &[cause], || EventKind::Queued);
             return self.nodes[node.index()].backlog.push(Item::Signal(signal));
         }
         let place = Connection::place(node, peer);
@@ -243,13 +244,13 @@ impl<P: Process> World<P> {
             SignalKind::Broken => {
                 let epoch = self.connections[place].tell_broken(node);
                 self.record(DISCONNECT, node, u64::from(epoch) << 8 | u64::from(peer.0));
-                let event = self.emit(node, &[cause], || What::Disconnected { peer, epoch });
+                let event = self.emit(node, &[cause], || EventKind::Disconnected { peer, epoch });
                 self.call(node, event, |process, _, context| process.disconnected(peer, context));
                 self.call_twin(node, event, &mut |twin, context| twin.disconnected(peer, context));
             }
             SignalKind::Unanswered => {
                 self.record(UNANSWERED, node, u64::from(peer.0));
-                let event = self.emit(node, &[cause], || What::Unanswered { peer });
+                let event = self.emit(node, &[cause], || EventKind::Unanswered { peer });
                 self.connections[place].give_up_dialling();
                 self.dial(place, event);
             }
@@ -268,7 +269,7 @@ impl<P: Process> World<P> {
         let connection = &mut self.connections[Connection::place(node, peer)];
         let (epoch, via) = (connection.tell_connected(node), connection.relay);
         self.record(CONNECT, node, u64::from(epoch) << 8 | u64::from(peer.0));
-        let event = self.emit(node, &[cause], || What::Connected { peer, epoch, via });
+        let event = self.emit(node, &[cause], || EventKind::Connected { peer, epoch, via });
         if let Some(after_us) = after_us {
             self.hasten(peer, node, self.now_us.saturating_add(after_us));
             let kind = SignalKind::Acknowledged;

@@ -19,7 +19,7 @@ use super::clock::Clock;
 use super::connection::{Connection, Signal};
 use super::digest::Digest;
 use super::disk::Disk;
-use super::event::{Event, EventId, FIRST_NOTE, LossReason, What};
+use super::event::{Event, EventId, EventKind, FIRST_NOTE, LossReason};
 use super::geography::Geography;
 use super::liar::Lie;
 use super::manual::Manual;
@@ -637,7 +637,7 @@ impl<P: Process> World<P> {
         &mut self,
         node: NodeId,
         causes: &[EventId],
-        what: impl FnOnce() -> What<P>,
+        what: impl FnOnce() -> EventKind<P>,
     ) -> EventId {
         let id = EventId::new(self.steps, self.ordinal);
         self.ordinal += 1;
@@ -653,7 +653,7 @@ impl<P: Process> World<P> {
         id: EventId,
         node: NodeId,
         causes: &[EventId],
-        what: impl FnOnce() -> What<P>,
+        what: impl FnOnce() -> EventKind<P>,
     ) {
         if let Some(events) = &mut self.events {
             let causes = causes.to_vec();

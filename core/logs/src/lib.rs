@@ -53,7 +53,7 @@ pub use summary::{
     Begin, Check, End, Ending, Failure, Fate, Finding, Gap, Lane, Leadership, Message, Period,
     Quote, Remark, Report, Span, Summary, Verdict,
 };
-pub use trace::{Entry, Event, Fault, Place, Source, Trace, What};
+pub use trace::{Entry, Event, EventKind, Fault, Place, Source, Trace};
 
 /// The version of the trace format that is read and written.
 pub const VERSION: u64 = 1;

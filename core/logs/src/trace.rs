@@ -93,7 +93,7 @@ pub struct Event {
     /// The node.
     pub node: usize,
     /// The meaning.
-    pub what: What,
+    pub what: EventKind,
     /// The line's own words. They may be empty.
     pub text: Text,
     /// The line.
@@ -105,7 +105,7 @@ pub type Entry = (u64, u64, Text);
 
 /// The meaning of an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum What {
+pub enum EventKind {
     /// The node has entered a state.
     State {
         /// The state's name.
@@ -196,7 +196,7 @@ pub enum What {
     Configured(Settings),
 }
 
-impl What {
+impl EventKind {
     fn peer_mut(&mut self) -> Option<&mut usize> {
         match self {
             Self::Follows { leader: peer, .. }

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use serde_json::{Value, json};
 
 use super::history::{Call, Model};
-use super::trace::{Event, Trace, What};
+use super::trace::{Event, EventKind, Trace};
 use crate::VERSION;
 
 impl Trace {
@@ -46,7 +46,7 @@ impl Trace {
             ("event", json!(event.what.name())),
         ];
         fields.extend(match &event.what {
-            What::State { name, term, look, is_earlier } => {
+            EventKind::State { name, term, look, is_earlier } => {
                 vec![
                     ("state", json!(name)),
                     ("term", json!(term)),
@@ -54,16 +54,16 @@ impl Trace {
                     ("earlier", json!(is_earlier)),
                 ]
             }
-            What::Follows { leader, term, is_earlier } => {
+            EventKind::Follows { leader, term, is_earlier } => {
                 vec![
                     ("leader", name(*leader)),
                     ("term", json!(term)),
                     ("earlier", json!(is_earlier)),
                 ]
             }
-            What::LostLeader { leader } => vec![("leader", name(*leader))],
-            What::Stored(entries) => vec![("log", json!(entries))],
-            What::Sent { message, to, kind, term } => {
+            EventKind::LostLeader { leader } => vec![("leader", name(*leader))],
+            EventKind::Stored(entries) => vec![("log", json!(entries))],
+            EventKind::Sent { message, to, kind, term } => {
                 vec![
                     ("message", json!(message)),
                     ("to", some(*to)),
@@ -71,19 +71,21 @@ impl Trace {
                     ("term", json!(term)),
                 ]
             }
-            What::Ended { message, from, kind, .. } => {
+            EventKind::Ended { message, from, kind, .. } => {
                 vec![
                     ("message", json!(message)),
                     ("from", some(*from)),
                     ("kind", unless_empty(kind)),
                 ]
             }
-            What::Connection { peer, .. } => vec![("peer", name(*peer))],
-            What::Started { is_empty } => vec![("empty", json!(is_empty))],
-            What::Followed { leader } => vec![("leader", name(*leader)), ("earlier", json!(true))],
-            What::HigherTerm { peer } => vec![("peer", name(*peer))],
-            What::Trouble { length_us, .. } => vec![("length_us", json!(length_us))],
-            What::Configured(settings) => {
+            EventKind::Connection { peer, .. } => vec![("peer", name(*peer))],
+            EventKind::Started { is_empty } => vec![("empty", json!(is_empty))],
+            EventKind::Followed { leader } => {
+                vec![("leader", name(*leader)), ("earlier", json!(true))]
+            }
+            EventKind::HigherTerm { peer } => vec![("peer", name(*peer))],
+            EventKind::Trouble { length_us, .. } => vec![("length_us", json!(length_us))],
+            EventKind::Configured(settings) => {
                 let pre_vote = settings.has_pre_vote.map(|is_on| if is_on { "on" } else { "off" });
                 vec![
                     ("election_us", json!(settings.election_us)),
@@ -91,7 +93,9 @@ impl Trace {
                     ("pre_vote", json!(pre_vote)),
                 ]
             }
-            What::Stopped | What::Alive | What::Noted | What::Rewound => Vec::new(),
+            EventKind::Stopped | EventKind::Alive | EventKind::Noted | EventKind::Rewound => {
+                Vec::new()
+            }
         });
         fields.push(("resolution_us", json!(Some(event.resolution_us).filter(|it| *it > 1))));
         fields.push(("text", unless_empty(&event.text)));

@@ -16,7 +16,7 @@
 use std::collections::BTreeMap;
 
 use crate::lab::session::EventReader;
-use crate::lab::{Choice, Event, Session, What};
+use crate::lab::{Choice, Event, EventKind, Session};
 use crate::sim::event::EventId;
 pub use crate::sim::event::Relation;
 use crate::sim::order::order;
@@ -29,8 +29,11 @@ pub const MAX_NODES: usize = 16;
 #[must_use]
 pub const fn process_of(event: &Event) -> Option<NodeId> {
     match &event.what {
-        What::Lost { .. } | What::Queued | What::Ignored(..) | What::Unanswered { .. } => None,
-        What::Chosen(choice) => match choice {
+        EventKind::Lost { .. }
+        | EventKind::Queued
+        | EventKind::Ignored(..)
+        | EventKind::Unanswered { .. } => None,
+        EventKind::Chosen(choice) => match choice {
             Choice::Crash(_)
             | Choice::DestroyDisk(_)
             | Choice::Disk { .. }
@@ -47,15 +50,15 @@ pub const fn process_of(event: &Event) -> Option<NodeId> {
             | Choice::Operate { .. } => Some(event.node),
             _ => None,
         },
-        What::Started
-        | What::Delivered { .. }
-        | What::TimedOut(_)
-        | What::Synced
-        | What::Sent { .. }
-        | What::Persisted
-        | What::Connected { .. }
-        | What::Disconnected { .. }
-        | What::Noted(_) => Some(event.node),
+        EventKind::Started
+        | EventKind::Delivered { .. }
+        | EventKind::TimedOut(_)
+        | EventKind::Synced
+        | EventKind::Sent { .. }
+        | EventKind::Persisted
+        | EventKind::Connected { .. }
+        | EventKind::Disconnected { .. }
+        | EventKind::Noted(_) => Some(event.node),
     }
 }
 
@@ -196,7 +199,7 @@ impl Counter {
             stamp.vector[node.index()] += 1;
             self.nodes[node.index()] = stamp;
         }
-        if matches!(event.what, What::Sent { .. }) {
+        if matches!(event.what, EventKind::Sent { .. }) {
             self.sent.insert(event.id, stamp);
         }
         stamp

@@ -8,7 +8,7 @@
 use super::walk::Glance;
 use crate::check::Check;
 use crate::lab::cluster::Rule;
-use crate::lab::{Choice, Event, TraceEvent, What};
+use crate::lab::{Choice, Event, EventKind, TraceEvent};
 pub use crate::registry::AnyLandmark;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::event::EventId;
@@ -48,7 +48,7 @@ impl Landmark {
         match self {
             Self::Event => root(),
             Self::MessageTo(node) => glance.events.first().and_then(|event| {
-                let arrives = matches!(event.what, What::Delivered { .. });
+                let arrives = matches!(event.what, EventKind::Delivered { .. });
                 (arrives && event.node == node).then_some(event.id)
             }),
             Self::RoleChange(node) => {
@@ -56,11 +56,11 @@ impl Landmark {
                 let wanted = node.is_none_or(|node| node == turned);
                 if wanted { first(turns).or_else(root) } else { None }
             }
-            Self::Leader => {
-                first(|event| matches!(event.what, What::Noted(TraceEvent::BecameLeader { .. })))
-            }
+            Self::Leader => first(|event| {
+                matches!(event.what, EventKind::Noted(TraceEvent::BecameLeader { .. }))
+            }),
             Self::Commit => {
-                first(|event| matches!(event.what, What::Noted(TraceEvent::Committed { .. })))
+                first(|event| matches!(event.what, EventKind::Noted(TraceEvent::Committed { .. })))
             }
             Self::Fault => first(is_fault),
             Self::Failure(check) => {
@@ -70,7 +70,7 @@ impl Landmark {
             }
             Self::Own(mark) => {
                 let tells = |event: &&Event| match &event.what {
-                    What::Noted(TraceEvent::Own(note)) => mark.is_told_by(note),
+                    EventKind::Noted(TraceEvent::Own(note)) => mark.is_told_by(note),
                     _ => false,
                 };
                 glance.events.iter().find(tells).map(|event| event.id)
@@ -95,7 +95,7 @@ impl Landmark {
 const fn turns(event: &Event) -> bool {
     matches!(
         event.what,
-        What::Noted(
+        EventKind::Noted(
             TraceEvent::BecameCandidate { .. }
                 | TraceEvent::BecameLeader { .. }
                 | TraceEvent::BecameFollower { .. }
@@ -106,7 +106,7 @@ const fn turns(event: &Event) -> bool {
 /// Whether somebody breaks something.
 #[must_use]
 pub const fn is_fault(event: &Event) -> bool {
-    let What::Chosen(choice) = &event.what else { return false };
+    let EventKind::Chosen(choice) = &event.what else { return false };
     match choice {
         Choice::Disk { speed, .. } => !matches!(speed, DiskSpeed::Normal),
         Choice::Crash(_)

@@ -9,7 +9,7 @@
 
 use super::causality::{MAX_NODES, Stamp};
 use crate::lab::query::NOTHING;
-use crate::lab::{Names, Session, What};
+use crate::lab::{EventKind, Names, Session};
 use crate::sim::network::MessageId;
 use crate::sim::process::NodeId;
 use crate::sim::time::Moment;
@@ -55,9 +55,9 @@ pub fn ticks(session: &Session, end: Moment) -> Option<Vec<Tick>> {
     let mut ticks: Vec<Tick> = Vec::new();
     for event in events {
         let (message, sent_at) = match event.what {
-            What::Sent { id, .. } => (id, None),
+            EventKind::Sent { id, .. } => (id, None),
             // A duplicate carries the stamp of its original.
-            What::Delivered { id, .. } => {
+            EventKind::Delivered { id, .. } => {
                 let original = MessageId { copy: 0, ..id };
                 (id, ticks.iter().position(|tick| tick.message == original))
             }

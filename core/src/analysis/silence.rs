@@ -8,7 +8,7 @@
 mod past;
 
 use crate::lab::reader::EventReader;
-use crate::lab::{Event, Session, TraceEvent, What};
+use crate::lab::{Event, EventKind, Session, TraceEvent};
 use crate::raft::client::Client;
 use crate::raft::participant::Timer;
 use crate::sim::event::EventId;
@@ -97,10 +97,10 @@ pub enum Hindrance {
 /// by itself was set then, and who counts as failed was last heard then.
 pub(super) fn awaited_since(session: &Session, event: &Event) -> Option<EventId> {
     match (&event.what, &event.causes[..]) {
-        (What::TimedOut(timer), &[since]) if timer.awaits_others() => {
+        (EventKind::TimedOut(timer), &[since]) if timer.awaits_others() => {
             Some(since).filter(|since| since.step() < event.id.step())
         }
-        (What::Noted(TraceEvent::Own(note)), &[_, since]) => {
+        (EventKind::Noted(TraceEvent::Own(note)), &[_, since]) => {
             session.config().lab().part().silent(note).map(|_| since)
         }
         _ => None,
@@ -121,12 +121,12 @@ impl Silence {
         let past = Past { session, world, events, since, now };
         let process = &world.node(node).process;
         let (awaited, mut obstacles) = match &effect.what {
-            What::TimedOut(Timer::Election) => past.election(process.server()?),
-            What::TimedOut(_) => {
+            EventKind::TimedOut(Timer::Election) => past.election(process.server()?),
+            EventKind::TimedOut(_) => {
                 let asked = process.client().map(Client::target).or_else(|| past.asked(node))?;
                 (Awaited::Answer(asked), past.unanswered(node, asked))
             }
-            What::Noted(TraceEvent::Own(note)) => {
+            EventKind::Noted(TraceEvent::Own(note)) => {
                 let silent = session.config().lab().part().silent(note)?;
                 (Awaited::Sign(silent), past.unheard(silent, node))
             }

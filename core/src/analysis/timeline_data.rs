@@ -14,7 +14,7 @@ use crate::lab::about::About;
 use crate::lab::machine::{Answer, AnyStateMachine, Command};
 use crate::lab::reader::EventReader;
 use crate::lab::view::{MessageKind, OutcomeView, message_kind, message_kind_name};
-use crate::lab::{Event, Session, What};
+use crate::lab::{Event, EventKind, Session};
 use crate::raft::client::{Operated, Outcome};
 use crate::raft::message::Message;
 use crate::raft::store;
@@ -211,30 +211,30 @@ impl TimelineData {
 
     fn put(&mut self, event: &Event) {
         match &event.what {
-            What::Delivered { id, sent_us, message } => {
+            EventKind::Delivered { id, sent_us, message } => {
                 let kind = message_kind(message);
                 self.end(event, (*id, message), [*sent_us, event.time_us], End::Arrived);
                 if kind == MessageKind::Heartbeat {
                     self.heard.push(event.id);
                 }
             }
-            What::Lost { id, sent_us, due_us, message, reason } => {
+            EventKind::Lost { id, sent_us, due_us, message, reason } => {
                 self.end(event, (*id, message), [*sent_us, *due_us], End::Lost(*reason));
             }
-            What::Sent { message, .. } if message_kind(message) == MessageKind::Accepted => {
+            EventKind::Sent { message, .. } if message_kind(message) == MessageKind::Accepted => {
                 let answers = |cause: &EventId| self.heard.binary_search(cause).is_ok();
                 if event.causes.first().is_some_and(answers) {
                     self.echoes.push(event.id);
                 }
             }
-            What::TimedOut(timer) if timer.awaits_others() => {
+            EventKind::TimedOut(timer) if timer.awaits_others() => {
                 self.dot(event, DotKind::Timer);
             }
-            What::TimedOut(_) => self.dot(event, DotKind::Beat),
-            What::Chosen(Choice::Operate { .. }) => self.dot(event, DotKind::Operation),
-            What::Chosen(_) => self.dot(event, DotKind::Choice),
-            What::Disconnected { .. } => self.dot(event, DotKind::Disconnected),
-            What::Connected { .. } => self.dot(event, DotKind::Connected),
+            EventKind::TimedOut(_) => self.dot(event, DotKind::Beat),
+            EventKind::Chosen(Choice::Operate { .. }) => self.dot(event, DotKind::Operation),
+            EventKind::Chosen(_) => self.dot(event, DotKind::Choice),
+            EventKind::Disconnected { .. } => self.dot(event, DotKind::Disconnected),
+            EventKind::Connected { .. } => self.dot(event, DotKind::Connected),
             _ => {}
         }
     }

@@ -12,7 +12,7 @@
 use super::silence::{Silence, awaited_since};
 use crate::lab::machine::AnyTraceEvent;
 use crate::lab::session::EventReader;
-use crate::lab::{Event, Session, TraceEvent, What};
+use crate::lab::{Event, EventKind, Session, TraceEvent};
 use crate::sim::event::EventId;
 
 /// How many links a chain has at most.
@@ -165,8 +165,8 @@ impl Inquiry {
         if is_first || !is_between(event) {
             let until = events.iter().position(|event| Some(event.id) == follower);
             let notes = events[..until.unwrap_or(events.len())].iter();
-            let notes = notes.filter(|other| matches!(other.what, What::Noted(_)));
-            let speaks = !matches!(event.what, What::Noted(_)) && !is_first;
+            let notes = notes.filter(|other| matches!(other.what, EventKind::Noted(_)));
+            let speaks = !matches!(event.what, EventKind::Noted(_)) && !is_first;
             let notes = notes.filter(|_| speaks).cloned().collect();
             let link = Link { event: event.clone(), notes, also: Vec::new(), silence: None };
             self.chains[chain].links.push(link);
@@ -212,22 +212,22 @@ impl Inquiry {
 /// Tells whether a quorum brought the event about. A declared lab says so by naming more causes.
 const fn is_quorum(event: &Event) -> bool {
     match event.what {
-        What::Noted(TraceEvent::Committed { .. } | TraceEvent::BecameLeader { .. }) => true,
-        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(_))) => event.causes.len() > 1,
+        EventKind::Noted(TraceEvent::Committed { .. } | TraceEvent::BecameLeader { .. }) => true,
+        EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Declared(_))) => event.causes.len() > 1,
         _ => false,
     }
 }
 
 /// Whether it only stands between two events that say more.
 const fn is_between(event: &Event) -> bool {
-    matches!(event.what, What::Sent { .. } | What::Persisted)
+    matches!(event.what, EventKind::Sent { .. } | EventKind::Persisted)
 }
 
 /// Whether a chain goes on to this cause. A timer that ran out began something by itself, unless a
 /// choice made it run out in the same step.
 const fn goes_on(event: &Event, cause: EventId) -> bool {
     match event.what {
-        What::TimedOut(_) => cause.step() == event.id.step(),
+        EventKind::TimedOut(_) => cause.step() == event.id.step(),
         _ => true,
     }
 }

@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::view::{MessageKind, message_kind};
-use crate::lab::{Event, Names, NodeName, Session, TraceEvent, What};
+use crate::lab::{Event, EventKind, Names, NodeName, Session, TraceEvent};
 use crate::raft::client::{Operated, Outcome};
 use crate::raft::store::Operation;
 use crate::sim::enums::variant_name;
@@ -138,14 +138,16 @@ impl WritePath {
         let events = session.events(steps(Moment::before(begun_us)), last);
         let trace = Trace { events: &events, names: session.names(), client, begun_us };
         let completion = events.iter().rfind(|event| {
-            let What::Noted(TraceEvent::Completed { request }) = event.what else { return false };
+            let EventKind::Noted(TraceEvent::Completed { request }) = event.what else {
+                return false;
+            };
             event.node == client && request == write.request
         })?;
         let (request, served) = trace.served(trace.cause(completion)?)?;
         let mut asked = trace.chain(request, |_| false);
         // Only the client's own attempts belong to the write.
         let is_foreign = |event: &&Event| match event.what {
-            What::Delivered { id, .. } => id.from != client && id.to != client,
+            EventKind::Delivered { id, .. } => id.from != client && id.to != client,
             _ => false,
         };
         asked.drain(..asked.iter().rposition(is_foreign).map_or(0, |index| index + 1));
@@ -194,17 +196,17 @@ impl<'a> Trace<'a> {
 
     /// Tells whether an event is the arrival of one of the write's requests.
     const fn is_request(&self, event: &Event) -> bool {
-        matches!(event.what, What::Delivered { id, sent_us, .. }
+        matches!(event.what, EventKind::Delivered { id, sent_us, .. }
             if id.from.0 == self.client.0 && sent_us >= self.begun_us)
     }
 
     /// Returns the arrival of the request that was served, and the events that lead from there to
     /// the arrival of the `answer`.
     fn served(&self, answer: &'a Event) -> Option<(&'a Event, Vec<&'a Event>)> {
-        let What::Delivered { id, .. } = answer.what else { return None };
+        let EventKind::Delivered { id, .. } = answer.what else { return None };
         let mut chain = self.chain(answer, |event| match event.what {
-            What::Delivered { id, .. } => id.from.0 >= self.names.servers,
-            What::TimedOut(_) => true,
+            EventKind::Delivered { id, .. } => id.from.0 >= self.names.servers,
+            EventKind::TimedOut(_) => true,
             _ => false,
         });
         if self.is_request(chain[0]) {
@@ -213,7 +215,7 @@ impl<'a> Trace<'a> {
         // The chain misses the request. Keep the answering server's last round, or else only its
         // answer.
         let is_sent =
-            |event: &&Event| event.node == id.from && matches!(event.what, What::Sent { .. });
+            |event: &&Event| event.node == id.from && matches!(event.what, EventKind::Sent { .. });
         let sends = (0..chain.len()).rev().filter(|index| is_sent(&chain[*index])).take(2);
         let sends: Vec<usize> = sends.collect();
         sends.into_iter().rev().find_map(|first| {
@@ -233,7 +235,7 @@ impl<'a> Trace<'a> {
             let is_caused = before.is_some_and(|before| event.causes.first() == Some(&before.id));
             let mut message = None;
             let kind = match &event.what {
-                What::Delivered { id, message: payload, .. } if is_caused => {
+                EventKind::Delivered { id, message: payload, .. } if is_caused => {
                     (from, message) = (id.from, Some(message_kind(payload)));
                     match event.id.cmp(&request.id) {
                         Ordering::Less => LegKind::Detour,
@@ -244,7 +246,7 @@ impl<'a> Trace<'a> {
                     }
                 }
                 // A message that leaves later than its cause has waited for the disk.
-                What::Sent { .. } | What::Synced if is_caused => LegKind::Sync,
+                EventKind::Sent { .. } | EventKind::Synced if is_caused => LegKind::Sync,
                 _ => LegKind::Wait,
             };
             let (from, to) = (self.names.name(from), self.names.name(event.node));

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::{Spread, Write};
-use crate::lab::{Choice, Event, What};
+use crate::lab::{Choice, Event, EventKind};
 use crate::sim::event::EventId;
 use crate::sim::process::NodeId;
 use crate::sim::time::Window;
@@ -46,7 +46,7 @@ pub(super) struct Costs {
 impl Costs {
     /// Extends the chains with the next event.
     pub(super) fn observe(&mut self, event: &Event) {
-        if let What::Chosen(Choice::Operate { node, .. }) = event.what {
+        if let EventKind::Chosen(Choice::Operate { node, .. }) = event.what {
             self.chains.insert(event.id, (event.time_us, 0));
             let trace = Trace { client: node, messages: 0, replies: Vec::new() };
             self.traces.insert(event.time_us, trace);
@@ -56,14 +56,14 @@ impl Costs {
         let Some(&(write, mut delays)) = chain else { return };
         let Some(trace) = self.traces.get_mut(&write) else { return };
         match event.what {
-            What::Sent { .. } => trace.messages += 1,
-            What::Delivered { .. } => {
+            EventKind::Sent { .. } => trace.messages += 1,
+            EventKind::Delivered { .. } => {
                 delays += 1;
                 trace
                     .replies
                     .extend((event.node == trace.client).then_some((event.time_us, delays)));
             }
-            What::Persisted | What::Synced => {}
+            EventKind::Persisted | EventKind::Synced => {}
             _ => return,
         }
         self.chains.insert(event.id, (write, delays));

@@ -7,7 +7,7 @@ use crate::analysis::futures::Outcome;
 use crate::analysis::goal::{MAX_JUDGED_STEPS, Replay};
 use crate::lab::session::excess;
 use crate::lab::{Choice, Event, Session, Timed};
-use crate::sim::event::What;
+use crate::sim::event::EventKind;
 use crate::sim::run::Goal;
 use crate::sim::time::{MILLISECOND_US, Moment};
 
@@ -52,7 +52,7 @@ impl Assignment {
                 continue;
             }
             let is_late =
-                |it: &Event| matches!(it.what, What::Sent { due_us, .. } if due_us > until_us);
+                |it: &Event| matches!(it.what, EventKind::Sent { due_us, .. } if due_us > until_us);
             if events.iter().any(is_late) {
                 return None;
             }
@@ -93,7 +93,7 @@ impl Assignment {
 /// Tells whether a step's events follow from one of the ascending `steps`, and not from a timer.
 fn follows(events: &[Event], steps: &[u64]) -> bool {
     let mut causes = events.iter().flat_map(|event| &event.causes);
-    !events.iter().any(|event| matches!(event.what, What::TimedOut(_)))
+    !events.iter().any(|event| matches!(event.what, EventKind::TimedOut(_)))
         && causes.any(|cause| steps.binary_search(&cause.step()).is_ok())
 }
 

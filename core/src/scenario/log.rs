@@ -13,7 +13,7 @@ use serde_json::Value;
 pub use line::{LogLine, LogText};
 
 use super::report::what_json;
-use crate::lab::{Event, Names, What};
+use crate::lab::{Event, EventKind, Names};
 use crate::sim::time::SECOND_US;
 
 /// What a log says where a value is not known, as web servers' logs do.
@@ -25,11 +25,11 @@ const UNKNOWN: &str = "-";
 pub fn log_line(event: &Event, names: Names) -> Option<String> {
     let is_known_there = matches!(
         event.what,
-        What::Started
-            | What::Noted(_)
-            | What::Connected { .. }
-            | What::Disconnected { .. }
-            | What::Unanswered { .. }
+        EventKind::Started
+            | EventKind::Noted(_)
+            | EventKind::Connected { .. }
+            | EventKind::Disconnected { .. }
+            | EventKind::Unanswered { .. }
     );
     if !is_known_there {
         return None;

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use lockstep_core::labs::locks::protocol::command::Cause;
-use lockstep_core::labs::locks::protocol::journal::{Happening, What};
+use lockstep_core::labs::locks::protocol::journal::{Change, Happening};
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::table::LockTable;
 use lockstep_core::labs::locks::protocol::{Owner, Place, Token};
@@ -54,44 +54,44 @@ impl Auditor {
     fn replay(&mut self, happening: &Happening) -> Verdict {
         let owner = happening.owner;
         match happening.what {
-            What::Began { transaction, attempt, age } => {
+            Change::Began { transaction, attempt, age } => {
                 let first = attempt == 1 || !self.ages.contains_key(&(owner, transaction));
                 let known = *self.ages.entry((owner, transaction)).or_insert(age);
                 ensure(first || known == age, "a retry keeps its age", happening)
             }
-            What::Granted { .. } => self.replay_grant(happening),
-            What::Queued { place, mode, request, upgrade } => {
+            Change::Granted { .. } => self.replay_grant(happening),
+            Change::Queued { place, mode, request, upgrade } => {
                 let queue = self.queues.entry(place).or_default();
                 let upgrades = queue.iter().take_while(|it| it.upgrade).count();
                 let at = if upgrade { upgrades } else { queue.len() };
                 queue.insert(at, Queued { owner, mode, request, upgrade });
                 Ok(())
             }
-            What::Withdrew { place, request } => {
+            Change::Withdrew { place, request } => {
                 let left = self.leave(place, owner);
                 let same = left.is_some_and(|(_, it)| it.request == request);
                 ensure(same, "only who waits stops waiting", happening)
             }
-            What::Released { place, mode, token, .. } => {
+            Change::Released { place, mode, token, .. } => {
                 let held = self.holders.entry(place).or_default().remove(&owner);
                 ensure(held == Some((mode, token)), "a lock is let go of by its holder", happening)
             }
-            What::Downgraded { place, token } => {
+            Change::Downgraded { place, token } => {
                 let mode = (Mode::Shared, token);
                 let held = self.holders.entry(place).or_default().insert(owner, mode);
                 let exclusive = held == Some((Mode::Exclusive, token));
                 ensure(exclusive, "what becomes shared was exclusive", happening)
             }
-            What::TimedOut { .. } => Ok(()),
-            What::Aborted { cause, on_cycle, claimed, .. } => {
+            Change::TimedOut { .. } => Ok(()),
+            Change::Aborted { cause, on_cycle, claimed, .. } => {
                 let needed = cause != Cause::Deadlock || on_cycle || claimed;
                 ensure(needed, "no victim without a cycle", happening)
             }
-            What::Expired { renewals, found, .. } => {
+            Change::Expired { renewals, found, .. } => {
                 self.ages.retain(|(other, _), _| *other != owner);
                 ensure(renewals == found, "a renewed session lives", happening)
             }
-            What::Overtook { place, before } => {
+            Change::Overtook { place, before } => {
                 let left = self.leave(place, owner);
                 let queue = self.queues.entry(place).or_default();
                 let at = queue.iter().position(|other| other.owner == before);
@@ -106,7 +106,7 @@ impl Auditor {
 
     fn replay_grant(&mut self, happening: &Happening) -> Verdict {
         let owner = happening.owner;
-        let What::Granted { place, mode, token, request, waited } = happening.what else {
+        let Change::Granted { place, mode, token, request, waited } = happening.what else {
             return Ok(());
         };
         ensure(token > self.last_token, "tokens strictly grow", happening)?;

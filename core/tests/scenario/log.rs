@@ -1,6 +1,6 @@
 //! The lines of a node's log.
 
-use lockstep_core::lab::{Event, Names, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Names, TraceEvent};
 use lockstep_core::raft::note::VoteRefusal;
 use lockstep_core::scenario::log_line;
 use lockstep_core::sim::event::EventId;
@@ -22,7 +22,7 @@ const NAMES: Names = Names {
     has_named_timers: false,
 };
 
-fn line(what: What) -> Option<String> {
+fn line(what: EventKind) -> Option<String> {
     let event =
         Event { id: EventId::new(7, 0), time_us: 1_000_340, node: NodeId(1), what, causes: vec![] };
     log_line(&event, NAMES)
@@ -32,24 +32,24 @@ fn line(what: What) -> Option<String> {
 fn a_line_says_when_where_what_and_on_what_it_rests() {
     let (node, peer) = (NodeId(2), NodeId(0));
     for (what, expected) in [
-        (What::Started, "Started"),
-        (What::Noted(TraceEvent::LostTouch), "Lost touch"),
+        (EventKind::Started, "Started"),
+        (EventKind::Noted(TraceEvent::LostTouch), "Lost touch"),
         (
-            What::Noted(TraceEvent::BecameLeader { term: 2, votes: 3 }),
+            EventKind::Noted(TraceEvent::BecameLeader { term: 2, votes: 3 }),
             "Became leader term=2 votes=3",
         ),
         (
-            What::Noted(TraceEvent::BecameFollower { term: 2, leader: None }),
+            EventKind::Noted(TraceEvent::BecameFollower { term: 2, leader: None }),
             "Became follower leader=- term=2",
         ),
         (
-            What::Noted(TraceEvent::RefusedVote {
+            EventKind::Noted(TraceEvent::RefusedVote {
                 candidate: node,
                 reason: VoteRefusal::Voted(peer),
             }),
             "Refused vote candidate=n3 reason=voted_for:n1",
         ),
-        (What::Disconnected { peer, epoch: 4 }, "Disconnected epoch=4 peer=n1"),
+        (EventKind::Disconnected { peer, epoch: 4 }, "Disconnected epoch=4 peer=n1"),
     ] {
         assert_eq!(line(what), Some(format!("1.000340 n2 {expected}")));
     }
@@ -57,8 +57,8 @@ fn a_line_says_when_where_what_and_on_what_it_rests() {
 
 #[test]
 fn a_node_writes_nothing_down_that_it_cannot_know() {
-    assert_eq!(line(What::Queued), None);
-    assert_eq!(line(What::Persisted), None);
+    assert_eq!(line(EventKind::Queued), None);
+    assert_eq!(line(EventKind::Persisted), None);
 }
 
 #[test]

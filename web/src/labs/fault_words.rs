@@ -1,6 +1,6 @@
 //! The sentences that several labs share: for faults, forced timers and refused instructions.
 
-use lockstep_core::lab::{Choice, NodeName, TraceEvent, What};
+use lockstep_core::lab::{Choice, EventKind, NodeName, TraceEvent};
 use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::node_set::NodeSet;
@@ -79,11 +79,12 @@ pub(crate) fn refusal(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let [Choice::Instruct { .. }] = moved.choices else { return None };
     let (names, events) = (moved.session.names(), moved.last.first_events());
     let event =
-        events.iter().find(|it| matches!(it.what, What::Noted(TraceEvent::Unwilling { .. })));
-    let event = event.or_else(|| events.iter().find(|it| matches!(it.what, What::Ignored(..))))?;
+        events.iter().find(|it| matches!(it.what, EventKind::Noted(TraceEvent::Unwilling { .. })));
+    let event =
+        event.or_else(|| events.iter().find(|it| matches!(it.what, EventKind::Ignored(..))))?;
     let needs_commit = matches!(
         event.what,
-        What::Noted(TraceEvent::Unwilling { reason: Unwillingness::NothingCommitted })
+        EventKind::Noted(TraceEvent::Unwilling { reason: Unwillingness::NothingCommitted })
     );
     let advice = needs_commit.then(|| say!(language, "Write a value first."));
     Some(Answer::result(sentences([language.event(names, event)?, advice.unwrap_or_default()])))
@@ -103,7 +104,7 @@ pub(crate) fn timeout(language: Language, moved: &Moved<'_>) -> Option<Answer> {
         };
         is_reply.then(|| language.event(names, event))?
     });
-    let mut notes = events.iter().rev().filter(|it| matches!(it.what, What::Noted(_)));
+    let mut notes = events.iter().rev().filter(|it| matches!(it.what, EventKind::Noted(_)));
     let effect =
         reply.or_else(|| notes.find_map(|it| language.event(names, it))).unwrap_or_else(|| {
             let reached = moved.last.aftermath.borrow_mut().reached(moved.session);

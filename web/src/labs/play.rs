@@ -7,7 +7,7 @@
 //! Keys record ordinary choices, even for a timed fault (see `plan`), so links and Undo need no
 //! code for them.
 
-use lockstep_core::lab::{Choice, Event, Lab, LabView, Session, TraceEvent, What};
+use lockstep_core::lab::{Choice, Event, EventKind, Lab, LabView, Session, TraceEvent};
 use lockstep_core::scenario::fragment::Fragment;
 use lockstep_core::scenario::show::Parts;
 use lockstep_core::sim::process::NodeId;
@@ -116,7 +116,7 @@ impl Moved<'_> {
     pub(crate) fn find<T>(&self, read: impl Fn(&Event, &TraceEvent) -> Option<T>) -> Option<T> {
         let mut aftermath = self.last.aftermath.borrow_mut();
         aftermath.events(self.session).iter().find_map(|event| match &event.what {
-            What::Noted(note) => read(event, note),
+            EventKind::Noted(note) => read(event, note),
             _ => None,
         })
     }

@@ -1,7 +1,7 @@
 //! A bench to put a world on: runs it, pokes it, and keeps all its events.
 
 use lockstep_kernel::choice::Choice;
-use lockstep_kernel::event::{Event, EventId, LossReason, What};
+use lockstep_kernel::event::{Event, EventId, EventKind, LossReason};
 use lockstep_kernel::monitor::Monitor;
 use lockstep_kernel::network::{LinkSettings, MessageId, Transport};
 use lockstep_kernel::process::NodeId;
@@ -166,7 +166,7 @@ impl Bench {
     /// Asks `from` to ping `to`; the message's name.
     pub(crate) fn ping(&mut self, from: NodeId, to: NodeId, counter: u32) -> MessageId {
         self.ask(from, Request::Ping { to, counter });
-        let Some(What::Sent { id, .. }) = self.events.last().map(|event| &event.what) else {
+        let Some(EventKind::Sent { id, .. }) = self.events.last().map(|event| &event.what) else {
             panic!("{from:?} sent nothing");
         };
         *id
@@ -180,7 +180,7 @@ impl Bench {
     /// When each message arrived at `at`, and what it said.
     pub(crate) fn arrivals(&self, at: NodeId) -> Vec<(u64, Word)> {
         self.times(|event| match &event.what {
-            What::Delivered { message, .. } if event.node == at => Some(message.clone()),
+            EventKind::Delivered { message, .. } if event.node == at => Some(message.clone()),
             _ => None,
         })
     }
@@ -188,7 +188,7 @@ impl Bench {
     /// When each message left `from`, and what it said.
     pub(crate) fn departures(&self, from: NodeId) -> Vec<(u64, Word)> {
         self.times(|event| match &event.what {
-            What::Sent { message, .. } if event.node == from => Some(message.clone()),
+            EventKind::Sent { message, .. } if event.node == from => Some(message.clone()),
             _ => None,
         })
     }
@@ -196,7 +196,7 @@ impl Bench {
     /// When each timer of `node` ran out.
     pub(crate) fn bells(&self, node: NodeId) -> Vec<(u64, Bell)> {
         self.times(|event| match event.what {
-            What::TimedOut(bell) if event.node == node => Some(bell),
+            EventKind::TimedOut(bell) if event.node == node => Some(bell),
             _ => None,
         })
     }
@@ -204,7 +204,7 @@ impl Bench {
     /// When each message was lost, and why.
     pub(crate) fn losses(&self) -> Vec<(u64, LossReason)> {
         self.times(|event| match event.what {
-            What::Lost { reason, .. } => Some(reason),
+            EventKind::Lost { reason, .. } => Some(reason),
             _ => None,
         })
     }

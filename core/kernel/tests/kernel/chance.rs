@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_kernel::choice::Choice;
-use lockstep_kernel::event::{LossReason, What};
+use lockstep_kernel::event::{EventKind, LossReason};
 use lockstep_kernel::network::{LinkSettings, MessageId};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::random::Probability;
@@ -22,12 +22,12 @@ fn fares(change: impl Fn(&mut LinkSettings)) -> Bench {
     bench
 }
 
-fn count(bench: &Bench, pick: impl Fn(&What<Ping>) -> bool) -> u64 {
+fn count(bench: &Bench, pick: impl Fn(&EventKind<Ping>) -> bool) -> u64 {
     bench.events.iter().filter(|event| pick(&event.what)).count() as u64
 }
 
 fn sent(bench: &Bench) -> u64 {
-    count(bench, |what| matches!(what, What::Sent { .. }))
+    count(bench, |what| matches!(what, EventKind::Sent { .. }))
 }
 
 fn assert_about(part: u64, whole: u64, one_in: u64) {
@@ -47,7 +47,8 @@ fn messages_are_lost_at_about_the_rate_asked_for() {
 #[test]
 fn messages_are_doubled_at_about_the_rate_asked_for() {
     let bench = fares(|link| link.duplicate = one_in(8));
-    let copies = count(&bench, |what| matches!(what, What::Delivered { id, .. } if id.copy > 0));
+    let copies =
+        count(&bench, |what| matches!(what, EventKind::Delivered { id, .. } if id.copy > 0));
     assert_about(copies, sent(&bench), 8);
 }
 
@@ -58,12 +59,12 @@ fn messages_are_held_up_at_about_the_rate_asked_for() {
         link.reorder = one_in(8);
     });
     let late = bench.times(|event| match event.what {
-        What::Delivered { sent_us, .. } => (event.time_us > sent_us + 10_000).then_some(()),
+        EventKind::Delivered { sent_us, .. } => (event.time_us > sent_us + 10_000).then_some(()),
         _ => None,
     });
     assert_about(late.len() as u64, sent(&bench), 8);
     let longest = bench.times(|event| match event.what {
-        What::Delivered { sent_us, .. } => Some(event.time_us - sent_us),
+        EventKind::Delivered { sent_us, .. } => Some(event.time_us - sent_us),
         _ => None,
     });
     assert!(longest.iter().all(|(_, delay_us)| (10_000..=50_000).contains(delay_us)));
@@ -75,7 +76,7 @@ fn a_fault_free_network_loses_doubles_and_reorders_nothing() {
     assert_eq!(bench.losses(), []);
     let mut last: BTreeMap<(NodeId, NodeId), u32> = BTreeMap::new();
     for event in &bench.events {
-        if let What::Delivered { id: MessageId { from, to, count, copy }, .. } = event.what {
+        if let EventKind::Delivered { id: MessageId { from, to, count, copy }, .. } = event.what {
             assert_eq!((last.insert((from, to), count).unwrap_or(0), copy), (count - 1, 0));
         }
     }
@@ -84,13 +85,13 @@ fn a_fault_free_network_loses_doubles_and_reorders_nothing() {
 #[test]
 fn a_probability_of_one_is_certain() {
     let bench = fares(|link| link.loss = Probability::ALWAYS);
-    assert_eq!(count(&bench, |what| matches!(what, What::Delivered { .. })), 0);
+    assert_eq!(count(&bench, |what| matches!(what, EventKind::Delivered { .. })), 0);
 }
 
 /// The delay of each message and the times of the timers, but for what concerns A and B.
 fn elsewhere(bench: &Bench) -> (BTreeMap<MessageId, u64>, Vec<(u64, Bell)>) {
     let delays = bench.times(|event| match event.what {
-        What::Sent { id, due_us, .. } if id.from > B && id.to > B => {
+        EventKind::Sent { id, due_us, .. } if id.from > B && id.to > B => {
             Some((id, due_us - event.time_us))
         }
         _ => None,
@@ -135,7 +136,7 @@ fn a_cut_link_draws_as_much_luck_as_one_that_is_up() {
             bench.ping(A, B, counter);
         }
         let due = bench.times(|event| match event.what {
-            What::Sent { id, due_us, .. } if id.count > 50 => Some(due_us),
+            EventKind::Sent { id, due_us, .. } if id.count > 50 => Some(due_us),
             _ => None,
         });
         due.into_iter().map(|(_, due_us)| due_us).collect::<Vec<_>>()
@@ -162,11 +163,11 @@ fn a_node_never_draws_the_same_luck_twice_not_even_after_a_crash() {
 /// When each message between two nodes arrived, and every timer that ran out.
 fn course(bench: &Bench) -> (BTreeMap<MessageId, u64>, Vec<(u64, Bell)>) {
     let arrivals = bench.events.iter().filter_map(|event| match &event.what {
-        What::Delivered { id, .. } => Some((*id, event.time_us)),
+        EventKind::Delivered { id, .. } => Some((*id, event.time_us)),
         _ => None,
     });
     let bells = bench.events.iter().filter_map(|event| match event.what {
-        What::TimedOut(bell) => Some((event.time_us, bell)),
+        EventKind::TimedOut(bell) => Some((event.time_us, bell)),
         _ => None,
     });
     (arrivals.collect(), bells.collect())

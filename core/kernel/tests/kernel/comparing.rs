@@ -2,7 +2,7 @@
 
 use lockstep_kernel::choice::Choice;
 use lockstep_kernel::compare::Finding;
-use lockstep_kernel::event::{Event, LossReason, What};
+use lockstep_kernel::event::{Event, EventKind, LossReason};
 use lockstep_kernel::history::History;
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::run::{Goal, Timed};
@@ -31,7 +31,7 @@ fn steps_of(history: &PingHistory, branch: usize, until: Moment) -> Vec<Vec<Even
             _ => steps.push(vec![event]),
         }
     }
-    steps.retain(|step| !matches!(step[0].what, What::Chosen(_) | What::Ignored(..)));
+    steps.retain(|step| !matches!(step[0].what, EventKind::Chosen(_) | EventKind::Ignored(..)));
     steps
 }
 
@@ -135,12 +135,13 @@ fn what_came_of_a_choice_is_found_and_the_choice_is_told_beside_it() {
     assert!((50_000..60_000).contains(&time_us), "{time_us}");
     let [one, other] = comparison.sides();
     assert_eq!(one.choices, []);
-    assert_eq!(other.choices[0].what, What::Chosen(Choice::Crash(B)));
+    assert_eq!(other.choices[0].what, EventKind::Chosen(Choice::Crash(B)));
     // What B received, or did by itself, on the one side; on the other it does nothing ever again.
     assert_eq!(one.events[0].node, NodeId(1));
     let by_b = |event: &&Event<Ping>| event.node == B;
     let down = LossReason::Down;
-    let lost = |what: &What<Ping>| matches!(what, What::Lost { reason, .. } if *reason == down);
+    let lost =
+        |what: &EventKind<Ping>| matches!(what, EventKind::Lost { reason, .. } if *reason == down);
     assert!(other.events.iter().filter(by_b).all(|event| lost(&event.what)));
     assert!(other.events.len() > 50, "what comes after is told too");
 }

@@ -2,7 +2,7 @@
 
 use lockstep_kernel::choice::Choice;
 use lockstep_kernel::disk::DiskSpeed;
-use lockstep_kernel::event::What;
+use lockstep_kernel::event::EventKind;
 use lockstep_kernel::world::Surroundings;
 
 use crate::bench::{A, B, Bench, C, DELAY_US, SYNC_US, steady, world};
@@ -10,7 +10,7 @@ use crate::ping::{HASTY, Request, Word};
 
 fn syncs(bench: &Bench) -> Vec<u64> {
     bench
-        .times(|event| matches!(event.what, What::Synced).then_some(()))
+        .times(|event| matches!(event.what, EventKind::Synced).then_some(()))
         .into_iter()
         .map(|(at, ())| at)
         .collect()

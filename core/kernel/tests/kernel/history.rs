@@ -1,7 +1,7 @@
 //! History, case by case: going back, acting in the past, branches.
 
 use lockstep_kernel::choice::Choice;
-use lockstep_kernel::event::What;
+use lockstep_kernel::event::EventKind;
 use lockstep_kernel::history::History;
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::run::{Goal, Run, Timed};
@@ -208,15 +208,15 @@ fn what_the_script_does_to_a_message_that_is_never_sent_now_is_ignored() {
     let message = flights.find(|flight| flight.id.from == B).expect("B talks").id;
     let mut history = history(&[(at, Choice::Lose(message))]);
     history.go(before(100_000));
-    let told = |history: &PingHistory, what: &What<Ping>| {
+    let told = |history: &PingHistory, what: &EventKind<Ping>| {
         let events = history.events(1, history.run().world.steps());
         events.iter().any(|event| event.what == *what)
     };
-    assert!(told(&history, &What::Chosen(Choice::Lose(message))));
+    assert!(told(&history, &EventKind::Chosen(Choice::Lose(message))));
     history.go(Goal::Moment(Moment::START));
     history.act(Choice::Crash(B));
     history.go(before(100_000));
-    assert!(!told(&history, &What::Chosen(Choice::Lose(message))));
+    assert!(!told(&history, &EventKind::Chosen(Choice::Lose(message))));
     assert_eq!(history.run().applied(), 2, "it is made all the same, and comes to nothing");
     assert_straight(&history, lively(31));
 }
@@ -317,7 +317,7 @@ fn to_act_before_and_between_steps_that_are_due_at_one_microsecond() {
         history.act(Choice::Crash(B));
         let lost = |history: &PingHistory| {
             let events = history.events(1, history.run().world.steps());
-            events.iter().filter(|event| matches!(event.what, What::Lost { .. })).count()
+            events.iter().filter(|event| matches!(event.what, EventKind::Lost { .. })).count()
         };
         history.go(before(100_000));
         assert_eq!(lost(&history), 2 - taken as usize, "after {taken} of the two");
@@ -461,7 +461,7 @@ fn the_events_of_the_beginning_can_be_had_too() {
     let mut history = History::new(narrated, Vec::new());
     history.go(before(50_000));
     let starts = history.events(0, 0);
-    assert_eq!(starts.iter().filter(|event| event.what == What::Started).count(), 3);
+    assert_eq!(starts.iter().filter(|event| event.what == EventKind::Started).count(), 3);
     let all = history.events(0, 40);
     assert_eq!(
         (&all[..starts.len()], &all[starts.len()..]),

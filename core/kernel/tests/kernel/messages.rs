@@ -1,7 +1,7 @@
 //! Choices that name one message on its way.
 
 use lockstep_kernel::choice::{Choice, Refusal};
-use lockstep_kernel::event::{Event, LossReason, What};
+use lockstep_kernel::event::{Event, EventKind, LossReason};
 use lockstep_kernel::network::{LinkSettings, MessageId};
 use lockstep_kernel::run::{Goal, Timed};
 use lockstep_kernel::time::Moment;
@@ -126,7 +126,7 @@ fn a_copy_is_never_named_like_one_that_has_arrived() {
     assert!(bench.world().flights().all(|flight| flight.id != copy), "the copy has arrived");
     bench.choose(Choice::Duplicate(first)).choose(Choice::Lose(copy));
     let last = &bench.events.last().expect("the choice was an event").what;
-    assert_eq!(*last, What::Ignored(Choice::Lose(copy), Refusal::NoSuchMessage));
+    assert_eq!(*last, EventKind::Ignored(Choice::Lose(copy), Refusal::NoSuchMessage));
     let ids: Vec<_> = bench.world().flights().map(|flight| flight.id.copy).collect();
     assert_eq!(ids.iter().max(), Some(&2));
 }
@@ -138,7 +138,7 @@ fn copies_are_refused_when_their_names_are_used_up() {
         bench.choose(Choice::Duplicate(first));
     }
     let last = &bench.events.last().expect("the choice was an event").what;
-    assert_eq!(*last, What::Ignored(Choice::Duplicate(first), Refusal::TooManyCopies));
+    assert_eq!(*last, EventKind::Ignored(Choice::Duplicate(first), Refusal::TooManyCopies));
     let mut ids: Vec<_> = bench.world().flights().map(|flight| flight.id).collect();
     ids.sort();
     ids.dedup();
@@ -169,7 +169,7 @@ fn what_becomes_of_a_message_is_also_caused_by_the_choice_that_touched_it() {
         bench.through(50_000);
         let led_to = bench.events.iter().find(|event| event.causes.contains(&choice));
         let led_to = led_to.expect("the choice had a consequence");
-        assert!(matches!(led_to.what, What::Lost { .. } | What::Delivered { .. }));
+        assert!(matches!(led_to.what, EventKind::Lost { .. } | EventKind::Delivered { .. }));
         assert_eq!(led_to.causes.len(), 2);
     }
 }
@@ -182,7 +182,7 @@ fn what_is_lost_on_a_cut_link_is_caused_by_the_cut() {
     bench.before(4_000).choose(Choice::Partition(vec![vec![A], vec![B]]));
     bench.ping(A, B, 1);
     bench.through(50_000);
-    let lost = bench.events.iter().find(|event| matches!(event.what, What::Lost { .. }));
+    let lost = bench.events.iter().find(|event| matches!(event.what, EventKind::Lost { .. }));
     assert!(lost.expect("it was sent into a cut link").causes.contains(&cut));
 }
 
@@ -205,8 +205,9 @@ fn a_named_message_is_the_same_one_after_a_replay() {
         run.world.narrate(true);
         straight(run, &choices, goal).world.take_events()
     });
-    let lost =
-        |event: &&Event<_>| matches!(event.what, What::Lost { reason: LossReason::Choice, .. });
+    let lost = |event: &&Event<_>| {
+        matches!(event.what, EventKind::Lost { reason: LossReason::Choice, .. })
+    };
     assert_eq!(events[0].iter().filter(lost).count(), choices.len());
     assert_eq!(std::mem::take(&mut events[0]), events[1]);
 }

@@ -1,7 +1,7 @@
 //! Nodes that are down, or paused; timers that are made to fire.
 
 use lockstep_kernel::choice::{Choice, Refusal};
-use lockstep_kernel::event::{LossReason, What};
+use lockstep_kernel::event::{EventKind, LossReason};
 use lockstep_kernel::process::TimerKind;
 
 use crate::bench::{A, B, Bench, C, DELAY_US, SYNC_US, steady, world};
@@ -53,7 +53,7 @@ fn a_crash_stops_every_timer_of_its_node_and_no_other() {
 fn a_restart_starts_the_process_again() {
     let mut bench = Bench::quiet();
     bench.choose(Choice::Crash(C)).choose(Choice::Restart(C));
-    let starts = bench.events.iter().filter(|event| matches!(event.what, What::Started));
+    let starts = bench.events.iter().filter(|event| matches!(event.what, EventKind::Started));
     assert_eq!(starts.filter(|event| event.node == C).count(), 2);
 }
 
@@ -143,7 +143,7 @@ fn what_waited_for_a_paused_node_has_arrived_and_a_later_cut_does_not_lose_it() 
     bench.choose(Choice::Pause(B)).through(50_000).choose(Choice::Resume(B));
     bench.choose(Choice::Cut { from: A, to: B, both_ways: true }).choose(Choice::Lose(message));
     let last = &bench.events.last().expect("the choice was an event").what;
-    assert_eq!(*last, What::Ignored(Choice::Lose(message), Refusal::NoSuchMessage));
+    assert_eq!(*last, EventKind::Ignored(Choice::Lose(message), Refusal::NoSuchMessage));
     bench.through(50_000);
     assert_eq!(bench.arrivals(B), [(50_000, Word::Ping(1))]);
 }

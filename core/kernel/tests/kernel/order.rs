@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lockstep_kernel::choice::Choice;
-use lockstep_kernel::event::{Event, EventId, What};
+use lockstep_kernel::event::{Event, EventId, EventKind};
 use lockstep_kernel::network::MessageId;
 use lockstep_kernel::run::Goal;
 
@@ -85,7 +85,10 @@ fn causes_are_earlier_events_that_exist_and_only_starts_and_choices_have_none() 
             let earlier = places.get(cause).unwrap_or_else(|| panic!("{event:?} has no {cause:?}"));
             assert!(*earlier < place);
         }
-        let begins = matches!(event.what, What::Started | What::Chosen(_) | What::Ignored(_, _));
+        let begins = matches!(
+            event.what,
+            EventKind::Started | EventKind::Chosen(_) | EventKind::Ignored(_, _)
+        );
         assert!(begins || !event.causes.is_empty(), "{event:?} came from nowhere");
         places.insert(event.id, place);
     }
@@ -98,10 +101,10 @@ fn what_becomes_of_a_message_is_caused_by_its_sending() {
     let mut ends = 0;
     for event in &bench.events {
         match &event.what {
-            What::Sent { id, .. } => {
+            EventKind::Sent { id, .. } => {
                 assert_eq!(sendings.insert(*id, event.id), None, "sent twice");
             }
-            What::Delivered { id, .. } | What::Lost { id, .. } => {
+            EventKind::Delivered { id, .. } | EventKind::Lost { id, .. } => {
                 ends += 1;
                 let sending = sendings[&MessageId { copy: 0, ..*id }];
                 assert_eq!(event.causes.first(), Some(&sending));
@@ -117,8 +120,8 @@ fn a_message_that_waited_for_the_disk_names_the_sync_as_a_cause() {
     let mut bench = Bench::quiet();
     bench.ping(A, B, 1);
     bench.through(100_000);
-    let synced = bench.events.iter().find(|event| matches!(event.what, What::Synced));
-    let sent = bench.events.iter().rfind(|event| matches!(event.what, What::Sent { .. }));
+    let synced = bench.events.iter().find(|event| matches!(event.what, EventKind::Synced));
+    let sent = bench.events.iter().rfind(|event| matches!(event.what, EventKind::Sent { .. }));
     let (synced, sent) = (synced.expect("B wrote"), sent.expect("B answered"));
     assert!(sent.causes.contains(&synced.id));
 }
@@ -129,7 +132,7 @@ fn choices_made_at_one_moment_apply_in_order() {
     bench.before(5_000).choose(Choice::Crash(A)).choose(Choice::Restart(A));
     bench.choose(Choice::Pause(A)).choose(Choice::Resume(A)).choose(Choice::Pause(A));
     assert_eq!((bench.world().moment().time_us, bench.world().moment().taken), (5_000, 5));
-    assert!(bench.events.iter().all(|event| !matches!(event.what, What::Ignored(..))));
+    assert!(bench.events.iter().all(|event| !matches!(event.what, EventKind::Ignored(..))));
     assert!(bench.world().node(A).up && bench.world().node(A).paused);
 }
 
@@ -139,7 +142,7 @@ fn what_is_due_at_one_microsecond_happens_in_the_order_in_which_it_was_set_going
     let rings_first = |bench: &mut Bench| {
         bench.through(DELAY_US);
         let roots = bench.events.iter().filter(|event| event.time_us == DELAY_US);
-        matches!(roots.map(|event| &event.what).next(), Some(What::TimedOut(_)))
+        matches!(roots.map(|event| &event.what).next(), Some(EventKind::TimedOut(_)))
     };
     let (mut timer_first, mut message_first) = (Bench::quiet(), Bench::quiet());
     timer_first.ask(B, timer()).ping(A, B, 1);

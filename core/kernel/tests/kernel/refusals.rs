@@ -1,7 +1,7 @@
 //! Choices that make no sense at their moment: noted, and otherwise without effect.
 
 use lockstep_kernel::choice::{Choice, Refusal};
-use lockstep_kernel::event::What;
+use lockstep_kernel::event::EventKind;
 use lockstep_kernel::network::MessageId;
 
 use crate::bench::{A, B, Bench, C, DELAY_US, PingChoice};
@@ -12,7 +12,7 @@ fn assert_refused(bench: &mut Bench, choice: PingChoice, refusal: Refusal) {
     let (before, steps) = (bench.clone(), bench.world().steps());
     bench.choose(choice.clone());
     let last = bench.events.last().expect("the choice was an event");
-    assert_eq!(last.what, What::Ignored(choice, refusal));
+    assert_eq!(last.what, EventKind::Ignored(choice, refusal));
     assert_eq!(bench.events.len(), before.events.len() + 1);
     assert_eq!(bench.world().steps(), steps + 1);
     assert_ne!(bench.world().digest(), before.world().digest(), "it is part of the run");
@@ -96,8 +96,8 @@ fn a_node_that_takes_no_requests_says_so_after_it_was_asked() {
     bench.ask(C, Request::Write(1));
     let [.., chosen, ignored] = &bench.events[..] else { panic!("two events at least") };
     let choice = Choice::Operate { node: C, operation: Request::Write(1) };
-    assert_eq!(chosen.what, What::Chosen(choice.clone()));
-    assert_eq!(ignored.what, What::Ignored(choice, Refusal::NoClient));
+    assert_eq!(chosen.what, EventKind::Chosen(choice.clone()));
+    assert_eq!(ignored.what, EventKind::Ignored(choice, Refusal::NoClient));
     assert_eq!(ignored.causes, [chosen.id]);
     assert_eq!(bench.process(C).notebook.written, 0);
 }

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use lockstep_kernel::choice::Choice;
-use lockstep_kernel::event::{Event, What};
+use lockstep_kernel::event::{Event, EventKind};
 use lockstep_kernel::history::keep_ascending;
 use lockstep_kernel::monitor::Monitor;
 use lockstep_kernel::network::{LinkSettings, MessageId};
@@ -82,21 +82,21 @@ impl Record {
     fn take(&mut self, event: &Event<Relay>) {
         let node = event.node;
         match &event.what {
-            What::Started => {
+            EventKind::Started => {
                 *self.incarnations.entry(node).or_default() += 1;
                 for to in nodes() {
                     self.series.entry((node, to)).or_default().push(Series::default());
                 }
             }
-            What::Noted(TraceEvent::Said(to, saying)) => {
+            EventKind::Noted(TraceEvent::Said(to, saying)) => {
                 let series = self.series.get_mut(&(node, *to)).and_then(|all| all.last_mut());
                 series.expect("a node starts first").said.push(*saying);
             }
-            What::Noted(TraceEvent::Reset(peer)) => {
+            EventKind::Noted(TraceEvent::Reset(peer)) => {
                 self.resets += 1;
                 self.series.entry((node, *peer)).or_default().push(Series::default());
             }
-            What::Noted(TraceEvent::Heard(from, saying)) => {
+            EventKind::Noted(TraceEvent::Heard(from, saying)) => {
                 let incarnation = self.incarnations[&node];
                 let all = self.series.get_mut(&(*from, node)).expect("somebody said it");
                 let series = all.iter_mut().find(|series| series.said.contains(saying));

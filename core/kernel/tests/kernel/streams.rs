@@ -2,7 +2,7 @@
 
 use lockstep_kernel::choice::Choice;
 use lockstep_kernel::connection::Phase;
-use lockstep_kernel::event::{LossReason, What};
+use lockstep_kernel::event::{EventKind, LossReason};
 use lockstep_kernel::network::{LinkSettings, Transport};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::random::Probability;
@@ -25,8 +25,8 @@ pub(crate) fn streams(change: impl Fn(&mut LinkSettings)) -> Bench {
 /// What each node was told of its connections, and when: with whom, and whether it has one.
 pub(crate) fn told(bench: &Bench, node: NodeId) -> Vec<(u64, (NodeId, bool, u32))> {
     bench.times(|event| match event.what {
-        What::Connected { peer, epoch, .. } if event.node == node => Some((peer, true, epoch)),
-        What::Disconnected { peer, epoch } if event.node == node => Some((peer, false, epoch)),
+        EventKind::Connected { peer, epoch, .. } if event.node == node => Some((peer, true, epoch)),
+        EventKind::Disconnected { peer, epoch } if event.node == node => Some((peer, false, epoch)),
         _ => None,
     })
 }
@@ -119,10 +119,12 @@ fn a_cut_one_way_loses_what_is_under_way_both_ways_and_nothing_else() {
     assert_eq!(bench.losses(), [lost, lost]);
     assert_eq!((pings(&bench, A), pings(&bench, B)), (vec![], vec![]));
     assert_eq!(pings(&bench, C), [(DELAY_US, 3)]);
-    let cut =
-        bench.events.iter().find(|event| matches!(event.what, What::Chosen(Choice::Cut { .. })));
+    let cut = bench
+        .events
+        .iter()
+        .find(|event| matches!(event.what, EventKind::Chosen(Choice::Cut { .. })));
     let cut = cut.expect("it was chosen").id;
-    let lost = bench.events.iter().filter(|event| matches!(event.what, What::Lost { .. }));
+    let lost = bench.events.iter().filter(|event| matches!(event.what, EventKind::Lost { .. }));
     assert!(lost.clone().count() == 2 && lost.into_iter().all(|event| event.causes.contains(&cut)));
 }
 
@@ -239,7 +241,7 @@ fn a_message_that_is_lost_too_often_breaks_the_connection_and_handshakes_are_tri
     let down = |node, peer| (gave_up_us + DELAY_US, (node, false, peer));
     assert_eq!((told(&bench, A), told(&bench, B)), (vec![down(B, 1)], vec![down(A, 1)]));
     let unanswered = bench.times(|event| match event.what {
-        What::Unanswered { peer } => Some((event.node, peer)),
+        EventKind::Unanswered { peer } => Some((event.node, peer)),
         _ => None,
     });
     assert!((1..=5).contains(&unanswered.len()), "{unanswered:?}");

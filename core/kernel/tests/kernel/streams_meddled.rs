@@ -2,7 +2,7 @@
 
 use lockstep_kernel::choice::{Choice, Refusal};
 use lockstep_kernel::connection::Phase;
-use lockstep_kernel::event::{LossReason, What};
+use lockstep_kernel::event::{EventKind, LossReason};
 use lockstep_kernel::network::MessageId;
 
 use crate::bench::{A, B, Bench, C, DELAY_US};
@@ -99,10 +99,10 @@ fn a_message_on_a_stream_cannot_be_doubled() {
     let (mut bench, ids) = four();
     bench.choose(Choice::Duplicate(ids[0]));
     let last = &bench.events.last().expect("the choice was an event").what;
-    assert_eq!(*last, What::Ignored(Choice::Duplicate(ids[0]), Refusal::OnStream));
+    assert_eq!(*last, EventKind::Ignored(Choice::Duplicate(ids[0]), Refusal::OnStream));
     bench.through(50_000).choose(Choice::Duplicate(ids[0]));
     let last = &bench.events.last().expect("the choice was an event").what;
-    assert_eq!(*last, What::Ignored(Choice::Duplicate(ids[0]), Refusal::NoSuchMessage));
+    assert_eq!(*last, EventKind::Ignored(Choice::Duplicate(ids[0]), Refusal::NoSuchMessage));
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn what_a_break_has_lost_cannot_be_touched_any_more() {
     for choice in [Choice::Deliver(ids[0]), Choice::Hold(ids[0]), Choice::Lose(ids[0])] {
         bench.choose(choice.clone());
         let last = &bench.events.last().expect("the choice was an event").what;
-        assert_eq!(*last, What::Ignored(choice, Refusal::NoSuchMessage));
+        assert_eq!(*last, EventKind::Ignored(choice, Refusal::NoSuchMessage));
     }
 }
 

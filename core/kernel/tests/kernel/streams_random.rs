@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use lockstep_kernel::choice::Choice;
 use lockstep_kernel::connection::Phase;
-use lockstep_kernel::event::{Event, What};
+use lockstep_kernel::event::{Event, EventKind};
 use lockstep_kernel::history::keep_ascending;
 use lockstep_kernel::network::{LinkSettings, Transport};
 use lockstep_kernel::process::NodeId;
@@ -48,25 +48,25 @@ impl Record {
     fn take(&mut self, event: &Event<Ping>) {
         let node = event.node;
         match &event.what {
-            What::Connected { peer, epoch, .. } => {
+            EventKind::Connected { peer, epoch, .. } => {
                 assert_eq!(self.belief(node, *peer), None, "{event:?}: it was told of the end");
                 self.believes.insert((node, *peer), Some(*epoch));
             }
-            What::Disconnected { peer, epoch } => {
+            EventKind::Disconnected { peer, epoch } => {
                 assert_eq!(self.belief(node, *peer), Some(*epoch), "{event:?}");
                 self.believes.insert((node, *peer), None);
             }
-            What::Chosen(Choice::Crash(node)) => {
+            EventKind::Chosen(Choice::Crash(node)) => {
                 for peer in (0..NODES).map(NodeId).filter(|peer| peer != node) {
                     self.believes.insert((*node, peer), None);
                 }
             }
-            What::Sent { id, .. } => {
+            EventKind::Sent { id, .. } => {
                 if let Some(epoch) = self.belief(id.from, id.to) {
                     self.sent.entry(((id.from, id.to), epoch)).or_default().push(id.count);
                 }
             }
-            What::Delivered { id, .. } if id.from != id.to => {
+            EventKind::Delivered { id, .. } if id.from != id.to => {
                 assert_eq!(id.copy, 0);
                 let epoch = self.belief(id.to, id.from);
                 let epoch = epoch.unwrap_or_else(|| panic!("{event:?}: it is not connected"));

@@ -1,7 +1,7 @@
 //! What is set on every node, and what one node is told.
 
 use lockstep_kernel::choice::{Choice, Refusal};
-use lockstep_kernel::event::What;
+use lockstep_kernel::event::EventKind;
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::run::Goal;
 use lockstep_kernel::time::Moment;
@@ -44,7 +44,7 @@ fn a_setting_that_the_protocol_does_not_have_changes_nothing() {
     bench.choose(Choice::Set { setting: ECHOES + 1, value: 7 });
     assert_eq!(ALL.map(|node| bench.process(node).echoes), [1; 3]);
     let last = bench.events.last().expect("the choice was an event");
-    assert!(matches!(last.what, What::Chosen(Choice::Set { value: 7, .. })));
+    assert!(matches!(last.what, EventKind::Chosen(Choice::Set { value: 7, .. })));
 }
 
 #[test]
@@ -53,9 +53,9 @@ fn a_node_that_is_told_does_what_it_is_told_and_nobody_else_does() {
     bench.choose(call(A, 7)).through(DELAY_US);
     assert_eq!(bench.arrivals(B), [(DELAY_US, Word::Ping(7))]);
     assert_eq!(bench.arrivals(C), [(DELAY_US, Word::Ping(7))]);
-    let told = bench.events.iter().find(|event| matches!(event.what, What::Chosen(_)));
+    let told = bench.events.iter().find(|event| matches!(event.what, EventKind::Chosen(_)));
     let told = told.expect("the choice was an event").id;
-    let sent = bench.events.iter().find(|event| matches!(event.what, What::Sent { .. }));
+    let sent = bench.events.iter().find(|event| matches!(event.what, EventKind::Sent { .. }));
     assert_eq!(sent.expect("it pinged").causes, [told]);
     assert!(
         bench
@@ -73,8 +73,8 @@ fn a_node_that_is_not_willing_says_so_after_it_was_told() {
         let mut bench = Bench::quiet();
         bench.choose(choice.clone());
         let [.., chosen, ignored] = &bench.events[..] else { panic!("two events at least") };
-        assert_eq!(chosen.what, What::Chosen(choice.clone()));
-        assert_eq!(ignored.what, What::Ignored(choice, Refusal::Unwilling));
+        assert_eq!(chosen.what, EventKind::Chosen(choice.clone()));
+        assert_eq!(ignored.what, EventKind::Ignored(choice, Refusal::Unwilling));
         assert_eq!(ignored.causes, [chosen.id]);
         assert!(ALL.iter().all(|node| bench.departures(*node).is_empty()));
     }

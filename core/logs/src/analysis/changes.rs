@@ -6,7 +6,7 @@ use super::Ordered;
 use super::leaders::is_leader;
 use crate::change::{Change, Reason, Settings, Trouble};
 use crate::summary::{Begin, Ending, Lane, Leadership};
-use crate::trace::What;
+use crate::trace::EventKind;
 
 /// The election timeout where none is logged: etcd's default.
 const ELECTION_US: u64 = SECOND_US;
@@ -64,9 +64,9 @@ impl<'a> Clues<'a> {
             let own: &mut Vec<(u64, Settings)> = &mut settings[event.node];
             let known = own.last().map(|(_, it)| *it).unwrap_or_default();
             let logged = match &event.what {
-                What::Configured(logged) => logged.or(known),
-                What::Started { .. } => Settings::default(),
-                What::State { name, .. }
+                EventKind::Configured(logged) => logged.or(known),
+                EventKind::Started { .. } => Settings::default(),
+                EventKind::State { name, .. }
                     if ["pre-candidate", "pre_candidate"].contains(&&**name) =>
                 {
                     Settings { has_pre_vote: Some(true), ..known }
@@ -75,16 +75,16 @@ impl<'a> Clues<'a> {
             };
             own.extend((logged != known).then_some((time_us, logged)));
             match &event.what {
-                What::Ended { from: Some(from), kind, .. } if &**kind == "timeout_now" => {
+                EventKind::Ended { from: Some(from), kind, .. } if &**kind == "timeout_now" => {
                     ranks[*from].push(rank);
                 }
-                What::Sent { kind, .. } if &**kind != "timeout_now" => {}
-                What::Sent { .. }
-                | What::State { .. }
-                | What::Started { .. }
-                | What::Stopped
-                | What::HigherTerm { .. }
-                | What::Trouble { .. } => ranks[event.node].push(rank),
+                EventKind::Sent { kind, .. } if &**kind != "timeout_now" => {}
+                EventKind::Sent { .. }
+                | EventKind::State { .. }
+                | EventKind::Started { .. }
+                | EventKind::Stopped
+                | EventKind::HigherTerm { .. }
+                | EventKind::Trouble { .. } => ranks[event.node].push(rank),
                 _ => {}
             }
         }
@@ -114,15 +114,15 @@ impl<'a> Clues<'a> {
             ranks.split_at(ranks.partition_point(|it| ordered.time_us(*it) <= period.to_us));
         let recent = before.iter().rev().take(MAX_LINES).copied();
         let recent = recent.take_while(|rank| ordered.time_us(*rank) >= since_us);
-        let find = |fits: &dyn Fn(&What) -> bool| {
+        let find = |fits: &dyn Fn(&EventKind) -> bool| {
             recent.clone().find(|rank| fits(&ordered.event(*rank).what))
         };
         let trouble =
-            |wanted| find(&|it| matches!(it, What::Trouble { kind, .. } if *kind == wanted));
+            |wanted| find(&|it| matches!(it, EventKind::Trouble { kind, .. } if *kind == wanted));
         // A delay is logged once it is over, which may be after the leader has stepped down.
         let delay = |wanted| {
             recent.clone().chain(after.iter().take(MAX_LINES).copied()).find(|rank| {
-                let What::Trouble { kind, length_us } = ordered.event(*rank).what else {
+                let EventKind::Trouble { kind, length_us } = ordered.event(*rank).what else {
                     return false;
                 };
                 let length_us = length_us.unwrap_or(election_us);
@@ -133,10 +133,11 @@ impl<'a> Clues<'a> {
         let overlap_us = period.to_us - lost_us;
 
         // The leader has told a peer to take over, and then has left its role.
-        let hand_over = find(&|it| matches!(it, What::Sent { .. } | What::Ended { .. }));
+        let hand_over = find(&|it| matches!(it, EventKind::Sent { .. } | EventKind::Ended { .. }));
         if let Some(rank) = hand_over.filter(|_| trouble(Trouble::QuorumLost).is_none()) {
             let event = ordered.event(rank);
-            let to = if let What::Sent { to, .. } = event.what { to } else { Some(event.node) };
+            let to =
+                if let EventKind::Sent { to, .. } = event.what { to } else { Some(event.node) };
             if let Some(to) = to {
                 return (Reason::HandedOver(to), Some(rank));
             }
@@ -152,7 +153,8 @@ impl<'a> Clues<'a> {
             return stated.unwrap_or((Reason::Stopped, None));
         }
         // The leader has written lines, but the next one after its silence is a start.
-        let is_start = |rank: &usize| matches!(ordered.event(*rank).what, What::Started { .. });
+        let is_start =
+            |rank: &usize| matches!(ordered.event(*rank).what, EventKind::Started { .. });
         let is_silent = ending == Ending::Silent && leader.last_line_us.is_some();
         if ending == Ending::Restarted || is_silent && after.first().is_some_and(is_start) {
             return (Reason::Crashed, None);
@@ -167,14 +169,14 @@ impl<'a> Clues<'a> {
         }
         // The leader has learned of a higher term: from a later leader, or from a node without one.
         let has_yielded = find(&|it| match it {
-            What::State { name, term, .. } => !is_leader(name) && *term > leader.term,
+            EventKind::State { name, term, .. } => !is_leader(name) && *term > leader.term,
             _ => false,
         });
         if has_yielded.is_some() && overlap_us > NEWS_US {
             return (Reason::Unheard, None);
         }
-        if let Some(rank) = find(&|it| matches!(it, What::HigherTerm { .. }))
-            && let What::HigherTerm { peer } = ordered.event(rank).what
+        if let Some(rank) = find(&|it| matches!(it, EventKind::HigherTerm { .. }))
+            && let EventKind::HigherTerm { peer } = ordered.event(rank).what
         {
             return (Reason::Deposed(peer), Some(rank));
         }

@@ -13,7 +13,7 @@ use super::leaders::stated_leader;
 use crate::summary::{
     Check, Failure, Fate, Finding, Lane, Message, Period, Quote, Report, Verdict,
 };
-use crate::trace::What;
+use crate::trace::EventKind;
 
 /// Runs the checks of elections and logs. Also returns the lines on which they fail.
 pub(super) fn of_events(
@@ -84,11 +84,11 @@ impl Judge<'_> {
 fn data_loss(ordered: Ordered<'_>) -> Option<(usize, u64)> {
     let mut had_term = std::collections::BTreeSet::new();
     ordered.iter().find_map(|(_, time_us, event)| match event.what {
-        What::State { term: Some(_), .. } => {
+        EventKind::State { term: Some(_), .. } => {
             had_term.insert(event.node);
             None
         }
-        What::Started { is_empty: true } if had_term.contains(&event.node) => {
+        EventKind::Started { is_empty: true } if had_term.contains(&event.node) => {
             Some((event.node, time_us))
         }
         _ => None,
@@ -119,8 +119,8 @@ fn one_vote_per_term<'a>(
     let mut votes = BTreeMap::new();
     let mut crashes = BTreeMap::<usize, Vec<usize>>::new();
     for (rank, _, event) in ordered.iter() {
-        if matches!(&event.what, What::Started { .. })
-            || matches!(&event.what, What::State { name, .. } if &**name == "down")
+        if matches!(&event.what, EventKind::Started { .. })
+            || matches!(&event.what, EventKind::State { name, .. } if &**name == "down")
         {
             crashes.entry(event.node).or_default().push(rank);
         }
@@ -168,7 +168,7 @@ struct Stored<'a> {
 fn log_matching<'a>(ordered: Ordered<'_>, mut judge: Judge<'a>) -> Judge<'a> {
     let mut known = BTreeMap::<(u64, u64), Stored<'_>>::new();
     for (rank, _, event) in ordered.iter() {
-        let What::Stored(entries) = &event.what else { continue };
+        let EventKind::Stored(entries) = &event.what else { continue };
         let mut before: Option<(u64, u64)> = None;
         for &(index, term, ref content) in entries {
             let previous_term =

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Ordered;
 use super::leaders::stated_leader;
-use crate::trace::What;
+use crate::trace::EventKind;
 
 /// A term with the number of its epoch. Every term of a later epoch is later.
 pub(super) type Term = (usize, u64);
@@ -35,14 +35,14 @@ impl Epochs {
         for (rank, _, event) in ordered.iter() {
             let node = event.node;
             match event.what {
-                What::State { term: Some(term), .. }
-                | What::Follows { term, .. }
-                | What::Sent { term: Some(term), .. } => {
+                EventKind::State { term: Some(term), .. }
+                | EventKind::Follows { term, .. }
+                | EventKind::Sent { term: Some(term), .. } => {
                     (old[node], highest_term) = (rank, highest_term.max(term));
                 }
-                What::Started { .. } => old[node] = last[node],
+                EventKind::Started { .. } => old[node] = last[node],
                 // Before the first election, there are no terms that could repeat.
-                What::Rewound if highest_term > 1 => {
+                EventKind::Rewound if highest_term > 1 => {
                     epochs.rewinds.push(Rewind { node, rank, after: old[node] });
                     rewound.insert(node);
                 }

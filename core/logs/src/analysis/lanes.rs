@@ -14,7 +14,7 @@ use super::epochs::{Epochs, Term};
 use super::leaders::is_leader;
 use super::signs::Signs;
 use crate::summary::{Begin, Ending, Lane, Leadership, Period, Span};
-use crate::trace::What;
+use crate::trace::EventKind;
 
 /// The state of a node that has stopped.
 const DOWN: &str = "down";
@@ -45,11 +45,13 @@ pub(super) fn fill(
             begin: if is_earlier { Begin::Earlier } else { Begin::Elected },
         };
         match &event.what {
-            What::State { name, term, look, is_earlier } => {
+            EventKind::State { name, term, look, is_earlier } => {
                 walk.enter(node, open, next(name, look, *term, *is_earlier))
             }
-            What::Stopped => walk.enter(node, open, next(&DOWN.into(), &None, None, false)),
-            What::Started { .. } => walk.fall_silent(node, open.take(), last_ranks[node]..rank),
+            EventKind::Stopped => walk.enter(node, open, next(&DOWN.into(), &None, None, false)),
+            EventKind::Started { .. } => {
+                walk.fall_silent(node, open.take(), last_ranks[node]..rank)
+            }
             _ => {}
         }
         last_ranks[node] = rank;
@@ -132,8 +134,8 @@ impl Walk<'_> {
     fn add_reported_leaders(&mut self) {
         for (rank, from_us, event) in self.signs.ordered.iter() {
             let (node, term, is_inferred) = match event.what {
-                What::Follows { leader, term, is_earlier } => (leader, Some(term), is_earlier),
-                What::Followed { leader } => (leader, None, true),
+                EventKind::Follows { leader, term, is_earlier } => (leader, Some(term), is_earlier),
+                EventKind::Followed { leader } => (leader, None, true),
                 _ => continue,
             };
             let led = term.map(|term| self.signs.epochs.term(rank, term));

@@ -6,7 +6,7 @@ use lockstep_kernel::time::SECOND_US;
 
 use super::Ordered;
 use crate::summary::{Begin, Ending, Gap, Leadership, Period};
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// The longest time without a leader in which some terms may have no line. A candidate whose log is
 /// missing can pass through a few terms that the others never hear of.
@@ -20,10 +20,10 @@ pub(super) fn is_leader(state: &str) -> bool {
 /// Returns the leader and the term that an event states. An inference states none.
 pub(super) fn stated_leader(event: &Event) -> Option<(usize, u64)> {
     match &event.what {
-        What::State { name, term: Some(term), is_earlier: false, .. } if is_leader(name) => {
+        EventKind::State { name, term: Some(term), is_earlier: false, .. } if is_leader(name) => {
             Some((event.node, *term))
         }
-        What::Follows { leader, term, is_earlier: false } => Some((*leader, *term)),
+        EventKind::Follows { leader, term, is_earlier: false } => Some((*leader, *term)),
         _ => None,
     }
 }
@@ -38,8 +38,8 @@ pub(super) fn gaps(ordered: Ordered<'_>, leaders: &[Leadership], end_us: u64) ->
         (from_us < to_us).then_some(Gap { period: Period { from_us, to_us }, is_minimum })
     };
     let term = |(.., event): (usize, u64, &Event)| match event.what {
-        What::State { term, .. } => term,
-        What::Follows { term, .. } => Some(term),
+        EventKind::State { term, .. } => term,
+        EventKind::Follows { term, .. } => Some(term),
         _ => None,
     };
     let terms = Vec::from_iter(ordered.iter().filter_map(term).collect::<BTreeSet<_>>());

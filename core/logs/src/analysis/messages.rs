@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::Ordered;
 use super::leaders::is_leader;
 use crate::summary::{End, Fate, Message};
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// The most sendings with one name among which an arrival's own is looked for.
 const MAX_TRIED: usize = 64;
@@ -20,7 +20,7 @@ pub(super) type Pair = (usize, usize);
 /// there is none, it is a duplicate, or its clock is behind.
 pub(super) fn pairs(events: &[Event]) -> Vec<Pair> {
     let sending = |(index, event): (usize, &'_ Event)| match &event.what {
-        What::Sent { message, .. } => Some((message.clone(), event.time_us, index)),
+        EventKind::Sent { message, .. } => Some((message.clone(), event.time_us, index)),
         _ => None,
     };
     let mut sendings: Vec<_> = events.iter().enumerate().filter_map(sending).collect();
@@ -31,11 +31,11 @@ pub(super) fn pairs(events: &[Event]) -> Vec<Pair> {
     let mut by_time: Vec<(usize, &Event)> = events.iter().enumerate().collect();
     by_time.sort_by_key(|(_, event)| event.time_us);
     for (index, event) in by_time {
-        let What::Ended { message, from, is_lost, .. } = &event.what else { continue };
+        let EventKind::Ended { message, from, is_lost, .. } = &event.what else { continue };
         let (before, after) = sendings
             .split_at(sendings.partition_point(|it| (&it.0, it.1) <= (message, event.time_us)));
         let fits = |sent: &usize| {
-            let What::Sent { to, .. } = events[*sent].what else { return false };
+            let EventKind::Sent { to, .. } = events[*sent].what else { return false };
             let is_receiver = *is_lost || to.is_none_or(|to| to == event.node);
             is_receiver && from.is_none_or(|from| from == events[*sent].node)
         };
@@ -64,8 +64,8 @@ pub(super) fn all(ordered: Ordered<'_>, pairs: &[Pair]) -> Vec<Message> {
         .for_each(|rank| is_paired[*rank] = true);
     for (rank, _, event) in ordered.iter().filter(|(rank, ..)| !is_paired[*rank]) {
         match event.what {
-            What::Sent { .. } => ends.push((Some(rank), None)),
-            What::Ended { .. } => ends.push((None, Some(rank))),
+            EventKind::Sent { .. } => ends.push((Some(rank), None)),
+            EventKind::Ended { .. } => ends.push((None, Some(rank))),
             _ => {}
         }
     }
@@ -79,11 +79,11 @@ type Won = BTreeSet<(&'static str, usize, u64)>;
 
 fn won_phases(ordered: Ordered<'_>) -> Won {
     let won = |event: &Event| match &event.what {
-        What::State { name, term: Some(term), .. } if is_leader(name) => {
+        EventKind::State { name, term: Some(term), .. } if is_leader(name) => {
             Some(("vote", event.node, *term))
         }
         // A pre-candidate becomes a candidate in the next term.
-        What::State { name, term: Some(term), .. } if &**name == "candidate" => {
+        EventKind::State { name, term: Some(term), .. } if &**name == "candidate" => {
             Some(("pre_vote", event.node, term.checked_sub(1)?))
         }
         _ => None,
@@ -102,7 +102,7 @@ fn message(ordered: Ordered<'_>, sent: Option<usize>, ended: Option<usize>, won:
         ended: ended.map(end),
         fate: Fate::NotLogged,
     };
-    if let Some(Event { node, what: What::Ended { from, kind, is_lost, .. }, .. }) =
+    if let Some(Event { node, what: EventKind::Ended { from, kind, is_lost, .. }, .. }) =
         ended.map(|rank| ordered.event(rank))
     {
         (message.from, message.to) = (*from, Some(*node));
@@ -111,7 +111,7 @@ fn message(ordered: Ordered<'_>, sent: Option<usize>, ended: Option<usize>, won:
             message.kind = kind.clone();
         }
     }
-    if let Some(Event { node, what: What::Sent { to, kind, term, .. }, .. }) =
+    if let Some(Event { node, what: EventKind::Sent { to, kind, term, .. }, .. }) =
         sent.map(|rank| ordered.event(rank))
     {
         (message.from, message.to) = (Some(*node), to.or(message.to));

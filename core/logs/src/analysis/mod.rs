@@ -19,7 +19,7 @@ use super::history::{self, Operation};
 use super::problem::{Cause, Problem};
 use super::summary::{Check, Lane, Message, Period, Quote, Remark, Report, Summary};
 use super::time::{DATES_US, MAX_TIME_US};
-use super::trace::{Event, Trace, What, shortened};
+use super::trace::{Event, EventKind, Trace, shortened};
 
 /// An event whose time is less precise than this is reported as being in whole seconds.
 const COARSE_US: u32 = 100_000;
@@ -75,9 +75,9 @@ impl<'a> Ordered<'a> {
         }
         let term = |term: Option<u64>| term.map(|it| format!(", term {it}")).unwrap_or_default();
         let details = match &event.what {
-            What::State { name, term: own, .. } => format!(" {name}{}", term(*own)),
-            What::Follows { leader, term, .. } => format!(" {}, term {term}", name(*leader)),
-            What::Sent { to: Some(to), kind, term: own, .. } => {
+            EventKind::State { name, term: own, .. } => format!(" {name}{}", term(*own)),
+            EventKind::Follows { leader, term, .. } => format!(" {}, term {term}", name(*leader)),
+            EventKind::Sent { to: Some(to), kind, term: own, .. } => {
                 format!(" {kind} to {}{}", name(*to), term(*own))
             }
             _ => String::new(),

@@ -11,7 +11,7 @@ use super::leaders::is_leader;
 use super::messages::Pair;
 use crate::summary::Lane;
 use crate::time::MAX_TIME_US;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// Orders the events, and notes on each lane how far its times were moved.
 pub(super) fn of(events: &[Event], pairs: &[Pair], lanes: &mut [Lane]) -> Vec<Timed> {
@@ -41,7 +41,7 @@ fn causes(events: &[Event], pairs: &[Pair]) -> Vec<Option<usize>> {
     pairs.iter().for_each(|(sent, ended)| causes[*ended] = Some(*sent));
     let mut elections = BTreeMap::new();
     for (index, event) in events.iter().enumerate() {
-        if let What::State { name, term: Some(term), is_earlier: false, .. } = &event.what
+        if let EventKind::State { name, term: Some(term), is_earlier: false, .. } = &event.what
             && is_leader(name)
         {
             let first = elections.entry((event.node, *term)).or_insert(index);
@@ -49,7 +49,7 @@ fn causes(events: &[Event], pairs: &[Pair]) -> Vec<Option<usize>> {
         }
     }
     for (cause, event) in causes.iter_mut().zip(events) {
-        if let What::Follows { leader, term, is_earlier: false } = event.what {
+        if let EventKind::Follows { leader, term, is_earlier: false } = event.what {
             *cause = elections.get(&(leader, term)).copied();
         }
     }

@@ -9,7 +9,7 @@ use super::Ordered;
 use super::epochs::{Epochs, Term};
 use super::leaders::is_leader;
 use crate::summary::Ending;
-use crate::trace::What;
+use crate::trace::EventKind;
 
 /// A follower gives up on a dead leader within this time: ten of etcd's default election timeouts.
 const PATIENCE_US: u64 = 10 * SECOND_US;
@@ -42,15 +42,18 @@ impl<'a> Signs<'a> {
         };
         for (rank, _, event) in ordered.iter() {
             match event.what {
-                What::Follows { leader: node, is_earlier: false, .. }
-                | What::LostLeader { leader: node }
-                | What::Connection { peer: node, .. } => {
+                EventKind::Follows { leader: node, is_earlier: false, .. }
+                | EventKind::LostLeader { leader: node }
+                | EventKind::Connection { peer: node, .. } => {
                     signs.mentions[node].push(rank);
                 }
-                What::State { .. } | What::Started { .. } => signs.changes[event.node].push(rank),
+                EventKind::State { .. } | EventKind::Started { .. } => {
+                    signs.changes[event.node].push(rank)
+                }
                 _ => {}
             }
-            if let What::Follows { term, .. } | What::State { term: Some(term), .. } = event.what
+            if let EventKind::Follows { term, .. } | EventKind::State { term: Some(term), .. } =
+                event.what
                 && let term = epochs.term(rank, term)
                 && signs.terms.last().is_none_or(|(highest, _)| term > *highest)
             {
@@ -74,7 +77,7 @@ impl<'a> Signs<'a> {
     ) -> (u64, Ending) {
         let next =
             self.ordered.order.get(silence.end).map(|_| &self.ordered.event(silence.end).what);
-        let restarts = matches!(next, Some(What::Started { .. }));
+        let restarts = matches!(next, Some(EventKind::Started { .. }));
         let later_term =
             led.and_then(|led| self.terms.get(self.terms.partition_point(|it| it.0 <= led)));
         let outdated =
@@ -85,7 +88,7 @@ impl<'a> Signs<'a> {
         let mut first_sign = None;
         for &rank in mentions.take_while(|rank| **rank < until) {
             match self.ordered.event(rank).what {
-                What::Connection { is_open: false, .. } | What::LostLeader { .. } => {
+                EventKind::Connection { is_open: false, .. } | EventKind::LostLeader { .. } => {
                     first_sign = first_sign.or(Some(rank))
                 }
                 // The node lives after all. If its log goes on, it would have said so itself.
@@ -106,7 +109,7 @@ impl<'a> Signs<'a> {
         // The recording may end with the leader's own line, in a term that others have left.
         let has_sign = first_sign.is_some() || outdated.is_some_and(|rank| rank > silence.start);
         // The leader's own log begins only later, so no line shows how it has left its role.
-        let begins_later = matches!(next, Some(What::State { is_earlier: true, .. }));
+        let begins_later = matches!(next, Some(EventKind::State { is_earlier: true, .. }));
         match first_sign.or(outdated).map(|rank| self.time_us(rank)) {
             Some(time_us) if time_us < self.end_us || has_sign => (time_us, Ending::Silent),
             _ if restarts => (self.time_us(silence.end), Ending::Restarted),
@@ -137,23 +140,23 @@ fn followed(
     let mut following: Vec<Option<(usize, Term)>> = vec![None; nodes];
     for (rank, _, event) in ordered.iter() {
         let own = &mut following[event.node];
-        let is_start = matches!(event.what, What::Started { .. });
+        let is_start = matches!(event.what, EventKind::Started { .. });
         if let Some((leader, term)) = own.take().filter(|(_, term)| *term >= led_term && !is_start)
         {
             let is_end = match event.what {
-                What::Connection { peer, is_open } => peer == leader && !is_open,
-                What::LostLeader { .. } | What::State { .. } => true,
+                EventKind::Connection { peer, is_open } => peer == leader && !is_open,
+                EventKind::LostLeader { .. } | EventKind::State { .. } => true,
                 _ => false,
             };
             followed.insert((leader, term), Followed { rank, is_end });
             *own = (!is_end).then_some((leader, term));
         }
         match &event.what {
-            What::Follows { leader, term, .. } => {
+            EventKind::Follows { leader, term, .. } => {
                 let term = epochs.term(rank, *term);
                 (*own, led_term) = (Some((*leader, term)), led_term.max(term));
             }
-            What::State { name, term: Some(term), .. } if is_leader(name) => {
+            EventKind::State { name, term: Some(term), .. } if is_leader(name) => {
                 led_term = led_term.max(epochs.term(rank, *term));
             }
             _ => {}

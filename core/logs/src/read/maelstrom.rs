@@ -10,7 +10,7 @@ use lockstep_histories::store::Text;
 use super::jepsen::{Jepsen, ends_in_result};
 use super::{Format, Found, Reader};
 use crate::problem::Problem;
-use crate::trace::{Event, Place, What, shortened};
+use crate::trace::{Event, EventKind, Place, shortened};
 
 pub(super) const FORMAT: Format = Format {
     name: "Maelstrom",
@@ -52,9 +52,9 @@ impl Reader for Maelstrom {
         }
         let (from, to) = (found.trace.node(&from), found.trace.node(&to));
         let (node, what) = if is_sent {
-            (from, What::Sent { message: id, to: Some(to), kind, term })
+            (from, EventKind::Sent { message: id, to: Some(to), kind, term })
         } else {
-            (to, What::Ended { message: id, from: Some(from), kind, is_lost: false })
+            (to, EventKind::Ended { message: id, from: Some(from), kind, is_lost: false })
         };
         found.trace.events.push(Event { time_us, resolution_us: 1, node, what, text: body, place });
         found.trace.use_line(place);

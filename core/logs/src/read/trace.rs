@@ -16,7 +16,7 @@ use crate::change::{Settings, Trouble};
 use crate::history::Model;
 use crate::problem::Problem;
 use crate::time::{MAX_TIME_US, Scale, Stamp};
-use crate::trace::{Entry, Event, Fault, Place, Trace, What, shortened};
+use crate::trace::{Entry, Event, EventKind, Fault, Place, Trace, shortened};
 
 pub(super) const FORMAT: Format = Format {
     name: "trace",
@@ -155,20 +155,20 @@ fn read_event(
     let what = what(event, &mut fields, trace)?;
     let entries = if event == "state" { fields.entries()? } else { None };
     let mut text = fields.rest_in_words();
-    if what == What::Noted && event != what.name() {
+    if what == EventKind::Noted && event != what.name() {
         text = shortened(format!("{event} {text}").trim_end());
     }
     trace.events.push(Event { time_us, resolution_us, node, what, text, place });
-    if let Some(what) = entries.map(What::Stored) {
+    if let Some(what) = entries.map(EventKind::Stored) {
         trace.events.push(Event { time_us, resolution_us, node, what, text: "".into(), place });
     }
     Ok(())
 }
 
 /// Takes the fields that give an event its meaning.
-fn what(event: &str, fields: &mut Fields, trace: &mut Trace) -> Result<What, String> {
+fn what(event: &str, fields: &mut Fields, trace: &mut Trace) -> Result<EventKind, String> {
     Ok(match event {
-        "state" => What::State {
+        "state" => EventKind::State {
             name: needed("state", fields.text("state")?)?,
             term: fields.number("term")?,
             look: fields.text("look")?,
@@ -177,17 +177,17 @@ fn what(event: &str, fields: &mut Fields, trace: &mut Trace) -> Result<What, Str
         "follows" => {
             let leader = needed("leader", fields.node("leader", trace)?)?;
             match (fields.number("term")?, fields.flag("earlier")?) {
-                (None, true) => What::Followed { leader },
+                (None, true) => EventKind::Followed { leader },
                 (term, is_earlier) => {
-                    What::Follows { leader, term: needed("term", term)?, is_earlier }
+                    EventKind::Follows { leader, term: needed("term", term)?, is_earlier }
                 }
             }
         }
         "lost_leader" => {
-            What::LostLeader { leader: needed("leader", fields.node("leader", trace)?)? }
+            EventKind::LostLeader { leader: needed("leader", fields.node("leader", trace)?)? }
         }
-        "stored" => What::Stored(needed("log", fields.entries()?)?),
-        "sent" => What::Sent {
+        "stored" => EventKind::Stored(needed("log", fields.entries()?)?),
+        "sent" => EventKind::Sent {
             message: needed("message", fields.text("message")?)?,
             to: fields.node("to", trace)?,
             kind: fields.text("kind")?.unwrap_or_else(|| "message".into()),
@@ -196,32 +196,32 @@ fn what(event: &str, fields: &mut Fields, trace: &mut Trace) -> Result<What, Str
         },
         "delivered" | "lost" => {
             let (message, from) = (fields.text("message")?, fields.node("from", trace)?);
-            What::Ended {
+            EventKind::Ended {
                 message: needed("message", message.or_else(|| from.map(|_| "".into())))?,
                 from,
                 kind: fields.text("kind")?.unwrap_or_default(),
                 is_lost: event == "lost",
             }
         }
-        "connected" | "disconnected" => What::Connection {
+        "connected" | "disconnected" => EventKind::Connection {
             peer: needed("peer", fields.node("peer", trace)?)?,
             is_open: event == "connected",
         },
-        "started" => What::Started { is_empty: fields.flag("empty")? },
-        "stopped" => What::Stopped,
-        "alive" => What::Alive,
+        "started" => EventKind::Started { is_empty: fields.flag("empty")? },
+        "stopped" => EventKind::Stopped,
+        "alive" => EventKind::Alive,
         // Programs may have used the names below for notes, so a wrong field is only shown.
         "higher_term" => {
             let peer = fields.node("peer", trace).unwrap_or(None);
-            peer.map_or(What::Noted, |peer| What::HigherTerm { peer })
+            peer.map_or(EventKind::Noted, |peer| EventKind::HigherTerm { peer })
         }
-        "terms_restarted" => What::Rewound,
-        "raft_settings" => What::Configured(Settings {
+        "terms_restarted" => EventKind::Rewound,
+        "raft_settings" => EventKind::Configured(Settings {
             election_us: fields.length_us("election_us"),
             heartbeat_us: fields.length_us("heartbeat_us"),
             has_pre_vote: fields.switch("pre_vote"),
         }),
-        _ => Trouble::named(event).map_or(What::Noted, |kind| What::Trouble {
+        _ => Trouble::named(event).map_or(EventKind::Noted, |kind| EventKind::Trouble {
             kind,
             length_us: fields.length_us("length_us"),
         }),

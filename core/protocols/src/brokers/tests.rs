@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_kernel::choice::Choice;
-use lockstep_kernel::event::What;
+use lockstep_kernel::event::EventKind;
 use lockstep_kernel::network::{LinkSettings, Transport};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::random::Probability;
@@ -136,7 +136,7 @@ fn a_dead_letter_learned_from_a_confirmation_is_not_traced_as_done() {
     world.apply(&Choice::Restart(owner));
     run(&mut world, 12 * SECOND_US);
     let outcomes = world.take_events().into_iter().filter_map(|event| match event.what {
-        What::Noted(note @ (TraceEvent::Done(_) | TraceEvent::DeadLettered(_))) => {
+        EventKind::Noted(note @ (TraceEvent::Done(_) | TraceEvent::DeadLettered(_))) => {
             Some(note.name())
         }
         _ => None,

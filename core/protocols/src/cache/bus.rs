@@ -17,7 +17,7 @@ use lockstep_kernel::process::NodeId;
 
 use super::address::{Line, Words};
 use super::bug::Bug;
-use super::message::{Message, Request, Transaction, What};
+use super::message::{Body, Message, Request, Transaction};
 use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::placement::Placement;
@@ -129,9 +129,9 @@ impl Bus {
         self.touched |= line.bit();
         match what {
             // Request: queue it. The queue puts all requests in one order (Primer §7.2).
-            What::Request(_) => self.waiting.push_back((from, message)),
+            Body::Request(_) => self.waiting.push_back((from, message)),
             // Reply to the current request: record it. The last reply ends the transaction.
-            What::Snooped { shares, words } if self.awaits(from, transaction) => {
+            Body::Snooped { shares, words } if self.awaits(from, transaction) => {
                 self.record_snoop_reply(from, shares, words);
                 self.finish(outlet);
             }
@@ -162,12 +162,12 @@ impl Bus {
         while self.serving.is_none() {
             let Some((from, message)) = self.waiting.pop_front() else { return };
             let Message::Coherence { line, transaction, what, .. } = message else { return };
-            let What::Request(request) = what else { return };
+            let Body::Request(request) = what else { return };
             self.touched |= line.bit();
             // Eviction: no other cache is affected, so acknowledge it without a broadcast.
             if request.is_put() {
                 self.accept_write_back(from, line, request);
-                self.send(from, line, transaction, What::PutAck, outlet);
+                self.send(from, line, transaction, Body::PutAck, outlet);
                 continue;
             }
             // `GetS` or `GetM`: hold the bus until every other cache has snooped it (Primer §7.2).
@@ -177,7 +177,7 @@ impl Bus {
             let unanswered = others;
             self.serving = Some(Serving { line, transaction, request, unanswered, shares, words });
             for cache in others.iter() {
-                self.send(cache, line, transaction, What::Snoop(request), outlet);
+                self.send(cache, line, transaction, Body::Snoop(request), outlet);
             }
             self.finish(outlet);
         }
@@ -222,7 +222,7 @@ impl Bus {
             exclusive || request == Request::GetM && !self.setup.bugs.has(Bug::OwnerNotChanged);
         own.owner = owns.then_some(requester);
         let what =
-            if exclusive { What::ExclusiveData { words } } else { What::Data { words, acks: 0 } };
+            if exclusive { Body::ExclusiveData { words } } else { Body::Data { words, acks: 0 } };
         self.send(requester, line, transaction, what, outlet);
     }
 
@@ -231,7 +231,7 @@ impl Bus {
         to: NodeId,
         line: Line,
         transaction: Transaction,
-        what: What,
+        what: Body,
         outlet: &mut dyn Outlet,
     ) {
         outlet.send(to, Message::Coherence { line, transaction, session: 0, what });

@@ -29,7 +29,7 @@ use super::address::{Line, Word, Words};
 use super::assignment::Assignment;
 use super::event::CacheEvent;
 use super::lease::{MAX_HOMES, Session};
-use super::message::{Message, Request, Transaction, What};
+use super::message::{Body, Message, Request, Transaction};
 use super::note::TraceEvent;
 use super::operation::Operation;
 use super::outlet::Outlet;
@@ -298,19 +298,19 @@ impl CacheController {
                 own.acks = own.acks.saturating_sub(1);
                 return;
             }
-            CacheAction::SendDataToRequester => (requester, What::Data { words, acks: 0 }),
-            CacheAction::SendDataToHome => (home, What::Data { words, acks: 0 }),
+            CacheAction::SendDataToRequester => (requester, Body::Data { words, acks: 0 }),
+            CacheAction::SendDataToHome => (home, Body::Data { words, acks: 0 }),
             CacheAction::SendInvalidateAck if self.setup.bugs.has(super::bug::Bug::AckSentHome) => {
-                (home, What::InvalidateAck)
+                (home, Body::InvalidateAck)
             }
-            CacheAction::SendInvalidateAck => (requester, What::InvalidateAck),
-            CacheAction::SendInvalidateAckHome => (home, What::InvalidateAck),
-            CacheAction::AnswerNone => (home, What::Snooped { shares: false, words: None }),
-            CacheAction::AnswerShared => (home, What::Snooped { shares: true, words: None }),
+            CacheAction::SendInvalidateAck => (requester, Body::InvalidateAck),
+            CacheAction::SendInvalidateAckHome => (home, Body::InvalidateAck),
+            CacheAction::AnswerNone => (home, Body::Snooped { shares: false, words: None }),
+            CacheAction::AnswerShared => (home, Body::Snooped { shares: true, words: None }),
             CacheAction::AnswerData => {
                 // An owner that is not evicting keeps a shared copy after a `GetS`.
                 let shares = matches!(self.line(line).state, CacheState::E | CacheState::M);
-                (home, What::Snooped { shares, words: Some(words) })
+                (home, Body::Snooped { shares, words: Some(words) })
             }
             CacheAction::Hit | CacheAction::LoadOnce => {
                 unreachable!("these actions send no message")
@@ -330,7 +330,7 @@ impl CacheController {
         }
         let transaction = Transaction { requester: self.setup.node, number };
         let home = self.assignment.home_of(line);
-        self.send(home, line, transaction, What::Request(request), outlet);
+        self.send(home, line, transaction, Body::Request(request), outlet);
     }
 
     fn send(
@@ -338,7 +338,7 @@ impl CacheController {
         to: NodeId,
         line: Line,
         transaction: Transaction,
-        what: What,
+        what: Body,
         outlet: &mut dyn Outlet,
     ) {
         let session = self.session_with(to);

@@ -24,7 +24,7 @@ use super::assignment::Assignment;
 use super::bug::Bug;
 use super::event::{CellLandmark, DirectoryEvent};
 use super::lease::{Tenancy, patience_us};
-use super::message::{Message, Request, Transaction, What};
+use super::message::{Body, Message, Request, Transaction};
 use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::placement::Placement;
@@ -82,7 +82,7 @@ struct Trigger<'a> {
     from: NodeId,
     event: DirectoryEvent,
     transaction: Transaction,
-    what: &'a What,
+    what: &'a Body,
 }
 
 impl Home {
@@ -170,22 +170,22 @@ impl Home {
             }
             match what {
                 // The requester has been served: unblock the line.
-                What::Done { .. } => return self.handle_done(line, transaction, what, outlet),
+                Body::Done { .. } => return self.handle_done(line, transaction, what, outlet),
                 // Duplicate data, or data of a finished transaction: drop it.
-                What::Data { .. } if !self.record_owner_data(line, transaction) => return,
+                Body::Data { .. } if !self.record_owner_data(line, transaction) => return,
                 // A sharer has repeated its acknowledgement. Relay it to the requester, because the
                 // one sent directly may have been lost.
-                What::InvalidateAck => return self.relay(from, line, transaction, outlet),
+                Body::InvalidateAck => return self.relay(from, line, transaction, outlet),
                 // The request may be a retry, which replaces the cache's earlier request.
-                What::Request(Request::GetS | Request::GetM) => {
+                Body::Request(Request::GetS | Request::GetM) => {
                     turn = self.supersede(from, line, outlet);
                 }
                 _ => {}
             }
         }
         let before = *self.line(line);
-        let is_of_leases = matches!(what, What::Done { .. } | What::InvalidateAck)
-            || matches!(what, What::Data { .. }) && before.state != DirectoryState::S_D;
+        let is_of_leases = matches!(what, Body::Done { .. } | Body::InvalidateAck)
+            || matches!(what, Body::Data { .. }) && before.state != DirectoryState::S_D;
         if !leases && self.has_leased && is_of_leases {
             // The message was in flight when leases were switched off: drop it.
             return;
@@ -236,21 +236,21 @@ impl Home {
     }
 
     /// Returns the event, or table column, for a message.
-    fn event_of(&self, from: NodeId, line: Line, what: &What) -> Option<DirectoryEvent> {
+    fn event_of(&self, from: NodeId, line: Line, what: &Body) -> Option<DirectoryEvent> {
         let HomeLine { owner, sharers, .. } = *self.line(line);
         let is_owner = owner == Some(from);
         Some(match what {
-            What::Request(Request::GetS) => DirectoryEvent::GetS,
-            What::Request(Request::GetM) => DirectoryEvent::GetM,
-            What::Request(Request::PutS) if sharers.without(from).is_empty() => {
+            Body::Request(Request::GetS) => DirectoryEvent::GetS,
+            Body::Request(Request::GetM) => DirectoryEvent::GetM,
+            Body::Request(Request::PutS) if sharers.without(from).is_empty() => {
                 DirectoryEvent::PutSLast
             }
-            What::Request(Request::PutS) => DirectoryEvent::PutSNotLast,
-            What::Request(Request::PutM(_)) if is_owner => DirectoryEvent::PutMFromOwner,
-            What::Request(Request::PutM(_)) => DirectoryEvent::PutMFromOther,
-            What::Request(Request::PutE) if is_owner => DirectoryEvent::PutEFromOwner,
-            What::Request(Request::PutE) => DirectoryEvent::PutEFromOther,
-            What::Data { .. } => DirectoryEvent::Data,
+            Body::Request(Request::PutS) => DirectoryEvent::PutSNotLast,
+            Body::Request(Request::PutM(_)) if is_owner => DirectoryEvent::PutMFromOwner,
+            Body::Request(Request::PutM(_)) => DirectoryEvent::PutMFromOther,
+            Body::Request(Request::PutE) if is_owner => DirectoryEvent::PutEFromOwner,
+            Body::Request(Request::PutE) => DirectoryEvent::PutEFromOther,
+            Body::Data { .. } => DirectoryEvent::Data,
             _ => return None,
         })
     }
@@ -292,24 +292,24 @@ impl Home {
         match action {
             DirectoryAction::SendData => {
                 let acks = self.acks(trigger);
-                self.send(requester, trigger, What::Data { words, acks }, outlet);
+                self.send(requester, trigger, Body::Data { words, acks }, outlet);
             }
             DirectoryAction::SendExclusiveData => {
-                self.send(requester, trigger, What::ExclusiveData { words }, outlet);
+                self.send(requester, trigger, Body::ExclusiveData { words }, outlet);
             }
             DirectoryAction::ForwardGetS | DirectoryAction::ForwardGetM => {
                 let is_read = action == DirectoryAction::ForwardGetS;
-                let what = if is_read { What::ForwardGetS } else { What::ForwardGetM };
+                let what = if is_read { Body::ForwardGetS } else { Body::ForwardGetM };
                 if let Some(owner) = owner {
                     self.send(owner, trigger, what, outlet);
                 }
             }
             DirectoryAction::SendInvalidate => {
                 for sharer in sharers.without(requester).iter() {
-                    self.send(sharer, trigger, What::Invalidate, outlet);
+                    self.send(sharer, trigger, Body::Invalidate, outlet);
                 }
             }
-            DirectoryAction::SendPutAck => self.send(requester, trigger, What::PutAck, outlet),
+            DirectoryAction::SendPutAck => self.send(requester, trigger, Body::PutAck, outlet),
             DirectoryAction::AddRequester => self.line_mut(line).sharers = sharers.with(requester),
             DirectoryAction::AddOwner => {
                 self.line_mut(line).sharers = owner.map_or(sharers, |owner| sharers.with(owner));
@@ -338,7 +338,7 @@ impl Home {
         others.saturating_sub(u8::from(self.setup.bugs.has(Bug::AckCountShort)))
     }
 
-    fn send(&self, to: NodeId, trigger: Trigger<'_>, what: What, outlet: &mut dyn Outlet) {
+    fn send(&self, to: NodeId, trigger: Trigger<'_>, what: Body, outlet: &mut dyn Outlet) {
         self.send_coherence(to, trigger.line, trigger.transaction, what, outlet);
     }
 
@@ -347,7 +347,7 @@ impl Home {
         to: NodeId,
         line: Line,
         transaction: Transaction,
-        what: What,
+        what: Body,
         outlet: &mut dyn Outlet,
     ) {
         let tenancy = self.tenancies.get(to.index());

@@ -28,7 +28,7 @@ pub enum Request {
 
 /// The body of a coherence message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum What {
+pub enum Body {
     /// A cache's request.
     Request(Request),
     /// Home to owner: send your data to the requester, which wants to read, and to the home.
@@ -92,7 +92,7 @@ pub enum Message {
         /// The session between the cache and the home; 0 between caches.
         session: u32,
         /// The body.
-        what: What,
+        what: Body,
     },
     /// Cache to home: renew my lease. A new session number begins a session.
     Renew {
@@ -120,7 +120,7 @@ pub enum Message {
 impl Message {
     /// Returns the body, if this message is about `line`.
     #[must_use]
-    pub fn about(&self, line: Line) -> Option<&What> {
+    pub fn about(&self, line: Line) -> Option<&Body> {
         match self {
             Self::Coherence { line: other, what, .. } if *other == line => Some(what),
             _ => None,
@@ -128,7 +128,7 @@ impl Message {
     }
 }
 
-impl What {
+impl Body {
     /// Returns the message's display name.
     #[must_use]
     pub const fn name(&self) -> &'static str {
@@ -220,7 +220,7 @@ impl Request {
     }
 }
 
-impl Encode for What {
+impl Encode for Body {
     fn encode(&self, digest: &mut Digest) {
         let aside = match self {
             Self::Data { acks, .. } => u64::from(*acks),

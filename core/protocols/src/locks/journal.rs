@@ -17,12 +17,12 @@ pub struct Happening {
     /// The client concerned.
     pub owner: Owner,
     /// The change.
-    pub what: What,
+    pub what: Change,
 }
 
 /// A change to a table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum What {
+pub enum Change {
     /// The table saw the first call of an attempt.
     Began {
         /// The transaction.

@@ -27,7 +27,7 @@ use super::Owner;
 use super::bug::{Bug, Bugs};
 use super::command::{Action, Ask, Call, Command, Patience};
 use super::effects::Origin;
-use super::journal::What;
+use super::journal::Change;
 use super::note::TraceEvent;
 use super::policy::Policy;
 use super::resolution::{Resolution, Rules, Whose, resolve};
@@ -269,16 +269,18 @@ impl LeaderTask {
             self.read += 1;
             let owner = happening.owner;
             match happening.what {
-                What::Queued { .. } => self.begin_wait(table, owner, now_us),
-                What::Granted { waited: true, .. } | What::Withdrew { .. } => self.end_wait(owner),
-                What::Expired { .. } => self.renewed.remove(owner),
-                What::Began { .. }
-                | What::Granted { waited: false, .. }
-                | What::Released { .. }
-                | What::Downgraded { .. }
-                | What::TimedOut { .. }
-                | What::Aborted { .. }
-                | What::Overtook { .. } => {}
+                Change::Queued { .. } => self.begin_wait(table, owner, now_us),
+                Change::Granted { waited: true, .. } | Change::Withdrew { .. } => {
+                    self.end_wait(owner)
+                }
+                Change::Expired { .. } => self.renewed.remove(owner),
+                Change::Began { .. }
+                | Change::Granted { waited: false, .. }
+                | Change::Released { .. }
+                | Change::Downgraded { .. }
+                | Change::TimedOut { .. }
+                | Change::Aborted { .. }
+                | Change::Overtook { .. } => {}
             }
         }
         self.arrives(table, &command.action);

@@ -5,7 +5,7 @@
 
 use super::bug::Bug;
 use super::command::{Answer, Patience, Refusal};
-use super::journal::{Ending, What};
+use super::journal::{Change, Ending};
 use super::mode::Mode;
 use super::note::TraceEvent;
 use super::queue::{Grant, Waiter};
@@ -83,7 +83,7 @@ impl Step<'_> {
         let ahead = if upgrade { lock.waiting_upgrades() } else { lock.queue_length() };
         let position = lock.enqueue(asked);
         self.session(owner).waiting = Some((place, position));
-        self.record(owner, What::Queued { place, mode, request, upgrade });
+        self.record(owner, Change::Queued { place, mode, request, upgrade });
         self.trace_at(place, |resource| {
             let ahead = u8::try_from(ahead).unwrap_or(u8::MAX);
             TraceEvent::Queued { owner, resource, mode, ahead }
@@ -105,7 +105,7 @@ impl Step<'_> {
         // Rule: grant_lock, with is_grantable
         self.lock(place).give(owner, Grant { mode, token });
         self.session(owner).held.insert(place);
-        self.record(owner, What::Granted { place, mode, token, request, waited });
+        self.record(owner, Change::Granted { place, mode, token, request, waited });
         self.trace_at(place, |resource| TraceEvent::Granted { owner, resource, mode, token });
         Answer::Granted { token, mode }
     }
@@ -135,7 +135,7 @@ impl Step<'_> {
             }
         };
         self.lock(place).give(owner, Grant { mode: Mode::Shared, token });
-        self.record(owner, What::Downgraded { place, token });
+        self.record(owner, Change::Downgraded { place, token });
         self.trace_at(place, |resource| TraceEvent::Downgraded { owner, resource });
         self.mark_for_waking(place, WakeReason::Other);
         Answer::Downgraded { token }
@@ -175,7 +175,7 @@ impl Step<'_> {
     fn release_lock(&mut self, owner: Owner, holder: Owner, place: Place, ending: Ending) {
         self.session(holder).held.remove(&place);
         let Some(Grant { mode, token }) = self.lock(place).take(holder) else { return };
-        self.record(owner, What::Released { place, mode, token, ending });
+        self.record(owner, Change::Released { place, mode, token, ending });
         self.trace_at(place, |resource| TraceEvent::Released { owner: holder, resource });
         let itself = matches!(ending, Ending::Released | Ending::Ended);
         if itself && self.has(Bug::LostWakeUp) {
@@ -190,7 +190,7 @@ impl Step<'_> {
     pub(super) fn withdraw(&mut self, owner: Owner) -> Option<(Place, Waiter)> {
         let (place, position) = self.session(owner).waiting.take()?;
         let waiter = self.lock(place).dequeue(position)?;
-        self.record(owner, What::Withdrew { place, request: waiter.request });
+        self.record(owner, Change::Withdrew { place, request: waiter.request });
         self.mark_for_waking(place, WakeReason::Other);
         Some((place, waiter))
     }

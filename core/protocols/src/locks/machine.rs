@@ -9,7 +9,7 @@ use lockstep_raft::state_machine::{self, Duties, Effects, Origin, StateMachine};
 
 use super::bug::Bug;
 use super::command::{Action, Answer, Ask, Call, Command};
-use super::journal::What;
+use super::journal::Change;
 use super::leader_task::{self, LeaderTask};
 use super::note::TraceEvent;
 use super::party::Party;
@@ -94,7 +94,7 @@ impl LockTable {
         };
         let new = (before..self.journal().len()).filter_map(|line| self.journal().get(line));
         for happening in new {
-            if let What::Granted { place, token, .. } = happening.what {
+            if let Change::Granted { place, token, .. } = happening.what {
                 report(place, token);
             }
         }

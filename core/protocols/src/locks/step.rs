@@ -15,7 +15,7 @@ use litemap::LiteMap;
 use super::bug::Bug;
 use super::command::{Answer, Ask, Call, Cause, Refusal};
 use super::effects::{Effects, Origin};
-use super::journal::{Ending, Happening, What};
+use super::journal::{Change, Ending, Happening};
 use super::mode::Mode;
 use super::note::TraceEvent;
 use super::queue::{Lock, Waiter};
@@ -66,7 +66,7 @@ impl<'a> Step<'a> {
     }
 
     /// Appends an event to the table's journal.
-    pub(super) fn record(&mut self, owner: Owner, what: What) {
+    pub(super) fn record(&mut self, owner: Owner, what: Change) {
         self.table.journal.push(Happening { index: self.origin.index, owner, what });
     }
 
@@ -245,7 +245,7 @@ impl<'a> Step<'a> {
         let age = *session.age.get_or_insert(next_age);
         self.table.last_age = self.table.last_age.max(age);
         if (transaction, attempt) != current || age == next_age {
-            self.record(owner, What::Began { transaction, attempt, age });
+            self.record(owner, Change::Began { transaction, attempt, age });
         }
         Ok(())
     }
@@ -271,7 +271,7 @@ impl<'a> Step<'a> {
             return self.void(owner);
         }
         let waited = self.table.waiting(owner).map(|(_, waiter)| waiter.request);
-        self.record(owner, What::Expired { session, renewals, found });
+        self.record(owner, Change::Expired { session, renewals, found });
         self.effects.trace(TraceEvent::Expired { owner });
         // The client has not renewed its lease in time: end its session, which releases its locks
         // (Burrows §2.8).
@@ -319,7 +319,7 @@ impl<'a> Step<'a> {
             if !stirs {
                 self.to_wake.remove(&place);
             }
-            self.record(owner, What::TimedOut { place, request });
+            self.record(owner, Change::TimedOut { place, request });
             self.effects.trace(TraceEvent::TimedOut { owner });
             self.send_answer(owner, request, Answer::TimedOut);
         }
@@ -365,7 +365,7 @@ impl<'a> Step<'a> {
         }
         let position = self.lock(place).overtake(behind, ahead);
         self.session(owner).waiting = position.map(|position| (place, position));
-        self.record(owner, What::Overtook { place, before });
+        self.record(owner, Change::Overtook { place, before });
         self.effects.trace(TraceEvent::Overtook { owner, before });
         self.mark_for_waking(place, WakeReason::Other);
         self.settle();
@@ -403,7 +403,7 @@ impl<'a> Step<'a> {
         let session = self.session(owner);
         session.over = Some(cause);
         let Session { transaction, attempt, .. } = *session;
-        self.record(owner, What::Aborted { transaction, attempt, cause, on_cycle, claimed });
+        self.record(owner, Change::Aborted { transaction, attempt, cause, on_cycle, claimed });
         self.effects.trace(TraceEvent::Aborted { owner, cause });
         self.withdraw(owner);
         if !self.has(Bug::VictimKeepsLocks) {

@@ -2,7 +2,7 @@
 
 use super::{Awaited, Hindrance, Obstacle};
 use crate::lab::machine::AnyStateMachine;
-use crate::lab::{Choice, Event, Node, Session, Timed, TraceEvent, What};
+use crate::lab::{Choice, Event, EventKind, Node, Session, Timed, TraceEvent};
 use crate::raft::message::Message;
 use crate::raft::server::{Ballot, Role, Server};
 use crate::sim::event::{EventId, LossReason};
@@ -61,14 +61,14 @@ impl Past<'_> {
         if found.is_empty() && !leads {
             let steps_down = |event: &&Event| {
                 event.node == leader
-                    && matches!(event.what, What::Noted(TraceEvent::BecameFollower { .. }))
+                    && matches!(event.what, EventKind::Noted(TraceEvent::BecameFollower { .. }))
             };
             let event = self.events.iter().rfind(steps_down).unwrap_or(self.since);
             found.push(Obstacle::new(Hindrance::SteppedDown, (leader, node), event.clone()));
         }
         self.kept(leader, node, &mut found);
         let ignored = self.events.iter().filter(|event| {
-            let What::Delivered { id, message, .. } = &event.what else { return false };
+            let EventKind::Delivered { id, message, .. } = &event.what else { return false };
             let counts =
                 matches!(message, Message::AppendEntries { .. } | Message::TimedHeartbeat { .. });
             counts && (id.from, id.to) == (leader, node) && event.id.step() > self.since.id.step()
@@ -90,7 +90,7 @@ impl Past<'_> {
     fn no_vote(&self, voter: NodeId, node: NodeId, ballot: Option<Ballot>) -> Option<Obstacle> {
         if let Some(Ballot { granted, event }) = ballot {
             let refuses = |event: &&Event| {
-                let What::Noted(TraceEvent::RefusedVote { candidate, .. }) = event.what else {
+                let EventKind::Noted(TraceEvent::RefusedVote { candidate, .. }) = event.what else {
                     return false;
                 };
                 event.node == voter && candidate == node
@@ -116,7 +116,7 @@ impl Past<'_> {
         self.events.iter().take_while(|event| event.id.step() == step).find_map(|event| match event
             .what
         {
-            What::Sent { id, .. } if id.from == node => Some(id.to),
+            EventKind::Sent { id, .. } if id.from == node => Some(id.to),
             _ => None,
         })
     }
@@ -144,7 +144,7 @@ impl Past<'_> {
     fn kept(&self, from: NodeId, to: NodeId, found: &mut Vec<Obstacle>) {
         let is_theirs = |id: &MessageId| (id.from, id.to) == (from, to);
         for event in self.events {
-            if let What::Lost { id, reason, .. } = &event.what
+            if let EventKind::Lost { id, reason, .. } = &event.what
                 && is_theirs(id)
             {
                 // Its first cause is that it was sent.
@@ -179,8 +179,9 @@ impl Past<'_> {
         found: &mut Vec<Obstacle>,
     ) {
         let event = self.event(meddling.filter(|_| reason != LossReason::Chance).unwrap_or(own));
-        let is_cut =
-            event.as_ref().is_some_and(|it| matches!(&it.what, What::Chosen(made) if made.cuts()));
+        let is_cut = event
+            .as_ref()
+            .is_some_and(|it| matches!(&it.what, EventKind::Chosen(made) if made.cuts()));
         let kind = match reason {
             LossReason::Chance => Hindrance::Lost,
             LossReason::Cut => Hindrance::Cut,
@@ -255,7 +256,7 @@ impl Past<'_> {
     fn chosen(&self, (at, choice): &Timed) -> Option<Event> {
         let is_it = |event: &&Event| {
             event.time_us == at.time_us
-                && matches!(&event.what, What::Chosen(made) if made == choice)
+                && matches!(&event.what, EventKind::Chosen(made) if made == choice)
         };
         self.events.iter().find(is_it).cloned().or_else(|| {
             let before = self.session.steps_before(self.session.current_branch(), *at);

@@ -2,7 +2,7 @@
 
 use super::stalls::Stalls;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
-use crate::lab::{Choice, Event, TraceEvent, What};
+use crate::lab::{Choice, Event, EventKind, TraceEvent};
 use crate::raft::client::Outcome;
 use crate::raft::log::Index;
 use crate::sim::disk::DiskSpeed;
@@ -71,19 +71,19 @@ impl Meter for ClusterMeter {
         self.stalls.see(event);
         let now_us = event.time_us;
         match &event.what {
-            What::Noted(TraceEvent::BecameCandidate { .. }) => {
+            EventKind::Noted(TraceEvent::BecameCandidate { .. }) => {
                 self.server(event.node).candidate_us.get_or_insert(now_us);
             }
-            What::Noted(TraceEvent::BecameLeader { .. }) => {
+            EventKind::Noted(TraceEvent::BecameLeader { .. }) => {
                 record.count(&ELECTED, 0);
                 if let Some(since_us) = self.server(event.node).candidate_us.take() {
                     record.took(&ELECTION, now_us - since_us);
                 }
             }
-            What::Noted(TraceEvent::Proposed { index }) => {
+            EventKind::Noted(TraceEvent::Proposed { index }) => {
                 self.server(event.node).proposed.push((*index, now_us));
             }
-            What::Noted(TraceEvent::Committed { index, .. }) => {
+            EventKind::Noted(TraceEvent::Committed { index, .. }) => {
                 self.commit_index = self.commit_index.max(*index);
                 record.set(&COMMIT_INDEX, 0, self.commit_index);
                 let proposed = &mut self.server(event.node).proposed;
@@ -92,8 +92,8 @@ impl Meter for ClusterMeter {
                     record.took(&COMMIT, now_us - since_us);
                 }
             }
-            What::Noted(TraceEvent::BecameFollower { .. })
-            | What::Chosen(Choice::Crash(_) | Choice::DestroyDisk(_)) => {
+            EventKind::Noted(TraceEvent::BecameFollower { .. })
+            | EventKind::Chosen(Choice::Crash(_) | Choice::DestroyDisk(_)) => {
                 *self.server(event.node) = Server::default();
             }
             _ => {}
@@ -150,8 +150,8 @@ impl Meter for ClientMeter {
 
     fn see(&mut self, event: &Event, record: &mut Record) {
         match &event.what {
-            What::Noted(TraceEvent::Completed { .. }) => record.count(&REQUESTS, 0),
-            What::Noted(TraceEvent::GaveUp { .. }) => record.count(&REQUESTS, 1),
+            EventKind::Noted(TraceEvent::Completed { .. }) => record.count(&REQUESTS, 0),
+            EventKind::Noted(TraceEvent::GaveUp { .. }) => record.count(&REQUESTS, 1),
             _ => {}
         }
     }

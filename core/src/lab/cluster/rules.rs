@@ -8,7 +8,7 @@
 use strum::{VariantArray, VariantNames};
 
 use crate::lab::view::{MessageKind, message_kind};
-use crate::lab::{Event, TraceEvent, What};
+use crate::lab::{Event, EventKind, TraceEvent};
 use crate::raft::message::{AppendResult, Message, Reply};
 use crate::raft::note::VoteRefusal;
 use crate::raft::participant::Timer;
@@ -161,9 +161,9 @@ impl Rule {
     #[must_use]
     pub const fn fires(self, event: &Event) -> bool {
         match &event.what {
-            What::Noted(note) => self.fires_in_note(note),
-            What::Persisted => matches!(self, Self::Persist),
-            What::Sent { message, .. } => match message {
+            EventKind::Noted(note) => self.fires_in_note(note),
+            EventKind::Persisted => matches!(self, Self::Persist),
+            EventKind::Sent { message, .. } => match message {
                 Message::RequestVote { .. } => matches!(self, Self::AskForVotes),
                 Message::AppendEntries { entries, .. } => match self {
                     Self::Heartbeat => entries.is_empty(),
@@ -179,11 +179,13 @@ impl Rule {
                 }
                 _ => false,
             },
-            What::Delivered { message: Message::Appended { result, .. }, .. } => match result {
-                AppendResult::Matched(_) => matches!(self, Self::Advance),
-                AppendResult::Conflict { .. } => matches!(self, Self::BackUp),
-                AppendResult::Stale => false,
-            },
+            EventKind::Delivered { message: Message::Appended { result, .. }, .. } => {
+                match result {
+                    AppendResult::Matched(_) => matches!(self, Self::Advance),
+                    AppendResult::Conflict { .. } => matches!(self, Self::BackUp),
+                    AppendResult::Stale => false,
+                }
+            }
             _ => false,
         }
     }
@@ -408,9 +410,9 @@ pub fn section_of(event: &Event) -> Option<&'static str> {
         return Some(rule.section());
     }
     match &event.what {
-        What::Delivered { message, .. }
-        | What::Lost { message, .. }
-        | What::Sent { message, .. } => Some(match message_kind(message) {
+        EventKind::Delivered { message, .. }
+        | EventKind::Lost { message, .. }
+        | EventKind::Sent { message, .. } => Some(match message_kind(message) {
             MessageKind::VoteRequest
             | MessageKind::VoteGranted
             | MessageKind::VoteRefused
@@ -429,16 +431,18 @@ pub fn section_of(event: &Event) -> Option<&'static str> {
             // Messages of other protocols have no section in the Raft paper.
             _ => return None,
         }),
-        What::TimedOut(Timer::Election | Timer::Heartbeat) => Some(Rule::Heartbeat.section()),
-        What::Noted(note) => Some(Rule::of_note(note).unwrap_or(Rule::Redirect).section()),
+        EventKind::TimedOut(Timer::Election | Timer::Heartbeat) => Some(Rule::Heartbeat.section()),
+        EventKind::Noted(note) => Some(Rule::of_note(note).unwrap_or(Rule::Redirect).section()),
         // Timers of other protocols have no section in the Raft paper.
-        What::TimedOut(Timer::Silence | Timer::Probe | Timer::OtherProbe | Timer::Lodged(_)) => {
-            None
-        }
-        What::TimedOut(_) => Some(Rule::Redirect.section()),
-        What::Started => Some(Rule::StandForElection.section()),
-        What::Synced | What::Persisted => Some(Rule::Persist.section()),
-        What::Queued | What::Chosen(_) | What::Ignored(..) => None,
-        What::Connected { .. } | What::Disconnected { .. } | What::Unanswered { .. } => None,
+        EventKind::TimedOut(
+            Timer::Silence | Timer::Probe | Timer::OtherProbe | Timer::Lodged(_),
+        ) => None,
+        EventKind::TimedOut(_) => Some(Rule::Redirect.section()),
+        EventKind::Started => Some(Rule::StandForElection.section()),
+        EventKind::Synced | EventKind::Persisted => Some(Rule::Persist.section()),
+        EventKind::Queued | EventKind::Chosen(_) | EventKind::Ignored(..) => None,
+        EventKind::Connected { .. }
+        | EventKind::Disconnected { .. }
+        | EventKind::Unanswered { .. } => None,
     }
 }

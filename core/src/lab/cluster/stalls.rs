@@ -1,6 +1,6 @@
 //! Leaders that have entries to commit, and commit none.
 
-use crate::lab::{Event, TraceEvent, What};
+use crate::lab::{Event, EventKind, TraceEvent};
 use crate::raft::log::Index;
 use crate::sim::process::NodeId;
 
@@ -18,7 +18,7 @@ pub(crate) struct Stalls(Vec<Option<Wait>>);
 impl Stalls {
     /// Records a proposal, a commit, or the start of an election.
     pub(crate) fn see(&mut self, event: &Event) {
-        let What::Noted(note) = &event.what else { return };
+        let EventKind::Noted(note) = &event.what else { return };
         self.0.resize(self.0.len().max(event.node.index() + 1), None);
         let (wait, now_us) = (&mut self.0[event.node.index()], event.time_us);
         *wait = match *note {

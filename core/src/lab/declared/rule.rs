@@ -6,7 +6,7 @@
 
 use super::{Config, Manifest};
 use crate::lab::machine::AnyTraceEvent;
-use crate::lab::{Event, TraceEvent, What};
+use crate::lab::{Event, EventKind, TraceEvent};
 
 /// A rule of a protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -62,8 +62,8 @@ impl Manifest {
     #[must_use]
     pub fn rule_in(&self, event: &Event) -> Option<&'static Rule> {
         match &event.what {
-            What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(event))) => event.rule,
-            What::Noted(TraceEvent::Completed { .. }) => self.answer_rule,
+            EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Declared(event))) => event.rule,
+            EventKind::Noted(TraceEvent::Completed { .. }) => self.answer_rule,
             _ => None,
         }
     }

@@ -11,7 +11,7 @@ use super::Lab;
 use super::own::FaultModel;
 use super::trial::Trial;
 use crate::lab::view::messages::message_kind;
-use crate::lab::{Event, TraceEvent, What};
+use crate::lab::{Event, EventKind, TraceEvent};
 use crate::raft::message::Message;
 use crate::sim::run::Goal;
 
@@ -156,17 +156,17 @@ pub(crate) const BRANCHES: [&str; 72] = [
 /// Returns the branch that an event belongs to.
 fn branch(event: &Event, own: &dyn FaultModel) -> Option<&'static str> {
     match &event.what {
-        What::Noted(TraceEvent::Own(note)) => own.note(note),
-        What::Noted(note) => note_branch(note, own),
-        What::Delivered { id, .. } if id.copy > 0 => Some("copy_arrived"),
-        What::Delivered { message, .. } => {
+        EventKind::Noted(TraceEvent::Own(note)) => own.note(note),
+        EventKind::Noted(note) => note_branch(note, own),
+        EventKind::Delivered { id, .. } if id.copy > 0 => Some("copy_arrived"),
+        EventKind::Delivered { message, .. } => {
             let told =
                 if let Message::Parcel(payload) = message { own.message(payload) } else { None };
             told.or_else(|| own.branch("message", message_kind(message).name()))
         }
-        What::Lost { reason, .. } => own.branch("lost", reason.name()),
-        What::Queued => Some("queued"),
-        What::Ignored(_, refusal) => own.branch("ignored", refusal.name()),
+        EventKind::Lost { reason, .. } => own.branch("lost", reason.name()),
+        EventKind::Queued => Some("queued"),
+        EventKind::Ignored(_, refusal) => own.branch("ignored", refusal.name()),
         _ => None,
     }
 }

@@ -8,7 +8,7 @@ use std::ops::Range;
 use super::Run;
 use crate::lab::cluster::meter::has_leader;
 use crate::lab::cluster::stalls::Stalls;
-use crate::lab::{Event, What};
+use crate::lab::{Event, EventKind};
 use crate::sim::time::SECOND_US;
 
 /// The times without a leader, and the messages of the quietest server in each second.
@@ -53,7 +53,7 @@ impl Exact {
     /// Counts a message that a server has sent to another node, and follows the leaders' commits.
     pub(super) fn see(&mut self, event: &Event) {
         self.stalls.see(event);
-        if let (What::Sent { id, .. }, Some(sent)) =
+        if let (EventKind::Sent { id, .. }, Some(sent)) =
             (&event.what, self.sent.get_mut(event.node.index()))
             && id.from != id.to
         {

@@ -1,7 +1,7 @@
 //! The metrics of every lab: messages, disk writes and crashes, taken from the kernel's events.
 
 use super::{Meter, Metric, Record};
-use crate::lab::{Choice, Event, What};
+use crate::lab::{Choice, Event, EventKind};
 use crate::sim::event::LossReason;
 use crate::sim::node_set::NodeSet;
 
@@ -37,18 +37,18 @@ impl Meter for Kernel {
     fn see(&mut self, event: &Event, record: &mut Record) {
         let node = event.node.index();
         match &event.what {
-            What::Sent { id, .. } if id.from == id.to => record.count(&LOCAL, node),
-            What::Sent { .. } => record.count(&SENT, node),
-            What::Lost { reason, .. } => record.count(&LOST, *reason as usize),
-            What::Synced => record.count(&WRITTEN, node),
+            EventKind::Sent { id, .. } if id.from == id.to => record.count(&LOCAL, node),
+            EventKind::Sent { .. } => record.count(&SENT, node),
+            EventKind::Lost { reason, .. } => record.count(&LOST, *reason as usize),
+            EventKind::Synced => record.count(&WRITTEN, node),
             // Destroying a disk also crashes its node, if the node was up.
-            What::Chosen(Choice::Crash(_) | Choice::DestroyDisk(_)) => {
+            EventKind::Chosen(Choice::Crash(_) | Choice::DestroyDisk(_)) => {
                 if !self.down.contains(event.node) {
                     record.count(&CRASHED, node);
                 }
                 self.down = self.down.with(event.node);
             }
-            What::Chosen(Choice::Restart(_)) => self.down = self.down.without(event.node),
+            EventKind::Chosen(Choice::Restart(_)) => self.down = self.down.without(event.node),
             _ => {}
         }
     }

@@ -4,7 +4,7 @@ use crate::lab::Names;
 use crate::lab::about::Field;
 use crate::labs::cache::protocol::address::{Line, Words};
 use crate::labs::cache::protocol::event::CellLandmark;
-use crate::labs::cache::protocol::message::{Message, What};
+use crate::labs::cache::protocol::message::{Body, Message};
 use crate::labs::cache::protocol::node::Packet;
 use crate::labs::cache::protocol::note::TraceEvent;
 use crate::labs::cache::protocol::operation::Outcome;
@@ -126,9 +126,9 @@ pub fn packet_fields(packet: &Packet, names: Names) -> Vec<Field> {
             ];
             fields.extend(what.words().map(|words| ("words", words_text(words))));
             match what {
-                What::Data { acks, .. } => fields.push(text("acks", acks)),
-                What::Snooped { shares, .. } => fields.push(text("shares", shares)),
-                What::RecoveredAck { sharer } => fields.push(text("sharer", &names.name(*sharer))),
+                Body::Data { acks, .. } => fields.push(text("acks", acks)),
+                Body::Snooped { shares, .. } => fields.push(text("shares", shares)),
+                Body::RecoveredAck { sharer } => fields.push(text("sharer", &names.name(*sharer))),
                 _ => {}
             }
             fields.extend((*session > 0).then(|| text("session", session)));

@@ -6,7 +6,7 @@ use super::fields::words_text;
 use crate::lab::about::About;
 use crate::lab::view::kind::MessageKind;
 use crate::lab::{MessageName, Names, NodeName};
-use crate::labs::cache::protocol::message::{Message, What};
+use crate::labs::cache::protocol::message::{Body, Message};
 use crate::labs::cache::protocol::node::Packet;
 
 /// Returns the message kind of a packet.
@@ -20,16 +20,16 @@ pub(crate) fn packet_kind(packet: &Packet) -> MessageKind {
         Some(Message::Renew { .. } | Message::Renewed { .. }) => MessageKind::Lease,
         Some(Message::Assigned { .. }) => MessageKind::Recovery,
         Some(Message::Coherence { what, .. }) => match what {
-            What::Request(request) if request.is_put() => MessageKind::LinePut,
-            What::Request(_) => MessageKind::LineRequest,
-            What::ForwardGetS | What::ForwardGetM => MessageKind::Forward,
-            What::Invalidate => MessageKind::Invalidate,
-            What::PutAck => MessageKind::PutAck,
-            What::Data { .. } | What::ExclusiveData { .. } => MessageKind::Data,
-            What::InvalidateAck => MessageKind::InvalidateAck,
-            What::Snoop(_) => MessageKind::Snoop,
-            What::Snooped { .. } => MessageKind::Snooped,
-            What::Done { .. } | What::RecoveredData { .. } | What::RecoveredAck { .. } => {
+            Body::Request(request) if request.is_put() => MessageKind::LinePut,
+            Body::Request(_) => MessageKind::LineRequest,
+            Body::ForwardGetS | Body::ForwardGetM => MessageKind::Forward,
+            Body::Invalidate => MessageKind::Invalidate,
+            Body::PutAck => MessageKind::PutAck,
+            Body::Data { .. } | Body::ExclusiveData { .. } => MessageKind::Data,
+            Body::InvalidateAck => MessageKind::InvalidateAck,
+            Body::Snoop(_) => MessageKind::Snoop,
+            Body::Snooped { .. } => MessageKind::Snooped,
+            Body::Done { .. } | Body::RecoveredData { .. } | Body::RecoveredAck { .. } => {
                 MessageKind::Recovery
             }
         },
@@ -88,7 +88,7 @@ pub(crate) fn coherence_view(packet: &Packet, names: Names) -> Option<CoherenceV
             requester: names.name(transaction.requester),
             number: transaction.number,
             words: what.words().map(words_text),
-            acks: if let What::Data { acks, .. } = what { *acks } else { 0 },
+            acks: if let Body::Data { acks, .. } = what { *acks } else { 0 },
         }),
         Message::Renew { .. } | Message::Renewed { .. } | Message::Assigned { .. } => None,
     }

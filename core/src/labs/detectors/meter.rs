@@ -2,7 +2,7 @@
 
 use crate::lab::machine::AnyTraceEvent;
 use crate::lab::metrics::{Meter, Metric, Record, Run};
-use crate::lab::{Choice, Event, What};
+use crate::lab::{Choice, Event, EventKind};
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::note::TraceEvent as DetectorNote;
@@ -56,11 +56,11 @@ impl Meter for DetectorMeter {
 
     fn see(&mut self, event: &Event, record: &mut Record) {
         match &event.what {
-            What::Chosen(Choice::Crash(node) | Choice::DestroyDisk(node)) => {
+            EventKind::Chosen(Choice::Crash(node) | Choice::DestroyDisk(node)) => {
                 self.down.push((*node, event.time_us));
             }
-            What::Started => self.down.retain(|(node, _)| *node != event.node),
-            What::Noted(TraceEvent::Own(AnyTraceEvent::Detector(DetectorNote::Failed(
+            EventKind::Started => self.down.retain(|(node, _)| *node != event.node),
+            EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Detector(DetectorNote::Failed(
                 about,
                 by,
                 _,

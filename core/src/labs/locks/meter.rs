@@ -3,7 +3,7 @@
 use super::metrics::got;
 use crate::lab::machine::AnyTraceEvent;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
-use crate::lab::{Event, TraceEvent, What};
+use crate::lab::{Event, EventKind, TraceEvent};
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
 use crate::labs::locks::protocol::client::{Client, Doing};
 use crate::labs::locks::protocol::command::{Ask, Cause};
@@ -42,11 +42,12 @@ impl Meter for LockMeter {
 
     fn see(&mut self, event: &Event, record: &mut Record) {
         match &event.what {
-            What::Noted(TraceEvent::Own(AnyTraceEvent::Lock(LockNote::Granted { .. }))) => {
-                record.count(&GRANTS, 0)
-            }
-            What::Noted(TraceEvent::Own(AnyTraceEvent::Lock(LockNote::Aborted {
-                cause, ..
+            EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Lock(LockNote::Granted {
+                ..
+            }))) => record.count(&GRANTS, 0),
+            EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Lock(LockNote::Aborted {
+                cause,
+                ..
             }))) => {
                 record.count(&ABORTS, *cause as usize);
             }

@@ -13,7 +13,7 @@ use crate::lab::times::Times;
 use crate::labs::locks::checks::LockMonitor;
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
 use crate::labs::locks::protocol::command::{Answer, Ask, Cause};
-use crate::labs::locks::protocol::journal::What;
+use crate::labs::locks::protocol::journal::Change;
 use crate::raft::Participant;
 use crate::sim::world::World;
 
@@ -78,10 +78,10 @@ pub(super) fn metrics(
         }
         for line in table.journal().newest_first().take(LATEST) {
             match line.what {
-                What::Granted { .. } => metrics.grants += 1,
-                What::Aborted { cause, .. } => metrics.aborts[cause as usize] += 1,
-                What::Expired { .. } => metrics.expired += 1,
-                What::Overtook { .. } => metrics.overtakes += 1,
+                Change::Granted { .. } => metrics.grants += 1,
+                Change::Aborted { cause, .. } => metrics.aborts[cause as usize] += 1,
+                Change::Expired { .. } => metrics.expired += 1,
+                Change::Overtook { .. } => metrics.overtakes += 1,
                 _ => {}
             }
         }

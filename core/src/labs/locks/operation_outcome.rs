@@ -9,7 +9,7 @@ use super::view::{lockers, tables};
 use crate::lab::{Names, NodeName, Session};
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
 use crate::labs::locks::protocol::command::{Answer, Ask, Cause, Refusal};
-use crate::labs::locks::protocol::journal::{Happening, What};
+use crate::labs::locks::protocol::journal::{Change, Happening};
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::{Owner, Place, Token};
 use crate::sim::shared::SharedList;
@@ -146,7 +146,7 @@ impl<'a> LockRequest<'a> {
         let ended = ended.map(|(became, at_us)| Turn { at_us, became });
         let queued = self.operated.queued_us.map(|at_us| {
             let line = self.line(
-                |what| matches!(what, What::Queued { request, .. } if *request == self.request),
+                |what| matches!(what, Change::Queued { request, .. } if *request == self.request),
             );
             let holders = line.map_or_else(Vec::new, |line| self.holders(line));
             Turn { at_us, became: Became::Queued { resource: resource(), holders } }
@@ -159,7 +159,7 @@ impl<'a> LockRequest<'a> {
     }
 
     /// Finds the last journal line about the client that satisfies `says`.
-    fn line(&self, says: impl Fn(&What) -> bool) -> Option<usize> {
+    fn line(&self, says: impl Fn(&Change) -> bool) -> Option<usize> {
         let lines = before(self.journal(), self.journal().len());
         let mut own = lines.filter(|(_, line)| line.owner == self.owner && says(&line.what));
         own.next().map(|(line, _)| line)
@@ -183,8 +183,8 @@ impl<'a> LockRequest<'a> {
 
     /// Returns the waits that caused the attempt to be aborted.
     fn waits(&self, cause: Cause, aborted: (u64, u64)) -> Vec<Wait> {
-        let is_it = |what: &What| match what {
-            What::Aborted { transaction, attempt, .. } => (*transaction, *attempt) == aborted,
+        let is_it = |what: &Change| match what {
+            Change::Aborted { transaction, attempt, .. } => (*transaction, *attempt) == aborted,
             _ => false,
         };
         let (Some(line), Some(place)) = (self.line(is_it), self.table.place(self.resource)) else {
@@ -201,7 +201,7 @@ impl<'a> LockRequest<'a> {
                 let after = (line..self.journal().len()).map_while(|line| self.journal().get(line));
                 let mut same = after.take_while(|line| Some(line.index) == index);
                 let older = same.find_map(|line| match line.what {
-                    What::Granted { place, .. } | What::Queued { place, .. }
+                    Change::Granted { place, .. } | Change::Queued { place, .. }
                         if line.owner != self.owner =>
                     {
                         Some((line.owner, place, self.owner))
@@ -242,24 +242,24 @@ impl Standing {
         let (mut free, mut idle) = (Vec::new(), Vec::new());
         for (_, line) in before(journal, line) {
             match line.what {
-                What::Granted { place, .. } => {
+                Change::Granted { place, .. } => {
                     let lock = (line.owner, place);
                     if !free.contains(&lock) && !standing.held.contains(&lock) {
                         standing.held.push(lock);
                     }
                     idle.push(line.owner);
                 }
-                What::Released { place, .. } => {
+                Change::Released { place, .. } => {
                     let lock = (line.owner, place);
                     if !standing.held.contains(&lock) {
                         free.push(lock);
                     }
                 }
-                What::Queued { place, .. } if !idle.contains(&line.owner) => {
+                Change::Queued { place, .. } if !idle.contains(&line.owner) => {
                     standing.awaited.push((line.owner, place));
                     idle.push(line.owner);
                 }
-                What::Withdrew { .. } => idle.push(line.owner),
+                Change::Withdrew { .. } => idle.push(line.owner),
                 _ => {}
             }
         }

@@ -21,7 +21,7 @@ use crate::labs::locks::checks::LockMonitor;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::collector::cycle_in;
 use crate::labs::locks::protocol::command::{Action, Cause, Edge};
-use crate::labs::locks::protocol::journal::What;
+use crate::labs::locks::protocol::journal::Change;
 use crate::labs::locks::protocol::payload::Verdict;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::vault::{Accessed, Vault};
@@ -365,7 +365,7 @@ fn table_view(
     let journal = table.journal();
     let lines = (0..journal.len()).rev().take(LATEST_LINES).filter_map(|line| journal.get(line));
     let victim = lines.into_iter().find_map(|line| match line.what {
-        What::Aborted { transaction, attempt, cause, claimed, .. } => Some(VictimView {
+        Change::Aborted { transaction, attempt, cause, claimed, .. } => Some(VictimView {
             client: line.owner.node().map_or(NodeName::Vault, |node| names.name(node)),
             cause,
             transaction,

@@ -13,7 +13,7 @@ use crate::lab::cluster::members::{MembersView, members_view};
 use crate::lab::machine::{AnyStateMachine, Command};
 use crate::lab::reader::EventReader;
 use crate::lab::view::OperationView;
-use crate::lab::{Choice, Event, Names, NodeName, Session, Timed, TraceEvent, What};
+use crate::lab::{Choice, Event, EventKind, Names, NodeName, Session, Timed, TraceEvent};
 use crate::raft::log::{Index, Log, Term};
 use crate::raft::server::Server;
 use crate::raft::store::{Answer, Operation, Store, Text};
@@ -231,7 +231,7 @@ impl Trace {
     fn look(&mut self, events: &[Event], choices: &[Timed]) {
         let time_us = self.reader.moment().time_us;
         for event in events {
-            if let What::Noted(note) = &event.what {
+            if let EventKind::Noted(note) = &event.what {
                 let turn = self.turn(event.node, note);
                 let is_first = self.trails.len() == 1 && self.milestones.is_empty();
                 if is_first && matches!(turn, Some(Turn::Taken { .. })) {
@@ -246,8 +246,9 @@ impl Trace {
             }
         }
         let is_cut = |node| {
-            let cuts =
-                |event: &&Event| matches!(event.what, What::Noted(TraceEvent::Truncated { .. }));
+            let cuts = |event: &&Event| {
+                matches!(event.what, EventKind::Noted(TraceEvent::Truncated { .. }))
+            };
             events.iter().filter(cuts).any(|event| event.node == node)
         };
         let servers = servers(&self.reader);

@@ -7,7 +7,7 @@ use super::route::{Route, Setback};
 use super::timing::{Stage, Timing, Timings};
 use crate::labs::brokers::protocol::message::Packet;
 use crate::labs::cache::protocol::address::Line;
-use crate::labs::cache::protocol::message::{Message, What};
+use crate::labs::cache::protocol::message::{Body, Message};
 use crate::labs::cache::protocol::operation::{Operated, Operation};
 use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::client::transaction::{Phase, Transaction, Why};
@@ -194,7 +194,7 @@ impl Routes {
     /// Records the node that sends a shop the price of its order.
     pub(super) fn foresee_coherence(&mut self, from: NodeId, shop: NodeId, message: &Message) {
         if let Message::Coherence { line, what, .. } = message
-            && let What::Data { .. } | What::ExclusiveData { .. } | What::RecoveredData { .. } =
+            && let Body::Data { .. } | Body::ExclusiveData { .. } | Body::RecoveredData { .. } =
                 what
             && let Some(trip) = self.running_at(shop)
             && trip.line == Some(*line)

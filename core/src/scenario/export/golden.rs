@@ -13,7 +13,7 @@ use std::fmt::Write as _;
 use serde_json::Value;
 
 use crate::lab::view::{EntryView, OperationView, ServerView};
-use crate::lab::{Event, Names, Session, What};
+use crate::lab::{Event, EventKind, Names, Session};
 use crate::raft::participant::Timer;
 use crate::scenario::{Cursor, Scenario, event_json, text};
 
@@ -52,9 +52,14 @@ pub fn line(event: &Event, names: Names) -> Option<String> {
 /// What an event is in a script, in a few words, if it is one that is listed.
 pub(super) fn said(event: &Event, names: Names) -> Option<String> {
     let of_interest = match &event.what {
-        What::TimedOut(timer) => matches!(timer, Timer::Election | Timer::RequestTimeout),
-        What::Lost { .. } | What::Chosen(_) | What::Ignored(..) | What::Noted(_) => true,
-        What::Connected { .. } | What::Disconnected { .. } | What::Unanswered { .. } => true,
+        EventKind::TimedOut(timer) => matches!(timer, Timer::Election | Timer::RequestTimeout),
+        EventKind::Lost { .. }
+        | EventKind::Chosen(_)
+        | EventKind::Ignored(..)
+        | EventKind::Noted(_) => true,
+        EventKind::Connected { .. }
+        | EventKind::Disconnected { .. }
+        | EventKind::Unanswered { .. } => true,
         _ => false,
     };
     if !of_interest {
@@ -63,17 +68,19 @@ pub(super) fn said(event: &Event, names: Names) -> Option<String> {
     let value = event_json(event, names);
     let word = |name: &str| word(&value[name]);
     Some(match &event.what {
-        What::TimedOut(timer) => format!("timed out: {}", timer.name()),
-        What::Lost { .. } => {
+        EventKind::TimedOut(timer) => format!("timed out: {}", timer.name()),
+        EventKind::Lost { .. } => {
             format!("never received {} ({}): {}", word("message"), word("kind"), word("reason"))
         }
-        What::Chosen(_) => format!("chosen: {}", value["choice"]),
-        What::Ignored(..) => format!("ignored: {} ({})", value["choice"], word("reason")),
-        What::Connected { epoch, .. } => format!("connected to {}: epoch {epoch}", word("peer")),
-        What::Disconnected { epoch, .. } => {
+        EventKind::Chosen(_) => format!("chosen: {}", value["choice"]),
+        EventKind::Ignored(..) => format!("ignored: {} ({})", value["choice"], word("reason")),
+        EventKind::Connected { epoch, .. } => {
+            format!("connected to {}: epoch {epoch}", word("peer"))
+        }
+        EventKind::Disconnected { epoch, .. } => {
             format!("disconnected from {}: epoch {epoch}", word("peer"))
         }
-        What::Unanswered { .. } => format!("unanswered by {}", word("peer")),
+        EventKind::Unanswered { .. } => format!("unanswered by {}", word("peer")),
         _ => note(&value),
     })
 }

@@ -10,7 +10,7 @@ use crate::check::LaneState;
 use crate::lab::cluster::server::entry_view;
 use crate::lab::machine::{AnyStateMachine, Command};
 use crate::lab::session::{EventReader, Lane};
-use crate::lab::{Event, Names, Session, What};
+use crate::lab::{Event, EventKind, Names, Session};
 use crate::raft::log::{Index, Log};
 use crate::raft::server::Server;
 use crate::scenario::report::what_json;
@@ -100,11 +100,13 @@ impl Writer {
     /// Returns the sending of a message that ends without one. A duplicate starts in the network.
     fn missing_sending(&mut self, event: &Event, names: Names) -> Option<Value> {
         match &event.what {
-            What::Sent { id, .. } => _ = self.in_flight.insert(*id),
-            What::Delivered { id, sent_us, message } | What::Lost { id, sent_us, message, .. }
+            EventKind::Sent { id, .. } => _ = self.in_flight.insert(*id),
+            EventKind::Delivered { id, sent_us, message }
+            | EventKind::Lost { id, sent_us, message, .. }
                 if !self.in_flight.remove(id) =>
             {
-                let what = What::Sent { id: *id, due_us: event.time_us, message: message.clone() };
+                let what =
+                    EventKind::Sent { id: *id, due_us: event.time_us, message: message.clone() };
                 return event_line(
                     &Event { time_us: *sent_us, node: id.from, what, ..event.clone() },
                     names,
@@ -154,11 +156,13 @@ fn state_name(session: &Session, state: LaneState) -> &'static str {
 
 fn event_line(event: &Event, names: Names) -> Option<Value> {
     let mut line = match &event.what {
-        What::Sent { id, .. } | What::Delivered { id, .. } | What::Lost { id, .. } => {
+        EventKind::Sent { id, .. }
+        | EventKind::Delivered { id, .. }
+        | EventKind::Lost { id, .. } => {
             let mut line = what_json(&event.what, names);
             let fields = line.as_object_mut().expect("it is an object");
             fields.retain(|name, _| !name.ends_with("_us"));
-            if matches!(event.what, What::Sent { .. }) {
+            if matches!(event.what, EventKind::Sent { .. }) {
                 fields.insert("to".to_owned(), json!(names.name(id.to)));
             } else {
                 fields.remove("fields");
@@ -166,12 +170,12 @@ fn event_line(event: &Event, names: Names) -> Option<Value> {
             }
             line
         }
-        What::Chosen(Choice::Operate { .. }) => return None,
-        What::Chosen(_) => {
+        EventKind::Chosen(Choice::Operate { .. }) => return None,
+        EventKind::Chosen(_) => {
             let choice = what_json(&event.what, names)["choice"].take();
             return Some(json!({ "time_us": event.time_us, "event": "fault", "fields": choice }));
         }
-        What::Noted(_) | What::Connected { .. } | What::Disconnected { .. } => {
+        EventKind::Noted(_) | EventKind::Connected { .. } | EventKind::Disconnected { .. } => {
             what_json(&event.what, names)
         }
         _ => return None,

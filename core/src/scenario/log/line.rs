@@ -4,7 +4,7 @@ use super::{quoted, raft, seconds, simulator};
 use crate::lab::about::Field;
 use crate::lab::machine::{AnyTraceEvent, Ask};
 use crate::lab::view::{message_fields, message_kind_name};
-use crate::lab::{Choice, Event, Lab, LabConfig, Names, TraceEvent, What};
+use crate::lab::{Choice, Event, EventKind, Lab, LabConfig, Names, TraceEvent};
 use crate::raft::state_machine::NamedEvent;
 use crate::sim::network::Transport;
 use crate::sim::process::NodeId;
@@ -37,16 +37,18 @@ impl LogLine {
     #[must_use]
     pub fn of(event: &Event, lab: Lab) -> Option<Self> {
         let (by_simulator, is_routine) = match &event.what {
-            What::Started
-            | What::Connected { .. }
-            | What::Disconnected { .. }
-            | What::Chosen(Choice::Operate { operation: Ask::Store(_), .. }) => (false, false),
-            What::Noted(TraceEvent::Own(note)) => (false, note.is_routine()),
+            EventKind::Started
+            | EventKind::Connected { .. }
+            | EventKind::Disconnected { .. }
+            | EventKind::Chosen(Choice::Operate { operation: Ask::Store(_), .. }) => (false, false),
+            EventKind::Noted(TraceEvent::Own(note)) => (false, note.is_routine()),
             // Other state machines than the store add an entry for every renewal of a lease.
-            What::Noted(note) => (false, raft::is_replication(note) && !lab.has_store()),
-            What::Sent { .. } | What::Delivered { .. } | What::Unanswered { .. } => (false, true),
-            What::Lost { .. } => (true, true),
-            What::Chosen(choice) if simulator::logs(choice) => (true, false),
+            EventKind::Noted(note) => (false, raft::is_replication(note) && !lab.has_store()),
+            EventKind::Sent { .. } | EventKind::Delivered { .. } | EventKind::Unanswered { .. } => {
+                (false, true)
+            }
+            EventKind::Lost { .. } => (true, true),
+            EventKind::Chosen(choice) if simulator::logs(choice) => (true, false),
             _ => return None,
         };
         Some(Self { event: event.clone(), by_simulator, is_routine, starts_connected: false })
@@ -56,7 +58,7 @@ impl LogLine {
     /// node's first line names them.
     #[must_use]
     pub fn in_run(event: &Event, config: &LabConfig) -> Option<Self> {
-        let starts_connected = event.what == What::Started
+        let starts_connected = event.what == EventKind::Started
             && event.id.step() == 0
             && config.transport == Transport::Streams;
         Some(Self { starts_connected, ..Self::of(event, config.lab())? })
@@ -67,7 +69,7 @@ impl LogLine {
     #[must_use]
     pub fn concerns(&self, node: NodeId) -> bool {
         match &self.event.what {
-            What::Lost { id, .. } => node == id.from || node == id.to,
+            EventKind::Lost { id, .. } => node == id.from || node == id.to,
             _ => self.by_simulator || node == self.event.node,
         }
     }
@@ -78,9 +80,9 @@ impl LogLine {
         let name = |node: &NodeId| names.name(*node);
         let kind = |message| message_kind_name(message).replace('_', " ");
         let words = match &self.event.what {
-            What::Noted(TraceEvent::Own(note)) => return LogText::of_lab(note, names),
-            What::Noted(note) => raft::words(note, names),
-            What::Started => {
+            EventKind::Noted(TraceEvent::Own(note)) => return LogText::of_lab(note, names),
+            EventKind::Noted(note) => raft::words(note, names),
+            EventKind::Started => {
                 let peers = (0..names.servers).map(NodeId).filter(|it| *it != self.event.node);
                 let peers = Vec::from_iter(peers.map(|peer| name(&peer).to_string())).join(", ");
                 match self.starts_connected && !peers.is_empty() {
@@ -88,32 +90,34 @@ impl LogLine {
                     false => "started".to_owned(),
                 }
             }
-            What::Connected { peer, via: None, .. } => format!("connected to {}", name(peer)),
-            What::Connected { peer, via: Some(via), .. } => {
+            EventKind::Connected { peer, via: None, .. } => format!("connected to {}", name(peer)),
+            EventKind::Connected { peer, via: Some(via), .. } => {
                 format!("connected to {} through {}", name(peer), name(via))
             }
-            What::Disconnected { peer, .. } => format!("lost the connection to {}", name(peer)),
-            What::Unanswered { peer } => format!("could not connect to {}", name(peer)),
-            What::Sent { id, message, .. } => {
+            EventKind::Disconnected { peer, .. } => {
+                format!("lost the connection to {}", name(peer))
+            }
+            EventKind::Unanswered { peer } => format!("could not connect to {}", name(peer)),
+            EventKind::Sent { id, message, .. } => {
                 format!("sent to {}: {}", name(&id.to), kind(message))
             }
-            What::Delivered { id, message, .. } => {
+            EventKind::Delivered { id, message, .. } => {
                 format!("received from {}: {}", name(&id.from), kind(message))
             }
-            What::Lost { id, message, .. } => {
+            EventKind::Lost { id, message, .. } => {
                 format!("lost from {} to {}: {}", name(&id.from), name(&id.to), kind(message))
             }
-            What::Chosen(Choice::Operate { operation: Ask::Store(operation), .. }) => {
+            EventKind::Chosen(Choice::Operate { operation: Ask::Store(operation), .. }) => {
                 raft::request(operation)
             }
-            What::Chosen(choice) => simulator::words(choice, names),
+            EventKind::Chosen(choice) => simulator::words(choice, names),
             _ => String::new(),
         };
         let fields = match &self.event.what {
-            What::Sent { message, .. } | What::Delivered { message, .. } => {
+            EventKind::Sent { message, .. } | EventKind::Delivered { message, .. } => {
                 message_fields(message, names)
             }
-            What::Lost { reason, .. } => vec![("reason", reason.name().to_owned())],
+            EventKind::Lost { reason, .. } => vec![("reason", reason.name().to_owned())],
             _ => Vec::new(),
         };
         LogText::new(words, &fields)

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use lockstep_core::analysis::timeline_data::about;
 use lockstep_core::lab::about::About;
 use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Event, What};
+use lockstep_core::lab::{Event, EventKind};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
 use lockstep_core::labs::cache::protocol::message::Transaction;
 use lockstep_core::labs::cache::protocol::note::TraceEvent;
@@ -95,7 +95,7 @@ impl Move {
     /// Returns the transition that an event records, if any.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
-        let What::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what
+        let EventKind::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what
         else {
             return None;
         };
@@ -117,7 +117,8 @@ impl Move {
 /// Returns the line that an event moves or stalls, if any.
 #[must_use]
 pub const fn line_of(event: &Event) -> Option<u8> {
-    let What::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what else {
+    let EventKind::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what
+    else {
         return None;
     };
     match note {
@@ -170,7 +171,7 @@ pub fn moves(events: &[Event]) -> Rc<[Move]> {
     // A delivered message on behalf of a lost cache, until it has caused a transition.
     let mut recovery = None;
     for event in events {
-        if let What::Delivered { message, .. } = &event.what {
+        if let EventKind::Delivered { message, .. } = &event.what {
             let recovers = message_kind(message) == MessageKind::Recovery;
             recovery = about(message).filter(|_| recovers).map(|about| (event.id.step(), about));
         }

@@ -6,7 +6,7 @@
 use lockstep_core::analysis::timeline_data::about;
 use lockstep_core::lab::machine::{AnyStateMachine, AnyTraceEvent};
 use lockstep_core::lab::view::{MessageKind, message_kind};
-use lockstep_core::lab::{Event, What};
+use lockstep_core::lab::{Event, EventKind};
 use lockstep_core::labs::cache::protocol::event::CacheEvent;
 use lockstep_core::labs::cache::protocol::message::Message::Coherence;
 use lockstep_core::labs::cache::protocol::node::Packet;
@@ -140,35 +140,37 @@ impl Activity {
         let (mut activity, mut open, mut is_hit) = (Self::default(), 0_usize, false);
         for event in events {
             match &event.what {
-                What::Sent { message, .. } if COHERENCE.contains(&message_kind(message)) => {
+                EventKind::Sent { message, .. } if COHERENCE.contains(&message_kind(message)) => {
                     let about = about(message).filter(|about| about.line == line);
                     if let (Some(messages), Some(about)) = (&mut activity.messages, about) {
                         messages.push(message_name(about.says, has_data(message), false));
                     }
                 }
-                What::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) => match *note
-                {
-                    TraceEvent::Began { operation, hit } if operation.line().0 == line => {
-                        if open == 0 {
-                            activity = Self { taken: Vec::new(), messages: Some(Vec::new()) };
+                EventKind::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) => {
+                    match *note {
+                        TraceEvent::Began { operation, hit } if operation.line().0 == line => {
+                            if open == 0 {
+                                activity = Self { taken: Vec::new(), messages: Some(Vec::new()) };
+                            }
+                            open += 1;
+                            is_hit = hit;
                         }
-                        open += 1;
-                        is_hit = hit;
-                    }
-                    TraceEvent::Finished { operation, .. } if operation.line().0 == line => {
-                        (open, is_hit) = (open.saturating_sub(1), false);
-                    }
-                    TraceEvent::Moved { line: moved, from, event: column, to }
-                        if moved.0 == line =>
-                    {
-                        let hit = Transition::of_hit(from, column).filter(|_| is_hit);
-                        is_hit = false;
-                        if let Some(transition) = Transition::of_cell(from, column, to).or(hit) {
-                            activity.note(event, transition);
+                        TraceEvent::Finished { operation, .. } if operation.line().0 == line => {
+                            (open, is_hit) = (open.saturating_sub(1), false);
                         }
+                        TraceEvent::Moved { line: moved, from, event: column, to }
+                            if moved.0 == line =>
+                        {
+                            let hit = Transition::of_hit(from, column).filter(|_| is_hit);
+                            is_hit = false;
+                            if let Some(transition) = Transition::of_cell(from, column, to).or(hit)
+                            {
+                                activity.note(event, transition);
+                            }
+                        }
+                        _ => {}
                     }
-                    _ => {}
-                },
+                }
                 _ => {}
             }
         }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_core::lab::declared::{Fields, Number};
 use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::machine::AnyTraceEvent as LabNote;
-use lockstep_core::lab::{Lab, TraceEvent, What};
+use lockstep_core::lab::{EventKind, Lab, TraceEvent};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
@@ -126,7 +126,7 @@ fn names_in_runs(lab: Lab) -> BTreeSet<&'static str> {
         let mut run = trial.config.begin(seed, true);
         while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
         for event in run.world.take_events() {
-            let What::Noted(TraceEvent::Own(LabNote::Declared(own))) = &event.what else {
+            let EventKind::Noted(TraceEvent::Own(LabNote::Declared(own))) = &event.what else {
                 continue;
             };
             if dictionary(lab).entry(Kind::Event, own.name).is_none() {

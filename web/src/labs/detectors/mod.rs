@@ -24,7 +24,7 @@ use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::show::Show;
-use lockstep_core::sim::event::What;
+use lockstep_core::sim::event::EventKind;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 use lockstep_core::sim::transaction::Transaction;
@@ -88,7 +88,7 @@ impl LabStage for DetectorsPage {
 
     /// Returns the number of the detector that an event comes from. 0 stands for all detectors.
     fn line_of(&self, event: &Event) -> Option<u8> {
-        let What::Noted(TraceEvent::Own(AnyTraceEvent::Detector(note))) = &event.what else {
+        let EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Detector(note))) = &event.what else {
             return None;
         };
         let place = Detector::ALL.iter().position(|by| Some(*by) == note.detector())?;

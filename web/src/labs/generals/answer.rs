@@ -1,7 +1,7 @@
 //! The answers to the moves of the two generals lab.
 
 use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Choice, LabView, NodeName, TraceEvent, What};
+use lockstep_core::lab::{Choice, EventKind, LabView, NodeName, TraceEvent};
 use lockstep_core::labs::generals::{GeneralView, protocol as generals};
 
 use crate::labs::fault_words;
@@ -53,7 +53,7 @@ fn decisions(moved: &Moved<'_>) -> Vec<(NodeName, u64, bool)> {
     let mut all: Vec<(NodeName, u64, bool)> = Vec::new();
     for event in moved.session.events(0, moved.now.steps) {
         let name = moved.session.names().name(event.node);
-        if let What::Noted(TraceEvent::Own(AnyTraceEvent::Generals(note))) = event.what
+        if let EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Generals(note))) = event.what
             && all.iter().all(|it| it.0 != name)
         {
             all.push((name, event.id.step(), note == generals::TraceEvent::Attacked));

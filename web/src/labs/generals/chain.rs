@@ -3,7 +3,7 @@
 
 use lockstep_core::lab::machine::Payload;
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Event, What};
+use lockstep_core::lab::{Event, EventKind};
 use lockstep_core::labs::generals::GeneralView;
 use lockstep_core::raft::message::Message;
 use lockstep_core::registry::messages::AnyMessageView;
@@ -29,12 +29,12 @@ impl Trace {
         let mut trace = Self::default();
         for event in events {
             let (highest, message) = match &event.what {
-                What::Sent { message, .. } => (&mut trace.sent, message),
-                What::Delivered { message, .. } => (&mut trace.arrived, message),
-                What::Lost { message, reason: LossReason::Down, .. } => {
+                EventKind::Sent { message, .. } => (&mut trace.sent, message),
+                EventKind::Delivered { message, .. } => (&mut trace.arrived, message),
+                EventKind::Lost { message, reason: LossReason::Down, .. } => {
                     (&mut trace.missed, message)
                 }
-                What::Lost { message, .. } => (&mut trace.lost, message),
+                EventKind::Lost { message, .. } => (&mut trace.lost, message),
                 _ => continue,
             };
             if let Message::Parcel(Payload::Generals(message)) = message {

@@ -2,7 +2,7 @@
 //! delivers.
 
 use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Choice, Event, NodeName, Session, TraceEvent, What};
+use lockstep_core::lab::{Choice, Event, EventKind, NodeName, Session, TraceEvent};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::note::TraceEvent as LockNote;
@@ -50,7 +50,9 @@ pub(super) fn is_under_way(view: &LocksView, node: NodeId) -> bool {
 
 /// Tells whether a leader or the collector finds a cycle in this event.
 pub(super) fn finds_cycle(event: &Event) -> bool {
-    let What::Noted(TraceEvent::Own(AnyTraceEvent::Lock(note))) = &event.what else { return false };
+    let EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Lock(note))) = &event.what else {
+        return false;
+    };
     matches!(note, LockNote::DeadlockFound { .. } | LockNote::CycleGathered { .. })
 }
 
@@ -60,7 +62,7 @@ pub(super) fn is_head_urgent(run: &Run) -> bool {
     let (view, events) = (own(&run.scene.view), &run.scene.events);
     let is_answered = |client: &LockerView| {
         let is_bare = |event: &Event| {
-            event.node == client.node && matches!(event.what, What::Delivered { .. })
+            event.node == client.node && matches!(event.what, EventKind::Delivered { .. })
         };
         client.is_open && !events.is_empty() && events.iter().all(is_bare)
     };

@@ -4,7 +4,7 @@ use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::lab::config::Field;
 use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Event, Lab, LabConfig, What};
+use lockstep_core::lab::{Event, EventKind, Lab, LabConfig};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::landmarks::LockLandmark;
 use lockstep_core::labs::locks::protocol::note::TraceEvent;
@@ -152,7 +152,7 @@ fn playing_stops_where_a_deadlock_is_found() {
     let found = |event: &Event| {
         matches!(
             &event.what,
-            What::Noted(RaftNote::Own(AnyTraceEvent::Lock(TraceEvent::DeadlockFound { .. })))
+            EventKind::Noted(RaftNote::Own(AnyTraceEvent::Lock(TraceEvent::DeadlockFound { .. })))
         )
     };
     let steps = model.run.session.steps();

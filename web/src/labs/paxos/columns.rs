@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::declared::{DeclaredEvent, NodeView};
 use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Names, TraceEvent, What};
+use lockstep_core::lab::{EventKind, Names, TraceEvent};
 use lockstep_core::labs::paxos::picture::{BallotRow, Decree};
 use lockstep_core::labs::paxos::protocol::Letter;
 use lockstep_core::sim::process::NodeId;
@@ -73,7 +73,9 @@ fn answers(run: &Run) -> Vec<Answer> {
     };
     let events = run.last_events();
     let answers = events.iter().filter_map(|event| match &event.what {
-        What::Noted(TraceEvent::Own(AnyTraceEvent::Declared(note))) => answer(event.node, note),
+        EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Declared(note))) => {
+            answer(event.node, note)
+        }
         _ => None,
     });
     answers.collect()

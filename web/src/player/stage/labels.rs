@@ -4,7 +4,7 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::view::{RoleView, ServerView, Standing};
-use lockstep_core::lab::{Choice, Event, Lab, LabView, NodeName, TraceEvent, What};
+use lockstep_core::lab::{Choice, Event, EventKind, Lab, LabView, NodeName, TraceEvent};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::scenario::show::Part;
 use lockstep_core::sim::process::NodeId;
@@ -129,7 +129,7 @@ fn refusers(run: &Run) -> Vec<NodeId> {
     let events = run.session.events(last.saturating_sub(MAX_STEPS_READ).max(1), last);
     let is_refusal = |event: &&Event| {
         event.time_us >= before.at.time_us
-            && matches!(event.what, What::Noted(TraceEvent::Unwilling { .. }))
+            && matches!(event.what, EventKind::Noted(TraceEvent::Unwilling { .. }))
     };
     events.iter().filter(is_refusal).map(|event| event.node).collect()
 }

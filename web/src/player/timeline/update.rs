@@ -1,7 +1,7 @@
 //! The timeline's update: zooming, panning, selecting and pointer gestures.
 
 use lockstep_core::analysis::causality::Cone;
-use lockstep_core::lab::What;
+use lockstep_core::lab::EventKind;
 use lockstep_core::lab::view::message_fields;
 use lockstep_core::sim::run::Goal;
 
@@ -126,7 +126,9 @@ fn find_message(timeline: &mut Timeline, run: &Run) {
     let step = arrow.event.step();
     let events = run.session.events(step, step);
     let said = events.iter().find_map(|event| match &event.what {
-        What::Delivered { message, .. } | What::Lost { message, .. } if event.id == arrow.event => {
+        EventKind::Delivered { message, .. } | EventKind::Lost { message, .. }
+            if event.id == arrow.event =>
+        {
             Some(message_fields(message, run.session.names()))
         }
         _ => None,

@@ -1,7 +1,7 @@
 //! Finds the steps that change the picture, so that stepping passes over heartbeats and polls.
 
 use lockstep_core::lab::view::{MessageKind, message_kind};
-use lockstep_core::lab::{Event, Lab, What};
+use lockstep_core::lab::{Event, EventKind, Lab};
 use lockstep_core::sim::run::Goal;
 
 use crate::shared::run::Run;
@@ -25,7 +25,7 @@ pub(super) fn distance(run: &Run, is_forward: bool) -> i64 {
         let cause = &step[0];
         if cause.time_us <= run.until_us && step.iter().any(|it| is_seen(run.scene.lab, it)) {
             // A disk sync completes its node's last step, and has the same sentence.
-            changes.pop_if(|last| cause.what == What::Synced && last.node == cause.node);
+            changes.pop_if(|last| cause.what == EventKind::Synced && last.node == cause.node);
             changes.push(cause);
         }
     }
@@ -35,13 +35,13 @@ pub(super) fn distance(run: &Run, is_forward: bool) -> i64 {
 
 fn is_seen(lab: Lab, event: &Event) -> bool {
     match &event.what {
-        What::Sent { message, .. }
-        | What::Delivered { message, .. }
-        | What::Lost { message, .. } => {
+        EventKind::Sent { message, .. }
+        | EventKind::Delivered { message, .. }
+        | EventKind::Lost { message, .. } => {
             // A declared lab borrows these kinds for their shapes alone.
             lab.manifest().is_some() || !is_periodic(message_kind(message))
         }
-        What::Chosen(_) => true,
+        EventKind::Chosen(_) => true,
         _ => is_notable(lab, event),
     }
 }

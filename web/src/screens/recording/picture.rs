@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use lockstep_core::recording::causes::Cone;
 use lockstep_core::recording::{
-    End, Excerpt, Fate, Message, Operation, Outcome, Period, Span, What,
+    End, EventKind, Excerpt, Fate, Message, Operation, Outcome, Period, Span,
 };
 
 use super::{Item, PITCHES, Shown, axis};
@@ -121,13 +121,16 @@ pub(super) fn ends(message: &Message, frame: &Frame) -> [(f64, f64); 2] {
 }
 
 /// Returns the icon and the class of an event that has its own mark on a lane.
-pub(super) const fn mark(what: &What) -> Option<(&'static str, &'static str)> {
+pub(super) const fn mark(what: &EventKind) -> Option<(&'static str, &'static str)> {
     match what {
-        What::Started { .. } => Some((START, "dot start")),
-        What::Stopped => Some((strokes::CHOICE, "dot choice")),
-        What::Connection { is_open: true, .. } => Some((strokes::JOINED, "dot joined")),
-        What::Connection { is_open: false, .. } => Some((strokes::PARTED, "dot parted")),
-        What::State { .. } | What::Sent { .. } | What::Ended { .. } | What::Alive => None,
+        EventKind::Started { .. } => Some((START, "dot start")),
+        EventKind::Stopped => Some((strokes::CHOICE, "dot choice")),
+        EventKind::Connection { is_open: true, .. } => Some((strokes::JOINED, "dot joined")),
+        EventKind::Connection { is_open: false, .. } => Some((strokes::PARTED, "dot parted")),
+        EventKind::State { .. }
+        | EventKind::Sent { .. }
+        | EventKind::Ended { .. }
+        | EventKind::Alive => None,
         _ => Some((NOTE, "note")),
     }
 }

@@ -4,7 +4,7 @@
 //! been read, so every query names the last step that it may know of.
 
 use lockstep_core::lab::session::EventReader;
-use lockstep_core::lab::{Choice, Event, NodeName, Session, What};
+use lockstep_core::lab::{Choice, Event, EventKind, NodeName, Session};
 use lockstep_core::sim::event::{EventId, LossReason};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
@@ -117,7 +117,7 @@ impl Aftermath {
         if let Some(request) = &mut self.request {
             request.follow(&event);
         }
-        if event.id.step() >= self.first && matches!(event.what, What::Noted(_)) {
+        if event.id.step() >= self.first && matches!(event.what, EventKind::Noted(_)) {
             self.events.push(event);
         }
     }
@@ -129,24 +129,30 @@ impl Request {
     fn follow(&mut self, event: &Event) {
         let step = event.id.step();
         let is_caused = match event.what {
-            What::Noted(_) => false,
+            EventKind::Noted(_) => false,
             _ if step == self.step => true,
-            What::Chosen(_) => false,
-            What::TimedOut(_) => self.has_timers && event.node == self.node && step > self.step,
+            EventKind::Chosen(_) => false,
+            EventKind::TimedOut(_) => {
+                self.has_timers && event.node == self.node && step > self.step
+            }
             _ => event.causes.iter().any(|cause| self.chain.binary_search(cause).is_ok()),
         };
         if !is_caused {
             return;
         }
         self.chain.push(event.id);
-        let (What::Sent { id, .. } | What::Delivered { id, .. } | What::Lost { id, .. }) =
-            event.what
+        let (EventKind::Sent { id, .. }
+        | EventKind::Delivered { id, .. }
+        | EventKind::Lost { id, .. }) = event.what
         else {
             return;
         };
-        let arrived = matches!(event.what, What::Delivered { .. }).then_some(step);
-        let lost =
-            if let What::Lost { reason, .. } = event.what { Some((step, reason)) } else { None };
+        let arrived = matches!(event.what, EventKind::Delivered { .. }).then_some(step);
+        let lost = if let EventKind::Lost { reason, .. } = event.what {
+            Some((step, reason))
+        } else {
+            None
+        };
         match self.hops.iter_mut().rfind(|hop| hop.id == id) {
             Some(hop) => (hop.arrived, hop.lost) = (arrived, lost),
             None => self.hops.push(Hop { id, sent: step, arrived, lost }),

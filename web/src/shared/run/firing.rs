@@ -1,7 +1,7 @@
 //! The places in a protocol's code that have just run, for the lines of its card.
 
 use lockstep_core::lab::cluster::Rule as RaftRule;
-use lockstep_core::lab::{Event, Lab, Names, NodeName, What};
+use lockstep_core::lab::{Event, EventKind, Lab, Names, NodeName};
 use lockstep_core::sim::process::NodeId;
 
 use crate::shared::run::Run;
@@ -34,8 +34,8 @@ impl Firing {
         }
         let is_server = matches!(names.name(node), NodeName::Server(_) | NodeName::Coordinator);
         let (marker, is_minor) = match event.what {
-            What::Persisted => (PERSIST, true),
-            What::Started if event.time_us > 0 => ("restart", false),
+            EventKind::Persisted => (PERSIST, true),
+            EventKind::Started if event.time_us > 0 => ("restart", false),
             _ => return None,
         };
         is_server.then_some(Self { node, lab, marker, step, is_minor })

@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use lockstep_core::lab::cluster::Rule as RaftRule;
-use lockstep_core::lab::{Event, Lab, TraceEvent, What, declared};
+use lockstep_core::lab::{Event, EventKind, Lab, TraceEvent, declared};
 
 use crate::shared::words::{Language, Text, words};
 
@@ -33,7 +33,7 @@ impl Rule {
     /// Returns the rule that fires in an event of `lab`, if any.
     pub(crate) fn of(lab: Lab, event: &Event) -> Option<Self> {
         match &event.what {
-            What::Noted(TraceEvent::Own(own)) => {
+            EventKind::Noted(TraceEvent::Own(own)) => {
                 Some(Self::Listed(own.lab(), own.rule(event.node)?))
             }
             _ => Self::cited(lab, event),

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::{Choice, Event, Names, NodeName, What};
+use lockstep_core::lab::{Choice, Event, EventKind, Names, NodeName};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::choice::Refusal;
@@ -44,35 +44,37 @@ impl Language {
     pub fn event(self, names: Names, event: &Event) -> Option<String> {
         let node = called(names.name(event.node));
         Some(match &event.what {
-            What::Started => say!(self, "{node} starts."),
-            What::Delivered { id, message, .. } => {
+            EventKind::Started => say!(self, "{node} starts."),
+            EventKind::Delivered { id, message, .. } => {
                 let what = self.kind_of(message);
                 let from = called(names.name(id.from));
                 // Translators: {what} is a kind of message, such as "heartbeat".
                 say!(self, "{node} receives from {from}: {what}.")
             }
-            What::Lost { id, message, reason, .. } => {
+            EventKind::Lost { id, message, reason, .. } => {
                 let what = self.kind_of(message);
                 let (from, to) = (called(names.name(id.from)), called(names.name(id.to)));
                 let why = self.loss_reason(*reason);
                 // Translators: {what} is a kind of message. {why} is a clause.
                 say!(self, "A message from {from} to {to} is lost ({what}): {why}.")
             }
-            What::Queued => say!(self, "{node} is paused, so an incoming event has to wait."),
+            EventKind::Queued => say!(self, "{node} is paused, so an incoming event has to wait."),
             // The node's own trace event follows, with the timer's name.
-            What::TimedOut(_) if names.has_named_timers => {
+            EventKind::TimedOut(_) if names.has_named_timers => {
                 say!(self, "A timer of {node} expires.")
             }
-            What::TimedOut(timer) => {
+            EventKind::TimedOut(timer) => {
                 let timer = self.timer(*timer);
                 say!(self, "{node}'s {timer} expires.")
             }
-            What::Synced => say!(self, "{node}'s writes have reached its disk."),
-            What::Chosen(choice) => self.choice(names, choice),
-            What::Ignored(choice, refusal) => self.ignored(names, choice, *refusal),
-            What::Sent { .. } | What::Persisted => return None,
-            What::Noted(note) => self.note(names, event.node, note),
-            What::Connected { .. } | What::Disconnected { .. } | What::Unanswered { .. } => {
+            EventKind::Synced => say!(self, "{node}'s writes have reached its disk."),
+            EventKind::Chosen(choice) => self.choice(names, choice),
+            EventKind::Ignored(choice, refusal) => self.ignored(names, choice, *refusal),
+            EventKind::Sent { .. } | EventKind::Persisted => return None,
+            EventKind::Noted(note) => self.note(names, event.node, note),
+            EventKind::Connected { .. }
+            | EventKind::Disconnected { .. }
+            | EventKind::Unanswered { .. } => {
                 return self.connection(names, event);
             }
         })
@@ -82,19 +84,19 @@ impl Language {
     fn connection(self, names: Names, event: &Event) -> Option<String> {
         let node = names.name(event.node);
         Some(match &event.what {
-            What::Connected { peer, via: Some(via), .. } => {
+            EventKind::Connected { peer, via: Some(via), .. } => {
                 let (peer, via) = (names.name(*peer), names.name(*via));
                 say!(self, "{node} reconnects to {peer} through {via}.")
             }
-            What::Connected { peer, .. } => {
+            EventKind::Connected { peer, .. } => {
                 let peer = names.name(*peer);
                 say!(self, "{node} reconnects to {peer}.")
             }
-            What::Disconnected { peer, .. } => {
+            EventKind::Disconnected { peer, .. } => {
                 let peer = names.name(*peer);
                 say!(self, "{node} notices that its connection to {peer} is broken.")
             }
-            What::Unanswered { peer } => {
+            EventKind::Unanswered { peer } => {
                 let peer = names.name(*peer);
                 say!(self, "{node} fails to connect to {peer} and retries.")
             }

@@ -245,7 +245,7 @@ impl Language {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_core::lab::What;
+    use lockstep_core::lab::EventKind;
     use lockstep_core::raft::bug::Bug;
     use lockstep_core::scenario::gallery::Story;
     use lockstep_core::sim::run::Goal;
@@ -258,9 +258,9 @@ mod tests {
         session.go(Goal::Moment(Moment::after(scenario.until_us)));
         let events = session.events(0, session.steps()).into_iter();
         let told = events.filter_map(|event| match &event.what {
-            What::Noted(note @ (TraceEvent::Committed { .. } | TraceEvent::Truncated { .. })) => {
-                Some(Language::ENGLISH.note(session.names(), event.node, note))
-            }
+            EventKind::Noted(
+                note @ (TraceEvent::Committed { .. } | TraceEvent::Truncated { .. }),
+            ) => Some(Language::ENGLISH.note(session.names(), event.node, note)),
             _ => None,
         });
         told.collect()

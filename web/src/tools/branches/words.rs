@@ -1,7 +1,7 @@
 //! The texts about branches and their comparison.
 
 use lockstep_core::analysis::compare::Side;
-use lockstep_core::lab::{Event, Names, What};
+use lockstep_core::lab::{Event, EventKind, Names};
 use lockstep_core::sim::network::MessageId;
 
 use crate::shared::words::{Language, append_sentence, say, sentences, tr};
@@ -78,7 +78,7 @@ impl Language {
     fn ending(self, names: Names, side: &Side, message: Option<MessageId>) -> String {
         let about = |event: &&Event| message.is_some() && message_of(event) == message;
         let all = || side.choices.iter().chain(&side.events);
-        let ended = all().filter(about).find(|event| !matches!(event.what, What::Sent { .. }));
+        let ended = all().filter(about).find(|event| !matches!(event.what, EventKind::Sent { .. }));
         match ended.and_then(|event| Some((event.time_us, self.event(names, event)?))) {
             Some((time_us, told)) => {
                 let time = self.seconds(time_us);
@@ -92,7 +92,9 @@ impl Language {
 /// Returns the message that an event concerns, if any.
 const fn message_of(event: &Event) -> Option<MessageId> {
     match &event.what {
-        What::Delivered { id, .. } | What::Lost { id, .. } | What::Sent { id, .. } => Some(*id),
+        EventKind::Delivered { id, .. }
+        | EventKind::Lost { id, .. }
+        | EventKind::Sent { id, .. } => Some(*id),
         _ => None,
     }
 }

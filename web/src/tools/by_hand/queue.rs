@@ -5,7 +5,7 @@
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::view::{MessageKind, MessageView, message_kind};
-use lockstep_core::sim::event::What;
+use lockstep_core::sim::event::EventKind;
 use lockstep_core::sim::network::{MessageId, Transport};
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::time::Moment;
@@ -118,23 +118,25 @@ fn changes(run: &Run, waiting: &[Waiting]) -> Vec<Change> {
     let last = run.session.steps();
     let first = (last / REPLAYED_STEPS).saturating_sub(1) * REPLAYED_STEPS;
     let events = run.session.events(first, last);
-    let start = events.iter().rposition(|it| matches!(it.what, What::Chosen(Choice::Manual(true))));
+    let start =
+        events.iter().rposition(|it| matches!(it.what, EventKind::Chosen(Choice::Manual(true))));
     let mut older: Vec<_> =
         waiting.iter().map(|it| (it.message.sent_us, it.message.id, it.message.kind)).collect();
     let mut recent = Vec::new();
     for event in &events[start.unwrap_or(0)..] {
         match &event.what {
-            What::Sent { id, message, .. } if id.from != id.to => {
+            EventKind::Sent { id, message, .. } if id.from != id.to => {
                 recent.push(Change::Sent(*id, message_kind(message)));
             }
-            What::Delivered { id, sent_us, message } | What::Lost { id, sent_us, message, .. }
+            EventKind::Delivered { id, sent_us, message }
+            | EventKind::Lost { id, sent_us, message, .. }
                 if id.from != id.to =>
             {
                 older.push((*sent_us, *id, message_kind(message)));
                 recent.push(Change::Gone(*id));
             }
             // A paused node handles a delivered message only later.
-            What::Chosen(Choice::Deliver(id)) => recent.push(Change::Gone(*id)),
+            EventKind::Chosen(Choice::Deliver(id)) => recent.push(Change::Gone(*id)),
             _ => {}
         }
     }

@@ -4,7 +4,7 @@
 //! reaches the same node at about that limit. Their order then decides the run.
 
 use lockstep_core::analysis::futures::Chance;
-use lockstep_core::lab::{Event, Session, What};
+use lockstep_core::lab::{Event, EventKind, Session};
 use lockstep_core::sim::process::NodeId;
 
 use crate::tools::futures::Asked;
@@ -30,7 +30,7 @@ pub(crate) fn find(asked: &Asked, session: &Session) -> Option<Rival> {
     let limit_us = decider.limit_us?;
     let miss_us = |rival: &Rival| rival.arrived_us.abs_diff(decision.time_us + limit_us);
     let rival = |event: &Event| {
-        let What::Delivered { id, sent_us, .. } = event.what else { return None };
+        let EventKind::Delivered { id, sent_us, .. } = event.what else { return None };
         let rival = Rival { from: id.from, to: id.to, sent_us, arrived_us: event.time_us };
         // The limit is an estimate, so the arrival may miss it by a little.
         (id.to == own.to && id.from != own.from && miss_us(&rival) <= limit_us / 4).then_some(rival)

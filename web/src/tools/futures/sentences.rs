@@ -8,7 +8,7 @@ use lockstep_core::analysis::condition::Occasion;
 use lockstep_core::analysis::futures::{Chance, Decider, Decision, Found, Kind, Outcome, Share};
 use lockstep_core::lab::query::NOBODY;
 use lockstep_core::lab::view::message_fields;
-use lockstep_core::lab::{Choice, Event, Names, Session, What};
+use lockstep_core::lab::{Choice, Event, EventKind, Names, Session};
 use lockstep_core::labs::raft::electable::Support;
 
 use crate::player::stage::drawn::shortened;
@@ -208,7 +208,7 @@ impl Language {
         };
         let [from, to] = [wanted.from, wanted.to].map(|node| names.name(node));
         let says = events.iter().find_map(|event| match &event.what {
-            What::Sent { id, message, .. } if *id == wanted => {
+            EventKind::Sent { id, message, .. } if *id == wanted => {
                 let asks = message_fields(message, names).into_iter().find(|it| it.0 == "command");
                 let asks = asks.map(|(_, command)| shortened(&command, LONGEST_COMMAND));
                 Some(asks.unwrap_or_else(|| self.kind_of(message).to_owned()))
@@ -398,7 +398,7 @@ impl Language {
 /// Returns the intervention in the deciding step, if the opened future omits it.
 fn left_out<'a>(session: &Session, asked: &'a Asked) -> Option<&'a Choice> {
     let event = asked.events.first()?;
-    let What::Chosen(choice) = &event.what else { return None };
+    let EventKind::Chosen(choice) = &event.what else { return None };
     let is_made =
         session.choices().iter().any(|(at, it)| (at.time_us, it) == (event.time_us, choice));
     (!is_made).then_some(choice)

@@ -226,7 +226,8 @@ mod tests {
         let all: f64 = rates.iter().flatten().sum();
         let events = session.events(0, session.steps()).into_iter();
         let late = events.filter(|event| event.time_us >= 3_000_000);
-        let late = late.filter(|event| matches!(event.what, lockstep_core::lab::What::Sent { .. }));
+        let late =
+            late.filter(|event| matches!(event.what, lockstep_core::lab::EventKind::Sent { .. }));
         let expected = real(late.count() as u64);
         assert!(
             (expected * 0.5..expected * 2.0).contains(&all),

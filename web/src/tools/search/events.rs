@@ -1,7 +1,7 @@
 //! The Events tab: a filtered list of events, newest step first, which follows the cursor or is
 //! paged.
 
-use lockstep_core::lab::{Event, Lab, Names, What};
+use lockstep_core::lab::{Event, EventKind, Lab, Names};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -106,9 +106,9 @@ fn is_selected(selection: Option<Selection>, event: &Event) -> bool {
     match selection {
         Some(Selection::Event(id)) => id == event.id,
         Some(Selection::Message(message)) => match &event.what {
-            What::Delivered { id, .. } | What::Sent { id, .. } | What::Lost { id, .. } => {
-                *id == message
-            }
+            EventKind::Delivered { id, .. }
+            | EventKind::Sent { id, .. }
+            | EventKind::Lost { id, .. } => *id == message,
             _ => false,
         },
         Some(Selection::Node(_)) | None => false,

@@ -1,7 +1,7 @@
 //! The filter of the event list: by node, kind and text.
 
 use lockstep_core::lab::view::message_fields;
-use lockstep_core::lab::{Event, Lab, Names, What};
+use lockstep_core::lab::{Event, EventKind, Lab, Names};
 use lockstep_core::raft::note::Topic;
 use lockstep_core::scenario::LogLine;
 use lockstep_core::sim::process::NodeId;
@@ -52,16 +52,17 @@ impl Kind {
     #[must_use]
     pub const fn of(event: &Event) -> Self {
         match &event.what {
-            What::Delivered { .. } | What::Lost { .. } | What::Sent { .. } | What::Queued => {
-                Self::Messages
-            }
-            What::TimedOut(_) => Self::Timers,
-            What::Synced | What::Persisted => Self::Disk,
-            What::Connected { .. } | What::Disconnected { .. } | What::Unanswered { .. } => {
-                Self::Messages
-            }
-            What::Started | What::Chosen(_) | What::Ignored(..) => Self::Choices,
-            What::Noted(note) => match note.topic() {
+            EventKind::Delivered { .. }
+            | EventKind::Lost { .. }
+            | EventKind::Sent { .. }
+            | EventKind::Queued => Self::Messages,
+            EventKind::TimedOut(_) => Self::Timers,
+            EventKind::Synced | EventKind::Persisted => Self::Disk,
+            EventKind::Connected { .. }
+            | EventKind::Disconnected { .. }
+            | EventKind::Unanswered { .. } => Self::Messages,
+            EventKind::Started | EventKind::Chosen(_) | EventKind::Ignored(..) => Self::Choices,
+            EventKind::Noted(note) => match note.topic() {
                 Topic::Elections => Self::Elections,
                 Topic::Entries => Self::Entries,
                 Topic::Clients | Topic::Own => Self::Clients,
@@ -124,7 +125,7 @@ impl Sieve<'_> {
     #[must_use]
     pub fn admits(&self, event: &Event) -> bool {
         let filter = self.filter;
-        let detail = matches!(event.what, What::Sent { .. } | What::Persisted);
+        let detail = matches!(event.what, EventKind::Sent { .. } | EventKind::Persisted);
         (filter.details || !detail)
             && filter.node.is_none_or(|node| node == event.node)
             && filter.kind.is_none_or(|kind| kind == Kind::of(event))
@@ -145,9 +146,9 @@ impl Sieve<'_> {
         if let Some(marked) = expression.mark(&sentence) {
             return Some((marked, None));
         }
-        let (What::Delivered { id, message, .. }
-        | What::Sent { id, message, .. }
-        | What::Lost { id, message, .. }) = &event.what
+        let (EventKind::Delivered { id, message, .. }
+        | EventKind::Sent { id, message, .. }
+        | EventKind::Lost { id, message, .. }) = &event.what
         else {
             // The lab decides only whether a line is routine.
             let words = LogLine::of(event, Lab::default())?.text(self.names).words;

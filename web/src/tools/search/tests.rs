@@ -4,7 +4,7 @@ use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::lab::cluster::Rule;
-use lockstep_core::lab::{Event, Lab, What};
+use lockstep_core::lab::{Event, EventKind, Lab};
 use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
@@ -34,7 +34,7 @@ fn story(story: Story) -> Model {
     model
 }
 
-fn steps_with(model: &Model, is: impl Fn(&What) -> bool) -> Vec<u64> {
+fn steps_with(model: &Model, is: impl Fn(&EventKind) -> bool) -> Vec<u64> {
     let events = model.run.session.events(0, 5_000);
     let is = |event: &&Event| is(&event.what);
     let mut steps: Vec<u64> = events.iter().filter(is).map(|event| event.id.step()).collect();
@@ -42,12 +42,12 @@ fn steps_with(model: &Model, is: impl Fn(&What) -> bool) -> Vec<u64> {
     steps
 }
 
-const fn commits(what: &What) -> bool {
-    matches!(what, What::Noted(TraceEvent::Committed { .. }))
+const fn commits(what: &EventKind) -> bool {
+    matches!(what, EventKind::Noted(TraceEvent::Committed { .. }))
 }
 
-const fn elects(what: &What) -> bool {
-    matches!(what, What::Noted(TraceEvent::BecameLeader { .. }))
+const fn elects(what: &EventKind) -> bool {
+    matches!(what, EventKind::Noted(TraceEvent::BecameLeader { .. }))
 }
 
 const ON: SearchAction = SearchAction::Step { backwards: false };
@@ -80,7 +80,7 @@ fn an_aim_at_a_node_asks_for_one() {
     assert_eq!(model.notice, Some(Notice::CannotDo(Reason::SelectNode)));
     act(&mut model, [Action::Touch(NodeId(1))]);
     does(&mut model, ON);
-    let arrives = |event: &Event| matches!(event.what, What::Delivered { .. });
+    let arrives = |event: &Event| matches!(event.what, EventKind::Delivered { .. });
     let events = model.run.session.events(model.run.scene.steps(), model.run.scene.steps());
     assert!(events.iter().any(|event| arrives(event) && event.node.0 == 1));
     assert!(matches!(model.run.selection, Some(Selection::Node(_))), "the node stays selected");
@@ -191,7 +191,7 @@ fn why_a_server_campaigned_is_told_to_the_end() {
         let events = model.run.session.events(0, model.run.session.steps());
         let campaigns = |event: &&Event| {
             event.time_us > after_us
-                && matches!(event.what, What::Noted(TraceEvent::BecameCandidate { .. }))
+                && matches!(event.what, EventKind::Noted(TraceEvent::BecameCandidate { .. }))
         };
         let campaign = events.iter().find(campaigns).expect("somebody campaigns");
         does(&mut model, SearchAction::Why(campaign.id));

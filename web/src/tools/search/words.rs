@@ -3,7 +3,7 @@
 use lockstep_core::analysis::causality::Counts;
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::analysis::silence::{Awaited, Hindrance, Obstacle, Silence};
-use lockstep_core::lab::{Event, Lab, Names, What};
+use lockstep_core::lab::{Event, EventKind, Lab, Names};
 use lockstep_core::sim::process::NodeId;
 
 use crate::shared::words::number::grouped;
@@ -85,7 +85,7 @@ impl Language {
         }
         let node = names.name(event.node);
         match &event.what {
-            What::Sent { id, message, .. } => {
+            EventKind::Sent { id, message, .. } => {
                 let (to, what) = (names.name(id.to), self.kind_of(message));
                 // Translators: {what} is the kind of a message.
                 say!(self, "{node} sends to {to}: {what}.")

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// A term, and the node that is said to lead it.
 pub(super) type Claim = (u64, usize);
@@ -50,7 +50,7 @@ impl Claims {
             if self.can_be(claim, &rivals) {
                 self.state(claim, events[index].time_us);
             } else {
-                events[index].what = What::Noted;
+                events[index].what = EventKind::Noted;
             }
         }
         let mut earlier = std::mem::take(&mut self.earlier);
@@ -63,10 +63,10 @@ impl Claims {
         for Earlier { event, leader, term, lost } in earlier {
             let term = term.or_else(|| last_term(&known, leader, lost));
             let name = if leader == event.node { "leader" } else { "follower" }.into();
-            let state = What::State { name, term, look: None, is_earlier: true };
+            let state = EventKind::State { name, term, look: None, is_earlier: true };
             let follows = (leader != event.node).then_some(match term {
-                Some(term) => What::Follows { leader, term, is_earlier: true },
-                None => What::Followed { leader },
+                Some(term) => EventKind::Follows { leader, term, is_earlier: true },
+                None => EventKind::Followed { leader },
             });
             let both = std::iter::once(state).chain(follows);
             events.extend(both.map(|what| Event { what, ..event.clone() }));

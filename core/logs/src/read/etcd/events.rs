@@ -16,7 +16,7 @@ use crate::MAX_LANES;
 use crate::change::Trouble;
 use crate::problem::Cause;
 use crate::time::Stamp;
-use crate::trace::{Event, Trace, What};
+use crate::trace::{Event, EventKind, Trace};
 
 /// The most neighbours of a record that are searched for a copy of it, or for the rest of a start.
 const MAX_NEARBY: usize = 64;
@@ -155,19 +155,21 @@ impl<'a> Member<'a> {
             self.end_life();
         }
         if self.terms.read(record) {
-            self.push(record, What::Rewound);
+            self.push(record, EventKind::Rewound);
         }
         match record.statement {
             Statement::Booting => self.start(record, later),
             Statement::Started { .. } if self.is_booting => {}
             Statement::Started { .. } => self.start(record, later),
-            Statement::ShuttingDown | Statement::Closed => self.begin_stop(record, What::Noted),
+            Statement::ShuttingDown | Statement::Closed => {
+                self.begin_stop(record, EventKind::Noted)
+            }
             Statement::Removed => self.begin_stop(record, trouble(Trouble::Removed)),
-            Statement::Exited(_) if logs_on(record, later) => self.push(record, What::Noted),
+            Statement::Exited(_) if logs_on(record, later) => self.push(record, EventKind::Noted),
             Statement::Exited(cause) => {
                 cause.into_iter().for_each(|kind| self.push(record, trouble(kind)));
                 (self.stopping, self.terms.role) = (None, None);
-                self.push(record, What::Stopped);
+                self.push(record, EventKind::Stopped);
             }
             Statement::Role { name, term } => self.take_role(record, name, term),
             Statement::Leader { lost, new, term, may_be_old } => {
@@ -210,14 +212,14 @@ impl<'a> Member<'a> {
                 if self.stopping.is_none()
                     && self.connections.insert(peer, is_open) != Some(is_open)
                 {
-                    self.push(record, What::Connection { peer: self.nodes[&peer], is_open });
+                    self.push(record, EventKind::Connection { peer: self.nodes[&peer], is_open });
                 }
             }
-            Statement::Campaigns { .. } | Statement::Note => self.push(record, What::Noted),
+            Statement::Campaigns { .. } | Statement::Note => self.push(record, EventKind::Noted),
             Statement::Trouble(kind, length_us) => {
-                self.push(record, What::Trouble { kind, length_us });
+                self.push(record, EventKind::Trouble { kind, length_us });
             }
-            Statement::Configured(settings) => self.push(record, What::Configured(settings)),
+            Statement::Configured(settings) => self.push(record, EventKind::Configured(settings)),
             Statement::Alive => self.alive(record, later),
         }
         if let Some((stopping, _)) = &mut self.stopping {
@@ -235,7 +237,7 @@ impl<'a> Member<'a> {
             .last()
             .is_none_or(|it| it.time_us < record.stamp.time_us);
         if is_last && has_later_time && self.stopping.is_none() {
-            self.push(record, What::Alive);
+            self.push(record, EventKind::Alive);
         }
     }
 
@@ -247,7 +249,7 @@ impl<'a> Member<'a> {
         let started = statements.find(|it| matches!(it, Statement::Started { .. }));
         self.push(
             record,
-            What::Started { is_empty: started == Some(Statement::Started { is_empty: true }) },
+            EventKind::Started { is_empty: started == Some(Statement::Started { is_empty: true }) },
         );
         (self.is_booting, self.unknown_since) = (record.statement == Statement::Booting, None);
         self.terms.role = None;
@@ -261,9 +263,9 @@ impl<'a> Member<'a> {
         self.trace.events.push(Event { text: "".into(), ..stopped });
     }
 
-    fn begin_stop(&mut self, record: &Record, what: What) {
+    fn begin_stop(&mut self, record: &Record, what: EventKind) {
         self.push(record, what);
-        self.stopping = Some((self.event(record, What::Stopped), record.stamp.time_us));
+        self.stopping = Some((self.event(record, EventKind::Stopped), record.stamp.time_us));
     }
 
     /// Tells whether a line must be of the process after the one that was told to stop, although
@@ -294,7 +296,10 @@ impl<'a> Member<'a> {
         }
         self.is_booting = false;
         let name = name.into();
-        self.push(record, What::State { name, term: Some(term), look: None, is_earlier: false });
+        self.push(
+            record,
+            EventKind::State { name, term: Some(term), look: None, is_earlier: false },
+        );
     }
 
     /// Reads a line in which a node that need not lead tells of a higher term.
@@ -308,7 +313,7 @@ impl<'a> Member<'a> {
         // A request for a vote in the next term is also how a hand-over ends.
         let may_lead = self.terms.role.is_none_or(|(name, _)| name == "leader");
         if may_lead && (is_answer || term - own > 1) {
-            self.push(record, What::HigherTerm { peer });
+            self.push(record, EventKind::HigherTerm { peer });
         }
     }
 
@@ -324,7 +329,8 @@ impl<'a> Member<'a> {
         if let (Some(since), Some(leader)) = (self.unknown_since.take(), lost)
             && self.terms.is_first_step(time_us)
         {
-            let event = Event { time_us: since.time_us - 1, ..self.event(record, What::Noted) };
+            let event =
+                Event { time_us: since.time_us - 1, ..self.event(record, EventKind::Noted) };
             let (lost, term) = ((term, time_us), self.terms.before(term, time_us));
             self.claims.earlier.push(Earlier { event, leader, term, lost });
         }
@@ -337,7 +343,7 @@ impl<'a> Member<'a> {
             self.take_role(record, "follower", term);
         }
         if let Some(leader) = lost.filter(|it| *it != node) {
-            self.push(record, What::LostLeader { leader });
+            self.push(record, EventKind::LostLeader { leader });
         }
         if let Some(leader) = new.filter(|it| *it != node) {
             if may_be_old && self.terms.sure_term != Some(term) {
@@ -347,10 +353,10 @@ impl<'a> Member<'a> {
             } else {
                 self.claims.state((term, leader), time_us);
             }
-            self.push(record, What::Follows { leader, term, is_earlier: false });
+            self.push(record, EventKind::Follows { leader, term, is_earlier: false });
         }
         if self.trace.events.len() == events {
-            self.push(record, What::Noted);
+            self.push(record, EventKind::Noted);
         }
     }
 
@@ -377,7 +383,7 @@ impl<'a> Member<'a> {
     fn send(&mut self, record: &Record, peer: Id, clue: Clue) {
         let (to, index) = (self.nodes[&peer], self.trace.events.len());
         let (message, kind) = (Text::from(format!("m{index}")), self.votes.kind(clue));
-        self.push(record, What::Sent { message, to: Some(to), kind, term: clue.term });
+        self.push(record, EventKind::Sent { message, to: Some(to), kind, term: clue.term });
         self.votes.sent(index, (self.node, to), clue);
     }
 
@@ -387,13 +393,13 @@ impl<'a> Member<'a> {
             (self.nodes[&peer], self.trace.events.len(), self.votes.kind(clue));
         self.push(
             record,
-            What::Ended { message: Text::default(), from: Some(from), kind, is_lost: false },
+            EventKind::Ended { message: Text::default(), from: Some(from), kind, is_lost: false },
         );
         self.votes.arrived(index, (from, self.node), clue);
         index
     }
 
-    fn event(&self, record: &Record, what: What) -> Event {
+    fn event(&self, record: &Record, what: EventKind) -> Event {
         let Stamp { time_us, resolution_us, .. } = record.stamp;
         Event {
             time_us,
@@ -405,12 +411,12 @@ impl<'a> Member<'a> {
         }
     }
 
-    fn push(&mut self, record: &Record, what: What) {
+    fn push(&mut self, record: &Record, what: EventKind) {
         self.trace.use_line(record.place);
         self.trace.events.push(self.event(record, what));
     }
 }
 
-const fn trouble(kind: Trouble) -> What {
-    What::Trouble { kind, length_us: None }
+const fn trouble(kind: Trouble) -> EventKind {
+    EventKind::Trouble { kind, length_us: None }
 }

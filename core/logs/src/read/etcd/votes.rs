@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use lockstep_histories::store::Text;
 
 use super::statement::Kind;
-use crate::trace::{Event, What};
+use crate::trace::{Event, EventKind};
 
 /// The most by which an arrival may seem to precede its sending, beyond the known difference of the
 /// clocks. It is well below etcd's election timeout, after which a request is repeated.
@@ -97,7 +97,7 @@ impl Votes {
             _ => None,
         });
         for End { event, clue, .. } in &mut self.sendings {
-            if let (Some(request), What::Sent { term, .. }) =
+            if let (Some(request), EventKind::Sent { term, .. }) =
                 (clue.request, &mut events[*event].what)
             {
                 clue.term = self.terms.get(&request).copied();
@@ -189,8 +189,8 @@ impl Votes {
         {
             self.terms.insert(arrival.event, term);
         }
-        if let What::Sent { message: name, .. } = events[sending.event].what.clone()
-            && let What::Ended { message, .. } = &mut events[arrival.event].what
+        if let EventKind::Sent { message: name, .. } = events[sending.event].what.clone()
+            && let EventKind::Ended { message, .. } = &mut events[arrival.event].what
         {
             *message = name;
         }

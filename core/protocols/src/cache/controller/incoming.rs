@@ -6,7 +6,7 @@ use super::super::address::Line;
 use super::super::assignment::Seat;
 use super::super::bug::Bug;
 use super::super::event::{CacheEvent, CellLandmark};
-use super::super::message::{Message, Request, What};
+use super::super::message::{Body, Message, Request};
 use super::super::note::TraceEvent;
 use super::super::outlet::Outlet;
 use super::super::state::CacheState;
@@ -70,48 +70,48 @@ impl CacheController {
     }
 
     /// Returns the event, or table column, for a message.
-    fn event_of(&self, from: NodeId, line: Line, what: &What) -> Option<CacheEvent> {
+    fn event_of(&self, from: NodeId, line: Line, what: &Body) -> Option<CacheEvent> {
         let acks_to_come = self.line(line).acks;
         Some(match what {
-            What::ForwardGetS => CacheEvent::ForwardGetS,
-            What::ForwardGetM => CacheEvent::ForwardGetM,
-            What::Invalidate => CacheEvent::Invalidate,
-            What::PutAck => CacheEvent::PutAck,
-            What::Data { .. } if from != self.assignment.home_of(line) => CacheEvent::DataFromOwner,
+            Body::ForwardGetS => CacheEvent::ForwardGetS,
+            Body::ForwardGetM => CacheEvent::ForwardGetM,
+            Body::Invalidate => CacheEvent::Invalidate,
+            Body::PutAck => CacheEvent::PutAck,
+            Body::Data { .. } if from != self.assignment.home_of(line) => CacheEvent::DataFromOwner,
             // The data says how many acknowledgements to expect. Some may have arrived first: if 3
             // are expected and `acks_to_come` is -1, then 2 remain (Primer §8.2).
-            What::Data { acks, .. } if i16::from(*acks) + i16::from(acks_to_come) > 0 => {
+            Body::Data { acks, .. } if i16::from(*acks) + i16::from(acks_to_come) > 0 => {
                 CacheEvent::DataWithAcks
             }
-            What::Data { .. } => CacheEvent::Data,
-            What::ExclusiveData { .. } => CacheEvent::ExclusiveData,
-            What::InvalidateAck if acks_to_come == 1 => CacheEvent::LastInvalidateAck,
-            What::InvalidateAck => CacheEvent::InvalidateAck,
-            What::Snoop(Request::GetS) => CacheEvent::SnoopGetS,
-            What::Snoop(Request::GetM) => CacheEvent::SnoopGetM,
-            What::RecoveredData { .. } => CacheEvent::DataFromOwner,
-            What::RecoveredAck { .. } if acks_to_come == 1 => CacheEvent::LastInvalidateAck,
-            What::RecoveredAck { .. } => CacheEvent::InvalidateAck,
-            What::Request(_)
-            | What::Snoop(Request::PutS | Request::PutE | Request::PutM(_))
-            | What::Snooped { .. }
-            | What::Done { .. } => return None,
+            Body::Data { .. } => CacheEvent::Data,
+            Body::ExclusiveData { .. } => CacheEvent::ExclusiveData,
+            Body::InvalidateAck if acks_to_come == 1 => CacheEvent::LastInvalidateAck,
+            Body::InvalidateAck => CacheEvent::InvalidateAck,
+            Body::Snoop(Request::GetS) => CacheEvent::SnoopGetS,
+            Body::Snoop(Request::GetM) => CacheEvent::SnoopGetM,
+            Body::RecoveredData { .. } => CacheEvent::DataFromOwner,
+            Body::RecoveredAck { .. } if acks_to_come == 1 => CacheEvent::LastInvalidateAck,
+            Body::RecoveredAck { .. } => CacheEvent::InvalidateAck,
+            Body::Request(_)
+            | Body::Snoop(Request::PutS | Request::PutE | Request::PutM(_))
+            | Body::Snooped { .. }
+            | Body::Done { .. } => return None,
         })
     }
 
     /// Copies the data of a message into the line, and adds its count of expected acknowledgements.
-    fn copy_payload(&mut self, line: Line, event: CacheEvent, what: &What) {
+    fn copy_payload(&mut self, line: Line, event: CacheEvent, what: &Body) {
         let own = self.line_mut(line);
         match (event, what) {
-            (CacheEvent::Data | CacheEvent::DataWithAcks, What::Data { words, acks }) => {
+            (CacheEvent::Data | CacheEvent::DataWithAcks, Body::Data { words, acks }) => {
                 own.words = *words;
                 own.acks = own.acks.saturating_add_unsigned(*acks);
             }
             (
                 CacheEvent::ExclusiveData | CacheEvent::DataFromOwner,
-                What::ExclusiveData { words }
-                | What::Data { words, .. }
-                | What::RecoveredData { words },
+                Body::ExclusiveData { words }
+                | Body::Data { words, .. }
+                | Body::RecoveredData { words },
             ) => own.words = *words,
             _ => {}
         }

@@ -9,7 +9,7 @@ use super::super::address::Line;
 use super::super::bug::Bug;
 use super::super::event::CacheEvent;
 use super::super::lease::{MAX_UNANSWERED_REQUESTS, Session, renewal_us};
-use super::super::message::{Message, Transaction, What};
+use super::super::message::{Body, Message, Transaction};
 use super::super::note::TraceEvent;
 use super::super::operation::{Operation, Outcome};
 use super::super::outlet::Outlet;
@@ -354,7 +354,7 @@ impl CacheController {
         (from, session): (NodeId, u32),
         line: Line,
         transaction: Transaction,
-        what: &What,
+        what: &Body,
     ) -> bool {
         let is_of_session = self.setup.placement.is_cache(from)
             || from == self.assignment.home_of(line) && session == self.session_with(from);
@@ -362,11 +362,11 @@ impl CacheController {
         let is_own =
             transaction == Transaction { requester: self.setup.node, number: own.transaction };
         let sharer = match what {
-            What::Data { .. } | What::ExclusiveData { .. } | What::RecoveredData { .. } => {
+            Body::Data { .. } | Body::ExclusiveData { .. } | Body::RecoveredData { .. } => {
                 return is_of_session && is_own && own.state.awaits_data();
             }
-            What::InvalidateAck => from,
-            What::RecoveredAck { sharer } => *sharer,
+            Body::InvalidateAck => from,
+            Body::RecoveredAck { sharer } => *sharer,
             _ => return is_of_session,
         };
         // Count each sharer once: the home may also have acknowledged on its behalf.
@@ -383,7 +383,7 @@ impl CacheController {
     pub(super) fn send_done(&self, line: Line, outlet: &mut dyn Outlet) {
         let CachedLine { words, transaction, .. } = *self.line(line);
         let transaction = Transaction { requester: self.setup.node, number: transaction };
-        self.send(self.assignment.home_of(line), line, transaction, What::Done { words }, outlet);
+        self.send(self.assignment.home_of(line), line, transaction, Body::Done { words }, outlet);
     }
 
     /// Returns the earliest write-back deadline, in microseconds of the node's clock.

@@ -2,7 +2,7 @@
 //!
 //! With leases, a home follows each transaction to its end. Its record of an unfinished transaction
 //! is a *grant*. The grant stays open, and the line blocked, until the requester confirms with
-//! [`What::Done`]. So a failed cache leaves at most one unfinished transaction per line, and the
+//! [`Body::Done`]. So a failed cache leaves at most one unfinished transaction per line, and the
 //! home knows the cache's role in it:
 //!
 //! - A *sharer* that owed an acknowledgement: its copy is gone, so the home acknowledges for it.
@@ -34,7 +34,7 @@ use super::super::address::Line;
 use super::super::bug::Bug;
 use super::super::event::DirectoryEvent;
 use super::super::lease::{Tenancy, patience_us, renewal_us};
-use super::super::message::{Message, Transaction, What};
+use super::super::message::{Body, Message, Transaction};
 use super::super::note::TraceEvent;
 use super::super::outlet::Outlet;
 use super::super::state::DirectoryState;
@@ -250,7 +250,7 @@ impl Home {
         &mut self,
         line: Line,
         transaction: Transaction,
-        what: &What,
+        what: &Body,
         outlet: &mut dyn Outlet,
     ) {
         let is_open = |grant: Grant| grant.transaction == transaction && !grant.orphaned;
@@ -314,7 +314,7 @@ impl Home {
         };
         let number = own.open.map_or(0, |grant| grant.transaction.number);
         let transaction = Transaction { requester: node, number };
-        let what = &What::Invalidate;
+        let what = &Body::Invalidate;
         if let Cell::Do { actions, next } = self.cell(own.state, event) {
             let trigger = Trigger { line, from: node, event, transaction, what };
             self.execute_cell(trigger, (actions, next), outlet);
@@ -358,7 +358,7 @@ impl Home {
         outlet: &mut dyn Outlet,
     ) -> Option<usize> {
         let is_old = |(other, held): &(NodeId, Message)| {
-            let is_request = |what: &What| matches!(what, What::Request(_));
+            let is_request = |what: &Body| matches!(what, Body::Request(_));
             *other == from && held.about(line).is_some_and(is_request)
         };
         let turn = self.stalled.iter().position(is_old);
@@ -422,7 +422,7 @@ impl Home {
             transaction.requester,
             line,
             transaction,
-            What::RecoveredData { words },
+            Body::RecoveredData { words },
             outlet,
         );
     }
@@ -430,7 +430,7 @@ impl Home {
     fn acknowledge_for(&mut self, line: Line, node: NodeId, grant: Grant, outlet: &mut dyn Outlet) {
         self.line_mut(line).open = Some(Grant { sharers: grant.sharers.without(node), ..grant });
         let transaction = grant.transaction;
-        let what = What::RecoveredAck { sharer: node };
+        let what = Body::RecoveredAck { sharer: node };
         self.send_coherence(transaction.requester, line, transaction, what, outlet);
     }
 

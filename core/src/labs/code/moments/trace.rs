@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use crate::lab::{Choice, Session, What};
+use crate::lab::{Choice, EventKind, Session};
 use crate::labs::code::node::Shown;
 use crate::labs::code::{Activity, Message, Node, State, Trigger};
 use crate::sim::event::LossReason;
@@ -105,18 +105,18 @@ impl Trace {
             let world = &reader.run().world;
             let server = |node: NodeId| world.node(node).process.own::<Node>()?.server();
             let is_fired =
-                read.iter().any(|it| matches!(it.what, What::Chosen(Choice::Fire { .. })));
+                read.iter().any(|it| matches!(it.what, EventKind::Chosen(Choice::Fire { .. })));
             let mut add = |node, kind| {
                 events.push(Event { step, time_us: world.now_us(), node, kind, is_fired })
             };
             for event in &read {
                 match &event.what {
-                    What::Lost { id, message, reason, .. }
+                    EventKind::Lost { id, message, reason, .. }
                         if let Some(it) = Message::within(message) =>
                     {
                         add(id.from, Kind::Lost(id.to, it.clone(), *reason));
                     }
-                    What::Delivered { id, message, .. }
+                    EventKind::Delivered { id, message, .. }
                         if let (None, Some(it)) = (server(id.to), Message::within(message)) =>
                     {
                         add(id.to, Kind::Received(id.from, it.clone()));

@@ -6,14 +6,13 @@
 //! journal line of the entry, and finally the invariants that hold between entries.
 
 use super::calls::Meant;
-use super::cycles;
 use super::monitor::{Circumstances, Move, Moved};
 use super::reasons::Asked;
 use super::shadow::{Person, Shadow, Waiting};
-use super::{Findings, LockCheck};
+use super::{Findings, LockCheck, cycles};
 use crate::check::{Assumption, Now};
 use crate::labs::locks::protocol::command::Cause;
-use crate::labs::locks::protocol::journal::{Ending, Happening, What};
+use crate::labs::locks::protocol::journal::{Change, Ending, Happening};
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::queue::Grant;
@@ -129,14 +128,14 @@ impl<'a> Audit<'a> {
         let owner = line.owner;
         self.check_line(line);
         match line.what {
-            What::Began { transaction, attempt, age } => {
+            Change::Began { transaction, attempt, age } => {
                 self.begin(owner, (transaction, attempt), age);
             }
-            What::Granted { place, mode, token, request, waited } => {
+            Change::Granted { place, mode, token, request, waited } => {
                 self.moved(owner, place, Move::Given { request, mode, token });
                 self.grant(owner, place, Grant { mode, token }, waited);
             }
-            What::Queued { place, mode, request, upgrade } => {
+            Change::Queued { place, mode, request, upgrade } => {
                 self.check_queued(owner);
                 self.begin_wait(owner);
                 let waiting = Waiting { owner, request, mode, upgrade, overtaken: 0 };
@@ -145,16 +144,16 @@ impl<'a> Audit<'a> {
                 self.growth.edges = true;
                 enter(&mut self.growth.waits, owner);
             }
-            What::Withdrew { place, .. } => {
+            Change::Withdrew { place, .. } => {
                 self.shadow.lock(place).dequeue(owner);
                 enter(&mut self.places, place);
             }
-            What::Released { place, token, ending, .. } => {
+            Change::Released { place, token, ending, .. } => {
                 self.release(owner, place, token, ending);
             }
-            What::Downgraded { place, token } => self.downgrade(owner, place, token),
-            What::TimedOut { .. } => self.check_wait(owner, false),
-            What::Aborted { cause, claimed, .. } => {
+            Change::Downgraded { place, token } => self.downgrade(owner, place, token),
+            Change::TimedOut { .. } => self.check_wait(owner, false),
+            Change::Aborted { cause, claimed, .. } => {
                 if cause == Cause::Deadlock {
                     self.check_victim(owner, claimed);
                 }
@@ -164,8 +163,8 @@ impl<'a> Audit<'a> {
                 }
                 enter(&mut self.emptied, owner);
             }
-            What::Expired { session, .. } => self.expire(owner, session),
-            What::Overtook { place, before } => self.overtake(owner, place, before),
+            Change::Expired { session, .. } => self.expire(owner, session),
+            Change::Overtook { place, before } => self.overtake(owner, place, before),
         }
     }
 

@@ -6,7 +6,7 @@ use super::monitor::Entry;
 use super::reasons::Asked;
 use super::shadow::Person;
 use crate::labs::locks::protocol::command::{Action, Ask, Call};
-use crate::labs::locks::protocol::journal::{Ending, Happening, What};
+use crate::labs::locks::protocol::journal::{Change, Ending, Happening};
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::{Owner, Place};
 
@@ -108,14 +108,15 @@ impl Audit<'_> {
         }
         let is_own = line.owner == caller;
         let is_meant = match line.what {
-            What::Granted { place, mode, waited: false, .. } | What::Queued { place, mode, .. } => {
+            Change::Granted { place, mode, waited: false, .. }
+            | Change::Queued { place, mode, .. } => {
                 is_own && self.asked.is_some_and(|asked| (asked.place, asked.mode) == (place, mode))
             }
-            What::Downgraded { place, .. } => is_own && meant == Meant::Downgrade(place),
-            What::Released { place, ending: Ending::Released, .. } => {
+            Change::Downgraded { place, .. } => is_own && meant == Meant::Downgrade(place),
+            Change::Released { place, ending: Ending::Released, .. } => {
                 is_own && meant == Meant::Release(place)
             }
-            What::Released { ending: Ending::Ended, .. } => is_own && meant == Meant::ReleaseAll,
+            Change::Released { ending: Ending::Ended, .. } => is_own && meant == Meant::ReleaseAll,
             _ => true,
         };
         if !is_meant {

@@ -22,16 +22,15 @@ use crate::check::{Assumption, Failure, Now, Overdue, Verdict, Void};
 use crate::labs::locks::leases::LeaseRecorder;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::command::{Action, Answer, Command};
-use crate::labs::locks::protocol::journal::{Happening, What};
+use crate::labs::locks::protocol::journal::{Change, Happening};
 use crate::labs::locks::protocol::leader_task::LeaderTask;
 use crate::labs::locks::protocol::mode::Mode;
-use crate::labs::locks::protocol::payload;
 use crate::labs::locks::protocol::payload::Payload;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::setting::Features;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::vault::Vault;
-use crate::labs::locks::protocol::{Owner, Place, Token};
+use crate::labs::locks::protocol::{Owner, Place, Token, payload};
 use crate::raft::server::{MAX_SERVERS, PerServer};
 use crate::sim::network::MessageId;
 use crate::sim::node_set::NodeSet;
@@ -596,7 +595,7 @@ impl LockMonitor {
                 && line.index <= index
             {
                 audit.line(line);
-                if let What::Aborted { .. } = line.what {
+                if let Change::Aborted { .. } = line.what {
                     self.last_victim = Some(line.owner);
                 }
                 group.journal.push(*line);

@@ -3,7 +3,7 @@
 //!
 //! The oracle reads the run's events itself, and compares them with the words of each line.
 
-use lockstep_core::lab::{Event, Lab, What};
+use lockstep_core::lab::{Event, EventKind, Lab};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::network::MessageId;
 use lockstep_tests::sample;
@@ -144,13 +144,15 @@ fn untruth(model: &Model, line: &str, beat: &Beat, events: &[Event]) -> Option<&
         Vec::from_iter(words.find_iter(text).filter_map(|word| Some(node(word.as_str())?.0)))
     };
     if let Some((nodes, _)) = line.split_once(" time").filter(|_| line.ends_with(" out")) {
-        let expired = |it: &Event| matches!(it.what, What::TimedOut(_)).then_some(it.node);
+        let expired = |it: &Event| matches!(it.what, EventKind::TimedOut(_)).then_some(it.node);
         let is_true =
             nodes_in(nodes).into_iter().all(|it| events.iter().any(|e| expired(e) == Some(it)));
         return (!is_true).then_some("names a node that has not timed out");
     }
     let flown = Vec::from_iter(events.iter().filter_map(|event| match event.what {
-        What::Sent { id, .. } | What::Delivered { id, .. } | What::Lost { id, .. } => Some(id),
+        EventKind::Sent { id, .. }
+        | EventKind::Delivered { id, .. }
+        | EventKind::Lost { id, .. } => Some(id),
         _ => None,
     }));
     let clause =

@@ -5,7 +5,7 @@
 
 use lockstep_core::analysis::timeline_data::about;
 use lockstep_core::lab::machine::AnyTraceEvent as LabNote;
-use lockstep_core::lab::{Event, Lab, What};
+use lockstep_core::lab::{Event, EventKind, Lab};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
 use lockstep_core::labs::cache::protocol::note::TraceEvent;
 use lockstep_core::labs::cache::protocol::operation::Operation;
@@ -101,15 +101,15 @@ impl Reader {
                 reader.delivered = None;
             }
             match &event.what {
-                What::Started => {
+                EventKind::Started => {
                     reader.open.retain(|access| access.node != event.node);
                     reader.stalled.retain(|((node, _), _)| *node != event.node);
                     reader.set(None);
                 }
-                What::Delivered { message, .. } => {
+                EventKind::Delivered { message, .. } => {
                     reader.delivered = about(message).map(|it| (it.line, it.transaction.requester));
                 }
-                What::Noted(raft::note::TraceEvent::Own(LabNote::Cache(note))) => {
+                EventKind::Noted(raft::note::TraceEvent::Own(LabNote::Cache(note))) => {
                     reader.note(event.node, *note);
                 }
                 _ => {}

@@ -10,7 +10,7 @@ mod tests;
 
 use lockstep_core::lab::machine::Ask;
 use lockstep_core::lab::view::{MessageView, message_kind, message_kind_name};
-use lockstep_core::lab::{Choice, Lab, NodeName, Session, What};
+use lockstep_core::lab::{Choice, EventKind, Lab, NodeName, Session};
 use lockstep_core::labs::commit::MessageKind;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
@@ -83,7 +83,7 @@ pub(super) fn backdrop(shown: &Shown<'_>, wiring: &Wiring) -> Item {
     let events = run.last_events();
     let mut taken = Vec::new();
     let lost = events.iter().rev().filter_map(|event| {
-        let What::Lost { id, message, .. } = &event.what else { return None };
+        let EventKind::Lost { id, message, .. } = &event.what else { return None };
         let own = inbox(wiring, *id)?;
         // A waiting message may have any of the slots.
         let is_free = run.scene.view.messages.iter().all(|it| inbox(wiring, it.id) != Some(own));

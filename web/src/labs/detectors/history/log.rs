@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use lockstep_core::lab::reader::EventReader;
-use lockstep_core::lab::{Event, Session, What};
+use lockstep_core::lab::{Event, EventKind, Session};
 use lockstep_core::labs::detectors::protocol::claim::Claim;
 use lockstep_core::labs::detectors::protocol::message::{Group, Packet, Speech};
 use lockstep_core::labs::detectors::protocol::note::TraceEvent;
@@ -151,32 +151,32 @@ impl Log {
         let at = Stamp { event: event.id, time_us: event.time_us };
         let cause = event.causes.first().copied();
         match &event.what {
-            What::Started if event.node == self.key.pair.0 => {
+            EventKind::Started if event.node == self.key.pair.0 => {
                 let opinion = Opinion::Alive;
                 self.changes.push(Change { at, by: None, opinion, before: None });
             }
-            What::Sent { id, due_us, message } => {
+            EventKind::Sent { id, due_us, message } => {
                 if let Some(packet) = self.packet(*id, message) {
                     self.record_sending(*id, packet, (at, *due_us), cause);
                 }
             }
-            What::Delivered { id, message, .. } | What::Lost { id, message, .. }
+            EventKind::Delivered { id, message, .. } | EventKind::Lost { id, message, .. }
                 if self.packet(*id, message).is_some() =>
             {
                 let Some(hop) = self.hops.iter_mut().rfind(|hop| hop.id == *id) else { return };
-                hop.is_lost = matches!(event.what, What::Lost { .. });
+                hop.is_lost = matches!(event.what, EventKind::Lost { .. });
                 hop.read = (!hop.is_lost).then_some(at);
                 hop.end = hop.end.filter(|_| !hop.is_lost).or(Some(at));
                 if hop.is_probe && hop.name.starts_with("ping") {
                     self.asked = Some(at.event);
                 }
             }
-            What::Queued => {
+            EventKind::Queued => {
                 if let Some(hop) = self.hops.iter_mut().rfind(|it| Some(it.sent.event) == cause) {
                     hop.end = Some(at);
                 }
             }
-            What::Noted(AnyNote::Own(AnyTraceEvent::Detector(note))) => {
+            EventKind::Noted(AnyNote::Own(AnyTraceEvent::Detector(note))) => {
                 self.record_note(event.node, note, at);
             }
             _ => {}

@@ -1,7 +1,7 @@
 //! The descriptions of a recording's events, messages, operations and states.
 
 use lockstep_core::recording::{
-    Event, Excerpt, Fate, Message, Operation, Outcome, Period, Trouble, What,
+    Event, EventKind, Excerpt, Fate, Message, Operation, Outcome, Period, Trouble,
 };
 
 use crate::screens::recording::Item;
@@ -123,18 +123,22 @@ impl Language {
         }
     }
 
-    fn recorded_event<'a>(self, what: &What, name: impl Fn(Option<usize>) -> &'a str) -> String {
+    fn recorded_event<'a>(
+        self,
+        what: &EventKind,
+        name: impl Fn(Option<usize>) -> &'a str,
+    ) -> String {
         let peer = name(match *what {
-            What::Follows { leader: node, .. }
-            | What::Followed { leader: node }
-            | What::LostLeader { leader: node }
-            | What::HigherTerm { peer: node }
-            | What::Connection { peer: node, .. } => Some(node),
-            What::Sent { to: node, .. } | What::Ended { from: node, .. } => node,
+            EventKind::Follows { leader: node, .. }
+            | EventKind::Followed { leader: node }
+            | EventKind::LostLeader { leader: node }
+            | EventKind::HigherTerm { peer: node }
+            | EventKind::Connection { peer: node, .. } => Some(node),
+            EventKind::Sent { to: node, .. } | EventKind::Ended { from: node, .. } => node,
             _ => None,
         });
         match what {
-            What::State { name, term, is_earlier, .. } => {
+            EventKind::State { name, term, is_earlier, .. } => {
                 let state = self.state_in_term(name, *term);
                 if *is_earlier {
                     say!(self, "is already {state} (inferred)")
@@ -143,24 +147,24 @@ impl Language {
                     say!(self, "becomes {state}")
                 }
             }
-            What::Follows { is_earlier: true, .. } | What::Followed { .. } => {
+            EventKind::Follows { is_earlier: true, .. } | EventKind::Followed { .. } => {
                 say!(self, "already follows {peer} (inferred)")
             }
-            What::Follows { term, .. } => {
+            EventKind::Follows { term, .. } => {
                 say!(self, "follows {peer}, term {term}")
             }
-            What::LostLeader { .. } => {
+            EventKind::LostLeader { .. } => {
                 say!(self, "loses its leader {peer}")
             }
-            What::Stored(entries) => {
+            EventKind::Stored(entries) => {
                 let last = entries.last().map_or(0, |(index, ..)| *index);
                 say!(self, "stores its log up to entry {last}")
             }
-            What::Sent { kind, to: None, .. } => say!(self, "sends {kind}"),
-            What::Sent { kind, .. } => {
+            EventKind::Sent { kind, to: None, .. } => say!(self, "sends {kind}"),
+            EventKind::Sent { kind, .. } => {
                 say!(self, "sends {kind} to {peer}")
             }
-            What::Ended { message, kind, from, is_lost } => {
+            EventKind::Ended { message, kind, from, is_lost } => {
                 let kind = if kind.is_empty() { message } else { kind };
                 match (is_lost, from) {
                     (true, _) => say!(self, "{kind} is lost"),
@@ -170,20 +174,20 @@ impl Language {
                     }
                 }
             }
-            What::Connection { is_open: true, .. } => {
+            EventKind::Connection { is_open: true, .. } => {
                 say!(self, "connects to {peer}")
             }
-            What::Connection { .. } => {
+            EventKind::Connection { .. } => {
                 say!(self, "loses its connection to {peer}")
             }
-            What::Started { .. } => say!(self, "starts"),
-            What::Stopped => say!(self, "stops", context = "a node"),
-            What::Alive => say!(self, "is running"),
-            What::HigherTerm { .. } => say!(self, "hears of a higher term from {peer}"),
-            What::Trouble { kind, .. } => self.recorded_trouble(*kind).to_owned(),
-            What::Rewound => say!(self, "is back in a lower term"),
-            What::Configured(_) => say!(self, "names its settings"),
-            What::Noted => String::new(),
+            EventKind::Started { .. } => say!(self, "starts"),
+            EventKind::Stopped => say!(self, "stops", context = "a node"),
+            EventKind::Alive => say!(self, "is running"),
+            EventKind::HigherTerm { .. } => say!(self, "hears of a higher term from {peer}"),
+            EventKind::Trouble { kind, .. } => self.recorded_trouble(*kind).to_owned(),
+            EventKind::Rewound => say!(self, "is back in a lower term"),
+            EventKind::Configured(_) => say!(self, "names its settings"),
+            EventKind::Noted => String::new(),
         }
     }
 

@@ -5,7 +5,7 @@
 
 use lockstep_core::lab::machine::AnyStateMachine;
 use lockstep_core::lab::view::{MessageKind, MessageView};
-use lockstep_core::lab::{Event, Lab, Names, NodeName, Session, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Lab, Names, NodeName, Session, TraceEvent};
 use lockstep_core::raft::message::Message;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::event::EventId;
@@ -139,31 +139,31 @@ impl Chains {
             Some(self.owners[place].1)
         });
         let firing = Firing::of(self.lab, self.names, &event).map(|firing| (now, firing));
-        if let (What::Noted(_) | What::Persisted, Some(link)) = (&event.what, cause) {
+        if let (EventKind::Noted(_) | EventKind::Persisted, Some(link)) = (&event.what, cause) {
             self.links[link].firings.extend(firing);
         }
-        if let What::Noted(note) = &event.what {
+        if let EventKind::Noted(note) = &event.what {
             return cause.into_iter().for_each(|link| self.note(link, note, &event));
         }
         let node = event.node;
         let link = match event.what {
-            What::Sent { id, due_us, message } => {
+            EventKind::Sent { id, due_us, message } => {
                 let view = MessageView::of(id, &message, (event.time_us, due_us), self.names);
                 self.send(view, message, cause, now)
             }
-            What::Delivered { id, sent_us, message } => {
+            EventKind::Delivered { id, sent_us, message } => {
                 let view = MessageView::of(id, &message, (sent_us, event.time_us), self.names);
                 self.end(view, message, Outcome::Arrived, now)
             }
-            What::Lost { id, sent_us, due_us, message, .. } => {
+            EventKind::Lost { id, sent_us, due_us, message, .. } => {
                 let mut view = MessageView::of(id, &message, (sent_us, due_us), self.names);
                 view.breaks_us = (event.time_us < due_us).then_some(event.time_us);
                 self.end(view, message, Outcome::Lost, now)
             }
             // A message for a paused node has reached it, and waits there.
-            What::Queued => return cause.into_iter().for_each(|link| self.land(link, now)),
-            What::TimedOut(timer) => self.time_out(timer, node, now),
-            What::Persisted | What::Synced => return,
+            EventKind::Queued => return cause.into_iter().for_each(|link| self.land(link, now)),
+            EventKind::TimedOut(timer) => self.time_out(timer, node, now),
+            EventKind::Persisted | EventKind::Synced => return,
             _ => self.begin(Source::Other, node, now, false),
         };
         self.links[link].firings.extend(firing);

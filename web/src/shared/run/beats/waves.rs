@@ -4,7 +4,7 @@
 //! Waves that begin together are one beat, since nobody could follow them one after the other.
 
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Event, Lab, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, Lab, TraceEvent};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::time::Moment;
@@ -80,7 +80,7 @@ pub(super) fn group(run: &Run, links: &[Link], from: Moment, to: Moment) -> Vec<
 
 /// Tells whether a trace event is one of a lab's own.
 fn is_of(lab: Lab, event: &Event) -> bool {
-    matches!(&event.what, What::Noted(TraceEvent::Own(own)) if own.lab() == lab)
+    matches!(&event.what, EventKind::Noted(TraceEvent::Own(own)) if own.lab() == lab)
 }
 
 /// Lists the messages that matter and that the picture draws.

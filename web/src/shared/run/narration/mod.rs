@@ -9,7 +9,7 @@ mod repair;
 use std::borrow::Cow;
 use std::cmp::Reverse;
 
-use lockstep_core::lab::{Choice, Event, Lab, Session, TraceEvent, What};
+use lockstep_core::lab::{Choice, Event, EventKind, Lab, Session, TraceEvent};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
@@ -48,14 +48,14 @@ impl Weight {
     /// Returns `None` for an event that never describes a step.
     fn of(lab: Lab, event: &Event) -> Option<Self> {
         Some(match &event.what {
-            What::Synced | What::Persisted | What::Sent { .. } => return None,
-            What::Chosen(_) | What::Noted(TraceEvent::Invoked { .. }) => return None,
-            What::Noted(_) if Rule::cited(lab, event).is_some_and(Rule::is_minor) => {
+            EventKind::Synced | EventKind::Persisted | EventKind::Sent { .. } => return None,
+            EventKind::Chosen(_) | EventKind::Noted(TraceEvent::Invoked { .. }) => return None,
+            EventKind::Noted(_) if Rule::cited(lab, event).is_some_and(Rule::is_minor) => {
                 Self::MinorNote
             }
-            What::Noted(TraceEvent::Own(own)) if words(lab).is_minor(own) => Self::MinorNote,
-            What::Noted(TraceEvent::Own(_)) if lab.has_raft() => Self::LabNote,
-            What::Noted(_) => Self::Note,
+            EventKind::Noted(TraceEvent::Own(own)) if words(lab).is_minor(own) => Self::MinorNote,
+            EventKind::Noted(TraceEvent::Own(_)) if lab.has_raft() => Self::LabNote,
+            EventKind::Noted(_) => Self::Note,
             _ => Self::Cause,
         })
     }
@@ -107,7 +107,7 @@ impl Run {
     /// Returns the events since the last step that was no disk sync. A run that plays does not look
     /// back, because that could take a replay in every frame.
     pub(crate) fn last_events(&self) -> Cow<'_, [Event]> {
-        let is_sync = |event: &Event| event.what == What::Synced;
+        let is_sync = |event: &Event| event.what == EventKind::Synced;
         let is_moving = self.is_moving();
         // By hand, one tap can take many steps.
         let tap = (self.scene.view.manual && !is_moving).then(|| self.session.moves());
@@ -141,8 +141,8 @@ impl Run {
         let has_note = best.as_ref().is_some_and(|((weight, ..), ..)| *weight > Weight::Cause);
         // The effect of a delivery, or of a timer that was fired, says more than the move does.
         let chosen = events.iter().rev().find_map(|event| match &event.what {
-            What::Chosen(Choice::Deliver(_) | Choice::Fire { .. }) if best.is_some() => None,
-            What::Chosen(choice) => Some((event.node, self.attributed(language, choice))),
+            EventKind::Chosen(Choice::Deliver(_) | Choice::Fire { .. }) if best.is_some() => None,
+            EventKind::Chosen(choice) => Some((event.node, self.attributed(language, choice))),
             _ => None,
         });
         let Some((_, event, effect)) = best.filter(|_| has_note || chosen.is_none()) else {
@@ -173,7 +173,7 @@ impl Run {
 
     /// Describes an event. An answer to a client is named, while it is that client's last one.
     fn sentence(&self, language: Language, event: &Event) -> Option<String> {
-        if let What::Noted(TraceEvent::Completed { request }) = event.what
+        if let EventKind::Noted(TraceEvent::Completed { request }) = event.what
             && let Some(client) = self.scene.view.clients.iter().find(|it| it.node == event.node)
             && let Some(operation) = client.last.as_ref().filter(|last| last.request == request)
         {

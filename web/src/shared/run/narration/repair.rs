@@ -1,6 +1,6 @@
 //! The steps of Raft's log repair in words, with the terms and indexes that decide them.
 
-use lockstep_core::lab::{Event, TraceEvent, What};
+use lockstep_core::lab::{Event, EventKind, TraceEvent};
 use lockstep_core::raft::message::{AppendResult, Message};
 use lockstep_core::raft::note::VoteRefusal;
 
@@ -18,15 +18,15 @@ impl Run {
     ) -> Option<String> {
         let is_refusal = matches!(
             event.what,
-            What::Noted(
+            EventKind::Noted(
                 TraceEvent::RefusedEntries { .. }
                     | TraceEvent::RefusedVote { reason: VoteRefusal::StaleLog, .. }
             )
         );
         let mut step = events.iter().filter(|it| it.id.step() == event.id.step());
-        let is_delivery = |it: &&Event| matches!(it.what, What::Delivered { .. });
+        let is_delivery = |it: &&Event| matches!(it.what, EventKind::Delivered { .. });
         let cause = if is_refusal { step.find(is_delivery)? } else { event };
-        let What::Delivered { id, message, .. } = &cause.what else { return None };
+        let EventKind::Delivered { id, message, .. } = &cause.what else { return None };
         let server = self.scene.view.servers.get(event.node.index())?;
         let (node, peer) = (server.name, self.session.names().name(id.from));
         match *message {
@@ -63,7 +63,7 @@ impl Run {
             Message::Appended { result: AppendResult::Conflict { previous_index, .. }, .. } => {
                 let index = server.peers.iter().find(|it| it.name == peer)?.next_index;
                 // The leader ignores a refusal that is out of date, and then sends nothing.
-                let retries = step.any(|it| matches!(it.what, What::Sent { .. }));
+                let retries = step.any(|it| matches!(it.what, EventKind::Sent { .. }));
                 (retries && index <= previous_index).then(|| {
                     say!(language, "{node} backs up: its nextIndex for {peer} is now {index}.")
                 })

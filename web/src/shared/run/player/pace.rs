@@ -4,7 +4,7 @@
 //! under load, and the first page until the viewer has loaded.
 
 use lockstep_core::lab::view::{MessageKind, message_kind};
-use lockstep_core::lab::{Event, Session, What};
+use lockstep_core::lab::{Event, EventKind, Session};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::time::Moment;
 
@@ -82,7 +82,7 @@ impl Pace {
                 match worth(&event) {
                     Worth::Seeing => {
                         events_us.push(event.time_us);
-                        if let What::Delivered { sent_us, .. } = event.what {
+                        if let EventKind::Delivered { sent_us, .. } = event.what {
                             flights_us.push((sent_us, event.time_us));
                         }
                     }
@@ -215,10 +215,12 @@ enum Worth {
 
 fn worth(event: &Event) -> Worth {
     match &event.what {
-        What::Sent { message, .. } | What::Delivered { message, .. } => {
+        EventKind::Sent { message, .. } | EventKind::Delivered { message, .. } => {
             if is_routine(message_kind(message)) { Worth::Little } else { Worth::Seeing }
         }
-        What::Chosen(_) | What::TimedOut(Timer::Election | Timer::RequestTimeout) => Worth::Seeing,
+        EventKind::Chosen(_) | EventKind::TimedOut(Timer::Election | Timer::RequestTimeout) => {
+            Worth::Seeing
+        }
         _ => Worth::Nothing,
     }
 }

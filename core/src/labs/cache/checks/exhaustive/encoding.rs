@@ -14,7 +14,7 @@ use crate::labs::cache::protocol::address::{Line, Word};
 use crate::labs::cache::protocol::bus::Bus;
 use crate::labs::cache::protocol::controller::CacheController;
 use crate::labs::cache::protocol::home::{Grant, Home};
-use crate::labs::cache::protocol::message::{Message, Request, Transaction, What};
+use crate::labs::cache::protocol::message::{Body, Message, Request, Transaction};
 use crate::labs::cache::protocol::operation::Operation;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -118,21 +118,21 @@ impl Order {
         };
         let value = what.words().map_or(0, |words| bit(words.get(0)));
         let (kind, aside) = match what {
-            What::Request(request) => (kind(*request), 0),
-            What::ForwardGetS => (6, 0),
-            What::ForwardGetM => (7, 0),
-            What::Invalidate => (8, 0),
-            What::PutAck => (9, 0),
-            What::Data { acks, .. } => (10, u64::from(*acks)),
-            What::ExclusiveData { .. } => (11, 0),
-            What::InvalidateAck => (12, 0),
-            What::Snoop(request) => (12 + kind(*request), 0),
-            What::Snooped { shares, words } => {
+            Body::Request(request) => (kind(*request), 0),
+            Body::ForwardGetS => (6, 0),
+            Body::ForwardGetM => (7, 0),
+            Body::Invalidate => (8, 0),
+            Body::PutAck => (9, 0),
+            Body::Data { acks, .. } => (10, u64::from(*acks)),
+            Body::ExclusiveData { .. } => (11, 0),
+            Body::InvalidateAck => (12, 0),
+            Body::Snoop(request) => (12 + kind(*request), 0),
+            Body::Snooped { shares, words } => {
                 (18, u64::from(*shares) | u64::from(words.is_some()) << 1)
             }
-            What::Done { .. } => (19, 0),
-            What::RecoveredData { .. } => (20, 0),
-            What::RecoveredAck { sharer } => (21, self.place(*sharer)),
+            Body::Done { .. } => (19, 0),
+            Body::RecoveredData { .. } => (20, 0),
+            Body::RecoveredAck { sharer } => (21, self.place(*sharer)),
         };
         let requester = self.place(transaction.requester);
         kind | value << 5

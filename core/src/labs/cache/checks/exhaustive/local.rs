@@ -6,7 +6,7 @@ use crate::labs::cache::protocol::bus::Bus;
 use crate::labs::cache::protocol::controller::CacheController;
 use crate::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use crate::labs::cache::protocol::home::Home;
-use crate::labs::cache::protocol::message::{Message, Request, What};
+use crate::labs::cache::protocol::message::{Body, Message, Request};
 use crate::labs::cache::protocol::note::TraceEvent;
 use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::cache::protocol::outlet::{Effect, Effects};
@@ -166,8 +166,8 @@ impl Local {
 fn cell_of_request(home: &Home, message: &Message) -> Option<(DirectoryState, DirectoryEvent)> {
     let Message::Coherence { line, what, .. } = message else { return None };
     let event = match what {
-        What::Request(Request::GetS) => DirectoryEvent::GetS,
-        What::Request(Request::GetM) => DirectoryEvent::GetM,
+        Body::Request(Request::GetS) => DirectoryEvent::GetS,
+        Body::Request(Request::GetM) => DirectoryEvent::GetM,
         _ => return None,
     };
     Some((home.line(*line).state, event))

@@ -6,7 +6,7 @@ use super::local::{Event, Flight};
 use super::{Cells, Channels, Model};
 use crate::labs::cache::protocol::address::{Line, Word};
 use crate::labs::cache::protocol::event::CacheEvent;
-use crate::labs::cache::protocol::message::{Message, What};
+use crate::labs::cache::protocol::message::{Body, Message};
 use crate::labs::cache::protocol::operation::{Operation, Outcome};
 use crate::labs::cache::protocol::table::{Cell, cache_cell};
 use crate::sim::process::NodeId;
@@ -40,8 +40,8 @@ const fn network(channels: Channels, message: &Message) -> u8 {
     match (channels, message) {
         (Channels::Pairs, _) => 0,
         (Channels::Networks, Message::Coherence { what, .. }) => match what {
-            What::Request(_) => 0,
-            What::ForwardGetS | What::ForwardGetM | What::Invalidate | What::PutAck => 1,
+            Body::Request(_) => 0,
+            Body::ForwardGetS | Body::ForwardGetM | Body::Invalidate | Body::PutAck => 1,
             _ => 2,
         },
         (Channels::Networks, _) => 3,

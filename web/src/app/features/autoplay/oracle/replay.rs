@@ -1,6 +1,6 @@
 //! The check of each kind of claim, on a replay of the run up to the cursor.
 
-use lockstep_core::lab::{Choice, NodeName, Session, Timed, What};
+use lockstep_core::lab::{Choice, EventKind, NodeName, Session, Timed};
 use lockstep_core::scenario::LogLine;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
@@ -30,7 +30,7 @@ pub(super) fn holds(run: &Run, claim: &Claim) -> bool {
             event.id == *id && names.iter().all(is_named)
         }),
         Claim::Sent(from, to) => since_move(&session).iter().any(
-            |it| matches!(it.what, What::Delivered { id, .. } if (id.from, id.to) == (*from, *to)),
+            |it| matches!(it.what, EventKind::Delivered { id, .. } if (id.from, id.to) == (*from, *to)),
         ),
         Claim::Blocked(node) => waits_after(&mut session, *node, LONG_US),
         Claim::Stuck(node) => outlasts_repairs(session, *node, |_| false),

@@ -1,7 +1,7 @@
 //! The facts of log repair (Raft §5.3) that the last move has brought about.
 
 use lockstep_core::lab::view::{RoleView, ServerView};
-use lockstep_core::lab::{LabView, TraceEvent, What};
+use lockstep_core::lab::{EventKind, LabView, TraceEvent};
 use lockstep_core::raft::message::{AppendResult, Message};
 use lockstep_core::raft::note::VoteRefusal;
 use lockstep_core::sim::process::NodeId;
@@ -39,7 +39,7 @@ impl Repair {
         for event in &*run.last_events() {
             let (node, server) = (event.node, view.servers.get(event.node.index()));
             match &event.what {
-                What::Delivered {
+                EventKind::Delivered {
                     id,
                     message: Message::AppendEntries { term, previous_index, previous_term, .. },
                     ..
@@ -62,7 +62,7 @@ impl Repair {
                     });
                     repair.focus = Some(index);
                 }
-                What::Delivered {
+                EventKind::Delivered {
                     id,
                     message: Message::Appended { result: AppendResult::Conflict { .. }, .. },
                     ..
@@ -71,11 +71,11 @@ impl Repair {
                     let peer = server.and_then(|it| it.peers.iter().find(|it| it.name == follower));
                     repair.focus = peer.map(|peer| peer.next_index).or(repair.focus);
                 }
-                What::Noted(TraceEvent::RefusedEntries { .. }) => {
+                EventKind::Noted(TraceEvent::RefusedEntries { .. }) => {
                     let last = repair.comparisons.last_mut().filter(|it| it.follower == node);
                     last.into_iter().for_each(|comparison| comparison.is_match = false);
                 }
-                What::Noted(TraceEvent::RefusedVote {
+                EventKind::Noted(TraceEvent::RefusedVote {
                     candidate,
                     reason: VoteRefusal::StaleLog,
                 }) => {
@@ -89,7 +89,7 @@ impl Repair {
                         is_match: false,
                     });
                 }
-                What::Noted(TraceEvent::Stored { index } | TraceEvent::Proposed { index }) => {
+                EventKind::Noted(TraceEvent::Stored { index } | TraceEvent::Proposed { index }) => {
                     repair.stored.push((node, *index));
                 }
                 _ => {}
