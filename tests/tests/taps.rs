@@ -9,7 +9,7 @@
 //!
 //! `0` stands for the coordinator.
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, NodeName, Session};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::store::Operation;
@@ -38,10 +38,11 @@ pub(crate) fn choices(
         [b'W', at] => {
             let put = Operation::Put("x".into(), char::from(at).to_string().as_str().into());
             let operate = |operation| Choice::Operate { node: NodeId(names.servers), operation };
-            [Ask::Connect(node(at)), put.into()].map(operate).into()
+            [AnyRequest::Connect(node(at)), put.into()].map(operate).into()
         }
         [b'X' | b'Y', at] => {
-            let operation = Ask::parse(session.config().lab(), "propose", &word[..1]).unwrap();
+            let operation =
+                AnyRequest::parse(session.config().lab(), "propose", &word[..1]).unwrap();
             vec![Choice::Operate { node: node(at), operation }]
         }
         [from, b'>', to] => vec![Choice::Deliver(newest(from, to))],

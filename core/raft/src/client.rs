@@ -439,7 +439,7 @@ impl<S: Sampled> Party<S> for Client<S> {
         Self::timeout(self, timer, context);
     }
 
-    fn operate(&mut self, ask: S::Ask, context: &mut ServerContext<'_, S>) -> bool {
+    fn operate(&mut self, ask: S::Request, context: &mut ServerContext<'_, S>) -> bool {
         S::command(ask).is_some_and(|command| self.invoke(command, context))
     }
 

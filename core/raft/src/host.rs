@@ -76,7 +76,7 @@ impl<S: StateMachine> Process for Host<S> {
     type Message = Message<S>;
     type Timer = Timer;
     type Durable = Stored<S>;
-    type Operation = S::Ask;
+    type Operation = S::Request;
     type TraceEvent = TraceEvent<S::TraceEvent>;
 
     fn start(&mut self, context: &mut ServerContext<'_, S>) {
@@ -127,7 +127,7 @@ impl<S: StateMachine> Process for Host<S> {
         self.finish_event(context);
     }
 
-    fn operate(&mut self, operation: S::Ask, context: &mut ServerContext<'_, S>) -> bool {
+    fn operate(&mut self, operation: S::Request, context: &mut ServerContext<'_, S>) -> bool {
         let is_taken = self.party.operate(operation, context);
         self.finish_event(context);
         is_taken

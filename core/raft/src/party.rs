@@ -69,7 +69,7 @@ pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
     fn synced(&mut self, _durable: &Self::Durable, _context: &mut ServerContext<'_, S>) {}
 
     /// Handles an operation from a user or a script. Returns `false` if the node refuses it.
-    fn operate(&mut self, ask: S::Ask, context: &mut ServerContext<'_, S>) -> bool;
+    fn operate(&mut self, ask: S::Request, context: &mut ServerContext<'_, S>) -> bool;
 
     /// Executes a reader's decision. See [`Process::overrule`].
     fn overrule(&mut self, _: Decision, _operand: u32, _: &mut ServerContext<'_, S>) -> bool {

@@ -509,7 +509,7 @@ impl<S: StateMachine> Process for Server<S> {
     type Message = Message<S>;
     type Timer = Timer;
     type Durable = Stored<S>;
-    type Operation = S::Ask;
+    type Operation = S::Request;
     type TraceEvent = TraceEvent<S::TraceEvent>;
 
     /// Starts the server as a follower, whatever it was before a crash (Raft §5.2).

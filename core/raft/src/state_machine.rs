@@ -88,7 +88,7 @@ pub trait StateMachine: Clone + Eq + Hash + Debug {
     /// The cluster's non-server nodes, such as clients.
     type Party: Party<Self>;
     /// An operation that a user or a script can ask of a non-server node.
-    type Ask: Clone + Eq + Hash + Debug + Encode;
+    type Request: Clone + Eq + Hash + Debug + Encode;
     /// An application payload to or from a non-server node, sent outside the log.
     type Parcel: Clone + Eq + Hash + Debug + Encode;
     /// The leader task, which proposes time-driven commands.
@@ -142,7 +142,7 @@ pub trait Sampled: StateMachine {
     fn sample(count: u64, draw: impl FnMut(u64) -> u64) -> Self::Command;
 
     /// Converts a user's operation into a command. Returns `None` if it is not for this client.
-    fn command(ask: Self::Ask) -> Option<Self::Command>;
+    fn command(ask: Self::Request) -> Option<Self::Command>;
 }
 
 /// The actions that a leader task requests.

@@ -17,7 +17,7 @@ impl StateMachine for Store {
     type Command = Operation;
     type Answer = Answer;
     type Party = Client<Self>;
-    type Ask = Operation;
+    type Request = Operation;
     type Parcel = Infallible;
     type Steward = ();
     type TraceEvent = Infallible;

@@ -7,7 +7,7 @@
 
 use super::write_path::WritePath;
 use crate::lab::declared::TimerRole;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::{Choice, LabConfig, NodeName, Session};
 use crate::raft::participant::Timer;
 use crate::raft::store::Operation;
@@ -78,7 +78,7 @@ fn median_write(config: &LabConfig, seed: u64, client: NodeId) -> Option<WritePa
     for value in 0..WRITES {
         let begun_us = session.moment().time_us;
         let put = Operation::Put("x".into(), value.to_string().into());
-        session.act(Choice::Operate { node: client, operation: Ask::Store(put) });
+        session.act(Choice::Operate { node: client, operation: AnyRequest::Store(put) });
         settle(&mut session)?;
         let write = WritePath::of(&session, names.name(client), begun_us)?;
         let latency_us = |write: &WritePath| write.breakdown().total_us();

@@ -9,7 +9,7 @@
 
 use std::rc::Rc;
 
-use crate::labs::locks::protocol::command::{Action, Answer, Ask, Call, Patience};
+use crate::labs::locks::protocol::command::{Action, Answer, Call, Patience, TableRequest};
 use crate::labs::locks::protocol::effects::{Effects, Origin};
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::resolution::{Rules, Whose, resolve};
@@ -66,7 +66,7 @@ impl Work {
         self.table.carry_out(origin, &action.into(), &mut Effects::default())
     }
 
-    fn ask(&mut self, client: u32, ask: Ask) -> Answer {
+    fn ask(&mut self, client: u32, ask: TableRequest) -> Answer {
         self.requests[place(client)] += 1;
         let request = self.requests[place(client)];
         let transaction = self.transaction;
@@ -76,7 +76,7 @@ impl Work {
 
     fn lock(&mut self, client: u32, resource: u32, mode: Mode) -> Answer {
         let resource = self.table.resources()[place(resource)].clone();
-        self.ask(client, Ask::Acquire { resource, mode, patience: Patience::Endless })
+        self.ask(client, TableRequest::Acquire { resource, mode, patience: Patience::Endless })
     }
 
     /// Each client gets a lock that is free.
@@ -122,7 +122,7 @@ impl Work {
             };
             self.apply(None, 0, action);
             for behind in 1..=clients {
-                self.ask((victim + clients - behind) % clients, Ask::ReleaseAll);
+                self.ask((victim + clients - behind) % clients, TableRequest::ReleaseAll);
             }
         }
         self.assert_free();
@@ -142,7 +142,7 @@ impl Work {
     /// One after the other lets go of it.
     pub fn release_the_queue(&mut self) {
         for client in self.order.clone() {
-            let answer = self.ask(client, Ask::ReleaseAll);
+            let answer = self.ask(client, TableRequest::ReleaseAll);
             assert_eq!(answer, Answer::Released { locks: 1 });
         }
         self.assert_free();

@@ -5,7 +5,7 @@ use super::{take_steps, unwatched};
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::{LabConfig, LabMonitor};
 use crate::labs::brokers::BrokerConfig;
-use crate::labs::brokers::protocol::message::Order;
+use crate::labs::brokers::protocol::message::Request;
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::brokers::protocol::ring::{Key, Placement, Ring, Table, hash};
@@ -74,11 +74,11 @@ pub fn work_off(messages: u32) -> u64 {
     };
     let consumers = nodes(&run, |node| node.consumer().is_some());
     let producers = nodes(&run, |node| node.producer().is_some());
-    let ask = |run: &mut Bench, node: NodeId, order: Order| {
+    let ask = |run: &mut Bench, node: NodeId, order: Request| {
         let stepped = run.world.apply(&Choice::Operate { node, operation: order.into() });
         run.monitor.observe(stepped, &run.world);
     };
-    consumers.iter().for_each(|node| ask(&mut run, *node, Order::Leave));
+    consumers.iter().for_each(|node| ask(&mut run, *node, Request::Leave));
     let mut left = messages;
     let go = |run: &mut Bench| {
         let goal = Goal::Steps(run.world.steps() + SLICE);
@@ -97,12 +97,12 @@ pub fn work_off(messages: u32) -> u64 {
             if is_idle && times > 0 {
                 left -= times;
                 let times = u16::try_from(times).expect("at most a thousand");
-                ask(&mut run, *node, Order::Put(Draft::default(), times));
+                ask(&mut run, *node, Request::Put(Draft::default(), times));
             }
         }
         go(&mut run);
     }
-    consumers.iter().for_each(|node| ask(&mut run, *node, Order::Join));
+    consumers.iter().for_each(|node| ask(&mut run, *node, Request::Join));
     let works = |run: &Bench| -> u64 {
         let nodes = run.world.nodes().iter();
         nodes.filter_map(|node| Some(node.process.own::<Node>()?.consumer()?.works())).sum()

@@ -7,7 +7,7 @@ use super::faults::Injector;
 use super::verdict::{Outlook, Service, judge};
 use super::{CONDITIONS, Contender, Phase, Run, Script, Verdict, Write};
 use crate::format::{Problem, Wrong};
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::replica::Replica;
 use crate::lab::session::excess;
 use crate::lab::{Choice, LabConfig, LabMonitor, Names, Node, Timed};
@@ -196,7 +196,7 @@ impl Workload {
         self.turns += 1;
         if let Some(node) = client.filter(|client| !self.is_waiting(*client)) {
             let put = Operation::Put("x".into(), self.turns.to_string().into());
-            self.act(Choice::Operate { node, operation: Ask::Store(put) }, observer);
+            self.act(Choice::Operate { node, operation: AnyRequest::Store(put) }, observer);
         }
     }
 

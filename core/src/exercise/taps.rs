@@ -11,7 +11,7 @@ use std::ops::Range;
 
 use super::{Assignment, Breach, merge};
 use crate::analysis::goal::MAX_JUDGED_STEPS;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::session::Move;
 use crate::lab::{Choice, Session, Timed};
 use crate::raft::participant::Timer;
@@ -28,7 +28,7 @@ pub const fn is_always_allowed(choice: &Choice) -> bool {
         Choice::Deliver(_)
             | Choice::Fire { .. }
             | Choice::FireTwin { .. }
-            | Choice::Operate { operation: Ask::Connect(_), .. }
+            | Choice::Operate { operation: AnyRequest::Connect(_), .. }
     )
 }
 
@@ -42,8 +42,8 @@ fn operation_length(moves: &[Timed]) -> Option<usize> {
         _ => None,
     };
     while rest.next_if_eq(&&timeout).is_some() {}
-    rest.next_if(|choice| matches!(asked(choice), Some(Ask::Connect(_))));
-    rest.next_if(|choice| matches!(asked(choice), Some(Ask::Store(_))))?;
+    rest.next_if(|choice| matches!(asked(choice), Some(AnyRequest::Connect(_))));
+    rest.next_if(|choice| matches!(asked(choice), Some(AnyRequest::Store(_))))?;
     rest.next_if(|choice| matches!(choice, Choice::Deliver(id) if id.from == client));
     Some(moves.len() - rest.len())
 }

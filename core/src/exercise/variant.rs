@@ -7,7 +7,7 @@ use super::{Assignment, variant_key};
 use crate::analysis::condition::{Occasion, Relation};
 use crate::analysis::futures::Outcome;
 use crate::analysis::goal::GoalLine;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::renaming::with_nodes;
 use crate::lab::{Choice, LabConfig, Names, NodeName, Timed};
 use crate::scenario::Wording;
@@ -74,10 +74,10 @@ impl Variant {
     }
 
     /// Replaces the value in a request. Returns `None` if the request's text does not say it all.
-    fn request(&self, ask: &Ask, config: &LabConfig) -> Option<Ask> {
+    fn request(&self, ask: &AnyRequest, config: &LabConfig) -> Option<AnyRequest> {
         let (lab, (verb, arguments)) = (config.lab(), ask.typed());
-        Ask::parse(lab, &verb, &arguments).filter(|same| same == ask)?;
-        Ask::parse(lab, &verb, &self.with_value(&arguments))
+        AnyRequest::parse(lab, &verb, &arguments).filter(|same| same == ask)?;
+        AnyRequest::parse(lab, &verb, &self.with_value(&arguments))
     }
 
     pub(crate) fn with_value(&self, text: &str) -> String {

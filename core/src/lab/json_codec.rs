@@ -4,10 +4,9 @@
 
 use serde_json::{Map, Value};
 
-use super::LabConfig;
 pub use super::about::Field;
-use super::machine::Ask;
-use super::{Lab, Names, Session};
+use super::machine::AnyRequest;
+use super::{Lab, LabConfig, Names, Session};
 use crate::check::{Evidence, Failure};
 use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
@@ -37,12 +36,12 @@ pub(crate) trait JsonCodec: Sync {
     fn write(&self, _: &LabConfig, _default: &LabConfig, _: &mut Map<String, Value>) {}
 
     /// Reads a request to a node. The default implementation rejects every request.
-    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<Ask, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<AnyRequest, Problem> {
         Err(fields.problem(Wrong::OutOfBounds(Must::BelongToLab)))
     }
 
     /// Writes a request to a node.
-    fn write_ask(&self, _: &Ask) -> Map<String, Value> {
+    fn write_ask(&self, _: &AnyRequest) -> Map<String, Value> {
         Map::new()
     }
 

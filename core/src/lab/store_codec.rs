@@ -7,7 +7,7 @@ use crate::format::{Kind, Must, Problem, Unit, Wrong};
 use crate::lab::LabConfig;
 use crate::lab::config::LONGEST_TEXT;
 use crate::lab::json_codec::named_node;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::raft::store::{Operation, Text};
 
 /// Reads the timeouts and the load of the store's clients.
@@ -58,14 +58,14 @@ pub(crate) fn write_operation(operation: &Operation) -> Map<String, Value> {
 }
 
 /// Reads a request to a client of the store: an operation, or `connect`.
-pub(crate) fn read_request(fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+pub(crate) fn read_request(fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
     if !fields.has("connect") {
-        return operation(fields).map(Ask::Store);
+        return operation(fields).map(AnyRequest::Store);
     }
     let field = fields.require("connect")?;
     let name = field.text().map_err(|_| field.not_a(Kind::Node))?;
     match named_node(&field, name, config.names())? {
-        server if server.0 < config.servers => Ok(Ask::Connect(server)),
+        server if server.0 < config.servers => Ok(AnyRequest::Connect(server)),
         _ => Err(field.problem(Wrong::OutOfBounds(Must::NameServers))),
     }
 }

@@ -2,7 +2,7 @@
 //! acts.
 
 use crate::check::Verdict;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::numbered::AnyBug;
 use crate::lab::{Choice, Lab, LabConfig, LabView, NodeName, Session};
 use crate::raft::participant::Timer;
@@ -118,7 +118,7 @@ impl Script {
         self.session.act(choice);
     }
 
-    pub(super) fn ask(&mut self, node: NodeId, operation: impl Into<Ask>) {
+    pub(super) fn ask(&mut self, node: NodeId, operation: impl Into<AnyRequest>) {
         self.act(Choice::Operate { node, operation: operation.into() });
     }
 

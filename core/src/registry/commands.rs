@@ -146,24 +146,24 @@ impl Encode for Answer {
 /// A request that the user or a script makes to a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(from = "Wire", into = "Wire")]
-pub enum Ask {
+pub enum AnyRequest {
     /// An operation of the store.
     Store(Operation),
     /// A request to a client of the lock manager.
-    Lock(lock::payload::Order),
+    Lock(lock::payload::Request),
     /// An operation of a processor.
     Cache(cache::operation::Operation),
     /// A request to a node of the queue.
-    Broker(broker::message::Order),
+    Broker(broker::message::Request),
     /// A request to a node with failure detectors.
-    Detector(detector::message::Order),
+    Detector(detector::message::Request),
     /// A request to a node of a declared lab.
     Declared(Request),
     /// A request to a client of the store to talk to this server from now on.
     Connect(NodeId),
 }
 
-impl Ask {
+impl AnyRequest {
     /// Says in English what a node needs to take the request, if its lab says so.
     pub(crate) const fn requirement(&self) -> Option<&'static str> {
         if let Self::Broker(order) = self { Some(order.requirement()) } else { None }
@@ -183,43 +183,45 @@ impl Ask {
     }
 }
 
-impl From<Operation> for Ask {
+impl From<Operation> for AnyRequest {
     fn from(operation: Operation) -> Self {
         Self::Store(operation)
     }
 }
 
-impl From<lock::payload::Order> for Ask {
-    fn from(order: lock::payload::Order) -> Self {
+impl From<lock::payload::Request> for AnyRequest {
+    fn from(order: lock::payload::Request) -> Self {
         Self::Lock(order)
     }
 }
 
-impl From<cache::operation::Operation> for Ask {
+impl From<cache::operation::Operation> for AnyRequest {
     fn from(operation: cache::operation::Operation) -> Self {
         Self::Cache(operation)
     }
 }
 
-impl From<broker::message::Order> for Ask {
-    fn from(order: broker::message::Order) -> Self {
+impl From<broker::message::Request> for AnyRequest {
+    fn from(order: broker::message::Request) -> Self {
         Self::Broker(order)
     }
 }
 
-impl From<detector::message::Order> for Ask {
-    fn from(order: detector::message::Order) -> Self {
+impl From<detector::message::Request> for AnyRequest {
+    fn from(order: detector::message::Request) -> Self {
         Self::Detector(order)
     }
 }
 
-impl fmt::Display for Ask {
+impl fmt::Display for AnyRequest {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Store(operation) => write!(formatter, "{operation}"),
-            Self::Lock(lock::payload::Order::Run(script)) => write!(formatter, "{script}"),
-            Self::Lock(lock::payload::Order::Stop) => formatter.write_str("stop"),
-            Self::Lock(lock::payload::Order::Extend(steps)) => write!(formatter, "extend {steps}"),
+            Self::Lock(lock::payload::Request::Run(script)) => write!(formatter, "{script}"),
+            Self::Lock(lock::payload::Request::Stop) => formatter.write_str("stop"),
+            Self::Lock(lock::payload::Request::Extend(steps)) => {
+                write!(formatter, "extend {steps}")
+            }
             Self::Cache(operation) => write!(formatter, "{operation}"),
             Self::Broker(order) => write!(formatter, "{order}"),
             Self::Detector(order) => write!(formatter, "{order}"),
@@ -229,7 +231,7 @@ impl fmt::Display for Ask {
     }
 }
 
-impl Encode for Ask {
+impl Encode for AnyRequest {
     fn encode(&self, digest: &mut Digest) {
         match self {
             Self::Store(operation) => operation.encode(digest),
@@ -244,24 +246,24 @@ impl Encode for Ask {
     }
 }
 
-/// The encoding of an [`Ask`] in links, where store operations are top-level variants. **Never
-/// reordered: new variants come last.**
+/// The encoding of an [`AnyRequest`] in links, where store operations are top-level variants.
+/// **Never reordered: new variants come last.**
 #[derive(Serialize, Deserialize)]
 enum Wire {
     Put(Text, Text),
     Get(Text),
     Append(Text, Text),
     CompareAndSet(Text, Text, Text),
-    Lock(lock::payload::Order),
+    Lock(lock::payload::Request),
     Cache(cache::operation::Operation),
-    Broker(broker::message::Order),
-    Detector(detector::message::Order),
+    Broker(broker::message::Request),
+    Detector(detector::message::Request),
     Add(Text, u32),
     Declared(Request),
     Connect(NodeId),
 }
 
-impl From<Wire> for Ask {
+impl From<Wire> for AnyRequest {
     fn from(wire: Wire) -> Self {
         match wire {
             Wire::Put(key, value) => Operation::Put(key, value).into(),
@@ -279,27 +281,27 @@ impl From<Wire> for Ask {
     }
 }
 
-impl From<Ask> for Wire {
-    fn from(ask: Ask) -> Self {
+impl From<AnyRequest> for Wire {
+    fn from(ask: AnyRequest) -> Self {
         match ask {
-            Ask::Store(Operation::Put(key, value)) => Self::Put(key, value),
-            Ask::Store(Operation::Get(key)) => Self::Get(key),
-            Ask::Store(Operation::Append(key, value)) => Self::Append(key, value),
-            Ask::Store(Operation::CompareAndSet(key, old, new)) => {
+            AnyRequest::Store(Operation::Put(key, value)) => Self::Put(key, value),
+            AnyRequest::Store(Operation::Get(key)) => Self::Get(key),
+            AnyRequest::Store(Operation::Append(key, value)) => Self::Append(key, value),
+            AnyRequest::Store(Operation::CompareAndSet(key, old, new)) => {
                 Self::CompareAndSet(key, old, new)
             }
-            Ask::Store(Operation::Add(key, amount)) => Self::Add(key, amount),
-            Ask::Lock(order) => Self::Lock(order),
-            Ask::Cache(operation) => Self::Cache(operation),
-            Ask::Broker(order) => Self::Broker(order),
-            Ask::Detector(order) => Self::Detector(order),
-            Ask::Declared(request) => Self::Declared(request),
-            Ask::Connect(server) => Self::Connect(server),
+            AnyRequest::Store(Operation::Add(key, amount)) => Self::Add(key, amount),
+            AnyRequest::Lock(order) => Self::Lock(order),
+            AnyRequest::Cache(operation) => Self::Cache(operation),
+            AnyRequest::Broker(order) => Self::Broker(order),
+            AnyRequest::Detector(order) => Self::Detector(order),
+            AnyRequest::Declared(request) => Self::Declared(request),
+            AnyRequest::Connect(server) => Self::Connect(server),
         }
     }
 }
 
-impl Ask {
+impl AnyRequest {
     /// Tells whether the request extends a transaction by a `repeat` that `rules` refuse.
     pub(crate) fn repeats_wrongly(&self, rules: crate::sim::rules::Rules) -> bool {
         matches!(self, Self::Lock(order) if order.repeats_wrongly(rules))

@@ -3,13 +3,13 @@
 //! An exercise allows requests by their verbs, and a student types the arguments.
 
 use super::Lab;
-use super::commands::Ask;
+use super::commands::AnyRequest;
 use crate::lab::declared::Request;
 use crate::lab::{LabConfig, NodeName};
-use crate::labs::brokers::protocol::message::Order as QueueOrder;
+use crate::labs::brokers::protocol::message::Request as QueueOrder;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::cache::protocol::operation::Operation as Access;
-use crate::labs::locks::protocol::payload::Order as LockOrder;
+use crate::labs::locks::protocol::payload::Request as LockOrder;
 use crate::labs::locks::protocol::script::Script;
 use crate::raft::setting::Reads;
 use crate::raft::store::Operation;
@@ -67,7 +67,7 @@ impl LabConfig {
     }
 }
 
-impl Ask {
+impl AnyRequest {
     /// Splits the request into its verb and the text of its arguments.
     #[must_use]
     pub fn typed(&self) -> (String, String) {

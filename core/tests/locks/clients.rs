@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::protocol::bug::Bugs;
 use lockstep_core::labs::locks::protocol::command::{
-    Action, Answer, Ask, Call, Command, Patience, Refusal,
+    Action, Answer, Call, Command, Patience, Refusal, TableRequest,
 };
 use lockstep_core::labs::locks::protocol::effects::{Effects, Origin};
 use lockstep_core::labs::locks::protocol::mode::Mode;
@@ -129,7 +129,7 @@ impl Clients {
         client.request += 1;
         let Client { session, transaction, attempt, request, .. } = *client;
         let call = Call { session, transaction, attempt, spent_us: rng.below(9), ask };
-        let is_numbered = call.ask != Ask::KeepAlive;
+        let is_numbered = call.ask != TableRequest::KeepAlive;
         let answer = self.carry_out(Some(owner), request, Action::Call(call.clone()));
         let client = self.clients.get_mut(&owner)?;
         if answer == Answer::Refused(Refusal::Waiting) || !is_numbered {
@@ -137,7 +137,7 @@ impl Clients {
             return None;
         }
         client.last = Some(call.clone());
-        if call.ask == Ask::ReleaseAll {
+        if call.ask == TableRequest::ReleaseAll {
             (client.transaction, client.attempt) = (client.transaction + 1, 1);
         }
         self.hear(owner, request, &answer);
@@ -145,22 +145,22 @@ impl Clients {
     }
 
     /// What it asks next: mostly what makes sense.
-    fn draw(&self, owner: Owner, rng: &mut Rng) -> Ask {
+    fn draw(&self, owner: Owner, rng: &mut Rng) -> TableRequest {
         if self.clients[&owner].waits && !rng.one_in(10) {
-            return Ask::KeepAlive;
+            return TableRequest::KeepAlive;
         }
         let resource = rng.pick(self.table.resources()).clone();
         let patience = *rng.pick(&[Patience::Endless, Patience::For(5), Patience::None]);
         match rng.below(20) {
             0..9 => {
                 let mode = *rng.pick(&[Mode::Shared, Mode::Exclusive]);
-                Ask::Acquire { resource, mode, patience }
+                TableRequest::Acquire { resource, mode, patience }
             }
-            9..12 => Ask::Upgrade { resource, patience },
-            12..14 => Ask::Downgrade { resource },
-            14..17 => Ask::Release { resource },
-            17 => Ask::KeepAlive,
-            _ => Ask::ReleaseAll,
+            9..12 => TableRequest::Upgrade { resource, patience },
+            12..14 => TableRequest::Downgrade { resource },
+            14..17 => TableRequest::Release { resource },
+            17 => TableRequest::KeepAlive,
+            _ => TableRequest::ReleaseAll,
         }
     }
 

@@ -2,7 +2,9 @@
 
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::protocol::bug::{Bug, Bugs};
-use lockstep_core::labs::locks::protocol::command::{Action, Ask, Call, Cause, Command, Patience};
+use lockstep_core::labs::locks::protocol::command::{
+    Action, Call, Cause, Command, Patience, TableRequest,
+};
 use lockstep_core::labs::locks::protocol::effects::{Effects, Origin};
 use lockstep_core::labs::locks::protocol::leader_task::{Duties, LeaderTask};
 use lockstep_core::labs::locks::protocol::mode::Mode;
@@ -42,9 +44,9 @@ impl Office {
         self.leader_task.applied(&self.table, origin, command, self.now_us);
     }
 
-    fn ask_for(&mut self, owner: u32, ask: Ask) {
+    fn ask_for(&mut self, owner: u32, ask: TableRequest) {
         let request = &mut self.requests[owner as usize];
-        *request += u64::from(ask != Ask::KeepAlive);
+        *request += u64::from(ask != TableRequest::KeepAlive);
         let origin = Origin { owner: Some(Owner(owner)), request: *request, ..Origin::default() };
         let call = Call { session: 1, transaction: 1, attempt: 1, spent_us: 0, ask };
         let command = self.leader_task.stamped(&call.into());
@@ -52,7 +54,7 @@ impl Office {
     }
 
     fn lock(&mut self, owner: u32, resource: &str, mode: Mode, patience: Patience) {
-        self.ask_for(owner, Ask::Acquire { resource: resource.into(), mode, patience });
+        self.ask_for(owner, TableRequest::Acquire { resource: resource.into(), mode, patience });
     }
 
     fn x(&mut self, owner: u32, resource: &str) {
@@ -116,7 +118,7 @@ fn a_renewal_moves_the_end_of_a_lease() {
     let mut office = office();
     office.x(1, "a");
     office.now_us = 1_500_000;
-    office.ask_for(1, Ask::KeepAlive);
+    office.ask_for(1, TableRequest::KeepAlive);
     office.now_us = LEASE_US;
     assert!(office.proposals().is_empty());
     assert_eq!(office.leader_task.lease_until(Owner(1)), Some(1_500_000 + LEASE_US));
@@ -130,7 +132,7 @@ fn an_end_that_came_too_late_is_proposed_again_in_time() {
     office.x(1, "a");
     office.now_us = LEASE_US;
     let commands = office.attend().propose;
-    office.ask_for(1, Ask::KeepAlive);
+    office.ask_for(1, TableRequest::KeepAlive);
     office.apply(Origin::default(), &commands[0]);
     assert!(office.table.session(Owner(1)).is_some());
     office.now_us += LEASE_US;
@@ -181,7 +183,7 @@ fn who_was_granted_a_lock_does_not_time_out() {
     let mut office = office();
     office.x(1, "a");
     office.lock(2, "a", Mode::Exclusive, Patience::For(300));
-    office.ask_for(1, Ask::ReleaseAll);
+    office.ask_for(1, TableRequest::ReleaseAll);
     assert_eq!(office.attend().next_us, Some(LEASE_US));
     office.now_us = 300;
     assert!(office.proposals().is_empty());
@@ -316,8 +318,11 @@ fn ending_a_lease_alone_gives_one_lock_to_two_clients() {
         }
         // Another server, whose clock is slower, applies the same log.
         let mut tables = [office.table, elsewhere];
-        let ask =
-            Ask::Acquire { resource: "a".into(), mode: Mode::Exclusive, patience: Patience::None };
+        let ask = TableRequest::Acquire {
+            resource: "a".into(),
+            mode: Mode::Exclusive,
+            patience: Patience::None,
+        };
         let call = Call { session: 1, transaction: 1, attempt: 1, spent_us: 0, ask };
         let origin = Origin { owner: Some(Owner(2)), request: 1, index: 9, term: 1 };
         let command: Command = call.into();

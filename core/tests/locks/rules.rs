@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::protocol::bug::Bug;
-use lockstep_core::labs::locks::protocol::command::{Action, Answer, Ask, Refusal};
+use lockstep_core::labs::locks::protocol::command::{Action, Answer, Refusal, TableRequest};
 use lockstep_core::labs::locks::protocol::effects::Origin;
 use lockstep_core::labs::locks::protocol::mode::Mode::{Exclusive, Shared};
 
@@ -183,7 +183,7 @@ fn a_request_that_comes_twice_is_done_once_and_answered_twice() {
     assert_eq!(scene.ask_as(1, 1, acquire("a", Exclusive)), exclusive(1));
     assert_eq!(scene.ask_as(1, 1, acquire("a", Exclusive)), exclusive(1));
     assert_eq!(scene.table.last_token(), 1);
-    let release = Ask::Release { resource: "a".into() };
+    let release = TableRequest::Release { resource: "a".into() };
     assert_eq!(scene.ask_as(1, 2, release.clone()), released(1));
     assert_eq!(scene.ask_as(1, 2, release), released(1), "not refused");
 }
@@ -263,7 +263,7 @@ fn asking_for_the_graph_changes_nothing() {
     scene.x(1, "a");
     scene.x(2, "a");
     let before = scene.table.clone();
-    let Answer::Graph(edges) = scene.ask_as(9, 0, Ask::Graph) else { panic!("a graph") };
+    let Answer::Graph(edges) = scene.ask_as(9, 0, TableRequest::Graph) else { panic!("a graph") };
     assert_eq!(edges, scene.table.edges());
     assert_eq!(edges.len(), 1);
     assert_eq!(scene.table, before);

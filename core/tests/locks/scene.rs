@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lockstep_core::labs::locks::protocol::bug::{Bug, Bugs};
 use lockstep_core::labs::locks::protocol::command::{
-    Action, Answer, Ask, Call, Cause, Command, Patience, Refusal,
+    Action, Answer, Call, Cause, Command, Patience, Refusal, TableRequest,
 };
 use lockstep_core::labs::locks::protocol::effects::{Effects, Origin};
 use lockstep_core::labs::locks::protocol::mode::Mode;
@@ -81,12 +81,12 @@ pub(crate) const fn aborted(cause: Cause) -> Answer {
     Answer::Aborted { transaction: 1, attempt: 1, cause }
 }
 
-pub(crate) fn acquire(resource: &str, mode: Mode) -> Ask {
-    Ask::Acquire { resource: resource.into(), mode, patience: Patience::Endless }
+pub(crate) fn acquire(resource: &str, mode: Mode) -> TableRequest {
+    TableRequest::Acquire { resource: resource.into(), mode, patience: Patience::Endless }
 }
 
-pub(crate) fn upgrade(resource: &str) -> Ask {
-    Ask::Upgrade { resource: resource.into(), patience: Patience::Endless }
+pub(crate) fn upgrade(resource: &str) -> TableRequest {
+    TableRequest::Upgrade { resource: resource.into(), patience: Patience::Endless }
 }
 
 impl Scene {
@@ -119,7 +119,7 @@ impl Scene {
     }
 
     /// Somebody asks something new.
-    pub(crate) fn ask(&mut self, owner: u32, ask: Ask) -> Answer {
+    pub(crate) fn ask(&mut self, owner: u32, ask: TableRequest) -> Answer {
         let request = self.requests.entry(owner).or_default();
         *request += 1;
         let request = *request;
@@ -127,7 +127,7 @@ impl Scene {
     }
 
     /// Somebody asks something with a number of its choice.
-    pub(crate) fn ask_as(&mut self, owner: u32, request: u64, ask: Ask) -> Answer {
+    pub(crate) fn ask_as(&mut self, owner: u32, request: u64, ask: TableRequest) -> Answer {
         let (transaction, attempt) = self.attempts.get(&owner).copied().unwrap_or((1, 1));
         let call =
             Call { session: self.session, transaction, attempt, spent_us: self.spent_us, ask };
@@ -159,21 +159,21 @@ impl Scene {
     }
 
     pub(crate) fn downgrade(&mut self, owner: u32, resource: &str) -> Answer {
-        self.ask(owner, Ask::Downgrade { resource: resource.into() })
+        self.ask(owner, TableRequest::Downgrade { resource: resource.into() })
     }
 
     pub(crate) fn release(&mut self, owner: u32, resource: &str) -> Answer {
-        self.ask(owner, Ask::Release { resource: resource.into() })
+        self.ask(owner, TableRequest::Release { resource: resource.into() })
     }
 
     pub(crate) fn release_all(&mut self, owner: u32) -> Answer {
-        self.ask(owner, Ask::ReleaseAll)
+        self.ask(owner, TableRequest::ReleaseAll)
     }
 
     /// How somebody is granted a lock without waiting for it.
     pub(crate) fn try_lock(&mut self, owner: u32, resource: &str, mode: Mode) -> Answer {
         let patience = Patience::None;
-        self.ask(owner, Ask::Acquire { resource: resource.into(), mode, patience })
+        self.ask(owner, TableRequest::Acquire { resource: resource.into(), mode, patience })
     }
 
     pub(crate) fn expire(&mut self, owner: u32, renewals: u64) -> bool {

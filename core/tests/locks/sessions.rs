@@ -1,7 +1,7 @@
 //! The rules of the table, one a test: sessions, transactions, aborts, prevention.
 
 use lockstep_core::labs::locks::protocol::Owner;
-use lockstep_core::labs::locks::protocol::command::{Answer, Ask, Cause, Refusal};
+use lockstep_core::labs::locks::protocol::command::{Answer, Cause, Refusal, TableRequest};
 use lockstep_core::labs::locks::protocol::mode::Mode::{Exclusive, Shared};
 use lockstep_core::labs::locks::protocol::policy::Policy;
 
@@ -18,7 +18,7 @@ fn a_session_that_was_not_renewed_ends_and_its_locks_go() {
     assert_eq!(scene.told, [(2, exclusive(2))]);
     assert!(scene.table.session(Owner(1)).is_none());
     assert_eq!(scene.x(1, "b"), refused(Refusal::SessionOver));
-    assert_eq!(scene.ask(1, Ask::KeepAlive), refused(Refusal::SessionOver));
+    assert_eq!(scene.ask(1, TableRequest::KeepAlive), refused(Refusal::SessionOver));
 }
 
 #[test]
@@ -26,7 +26,7 @@ fn a_session_that_was_renewed_since_lives() {
     let mut scene = scene();
     scene.x(1, "a");
     let renewals = scene.renewals(1);
-    assert_eq!(scene.ask(1, Ask::KeepAlive), Answer::Alive);
+    assert_eq!(scene.ask(1, TableRequest::KeepAlive), Answer::Alive);
     assert!(!scene.expire(1, renewals));
     assert_eq!(scene.holders("a"), [(1, Exclusive, 1)]);
 }
@@ -48,7 +48,7 @@ fn every_call_renews() {
     scene.x(1, "a");
     scene.ask_as(1, 1, acquire("a", Exclusive));
     scene.ask_as(1, 0, acquire("a", Exclusive));
-    scene.ask(1, Ask::KeepAlive);
+    scene.ask(1, TableRequest::KeepAlive);
     assert_eq!(scene.renewals(1), 4, "one that is answered from memory or refused too");
 }
 
@@ -56,8 +56,8 @@ fn every_call_renews() {
 fn keeping_alive_is_outside_the_numbering() {
     let mut scene = scene();
     scene.ask_as(1, 5, acquire("a", Exclusive));
-    assert_eq!(scene.ask_as(1, 1, Ask::KeepAlive), Answer::Alive);
-    assert_eq!(scene.ask_as(1, 9, Ask::KeepAlive), Answer::Alive);
+    assert_eq!(scene.ask_as(1, 1, TableRequest::KeepAlive), Answer::Alive);
+    assert_eq!(scene.ask_as(1, 9, TableRequest::KeepAlive), Answer::Alive);
     assert_eq!(scene.ask_as(1, 6, acquire("b", Exclusive)), exclusive(2));
 }
 
@@ -131,7 +131,7 @@ fn a_victim_of_a_cycle_loses_all_and_is_told_and_told_again() {
     let over = aborted(Cause::Deadlock);
     assert_eq!(scene.told, [(2, over.clone()), (1, exclusive(3))]);
     assert_eq!(scene.x(2, "c"), over);
-    let release = Ask::Release { resource: "b".into() };
+    let release = TableRequest::Release { resource: "b".into() };
     assert_eq!(scene.ask(2, release), over);
     scene.attempt(2, 1, 2);
     assert_eq!(scene.x(2, "c"), exclusive(4));

@@ -9,7 +9,7 @@ use lockstep_core::labs::locks::protocol::client::{Client, ClientSettings, Tally
 use lockstep_core::labs::locks::protocol::collector::{Collector, CollectorSettings};
 use lockstep_core::labs::locks::protocol::leader_task::LeaderTask;
 use lockstep_core::labs::locks::protocol::party::Party;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::protocol::setting::Features;
 use lockstep_core::labs::locks::protocol::table::LockTable;
 use lockstep_core::labs::locks::protocol::vault::{Shelf, Vault};
@@ -161,18 +161,18 @@ impl Bench {
         }
     }
 
-    pub(crate) fn do_this(&mut self, choice: &Choice<Order>) {
+    pub(crate) fn do_this(&mut self, choice: &Choice<Request>) {
         self.world.apply(choice);
     }
 
     /// Tells a client to do something.
     pub(crate) fn order(&mut self, client: u8, script: &str) {
-        let operation = Order::Run(script.parse().expect("it is a script"));
+        let operation = Request::Run(script.parse().expect("it is a script"));
         self.do_this(&Choice::Operate { node: self.plan.client(client), operation });
     }
 
     pub(crate) fn stop(&mut self, client: u8) {
-        let operation = Order::Stop;
+        let operation = Request::Stop;
         self.do_this(&Choice::Operate { node: self.plan.client(client), operation });
     }
 

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::LabConfig;
 use lockstep_core::registry::Lab;
-use lockstep_core::registry::commands::Ask;
+use lockstep_core::registry::commands::AnyRequest;
 use lockstep_core::registry::requests::RequestForm;
 
 #[test]
@@ -12,7 +12,7 @@ fn every_example_is_a_request_of_its_lab_and_is_written_as_it_was_typed() {
     for config in Lab::ALL.into_iter().map(LabConfig::usual).chain([manual]) {
         let lab = config.lab();
         for RequestForm { verb, example } in config.request_forms() {
-            let ask = Ask::parse(lab, verb, &example).expect("the example parses");
+            let ask = AnyRequest::parse(lab, verb, &example).expect("the example parses");
             assert!(lab.setup().has(&config, &ask), "{lab:?}: {verb} {example}");
             assert_eq!(ask.typed(), (verb.to_owned(), example));
         }
@@ -21,7 +21,7 @@ fn every_example_is_a_request_of_its_lab_and_is_written_as_it_was_typed() {
 
 #[test]
 fn arguments_that_do_not_fit_are_refused() {
-    assert_eq!(Ask::parse(Lab::Raft, "put", "x"), None);
-    assert_eq!(Ask::parse(Lab::Cache, "write", "x seven"), None);
-    assert_eq!(Ask::parse(Lab::Generals, "put", "x 1"), None);
+    assert_eq!(AnyRequest::parse(Lab::Raft, "put", "x"), None);
+    assert_eq!(AnyRequest::parse(Lab::Cache, "write", "x seven"), None);
+    assert_eq!(AnyRequest::parse(Lab::Generals, "put", "x 1"), None);
 }

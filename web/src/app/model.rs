@@ -3,7 +3,7 @@
 //! The run is a [`Session`] of the core, and a [`Scene`] is the view of it that is drawn. Both
 //! change only in [`update`](crate::app::update).
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Session, Timed};
 use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::show::SavedScreen;
@@ -46,8 +46,7 @@ use crate::shared::run::embed::{Control, shows};
 use crate::shared::run::focus::Focus;
 use crate::shared::run::history::Watch;
 use crate::shared::run::speed::{Speed, Tempo};
-use crate::shared::run::stories;
-use crate::shared::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings};
+use crate::shared::run::{Origin, Player, Reason, Replay, Run, Scene, Surroundings, stories};
 use crate::shared::words::Language;
 use crate::store::Store;
 use crate::tools::branches::Branches;
@@ -277,7 +276,7 @@ pub enum Notice {
         is_older: bool,
     },
     /// The run has passed a choice that had no effect.
-    Ignored(Ignored<Ask>),
+    Ignored(Ignored<AnyRequest>),
     /// A handout is printed once futures have answered its questions.
     Counting,
     /// The result of a search or a breakpoint.

@@ -361,7 +361,7 @@ impl Encode for Packet {
 /// An operation that a user or script requests of a node. Links to saved runs store it: **never
 /// reorder the variants, and add new ones last.**
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Order {
+pub enum Request {
     /// A producer puts this message the given number of times.
     Put(Draft, u16),
     /// A consumer leaves and gives back its messages.
@@ -378,7 +378,7 @@ pub enum Order {
     Ack,
 }
 
-impl Order {
+impl Request {
     /// Says in English what a node needs to take the operation.
     #[must_use]
     pub const fn requirement(&self) -> &'static str {
@@ -399,7 +399,7 @@ impl Order {
     }
 }
 
-impl fmt::Display for Order {
+impl fmt::Display for Request {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Put(draft, 1) => write!(formatter, "put {}", draft.body),
@@ -414,7 +414,7 @@ impl fmt::Display for Order {
     }
 }
 
-impl Encode for Order {
+impl Encode for Request {
     fn encode(&self, digest: &mut Digest) {
         match self {
             Self::Put(draft, times) => {

@@ -8,7 +8,7 @@ use super::keeper::Keeper;
 use super::kernel::{Kernel, Timer};
 use super::ledger::Ledger;
 use super::member::Broker;
-use super::message::{Order, Packet};
+use super::message::{Packet, Request};
 use super::note::TraceEvent;
 use super::producer::{Pace, Producer};
 use super::setting::Features;
@@ -125,7 +125,7 @@ impl Process for Node {
     type Message = Packet;
     type Timer = Timer;
     type Durable = File;
-    type Operation = Order;
+    type Operation = Request;
     type TraceEvent = TraceEvent;
 
     fn start(&mut self, kernel: &mut Kernel<'_>) {
@@ -174,17 +174,17 @@ impl Process for Node {
         }
     }
 
-    fn operate(&mut self, order: Order, kernel: &mut Kernel<'_>) -> bool {
+    fn operate(&mut self, order: Request, kernel: &mut Kernel<'_>) -> bool {
         match (self, order) {
-            (Self::Producer(producer), Order::Put(draft, times)) => {
+            (Self::Producer(producer), Request::Put(draft, times)) => {
                 producer.enqueue(&draft, times, kernel)
             }
-            (Self::Consumer(consumer), Order::Leave) => consumer.set_subscribed(false, kernel),
-            (Self::Consumer(consumer), Order::Join) => consumer.set_subscribed(true, kernel),
-            (Self::Consumer(consumer), Order::Take(broker)) => consumer.take(broker, kernel),
-            (Self::Consumer(consumer), Order::Ack) => consumer.ack(kernel),
-            (Self::Keeper(keeper), Order::Add(node)) => keeper.set_member(node, true, kernel),
-            (Self::Keeper(keeper), Order::Remove(node)) => keeper.set_member(node, false, kernel),
+            (Self::Consumer(consumer), Request::Leave) => consumer.set_subscribed(false, kernel),
+            (Self::Consumer(consumer), Request::Join) => consumer.set_subscribed(true, kernel),
+            (Self::Consumer(consumer), Request::Take(broker)) => consumer.take(broker, kernel),
+            (Self::Consumer(consumer), Request::Ack) => consumer.ack(kernel),
+            (Self::Keeper(keeper), Request::Add(node)) => keeper.set_member(node, true, kernel),
+            (Self::Keeper(keeper), Request::Remove(node)) => keeper.set_member(node, false, kernel),
             _ => false,
         }
     }

@@ -11,7 +11,7 @@ use lockstep_kernel::rules::Rules;
 use lockstep_kernel::world::{Surroundings, World};
 
 use super::load::LoadShape;
-use super::message::Order;
+use super::message::Request;
 use super::node::{Node, NodeSettings};
 use super::note::TraceEvent;
 use super::producer::{Pace, Producer};
@@ -53,7 +53,7 @@ fn run(world: &mut World<Node>, until_us: u64) {
 
 fn put(world: &mut World<Node>, draft: Draft, times: u16) {
     let node = NodeId(5);
-    world.apply(&Choice::Operate { node, operation: Order::Put(draft, times) });
+    world.apply(&Choice::Operate { node, operation: Request::Put(draft, times) });
 }
 
 /// Counts each broker's messages by state.
@@ -129,7 +129,7 @@ fn a_dead_letter_learned_from_a_confirmation_is_not_traced_as_done() {
     };
     let owner = (0..3).map(NodeId).find(is_owner).expect("the message has an owner");
     world.apply(&Choice::Crash(owner));
-    world.apply(&Choice::Operate { node: NodeId(6), operation: Order::Remove(owner) });
+    world.apply(&Choice::Operate { node: NodeId(6), operation: Request::Remove(owner) });
     run(&mut world, 10 * SECOND_US);
     // The old owner hands over its outdated record, and the reply says that it is a dead letter.
     world.narrate(true);
@@ -171,7 +171,7 @@ fn with_modulo_nearly_everything_moves_and_still_nothing_is_lost() {
     run(&mut world, SECOND_US / 2);
     let (setting, value) = (Setting::Placement.number(), 3);
     world.apply(&Choice::Set { setting, value });
-    world.apply(&Choice::Operate { node: NodeId(6), operation: Order::Add(NodeId(2)) });
+    world.apply(&Choice::Operate { node: NodeId(6), operation: Request::Add(NodeId(2)) });
     run(&mut world, 6 * SECOND_US);
     let ledger = world.node(NodeId(7)).process.ledger().expect("the node is the ledger");
     assert_eq!(ledger.totals(), (100, 100));
@@ -202,7 +202,7 @@ fn messages_put_with_ordering_off_are_delivered_once_it_is_on_again() {
         run(&mut world, end_us);
     }
     // The messages that the consumers had are requeued.
-    for order in [Order::Leave, Order::Join] {
+    for order in [Request::Leave, Request::Join] {
         for node in [3, 4].map(NodeId) {
             world.apply(&Choice::Operate { node, operation: order.clone() });
         }

@@ -141,14 +141,14 @@ impl Encode for Packet {
 /// A command to a node from a user or a script. Links to saved runs store the variant's index:
 /// **never reorder the variants, and add new ones last.**
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Order {
+pub enum Request {
     /// Stalls (`false`) or resumes (`true`) the node's worker.
     Work(bool),
     /// Sends a job request to another node.
     Ask(NodeId),
 }
 
-impl fmt::Display for Order {
+impl fmt::Display for Request {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Work(false) => formatter.write_str("work off"),
@@ -158,7 +158,7 @@ impl fmt::Display for Order {
     }
 }
 
-impl Encode for Order {
+impl Encode for Request {
     fn encode(&self, digest: &mut Digest) {
         match self {
             Self::Work(works) => digest.word(1 << 8 | u64::from(*works)),

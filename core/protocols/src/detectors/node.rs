@@ -9,7 +9,7 @@ use super::bug::Bug;
 use super::claim::Rumour;
 use super::kernel::{Kept, Kernel, Timer};
 use super::membership::Membership;
-use super::message::{Group, Order, Packet, Speech};
+use super::message::{Group, Packet, Request, Speech};
 use super::note::{Evidence, TraceEvent};
 use super::old::OldRule;
 use super::opinion::{Detector, Detectors, Opinion};
@@ -318,7 +318,7 @@ impl Process for Node {
     type Message = Packet;
     type Timer = Timer;
     type Durable = Kept;
-    type Operation = Order;
+    type Operation = Request;
     type TraceEvent = TraceEvent;
 
     fn start(&mut self, kernel: &mut Kernel<'_>) {
@@ -409,10 +409,10 @@ impl Process for Node {
         packet.is_apart()
     }
 
-    fn operate(&mut self, order: Order, kernel: &mut Kernel<'_>) -> bool {
+    fn operate(&mut self, order: Request, kernel: &mut Kernel<'_>) -> bool {
         match order {
-            Order::Work(works) if works != self.worker.is_stuck() => return false,
-            Order::Work(works) => {
+            Request::Work(works) if works != self.worker.is_stuck() => return false,
+            Request::Work(works) => {
                 kernel.trace(
                     || if works { TraceEvent::WorkResumed } else { TraceEvent::WorkStopped },
                 );
@@ -420,8 +420,8 @@ impl Process for Node {
                     kernel.send_without_sync(by, Packet::Done(number));
                 }
             }
-            Order::Ask(to) if to == self.setup.node => return false,
-            Order::Ask(to) => self.request_job(to, kernel),
+            Request::Ask(to) if to == self.setup.node => return false,
+            Request::Ask(to) => self.request_job(to, kernel),
         }
         true
     }

@@ -7,7 +7,7 @@ use lockstep_kernel::rules::Rules;
 use lockstep_kernel::world::{Surroundings, World};
 
 use super::bug::Bugs;
-use super::message::Order;
+use super::message::Request;
 use super::node::Node;
 use super::opinion::{Detector, Opinion};
 use super::setting::Features;
@@ -113,12 +113,12 @@ fn heartbeats_continue_while_the_worker_is_stalled() {
     let mut world = world(3, Transport::Streams, |_| {});
     run(&mut world, SECOND_US);
     let stuck = NodeId(1);
-    world.apply(&Choice::Operate { node: stuck, operation: Order::Work(false) });
-    world.apply(&Choice::Operate { node: NodeId(0), operation: Order::Ask(stuck) });
+    world.apply(&Choice::Operate { node: stuck, operation: Request::Work(false) });
+    world.apply(&Choice::Operate { node: NodeId(0), operation: Request::Ask(stuck) });
     run(&mut world, 5 * SECOND_US);
     all_are(&world, stuck, Opinion::Alive);
     assert_eq!(world.node(NodeId(0)).process.worker().asked(), (1, 0));
-    world.apply(&Choice::Operate { node: stuck, operation: Order::Work(true) });
+    world.apply(&Choice::Operate { node: stuck, operation: Request::Work(true) });
     run(&mut world, 6 * SECOND_US);
     assert_eq!(world.node(NodeId(0)).process.worker().asked(), (1, 1));
 }

@@ -50,11 +50,11 @@ use lockstep_raft::timer::Timer;
 use serde::Serialize;
 
 use super::bug::{Bug, Bugs};
-use super::command::Ask;
+use super::command::TableRequest;
 use super::mode::Mode;
 use super::note::TraceEvent;
 use super::party::{LockContext, Locks, wrap_event};
-use super::payload::Order;
+use super::payload::Request;
 use super::script::Script;
 use super::setting::{Features, Setting};
 use super::{Resource, Token};
@@ -306,13 +306,13 @@ impl Client {
     pub fn awaits(&self) -> Option<Awaited<'_>> {
         let Phase::Calling(calling) = self.current.as_ref()?.phase() else { return None };
         let (resource, mode) = match &calling.ask {
-            Ask::Acquire { resource, mode, .. } => (resource, *mode),
-            Ask::Upgrade { resource, .. } => (resource, Mode::Exclusive),
-            Ask::Downgrade { .. }
-            | Ask::Release { .. }
-            | Ask::ReleaseAll
-            | Ask::KeepAlive
-            | Ask::Graph => return None,
+            TableRequest::Acquire { resource, mode, .. } => (resource, *mode),
+            TableRequest::Upgrade { resource, .. } => (resource, Mode::Exclusive),
+            TableRequest::Downgrade { .. }
+            | TableRequest::Release { .. }
+            | TableRequest::ReleaseAll
+            | TableRequest::KeepAlive
+            | TableRequest::Graph => return None,
         };
         let (since_us, ahead) = (calling.since_us, calling.ahead);
         Some(Awaited { resource, mode, since_us, ahead })
@@ -409,18 +409,18 @@ impl Client {
     /// transaction cannot be extended.
     pub(super) fn order<S: Locks>(
         &mut self,
-        order: Order,
+        order: Request,
         context: &mut LockContext<'_, S>,
     ) -> bool {
         match order {
-            Order::Stop => self.stop(context),
-            Order::Run(script) if self.current.is_none() => self.run(script, context),
-            Order::Run(script) if self.waiting.len() < MAX_WAITING => {
+            Request::Stop => self.stop(context),
+            Request::Run(script) if self.current.is_none() => self.run(script, context),
+            Request::Run(script) if self.waiting.len() < MAX_WAITING => {
                 self.waiting.push_back((script, context.true_now_us()));
                 self.end_after_last_step(context);
             }
-            Order::Run(_) => return false,
-            Order::Extend(steps) => return self.extend(steps, context),
+            Request::Run(_) => return false,
+            Request::Extend(steps) => return self.extend(steps, context),
         }
         true
     }

@@ -33,7 +33,7 @@ use lockstep_raft::timer::Timer;
 
 use super::Owner;
 use super::client::link::{Group, Route};
-use super::command::{Action, Answer, Ask, Call, Command, Edge};
+use super::command::{Action, Answer, Call, Command, Edge, TableRequest};
 use super::note::TraceEvent;
 use super::old::OldRule;
 use super::party::{LockContext, Locks, wrap_event};
@@ -88,7 +88,8 @@ impl Gathered {
         self.asked.1 += 1;
         let (request, attempt) = self.asked;
         // Reading the graph needs no session.
-        let call = Call { session: 0, transaction: 0, attempt: 0, spent_us: 0, ask: Ask::Graph };
+        let call =
+            Call { session: 0, transaction: 0, attempt: 0, spent_us: 0, ask: TableRequest::Graph };
         self.route.send(request, attempt, Rc::new(call.into()), context);
     }
 }

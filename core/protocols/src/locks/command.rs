@@ -36,7 +36,7 @@ pub enum Patience {
 
 /// A client's request to the table.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Ask {
+pub enum TableRequest {
     /// Acquires a lock. If the client already holds it in this mode or a stronger one, it gets the
     /// same grant again. An exclusive request by a shared holder is an upgrade.
     Acquire {
@@ -72,7 +72,7 @@ pub enum Ask {
     Graph,
 }
 
-impl Ask {
+impl TableRequest {
     /// Returns the resource, if the request concerns exactly one.
     #[must_use]
     pub const fn resource(&self) -> Option<&Resource> {
@@ -99,7 +99,7 @@ pub struct Call {
     /// choice of a deadlock's victim can depend on it.
     pub spent_us: u64,
     /// The request.
-    pub ask: Ask,
+    pub ask: TableRequest,
 }
 
 /// The reason why a transaction was aborted.
@@ -334,7 +334,7 @@ impl Encode for Patience {
     }
 }
 
-impl Encode for Ask {
+impl Encode for TableRequest {
     fn encode(&self, digest: &mut Digest) {
         match self {
             Self::Acquire { resource, mode, patience } => {

@@ -3,7 +3,7 @@
 use std::fmt::{self, Display, Formatter};
 
 use super::Owner;
-use super::command::{Action, Answer, Ask, Call, Command, Patience};
+use super::command::{Action, Answer, Call, Command, Patience, TableRequest};
 use super::script::Spelled;
 
 impl Display for Owner {
@@ -21,7 +21,7 @@ impl Display for Patience {
     }
 }
 
-impl Display for Ask {
+impl Display for TableRequest {
     fn fmt(&self, formatter: &mut Formatter<'_>) -> fmt::Result {
         match self {
             Self::Acquire { resource, mode, patience } => {

@@ -25,7 +25,7 @@ use lockstep_kernel::shared_map::{SharedMap, SharedSet};
 
 use super::Owner;
 use super::bug::{Bug, Bugs};
-use super::command::{Action, Ask, Call, Command, Patience};
+use super::command::{Action, Call, Command, Patience, TableRequest};
 use super::effects::Origin;
 use super::journal::Change;
 use super::note::TraceEvent;
@@ -290,7 +290,7 @@ impl LeaderTask {
     fn renew_lease(&mut self, table: &LockTable, owner: Owner, call: &Call, now_us: u64) {
         match table.session(owner).map(|session| session.number) {
             None => self.renewed.remove(owner),
-            Some(number) if number == call.session && call.ask != Ask::Graph => {
+            Some(number) if number == call.session && call.ask != TableRequest::Graph => {
                 self.renewed.set(owner, now_us);
             }
             Some(_) => {}

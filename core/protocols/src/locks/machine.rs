@@ -8,12 +8,12 @@ use lockstep_kernel::process::NodeId;
 use lockstep_raft::state_machine::{self, Duties, Effects, Origin, StateMachine};
 
 use super::bug::Bug;
-use super::command::{Action, Answer, Ask, Call, Command};
+use super::command::{Action, Answer, Call, Command, TableRequest};
 use super::journal::Change;
 use super::leader_task::{self, LeaderTask};
 use super::note::TraceEvent;
 use super::party::Party;
-use super::payload::{Order, Payload};
+use super::payload::{Payload, Request};
 use super::setting::Setting;
 use super::table::LockTable;
 use super::{Owner, Place, effects};
@@ -22,7 +22,7 @@ impl StateMachine for LockTable {
     type Command = Command;
     type Answer = Answer;
     type Party = Party;
-    type Ask = Order;
+    type Request = Request;
     type Parcel = Payload;
     type Steward = LeaderTask;
     type TraceEvent = TraceEvent;
@@ -57,7 +57,7 @@ impl StateMachine for LockTable {
     }
 
     fn is_read(command: &Command) -> bool {
-        matches!(command.action, Action::Call(Call { ask: Ask::Graph, .. }))
+        matches!(command.action, Action::Call(Call { ask: TableRequest::Graph, .. }))
     }
 
     /// Returns `true`: the table detects repeated requests itself, in its own sessions.
@@ -74,7 +74,7 @@ fn own_origin(origin: &Origin) -> effects::Origin {
 
 /// Tells whether `command` is a keep-alive.
 fn is_renewal(command: &Command) -> bool {
-    matches!(command.action, Action::Call(Call { ask: Ask::KeepAlive, .. }))
+    matches!(command.action, Action::Call(Call { ask: TableRequest::KeepAlive, .. }))
 }
 
 impl LockTable {

@@ -15,7 +15,7 @@ use super::client::Client;
 use super::collector::Collector;
 use super::command::{Answer, Command};
 use super::note::TraceEvent;
-use super::payload::{Order, Payload};
+use super::payload::{Payload, Request};
 use super::setting::Setting;
 use super::vault::Vault;
 
@@ -24,7 +24,7 @@ pub trait Locks:
     StateMachine<
         Command = Command,
         Answer = Answer,
-        Ask = Order,
+        Ask = Request,
         Parcel = Payload,
         TraceEvent = TraceEvent,
     >
@@ -35,7 +35,7 @@ impl<S> Locks for S where
     S: StateMachine<
             Command = Command,
             Answer = Answer,
-            Ask = Order,
+            Ask = Request,
             Parcel = Payload,
             TraceEvent = TraceEvent,
         >
@@ -127,7 +127,7 @@ impl<S: Locks> party::Party<S> for Party {
         }
     }
 
-    fn operate(&mut self, order: Order, context: &mut LockContext<'_, S>) -> bool {
+    fn operate(&mut self, order: Request, context: &mut LockContext<'_, S>) -> bool {
         match self {
             Self::Client(client) => client.order(order, context),
             Self::Vault(_) | Self::Collector(_) => false,

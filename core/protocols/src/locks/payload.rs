@@ -13,7 +13,7 @@ use super::{Resource, Token};
 /// A user's instruction to a client.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Order {
+pub enum Request {
     /// Runs the script after all earlier ones have finished.
     Run(Script),
     /// Abandons the running script: releases all locks and does not repeat it.
@@ -23,7 +23,7 @@ pub enum Order {
     Extend(#[serde(deserialize_with = "extension")] Script),
 }
 
-impl Order {
+impl Request {
     /// Tells whether this is an extension that `rules` refuse, because it ends in `repeat`.
     #[must_use]
     pub fn repeats_wrongly(&self, rules: Rules) -> bool {
@@ -32,7 +32,7 @@ impl Order {
     }
 }
 
-/// Reads the steps of [`Order::Extend`].
+/// Reads the steps of [`Request::Extend`].
 fn extension<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<Script, D::Error> {
     Script::extension(&String::deserialize(deserializer)?).map_err(serde::de::Error::custom)
 }
@@ -135,7 +135,7 @@ pub enum Payload {
     },
 }
 
-impl Encode for Order {
+impl Encode for Request {
     fn encode(&self, digest: &mut Digest) {
         match self {
             Self::Run(script) => {

@@ -13,7 +13,7 @@ use std::cmp::Ordering;
 use litemap::LiteMap;
 
 use super::bug::Bug;
-use super::command::{Answer, Ask, Call, Cause, Refusal};
+use super::command::{Answer, Call, Cause, Refusal, TableRequest};
 use super::effects::{Effects, Origin};
 use super::journal::{Change, Ending, Happening};
 use super::mode::Mode;
@@ -81,7 +81,7 @@ impl<'a> Step<'a> {
     /// Executes a client's call.
     pub(super) fn call(&mut self, owner: Owner, request: u64, call: &Call) -> Answer {
         // Reading the graph needs no session and renews no lease.
-        if call.ask == Ask::Graph {
+        if call.ask == TableRequest::Graph {
             return Answer::Graph(self.table.edges());
         }
         match self.table.clients.entry(owner, call.session) {
@@ -107,7 +107,7 @@ impl<'a> Step<'a> {
         let session = self.session(owner);
         // Every call renews the lease, not only a keep-alive.
         session.renewals += 1;
-        if call.ask == Ask::KeepAlive {
+        if call.ask == TableRequest::KeepAlive {
             return Answer::Alive;
         }
         match session.last.as_ref().map(|(last, _)| request.cmp(last)) {
@@ -134,23 +134,23 @@ impl<'a> Step<'a> {
 
     /// Tells whether `owner` may make this request. A waiting client may only give up: release all
     /// its locks, or release the lock that it is upgrading.
-    fn may_ask(&self, owner: Owner, ask: &Ask) -> bool {
+    fn may_ask(&self, owner: Owner, ask: &TableRequest) -> bool {
         let Some((place, waiter)) = self.table.waiting(owner) else { return true };
         match ask {
-            Ask::ReleaseAll => true,
-            Ask::Release { resource } => {
+            TableRequest::ReleaseAll => true,
+            TableRequest::Release { resource } => {
                 waiter.upgrade && self.table.place(resource) == Some(place)
             }
-            Ask::Acquire { .. }
-            | Ask::Upgrade { .. }
-            | Ask::Downgrade { .. }
-            | Ask::KeepAlive
-            | Ask::Graph => false,
+            TableRequest::Acquire { .. }
+            | TableRequest::Upgrade { .. }
+            | TableRequest::Downgrade { .. }
+            | TableRequest::KeepAlive
+            | TableRequest::Graph => false,
         }
     }
 
     /// Repeats the answer to the last request, with the current queue position if it still waits.
-    fn again(&mut self, owner: Owner, ask: &Ask) -> Answer {
+    fn again(&mut self, owner: Owner, ask: &TableRequest) -> Answer {
         let session = self.session(owner);
         let waiting = session.waiting;
         let (request, answer) = session.last.clone().expect("it was compared with");
@@ -172,27 +172,33 @@ impl<'a> Step<'a> {
     }
 
     fn do_ask(&mut self, owner: Owner, request: u64, call: &Call) -> Answer {
-        if call.ask == Ask::ReleaseAll {
+        if call.ask == TableRequest::ReleaseAll {
             return self.end_transaction(owner, call);
         }
         if let Err(answer) = self.begin(owner, call) {
             return answer;
         }
         match &call.ask {
-            Ask::Acquire { resource, mode, patience } => self.at(owner, resource, |step, place| {
-                step.acquire(owner, place, Waiter::new(owner, request, *mode, *patience))
-            }),
-            Ask::Upgrade { resource, patience } => self.at(owner, resource, |step, place| {
-                let mode = Mode::Exclusive;
-                step.upgrade(owner, place, Waiter::new(owner, request, mode, *patience))
-            }),
-            Ask::Downgrade { resource } => {
+            TableRequest::Acquire { resource, mode, patience } => {
+                self.at(owner, resource, |step, place| {
+                    step.acquire(owner, place, Waiter::new(owner, request, *mode, *patience))
+                })
+            }
+            TableRequest::Upgrade { resource, patience } => {
+                self.at(owner, resource, |step, place| {
+                    let mode = Mode::Exclusive;
+                    step.upgrade(owner, place, Waiter::new(owner, request, mode, *patience))
+                })
+            }
+            TableRequest::Downgrade { resource } => {
                 self.at(owner, resource, |step, place| step.downgrade(owner, place))
             }
-            Ask::Release { resource } => {
+            TableRequest::Release { resource } => {
                 self.at(owner, resource, |step, place| step.release(owner, place))
             }
-            Ask::ReleaseAll | Ask::KeepAlive | Ask::Graph => unreachable!("done before"),
+            TableRequest::ReleaseAll | TableRequest::KeepAlive | TableRequest::Graph => {
+                unreachable!("done before")
+            }
         }
     }
 

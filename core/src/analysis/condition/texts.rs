@@ -1,8 +1,7 @@
 //! The keys and values that the key-value store can hold in a run, to tell misspelt ones.
 
-use crate::lab::LabConfig;
-use crate::lab::machine::Ask;
-use crate::lab::{Choice, Timed};
+use crate::lab::machine::AnyRequest;
+use crate::lab::{Choice, LabConfig, Timed};
 use crate::raft::store::{Operation, Text};
 use crate::sim::liar::Edit;
 
@@ -28,7 +27,7 @@ impl Texts {
             preset.operations().for_each(|(_, operation)| texts.add(&operation));
         }
         for (_, choice) in choices {
-            if let Choice::Operate { operation: Ask::Store(operation), .. } = choice {
+            if let Choice::Operate { operation: AnyRequest::Store(operation), .. } = choice {
                 texts.add(operation);
             }
         }

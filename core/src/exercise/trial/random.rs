@@ -4,7 +4,7 @@ use super::Runner;
 use crate::analysis::goal::MAX_JUDGED_STEPS;
 use crate::exercise::Assignment;
 use crate::lab::config::bounds::check_choice;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::{Choice, Session, Timed};
 use crate::raft::participant::Timer;
 use crate::scenario::exercise::{MoveKind, Permission};
@@ -24,7 +24,7 @@ const CLOCK_RATES_PPM: (u64, u64) = (100_000, 3_000_000);
 pub(super) struct RandomMoves<'a> {
     assignment: &'a Assignment,
     /// The requests of the script and the solution, and the lab's examples.
-    requests: Vec<Ask>,
+    requests: Vec<AnyRequest>,
     /// The messages of the run without moves, each with a moment at which it is in flight.
     messages: Vec<(Moment, MessageId)>,
 }
@@ -78,7 +78,8 @@ impl<'a> RandomMoves<'a> {
             _ => None,
         });
         let forms = config.request_forms().into_iter();
-        let examples = forms.filter_map(|form| Ask::parse(config.lab(), form.verb, &form.example));
+        let examples =
+            forms.filter_map(|form| AnyRequest::parse(config.lab(), form.verb, &form.example));
         let requests = made.chain(examples).collect();
         Self { assignment, requests, messages: messages(assignment, runner) }
     }
@@ -207,7 +208,7 @@ impl<'a> RandomMoves<'a> {
             }
             MoveKind::Request(verb) => {
                 let fitting = self.requests.iter().filter(|ask| ask.typed().0 == *verb);
-                let fitting: Vec<&Ask> = fitting.collect();
+                let fitting: Vec<&AnyRequest> = fitting.collect();
                 Choice::Operate { node, operation: (*draws.pick(&fitting)?).clone() }
             }
             MoveKind::Set(setting) => {

@@ -2,7 +2,7 @@
 
 use super::{ConfigProblem, LONGEST_TEXT, Must, check_network};
 use crate::lab::Choice;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::raft::bug::Bug;
 use crate::raft::instruction::Instruction;
@@ -57,7 +57,7 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
         Choice::Network(settings) => check_network(settings),
         Choice::Operate { operation, .. } => {
             let checked = match operation {
-                Ask::Store(operation) => check_texts(operation),
+                AnyRequest::Store(operation) => check_texts(operation),
                 _ => Ok(()),
             };
             checked.map_err(|must| ConfigProblem { field: "client", must })

@@ -9,7 +9,7 @@ use crate::check::raft::RaftCheck;
 use crate::check::{Check, LaneState};
 use crate::lab::about::Field;
 use crate::lab::machine::{
-    AnyDurable, AnyStateMachine, AnyTraceEvent, Ask, Party, Payload, ProtocolAdapter,
+    AnyDurable, AnyRequest, AnyStateMachine, AnyTraceEvent, Party, Payload, ProtocolAdapter,
 };
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::monitor::AnyMonitor;
@@ -87,8 +87,8 @@ impl<P: Protocol> ProtocolAdapter for P {
         }))
     }
 
-    fn operation(ask: Ask) -> Option<P::Operation> {
-        let Ask::Declared(request) = ask else { return None };
+    fn operation(ask: AnyRequest) -> Option<P::Operation> {
+        let AnyRequest::Declared(request) = ask else { return None };
         <P as Protocol>::operation(request.kind.into(), &request.arguments)
     }
 

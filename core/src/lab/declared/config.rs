@@ -3,7 +3,7 @@
 use super::{Manifest, Number, Program};
 use crate::format::{ConfigProblem, Must};
 use crate::lab::cluster::answers::OF_STORE;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::parts::Setup;
 use crate::lab::query::Topic;
 use crate::lab::{Lab, LabConfig, Names};
@@ -102,8 +102,8 @@ impl LabConfig {
 
     /// Tells whether a request reads and writes in one step, in a lab that cannot do that.
     #[must_use]
-    pub fn lacks_consensus_for(&self, ask: &Ask) -> bool {
-        self.only_puts_and_gets() && matches!(ask, Ask::Store(it) if !it.is_put_or_get())
+    pub fn lacks_consensus_for(&self, ask: &AnyRequest) -> bool {
+        self.only_puts_and_gets() && matches!(ask, AnyRequest::Store(it) if !it.is_put_or_get())
     }
 
     /// Returns the declared lab's part for editing, if the lab is a declared one.
@@ -270,13 +270,14 @@ impl Setup for Manifest {
         Ok(())
     }
 
-    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
+    fn has(&self, config: &LabConfig, ask: &AnyRequest) -> bool {
         if config.asks_store() {
-            let names_server = matches!(ask, Ask::Connect(server) if server.0 < config.servers);
+            let names_server =
+                matches!(ask, AnyRequest::Connect(server) if server.0 < config.servers);
             return names_server
-                || matches!(ask, Ask::Store(_)) && !config.lacks_consensus_for(ask);
+                || matches!(ask, AnyRequest::Store(_)) && !config.lacks_consensus_for(ask);
         }
-        let Ask::Declared(request) = ask else { return false };
+        let AnyRequest::Declared(request) = ask else { return false };
         let Some(row) = request.row().filter(|_| request.lab() == self.lab) else { return false };
         let mut pairs = row.arguments.iter().zip(&request.arguments);
         row.arguments.len() == request.arguments.len()

@@ -10,7 +10,7 @@ use crate::lab::faults::{
     Aim, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker,
     network_of,
 };
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::parts::Setup;
 use crate::lab::{Choice, LabConfig, Names, NodeName};
 use crate::raft::participant::Timer;
@@ -95,12 +95,12 @@ impl Manifest {
     }
 
     /// Draws a request and its arguments, if the lab has any.
-    fn draw_request(&self, config: &LabConfig, rng: &mut Rng) -> Option<Ask> {
+    fn draw_request(&self, config: &LabConfig, rng: &mut Rng) -> Option<AnyRequest> {
         let kind = rng.small(0, u8::try_from(self.requests.len()).ok()?.checked_sub(1)?);
         let rows = self.requests[usize::from(kind)].arguments.iter();
         let rows: Vec<_> = rows.map(|row| self.argument(row, config)).collect();
         let arguments = draw_values(&rows, rng);
-        Some(Ask::Declared(Request { lab: self.lab as u8, kind, arguments }))
+        Some(AnyRequest::Declared(Request { lab: self.lab as u8, kind, arguments }))
     }
 
     /// Draws a request, and the client that gets it. Without clients, a server gets it.

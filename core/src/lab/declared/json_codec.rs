@@ -9,7 +9,7 @@ use crate::format::text::duration;
 use crate::format::{Kind, Must, Problem, Wrong};
 use crate::lab::LabConfig;
 use crate::lab::json_codec::{JsonCodec, read_disk};
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::store_codec::{read_clients, read_request, write_operation};
 use crate::sim::bounds::Bounds;
 use crate::sim::time::MILLISECOND_US;
@@ -101,7 +101,7 @@ impl JsonCodec for Manifest {
     }
 
     /// Reads `"write": { "value": 7 }`. An argument that is left out has its default.
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
         if config.asks_store() {
             return read_request(fields, config);
         }
@@ -119,13 +119,13 @@ impl JsonCodec for Manifest {
         };
         let arguments = row.arguments.iter().map(argument).collect::<Result<_, _>>()?;
         given.finish()?;
-        Ok(Ask::Declared(Request { lab: self.lab as u8, kind, arguments }))
+        Ok(AnyRequest::Declared(Request { lab: self.lab as u8, kind, arguments }))
     }
 
-    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
+    fn write_ask(&self, ask: &AnyRequest) -> Map<String, Value> {
         let request = match ask {
-            Ask::Declared(request) => request,
-            Ask::Store(operation) => return write_operation(operation),
+            AnyRequest::Declared(request) => request,
+            AnyRequest::Store(operation) => return write_operation(operation),
             _ => return Map::new(),
         };
         let Some(row) = request.row() else { return Map::new() };

@@ -5,7 +5,9 @@
 //! is the same for all such labs: the adapter forwards the kernel's calls to the node, and
 //! translates the node's outputs.
 
-use super::{AnyDurable, AnyStateMachine, AnyTraceEvent, Ask, Context, ErasedActor, Payload};
+use super::{
+    AnyDurable, AnyRequest, AnyStateMachine, AnyTraceEvent, Context, ErasedActor, Payload,
+};
 use crate::check::LaneState;
 use crate::raft::Participant;
 use crate::raft::message::Message;
@@ -49,7 +51,7 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
     fn wrap_event(note: Self::TraceEvent) -> AnyTraceEvent;
 
     /// Unwraps a request, if this process accepts it.
-    fn operation(_ask: Ask) -> Option<Self::Operation> {
+    fn operation(_ask: AnyRequest) -> Option<Self::Operation> {
         None
     }
 
@@ -160,7 +162,7 @@ impl<G: ProtocolAdapter + 'static> ErasedActor for G {
         }
     }
 
-    fn operate(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
+    fn operate(&mut self, ask: AnyRequest, context: &mut Context<'_>) -> bool {
         let Some(operation) = G::operation(ask) else { return false };
         context.nested(output::<G>, |context| Process::operate(self, operation, context))
     }

@@ -1,7 +1,7 @@
 //! The user's moves in a session: making, undoing and changing them.
 
 use super::Session;
-use crate::lab::machine::{AnyStateMachine, Ask};
+use crate::lab::machine::{AnyRequest, AnyStateMachine};
 use crate::lab::view::Countdown;
 use crate::lab::{Choice, Node};
 use crate::raft::client::{MAX_TRIES, Outcome};
@@ -120,7 +120,10 @@ impl Session {
         let first = self.begin_move(choices);
         for choice in choices {
             let client = match choice {
-                Choice::Operate { node, operation: Ask::Connect(_) | Ask::Store(_) } => Some(*node),
+                Choice::Operate {
+                    node,
+                    operation: AnyRequest::Connect(_) | AnyRequest::Store(_),
+                } => Some(*node),
                 _ => None,
             };
             let client = client.filter(|_| self.is_manual());

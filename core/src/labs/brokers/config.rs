@@ -4,7 +4,7 @@ use crate::lab::config::{ConfigProblem, LONGEST_TEXT, Must};
 use crate::lab::{LabConfig, Names};
 use crate::labs::brokers::protocol::bug::{Bug, Bugs};
 use crate::labs::brokers::protocol::load::LoadShape;
-use crate::labs::brokers::protocol::message::Order;
+use crate::labs::brokers::protocol::message::Request;
 use crate::labs::brokers::protocol::node::{Node, NodeSettings};
 use crate::labs::brokers::protocol::producer::Pace;
 use crate::labs::brokers::protocol::record::Draft;
@@ -127,17 +127,19 @@ impl BrokerConfig {
 
     /// Tells whether `order` is valid in this configuration.
     #[must_use]
-    pub fn has(&self, order: &Order) -> bool {
+    pub fn has(&self, order: &Request) -> bool {
         let is_short = |text: &String| text.len() as u64 <= LONGEST_TEXT;
         match order {
-            Order::Put(Draft { body, group, work_us, .. }, times) => {
+            Request::Put(Draft { body, group, work_us, .. }, times) => {
                 is_short(body)
                     && group.as_ref().is_none_or(|group| is_short(group) && !group.is_empty())
                     && work_us.is_none_or(|work_us| WORK_US.contains(work_us))
                     && TIMES.contains(u64::from(*times))
             }
-            Order::Add(node) | Order::Remove(node) | Order::Take(node) => node.0 < self.brokers,
-            Order::Leave | Order::Join | Order::Ack => true,
+            Request::Add(node) | Request::Remove(node) | Request::Take(node) => {
+                node.0 < self.brokers
+            }
+            Request::Leave | Request::Join | Request::Ack => true,
         }
     }
 }

@@ -11,7 +11,7 @@ use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::{Choice, LabConfig};
 use crate::labs::brokers::protocol::bug::Bug;
-use crate::labs::brokers::protocol::message::Order;
+use crate::labs::brokers::protocol::message::Request;
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::note::TraceEvent;
 use crate::labs::brokers::protocol::record::Draft;
@@ -439,18 +439,18 @@ fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
                 kills: rng.once_in(12),
             };
             let times = u16::try_from(rng.scale(1, 12)).unwrap_or(1);
-            let operation = Order::Put(draft, times).into();
+            let operation = Request::Put(draft, times).into();
             nemesis.act(run, Choice::Operate { node, operation });
         }
         ATTEND => {
             let node = NodeId(brokers + rng.small(0, consumers - 1));
-            nemesis.act(run, Choice::Operate { node, operation: Order::Leave.into() });
-            nemesis.passes(run, Choice::Operate { node, operation: Order::Join.into() });
+            nemesis.act(run, Choice::Operate { node, operation: Request::Leave.into() });
+            nemesis.passes(run, Choice::Operate { node, operation: Request::Join.into() });
         }
         RING => {
             let broker = NodeId(rng.small(0, brokers - 1));
-            let add = Order::Add(broker).into();
-            let remove = Order::Remove(broker).into();
+            let add = Request::Add(broker).into();
+            let remove = Request::Remove(broker).into();
             let operation = if rng.once_in(2) { add } else { remove };
             nemesis.act(run, Choice::Operate { node: keeper, operation });
         }

@@ -8,11 +8,10 @@ use super::view::MessageItem;
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::{Kind, Problem};
-use crate::lab::LabConfig;
 use crate::lab::json_codec::{JsonCodec, named_node};
-use crate::lab::machine::Ask;
-use crate::lab::{Names, Session};
-use crate::labs::brokers::protocol::message::Order;
+use crate::lab::machine::AnyRequest;
+use crate::lab::{LabConfig, Names, Session};
+use crate::labs::brokers::protocol::message::Request;
 use crate::labs::brokers::protocol::record::Draft;
 
 /// The queue lab's JSON codec.
@@ -41,12 +40,12 @@ impl JsonCodec for BrokerCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
-        order(fields, config.names()).map(Ask::Broker)
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
+        order(fields, config.names()).map(AnyRequest::Broker)
     }
 
-    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
-        if let Ask::Broker(order) = ask { write_order(order) } else { Map::new() }
+    fn write_ask(&self, ask: &AnyRequest) -> Map<String, Value> {
+        if let AnyRequest::Broker(order) = ask { write_order(order) } else { Map::new() }
     }
 
     /// Describes the state and location of each listed message.
@@ -110,23 +109,23 @@ fn write(brokers: &BrokerConfig, defaults: &BrokerConfig, object: &mut Map<Strin
 }
 
 /// Reads exactly one operation.
-fn order(fields: &Fields<'_>, names: Names) -> Result<Order, Problem> {
+fn order(fields: &Fields<'_>, names: Names) -> Result<Request, Problem> {
     let (name, field) = fields.only(&ORDERS, Kind::Task)?;
     let node = || named_node(&field, field.text()?, names);
     let is_so = |order| if field.boolean()? { Ok(order) } else { Err(field.not_a(Kind::Task)) };
     match name {
-        "leave" => is_so(Order::Leave),
-        "join" => is_so(Order::Join),
-        "add" => node().map(Order::Add),
-        "remove" => node().map(Order::Remove),
-        "take" => node().map(Order::Take),
-        "ack" => is_so(Order::Ack),
+        "leave" => is_so(Request::Leave),
+        "join" => is_so(Request::Join),
+        "add" => node().map(Request::Add),
+        "remove" => node().map(Request::Remove),
+        "take" => node().map(Request::Take),
+        "ack" => is_so(Request::Ack),
         _ => put(&field, fields),
     }
 }
 
 /// Reads a `put` operation and its options.
-fn put(body: &Reader<'_>, fields: &Fields<'_>) -> Result<Order, Problem> {
+fn put(body: &Reader<'_>, fields: &Fields<'_>) -> Result<Request, Problem> {
     let mut draft = Draft { body: body.text()?.to_owned(), ..Draft::default() };
     let mut times = 1;
     fields.read("group", &mut draft.group, |group| Ok(Some(group.text()?.to_owned())))?;
@@ -134,20 +133,20 @@ fn put(body: &Reader<'_>, fields: &Fields<'_>) -> Result<Order, Problem> {
     fields.read("fails", &mut draft.fails, Reader::few)?;
     fields.read("kills", &mut draft.kills, Reader::boolean)?;
     fields.read("times", &mut times, Reader::narrow)?;
-    Ok(Order::Put(draft, times))
+    Ok(Request::Put(draft, times))
 }
 
-fn write_order(order: &Order) -> Map<String, Value> {
+fn write_order(order: &Request) -> Map<String, Value> {
     // Brokers are the first nodes in every layout.
     let broker = |node: &crate::sim::process::NodeId| format!("n{}", node.0 + 1);
     let value = match order {
-        Order::Leave => json!({ "leave": true }),
-        Order::Join => json!({ "join": true }),
-        Order::Add(node) => json!({ "add": broker(node) }),
-        Order::Remove(node) => json!({ "remove": broker(node) }),
-        Order::Take(node) => json!({ "take": broker(node) }),
-        Order::Ack => json!({ "ack": true }),
-        Order::Put(draft, times) => {
+        Request::Leave => json!({ "leave": true }),
+        Request::Join => json!({ "join": true }),
+        Request::Add(node) => json!({ "add": broker(node) }),
+        Request::Remove(node) => json!({ "remove": broker(node) }),
+        Request::Take(node) => json!({ "take": broker(node) }),
+        Request::Ack => json!({ "ack": true }),
+        Request::Put(draft, times) => {
             let Draft { body, group, work_us, fails, kills } = draft;
             let mut value = json!({ "put": body });
             if let Some(group) = group {

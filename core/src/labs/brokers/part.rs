@@ -9,7 +9,7 @@ use super::meter::BrokerMeter;
 use crate::check::Check;
 use crate::lab::about::{About, Field};
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{Ask, Party, Payload};
+use crate::lab::machine::{AnyRequest, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -76,8 +76,8 @@ impl Setup for BrokerSetup {
         check_subject(config, subject, name)
     }
 
-    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
-        matches!(ask, Ask::Broker(order) if own(config).has(order))
+    fn has(&self, config: &LabConfig, ask: &AnyRequest) -> bool {
+        matches!(ask, AnyRequest::Broker(order) if own(config).has(order))
     }
 
     settings_and_bugs!(Broker, brokers, brokers_mut);

@@ -2,10 +2,10 @@
 
 use crate::check::{First, LaneState};
 use crate::lab::machine::{
-    AnyDurable, AnyStateMachine, AnyTraceEvent, Ask, Payload, ProtocolAdapter, SharedDurable,
+    AnyDurable, AnyRequest, AnyStateMachine, AnyTraceEvent, Payload, ProtocolAdapter, SharedDurable,
 };
 use crate::labs::brokers::protocol::consumer::Outcome;
-use crate::labs::brokers::protocol::message::{Order, Packet};
+use crate::labs::brokers::protocol::message::{Packet, Request};
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::note::TraceEvent;
 use crate::labs::brokers::protocol::setting::Setting;
@@ -44,8 +44,8 @@ impl ProtocolAdapter for Node {
         AnyTraceEvent::Broker(note)
     }
 
-    fn operation(ask: Ask) -> Option<Order> {
-        if let Ask::Broker(order) = ask { Some(order) } else { None }
+    fn operation(ask: AnyRequest) -> Option<Request> {
+        if let AnyRequest::Broker(order) = ask { Some(order) } else { None }
     }
 
     fn feature(&self, setting: u16) -> Option<u64> {

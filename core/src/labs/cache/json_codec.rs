@@ -14,10 +14,9 @@ use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::{Kind, Problem, Wrong};
-use crate::lab::LabConfig;
 use crate::lab::json_codec::JsonCodec;
-use crate::lab::machine::Ask;
-use crate::lab::{Names, Session};
+use crate::lab::machine::AnyRequest;
+use crate::lab::{LabConfig, Names, Session};
 use crate::labs::cache::checks::Evidence as Own;
 use crate::labs::cache::protocol::address::{Address, Line, Word};
 use crate::labs::cache::protocol::operation::Operation;
@@ -43,12 +42,12 @@ impl JsonCodec for CacheCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
-        operation(fields, super::part::own(config)).map(Ask::Cache)
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
+        operation(fields, super::part::own(config)).map(AnyRequest::Cache)
     }
 
-    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
-        if let Ask::Cache(asked) = ask { write_operation(*asked) } else { Map::new() }
+    fn write_ask(&self, ask: &AnyRequest) -> Map<String, Value> {
+        if let AnyRequest::Cache(asked) = ask { write_operation(*asked) } else { Map::new() }
     }
 
     /// Describes the final copies in each cache, and each line's directory entry and memory.

@@ -10,7 +10,7 @@ use super::monitor::CacheWatch;
 use crate::check::Check;
 use crate::lab::about::{About, Field};
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{Ask, Party, Payload};
+use crate::lab::machine::{AnyRequest, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -95,8 +95,8 @@ impl Setup for CacheSetup {
         check_answer(config, answer)
     }
 
-    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
-        matches!(ask, Ask::Cache(operation) if own(config).has(*operation))
+    fn has(&self, config: &LabConfig, ask: &AnyRequest) -> bool {
+        matches!(ask, AnyRequest::Cache(operation) if own(config).has(*operation))
     }
 
     settings_and_bugs!(Cache, cache, cache_mut);

@@ -1,7 +1,7 @@
 //! The adapter that runs the cache protocol's nodes in the lab framework.
 
 use crate::check::{First, LaneState};
-use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Ask, Payload, ProtocolAdapter};
+use crate::lab::machine::{AnyRequest, AnyStateMachine, AnyTraceEvent, Payload, ProtocolAdapter};
 use crate::labs::cache::protocol::address::Line;
 use crate::labs::cache::protocol::node::{Node, Packet};
 use crate::labs::cache::protocol::note::TraceEvent;
@@ -45,8 +45,8 @@ impl ProtocolAdapter for Node {
         AnyTraceEvent::Cache(note)
     }
 
-    fn operation(ask: Ask) -> Option<Operation> {
-        if let Ask::Cache(operation) = ask { Some(operation) } else { None }
+    fn operation(ask: AnyRequest) -> Option<Operation> {
+        if let AnyRequest::Cache(operation) = ask { Some(operation) } else { None }
     }
 
     fn feature(&self, setting: u16) -> Option<u64> {

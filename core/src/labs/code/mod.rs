@@ -34,7 +34,7 @@ use crate::lab::declared::{
 };
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
-use node::{Ask, TraceEvent};
+use node::{ClientRequest, TraceEvent};
 
 declare! {
     /// A number that is fixed for a run.
@@ -193,11 +193,11 @@ impl Protocol for Node {
         (name, fields)
     }
 
-    fn operation(kind: usize, arguments: &[u64]) -> Option<Ask> {
+    fn operation(kind: usize, arguments: &[u64]) -> Option<ClientRequest> {
         Some(match *arguments {
-            [count] if kind == usize::from(part::START_COMMANDS) => Ask::Start(count),
-            [value] => Ask::Request(value),
-            _ => Ask::NextRequest,
+            [count] if kind == usize::from(part::START_COMMANDS) => ClientRequest::Start(count),
+            [value] => ClientRequest::Request(value),
+            _ => ClientRequest::NextRequest,
         })
     }
 

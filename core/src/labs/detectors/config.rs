@@ -3,7 +3,7 @@
 use crate::lab::config::{ConfigProblem, Must};
 use crate::lab::{LabConfig, Names};
 use crate::labs::detectors::protocol::bug::{Bug, Bugs};
-use crate::labs::detectors::protocol::message::Order;
+use crate::labs::detectors::protocol::message::Request;
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::setting::{Features, Setting};
 use crate::labs::detectors::protocol::setup::Setup;
@@ -62,10 +62,10 @@ impl DetectorConfig {
 
     /// Tells whether `order` is valid in this configuration.
     #[must_use]
-    pub const fn has(&self, order: Order) -> bool {
+    pub const fn has(&self, order: Request) -> bool {
         match order {
-            Order::Work(_) => true,
-            Order::Ask(node) => node.0 < self.nodes,
+            Request::Work(_) => true,
+            Request::Ask(node) => node.0 < self.nodes,
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::{Choice, LabConfig};
 use crate::labs::detectors::DetectorConfig;
 use crate::labs::detectors::protocol::bug::Bug;
-use crate::labs::detectors::protocol::message::{Group, Order};
+use crate::labs::detectors::protocol::message::{Group, Request};
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::setting::{Features, Sender, Setting};
 use crate::raft::Participant;
@@ -116,13 +116,13 @@ impl FaultModel for DetectorsFaults {
         let rng = &mut nemesis.rng;
         let node = NodeId(rng.small(0, own.nodes - 1));
         let asked = NodeId(rng.small(0, own.nodes - 1));
-        let operate = |order: Order| Choice::Operate { node, operation: order.into() };
+        let operate = |order: Request| Choice::Operate { node, operation: order.into() };
         match fault {
             STOP => {
-                nemesis.act(run, operate(Order::Work(false)));
-                nemesis.passes(run, operate(Order::Work(true)));
+                nemesis.act(run, operate(Request::Work(false)));
+                nemesis.passes(run, operate(Request::Work(true)));
             }
-            ASK => nemesis.act(run, operate(Order::Ask(asked))),
+            ASK => nemesis.act(run, operate(Request::Ask(asked))),
             _ => nemesis.set_own(run),
         }
     }

@@ -5,11 +5,10 @@ use serde_json::{Map, Value, json};
 use super::view::NodeView;
 use crate::format::reader::{Fields, Reader};
 use crate::format::{Kind, Problem};
-use crate::lab::LabConfig;
-use crate::lab::Session;
 use crate::lab::json_codec::{JsonCodec, named_node};
-use crate::lab::machine::Ask;
-use crate::labs::detectors::protocol::message::Order;
+use crate::lab::machine::AnyRequest;
+use crate::lab::{LabConfig, Session};
+use crate::labs::detectors::protocol::message::Request;
 
 /// This lab's JSON codec.
 pub(crate) struct DetectorsCodec;
@@ -34,20 +33,20 @@ impl JsonCodec for DetectorsCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
         let (name, field) = fields.only(&ORDERS, Kind::Task)?;
         let order = match name {
-            "work" => Order::Work(field.boolean()?),
-            _ => Order::Ask(named_node(&field, field.text()?, config.names())?),
+            "work" => Request::Work(field.boolean()?),
+            _ => Request::Ask(named_node(&field, field.text()?, config.names())?),
         };
-        Ok(Ask::Detector(order))
+        Ok(AnyRequest::Detector(order))
     }
 
-    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
-        let Ask::Detector(order) = ask else { return Map::new() };
+    fn write_ask(&self, ask: &AnyRequest) -> Map<String, Value> {
+        let AnyRequest::Detector(order) = ask else { return Map::new() };
         let value = match order {
-            Order::Work(works) => json!({ "work": works }),
-            Order::Ask(node) => json!({ "ask": format!("n{}", node.0 + 1) }),
+            Request::Work(works) => json!({ "work": works }),
+            Request::Ask(node) => json!({ "ask": format!("n{}", node.0 + 1) }),
         };
         value.as_object().cloned().unwrap_or_default()
     }

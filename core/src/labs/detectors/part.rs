@@ -10,7 +10,7 @@ use super::sweep::sweep;
 use crate::check::Check;
 use crate::lab::about::Field;
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{AnyTraceEvent, Ask, Party, Payload};
+use crate::lab::machine::{AnyRequest, AnyTraceEvent, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -79,8 +79,8 @@ impl Setup for DetectorsSetup {
         check_subject(word, subject, name)
     }
 
-    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
-        matches!(ask, Ask::Detector(order) if own(config).has(*order))
+    fn has(&self, config: &LabConfig, ask: &AnyRequest) -> bool {
+        matches!(ask, AnyRequest::Detector(order) if own(config).has(*order))
     }
 
     settings_and_bugs!(Detector, detectors, detectors_mut);

@@ -1,8 +1,8 @@
 //! The protocol adapter that runs a detector node in the lab framework.
 
 use crate::check::{First, LaneState};
-use crate::lab::machine::{AnyTraceEvent, Ask, Payload, ProtocolAdapter};
-use crate::labs::detectors::protocol::message::{Order, Packet};
+use crate::lab::machine::{AnyRequest, AnyTraceEvent, Payload, ProtocolAdapter};
+use crate::labs::detectors::protocol::message::{Packet, Request};
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::note::TraceEvent;
 use crate::labs::detectors::protocol::opinion::{Detector, Votes};
@@ -27,8 +27,8 @@ impl ProtocolAdapter for Node {
         AnyTraceEvent::Detector(note)
     }
 
-    fn operation(ask: Ask) -> Option<Order> {
-        if let Ask::Detector(order) = ask { Some(order) } else { None }
+    fn operation(ask: AnyRequest) -> Option<Request> {
+        if let AnyRequest::Detector(order) = ask { Some(order) } else { None }
     }
 
     fn feature(&self, setting: u16) -> Option<u64> {

@@ -11,7 +11,7 @@ use std::fmt;
 
 use crate::lab::{Choice, LabConfig, Session, Timed};
 use crate::labs::detectors::checks::DetectorMonitor;
-use crate::labs::detectors::protocol::message::Order;
+use crate::labs::detectors::protocol::message::Request;
 use crate::labs::detectors::protocol::opinion::Detector;
 use crate::labs::detectors::protocol::setting::Features;
 use crate::registry::AnyConfig;
@@ -160,7 +160,7 @@ fn faults(session: &Session, least_us: u64) -> (Vec<Timed>, u64) {
 fn healed(config: &LabConfig) -> impl Iterator<Item = Choice> {
     let nodes = (0..config.names().count()).map(NodeId);
     let each = nodes.flat_map(|node| {
-        let (rate_ppm, operation) = (TRUE_RATE_PPM, Order::Work(true).into());
+        let (rate_ppm, operation) = (TRUE_RATE_PPM, Request::Work(true).into());
         [
             Choice::Restart(node),
             Choice::Resume(node),

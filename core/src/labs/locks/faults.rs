@@ -18,7 +18,7 @@ use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::bug::Bug;
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::note::TraceEvent;
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::script::{Script, Step};
 use crate::labs::locks::protocol::setting::{Features, Setting};
@@ -415,7 +415,8 @@ fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
             nemesis.crash_for_a_while(run, client);
         }
         ORDER => {
-            let operation = Order::Run(script(&mut nemesis.rng, &locks.resources, lease_us)).into();
+            let operation =
+                Request::Run(script(&mut nemesis.rng, &locks.resources, lease_us)).into();
             nemesis.act(run, Choice::Operate { node: client, operation });
         }
         EXTEND => {
@@ -425,12 +426,14 @@ fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
                 }
                 false => script(&mut nemesis.rng, &locks.resources, lease_us),
             };
-            nemesis
-                .act(run, Choice::Operate { node: client, operation: Order::Extend(steps).into() });
-            nemesis.passes(run, Choice::Operate { node: client, operation: Order::Stop.into() });
+            nemesis.act(
+                run,
+                Choice::Operate { node: client, operation: Request::Extend(steps).into() },
+            );
+            nemesis.passes(run, Choice::Operate { node: client, operation: Request::Stop.into() });
         }
         STOP => {
-            let operation = Order::Stop.into();
+            let operation = Request::Stop.into();
             nemesis.act(run, Choice::Operate { node: client, operation });
         }
         _ => nemesis.set_own(run),

@@ -10,13 +10,12 @@ use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::{Kind, Must, Problem, Wrong};
-use crate::lab::LabConfig;
 use crate::lab::json_codec::{JsonCodec, named_node};
-use crate::lab::machine::Ask;
-use crate::lab::{Names, Session};
+use crate::lab::machine::AnyRequest;
+use crate::lab::{LabConfig, Names, Session};
 use crate::labs::locks::checks::history::FencedLock;
 use crate::labs::locks::protocol::Resource;
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::script::Script;
 use crate::sim::process::NodeId;
 
@@ -42,15 +41,15 @@ impl JsonCodec for LockCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<Ask, Problem> {
-        order(fields).map(Ask::Lock)
+    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<AnyRequest, Problem> {
+        order(fields).map(AnyRequest::Lock)
     }
 
-    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
+    fn write_ask(&self, ask: &AnyRequest) -> Map<String, Value> {
         let (name, value) = match ask {
-            Ask::Lock(Order::Run(script)) => ("run", script.to_string().into()),
-            Ask::Lock(Order::Stop) => ("stop", true.into()),
-            Ask::Lock(Order::Extend(steps)) => ("extend", steps.to_string().into()),
+            AnyRequest::Lock(Request::Run(script)) => ("run", script.to_string().into()),
+            AnyRequest::Lock(Request::Stop) => ("stop", true.into()),
+            AnyRequest::Lock(Request::Extend(steps)) => ("extend", steps.to_string().into()),
             _ => return Map::new(),
         };
         [(name.to_owned(), value)].into_iter().collect()
@@ -103,13 +102,13 @@ fn script(reader: &Reader<'_>) -> Result<Script, Problem> {
 }
 
 /// Parses an instruction to a client: `"run": "…"`, `"stop": true` or `"extend": "…"`.
-fn order(fields: &Fields<'_>) -> Result<Order, Problem> {
+fn order(fields: &Fields<'_>) -> Result<Request, Problem> {
     match fields.only(&["run", "stop", "extend"], Kind::Order)? {
-        ("run", run) => script(&run).map(Order::Run),
+        ("run", run) => script(&run).map(Request::Run),
         ("extend", steps) => Script::extension(steps.text()?)
-            .map(Order::Extend)
+            .map(Request::Extend)
             .map_err(|error| steps.problem(Wrong::BadScript(error))),
-        (_, stop) if stop.boolean()? => Ok(Order::Stop),
+        (_, stop) if stop.boolean()? => Ok(Request::Stop),
         (_, stop) => Err(stop.not_a(Kind::Order)),
     }
 }

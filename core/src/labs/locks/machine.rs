@@ -2,7 +2,7 @@
 
 use crate::lab::machine::carried::{Carried, LeaderTaskOf, PartyOf};
 use crate::lab::machine::{
-    Answer, AnyLeaderTask, AnyStateMachine, AnyTraceEvent, Ask, Command, Payload,
+    Answer, AnyLeaderTask, AnyRequest, AnyStateMachine, AnyTraceEvent, Command, Payload,
 };
 use crate::labs::locks::protocol::party::Party;
 use crate::labs::locks::protocol::setting::Setting;
@@ -39,8 +39,8 @@ impl Carried for LockTable {
         if let Payload::Lock(payload) = payload { Some(payload) } else { None }
     }
 
-    fn own_ask(ask: Ask) -> Option<payload::Order> {
-        if let Ask::Lock(order) = ask { Some(order) } else { None }
+    fn own_request(ask: AnyRequest) -> Option<payload::Request> {
+        if let AnyRequest::Lock(order) = ask { Some(order) } else { None }
     }
 
     fn note(note: note::TraceEvent) -> AnyTraceEvent {

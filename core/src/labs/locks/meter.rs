@@ -6,7 +6,7 @@ use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
 use crate::lab::{Event, EventKind, TraceEvent};
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
 use crate::labs::locks::protocol::client::{Client, Doing};
-use crate::labs::locks::protocol::command::{Ask, Cause};
+use crate::labs::locks::protocol::command::{Cause, TableRequest};
 use crate::labs::locks::protocol::note::TraceEvent as LockNote;
 
 static WAIT: Metric =
@@ -89,7 +89,9 @@ fn has_waited_long(client: &Client, now_us: u64) -> bool {
 
 /// Returns the duration of an operation that asked for a lock, whatever its outcome.
 fn waited_us(operated: &Operated) -> Option<u64> {
-    let Operation::Call { ask: Ask::Acquire { .. } | Ask::Upgrade { .. }, .. } = operated.operation
+    let Operation::Call {
+        ask: TableRequest::Acquire { .. } | TableRequest::Upgrade { .. }, ..
+    } = operated.operation
     else {
         return None;
     };

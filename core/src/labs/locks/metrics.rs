@@ -12,7 +12,7 @@ use crate::lab::machine::AnyStateMachine;
 use crate::lab::times::Times;
 use crate::labs::locks::checks::LockMonitor;
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
-use crate::labs::locks::protocol::command::{Answer, Ask, Cause};
+use crate::labs::locks::protocol::command::{Answer, Cause, TableRequest};
 use crate::labs::locks::protocol::journal::Change;
 use crate::raft::Participant;
 use crate::sim::world::World;
@@ -47,7 +47,9 @@ pub struct Metrics {
 /// Returns how long a granted lock request took, and whether it had to queue. Returns `None` for
 /// any other operation.
 pub(super) fn got(operated: &Operated) -> Option<(u64, bool)> {
-    let Operation::Call { ask: Ask::Acquire { .. } | Ask::Upgrade { .. }, .. } = operated.operation
+    let Operation::Call {
+        ask: TableRequest::Acquire { .. } | TableRequest::Upgrade { .. }, ..
+    } = operated.operation
     else {
         return None;
     };

@@ -4,14 +4,14 @@ use super::leases::LeaseRecorder;
 use super::view::{LocksView, locks_view};
 use crate::check::outage::{MAX_WAIT_US, clocks_recover_us};
 use crate::check::{Check, Failure, MAX_DRIFT_PPM, Now, OVERDUE_TIMEOUTS, Overdue, Verdict};
-use crate::lab::machine::{Answer, AnyStateMachine, Ask, Command, Payload};
+use crate::lab::machine::{Answer, AnyRequest, AnyStateMachine, Command, Payload};
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::view::AnyView;
 use crate::lab::{Choice, LabConfig, LabMonitor, LabView, Names};
 use crate::labs::locks::checks::{
     Asker, Circumstances, Entry, Leader, LockCheck, LockMonitor, Look, Peace,
 };
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::setting::Features;
 use crate::raft::Participant;
@@ -79,7 +79,10 @@ impl AnyMonitor for LockMonitor {
                 }
                 _ => {}
             },
-            Coming::Choice(Choice::Operate { node, operation: Ask::Lock(Order::Stop) }) => {
+            Coming::Choice(Choice::Operate {
+                node,
+                operation: AnyRequest::Lock(Request::Stop),
+            }) => {
                 if let Some(client) = client(*node) {
                     self.foresee_stop(*node, client);
                 }

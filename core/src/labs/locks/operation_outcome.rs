@@ -8,7 +8,7 @@
 use super::view::{lockers, tables};
 use crate::lab::{Names, NodeName, Session};
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
-use crate::labs::locks::protocol::command::{Answer, Ask, Cause, Refusal};
+use crate::labs::locks::protocol::command::{Answer, Cause, Refusal, TableRequest};
 use crate::labs::locks::protocol::journal::{Change, Happening};
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::{Owner, Place, Token};
@@ -118,7 +118,8 @@ impl<'a> LockRequest<'a> {
         names: Names,
     ) -> Option<Self> {
         let Operation::Call { group, request, ask, .. } = &operated.operation else { return None };
-        let (Ask::Acquire { resource, .. } | Ask::Upgrade { resource, .. }) = ask else {
+        let (TableRequest::Acquire { resource, .. } | TableRequest::Upgrade { resource, .. }) = ask
+        else {
             return None;
         };
         let table = *tables.get(usize::from(*group))?;

@@ -10,7 +10,7 @@ use crate::check::Check;
 use crate::lab::about::Field;
 use crate::lab::config::{ConfigProblem, Must};
 use crate::lab::machine::carried::{LeaderTaskOf, PartyOf};
-use crate::lab::machine::{AnyLeaderTask, AnyStateMachine, Ask, Command, Party, Payload};
+use crate::lab::machine::{AnyLeaderTask, AnyRequest, AnyStateMachine, Command, Party, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -18,7 +18,7 @@ use crate::lab::parts::{Part, Setup, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::locks::checks::{LockCheck, LockMonitor};
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::raft::setting::Features;
 use crate::registry::AnyConfig;
@@ -119,10 +119,10 @@ impl Setup for LocksSetup {
         check_answer(config, answer)
     }
 
-    fn has(&self, _: &LabConfig, ask: &Ask) -> bool {
+    fn has(&self, _: &LabConfig, ask: &AnyRequest) -> bool {
         match ask {
-            Ask::Lock(Order::Run(script) | Order::Extend(script)) => !script.is_order(),
-            other => matches!(other, Ask::Lock(_)),
+            AnyRequest::Lock(Request::Run(script) | Request::Extend(script)) => !script.is_order(),
+            other => matches!(other, AnyRequest::Lock(_)),
         }
     }
 

@@ -6,7 +6,7 @@ use crate::format::Problem;
 use crate::format::reader::Fields;
 use crate::lab::LabConfig;
 use crate::lab::json_codec::JsonCodec;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::store_codec::{read_request, write_operation};
 
 /// The Raft lab's JSON codec.
@@ -16,14 +16,16 @@ pub(crate) struct StoreCodec;
 pub(crate) static JSON_CODEC: StoreCodec = StoreCodec;
 
 impl JsonCodec for StoreCodec {
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
         read_request(fields, config)
     }
 
-    fn write_ask(&self, ask: &Ask) -> Map<String, Value> {
+    fn write_ask(&self, ask: &AnyRequest) -> Map<String, Value> {
         match ask {
-            Ask::Store(asked) => write_operation(asked),
-            Ask::Connect(_) => Map::from_iter([("connect".to_owned(), ask.typed().1.into())]),
+            AnyRequest::Store(asked) => write_operation(asked),
+            AnyRequest::Connect(_) => {
+                Map::from_iter([("connect".to_owned(), ask.typed().1.into())])
+            }
             _ => Map::new(),
         }
     }

@@ -3,13 +3,11 @@
 
 use crate::check::Check;
 use crate::check::raft::RaftCheck;
-use crate::lab::LabConfig;
-use crate::lab::LabView;
 use crate::lab::cluster::answers::{OF_SERVERS, OF_STORE, answer, answer_in_run, named};
-use crate::lab::machine::{Ask, Party};
+use crate::lab::machine::{AnyRequest, Party};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Topic, Witness};
-use crate::lab::{Lab, Names};
+use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::raft::client::Client;
 
 /// The Raft lab's part.
@@ -43,10 +41,10 @@ impl Setup for RaftSetup {
         OF_SERVERS.iter().chain(&OF_STORE).collect()
     }
 
-    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
+    fn has(&self, config: &LabConfig, ask: &AnyRequest) -> bool {
         match ask {
-            Ask::Connect(server) => server.0 < config.servers,
-            _ => matches!(ask, Ask::Store(_)),
+            AnyRequest::Connect(server) => server.0 < config.servers,
+            _ => matches!(ask, AnyRequest::Store(_)),
         }
     }
 }

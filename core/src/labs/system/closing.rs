@@ -6,9 +6,9 @@ use super::config::{Size, own};
 use super::monitor::{SystemMonitor, layers};
 use crate::lab::Choice;
 use crate::lab::faults::{LabRun, Nemesis};
-use crate::labs::brokers::protocol::message::Order as QueueOrder;
+use crate::labs::brokers::protocol::message::Request as QueueOrder;
 use crate::labs::locks::protocol::client::Client;
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::sim::process::NodeId;
 
 /// Heals all faults, ends other work, and waits for an order of the item with the most stock.
@@ -33,7 +33,7 @@ pub(super) fn close(nemesis: &mut Nemesis, run: &mut LabRun) {
     let orders = own(&nemesis.profile.config).orders().zip(left);
     let (order, _) = orders.max_by_key(|(_, left)| *left).expect("the shop has an item");
     let node = NodeId(machines + workers);
-    nemesis.act(run, Choice::Operate { node, operation: Order::Run(order).into() });
+    nemesis.act(run, Choice::Operate { node, operation: Request::Run(order).into() });
     // Under load, the shop first finishes the order that it has.
     let is_queued = |run: &LabRun| client(run, node).waiting().next().is_some();
     nemesis.wait_while(run, |run| is_queued(run) && shop(run).promises_recovery());
@@ -59,7 +59,7 @@ fn end_other_work(nemesis: &mut Nemesis, run: &mut LabRun, node: NodeId) -> bool
         (does_other_work(current) || client.waiting().next().is_some()).then(|| current.number())
     };
     while let Some(transaction) = to_stop(run) {
-        nemesis.act(run, Choice::Operate { node, operation: Order::Stop.into() });
+        nemesis.act(run, Choice::Operate { node, operation: Request::Stop.into() });
         nemesis.wait_while(run, |run| to_stop(run) == Some(transaction));
         if to_stop(run) == Some(transaction) {
             return false;

@@ -3,10 +3,10 @@
 use super::checks::DEADLINE_US;
 use super::config::{SystemConfig, own, own_mut};
 use crate::check::Assumption;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::numbered::AnySetting;
 use crate::lab::{Choice, LabConfig};
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::system::protocol::rules::Setting;
 use crate::registry::AnyConfig;
 use crate::sim::disk::DiskSpeed;
@@ -117,9 +117,10 @@ pub(super) fn taken_by(choice: &Choice) -> Option<Assumption> {
         Choice::Disk { speed: DiskSpeed::Slow(_) | DiskSpeed::Hung, .. } => {
             Some(Assumption::DisksSlow)
         }
-        Choice::Operate { operation: Ask::Broker(_) | Ask::Lock(Order::Stop), .. } => {
-            Some(Assumption::OtherWork)
-        }
+        Choice::Operate {
+            operation: AnyRequest::Broker(_) | AnyRequest::Lock(Request::Stop),
+            ..
+        } => Some(Assumption::OtherWork),
         _ => None,
     }
 }

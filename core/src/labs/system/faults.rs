@@ -19,7 +19,7 @@ use crate::labs::cache::protocol::address::{Address, Line};
 use crate::labs::cache::protocol::note::TraceEvent as CacheNote;
 use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::detectors::protocol::opinion::Detector;
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::Victim;
 use crate::labs::locks::protocol::script::Script;
 use crate::labs::system::protocol::note::TraceEvent;
@@ -389,7 +389,7 @@ fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
     match fault {
         ORDER => {
             let operation =
-                Order::Run(own.orders().nth(item).expect("each item has its order")).into();
+                Request::Run(own.orders().nth(item).expect("each item has its order")).into();
             nemesis.act(run, Choice::Operate { node: shop, operation });
         }
         EXTEND => {
@@ -405,8 +405,8 @@ fn inject(nemesis: &mut Nemesis, run: &mut LabRun, fault: u8) {
             ];
             let gap_us = rng.scale(1, 100) * MILLISECOND_US;
             let steps = parts.iter().map(|part| Script::extension(part));
-            let requests = steps.map(|step| Order::Extend(step.expect("it is a step")));
-            for (index, request) in (0..).zip(requests.chain([Order::Stop])) {
+            let requests = steps.map(|step| Request::Extend(step.expect("it is a step")));
+            for (index, request) in (0..).zip(requests.chain([Request::Stop])) {
                 nemesis.later(
                     run,
                     index * gap_us,

@@ -8,10 +8,9 @@ use super::view::ItemView;
 use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
 use crate::format::{Kind, Must, Problem, Wrong};
-use crate::lab::LabConfig;
 use crate::lab::json_codec::JsonCodec;
-use crate::lab::machine::Ask;
-use crate::lab::{Lab, Session};
+use crate::lab::machine::AnyRequest;
+use crate::lab::{Lab, LabConfig, Session};
 
 /// This lab's JSON codec.
 pub(crate) struct SystemCodec;
@@ -102,7 +101,7 @@ impl JsonCodec for SystemCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<Ask, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
         match VERBS.iter().find(|(_, verbs)| verbs.iter().any(|verb| fields.has(verb))) {
             Some((lab, _)) => lab.json_codec().read_ask(fields, config),
             None => {

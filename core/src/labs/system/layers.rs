@@ -14,14 +14,14 @@ use super::trade::Trade;
 use crate::check::{First, LaneState};
 use crate::lab::machine::carried::PartyOf;
 use crate::lab::machine::{
-    AnyDurable, AnyStateMachine, Ask, Context, ErasedActor, Payload, SharedDurable,
+    AnyDurable, AnyRequest, AnyStateMachine, Context, ErasedActor, Payload, SharedDurable,
 };
 use crate::lab::{LabConfig, Names};
 use crate::labs::brokers::protocol::node::Node as QueueNode;
 use crate::labs::cache::protocol::node::Node as CacheNode;
 use crate::labs::cache::seated::Seated;
 use crate::labs::detectors::protocol::node::Node as DetectorNode;
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::system::protocol::rules::{Bug, Bugs, Features, Setting};
 use crate::raft::message::Message;
@@ -210,13 +210,13 @@ impl Layers {
     }
 
     /// Passes a request to the layer that handles it. Returns `false` if it is not carried out.
-    pub(super) fn ask(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
+    pub(super) fn ask(&mut self, ask: AnyRequest, context: &mut Context<'_>) -> bool {
         let layer = match ask {
-            Ask::Store(_) | Ask::Lock(_) => Layer::Locks,
-            Ask::Cache(_) => Layer::Cache,
-            Ask::Broker(_) => Layer::Queue,
-            Ask::Detector(_) => Layer::Detector,
-            Ask::Declared(_) | Ask::Connect(_) => return false,
+            AnyRequest::Store(_) | AnyRequest::Lock(_) => Layer::Locks,
+            AnyRequest::Cache(_) => Layer::Cache,
+            AnyRequest::Broker(_) => Layer::Queue,
+            AnyRequest::Detector(_) => Layer::Detector,
+            AnyRequest::Declared(_) | AnyRequest::Connect(_) => return false,
         };
         self.turn(layer, context, |party, context| party.operate(ask, context)).unwrap_or(false)
     }
@@ -373,9 +373,9 @@ impl ErasedActor for Layers {
         self.tell(peer, false, context);
     }
 
-    fn operate(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
+    fn operate(&mut self, ask: AnyRequest, context: &mut Context<'_>) -> bool {
         let is_order = match &ask {
-            Ask::Lock(Order::Run(script) | Order::Extend(script)) => script.is_order(),
+            AnyRequest::Lock(Request::Run(script) | Request::Extend(script)) => script.is_order(),
             _ => false,
         };
         let is_taken = (!is_order || self.till().is_some()) && self.ask(ask, context);

@@ -12,12 +12,12 @@ use super::routes::{Places, Routes};
 use super::timing::Timings;
 use super::view::{SystemView, shop_view};
 use crate::check::{Assumption, Check, Failure, Overdue, Verdict, Void};
-use crate::lab::machine::{Ask, Payload};
+use crate::lab::machine::{AnyRequest, Payload};
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::view::AnyView;
 use crate::lab::{Choice, LabConfig, LabView, Names, Node, NodeName};
 use crate::labs::brokers::checks::BrokerMonitor;
-use crate::labs::brokers::protocol::message::Order as QueueOrder;
+use crate::labs::brokers::protocol::message::Request as QueueOrder;
 use crate::labs::brokers::protocol::setting::Sync;
 use crate::labs::cache::CacheWatch;
 use crate::labs::detectors::checks::DetectorMonitor;
@@ -138,7 +138,8 @@ impl SystemMonitor {
                     self.shop.lacks(ShopCheck::ShippedInTime, assumption);
                 }
                 if let Choice::Operate {
-                    operation: Ask::Broker(QueueOrder::Remove(broker)), ..
+                    operation: AnyRequest::Broker(QueueOrder::Remove(broker)),
+                    ..
                 } = choice
                 {
                     self.shop.foresee_removal(*broker);

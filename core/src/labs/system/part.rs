@@ -13,14 +13,16 @@ use crate::check::Check;
 use crate::lab::about::Field;
 use crate::lab::cluster::answers::listed;
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{AnyLeaderTask, AnyStateMachine, AnyTraceEvent, Ask, Party, Payload};
+use crate::lab::machine::{
+    AnyLeaderTask, AnyRequest, AnyStateMachine, AnyTraceEvent, Party, Payload,
+};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names, Node};
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::system::checks::ShopCheck;
 use crate::labs::system::protocol::old::OldRule;
 use crate::raft::host::Host;
@@ -91,9 +93,11 @@ impl Setup for SystemSetup {
         check_answer(config, word, answer)
     }
 
-    fn has(&self, config: &LabConfig, ask: &Ask) -> bool {
+    fn has(&self, config: &LabConfig, ask: &AnyRequest) -> bool {
         match ask {
-            Ask::Lock(Order::Run(script) | Order::Extend(script)) => own(config).knows(script),
+            AnyRequest::Lock(Request::Run(script) | Request::Extend(script)) => {
+                own(config).knows(script)
+            }
             _ => layer(ask.lab()).is_some_and(|layer| layer.has(config, ask)),
         }
     }

@@ -8,11 +8,11 @@ use super::config::{SystemConfig, own};
 use super::monitor::layers;
 use crate::check::Assumption;
 use crate::check::outage::{all_nodes, any_fault, first_broken};
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::numbered::AnySetting;
 use crate::lab::{Choice, LabConfig, Node};
 use crate::labs::brokers::checks::longest_service_us;
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::system::protocol::rules::Setting;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::network::LinkSettings;
@@ -42,7 +42,10 @@ pub(super) struct Promises {
 
 /// Tells whether a choice only gives the system ordinary work.
 pub(super) const fn is_request(choice: &Choice) -> bool {
-    matches!(choice, Choice::Operate { operation: Ask::Lock(Order::Run(_)) | Ask::Cache(_), .. })
+    matches!(
+        choice,
+        Choice::Operate { operation: AnyRequest::Lock(Request::Run(_)) | AnyRequest::Cache(_), .. }
+    )
 }
 
 impl Promises {
@@ -81,10 +84,11 @@ impl Promises {
                 self.settles_us = self.settles_us.max(arrived_us(world));
                 None
             }
-            Choice::Operate { operation: Ask::Lock(Order::Stop | Order::Extend(_)), .. } => {
-                Some(Assumption::OtherWork)
-            }
-            Choice::Operate { operation: Ask::Broker(_), .. } => {
+            Choice::Operate {
+                operation: AnyRequest::Lock(Request::Stop | Request::Extend(_)),
+                ..
+            } => Some(Assumption::OtherWork),
+            Choice::Operate { operation: AnyRequest::Broker(_), .. } => {
                 Some(*self.lost.get_or_insert(Assumption::OtherWork))
             }
             Choice::Instruct { .. } => Some(*self.lost.get_or_insert(Assumption::SettingsChanged)),

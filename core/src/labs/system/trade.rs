@@ -10,7 +10,7 @@ use super::rush::PACKING_US;
 use crate::lab::machine::carried::PartyOf;
 use crate::lab::machine::{AnyTraceEvent, Context, Payload};
 use crate::lab::{LabConfig, NodeName, TraceEvent};
-use crate::labs::brokers::protocol::message::{Order as QueueOrder, Packet};
+use crate::labs::brokers::protocol::message::{Packet, Request as QueueOrder};
 use crate::labs::brokers::protocol::node::Node as QueueNode;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::cache::protocol::address::{Address, Line, Word};
@@ -19,7 +19,7 @@ use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::cache::protocol::store;
 use crate::labs::locks::protocol::client::selling::Flaws;
 use crate::labs::locks::protocol::party::Party;
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::script::Script;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::system::protocol::order::OrderId;
@@ -134,7 +134,7 @@ impl Layers {
         let Trade::Shop(_, orders) = &self.trade else { return };
         let drawn = context.random_between(ITEM_STREAM, 0, orders.len() as u64 - 1);
         let script = orders[usize::try_from(drawn).expect("there are few items")].clone();
-        self.ask(Order::Run(script).into(), context);
+        self.ask(Request::Run(script).into(), context);
     }
 
     /// Runs the shop's logic after an event on this node.

@@ -4,7 +4,7 @@
 use lockstep_words::{Translator, say};
 
 use crate::lab::declared::Request;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::{Choice, Lab};
 use crate::labs::commit::picture::Scene;
 use crate::labs::commit::{Parameter, State};
@@ -64,7 +64,8 @@ fn play(plan: Plan) -> Option<Script> {
     let mut script = Script::new(&config);
     script.cut(COORDINATOR, plan.unasked);
     let arguments = vec![plan.payer.0.into(), 30];
-    script.ask(CLIENT, Ask::Declared(Request { lab: Lab::Commit as u8, kind: 0, arguments }));
+    script
+        .ask(CLIENT, AnyRequest::Declared(Request { lab: Lab::Commit as u8, kind: 0, arguments }));
     script.until(|it| states(it)[plan.subject.index()] == State::Prepared)?;
     match plan.decision {
         COMMIT => script.until(|it| {

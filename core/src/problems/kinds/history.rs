@@ -5,7 +5,7 @@ use lockstep_words::{Translator, say};
 
 use crate::check::linearizability::Verdict;
 use crate::lab::linearizability::HistoryJudge;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::view::OperationView;
 use crate::lab::{Choice, Lab};
 use crate::problems::dealer::{Dealer, Dealt};
@@ -64,7 +64,7 @@ fn send(script: &mut Script, ends: [NodeId; 2], operation: Operation, delays_ms:
     for ((from, to), delay_ms) in [(client, server), (server, client)].into_iter().zip(delays_ms) {
         script.act(Choice::Link { from, to, both_ways: false, settings: link(delay_ms) });
     }
-    script.ask(client, Ask::Connect(server));
+    script.ask(client, AnyRequest::Connect(server));
     script.ask(client, operation);
 }
 

@@ -5,7 +5,7 @@ use lockstep_words::{Translator, say};
 
 use crate::lab::Lab;
 use crate::lab::declared::Request;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::labs::paxos::Parameter;
 use crate::labs::paxos::protocol::Letter;
 use crate::problems::dealer::{Dealer, Dealt};
@@ -49,7 +49,7 @@ fn value(name: &str) -> Option<u8> {
 fn begin(script: &mut Script, Ballot { proposer, wish, quorum, .. }: Ballot) {
     script.heal();
     let request = Request { lab: Lab::Paxos as u8, kind: 0, arguments: vec![wish.into()] };
-    script.ask(proposer, Ask::Declared(request));
+    script.ask(proposer, AnyRequest::Declared(request));
     script.wait_ms(15);
     script.cut(proposer, SERVERS.minus(quorum));
 }

@@ -4,7 +4,7 @@
 use lockstep_words::{Translator, say};
 
 use crate::lab::Lab;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::labs::quorums::picture::Board as Columns;
 use crate::labs::quorums::{Parameter, Setting};
 use crate::problems::dealer::{Dealer, Dealt};
@@ -51,7 +51,7 @@ fn write(script: &mut Script, value: u8, reached: NodeSet) {
 /// Reads from a quorum, and returns the value. Only a write-back reaches the other replicas.
 fn read(script: &mut Script, quorum: NodeSet) -> Option<u8> {
     script.isolate(quorum);
-    script.ask(READER, Ask::Connect(quorum.iter().next()?));
+    script.ask(READER, AnyRequest::Connect(quorum.iter().next()?));
     script.ask(READER, Operation::Get("x".into()));
     script.wait_ms(15);
     script.heal();
@@ -94,7 +94,7 @@ impl Dealer for Replicas {
         own.settings[usize::from(Setting::WriteAcks)] = sizes.1.into();
         own.settings[usize::from(Setting::AntiEntropy)] = 0;
         let mut script = Script::new(&config);
-        script.ask(WRITER, Ask::Connect(coordinator));
+        script.ask(WRITER, AnyRequest::Connect(coordinator));
         let (first, step) = (rng.between(0, 2), rng.between(1, 2));
         for (nth, reached) in (0..).zip([REPLICAS, finished, unfinished]) {
             write(&mut script, (first + nth * step) % 3, reached);

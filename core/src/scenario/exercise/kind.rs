@@ -131,7 +131,8 @@ impl MoveKind {
             Choice::Operate { operation, .. } => {
                 // A request with more than its text says, such as a repeat count, cannot be typed.
                 let (verb, arguments) = operation.typed();
-                let typed = crate::lab::machine::Ask::parse(config.lab(), &verb, &arguments)?;
+                let typed =
+                    crate::lab::machine::AnyRequest::parse(config.lab(), &verb, &arguments)?;
                 (typed == *operation).then_some(Self::Request(verb))?
             }
             Choice::Set { setting, .. } => Self::Set(AnySetting::numbered(*setting)?),

@@ -2,7 +2,7 @@
 
 use super::{quoted, raft, seconds, simulator};
 use crate::lab::about::Field;
-use crate::lab::machine::{AnyTraceEvent, Ask};
+use crate::lab::machine::{AnyRequest, AnyTraceEvent};
 use crate::lab::view::{message_fields, message_kind_name};
 use crate::lab::{Choice, Event, EventKind, Lab, LabConfig, Names, TraceEvent};
 use crate::raft::state_machine::NamedEvent;
@@ -40,7 +40,9 @@ impl LogLine {
             EventKind::Started
             | EventKind::Connected { .. }
             | EventKind::Disconnected { .. }
-            | EventKind::Chosen(Choice::Operate { operation: Ask::Store(_), .. }) => (false, false),
+            | EventKind::Chosen(Choice::Operate { operation: AnyRequest::Store(_), .. }) => {
+                (false, false)
+            }
             EventKind::Noted(TraceEvent::Own(note)) => (false, note.is_routine()),
             // Other state machines than the store add an entry for every renewal of a lease.
             EventKind::Noted(note) => (false, raft::is_replication(note) && !lab.has_store()),
@@ -107,9 +109,9 @@ impl LogLine {
             EventKind::Lost { id, message, .. } => {
                 format!("lost from {} to {}: {}", name(&id.from), name(&id.to), kind(message))
             }
-            EventKind::Chosen(Choice::Operate { operation: Ask::Store(operation), .. }) => {
-                raft::request(operation)
-            }
+            EventKind::Chosen(Choice::Operate {
+                operation: AnyRequest::Store(operation), ..
+            }) => raft::request(operation),
             EventKind::Chosen(choice) => simulator::words(choice, names),
             _ => String::new(),
         };

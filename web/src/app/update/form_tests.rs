@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use lockstep_core::exercise::BuiltIn;
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::list::{List, Target};
 use lockstep_core::scenario::Scenario;
@@ -305,7 +305,10 @@ fn a_choice_that_no_exercise_can_allow_becomes_a_part_of_the_set_up() {
     let mut model = page();
     act(&mut model, [Action::ExerciseEditor(exercise_editor::Action::MakeOwn)]);
     let node = NodeId(model.run.session.names().servers);
-    make_move(&mut model, vec![Choice::Operate { node, operation: Ask::Connect(NodeId(0)) }]);
+    make_move(
+        &mut model,
+        vec![Choice::Operate { node, operation: AnyRequest::Connect(NodeId(0)) }],
+    );
     let draft = model.scenario();
     assert_eq!((draft.by_hand.len(), draft.check()), (0, Ok(())));
     assert!(draft.choices.iter().any(|(_, choice)| choice.nodes().contains(&node)));

@@ -7,7 +7,7 @@ use lockstep_core::labs::brokers::config::{
     LOAD_UNTIL_US, MAX_CLIENTS, MAX_GROUPS, TIMES, WORK_US,
 };
 use lockstep_core::labs::brokers::protocol::bug::Bug;
-use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::message::Request;
 use lockstep_core::labs::brokers::protocol::record::Draft;
 use lockstep_core::labs::brokers::protocol::ring::MAX_BROKERS;
 use lockstep_core::sim::bounds::Bounds;
@@ -218,7 +218,7 @@ impl PutForm {
 
     /// Returns the producer's order, or `None` while an entry is invalid.
     #[must_use]
-    pub fn order(&self) -> Option<Order> {
+    pub fn order(&self) -> Option<Request> {
         let is_short = |text: &String| text.len() as u64 <= LONGEST_TEXT;
         let times = self
             .times
@@ -247,6 +247,6 @@ impl PutForm {
         let fits = is_short(&draft.body)
             && draft.group.as_ref().is_none_or(is_short)
             && work_us.is_none_or(|work_us| WORK_US.contains(work_us));
-        fits.then_some(Order::Put(draft, times))
+        fits.then_some(Request::Put(draft, times))
     }
 }

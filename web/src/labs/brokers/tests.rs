@@ -1,7 +1,7 @@
 //! Tests of the queue lab's page.
 
 use lockstep_core::lab::{Choice, Lab};
-use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::message::Request;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::transaction::Transaction;
@@ -146,7 +146,7 @@ fn what_is_typed_is_what_the_producer_is_to_put() {
         work_outcome: WorkOutcome::FailsOnce,
         ..form.clone()
     };
-    let Some(Order::Put(draft, 3)) = typed.order() else { panic!("it can be put") };
+    let Some(Request::Put(draft, 3)) = typed.order() else { panic!("it can be put") };
     assert_eq!(
         (draft.group.as_deref(), draft.work_us, draft.fails),
         (Some("shop"), Some(250_000), 1)
@@ -169,9 +169,9 @@ fn a_consumer_is_told_to_leave_and_to_come_back() {
         model.run.selection = Some(Selection::Node(C2));
         deed(&model, Command::Operate)
     };
-    let order = |order: Order| Choice::Operate { node: C2, operation: order.into() };
-    assert_eq!(asked(20_000), Ok(Deed::Make(order(Order::Leave))));
-    assert_eq!(asked(70_000), Ok(Deed::Make(order(Order::Join))));
+    let order = |order: Request| Choice::Operate { node: C2, operation: order.into() };
+    assert_eq!(asked(20_000), Ok(Deed::Make(order(Request::Leave))));
+    assert_eq!(asked(70_000), Ok(Deed::Make(order(Request::Join))));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The queue lab's actions: following a message, and requests to nodes.
 
 use lockstep_core::lab::{Choice, NodeName};
-use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::message;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::show::Picture;
 use lockstep_core::sim::process::{NodeId, TimerKind};
@@ -23,7 +23,7 @@ pub enum Deal {
     /// Edits the form for a producer's put.
     Type(PutForm),
     /// Sends a request to a node.
-    Ask(NodeId, Order),
+    Ask(NodeId, message::Request),
     /// Destroys a broker's disk.
     Destroy(NodeId),
     /// Shows the ring, or the lines.
@@ -64,7 +64,8 @@ pub(crate) fn ask(run: &Run) -> Result<Deed, Reason> {
     let view = own(&run.scene.view);
     let selected = selected_node(run).ok();
     if let Some(consumer) = view.consumers.iter().find(|one| selected == Some(one.node)) {
-        let operation = if consumer.there { Order::Leave } else { Order::Join };
+        let operation =
+            if consumer.there { message::Request::Leave } else { message::Request::Join };
         let choice = Choice::Operate { node: consumer.node, operation: operation.into() };
         return if consumer.up { Ok(Deed::Make(choice)) } else { Err(Reason::IsDown) };
     }

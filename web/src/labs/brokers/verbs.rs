@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::LabView;
 use lockstep_core::labs::brokers::QueueView;
-use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::message::Request;
 use lockstep_core::labs::brokers::view::{BrokerView, ConsumerView};
 use lockstep_core::sim::process::NodeId;
 
@@ -74,19 +74,19 @@ pub(super) fn take(view: &LabView, language: Language, consumer: &ConsumerView) 
     let broker = progress::brokers(queue)
         .filter(|it| it.ready > 0 && !progress::is_cut(view, it.name, consumer.name))
         .min_by_key(oldest_us)?;
-    Some(Verb::new(take_label(language), consumer.node, Order::Take(broker.node)))
+    Some(Verb::new(take_label(language), consumer.node, Request::Take(broker.node)))
 }
 
 /// Returns the verb with which a manual consumer finishes its message, if it has one.
 pub(super) fn ack(language: Language, consumer: &ConsumerView) -> Option<Verb> {
     (consumer.is_manual && consumer.since_us.is_some())
-        .then(|| Verb::new(ack_label(language), consumer.node, Order::Ack))
+        .then(|| Verb::new(ack_label(language), consumer.node, Request::Ack))
 }
 
 fn attendance(language: Language, consumer: &ConsumerView) -> Verb {
     let (label, order) = match consumer.there {
-        true => (tr!(language, "Leave", context = "verb: leave the queue"), Order::Leave),
-        false => (tr!(language, "Rejoin"), Order::Join),
+        true => (tr!(language, "Leave", context = "verb: leave the queue"), Request::Leave),
+        false => (tr!(language, "Rejoin"), Request::Join),
     };
     Verb::new(label, consumer.node, order)
 }
@@ -99,10 +99,14 @@ pub(super) fn membership(
     broker: &BrokerView,
 ) -> Option<Verb> {
     let (label, order, is_possible) = if broker.member {
-        (tr!(language, "Remove from ring"), Order::Remove(broker.node), view.ring.shares.len() > 1)
+        (
+            tr!(language, "Remove from ring"),
+            Request::Remove(broker.node),
+            view.ring.shares.len() > 1,
+        )
     } else {
         let is_heard = !view.keeper.missing.contains(&broker.name);
-        (tr!(language, "Add to ring"), Order::Add(broker.node), is_heard)
+        (tr!(language, "Add to ring"), Request::Add(broker.node), is_heard)
     };
     is_possible.then(|| Verb::new(label, view.keeper.node, order))
 }

@@ -1,6 +1,6 @@
 //! Chooses the cache lab's picture, and the line that it is about.
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::show::{Detail, Part, Picture as Named};
 use lockstep_core::scenario::{Caption, Question};
@@ -71,7 +71,9 @@ pub(crate) fn asks_for_state(step: &Caption) -> bool {
 fn follow_requests(run: &mut Run) {
     let made = run.session.choices().iter().rev().filter(|(at, _)| *at < run.scene.moment);
     let mut requests = made.filter_map(|(at, choice)| match choice {
-        Choice::Operate { operation: Ask::Cache(operation), .. } => Some((*at, operation.line().0)),
+        Choice::Operate { operation: AnyRequest::Cache(operation), .. } => {
+            Some((*at, operation.line().0))
+        }
         _ => None,
     });
     let (at, line) = requests.next().unzip();

@@ -1,6 +1,6 @@
 //! The answers to the moves of the commit lab.
 
-use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
+use lockstep_core::lab::machine::{AnyRequest, AnyTraceEvent};
 use lockstep_core::lab::{Choice, Event, LabView, TraceEvent};
 use lockstep_core::labs::commit::State;
 use lockstep_core::labs::commit::picture::{ParticipantView, Scene};
@@ -31,7 +31,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let change =
         Change { language, moved, before: moved.before.picture()?, now: moved.now.picture()? };
     match moved.choices.last()? {
-        Choice::Operate { node, operation: Ask::Declared(request) } => {
+        Choice::Operate { node, operation: AnyRequest::Declared(request) } => {
             let payer = NodeId(u8::try_from(*request.arguments.first()?).ok()?);
             change.after_request(*node, payer, request.kind == READ)
         }

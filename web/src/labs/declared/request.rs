@@ -1,7 +1,7 @@
 //! The bar in which a user composes a request to a node of a declared lab.
 
 use lockstep_core::lab::declared::{Number, Request, RequestKind};
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names};
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
@@ -66,7 +66,7 @@ impl RequestForm {
         let values = pairs.map(|(row, text)| parse(row, text));
         let arguments = values.collect::<Option<_>>()?;
         let request = Request { lab: self.lab as u8, kind: self.kind, arguments };
-        Some(Choice::Operate { node: self.node, operation: Ask::Declared(request) })
+        Some(Choice::Operate { node: self.node, operation: AnyRequest::Declared(request) })
     }
 }
 

@@ -1,7 +1,7 @@
 //! The answer to a write or a read, in a declared lab that has the key-value store.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::view::{OperationView, OutcomeView};
 use lockstep_core::raft::store::{self, Operation};
 use lockstep_core::sim::process::NodeId;
@@ -13,7 +13,9 @@ use crate::shared::words::{Language, say};
 pub(crate) fn begun<'a>(moved: &Moved<'a>) -> Option<(NodeId, &'a OperationView)> {
     let now = moved.now;
     moved.choices.iter().find_map(|choice| {
-        let Choice::Operate { node, operation: Ask::Store(asked) } = choice else { return None };
+        let Choice::Operate { node, operation: AnyRequest::Store(asked) } = choice else {
+            return None;
+        };
         let last = now.clients.iter().find(|it| it.node == *node)?.last.as_ref()?;
         (last.invoked_us >= moved.before.time_us && last.operation == *asked)
             .then_some((*node, last))
@@ -22,7 +24,8 @@ pub(crate) fn begun<'a>(moved: &Moved<'a>) -> Option<(NodeId, &'a OperationView)
 
 /// Answers an operation that is no longer its client's newest, because a story's script went on.
 pub(crate) fn overtaken(language: Language, moved: &Moved<'_>) -> Option<Answer> {
-    let Choice::Operate { node, operation: Ask::Store(asked) } = moved.choices.last()? else {
+    let Choice::Operate { node, operation: AnyRequest::Store(asked) } = moved.choices.last()?
+    else {
         return None;
     };
     let mut begun = moved.session.operations_begun(*node, moved.before.time_us);

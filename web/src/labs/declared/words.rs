@@ -4,7 +4,7 @@ use std::fmt::Debug;
 
 use lockstep_core::check::{Check, LaneState};
 use lockstep_core::lab::declared::{DeclaredEvent, Number, Rule};
-use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
+use lockstep_core::lab::machine::{AnyRequest, AnyTraceEvent};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::{NOBODY, NOTHING};
 use lockstep_core::lab::view::MessageKind;
@@ -84,8 +84,14 @@ impl DeclaredUi {
     }
 
     /// Fills in a request's entry of one kind.
-    fn request(&self, language: Language, kind: Kind, node: NodeName, ask: &Ask) -> Option<String> {
-        let Ask::Declared(request) = ask else { return None };
+    fn request(
+        &self,
+        language: Language,
+        kind: Kind,
+        node: NodeName,
+        ask: &AnyRequest,
+    ) -> Option<String> {
+        let AnyRequest::Declared(request) = ask else { return None };
         let row = request.row()?;
         let arguments = row.arguments.iter().zip(&request.arguments);
         let texts = arguments.map(|(argument, value)| (argument.name, argument.text(*value)));
@@ -166,11 +172,16 @@ impl LabWords for DeclaredUi {
         Some(label)
     }
 
-    fn asked(&self, language: Language, node: NodeName, ask: &Ask) -> Option<String> {
+    fn asked(&self, language: Language, node: NodeName, ask: &AnyRequest) -> Option<String> {
         self.request(language, Kind::Event, node, ask)
     }
 
-    fn asked_briefly(&self, language: Language, node: NodeName, ask: &Ask) -> Option<String> {
+    fn asked_briefly(
+        &self,
+        language: Language,
+        node: NodeName,
+        ask: &AnyRequest,
+    ) -> Option<String> {
         self.request(language, Kind::Brief, node, ask)
     }
 

@@ -1,8 +1,8 @@
 //! The answers to the moves of the failure detector lab: one observer's belief, and the truth.
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, LabView};
-use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::message::Request;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::labs::detectors::protocol::setting::Sender;
 use lockstep_core::sim::process::NodeId;
@@ -49,10 +49,12 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let watched = view.nodes.iter().find(|it| it.node == id)?;
     let node = watched.name;
     let fault = match moved.choices.last()? {
-        Choice::Operate { operation: Ask::Detector(Order::Work(works)), .. } => match works {
-            true => say!(language, "{node}'s worker has resumed."),
-            false => say!(language, "{node}'s worker is stuck."),
-        },
+        Choice::Operate { operation: AnyRequest::Detector(Request::Work(works)), .. } => {
+            match works {
+                true => say!(language, "{node}'s worker has resumed."),
+                false => say!(language, "{node}'s worker is stuck."),
+            }
+        }
         _ => fault_words::stated(language, moved)?,
     };
     let is_cut = |peer| moved.now.cuts.contains(&(node, peer));

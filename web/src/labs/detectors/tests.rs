@@ -1,7 +1,7 @@
 //! Tests of the failure detectors' page.
 
 use lockstep_core::lab::{Choice, Lab};
-use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::message::Request;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::sim::process::NodeId;
 
@@ -67,9 +67,10 @@ fn the_work_of_a_node_stands_still_and_goes_on() {
     let mut model = at(100_000);
     let node = NodeId(1);
     model.run.selection = Some(Selection::Node(node));
-    let order = |works| Deed::Make(Choice::Operate { node, operation: Order::Work(works).into() });
+    let order =
+        |works| Deed::Make(Choice::Operate { node, operation: Request::Work(works).into() });
     assert_eq!(deed(&model, Command::Operate), Ok(order(false)));
-    update(&mut model, of_lab(Regard::Tell(node, Order::Work(false))));
+    update(&mut model, of_lab(Regard::Tell(node, Request::Work(false))));
     seek(&mut model, 200_000);
     assert_eq!(told(&model).0, "n2's worker is stuck");
     assert_eq!(deed(&model, Command::Operate), Ok(order(true)));

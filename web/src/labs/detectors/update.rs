@@ -1,7 +1,7 @@
 //! The failure detector lab's actions.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::message;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};
@@ -17,7 +17,7 @@ pub enum Regard {
     /// Shows one detector's opinions in the picture, the table and the lanes. `None` shows all.
     By(Option<Detector>),
     /// Sends a request to a node.
-    Tell(NodeId, Order),
+    Tell(NodeId, message::Request),
     /// Shows what the first node hears and thinks of the second.
     Pair(NodeId, NodeId),
     /// Switches to the picture of a pair, or else to that of everyone.
@@ -53,7 +53,7 @@ pub(crate) fn ask(run: &Run) -> Result<Deed, Reason> {
     if !node.up {
         return Err(Reason::IsDown);
     }
-    let operation = Order::Work(!node.works).into();
+    let operation = message::Request::Work(!node.works).into();
     Ok(Deed::Make(Choice::Operate { node: selected, operation }))
 }
 

@@ -1,6 +1,6 @@
 //! The verb of the detectors' lab: a node stops its work while its heartbeats go on, or resumes it.
 
-use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::message::Request;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::detectors::own;
@@ -10,7 +10,7 @@ use crate::shared::words::{Language, tr};
 
 /// Lists the verbs of a node.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
-    let verb = |works: bool| Verb::new(label(language, !works), node, Order::Work(!works));
+    let verb = |works: bool| Verb::new(label(language, !works), node, Request::Work(!works));
     let nodes = own(&run.scene.view).nodes.iter();
     nodes.filter(|other| other.node == node).map(|other| verb(other.works)).collect()
 }

@@ -4,7 +4,7 @@ use lockstep_core::check::Verdict;
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::protocol::script::MAX_STEPS;
 use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::scenario::Scenario;
@@ -209,7 +209,7 @@ fn the_inbox_and_the_sentence_call_the_vault_the_store() {
     act(&mut model, [Action::Select(vault), Action::from(Command::Crash)]);
     assert_eq!(headline(&model), "You crashed the store.");
     let mut model = new_run(true);
-    let write = Order::Extend("write orders".parse().expect("it is a script"));
+    let write = Request::Extend("write orders".parse().expect("it is a script"));
     let call = Call { node: NodeId(3), server: None, ask: write.into() };
     act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
     act(&mut model, [Action::Page(Page::Window(Window::Stage([1_240, 490])))]);

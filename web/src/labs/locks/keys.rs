@@ -3,7 +3,7 @@
 
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::view::LockerView;
 
 use crate::labs::Action;
@@ -18,7 +18,7 @@ use crate::shared::words::{Language, say, tr};
 /// Lists the keys. At a deadlock, Abort takes the place of Release.
 pub(super) fn keys(run: &Run, language: Language) -> Vec<Key> {
     let view = own(&run.scene.view);
-    let key = |name, label: &str, tap: Option<(&LockerView, Order)>, reason| match tap {
+    let key = |name, label: &str, tap: Option<(&LockerView, Request)>, reason| match tap {
         Some((client, order)) => {
             let (node, label) = (client.node, language.with_label(&client.name, &label));
             Key::new(name, &label, Ok(Action::Script(Ordered::Key(node, order))))
@@ -44,7 +44,8 @@ pub(super) fn keys(run: &Run, language: Language) -> Vec<Key> {
         Key::new("abort", &say!(language, "Abort {victim}"), Ok(Action::Script(Ordered::Abort)))
     });
     let release = tr!(language, "Release", context = "button: release locks");
-    let release = key("release", release, holder.map(|it| (it, Order::Stop)), Reason::NothingHeld);
+    let release =
+        key("release", release, holder.map(|it| (it, Request::Stop)), Reason::NothingHeld);
     vec![
         key("lock", &label, lock, Reason::NobodyCanAcquire),
         key("share", &shared, share, Reason::NobodyCanAcquire),

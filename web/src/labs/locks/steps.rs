@@ -4,7 +4,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::protocol::script::{MAX_STEPS, Script, Step};
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 
@@ -53,18 +53,18 @@ pub(super) fn upgradable(client: &LockerView) -> impl Iterator<Item = &str> {
     shared.map(|held| held.resource.as_str()).filter(move |it| Claim::of(client, it) == Claim::Held)
 }
 
-pub(super) fn lock(resource: &str, mode: Mode) -> Order {
+pub(super) fn lock(resource: &str, mode: Mode) -> Request {
     extension(Step::Lock { resource: resource.into(), mode, within_us: None })
 }
 
-pub(super) fn upgrade(resource: &str) -> Order {
+pub(super) fn upgrade(resource: &str) -> Request {
     extension(Step::Upgrade { resource: resource.into(), within_us: None })
 }
 
-pub(super) fn release(resource: &str) -> Order {
+pub(super) fn release(resource: &str) -> Request {
     extension(Step::Release { resource: resource.into() })
 }
 
-fn extension(step: Step) -> Order {
-    Order::Extend(Script::new(vec![step]).expect("a step on a run's resource is a script"))
+fn extension(step: Step) -> Request {
+    Request::Extend(Script::new(vec![step]).expect("a step on a run's resource is a script"))
 }

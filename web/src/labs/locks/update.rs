@@ -4,7 +4,7 @@
 use lockstep_core::lab::Choice;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload;
 use lockstep_core::labs::locks::view::LockerView;
 use lockstep_core::sim::process::NodeId;
 
@@ -24,7 +24,7 @@ pub enum Ordered {
     /// Abandons the client's current script.
     Stop(NodeId),
     /// Gives a client the order of a key or a button.
-    Key(NodeId, Order),
+    Key(NodeId, payload::Request),
     /// Chooses the mode of the next lock.
     Mode(Mode),
     /// Lets the run go on until the victim of the deadlock is aborted.
@@ -41,7 +41,7 @@ pub(crate) fn ordered(run: &mut Run, tool: &mut Tool, ordered: Ordered) -> Vec<R
         Ordered::RunAfter => start(run, tool, false),
         Ordered::Stop(client) => {
             *tool = Tool::None;
-            vec![order(client, Order::Stop)]
+            vec![order(client, payload::Request::Stop)]
         }
         Ordered::Mode(mode) => {
             run.focus.wants_shared = mode == Mode::Shared;
@@ -84,13 +84,13 @@ pub(crate) fn start(run: &Run, tool: &mut Tool, at_once: bool) -> Vec<Request> {
         return vec![Request::Say(Reason::Travelling)];
     }
     *tool = Tool::None;
-    let gives_up = at_once && is_busy(run, client) && matches!(typed, Order::Run(_));
-    let stop = gives_up.then(|| order(client, Order::Stop));
+    let gives_up = at_once && is_busy(run, client) && matches!(typed, payload::Request::Run(_));
+    let stop = gives_up.then(|| order(client, payload::Request::Stop));
     stop.into_iter().chain([order(client, typed)]).collect()
 }
 
 /// Returns the order that the form gives, if the client can take it.
-pub(crate) fn typed_order(run: &Run, form: &ScriptForm) -> Option<Order> {
+pub(crate) fn typed_order(run: &Run, form: &ScriptForm) -> Option<payload::Request> {
     let order = parse_order(&form.text, open_transaction(run, form.client));
     order.ok().filter(|_| form.can_run(&run.session))
 }
@@ -109,6 +109,6 @@ pub(crate) fn is_busy(run: &Run, client: NodeId) -> bool {
 }
 
 /// Returns the request that gives a client an order.
-fn order(node: NodeId, order: Order) -> Request {
+fn order(node: NodeId, order: payload::Request) -> Request {
     Request::Make(Choice::Operate { node, operation: order.into() })
 }

@@ -1,7 +1,7 @@
 //! The verbs of a lock client: the steps of its open transaction, and a script with two locks.
 
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::locks::form::{ScriptForm, Snippet, resources};
@@ -44,7 +44,7 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
             _ => (Snippet::OppositeOrder, other),
         };
         let text = snippet.script(&resources);
-        let verb = Verb::new(tr!(language, "Lock two"), node, Order::Run(text.parse().ok()?));
+        let verb = Verb::new(tr!(language, "Lock two"), node, Request::Run(text.parse().ok()?));
         let form = Tool::of_lab(node, ScriptForm { client: node, text });
         Some(verb.changed_by(format!("{first}, …"), form))
     });
@@ -53,7 +53,7 @@ pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {
             true => tr!(language, "Give up", context = "button: stop waiting for a lock"),
             false => tr!(language, "Release", context = "button: release locks"),
         };
-        Verb::new(label, node, Order::Stop)
+        Verb::new(label, node, Request::Stop)
     });
     upgrades.chain(release).chain(locks).chain(shares).chain(releases).chain(both).collect()
 }

@@ -1,6 +1,6 @@
 //! The verb of single decree: Propose. Multi-Paxos has the verbs of the store.
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::paxos::State;
 use lockstep_core::labs::paxos::protocol::Letter;
@@ -30,6 +30,8 @@ pub(super) fn propose(language: Language, node: NodeId, value: Letter) -> Option
 
 /// Returns the server and the value of a choice that asks for a proposal.
 pub(super) fn proposal(choice: &Choice) -> Option<(NodeId, Letter)> {
-    let Choice::Operate { node, operation: Ask::Declared(request) } = choice else { return None };
+    let Choice::Operate { node, operation: AnyRequest::Declared(request) } = choice else {
+        return None;
+    };
     Some((*node, *Letter::ALL.get(usize::try_from(*request.arguments.first()?).ok()?)?))
 }

@@ -3,7 +3,7 @@
 use lockstep_core::lab::machine::Command;
 use lockstep_core::lab::view::MessageKind;
 use lockstep_core::lab::{Lab, NodeName};
-use lockstep_core::labs::locks::protocol::command::{Action, Ask};
+use lockstep_core::labs::locks::protocol::command::{Action, TableRequest};
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::raft::message::Message;
 
@@ -32,7 +32,7 @@ pub(super) fn follows(hop: &Hop) -> Followed {
 fn acquires(hop: &Hop) -> bool {
     let Message::Request { command, .. } = &hop.payload else { return false };
     let Command::Lock(command) = &**command else { return false };
-    matches!(&command.action, Action::Call(call) if matches!(call.ask, Ask::Acquire { .. }))
+    matches!(&command.action, Action::Call(call) if matches!(call.ask, TableRequest::Acquire { .. }))
 }
 
 /// Returns the name and the line of a layer's beat.

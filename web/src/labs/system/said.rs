@@ -1,7 +1,7 @@
 //! The whole-system lab's texts, which load with the lab or with the lazy UI chunk.
 
 use lockstep_core::check::Check;
-use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
+use lockstep_core::lab::machine::{AnyRequest, AnyTraceEvent};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names, NodeName};
 use lockstep_core::labs::cache::protocol::operation::Operation;
@@ -24,8 +24,9 @@ impl LabWords for SystemWords {
     }
 
     fn step_name(&self, language: Language, config: &LabConfig, choice: &Choice) -> Option<String> {
-        let Choice::Operate { operation: Ask::Cache(Operation::Write(address, price)), .. } =
-            choice
+        let Choice::Operate {
+            operation: AnyRequest::Cache(Operation::Write(address, price)), ..
+        } = choice
         else {
             return None;
         };

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Choice, Lab, NodeName};
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::system::lanes;
 use lockstep_core::sim::process::NodeId;
 
@@ -75,7 +75,7 @@ fn the_timeline_calls_an_order_so() {
     let (session, language) = (at(500_000).run.session, Language::ENGLISH);
     let script = "lock book x; ask price book; write below 10; ask send".parse().unwrap();
     let node = session.names().id(NodeName::Client(1)).unwrap();
-    let order = Choice::Operate { node, operation: Order::Run(script).into() };
+    let order = Choice::Operate { node, operation: Request::Run(script).into() };
     assert_eq!(language.choice_label(session.names(), &order), "c1 orders book");
 }
 

@@ -4,7 +4,7 @@ use lockstep_core::lab::Session;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::operation::Operation;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::system::protocol::rules::Setting;
 use lockstep_core::sim::process::NodeId;
 
@@ -48,7 +48,7 @@ pub(super) fn order(run: &Run, language: Language, node: Option<NodeId>) -> Opti
     let script = orders(&run.session, shop).into_iter().nth(item(run).into())?;
     let name = script.item()?.to_string();
     let form = ScriptForm { client: shop, text: script.to_string() };
-    let verb = Verb::new(order_label(language), shop, Order::Run(script));
+    let verb = Verb::new(order_label(language), shop, Request::Run(script));
     Some(verb.changed_by(name, Tool::of_lab(shop, form)))
 }
 

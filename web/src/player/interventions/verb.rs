@@ -3,7 +3,7 @@
 //! A verb is one action, a [`Call`]. `choices` turns it into the choices of one move.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::view::{ClientView, OutcomeView};
 use lockstep_core::raft::setting::Reads;
 use lockstep_core::raft::store::Operation;
@@ -24,7 +24,7 @@ pub struct Call {
     pub node: NodeId,
     /// The server that a client of the store is to send it to, if that matters.
     pub server: Option<NodeId>,
-    pub ask: Ask,
+    pub ask: AnyRequest,
 }
 
 /// A request that a node's menu offers.
@@ -40,7 +40,7 @@ pub struct Verb {
 impl Verb {
     /// Creates a verb that asks `node`.
     #[must_use]
-    pub fn new(label: &str, node: NodeId, ask: impl Into<Ask>) -> Self {
+    pub fn new(label: &str, node: NodeId, ask: impl Into<AnyRequest>) -> Self {
         let call = Call { node, server: None, ask: ask.into() };
         Self { label: label.to_owned(), call, change: None }
     }
@@ -63,8 +63,9 @@ pub(crate) fn choices(run: &Run, Call { node, server, ask }: Call) -> Vec<Choice
             client.and_then(|client| run.session.names().id(client.target))
         };
     // By hand, a busy client gives up first, and then turns to another server.
-    let connect =
-        server.filter(|server| next != Some(*server) || run.session.is_manual()).map(Ask::Connect);
+    let connect = server
+        .filter(|server| next != Some(*server) || run.session.is_manual())
+        .map(AnyRequest::Connect);
     connect.into_iter().chain([ask]).map(|operation| Choice::Operate { node, operation }).collect()
 }
 
@@ -124,7 +125,7 @@ pub(crate) fn of_store(run: &Run, language: Language, node: NodeId) -> Vec<Verb>
 /// Returns a number above all that the run's choices write, so that each write can be told apart.
 pub(crate) fn next_value(run: &Run) -> u64 {
     let written = run.session.choices().iter().filter_map(|(_, choice)| match choice {
-        Choice::Operate { operation: Ask::Store(Operation::Put(_, value)), .. } => {
+        Choice::Operate { operation: AnyRequest::Store(Operation::Put(_, value)), .. } => {
             value.parse::<u32>().ok()
         }
         _ => None,

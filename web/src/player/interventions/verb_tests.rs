@@ -1,7 +1,7 @@
 //! The verbs of every lab, through the whole page.
 
 use lockstep_core::check::Verdict;
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab, NodeName};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
@@ -93,7 +93,7 @@ fn a_client_that_chooses_its_servers_is_not_connected() {
     let mut model = in_lab(Lab::Pbft);
     tap(&mut model, 2, "Write");
     let [(_, choice)] = model.run.session.choices() else { panic!("one choice") };
-    assert!(matches!(choice, Choice::Operate { operation: Ask::Store(_), .. }));
+    assert!(matches!(choice, Choice::Operate { operation: AnyRequest::Store(_), .. }));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The inputs of the student's page, and its requests to the rest of the page.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::sim::choice::Ignored;
 use lockstep_core::sim::process::NodeId;
@@ -87,7 +87,7 @@ pub enum Request {
     /// Move the cursor by this many steps.
     Step(i64),
     /// Say that this move has not been made, because it would have no effect.
-    Refuse(Ignored<Ask>),
+    Refuse(Ignored<AnyRequest>),
     /// Open the list's next item.
     Next,
     /// Share this link.

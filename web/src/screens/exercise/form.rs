@@ -5,7 +5,7 @@ use std::iter::repeat;
 use lockstep_core::exercise::Assignment;
 use lockstep_core::lab::config::bounds::check_choice;
 use lockstep_core::lab::declared::Number;
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, LabConfig, LabView};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
@@ -282,12 +282,12 @@ pub(super) fn has_script_keys(kind: &MoveKind, config: &LabConfig) -> bool {
 }
 
 /// Parses a request's arguments. A key and its value may be written as tasks write them: `x = 7`.
-fn request(verb: &str, text: &str, config: &LabConfig) -> Option<Ask> {
+fn request(verb: &str, text: &str, config: &LabConfig) -> Option<AnyRequest> {
     let takes_pair = example(verb, config).split(' ').count() == 2;
     let pair = text.split_once('=').filter(|_| takes_pair);
     let assigned =
-        pair.and_then(|(key, it)| Ask::parse(config.lab(), verb, &format!("{key} {it}")));
-    assigned.or_else(|| Ask::parse(config.lab(), verb, text))
+        pair.and_then(|(key, it)| AnyRequest::parse(config.lab(), verb, &format!("{key} {it}")));
+    assigned.or_else(|| AnyRequest::parse(config.lab(), verb, text))
 }
 
 /// Returns an example of a request's arguments.

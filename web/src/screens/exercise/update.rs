@@ -1,7 +1,7 @@
 //! Action handling for the student's page.
 
 use lockstep_core::exercise::{plain_number, student_key, variant_key};
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Session, Timed};
 use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
 use lockstep_core::sim::choice::Ignored;
@@ -273,14 +273,18 @@ fn add(solving: &mut Solving, moves: Vec<Timed>) -> Vec<Request> {
 }
 
 /// Returns the last of the `added` moves, if the run with `all` moves ignores each of them.
-fn without_effect(solving: &Solving, all: &[Timed], added: &[Timed]) -> Option<Ignored<Ask>> {
+fn without_effect(
+    solving: &Solving,
+    all: &[Timed],
+    added: &[Timed],
+) -> Option<Ignored<AnyRequest>> {
     let (assignment, (last, _)) = (&solving.assignment, added.last()?);
     let choices = assignment.replayed(all, None);
     let mut session = Session::open(assignment.config(), assignment.start().seed, choices);
     session.go(Goal::Moment(Moment::after(last.time_us)));
     let mut ignored = None;
     for (at, choice) in added {
-        let is_this = |it: &&Ignored<Ask>| it.time_us == at.time_us && it.choice == *choice;
+        let is_this = |it: &&Ignored<AnyRequest>| it.time_us == at.time_us && it.choice == *choice;
         ignored = Some(session.ignored().iter().find(is_this)?);
     }
     ignored.cloned()

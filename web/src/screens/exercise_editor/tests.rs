@@ -2,7 +2,7 @@
 
 use lockstep_core::exercise::Attempt;
 use lockstep_core::exercise::trial::Flaw;
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab, NodeName};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::Scenario;
@@ -211,7 +211,7 @@ fn back_from_the_students_page_leads_to_the_draft() {
 #[test]
 fn a_goal_can_be_about_a_key_that_only_the_solution_writes() {
     let mut model = solved();
-    let operation = Ask::parse(Lab::Raft, "put", "fresh 7").expect("a request");
+    let operation = AnyRequest::parse(Lab::Raft, "put", "fresh 7").expect("a request");
     make(&mut model, 100, Choice::Operate { node: NodeId(3), operation });
     edit(&mut model, [Action::Remove(2), Action::Write(Text::Task, "Write 7.".to_owned())]);
     edit(&mut model, [Action::TypeLine("value fresh is 7".to_owned()), Action::AddLine]);
@@ -227,7 +227,7 @@ fn tap(model: &mut Model, action: by_hand::Action) {
 /// Plays a transfer by hand until both participants have voted, and crashes the coordinator.
 fn block(model: &mut Model) {
     let names = model.run.session.names();
-    let operation = Ask::parse(Lab::Commit, "pay", "n1 n2 30").expect("a request");
+    let operation = AnyRequest::parse(Lab::Commit, "pay", "n1 n2 30").expect("a request");
     tap(model, by_hand::Action::Switch);
     let node = names.id(NodeName::Client(1)).expect("the lab has a client");
     interventions::make(model, Choice::Operate { node, operation });

@@ -2,7 +2,7 @@
 
 use std::mem::discriminant;
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Names, NodeName, Timed};
 
@@ -191,9 +191,9 @@ fn by_user(language: Language, names: Names, choice: &Choice) -> String {
 }
 
 /// Tells whether a request has no sentence of its own, which would read better than its text.
-fn is_plain(language: Language, node: NodeName, operation: &Ask) -> bool {
+fn is_plain(language: Language, node: NodeName, operation: &AnyRequest) -> bool {
     let own = words(operation.lab()).asked(language, node, operation);
-    own.is_none() && !matches!(operation, Ask::Connect(_))
+    own.is_none() && !matches!(operation, AnyRequest::Connect(_))
 }
 
 /// Names the node, link or message that a common choice acts on. The text is empty for others.

@@ -1,6 +1,6 @@
 //! The sentences for events and choices.
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Choice, Event, EventKind, Names, NodeName};
 use lockstep_core::raft::instruction::Instruction;
@@ -139,7 +139,7 @@ impl Language {
                 let node = name(node);
                 say!(self, "{node}'s timer is forced to expire.")
             }
-            Choice::Operate { node, operation: Ask::Connect(server) } => {
+            Choice::Operate { node, operation: AnyRequest::Connect(server) } => {
                 let (node, server) = (name(node), name(server));
                 say!(self, "{node} connects to {server}.")
             }

@@ -2,7 +2,7 @@
 
 use lockstep_core::check::{Check, Failure, LaneState};
 use lockstep_core::lab::declared::Rule;
-use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
+use lockstep_core::lab::machine::{AnyRequest, AnyTraceEvent};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::view::MessageKind;
 use lockstep_core::lab::{Choice, Lab, LabConfig, LabView, Names, NodeName};
@@ -136,12 +136,12 @@ pub trait LabWords: Sync {
     }
 
     /// Describes a request to a node, if the lab has a sentence of its own for it.
-    fn asked(&self, _: Language, _: NodeName, _: &Ask) -> Option<String> {
+    fn asked(&self, _: Language, _: NodeName, _: &AnyRequest) -> Option<String> {
         None
     }
 
     /// Returns the label of a request on the timeline, if the lab has one of its own.
-    fn asked_briefly(&self, _: Language, _: NodeName, _: &Ask) -> Option<String> {
+    fn asked_briefly(&self, _: Language, _: NodeName, _: &AnyRequest) -> Option<String> {
         None
     }
 

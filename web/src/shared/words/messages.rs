@@ -2,7 +2,7 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::machine::{AnyStateMachine, Ask};
+use lockstep_core::lab::machine::{AnyRequest, AnyStateMachine};
 use lockstep_core::lab::view::{
     MessageKind, OperationView, OutcomeView, RoleView, message_kind, message_kind_name,
 };
@@ -226,9 +226,9 @@ impl Language {
     }
 
     /// Names a request. Except for a write or a read of the store, that is its text in a file.
-    pub(crate) fn ask_text(self, ask: &Ask) -> String {
+    pub(crate) fn ask_text(self, ask: &AnyRequest) -> String {
         match ask {
-            Ask::Store(operation) => self.store_operation(operation),
+            AnyRequest::Store(operation) => self.store_operation(operation),
             other => other.to_string(),
         }
     }

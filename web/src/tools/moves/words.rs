@@ -1,6 +1,6 @@
 //! The label of a move, and its name as a step.
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Names, Session};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::store::Operation;
@@ -46,10 +46,12 @@ pub(crate) fn name(language: Language, session: &Session, choices: &[Choice]) ->
             let count = voters.len() as usize;
             plural!(language, count, "Change to {count} voter", "Change to {count} voters")
         }
-        Some(Choice::Operate { operation: Ask::Store(Operation::Put(key, value)), .. }) => {
+        Some(Choice::Operate {
+            operation: AnyRequest::Store(Operation::Put(key, value)), ..
+        }) => {
             say!(language, "Write {key}={value}")
         }
-        Some(Choice::Operate { operation: Ask::Store(Operation::Get(key)), .. }) => {
+        Some(Choice::Operate { operation: AnyRequest::Store(Operation::Get(key)), .. }) => {
             say!(language, "Read {key}")
         }
         Some(Choice::Partition(sides)) if let [node] = sides[0][..] => {

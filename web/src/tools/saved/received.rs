@@ -1,6 +1,6 @@
 //! The notice that tells a link's receiver which changes its sender made by hand.
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Names, Session, Timed};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;
@@ -18,7 +18,8 @@ pub(crate) fn changes(scenario: &Scenario, session: &Session) -> Vec<Timed> {
         |at: Moment| session.has_acted(at, Moment { taken: at.taken.saturating_add(1), ..at });
     let before = session.choices().iter().take_while(|(at, _)| *at < cursor.at);
     // A request's move also tells its client which server to ask.
-    let is_part = |it: &Choice| matches!(it, Choice::Operate { operation: Ask::Connect(_), .. });
+    let is_part =
+        |it: &Choice| matches!(it, Choice::Operate { operation: AnyRequest::Connect(_), .. });
     let changes = before.filter(|(at, choice)| is_by_hand(*at) && !is_part(choice));
     let changes: Vec<_> = changes.cloned().collect();
     // In a manual run, the taps are the run itself, and its strip already lists them.

@@ -7,7 +7,7 @@
 
 use std::ops::Range;
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::renaming::renamed;
 use lockstep_core::lab::session::Move;
@@ -153,7 +153,10 @@ fn translate_group(
     }
     // A move gains these choices by itself, where it needs them.
     let asks_store = |it: &Choice| {
-        matches!(it, Choice::Operate { operation: Ask::Connect(_) | Ask::Store(_), .. })
+        matches!(
+            it,
+            Choice::Operate { operation: AnyRequest::Connect(_) | AnyRequest::Store(_), .. }
+        )
     };
     if is_move && made.iter().any(|(_, choice)| asks_store(choice)) {
         made.retain(|(_, choice)| !matches!(choice, Choice::Fire { .. } | Choice::Deliver(_)));

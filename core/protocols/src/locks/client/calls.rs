@@ -17,13 +17,13 @@ use super::transaction::{Calling, Ending, Phase, Transaction, Why};
 use super::{Client, Held};
 use crate::locks::Resource;
 use crate::locks::bug::Bug;
-use crate::locks::command::{Action, Answer, Ask, Call, Cause, Refusal};
+use crate::locks::command::{Action, Answer, Call, Cause, Refusal, TableRequest};
 use crate::locks::note::TraceEvent;
 use crate::locks::old::OldRule;
 
 impl Client {
     /// Wraps `ask` in a call with the current session, transaction and attempt.
-    fn call_of(&self, link: usize, ask: Ask) -> Call {
+    fn call_of(&self, link: usize, ask: TableRequest) -> Call {
         let session = self.links[link].session();
         let current = self.current.as_ref();
         let (transaction, attempt, spent_us) = current
@@ -37,13 +37,13 @@ impl Client {
     pub(super) fn call<S: Locks>(
         &mut self,
         link: usize,
-        ask: Ask,
+        ask: TableRequest,
         context: &mut LockContext<'_, S>,
     ) {
         let call = self.call_of(link, ask.clone());
         let (transaction, attempt, session) = (call.transaction, call.attempt, call.session);
         let command = Rc::new(Action::Call(call).into());
-        self.links[link].enter(ask != Ask::ReleaseAll);
+        self.links[link].enter(ask != TableRequest::ReleaseAll);
         let request = self.links[link].next_request();
         let group = u8::try_from(link).expect("there are fewer groups than nodes");
         let since_us = context.true_now_us();
@@ -135,7 +135,7 @@ impl Client {
         context: &mut LockContext<'_, S>,
     ) {
         if self.links[link].renews_by(request, attempt) {
-            let call = self.call_of(link, Ask::KeepAlive);
+            let call = self.call_of(link, TableRequest::KeepAlive);
             let tried = (request, attempt);
             if !self.links[link].renew_elsewhere(tried, (from, leader), call, context) {
                 context.set_timer(Timer::Renewal, self.settings.retry_us);
@@ -224,17 +224,17 @@ impl Client {
     fn handle_final_answer<S: Locks>(
         &mut self,
         link: usize,
-        ask: &Ask,
+        ask: &TableRequest,
         answer: &Answer,
         context: &mut LockContext<'_, S>,
     ) {
         match (ask, answer) {
-            (Ask::ReleaseAll, _) => {
+            (TableRequest::ReleaseAll, _) => {
                 self.links[link].untouch();
                 self.release_next_group(context);
             }
             (
-                Ask::Acquire { resource, .. } | Ask::Upgrade { resource, .. },
+                TableRequest::Acquire { resource, .. } | TableRequest::Upgrade { resource, .. },
                 Answer::Granted { token, mode },
             ) => {
                 let since_us = context.true_now_us();
@@ -243,11 +243,14 @@ impl Client {
                 self.pass(context);
             }
             // Timed out or refused: the script cannot continue without the lock.
-            (Ask::Acquire { .. } | Ask::Upgrade { .. }, Answer::TimedOut) => {
+            (TableRequest::Acquire { .. } | TableRequest::Upgrade { .. }, Answer::TimedOut) => {
                 self.mishap(Why::TimedOut, context);
                 self.finish(Ending::GivenUp, context);
             }
-            (Ask::Acquire { .. } | Ask::Upgrade { .. }, Answer::Refused(refusal)) => {
+            (
+                TableRequest::Acquire { .. } | TableRequest::Upgrade { .. },
+                Answer::Refused(refusal),
+            ) => {
                 self.mishap(Why::Refused(*refusal), context);
                 self.finish(Ending::GivenUp, context);
             }
@@ -408,7 +411,7 @@ impl Client {
     /// makes the leader report the client's tokens to the vault again.
     pub(super) fn renew_now<S: Locks>(&mut self, link: usize, context: &mut LockContext<'_, S>) {
         if !self.links[link].is_renewing() {
-            let call = self.call_of(link, Ask::KeepAlive);
+            let call = self.call_of(link, TableRequest::KeepAlive);
             self.links[link].renew(call, context);
             self.set_renewal_timer(context);
         }
@@ -418,7 +421,7 @@ impl Client {
     pub(super) fn renew<S: Locks>(&mut self, context: &mut LockContext<'_, S>) {
         for link in 0..self.links.len() {
             if self.links[link].is_open() {
-                let call = self.call_of(link, Ask::KeepAlive);
+                let call = self.call_of(link, TableRequest::KeepAlive);
                 self.links[link].renew(call, context);
             }
         }

@@ -6,7 +6,7 @@
 
 use lockstep_kernel::shared::SharedList;
 
-use crate::locks::command::{Answer, Ask};
+use crate::locks::command::{Answer, TableRequest};
 use crate::locks::payload::{Access, Verdict};
 
 /// A request to a table or to the vault.
@@ -21,7 +21,7 @@ pub enum Operation {
         /// The request number.
         request: u64,
         /// The request.
-        ask: Ask,
+        ask: TableRequest,
     },
     /// An access to the vault.
     Access {

@@ -13,7 +13,7 @@ use super::transaction::{Accessing, Ending, Phase, Transaction, Why};
 use super::{Client, MAX_UNHEARD, SHORTEST_PAUSE_US};
 use crate::locks::Token;
 use crate::locks::bug::Bug;
-use crate::locks::command::{Ask, Patience};
+use crate::locks::command::{Patience, TableRequest};
 use crate::locks::mode::Mode;
 use crate::locks::note::TraceEvent;
 use crate::locks::old::OldRule;
@@ -93,16 +93,16 @@ impl Client {
         match step {
             Step::Lock { resource, mode, within_us } => {
                 let (link, patience) = (self.link_of(&resource), patience(within_us));
-                self.call(link, Ask::Acquire { resource, mode, patience }, context);
+                self.call(link, TableRequest::Acquire { resource, mode, patience }, context);
             }
             Step::Try { resource, mode } => {
                 let link = self.link_of(&resource);
                 let patience = Patience::None;
-                self.call(link, Ask::Acquire { resource, mode, patience }, context);
+                self.call(link, TableRequest::Acquire { resource, mode, patience }, context);
             }
             Step::Upgrade { resource, within_us } => {
                 let (link, patience) = (self.link_of(&resource), patience(within_us));
-                self.call(link, Ask::Upgrade { resource, patience }, context);
+                self.call(link, TableRequest::Upgrade { resource, patience }, context);
             }
             // Update `holds` before a downgrade or release is sent, because the table may grant the
             // lock to another client before its answer arrives here.
@@ -110,16 +110,16 @@ impl Client {
                 if let Some(held) = self.holds.get_mut(&resource) {
                     held.mode = Mode::Shared;
                 }
-                self.call(self.link_of(&resource), Ask::Downgrade { resource }, context);
+                self.call(self.link_of(&resource), TableRequest::Downgrade { resource }, context);
             }
             Step::Release { resource } => {
                 self.holds.remove(&resource);
-                self.call(self.link_of(&resource), Ask::Release { resource }, context);
+                self.call(self.link_of(&resource), TableRequest::Release { resource }, context);
             }
             Step::ReleaseAll => {
                 self.holds.clear();
                 let touched = self.links.iter().position(Link::is_touched);
-                self.call(touched.unwrap_or(0), Ask::ReleaseAll, context);
+                self.call(touched.unwrap_or(0), TableRequest::ReleaseAll, context);
             }
             Step::Write { token, .. } => self.access(true, token, context),
             Step::Read { token, .. } => self.access(false, token, context),
@@ -338,7 +338,7 @@ impl Client {
     /// ending transaction or moves to the next step.
     pub(super) fn release_next_group<S: Locks>(&mut self, context: &mut LockContext<'_, S>) {
         if let Some(link) = self.links.iter().position(Link::is_touched) {
-            return self.call(link, Ask::ReleaseAll, context);
+            return self.call(link, TableRequest::ReleaseAll, context);
         }
         match self.current.as_mut().and_then(|current| current.ending.take()) {
             Some(ending) => self.close(ending, context),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use litemap::LiteMap;
 use lockstep_kernel::process::NodeId;
 
-use crate::locks::command::{Ask, Cause, Command, Refusal};
+use crate::locks::command::{Cause, Command, Refusal, TableRequest};
 use crate::locks::payload::{Access, Verdict};
 use crate::locks::script::{MAX_STEPS, Script, Step};
 use crate::locks::{Resource, Token};
@@ -62,7 +62,7 @@ pub struct Mishap {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Calling {
     /// The request.
-    pub ask: Ask,
+    pub ask: TableRequest,
     /// The time of the first try, in microseconds of true time.
     pub since_us: u64,
     /// The number of waiters ahead, as last reported. `None` if the client was not told to wait.

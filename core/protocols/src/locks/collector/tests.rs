@@ -117,7 +117,7 @@ fn every_table_is_asked_from_time_to_time() {
         sent.iter().map(|(to, request, attempt, _)| (*to, *request, *attempt)).collect();
     assert_eq!(to, [(0, 1, 1), (3, 1, 1)]);
     for (_, _, _, action) in sent {
-        assert!(matches!(action, Action::Call(Call { ask: Ask::Graph, .. })));
+        assert!(matches!(action, Action::Call(Call { ask: TableRequest::Graph, .. })));
     }
     assert_eq!(bench.timers, [(Timer::Work, EVERY_US)]);
 }

@@ -6,7 +6,7 @@
 use super::{ASK, CRASH_HOME, CRASH_OWNER, CUT_OFF, NAP};
 use crate::lab::Choice;
 use crate::lab::faults::{LabRun as Run, Nemesis};
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::labs::cache::CacheConfig;
 use crate::labs::cache::protocol::address::{Address, Line};
 use crate::labs::cache::protocol::node::CacheNode;
@@ -104,7 +104,7 @@ fn ask(nemesis: &mut Nemesis, run: &mut Run, config: &CacheConfig) {
         let node = NodeId(nemesis.rng.small(0, config.caches - 1));
         let word = nemesis.rng.small(0, config.words - 1);
         let operation = operation(nemesis, run, node, Address { line, word });
-        nemesis.act(run, Choice::Operate { node, operation: Ask::Cache(operation) });
+        nemesis.act(run, Choice::Operate { node, operation: AnyRequest::Cache(operation) });
     }
 }
 

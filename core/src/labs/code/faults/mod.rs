@@ -24,7 +24,7 @@ use super::search::Answers;
 use super::{Challenge, Checks, Node, Parameter, Part, State, Timer, go};
 use crate::lab::declared::{Request, checker};
 use crate::lab::faults::{Fault, LabRun, Nemesis, Rng};
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::{Choice, Lab, LabConfig};
 use crate::labs::code::node::Server;
 use crate::sim::network::LinkSettings;
@@ -246,7 +246,7 @@ impl<'a> Faults<'a> {
         }
         for node in (self.servers..self.nemesis.nodes()).map(NodeId) {
             let request = Request { lab: Lab::Code as u8, kind: 1, arguments: Vec::new() };
-            let operation = Ask::Declared(request);
+            let operation = AnyRequest::Declared(request);
             self.nemesis.later(run, after_us, Choice::Operate { node, operation });
         }
     }
@@ -267,7 +267,8 @@ impl<'a> Faults<'a> {
             4 if self.has_restarts() => self.nemesis.inject(run, Fault::PowerFailure),
             5 | 6 if self.challenge == Challenge::Blank => {
                 let arguments = vec![self.nemesis.rng.between(0, 99)];
-                let operation = Ask::Declared(Request { lab: Lab::Code as u8, kind: 0, arguments });
+                let operation =
+                    AnyRequest::Declared(Request { lab: Lab::Code as u8, kind: 0, arguments });
                 self.nemesis.act(run, Choice::Operate { node, operation });
             }
             // An early timer stands for an unlucky timeout. It would spoil a budget of messages.

@@ -48,7 +48,7 @@ pub struct Disk {
 
 /// A user's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Ask {
+pub enum ClientRequest {
     /// A server of the blank challenge gets a `request` with this value.
     Request(u64),
     /// A client ends its pause.
@@ -57,7 +57,7 @@ pub enum Ask {
     Start(u64),
 }
 
-impl Encode for Ask {
+impl Encode for ClientRequest {
     fn encode(&self, digest: &mut Digest) {
         digest.word(match *self {
             Self::Request(value) => value,
@@ -134,7 +134,7 @@ impl Process for Node {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type Operation = Ask;
+    type Operation = ClientRequest;
     type TraceEvent = TraceEvent;
 
     fn start(&mut self, context: &mut Context<'_>) {
@@ -161,11 +161,15 @@ impl Process for Node {
         }
     }
 
-    fn operate(&mut self, ask: Ask, context: &mut Context<'_>) -> bool {
+    fn operate(&mut self, ask: ClientRequest, context: &mut Context<'_>) -> bool {
         match (&mut self.0, ask) {
-            (Role::Server(server), Ask::Request(value)) => server.take_request(value, context),
-            (Role::Server(server), Ask::Start(count)) => server.take_commands(count, context),
-            (Role::Client(client), Ask::NextRequest) => client.hurry(context),
+            (Role::Server(server), ClientRequest::Request(value)) => {
+                server.take_request(value, context)
+            }
+            (Role::Server(server), ClientRequest::Start(count)) => {
+                server.take_commands(count, context)
+            }
+            (Role::Client(client), ClientRequest::NextRequest) => client.hurry(context),
             _ => false,
         }
     }

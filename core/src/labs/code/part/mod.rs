@@ -13,7 +13,7 @@ use lockstep_words::{Translator, say};
 use super::faults::{course_network, scripts};
 use super::{Challenge, Finding, MANIFEST, Parameter};
 use crate::lab::declared::{Config, Program, Request};
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::{Choice, Lab, LabConfig, Timed};
 use crate::sim::process::NodeId;
 use crate::sim::time::{MILLISECOND_US, Moment};
@@ -134,7 +134,7 @@ impl Part {
 /// Returns the choice that passes `count` new commands to a server's `Start`.
 pub(super) fn start_commands(node: NodeId, count: u64) -> Choice {
     let request = Request { lab: Lab::Code as u8, kind: START_COMMANDS, arguments: vec![count] };
-    Choice::Operate { node, operation: Ask::Declared(request) }
+    Choice::Operate { node, operation: AnyRequest::Declared(request) }
 }
 
 /// The parts that a test is asked for.

@@ -5,7 +5,7 @@ use super::audit::Audit;
 use super::monitor::Entry;
 use super::reasons::Asked;
 use super::shadow::Person;
-use crate::labs::locks::protocol::command::{Action, Ask, Call};
+use crate::labs::locks::protocol::command::{Action, Call, TableRequest};
 use crate::labs::locks::protocol::journal::{Change, Ending, Happening};
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::{Owner, Place};
@@ -33,7 +33,7 @@ impl Audit<'_> {
         let Some(command) = entry.command else { return };
         self.policy = Some(command.directives.policy);
         let (Some(owner), Action::Call(call)) = (entry.owner, &command.action) else { return };
-        let meant = if call.ask != Ask::Graph && self.renew(owner, call.session) {
+        let meant = if call.ask != TableRequest::Graph && self.renew(owner, call.session) {
             self.meant_by((owner, entry.request), call, place)
         } else {
             Meant::Nothing
@@ -63,7 +63,7 @@ impl Audit<'_> {
         call: &Call,
         place: Option<Place>,
     ) -> Meant {
-        if call.ask == Ask::KeepAlive {
+        if call.ask == TableRequest::KeepAlive {
             return Meant::Renewal;
         }
         let waits = self.shadow.waiting().any(|other| other == owner);
@@ -72,7 +72,7 @@ impl Audit<'_> {
             return Meant::Nothing;
         }
         let attempt = (call.transaction, call.attempt);
-        if call.ask == Ask::ReleaseAll {
+        if call.ask == TableRequest::ReleaseAll {
             (person.last_request, person.age) = (request, None);
             (person.tried, person.is_over) = (attempt.max(person.tried), false);
             return Meant::ReleaseAll;
@@ -88,12 +88,12 @@ impl Audit<'_> {
         (person.tried, person.is_over, person.spent_us) = (attempt, false, call.spent_us);
         let Some(place) = place else { return Meant::Unknown };
         let (mode, patience) = match call.ask {
-            Ask::Acquire { mode, patience, .. } => (mode, patience),
-            Ask::Upgrade { patience, .. } => (Mode::Exclusive, patience),
-            Ask::Downgrade { .. } => return Meant::Downgrade(place),
+            TableRequest::Acquire { mode, patience, .. } => (mode, patience),
+            TableRequest::Upgrade { patience, .. } => (Mode::Exclusive, patience),
+            TableRequest::Downgrade { .. } => return Meant::Downgrade(place),
             _ => return Meant::Release(place),
         };
-        let upgrades = matches!(call.ask, Ask::Upgrade { .. });
+        let upgrades = matches!(call.ask, TableRequest::Upgrade { .. });
         self.asked = Some(Asked { owner, place, mode, upgrades, patience });
         Meant::Lock
     }

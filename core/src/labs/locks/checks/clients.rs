@@ -4,7 +4,7 @@ use super::{Findings, LockCheck};
 use crate::check::Now;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::client::transaction::Phase;
-use crate::labs::locks::protocol::command::{Answer, Ask, Refusal};
+use crate::labs::locks::protocol::command::{Answer, Refusal, TableRequest};
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::{Resource, Token};
 use crate::sim::process::NodeId;
@@ -134,8 +134,8 @@ fn keeps_released_lock(client: &Client) -> bool {
         return false;
     };
     match &calling.ask {
-        Ask::Release { resource } => held(client, resource).is_some(),
-        Ask::Downgrade { resource } => {
+        TableRequest::Release { resource } => held(client, resource).is_some(),
+        TableRequest::Downgrade { resource } => {
             held(client, resource).is_some_and(|(_, mode)| mode != Mode::Shared)
         }
         _ => false,

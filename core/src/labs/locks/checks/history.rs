@@ -24,7 +24,7 @@ use super::monitor::{Move, Moved};
 use crate::check::linearizability::{Model, Operation};
 use crate::labs::locks::protocol::client::record;
 use crate::labs::locks::protocol::client::record::{Operated, Outcome};
-use crate::labs::locks::protocol::command::{Answer, Ask, Refusal};
+use crate::labs::locks::protocol::command::{Answer, Refusal, TableRequest};
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::{Owner, Resource, Token};
 use crate::raft::store::Text;
@@ -287,13 +287,13 @@ impl Client<'_> {
             Outcome::Pending | Outcome::Judged(_) | Outcome::Unknown => None,
         };
         match ask {
-            Ask::Acquire { resource, .. } => {
+            TableRequest::Acquire { resource, .. } => {
                 self.take((group, request), resource, false, (called, known, answer));
             }
-            Ask::Upgrade { resource, .. } => {
+            TableRequest::Upgrade { resource, .. } => {
                 self.take((group, request), resource, true, (called, known, answer));
             }
-            Ask::Downgrade { resource } => {
+            TableRequest::Downgrade { resource } => {
                 let reply = answer.and_then(|(returned, answer)| match answer {
                     Answer::Downgraded { .. } => Some((returned, Reply::Done)),
                     Answer::Refused(Refusal::NotExclusive) => Some((returned, Reply::NotExclusive)),
@@ -301,7 +301,7 @@ impl Client<'_> {
                 });
                 self.push(resource, request, Deed::Downgrade, (called, reply));
             }
-            Ask::Release { resource } => {
+            TableRequest::Release { resource } => {
                 let reply = answer.and_then(|(returned, answer)| match answer {
                     Answer::Released { .. } => Some((returned, Reply::Done)),
                     Answer::Refused(Refusal::NotHeld) => Some((returned, Reply::NotHeld)),
@@ -309,13 +309,13 @@ impl Client<'_> {
                 });
                 self.push(resource, request, Deed::Release, (called, reply));
             }
-            Ask::ReleaseAll => {
+            TableRequest::ReleaseAll => {
                 let reply = answer.and_then(|(returned, answer)| {
                     matches!(answer, Answer::Released { .. }).then_some((returned, Reply::Done))
                 });
                 self.release_all((group, request), (called, reply));
             }
-            Ask::KeepAlive | Ask::Graph => {}
+            TableRequest::KeepAlive | TableRequest::Graph => {}
         }
     }
 

@@ -4,7 +4,7 @@ use lockstep_words::{Translator, say};
 
 use super::{Access, COUNT, E, FIRST_MESSAGE, I, M, MESSAGES, S, States, X, access, states};
 use crate::lab::Choice;
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::labs::cache::protocol::operation::Operation;
 use crate::problems::dealer::Dealt;
 use crate::problems::script::Script;
@@ -137,7 +137,9 @@ fn played(dealt: &Dealt<Access>, (right, given): (States, States)) -> Script {
 /// Returns the value of a run's last write.
 fn last_written(script: &Script) -> u32 {
     let written = |(_, choice): &(_, Choice)| match choice {
-        Choice::Operate { operation: Ask::Cache(Operation::Write(_, value)), .. } => Some(*value),
+        Choice::Operate { operation: AnyRequest::Cache(Operation::Write(_, value)), .. } => {
+            Some(*value)
+        }
         _ => None,
     };
     script.session.choices().iter().rev().find_map(written).unwrap_or(0)

@@ -5,7 +5,7 @@ use lockstep_words::{Translator, say};
 
 use crate::lab::numbered::AnySetting;
 use crate::lab::{Choice, Lab, NodeName};
-use crate::labs::locks::protocol::payload::Order;
+use crate::labs::locks::protocol::payload;
 use crate::labs::locks::protocol::script::Script as Steps;
 use crate::labs::locks::view::ResourceView;
 use crate::problems::dealer::{Dealer, Dealt};
@@ -61,7 +61,7 @@ fn draw_request(script: &Script, rng: &mut Rng) -> Option<Request> {
 /// Sends a request, and returns its fate.
 fn send(script: &mut Script, Request { client, resource, mode }: Request) -> Option<u8> {
     let steps = Steps::extension(&format!("lock {} {mode}", RESOURCES[resource])).ok()?;
-    script.ask(client, Order::Extend(steps));
+    script.ask(client, payload::Request::Extend(steps));
     script.wait_ms(30);
     let holds =
         resources(script)[resource].holders.iter().any(|it| it.client == script.name(client));

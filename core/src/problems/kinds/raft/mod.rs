@@ -9,7 +9,7 @@ mod win;
 use lockstep_words::{Translator, say};
 
 pub(super) use self::{append::Append, commit::Commit, vote::Vote, win::Win};
-use crate::lab::machine::Ask;
+use crate::lab::machine::AnyRequest;
 use crate::lab::view::EntryView;
 use crate::lab::{Choice, Lab};
 use crate::problems::dealer::Dealer;
@@ -71,7 +71,7 @@ fn stand(script: &mut Script, node: NodeId) -> bool {
 /// Sends a leader a write.
 fn send_write(script: &mut Script, leader: NodeId) {
     let value = (script.session.operations().len() + 1).to_string();
-    script.ask(CLIENT, Ask::Connect(leader));
+    script.ask(CLIENT, AnyRequest::Connect(leader));
     script.ask(CLIENT, Operation::Put("x".into(), value.as_str().into()));
 }
 

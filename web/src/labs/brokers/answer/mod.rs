@@ -10,10 +10,10 @@ mod ring;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, NodeName};
 use lockstep_core::labs::brokers::QueueView;
-use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::message::Request;
 use lockstep_core::labs::brokers::view::ConsumerView;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::SECOND_US;
@@ -37,7 +37,9 @@ struct Answering<'a> {
 pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let answering = Answering { language, moved, before: own(moved.before), now: own(moved.now) };
     match moved.choices.last()? {
-        Choice::Operate { node, operation: Ask::Broker(order) } => answering.order(*node, order),
+        Choice::Operate { node, operation: AnyRequest::Broker(order) } => {
+            answering.order(*node, order)
+        }
         Choice::Set { setting, .. } if *setting == LOAD.number() => answering.load(),
         choice => answering.fault(choice),
     }
@@ -48,23 +50,23 @@ fn consumer(view: &QueueView, node: NodeId) -> Option<&ConsumerView> {
 }
 
 impl Answering<'_> {
-    fn order(&self, node: NodeId, order: &Order) -> Option<Answer> {
+    fn order(&self, node: NodeId, order: &Request) -> Option<Answer> {
         let (language, name) = (self.language, self.name(node));
         if let Some(outage) = self.outage(node) {
             return Some(Answer::result(say!(language, "It cannot do that now.")).after(outage));
         }
         match *order {
-            Order::Put(_, count) => self.send(node, count),
-            Order::Take(broker) => self.take(node, broker),
-            Order::Ack => self.ack(node),
-            Order::Add(broker) => self.membership(broker, true),
-            Order::Remove(broker) => self.membership(broker, false),
-            Order::Leave => {
+            Request::Put(_, count) => self.send(node, count),
+            Request::Take(broker) => self.take(node, broker),
+            Request::Ack => self.ack(node),
+            Request::Add(broker) => self.membership(broker, true),
+            Request::Remove(broker) => self.membership(broker, false),
+            Request::Leave => {
                 let idle = || Answer::result(say!(language, "It gets no more messages."));
                 let effect = self.given_back(node).unwrap_or_else(idle);
                 Some(effect.after(say!(language, "{name} leaves, and tells the brokers.")))
             }
-            Order::Join => {
+            Request::Join => {
                 Some(Answer::result(say!(language, "{name} rejoins, and can take messages again.")))
             }
         }

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Lab, Names};
-use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::message::Request;
 use lockstep_core::labs::brokers::protocol::setting::Setting;
 use lockstep_core::sim::process::NodeId;
 
@@ -90,8 +90,8 @@ fn the_comparison_says_what_the_other_placement_really_moves() {
 fn a_later_message_has_not_moved_and_other_points_end_the_comparison() {
     let mut model = after_leave("ring", 40);
     let put = PutForm::of(NodeId(5)).order();
-    let Some(Order::Put(draft, _)) = put else { panic!("the form's default is a put") };
-    let call = Call { node: NodeId(5), server: None, ask: Order::Put(draft, 15).into() };
+    let Some(Request::Put(draft, _)) = put else { panic!("the form's default is a put") };
+    let call = Call { node: NodeId(5), server: None, ask: Request::Put(draft, 15).into() };
     act(&mut model, [Action::Interventions(interventions::Action::Call(call))]);
     seek(&mut model, 7_500_000);
     assert_eq!(texts(&model, ".shelves .glides").len(), 55);

@@ -3,7 +3,7 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::brokers::QueueView;
-use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::message::Request;
 use lockstep_core::labs::brokers::view::{
     BrokerView, ConsumerView, HeldView, KeeperView, LedgerView, ProducerView,
 };
@@ -83,7 +83,7 @@ impl Inside<'_> {
     }
 
     /// A button that asks a node for something.
-    fn ask(&self, node: NodeId, word: Text, order: Order) -> Html {
+    fn ask(&self, node: NodeId, word: Text, order: Request) -> Html {
         let ask = self.page.on::<MouseEvent>(Action::from(Deal::Ask(node, order)));
         let text = self.page.language.translate(word);
         html! { <button key={text} class="button" onclick={ask}>{ text }</button> }
@@ -116,9 +116,9 @@ impl Inside<'_> {
         let more = html! {
             <div class="dialog-tools queue-tools">
                 if broker.member {
-                    { self.ask(keeper, text!("Remove from ring"), Order::Remove(broker.node)) }
+                    { self.ask(keeper, text!("Remove from ring"), Request::Remove(broker.node)) }
                 } else {
-                    { self.ask(keeper, text!("Add to ring"), Order::Add(broker.node)) }
+                    { self.ask(keeper, text!("Add to ring"), Request::Add(broker.node)) }
                 }
                 <button class="button" onclick={destroy}>
                     { tr!(self.page.language, "Destroy disk") }
@@ -145,9 +145,9 @@ impl Inside<'_> {
         let mut facts = vec![self.fact(text!("processed"), consumer.works.to_string())];
         facts.extend(consumer.pocket.iter().map(held));
         let (word, order) = if consumer.there {
-            (text!("Leave", context = "verb: leave the queue"), Order::Leave)
+            (text!("Leave", context = "verb: leave the queue"), Request::Leave)
         } else {
-            (text!("Rejoin"), Order::Join)
+            (text!("Rejoin"), Request::Join)
         };
         let more = html! {
             <div class="dialog-tools queue-tools">{ self.ask(consumer.node, word, order) }</div>

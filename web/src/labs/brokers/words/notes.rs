@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::brokers::fields::id_name;
-use lockstep_core::labs::brokers::protocol::message::Order;
+use lockstep_core::labs::brokers::protocol::message::Request;
 use lockstep_core::labs::brokers::protocol::note::TraceEvent;
 use lockstep_core::labs::brokers::protocol::record::Draft;
 use lockstep_core::labs::brokers::protocol::ring::Ring;
@@ -104,9 +104,9 @@ impl Language {
     }
 
     /// Describes a request to a node.
-    pub(in crate::labs::brokers) fn queue_asked(self, node: NodeName, order: &Order) -> String {
+    pub(in crate::labs::brokers) fn queue_asked(self, node: NodeName, order: &Request) -> String {
         match order {
-            Order::Put(Draft { body, group, .. }, times) => match (times, group) {
+            Request::Put(Draft { body, group, .. }, times) => match (times, group) {
                 (1, None) => say!(self, "{node} is told to send “{body}”."),
                 (1, Some(group)) => {
                     say!(self, "{node} is told to send “{body}”, in group {group}.")
@@ -116,18 +116,18 @@ impl Language {
                     say!(self, "{node} is told to send “{body}” {times} times, in group {group}.")
                 }
             },
-            Order::Leave => say!(self, "{node} is told to leave."),
-            Order::Join => say!(self, "{node} is told to rejoin."),
-            Order::Take(broker) => {
+            Request::Leave => say!(self, "{node} is told to leave."),
+            Request::Join => say!(self, "{node} is told to rejoin."),
+            Request::Take(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
                 say!(self, "{node} is told to take a message from {broker}.")
             }
-            Order::Ack => say!(self, "{node} is told to ack its message."),
-            Order::Add(broker) => {
+            Request::Ack => say!(self, "{node} is told to ack its message."),
+            Request::Add(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
                 say!(self, "{node} is told to add {broker} to the ring.")
             }
-            Order::Remove(broker) => {
+            Request::Remove(broker) => {
                 let broker = NodeName::Server(broker.0 + 1);
                 say!(self, "{node} is told to remove {broker} from the ring.")
             }
@@ -138,18 +138,18 @@ impl Language {
     pub(in crate::labs::brokers) fn queue_asked_briefly(
         self,
         node: NodeName,
-        order: &Order,
+        order: &Request,
     ) -> String {
         let name = |broker: NodeId| NodeName::Server(broker.0 + 1);
         match *order {
-            Order::Put(_, 1) => say!(self, "{node} sends"),
-            Order::Put(_, count) => say!(self, "{node} sends ×{count}"),
-            Order::Take(_) => say!(self, "{node} takes"),
-            Order::Ack => say!(self, "{node} acks"),
-            Order::Leave => say!(self, "{node} leaves"),
-            Order::Join => say!(self, "{node} rejoins"),
-            Order::Add(broker) => self.queue_membership(name(broker), true),
-            Order::Remove(broker) => self.queue_membership(name(broker), false),
+            Request::Put(_, 1) => say!(self, "{node} sends"),
+            Request::Put(_, count) => say!(self, "{node} sends ×{count}"),
+            Request::Take(_) => say!(self, "{node} takes"),
+            Request::Ack => say!(self, "{node} acks"),
+            Request::Leave => say!(self, "{node} leaves"),
+            Request::Join => say!(self, "{node} rejoins"),
+            Request::Add(broker) => self.queue_membership(name(broker), true),
+            Request::Remove(broker) => self.queue_membership(name(broker), false),
         }
     }
 

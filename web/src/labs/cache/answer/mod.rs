@@ -7,7 +7,7 @@ mod fault;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::machine::{AnyTraceEvent, Ask};
+use lockstep_core::lab::machine::{AnyRequest, AnyTraceEvent};
 use lockstep_core::lab::{Choice, Lab, NodeName, TraceEvent};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
@@ -26,10 +26,12 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let has_rules = !moved.plants_bug() && moved.session.config().lab() == Lab::Cache;
     match moved.choices.last()? {
         Choice::Operate { .. } if has_workload(moved) => None,
-        Choice::Operate { node, operation: Ask::Cache(it) } if has_rules => {
+        Choice::Operate { node, operation: AnyRequest::Cache(it) } if has_rules => {
             access(language, moved, *node, *it)
         }
-        Choice::Operate { node, operation: Ask::Cache(it) } => outcome(language, moved, *node, *it),
+        Choice::Operate { node, operation: AnyRequest::Cache(it) } => {
+            outcome(language, moved, *node, *it)
+        }
         choice => has_rules.then(|| fault::answer(language, moved, choice))?,
     }
 }

@@ -8,7 +8,7 @@ mod layout;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::view::{MessageView, message_kind, message_kind_name};
 use lockstep_core::lab::{Choice, EventKind, Lab, NodeName, Session};
 use lockstep_core::labs::commit::MessageKind;
@@ -37,7 +37,9 @@ pub(super) fn wiring(layout: &Layout) -> Option<&Wiring> {
 pub(super) fn involved(session: &Session) -> NodeSet {
     let all = NodeSet::first(session.names().servers);
     let named = session.choices().iter().filter_map(|(_, choice)| {
-        let Choice::Operate { operation: Ask::Declared(request), .. } = choice else { return None };
+        let Choice::Operate { operation: AnyRequest::Declared(request), .. } = choice else {
+            return None;
+        };
         // The accounts are the first arguments. Only a read has no amount after them.
         let accounts = request.arguments.iter().take(request.arguments.len().max(2) - 1);
         let is_named = |node: &NodeId| accounts.clone().any(|it| *it == u64::from(node.0));

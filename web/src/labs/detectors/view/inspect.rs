@@ -2,7 +2,7 @@
 
 use lockstep_core::check::LaneState;
 use lockstep_core::labs::detectors::DetectorsView;
-use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::message::Request;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::labs::detectors::view::NodeView;
 use lockstep_core::sim::process::NodeId;
@@ -58,9 +58,9 @@ pub(in crate::labs::detectors) fn of_node(
         facts.push((text!("health penalty (0–7)"), own.score.to_string()));
     }
     let (word, order) = if own.works {
-        (text!("Stall worker"), Order::Work(false))
+        (text!("Stall worker"), Request::Work(false))
     } else {
-        (text!("Resume worker"), Order::Work(true))
+        (text!("Resume worker"), Request::Work(true))
     };
     let tell = page.on::<MouseEvent>(Action::from(Regard::Tell(node, order)));
     let state = state(own);

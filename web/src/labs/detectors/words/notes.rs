@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::detectors::protocol::membership::MAX_SCORE;
-use lockstep_core::labs::detectors::protocol::message::Order;
+use lockstep_core::labs::detectors::protocol::message::Request;
 use lockstep_core::labs::detectors::protocol::note::{Evidence, TraceEvent};
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 
@@ -140,15 +140,19 @@ impl Language {
     }
 
     /// Describes a request to a node.
-    pub(in crate::labs::detectors) fn detector_order(self, node: NodeName, order: Order) -> String {
+    pub(in crate::labs::detectors) fn detector_order(
+        self,
+        node: NodeName,
+        order: Request,
+    ) -> String {
         match order {
-            Order::Work(false) => {
+            Request::Work(false) => {
                 say!(self, "{node} is told to stop working.")
             }
-            Order::Work(true) => {
+            Request::Work(true) => {
                 say!(self, "{node} is told to resume work.")
             }
-            Order::Ask(other) => {
+            Request::Ask(other) => {
                 let other = NodeName::Server(other.0 + 1);
                 say!(self, "{node} is told to send {other} a job.")
             }

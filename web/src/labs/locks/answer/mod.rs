@@ -9,7 +9,7 @@ mod order;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, NodeName};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
@@ -37,7 +37,7 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let asked = if let Choice::Operate { node, .. } = choice { Some(*node) } else { None };
     let news = change.deadlock().or_else(|| change.abort(asked)).or_else(|| change.expiry());
     news.or_else(|| match choice {
-        Choice::Operate { node, operation: Ask::Lock(order) } => change.order(*node, order),
+        Choice::Operate { node, operation: AnyRequest::Lock(order) } => change.order(*node, order),
         _ => change.fault(choice),
     })
 }

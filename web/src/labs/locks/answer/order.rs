@@ -3,7 +3,7 @@
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::protocol::script::Step;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 use lockstep_core::sim::process::NodeId;
@@ -15,13 +15,13 @@ use crate::labs::play::{Answer, Claim};
 use crate::shared::words::{plural, say, sentences};
 
 impl Change<'_> {
-    pub(super) fn order(self, node: NodeId, order: &Order) -> Option<Answer> {
+    pub(super) fn order(self, node: NodeId, order: &Request) -> Option<Answer> {
         let (language, locker) =
             (self.language, client(self.now, node).filter(|it| is_running(it))?);
         let (client, queue) = (locker.name, queue_of(self.now, locker.name));
         let steps: &[Step] = match order {
-            Order::Run(script) | Order::Extend(script) => script.steps(),
-            Order::Stop => &[Step::ReleaseAll],
+            Request::Run(script) | Request::Extend(script) => script.steps(),
+            Request::Stop => &[Step::ReleaseAll],
         };
         let text = match (locker.doing, steps) {
             (_, [.., Step::Repeat { .. }]) if locker.queued == 0 => {

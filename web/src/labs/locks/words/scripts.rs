@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::protocol::mode::Mode;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::protocol::script::{
     Expected, LONGEST_TIME_US, MAX_STEPS, Problem, Script, ScriptError, Step,
 };
@@ -11,8 +11,8 @@ use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// Says what a client sets out to do with an order: "c1 asks for orders."
-    pub(crate) fn order_in_words(self, node: NodeName, order: &Order) -> String {
-        let (Order::Run(script) | Order::Extend(script)) = order else {
+    pub(crate) fn order_in_words(self, node: NodeName, order: &Request) -> String {
+        let (Request::Run(script) | Request::Extend(script)) = order else {
             return say!(self, "{node} stops, and releases its locks.");
         };
         if let Some(item) = script.item() {

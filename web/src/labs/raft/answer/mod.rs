@@ -10,7 +10,7 @@ mod logs;
 mod news;
 mod request;
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::view::ServerView;
 use lockstep_core::lab::{Choice, LabView, TraceEvent};
 
@@ -26,7 +26,7 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
         return None;
     }
     match moved.choices.last()? {
-        Choice::Operate { node, operation: Ask::Store(_) } => {
+        Choice::Operate { node, operation: AnyRequest::Store(_) } => {
             request::answer(language, moved, *node)
         }
         choice => fault_words::lone_client(language, moved)

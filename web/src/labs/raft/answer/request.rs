@@ -1,6 +1,6 @@
 //! The outcome of a write or a read.
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::view::{EntryView, OperationView, OutcomeView, ServerView};
 use lockstep_core::lab::{Choice, NodeName, TraceEvent};
 use lockstep_core::raft::setting::Reads;
@@ -54,7 +54,9 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>, client: NodeId) -> O
     };
     let first = match choices.first()? {
         _ if is_queued => is.target,
-        Choice::Operate { operation: Ask::Connect(server), .. } => session.names().name(*server),
+        Choice::Operate { operation: AnyRequest::Connect(server), .. } => {
+            session.names().name(*server)
+        }
         _ => was.target,
     };
     let is_latest = is.last.as_ref().is_some_and(|last| last.request == number);

@@ -8,10 +8,10 @@ mod faults;
 mod tests;
 mod trade;
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::cache::protocol::operation::Operation;
-use lockstep_core::labs::locks::protocol::payload::Order;
+use lockstep_core::labs::locks::protocol::payload::Request;
 
 use crate::labs::page;
 use crate::labs::play::{Answer, Moved};
@@ -22,14 +22,14 @@ use crate::shared::words::Language;
 pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     match moved.choices.last()? {
         Choice::Operate { node, operation } => match operation {
-            Ask::Lock(Order::Run(script)) if script.is_order() => {
+            AnyRequest::Lock(Request::Run(script)) if script.is_order() => {
                 trade::order(language, moved, *node)
             }
-            Ask::Cache(Operation::Write(address, price)) if address.word == 0 => {
+            AnyRequest::Cache(Operation::Write(address, price)) if address.word == 0 => {
                 trade::price(language, moved, *node, address.line.0, *price)
             }
-            Ask::Cache(Operation::Read(_)) => page(Lab::Cache).answer(language, moved),
-            Ask::Broker(_) => page(Lab::Brokers).answer(language, moved),
+            AnyRequest::Cache(Operation::Read(_)) => page(Lab::Cache).answer(language, moved),
+            AnyRequest::Broker(_) => page(Lab::Brokers).answer(language, moved),
             _ => None,
         },
         Choice::Set { setting, value } if *setting == RUSH.number() => {

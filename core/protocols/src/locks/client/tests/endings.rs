@@ -27,7 +27,7 @@ fn a_client_that_gets_no_lock_abandons_the_transaction() {
     ];
     for (step, (answer, why)) in table {
         let mut bench = Bench::holding(7, &format!("lock a x; {step}; write a"));
-        assert_eq!(bench.reply(answer).ask(), Ask::ReleaseAll, "{step}");
+        assert_eq!(bench.reply(answer).ask(), TableRequest::ReleaseAll, "{step}");
         assert_eq!(bench.held(), []);
         let mishap = bench.client().last_mishap().expect("it is remembered");
         let expected = Mishap { transaction: 1, attempt: 1, place: 1, why, ..mishap };
@@ -65,7 +65,7 @@ fn an_aborted_transaction_is_tried_again_as_another_attempt() {
     assert_eq!(wanted.notes, [TraceEvent::Began { transaction: 1, attempt: 2 }]);
     let call = &wanted.calls()[0].3;
     assert_eq!((call.transaction, call.attempt, call.session), (1, 2, 1));
-    assert!(matches!(&call.ask, Ask::Acquire { resource, .. } if **resource == *"a"));
+    assert!(matches!(&call.ask, TableRequest::Acquire { resource, .. } if **resource == *"a"));
     assert_eq!(bench.client().tally().aborted, 1);
 }
 
@@ -105,7 +105,7 @@ fn an_access_to_the_vault_is_not_waited_for_after_an_abort() {
 fn what_is_done_is_done_whatever_became_of_the_locks() {
     for answer in [RELEASED, aborted(1, 1), Answer::Refused(Refusal::SessionOver)] {
         let mut bench = Bench::holding(7, "lock a x");
-        assert_eq!(bench.last.ask(), Ask::ReleaseAll);
+        assert_eq!(bench.last.ask(), TableRequest::ReleaseAll);
         let wanted = bench.reply(answer);
         assert_eq!(wanted.notes.last(), Some(&TraceEvent::Ended { transaction: 1 }));
         assert_eq!(bench.client().doing(), Doing::Idle);
@@ -130,7 +130,7 @@ fn a_lost_session_is_replaced_and_the_transaction_tried_again() {
 fn a_stale_token_says_that_the_lock_is_gone() {
     let stale = Verdict::Stale { seen: 9 };
     let mut bench = Bench::holding(7, "lock a x; read");
-    assert_eq!(bench.give_verdict(stale).ask(), Ask::ReleaseAll);
+    assert_eq!(bench.give_verdict(stale).ask(), TableRequest::ReleaseAll);
     assert_eq!((bench.held(), bench.why()), (Vec::new(), Some(Why::Judged(stale))));
     let wanted = bench.reply(Answer::Refused(Refusal::SessionOver));
     assert!(matches!(wanted.notes[..], [TraceEvent::LostSession, TraceEvent::BackedOff { .. }]));
@@ -171,8 +171,8 @@ fn a_stopped_client_releases_its_locks_and_does_not_repeat() {
         ["lock a x; work 1s; repeat", "lock a x; lock b x; repeat", "lock a x; read; repeat"];
     for script in scripts {
         let mut bench = Bench::holding(7, script);
-        assert!(bench.order(Order::Stop));
-        assert_eq!(bench.last.ask(), Ask::ReleaseAll, "{script}");
+        assert!(bench.order(Request::Stop));
+        assert_eq!(bench.last.ask(), TableRequest::ReleaseAll, "{script}");
         assert_eq!(bench.held(), []);
         let wanted = bench.reply(RELEASED);
         assert_eq!(
@@ -182,19 +182,19 @@ fn a_stopped_client_releases_its_locks_and_does_not_repeat() {
         assert_eq!(bench.client().doing(), Doing::Idle);
     }
     let mut bench = Bench::new();
-    assert!(bench.order(Order::Stop), "there is nothing to give up");
+    assert!(bench.order(Request::Stop), "there is nothing to give up");
     assert_eq!((bench.last.sent.len(), bench.client().doing()), (0, Doing::Idle));
 }
 
 #[test]
 fn a_client_stopped_in_a_pause_has_nothing_to_release() {
     let mut bench = aborted_times(1);
-    bench.order(Order::Stop);
+    bench.order(Request::Stop);
     assert_eq!(bench.last.notes, [TraceEvent::GaveUp { transaction: 1 }]);
     assert_eq!(bench.last.stopped, [Timer::Work]);
     let mut bench = Bench::holding(7, "lock a x; repeat");
     bench.reply(RELEASED);
-    bench.order(Order::Stop);
+    bench.order(Request::Stop);
     assert_eq!(bench.last.stopped, [Timer::Work]);
     assert_eq!((bench.last.notes.len(), bench.client().doing()), (0, Doing::Idle));
 }
@@ -204,7 +204,7 @@ fn a_client_stopped_while_releasing_does_not_retry() {
     let mut bench = Bench::holding(7, "lock a x; read; repeat");
     bench.give_verdict(Verdict::Stale { seen: 9 });
     let (to, request, ..) = bench.last.calls().pop().expect("it lets go");
-    bench.order(Order::Stop);
+    bench.order(Request::Stop);
     assert_eq!(bench.answer(to, request, RELEASED).notes, [TraceEvent::GaveUp { transaction: 1 }]);
     assert_eq!(bench.client().doing(), Doing::Idle);
 }
@@ -218,9 +218,12 @@ fn scripts_are_done_in_the_order_in_which_they_were_ordered() {
     let wanted = bench.answer(N0, 2, RELEASED);
     let began = TraceEvent::Began { transaction: 2, attempt: 1 };
     assert_eq!(wanted.notes, [TraceEvent::Ended { transaction: 1 }, began]);
-    bench.order(Order::Stop);
+    bench.order(Request::Stop);
     let ask = bench.reply(RELEASED).ask();
-    assert!(matches!(ask, Ask::Acquire { resource, .. } if *resource == *"c"), "the next one");
+    assert!(
+        matches!(ask, TableRequest::Acquire { resource, .. } if *resource == *"c"),
+        "the next one"
+    );
     (0..MAX_WAITING).for_each(|_| assert!(bench.run("lock d x")));
     assert!(!bench.run("lock d x"), "too much waits already");
 }

@@ -31,7 +31,7 @@ impl StateMachine for Nothing {
     type Command = Command;
     type Answer = Answer;
     type Party = Party;
-    type Ask = Order;
+    type Request = Request;
     type Parcel = Payload;
     type Steward = ();
     type TraceEvent = TraceEvent;
@@ -72,7 +72,7 @@ impl Wanted {
     }
 
     /// Returns the request of the only call sent.
-    fn ask(&self) -> Ask {
+    fn ask(&self) -> TableRequest {
         match &self.calls()[..] {
             [(_, _, _, call)] => call.ask.clone(),
             calls => panic!("one call was expected: {calls:?}"),
@@ -175,14 +175,14 @@ impl Bench {
         &self.last
     }
 
-    fn order(&mut self, order: Order) -> bool {
+    fn order(&mut self, order: Request) -> bool {
         let mut willing = false;
         self.event(|party, context| willing = party.operate(order, context));
         willing
     }
 
     fn run(&mut self, script: &str) -> bool {
-        self.order(Order::Run(script.parse().expect("it is a script")))
+        self.order(Request::Run(script.parse().expect("it is a script")))
     }
 
     fn time_out(&mut self, timer: Timer) -> &Wanted {
@@ -213,8 +213,8 @@ impl Bench {
     fn grant(&mut self, token: Token) -> &Wanted {
         let calls = self.last.calls();
         let mode = match calls.last().map(|(_, _, _, call)| &call.ask) {
-            Some(Ask::Acquire { mode, .. }) => *mode,
-            Some(Ask::Upgrade { .. }) => Mode::Exclusive,
+            Some(TableRequest::Acquire { mode, .. }) => *mode,
+            Some(TableRequest::Upgrade { .. }) => Mode::Exclusive,
             ask => panic!("no lock was asked for: {ask:?}"),
         };
         self.reply(Answer::Granted { token, mode })

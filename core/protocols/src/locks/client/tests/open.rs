@@ -5,7 +5,7 @@ use crate::locks::script::MAX_STEPS;
 
 impl Bench {
     fn extend(&mut self, steps: &str) -> bool {
-        self.order(Order::Extend(steps.parse().expect("it is a script")))
+        self.order(Request::Extend(steps.parse().expect("it is a script")))
     }
 
     /// Creates a client whose open transaction holds `a`.
@@ -31,7 +31,7 @@ fn an_open_transaction_idles_until_it_has_released_its_last_lock() {
     assert!(bench.extend("release a"));
     assert_eq!(bench.reply(RELEASED).sent, []);
     assert!(bench.extend("release b"));
-    assert_eq!(bench.reply(RELEASED).ask(), Ask::ReleaseAll);
+    assert_eq!(bench.reply(RELEASED).ask(), TableRequest::ReleaseAll);
     assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::Ended { transaction: 1 }]);
     assert!(bench.client().current().is_none());
 }
@@ -41,7 +41,9 @@ fn an_extension_cuts_work_short_and_replaces_the_rest_of_a_script() {
     let mut bench = Bench::holding(7, "lock a x; work 3600s; lock c x; repeat");
     assert!(bench.extend("lock b x"));
     assert_eq!(bench.last.stopped, [Timer::Work]);
-    assert!(matches!(bench.last.ask(), Ask::Acquire { resource, .. } if *resource == *"b"));
+    assert!(
+        matches!(bench.last.ask(), TableRequest::Acquire { resource, .. } if *resource == *"b")
+    );
     assert_eq!(bench.script(), "lock a x; work 3600s; lock b x");
 }
 
@@ -66,7 +68,7 @@ fn an_aborted_open_transaction_is_not_retried() {
 #[test]
 fn an_ending_transaction_is_not_extended() {
     let mut bench = Bench::open();
-    assert!(bench.order(Order::Stop) && !bench.extend("lock b x"));
+    assert!(bench.order(Request::Stop) && !bench.extend("lock b x"));
 }
 
 #[test]
@@ -82,7 +84,7 @@ fn an_extension_between_repetitions_begins_a_transaction_ahead_of_queued_scripts
 fn a_script_ends_an_open_transaction() {
     let mut bench = Bench::open();
     assert!(bench.run("lock b x"));
-    assert_eq!(bench.last.ask(), Ask::ReleaseAll);
+    assert_eq!(bench.last.ask(), TableRequest::ReleaseAll);
     let began = TraceEvent::Began { transaction: 2, attempt: 1 };
     assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::Ended { transaction: 1 }, began]);
 }

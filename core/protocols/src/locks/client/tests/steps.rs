@@ -5,8 +5,8 @@ use crate::locks::client::record::{Operation, Outcome};
 use crate::locks::command::Patience;
 use crate::locks::script::Step;
 
-fn acquire(resource: &str, mode: Mode, patience: Patience) -> Ask {
-    Ask::Acquire { resource: resource.into(), mode, patience }
+fn acquire(resource: &str, mode: Mode, patience: Patience) -> TableRequest {
+    TableRequest::Acquire { resource: resource.into(), mode, patience }
 }
 
 #[test]
@@ -25,11 +25,11 @@ fn a_script_is_worked_through_step_by_step() {
     assert_eq!(bench.held(), [("a", 7, Mode::Exclusive)]);
     assert_eq!(bench.client().doing(), Doing::Working);
 
-    assert_eq!(bench.time_out(Timer::Work).ask(), Ask::Release { resource: "a".into() });
+    assert_eq!(bench.time_out(Timer::Work).ask(), TableRequest::Release { resource: "a".into() });
     assert_eq!(bench.held(), [], "it does not wait to be answered before it stops to believe");
     let ask = bench.reply(RELEASED).ask();
     assert_eq!(ask, acquire("b", Mode::Shared, Patience::Endless));
-    assert_eq!(bench.grant(8).ask(), Ask::ReleaseAll, "at the end all is let go of");
+    assert_eq!(bench.grant(8).ask(), TableRequest::ReleaseAll, "at the end all is let go of");
     assert_eq!(bench.client().doing(), Doing::LettingGo);
     assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::Ended { transaction: 1 }]);
     assert_eq!(bench.client().doing(), Doing::Idle);
@@ -41,13 +41,13 @@ fn each_step_asks_the_table_for_what_it_says() {
     let table = [
         ("lock a x within 50ms", acquire("a", Mode::Exclusive, Patience::For(50_000))),
         ("try a s", acquire("a", Mode::Shared, Patience::None)),
-        ("upgrade a", Ask::Upgrade { resource: "a".into(), patience: Patience::Endless }),
+        ("upgrade a", TableRequest::Upgrade { resource: "a".into(), patience: Patience::Endless }),
         ("upgrade a within 1s", {
-            Ask::Upgrade { resource: "a".into(), patience: Patience::For(1_000_000) }
+            TableRequest::Upgrade { resource: "a".into(), patience: Patience::For(1_000_000) }
         }),
-        ("downgrade a", Ask::Downgrade { resource: "a".into() }),
-        ("release a", Ask::Release { resource: "a".into() }),
-        ("release all", Ask::ReleaseAll),
+        ("downgrade a", TableRequest::Downgrade { resource: "a".into() }),
+        ("release a", TableRequest::Release { resource: "a".into() }),
+        ("release all", TableRequest::ReleaseAll),
         ("lock nowhere x", acquire("nowhere", Mode::Exclusive, Patience::Endless)),
     ];
     for (script, ask) in table {
@@ -81,7 +81,7 @@ fn a_write_reads_first_and_adds_one_to_what_it_found() {
     assert_eq!(bench.client().doing(), Doing::Writing);
     let again = bench.give_verdict(Verdict::Wrote).access();
     assert_eq!(again, (3, access(Some(6))), "what it has written it knows");
-    assert_eq!(bench.give_verdict(Verdict::Wrote).ask(), Ask::ReleaseAll);
+    assert_eq!(bench.give_verdict(Verdict::Wrote).ask(), TableRequest::ReleaseAll);
 }
 
 #[test]
@@ -144,7 +144,10 @@ fn the_vault_is_asked_again_with_the_same_number_until_it_answers() {
     assert_eq!(bench.last.delay_us(Timer::RequestTimeout), Some(TIMEOUT_US));
     assert_eq!(bench.time_out(Timer::RequestTimeout).access(), first);
     assert_eq!(bench.give_verdict_on(first.0 + 1, Verdict::Read { value: 0 }).sent, []);
-    assert_eq!(bench.give_verdict_on(first.0, Verdict::Read { value: 0 }).ask(), Ask::ReleaseAll);
+    assert_eq!(
+        bench.give_verdict_on(first.0, Verdict::Read { value: 0 }).ask(),
+        TableRequest::ReleaseAll
+    );
     assert_eq!(bench.give_verdict_on(first.0, Verdict::Read { value: 0 }).sent, []);
 }
 
@@ -155,12 +158,17 @@ fn a_token_unheard_of_is_shown_again_a_few_times() {
     for time in 1..MAX_UNHEARD {
         let wanted = bench.give_verdict_on(number, unheard);
         assert_eq!(wanted.delay_us(Timer::Retry), Some(RETRY_US));
-        let asks: Vec<Ask> = wanted.calls().into_iter().map(|(_, _, _, call)| call.ask).collect();
-        let reminds = if time == 1 { &[Ask::KeepAlive][..] } else { &[] };
+        let asks: Vec<TableRequest> =
+            wanted.calls().into_iter().map(|(_, _, _, call)| call.ask).collect();
+        let reminds = if time == 1 { &[TableRequest::KeepAlive][..] } else { &[] };
         assert_eq!(asks, reminds, "the leader is to tell the vault again");
         assert_eq!(bench.time_out(Timer::Retry).access().0, number);
     }
-    assert_eq!(bench.give_verdict_on(number, unheard).ask(), Ask::ReleaseAll, "the script goes on");
+    assert_eq!(
+        bench.give_verdict_on(number, unheard).ask(),
+        TableRequest::ReleaseAll,
+        "the script goes on"
+    );
     assert_eq!(bench.why(), Some(Why::Judged(unheard)));
 }
 
@@ -191,7 +199,7 @@ fn everything_that_was_asked_is_on_record_with_its_times_and_its_outcome() {
     assert_eq!(record[0].outcome, Outcome::Answered(granted));
     assert_eq!(record[1].outcome, Outcome::Judged(Verdict::Read { value: 0 }));
     assert_eq!(record[2].outcome, Outcome::Unknown, "it was under way when the client crashed");
-    let call = Operation::Call { group: 0, session: 1, request: 2, ask: Ask::ReleaseAll };
+    let call = Operation::Call { group: 0, session: 1, request: 2, ask: TableRequest::ReleaseAll };
     assert_eq!(record[2].operation, call);
     assert_eq!(Trait::<Nothing>::begun(&bench.party), 3);
 }
@@ -207,12 +215,12 @@ fn load_is_transactions_in_which_all_is_locked_that_is_used() {
         assert_eq!(current.number(), count);
         let locks = current.script().steps().iter().filter_map(Step::locks).count();
         assert!((1..=3).contains(&locks), "{}", current.script());
-        if let Ask::Acquire { mode, .. } = bench.last.ask() {
+        if let TableRequest::Acquire { mode, .. } = bench.last.ask() {
             modes[mode as usize] += 1;
         }
         bench.time_out(Timer::Load);
         assert_eq!(bench.last.sent, [], "one after the other");
-        bench.order(Order::Stop);
+        bench.order(Request::Stop);
         let wanted = bench.reply(RELEASED);
         assert!(wanted.delay_us(Timer::Load).is_some());
     }

@@ -71,7 +71,7 @@ fn a_session_is_kept_alive_from_the_first_call_on() {
     assert_eq!(bench.last.delay_us(Timer::Renewal), Some(third_us));
     bench.grant(7);
     let wanted = bench.time_out(Timer::Renewal).clone();
-    assert_eq!((wanted.calls()[0].0, wanted.ask()), (N0, Ask::KeepAlive));
+    assert_eq!((wanted.calls()[0].0, wanted.ask()), (N0, TableRequest::KeepAlive));
     assert_eq!(wanted.delay_us(Timer::Renewal), Some(TIMEOUT_US), "an answer is awaited");
     assert_eq!(bench.reply(Answer::Alive).delay_us(Timer::Renewal), Some(third_us));
     let calls = bench.time_out(Timer::Renewal).calls();
@@ -183,9 +183,9 @@ fn each_table_is_asked_for_what_it_has_and_told_when_it_is_over() {
     bench.grant(1);
     assert_eq!(asked(&bench), (3, 2));
     bench.grant(2);
-    assert_eq!((asked(&bench), bench.last.ask()), ((0, 2), Ask::ReleaseAll));
+    assert_eq!((asked(&bench), bench.last.ask()), ((0, 2), TableRequest::ReleaseAll));
     bench.reply(RELEASED);
-    assert_eq!((asked(&bench), bench.last.ask()), ((3, 3), Ask::ReleaseAll));
+    assert_eq!((asked(&bench), bench.last.ask()), ((3, 3), TableRequest::ReleaseAll));
     assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::Ended { transaction: 1 }]);
     let wanted = bench.time_out(Timer::Renewal);
     let told: Vec<u8> = wanted.calls().iter().map(|(to, ..)| to.0).collect();
@@ -198,10 +198,10 @@ fn all_is_let_go_of_in_every_table_also_in_the_middle() {
     bench.grant(1);
     bench.grant(1);
     for _ in 0..2 {
-        assert_eq!(bench.last.ask(), Ask::ReleaseAll);
+        assert_eq!(bench.last.ask(), TableRequest::ReleaseAll);
         bench.reply(RELEASED);
     }
-    assert!(matches!(bench.last.ask(), Ask::Acquire { .. }));
+    assert!(matches!(bench.last.ask(), TableRequest::Acquire { .. }));
 }
 
 #[test]
@@ -210,7 +210,7 @@ fn who_was_aborted_in_one_table_lets_go_in_the_other() {
     bench.grant(1);
     bench.reply(Answer::Queued { ahead: 0 });
     let wanted = bench.answer(NodeId(3), 1, aborted(1, 1));
-    assert_eq!((wanted.calls()[0].0, wanted.ask()), (N0, Ask::ReleaseAll));
+    assert_eq!((wanted.calls()[0].0, wanted.ask()), (N0, TableRequest::ReleaseAll));
     assert!(matches!(bench.reply(RELEASED).notes[..], [TraceEvent::BackedOff { .. }]));
     assert_eq!(bench.time_out(Timer::Work).calls()[0].3.attempt, 2);
 }
@@ -221,7 +221,7 @@ fn a_session_lost_in_one_table_leaves_the_other_one() {
     bench.grant(1);
     bench.grant(1);
     let wanted = bench.answer(NodeId(3), 1, Answer::Refused(Refusal::SessionOver));
-    assert_eq!((wanted.calls()[0].0, wanted.ask()), (N0, Ask::ReleaseAll));
+    assert_eq!((wanted.calls()[0].0, wanted.ask()), (N0, TableRequest::ReleaseAll));
     let sessions: Vec<u64> = bench.client().links().iter().map(Link::session).collect();
     assert_eq!(sessions, [1, 2]);
 }

@@ -1,6 +1,6 @@
 //! Each lab's requests: whether one waits, and whether a new one is served.
 
-use lockstep_core::lab::machine::Ask;
+use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::view::{AnyView, OutcomeView};
 use lockstep_core::lab::{Choice, LabView, NodeName, Session};
 use lockstep_core::labs::cache::protocol::address::Line;
@@ -84,7 +84,7 @@ pub(super) fn serves(run: &Run, mut session: Session) -> Option<bool> {
 /// Tells whether a cache gets the first line after it has evicted it.
 fn serves_miss(mut session: Session, node: NodeId) -> bool {
     for operation in [Operation::Evict(Line(0)), Operation::Own(Line(0))] {
-        session.act(Choice::Operate { node, operation: Ask::Cache(operation) });
+        session.act(Choice::Operate { node, operation: AnyRequest::Cache(operation) });
         pass(&mut session, 4 * SECOND_US);
     }
     !waits(&session.view(0), node)
@@ -92,7 +92,7 @@ fn serves_miss(mut session: Session, node: NodeId) -> bool {
 
 fn try_at(run: &Run, node: NodeId) -> Option<bool> {
     let verbs = verbs(run, Language::ENGLISH, node);
-    let is_store = matches!(verbs.first()?.call.ask, Ask::Store(_));
+    let is_store = matches!(verbs.first()?.call.ask, AnyRequest::Store(_));
     let calls = verbs.into_iter().take(if is_store { 2 } else { 1 });
     let calls: Vec<_> = calls.map(|verb| verb.call).collect();
     let (asker, mut session) = (calls.first()?.node, run.session.clone());
