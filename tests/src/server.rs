@@ -5,7 +5,7 @@
 //! It keeps the kernel's one rule: a message leaves only when everything persisted before it has
 //! synced.
 
-use lockstep_core::raft::Participant;
+use lockstep_core::raft::ClusterNode;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::client::{Client, ClientSettings};
 use lockstep_core::raft::instruction::Instruction;
@@ -75,7 +75,7 @@ impl Effects {
 /// A participant on the bench.
 #[derive(Clone, Debug)]
 pub struct TestServer {
-    participant: Participant<Store>,
+    participant: ClusterNode<Store>,
     node: NodeId,
     luck: NodeLuck,
     steps: u64,
@@ -127,7 +127,7 @@ impl TestServer {
     #[must_use]
     pub fn set_up(id: NodeId, settings: Settings, durable: Disk, seed: u64) -> (Self, Effects) {
         let server = Server::new(id, settings, durable);
-        let mut bench = Self::new(Participant::Server(server), id, seed);
+        let mut bench = Self::new(ClusterNode::Server(server), id, seed);
         let effects = bench.call(Process::start);
         (bench, effects)
     }
@@ -142,7 +142,7 @@ impl TestServer {
             load_us: None,
             features: Features::default(),
         };
-        Self::new(Participant::Party(Client::new(settings)), NodeId(5), 1)
+        Self::new(ClusterNode::Actor(Client::new(settings)), NodeId(5), 1)
     }
 
     /// A follower in `term` with a log of test entries of these terms.
@@ -178,7 +178,7 @@ impl TestServer {
         (server, effects)
     }
 
-    fn new(participant: Participant<Store>, node: NodeId, seed: u64) -> Self {
+    fn new(participant: ClusterNode<Store>, node: NodeId, seed: u64) -> Self {
         Self {
             synced: participant.durable(),
             participant,
@@ -320,7 +320,7 @@ impl TestServer {
 
     fn call(
         &mut self,
-        handle: impl FnOnce(&mut Participant<Store>, &mut Context<'_, Participant<Store>>),
+        handle: impl FnOnce(&mut ClusterNode<Store>, &mut Context<'_, ClusterNode<Store>>),
     ) -> Effects {
         self.steps += 1;
         let mut outputs = Vec::new();
@@ -337,7 +337,7 @@ impl TestServer {
         effects
     }
 
-    fn carry_out(&mut self, output: OutputOf<Participant<Store>>, effects: &mut Effects) {
+    fn carry_out(&mut self, output: OutputOf<ClusterNode<Store>>, effects: &mut Effects) {
         match output {
             Output::Send { to, message, waits } if waits && self.unsynced.is_some() => {
                 self.held.push((to, message));

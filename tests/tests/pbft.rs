@@ -309,7 +309,7 @@ mod long {
             let mut wholes = vec![Journal::default(); trial.config.servers.into()];
             while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {
                 for (node, whole) in run.world.nodes().iter().zip(&mut wholes) {
-                    let disk = node.disk.synced().party().and_then(|kept| kept.get::<Journal>());
+                    let disk = node.disk.synced().actor().and_then(|kept| kept.get::<Journal>());
                     let Some(disk) = disk.filter(|_| node.disk.destroyed() == 0) else { continue };
                     let before = whole.len();
                     records_from(disk, before).for_each(|record| whole.push(record.clone()));

@@ -32,7 +32,7 @@ use lockstep_kernel::shared::SharedList;
 use super::caller::{AnyCaller, Call};
 use super::message::{Message, Reply};
 use super::note::TraceEvent;
-use super::party::{Activity, Ended, Party};
+use super::party::{Activity, Actor, Ended};
 use super::server::ServerContext;
 use super::setting::{Features, Reads, Setting};
 use super::state_machine::{Sampled, StateMachine};
@@ -420,7 +420,7 @@ impl<S: Sampled> Client<S> {
     }
 }
 
-impl<S: Sampled> Party<S> for Client<S> {
+impl<S: Sampled> Actor<S> for Client<S> {
     type Durable = ();
 
     fn start(&mut self, context: &mut ServerContext<'_, S>) {

@@ -9,7 +9,7 @@ use lockstep_kernel::process::{NodeId, Output, Process};
 use super::log::Term;
 use super::message::Message;
 use super::note::TraceEvent;
-use super::party::Party;
+use super::party::Actor;
 use super::server::{Durable, Server, ServerContext};
 use super::state_machine::StateMachine;
 use super::stored::Stored;
@@ -19,7 +19,7 @@ use super::timer::Timer;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Host<S: StateMachine> {
     server: Server<S>,
-    party: S::Party,
+    party: S::Actor,
     written: Written<S>,
     /// The term that the server leads, as last reported to the non-server node.
     leads: Option<Term>,
@@ -29,13 +29,13 @@ pub struct Host<S: StateMachine> {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Written<S: StateMachine> {
     pub(super) server: Durable<S>,
-    pub(super) party: Option<<S::Party as Party<S>>::Durable>,
+    pub(super) party: Option<<S::Actor as Actor<S>>::Durable>,
 }
 
 impl<S: StateMachine> Host<S> {
     /// Puts `server` and `party` on one machine.
     #[must_use]
-    pub fn new(server: Server<S>, party: S::Party) -> Self {
+    pub fn new(server: Server<S>, party: S::Actor) -> Self {
         let written = Written { server: server.durable().clone(), party: None };
         Self { server, party, written, leads: None }
     }
@@ -48,7 +48,7 @@ impl<S: StateMachine> Host<S> {
 
     /// Returns the non-server node.
     #[must_use]
-    pub const fn party(&self) -> &S::Party {
+    pub const fn actor(&self) -> &S::Actor {
         &self.party
     }
 
@@ -64,7 +64,7 @@ impl<S: StateMachine> Host<S> {
             let Output::Persist(stored) = output else { continue };
             match std::mem::take(stored) {
                 Stored::Server(durable) => self.written.server = durable,
-                Stored::Party(durable) => self.written.party = Some(durable),
+                Stored::Actor(durable) => self.written.party = Some(durable),
                 Stored::Nothing | Stored::Host(_) => unreachable!("each writes what is its own"),
             }
             *stored = self.durable();
@@ -174,12 +174,12 @@ impl<S: StateMachine> Process for Host<S> {
 
     fn recover(&self, stored: &Stored<S>) -> Self {
         let server = self.server.recovered(stored.server().cloned().unwrap_or_default());
-        let party = match stored.party() {
+        let party = match stored.actor() {
             Some(durable) => self.party.recovered_from(durable),
             None => self.party.recovered(),
         };
         let mut host = Self::new(server, party);
-        host.written.party = stored.party().cloned();
+        host.written.party = stored.actor().cloned();
         host
     }
 }

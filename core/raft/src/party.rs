@@ -1,7 +1,7 @@
 //! Parties: the non-server nodes of a cluster.
 //!
-//! Each state machine defines its own parties. A key-value store has clients. A lock table has
-//! clients, and also a store that the locks protect. Parties use the servers' message type, but
+//! Each state machine defines its own actors. A key-value store has clients. A lock table has
+//! clients, and also a store that the locks protect. Actors use the servers' message type, but
 //! take no part in consensus.
 
 use std::fmt::Debug;
@@ -46,7 +46,7 @@ pub struct Ended {
 }
 
 /// A non-server node, such as a client, in a cluster that replicates `S`.
-pub trait Party<S: StateMachine>: Clone + Eq + Hash + Debug {
+pub trait Actor<S: StateMachine>: Clone + Eq + Hash + Debug {
     /// The state on disk. Most nodes have none.
     type Durable: Clone + Eq + Hash + Debug;
 

@@ -21,7 +21,7 @@ use lockstep_kernel::numbers::first;
 use lockstep_kernel::process::NodeId;
 
 use super::log::{Command, Index, Term};
-use super::party::Party;
+use super::party::Actor;
 
 /// The first bug or setting number that belongs to the state machine rather than to Raft.
 pub const OWN: u16 = first(2);
@@ -86,7 +86,7 @@ pub trait StateMachine: Clone + Eq + Hash + Debug {
     /// The result of a command.
     type Answer: Clone + Eq + Hash + Debug + Encode;
     /// The cluster's non-server nodes, such as clients.
-    type Party: Party<Self>;
+    type Actor: Actor<Self>;
     /// An operation that a user or a script can ask of a non-server node.
     type Request: Clone + Eq + Hash + Debug + Encode;
     /// An application payload to or from a non-server node, sent outside the log.

@@ -16,7 +16,7 @@ use super::state_machine::{Effects, Origin, Sampled, StateMachine};
 impl StateMachine for Store {
     type Command = Operation;
     type Answer = Answer;
-    type Party = Client<Self>;
+    type Actor = Client<Self>;
     type Request = Operation;
     type Parcel = Infallible;
     type Steward = ();

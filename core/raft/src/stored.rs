@@ -1,7 +1,7 @@
 //! The contents of a node's disk, in one type for all nodes of a cluster.
 
 use super::host::Written;
-use super::party::Party;
+use super::party::Actor;
 use super::server::Durable;
 use super::state_machine::StateMachine;
 
@@ -14,7 +14,7 @@ pub enum Stored<S: StateMachine> {
     /// The durable state of a server.
     Server(Durable<S>),
     /// The durable state of a non-server node.
-    Party(<S::Party as Party<S>>::Durable),
+    Actor(<S::Actor as Actor<S>>::Durable),
     /// The durable states of a server and a non-server node that share a machine.
     Host(Box<Written<S>>),
 }
@@ -26,15 +26,15 @@ impl<S: StateMachine> Stored<S> {
         match self {
             Self::Server(durable) => Some(durable),
             Self::Host(written) => Some(&written.server),
-            Self::Nothing | Self::Party(_) => None,
+            Self::Nothing | Self::Actor(_) => None,
         }
     }
 
     /// Returns the non-server node's durable state, if it has written any.
     #[must_use]
-    pub const fn party(&self) -> Option<&<S::Party as Party<S>>::Durable> {
+    pub const fn actor(&self) -> Option<&<S::Actor as Actor<S>>::Durable> {
         match self {
-            Self::Party(durable) => Some(durable),
+            Self::Actor(durable) => Some(durable),
             Self::Host(written) => written.party.as_ref(),
             Self::Nothing | Self::Server(_) => None,
         }

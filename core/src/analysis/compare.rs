@@ -3,18 +3,18 @@
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::session::excess;
 use crate::lab::{LabMonitor, Session};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::compare;
 pub use crate::sim::compare::Finding;
 use crate::sim::time::Moment;
 
 /// What is known of one of two branches that are compared.
-pub type Side = compare::Side<Participant<AnyStateMachine>>;
+pub type Side = compare::Side<ClusterNode<AnyStateMachine>>;
 
 /// Two branches being compared. What it finds holds for the session as it was
 /// ([`Session::revision`]).
 #[derive(Clone, Debug)]
-pub struct Comparison(compare::Comparison<Participant<AnyStateMachine>, LabMonitor>);
+pub struct Comparison(compare::Comparison<ClusterNode<AnyStateMachine>, LabMonitor>);
 
 impl Comparison {
     /// What is known of the two.

@@ -37,7 +37,7 @@ impl Session {
             }
             own => {
                 let process = &self.history().run().world.node(NodeId(0)).process;
-                let of_party = process.party().and_then(|party| party.setting(own.number()));
+                let of_party = process.actor().and_then(|party| party.setting(own.number()));
                 of_party.or_else(|| process.server()?.leader_task().setting(own.number() - OWN))
             }
         }

@@ -4,7 +4,7 @@ use crate::lab::LabConfig;
 use crate::lab::declared::Manifest;
 use crate::lab::faults::Rng;
 use crate::lab::machine::AnyStateMachine;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::monitor::Monitor;
 use crate::sim::run::{Goal, Run};
 use crate::sim::world::World;
@@ -23,12 +23,12 @@ pub(super) fn config(manifest: &Manifest) -> LabConfig {
 }
 
 /// Takes `steps` steps. Whenever the run comes to rest, it gets a random request.
-pub(super) fn keep_busy<M: Monitor<Participant<AnyStateMachine>>>(
-    mut run: Run<Participant<AnyStateMachine>, M>,
+pub(super) fn keep_busy<M: Monitor<ClusterNode<AnyStateMachine>>>(
+    mut run: Run<ClusterNode<AnyStateMachine>, M>,
     manifest: &Manifest,
     config: &LabConfig,
     steps: u64,
-) -> World<Participant<AnyStateMachine>> {
+) -> World<ClusterNode<AnyStateMachine>> {
     let (mut rng, mut choices) = (Rng::new(1), Vec::new());
     while run.step(&choices, Goal::Steps(steps)).is_some() {}
     while run.world.steps() < steps

@@ -35,7 +35,7 @@ pub fn first_detection(nodes: u8, runs: u64) -> u64 {
         let probes = |node: &Node| node.group(Group::Swim).probes();
         let nodes = |world: &crate::sim::world::World<_>| -> Vec<u32> {
             let own = world.nodes().iter();
-            own.filter_map(|seat: &crate::sim::world::Node<crate::raft::Participant<_>>| {
+            own.filter_map(|seat: &crate::sim::world::Node<crate::raft::ClusterNode<_>>| {
                 seat.process.own::<Node>().map(probes)
             })
             .collect()

@@ -9,7 +9,7 @@ use crate::labs::brokers::protocol::message::Request;
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::brokers::protocol::ring::{Key, Placement, Ring, Table, hash};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::registry::AnyConfig;
 use crate::sim::choice::Choice;
 use crate::sim::monitor::Monitor;
@@ -17,7 +17,7 @@ use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::run::{Goal, Run};
 
-type Bench = Run<Participant<AnyStateMachine>, LabMonitor>;
+type Bench = Run<ClusterNode<AnyStateMachine>, LabMonitor>;
 
 /// How many messages wait, in turn, where it is measured what one costs.
 pub const SIZES: [u32; 4] = [100, 1_000, 10_000, 100_000];

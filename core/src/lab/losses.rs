@@ -10,7 +10,7 @@
 use super::{Choice, LabConfig, Node};
 use crate::check::outage::{MAX_WAIT_US, all_nodes, any_fault};
 use crate::check::{Assumption, OVERDUE_TIMEOUTS, Overdue, Work};
-use crate::raft::party::{Ended, Party};
+use crate::raft::party::{Actor, Ended};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::world::World;
@@ -140,7 +140,7 @@ impl Losses {
         world: &World<Node>,
         obstacle: impl FnOnce() -> Option<Assumption>,
     ) {
-        let Some(ended) = world.node(client).process.client().and_then(Party::ended) else {
+        let Some(ended) = world.node(client).process.client().and_then(Actor::ended) else {
             return;
         };
         let before = self.watches[client.index()].last.replace(ended);

@@ -5,7 +5,7 @@ use super::session::{Excess, MAX_STEPS, excess};
 use super::view::{MessageKind, message_kind};
 use super::{Event, LabMonitor, Session};
 use crate::lab::machine::AnyStateMachine;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::density::Density;
 use crate::sim::event::EventId;
 use crate::sim::network::MessageId;
@@ -15,11 +15,11 @@ use crate::sim::time::Moment;
 
 /// A replay of a branch that yields its events: see [`crate::sim::reader`].
 #[derive(Clone, Debug)]
-pub struct EventReader(Reader<Participant<AnyStateMachine>, LabMonitor>);
+pub struct EventReader(Reader<ClusterNode<AnyStateMachine>, LabMonitor>);
 
 impl EventReader {
     /// Returns the run at the reader's position.
-    pub(crate) const fn run(&self) -> &Run<Participant<AnyStateMachine>, LabMonitor> {
+    pub(crate) const fn run(&self) -> &Run<ClusterNode<AnyStateMachine>, LabMonitor> {
         self.0.run()
     }
 

@@ -20,7 +20,7 @@ use crate::labs::system::protocol as shop;
 use crate::raft::state_machine::NamedEvent;
 use crate::sim::digest::{Digest, Encode};
 
-/// A lab-specific message to a party (non-server node), from another party or from a server.
+/// A lab-specific message to an actor (non-server node), from another actor or from a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Payload {
     /// A message of the lock manager.
@@ -113,7 +113,7 @@ pub enum AnyMessageView {
     Fields(Fields),
 }
 
-/// A lab-specific trace event, emitted by a state machine or a party.
+/// A lab-specific trace event, emitted by a state machine or an actor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum AnyTraceEvent {
     /// The lock manager.

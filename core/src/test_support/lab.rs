@@ -5,7 +5,7 @@ use crate::lab::machine::AnyStateMachine;
 use crate::lab::reader::EventReader;
 use crate::lab::view::EntryView;
 use crate::lab::{Lab, LabConfig, LabMonitor, LabView, Session};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::process::NodeId;
 use crate::sim::run::Run;
 
@@ -23,12 +23,12 @@ pub fn drawn_config(seed: u64, demand: Demand) -> LabConfig {
 }
 
 /// Returns the run at a session's cursor.
-pub fn session_run(session: &Session) -> &Run<Participant<AnyStateMachine>, LabMonitor> {
+pub fn session_run(session: &Session) -> &Run<ClusterNode<AnyStateMachine>, LabMonitor> {
     session.history().run()
 }
 
 /// Returns the run that a reader replays.
-pub const fn reader_run(reader: &EventReader) -> &Run<Participant<AnyStateMachine>, LabMonitor> {
+pub const fn reader_run(reader: &EventReader) -> &Run<ClusterNode<AnyStateMachine>, LabMonitor> {
     reader.run()
 }
 

@@ -2,7 +2,7 @@
 
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
-use lockstep_core::raft::Participant;
+use lockstep_core::raft::ClusterNode;
 use lockstep_core::raft::store::Store;
 use lockstep_core::sim::network::{LinkSettings, Transport};
 use lockstep_core::sim::process::NodeId;
@@ -13,7 +13,7 @@ use lockstep_core::test_support::check::Findings;
 const CHECK: RaftCheck = RaftCheck::SessionExactness;
 const MISSING: Assumption = Assumption::SessionsOff;
 
-fn world() -> World<Participant<Store>> {
+fn world() -> World<ClusterNode<Store>> {
     let network = LinkSettings::default();
     let transport = Transport::Datagrams;
     let (sync_min_us, sync_max_us) = (1, 1);

@@ -8,12 +8,12 @@ use lockstep_core::labs::locks::protocol::client::link::Group;
 use lockstep_core::labs::locks::protocol::client::{Client, ClientSettings, Tally};
 use lockstep_core::labs::locks::protocol::collector::{Collector, CollectorSettings};
 use lockstep_core::labs::locks::protocol::leader_task::LeaderTask;
-use lockstep_core::labs::locks::protocol::party::Party;
+use lockstep_core::labs::locks::protocol::party::LockActor;
 use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::protocol::setting::Features;
 use lockstep_core::labs::locks::protocol::table::LockTable;
 use lockstep_core::labs::locks::protocol::vault::{Shelf, Vault};
-use lockstep_core::raft::Participant;
+use lockstep_core::raft::ClusterNode;
 use lockstep_core::raft::server::{Durable, Server, Settings};
 use lockstep_core::raft::setting::Features as RaftFeatures;
 use lockstep_core::raft::state_machine::OWN;
@@ -58,7 +58,7 @@ impl Default for Plan {
 
 /// A world.
 pub(crate) struct Bench {
-    pub(crate) world: World<Participant<LockTable>>,
+    pub(crate) world: World<ClusterNode<LockTable>>,
     plan: Plan,
 }
 
@@ -81,7 +81,7 @@ impl Plan {
         named.map(|(_, name)| Resource::from(*name)).collect()
     }
 
-    fn server(&self, id: NodeId) -> Participant<LockTable> {
+    fn server(&self, id: NodeId) -> ClusterNode<LockTable> {
         let group = id.0 / SERVERS;
         let groups = usize::from(self.groups);
         let resources = self.named(|place| place % groups == usize::from(group));
@@ -97,7 +97,7 @@ impl Plan {
             features: RaftFeatures::default(),
         };
         let leader_task = LeaderTask::new(self.features, Bugs::default());
-        Participant::Server(Server::carrying(
+        ClusterNode::Server(Server::carrying(
             (table, leader_task),
             id,
             settings,
@@ -122,13 +122,16 @@ impl Plan {
         };
         let mut nodes: Vec<_> =
             (0..self.groups * SERVERS).map(|server| self.server(NodeId(server))).collect();
-        let client = || Party::Client(Box::new(Client::new(settings.clone())));
-        nodes.extend((0..self.clients).map(|_| Participant::Party(client())));
-        nodes.push(Participant::Party(Party::Vault(Vault::new(resources, self.features.fencing))));
+        let client = || LockActor::Client(Box::new(Client::new(settings.clone())));
+        nodes.extend((0..self.clients).map(|_| ClusterNode::Actor(client())));
+        nodes.push(ClusterNode::Actor(LockActor::Vault(Vault::new(
+            resources,
+            self.features.fencing,
+        ))));
         if self.groups > 1 {
             let (every_us, request_timeout_us) = (100 * MS, 300 * MS);
             let collector = CollectorSettings { groups, every_us, request_timeout_us };
-            nodes.push(Participant::Party(Party::Collector(Collector::new(collector))));
+            nodes.push(ClusterNode::Actor(LockActor::Collector(Collector::new(collector))));
         }
         let surroundings = Surroundings {
             seed: self.seed,
@@ -185,8 +188,8 @@ impl Bench {
     }
 
     pub(crate) fn client(&self, client: u8) -> &Client {
-        let party = self.world.node(self.plan.client(client)).process.party();
-        party.and_then(Party::client).expect("it is a client")
+        let party = self.world.node(self.plan.client(client)).process.actor();
+        party.and_then(LockActor::client).expect("it is a client")
     }
 
     pub(crate) fn clients(&self) -> impl Iterator<Item = &Client> {
@@ -206,8 +209,8 @@ impl Bench {
     }
 
     pub(crate) fn vault(&self) -> &Vault {
-        let party = self.world.node(self.plan.vault()).process.party();
-        party.and_then(Party::vault).expect("it is the vault")
+        let party = self.world.node(self.plan.vault()).process.actor();
+        party.and_then(LockActor::vault).expect("it is the vault")
     }
 
     pub(crate) fn shelf(&self, resource: &str) -> Shelf {
@@ -216,7 +219,7 @@ impl Bench {
 
     pub(crate) fn collector(&self) -> &Collector {
         let node = NodeId(self.plan.vault().0 + 1);
-        self.world.node(node).process.party().and_then(Party::collector).expect("it collects")
+        self.world.node(node).process.actor().and_then(LockActor::collector).expect("it collects")
     }
 
     /// The leader of a group, if one is up: that of the highest term.

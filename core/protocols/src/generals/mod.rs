@@ -1,4 +1,4 @@
-//! The two generals: however many messages two parties exchange, they cannot agree for certain over
+//! The two generals: however many messages two actors exchange, they cannot agree for certain over
 //! a network that may lose any of them.
 //!
 //! Two generals must attack the same enemy at the same hour; a general who attacks alone is

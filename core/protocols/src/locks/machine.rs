@@ -12,7 +12,7 @@ use super::command::{Action, Answer, Call, Command, TableRequest};
 use super::journal::Change;
 use super::leader_task::{self, LeaderTask};
 use super::note::TraceEvent;
-use super::party::Party;
+use super::party::LockActor;
 use super::payload::{Payload, Request};
 use super::setting::Setting;
 use super::table::LockTable;
@@ -21,7 +21,7 @@ use super::{Owner, Place, effects};
 impl StateMachine for LockTable {
     type Command = Command;
     type Answer = Answer;
-    type Party = Party;
+    type Actor = LockActor;
     type Request = Request;
     type Parcel = Payload;
     type Steward = LeaderTask;

@@ -52,7 +52,7 @@ pub(super) const fn wrap_event(note: TraceEvent) -> RaftNote<TraceEvent> {
 
 /// A node that is not a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Party {
+pub enum LockActor {
     /// A client, which requests locks.
     Client(Box<Client>),
     /// The store that the locks protect.
@@ -61,7 +61,7 @@ pub enum Party {
     Collector(Collector),
 }
 
-impl Party {
+impl LockActor {
     /// Returns the client, if this node is one.
     #[must_use]
     pub const fn client(&self) -> Option<&Client> {
@@ -90,7 +90,7 @@ impl Party {
     }
 }
 
-impl<S: Locks> party::Party<S> for Party {
+impl<S: Locks> party::Actor<S> for LockActor {
     type Durable = ();
 
     fn start(&mut self, context: &mut LockContext<'_, S>) {

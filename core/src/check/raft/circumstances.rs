@@ -16,11 +16,10 @@
 //! Election timeouts that are tuned to the network break the same assumption: they may be so short
 //! that followers campaign and vote before the lease expires.
 
-use super::Findings;
-use super::RaftCheck;
 use super::seen::Look;
+use super::{Findings, RaftCheck};
 use crate::check::{Assumption, MAX_DRIFT_PPM};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::server::{Role, Settings};
 use crate::raft::setting::{Features, Reads};
 use crate::raft::state_machine::StateMachine;
@@ -46,7 +45,7 @@ pub(super) struct Circumstances {
 
 impl Circumstances {
     /// Reads the settings and clocks, at the start of the run and after each intervention.
-    pub(super) fn survey<S: StateMachine>(&mut self, world: &World<Participant<S>>) {
+    pub(super) fn survey<S: StateMachine>(&mut self, world: &World<ClusterNode<S>>) {
         let nodes = world.nodes();
         if let Some(server) = nodes.iter().find_map(|node| node.process.server()) {
             let Settings { features, election_max_us, .. } = *server.settings();

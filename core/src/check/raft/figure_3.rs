@@ -8,11 +8,10 @@
 
 use litemap::LiteMap;
 
-use super::Findings;
-use super::RaftCheck;
 use super::entries::{Entries, place_of};
 use super::seen::Look;
-use crate::raft::Participant;
+use super::{Findings, RaftCheck};
+use crate::raft::ClusterNode;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Command, Index, Log, Term};
 use crate::raft::server::Server;
@@ -126,7 +125,7 @@ impl<C: Command> Figure3<C> {
     fn check_elected<S: StateMachine<Command = C>>(
         &mut self,
         server: &Server<S>,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         findings: &mut Findings,
     ) {
         let term = server.current_term();
@@ -156,7 +155,7 @@ impl<C: Command> Figure3<C> {
         &self,
         term: Term,
         Elected { leader, log }: &Elected<C>,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         findings: &mut Findings,
     ) {
         let earlier = (1..=self.committed()).rev().find(|index| {
@@ -180,7 +179,7 @@ impl<C: Command> Figure3<C> {
         &mut self,
         server: &Server<S>,
         entries: &Entries,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         findings: &mut Findings,
     ) {
         let (log, in_term) = (server.log(), server.current_term());

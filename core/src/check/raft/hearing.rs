@@ -8,7 +8,7 @@
 use super::liveness::agree;
 use super::tuning::Echoes;
 use crate::check::MAX_DRIFT_PPM;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::log::{Index, Term};
 use crate::raft::message::{AppendResult, Message};
 use crate::raft::server::{Durable, MAX_SERVERS, PerServer, Server};
@@ -145,7 +145,7 @@ impl Hearing {
         &mut self,
         server: &Server<S>,
         flight: &Flight<Message<S>>,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
     ) -> Told {
         let (own, from, now_us) = (server.id(), flight.id.from, world.now_us());
         let current = server.current_term();
@@ -215,7 +215,7 @@ impl Hearing {
         &mut self,
         server: &Server<S>,
         flight: &Flight<Message<S>>,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
     ) -> Told {
         let (own, from, now_us) = (server.id(), flight.id.from, world.now_us());
         let current = server.current_term();

@@ -38,12 +38,11 @@
 //! - the timeouts are spread by at least the time of such a round trip;
 //! - at most one message in ten is lost, and one in ten reordered.
 
-use super::Findings;
-use super::RaftCheck;
 use super::circumstances::Circumstances;
 use super::settled::{Course, Inspections, Kept, Network, Settled, Silences};
+use super::{Findings, RaftCheck};
 use crate::check::{Assumption, Overdue, outage};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Index, Log, Term};
 use crate::raft::party::Ended;
@@ -131,7 +130,7 @@ impl Liveness {
     pub(super) const fn has_stalled<S: StateMachine>(
         &self,
         id: NodeId,
-        node: &Node<Participant<S>>,
+        node: &Node<ClusterNode<S>>,
     ) -> bool {
         self.about_to_stall.contains(id) && node.disk.is_behind()
     }
@@ -174,7 +173,7 @@ impl Liveness {
     /// intervention, and after a membership change.
     pub(super) fn survey<S: StateMachine>(
         &mut self,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         (configuration, committed): (&Configuration, Index),
         circumstances: &Circumstances,
     ) {
@@ -215,7 +214,7 @@ impl Liveness {
     /// Checks after a server's step whether the cluster has settled or missed its deadline.
     pub(super) fn observe<S: StateMachine>(
         &mut self,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         (configuration, committed): (&Configuration, Index),
         circumstances: &Circumstances,
         findings: &mut Findings,
@@ -269,7 +268,7 @@ impl Liveness {
 
     fn observe_settled<S: StateMachine>(
         &mut self,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         in_force: (NodeSet, Index),
         circumstances: &Circumstances,
         findings: &mut Findings,
@@ -307,7 +306,7 @@ impl Liveness {
         &mut self,
         node: NodeId,
         ended: Ended,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         findings: &mut Findings,
     ) {
         if let Some((_, settled)) = &self.settled {
@@ -333,7 +332,7 @@ impl Liveness {
 
 /// Tells whether the cluster is fault-free, given its committed members and commit index.
 fn is_undisturbed<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     (watched, absent): (NodeSet, NodeSet),
     (members, committed): (NodeSet, Index),
     circumstances: &Circumstances,
@@ -349,7 +348,7 @@ fn is_undisturbed<S: StateMachine>(
 /// Tells whether the network is also regular with the voters that a pending change adds. The leader
 /// needs their answers as soon as it stores the change (Raft §6).
 fn reaches_coming<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     (members, committed): (NodeSet, Index),
     absent: NodeSet,
 ) -> bool {
@@ -361,7 +360,7 @@ fn reaches_coming<S: StateMachine>(
 /// Tells whether the leader's configuration removes a member and cannot be committed, because the
 /// leader has no entry of its own term and no client requests one (§5.4.2).
 fn has_stuck_removal<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     watched: NodeSet,
     members: NodeSet,
 ) -> bool {
@@ -371,14 +370,14 @@ fn has_stuck_removal<S: StateMachine>(
     })
 }
 
-fn settings<S: StateMachine>(world: &World<Participant<S>>) -> Option<&Settings> {
+fn settings<S: StateMachine>(world: &World<ClusterNode<S>>) -> Option<&Settings> {
     world.nodes().iter().find_map(|node| node.process.server()).map(Server::settings)
 }
 
 /// Returns the voters of the uncommitted configurations in the members' logs. Committing those may
 /// need their votes.
 fn coming<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     members: NodeSet,
     committed: Index,
 ) -> NodeSet {
@@ -392,7 +391,7 @@ fn coming<S: StateMachine>(
 /// and campaign, which can keep the change from committing (§6: removed servers may disrupt the
 /// cluster).
 fn leaving<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     members: NodeSet,
     committed: Index,
 ) -> NodeSet {
@@ -403,7 +402,7 @@ fn leaving<S: StateMachine>(
 
 /// Returns the members whose log holds an uncommitted membership change.
 fn changing<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     members: NodeSet,
     committed: Index,
 ) -> impl Iterator<Item = &Server<S>> {
@@ -415,13 +414,13 @@ fn changing<S: StateMachine>(
 /// disrupt them. A removed server that does not know of its removal campaigns, which is harmless
 /// only with leader stickiness.
 fn is_fault_free<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     (others, needed): (NodeSet, NodeSet),
     circumstances: &Circumstances,
 ) -> bool {
-    let runs = |node: &Node<Participant<S>>| node.up && !node.paused;
+    let runs = |node: &Node<ClusterNode<S>>| node.up && !node.paused;
     let mut links = needed.iter().flat_map(|from| needed.iter().map(move |to| (from, to)));
-    let disturbs = |node: &Node<Participant<S>>| {
+    let disturbs = |node: &Node<ClusterNode<S>>| {
         let server = node.process.server().filter(|_| node.up);
         server.is_some_and(|server| others.contains(server.id()) && server.may_campaign())
     };
@@ -432,7 +431,7 @@ fn is_fault_free<S: StateMachine>(
 
 /// Returns the violated assumption if the network, disks or timeouts can prevent elections.
 fn obstacle<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     (members, absent): (NodeSet, NodeSet),
     settings: &Settings,
 ) -> Option<Assumption> {
@@ -470,7 +469,7 @@ fn obstacle<S: StateMachine>(
 
 /// Returns the cluster's leader with the highest term, if there is one.
 pub(super) fn leader_of<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     watched: NodeSet,
 ) -> Option<&Server<S>> {
     let running = world.nodes().iter().filter(|node| node.up);
@@ -480,7 +479,7 @@ pub(super) fn leader_of<S: StateMachine>(
 
 /// Tells whether `member` is `leader`, or follows it in its term.
 pub(super) fn follows<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     member: NodeId,
     leader: &Server<S>,
 ) -> bool {
@@ -494,7 +493,7 @@ pub(super) fn follows<S: StateMachine>(
 
 fn has_settled<S: StateMachine>(
     fault_free: &mut FaultFree,
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     (watched, members): (NodeSet, NodeSet),
 ) -> bool {
     let Some(leader) = leader_of(world, watched) else { return false };
@@ -526,7 +525,7 @@ fn has_settled<S: StateMachine>(
 /// microseconds. Entries that a member has committed need not be sent. The rest go in batches, each
 /// of which may be lost once and resent with a heartbeat.
 pub(super) fn catching_up_us<S: StateMachine>(
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     members: NodeSet,
     leader: &Server<S>,
     index: Index,

@@ -9,7 +9,7 @@ use super::circumstances::Circumstances;
 use super::hearing::{Hearing, Told};
 use super::seen::{Look, Seen};
 use super::{Findings, RaftCheck};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::log::Index;
 use crate::raft::server::{PerServer, Role, Server};
 use crate::raft::state_machine::StateMachine;
@@ -81,7 +81,7 @@ impl Offices {
         &mut self,
         leader: &Server<S>,
         (hearing, circumstances): (&Hearing, &Circumstances),
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         findings: &mut Findings,
     ) {
         let (id, now_us, term) = (leader.id(), world.now_us(), leader.current_term());
@@ -133,7 +133,7 @@ impl Offices {
         &self,
         (server, before): (&Server<S>, &Seen),
         told: Told,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         findings: &mut Findings,
     ) {
         let (other, is_right) = match told {

@@ -17,14 +17,13 @@
 //! A client runs one operation at a time, so one floor per client is enough. Replies to abandoned
 //! requests are ignored.
 
-use super::Findings;
-use super::RaftCheck;
 use super::circumstances::Circumstances;
 use super::hearing::Hearing;
 use super::seen::Look;
+use super::{Findings, RaftCheck};
 use crate::check::Assumption;
 use crate::raft::log::Index;
-use crate::raft::party::Party;
+use crate::raft::party::Actor;
 use crate::raft::setting::Reads as Way;
 use crate::raft::state_machine::StateMachine;
 use crate::sim::process::NodeId;
@@ -51,7 +50,7 @@ impl Reads {
     pub(super) fn observe_party<S: StateMachine>(
         &mut self,
         node: NodeId,
-        party: &S::Party,
+        party: &S::Actor,
         (committed, now_us): (Index, u64),
     ) {
         let begun = party.begun();

@@ -1,6 +1,6 @@
 //! A server's state before and after a step, for the checks to compare.
 
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::log::{Index, Term};
 use crate::raft::server::{Served, Server};
 use crate::raft::state_machine::StateMachine;
@@ -68,7 +68,7 @@ pub(super) struct Look<'a, S: StateMachine> {
     pub server: &'a Server<S>,
     pub before: &'a Seen,
     pub now: &'a Seen,
-    pub world: &'a World<Participant<S>>,
+    pub world: &'a World<ClusterNode<S>>,
 }
 
 impl<S: StateMachine> Look<'_, S> {

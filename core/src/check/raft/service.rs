@@ -6,7 +6,7 @@
 use super::liveness::follows;
 use crate::check::outage::{Outage, stalled};
 use crate::check::{Assumption, OVERDUE_TIMEOUTS};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::log::Term;
 use crate::raft::server::{PerServer, Server};
 use crate::raft::state_machine::StateMachine;
@@ -33,7 +33,7 @@ impl Service {
     #[cold]
     pub(super) fn survey<S: StateMachine>(
         &mut self,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         servers: NodeSet,
         cause: Option<Assumption>,
     ) {
@@ -44,7 +44,7 @@ impl Service {
 }
 
 /// Tells whether a server leads, and exchanges messages with a majority that follows it.
-fn is_working_leader<S: StateMachine>(leader: &Server<S>, world: &World<Participant<S>>) -> bool {
+fn is_working_leader<S: StateMachine>(leader: &Server<S>, world: &World<ClusterNode<S>>) -> bool {
     let works = |id| world.node(id).runs() && stalled(world, NodeSet::of(id)).is_empty();
     let (id, configuration) = (leader.id(), leader.configuration());
     if !leader.is_leader() || !works(id) {

@@ -29,12 +29,11 @@
 //! The checks start once earlier faults can have no more effect. After two election timeouts, a
 //! follower that was cut off has been heard from, and any leadership transfer has ended.
 
-use super::Findings;
-use super::RaftCheck;
 use super::liveness::{BOUND, agree, catching_up_us, leader_of};
+use super::{Findings, RaftCheck};
 use crate::check::outage::MAX_WAIT_US;
 use crate::check::{Assumption, Overdue, outage};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Index, Term};
 use crate::raft::party::Ended;
@@ -65,7 +64,7 @@ pub(super) struct Network {
 impl Network {
     /// Derives the guarantees from the links, the disks and the timeouts.
     pub(super) fn of<S: StateMachine>(
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         (members, absent): (NodeSet, NodeSet),
         settings: &Settings,
     ) -> Self {
@@ -104,7 +103,7 @@ impl Network {
         let there_us = longest_us(&mut pairs().map(delay_us));
         // The client may first be redirected to the leader. Its entry may then wait for those of
         // the other clients, and a read for a heartbeat.
-        let clients = world.nodes().iter().filter(|node| node.process.party().is_some()).count();
+        let clients = world.nodes().iter().filter(|node| node.process.actor().is_some()).count();
         let clients = clients as u64;
         let answer_us = 6 * there_us + (clients + 1) * round_us + 2 * heartbeat_us;
         let missing = settings.features.tuned_timeouts.then_some(Assumption::TimeoutsTuned);
@@ -219,7 +218,7 @@ impl Settled {
         configuration: &Configuration,
         (network, absent): (Network, NodeSet),
         quiet_us: u64,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
     ) -> Self {
         let (timeout_us, now_us) = (leader.settings().election_max_us, world.now_us());
         let members = configuration.members().minus(absent);
@@ -260,7 +259,7 @@ impl Settled {
     /// Checks the settled cluster after a server's step.
     pub(super) fn observe<S: StateMachine>(
         &mut self,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         (watched, members): (NodeSet, NodeSet),
         is_undisturbed: impl FnOnce() -> bool,
         (kept, inspections): (&mut Kept, &mut Inspections),
@@ -360,7 +359,7 @@ impl Settled {
         &mut self,
         leader: &Server<S>,
         members: NodeSet,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
     ) {
         self.is_repairing = lacks_backlog(leader, members, self.network.clients, world);
         if !self.is_repairing {
@@ -389,7 +388,7 @@ impl Settled {
     fn gives_up<S: StateMachine>(
         &mut self,
         leader: &Server<S>,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
     ) -> bool {
         let now_us = world.now_us();
         let Settings { most_entries, election_max_us, .. } = *leader.settings();
@@ -416,7 +415,7 @@ impl Settled {
         &self,
         node: NodeId,
         ended: Ended,
-        world: &World<Participant<S>>,
+        world: &World<ClusterNode<S>>,
         (kept, silences): (&mut Kept, &mut Silences),
         findings: &mut Findings,
     ) {
@@ -450,7 +449,7 @@ fn lacks_backlog<S: StateMachine>(
     leader: &Server<S>,
     members: NodeSet,
     recent: u64,
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
 ) -> bool {
     let index = leader.log().last_index().saturating_sub(recent);
     let stores = |member: &NodeId| {
@@ -465,7 +464,7 @@ fn lacks_backlog<S: StateMachine>(
 fn compare_machines<S: StateMachine>(
     leader: &Server<S>,
     members: NodeSet,
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     findings: &mut Findings,
 ) {
     let servers = members.iter().filter_map(|member| world.node(member).process.server());

@@ -9,7 +9,7 @@ use super::circumstances::Circumstances;
 use super::hearing::{Hearing, Told};
 use super::seen::{Look, Seen};
 use super::{Findings, RaftCheck};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::log::Term;
 use crate::raft::participant::Timer;
 use crate::raft::server::{Role, Server, Settings};
@@ -70,7 +70,7 @@ impl Terms {
 pub(super) fn observe_vote<S: StateMachine>(
     (server, before): (&Server<S>, &Seen),
     told: Told,
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     findings: &mut Findings,
 ) {
     let Told::VoteWanted { by, term, is_fit: true, .. } = told else { return };
@@ -86,7 +86,7 @@ pub(super) fn observe_vote<S: StateMachine>(
 pub(super) fn observe_timer<S: StateMachine>(
     (server, before): (&Server<S>, &Seen),
     (told, hearing): (Told, &Hearing),
-    world: &World<Participant<S>>,
+    world: &World<ClusterNode<S>>,
     findings: &mut Findings,
 ) {
     let Some(timer) = world.timer(server.id(), Timer::Election) else { return };

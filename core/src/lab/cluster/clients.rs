@@ -3,12 +3,12 @@
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::view::{OperationView, operation_view};
 use crate::lab::{Names, NodeName};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::world::World;
 
 /// Returns the last `most` operations across all clients, in invocation order.
 pub(crate) fn operations(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     most: usize,
 ) -> Vec<OperationView> {
@@ -19,7 +19,7 @@ pub(crate) fn operations(
 
 /// Merges the last `most` operations of each client, in invocation order.
 pub(crate) fn merged_records(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     most: usize,
 ) -> impl Iterator<Item = OperationView> {

@@ -8,7 +8,7 @@ use super::leader::{
 use super::members::{EntryContent, MembersView, content, members_view};
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::{Names, NodeName};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Index, Term};
 use crate::raft::membership::Target;
@@ -164,10 +164,10 @@ pub struct ServerView {
 }
 
 /// A node, with its number and its name.
-pub(crate) type Named<'a> = (NodeId, NodeName, &'a Node<Participant<AnyStateMachine>>);
+pub(crate) type Named<'a> = (NodeId, NodeName, &'a Node<ClusterNode<AnyStateMachine>>);
 
 pub(crate) fn server_view(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     (id, name, node): Named<'_>,
     server: &Server<AnyStateMachine>,
@@ -234,7 +234,7 @@ pub(crate) fn server_view(
 /// Returns a node's timer, if it is running.
 #[must_use]
 pub fn countdown(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     node: NodeId,
     timer: Timer,
 ) -> Option<Countdown> {

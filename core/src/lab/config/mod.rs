@@ -19,7 +19,7 @@ use super::config::bounds::check_texts;
 pub use crate::format::{ConfigProblem, Must};
 use crate::lab::machine::{AnyStateMachine, Command};
 use crate::lab::{Choice, LabMonitor, Names, NodeName};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::bug::Bug;
 use crate::raft::client::ClientSettings;
 use crate::raft::instruction::Instruction;
@@ -236,7 +236,7 @@ impl LabConfig {
         &self,
         seed: u64,
         narrates: bool,
-    ) -> Run<Participant<AnyStateMachine>, LabMonitor> {
+    ) -> Run<ClusterNode<AnyStateMachine>, LabMonitor> {
         let world = self.world(seed, narrates, |server| self.initial_disk(server));
         Run::new(world, LabMonitor::new(self))
     }
@@ -247,7 +247,7 @@ impl LabConfig {
         seed: u64,
         narrates: bool,
         disk: impl Fn(NodeId) -> Durable<AnyStateMachine>,
-    ) -> World<Participant<AnyStateMachine>> {
+    ) -> World<ClusterNode<AnyStateMachine>> {
         assert_eq!(self.check(), Ok(()), "a configuration is checked before it runs");
         let surroundings = Surroundings {
             seed,
@@ -258,7 +258,7 @@ impl LabConfig {
             rules: self.rules,
         };
         let part = self.lab().part();
-        let parties = part.parties(self).into_iter().map(Participant::Party);
+        let parties = part.actors(self).into_iter().map(ClusterNode::Actor);
         let servers = self.clusters().flat_map(|cluster| cluster.iter());
         let nodes = servers
             .map(|server| part.housed(self, self.server(server, disk(server))))

@@ -9,7 +9,7 @@ use crate::check::raft::RaftCheck;
 use crate::check::{Check, LaneState};
 use crate::lab::about::Field;
 use crate::lab::machine::{
-    AnyDurable, AnyRequest, AnyStateMachine, AnyTraceEvent, Party, Payload, ProtocolAdapter,
+    AnyActor, AnyDurable, AnyRequest, AnyStateMachine, AnyTraceEvent, Payload, ProtocolAdapter,
 };
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::monitor::AnyMonitor;
@@ -19,7 +19,7 @@ use crate::lab::{Lab, LabConfig, LabView, Names, NodeName, cluster};
 use crate::raft::client::Client;
 use crate::raft::message::Message;
 use crate::raft::participant::Timer;
-use crate::raft::party::Party as _;
+use crate::raft::party::Actor as _;
 use crate::registry::messages::AnyMessageView;
 use crate::sim::liar::Edit;
 use crate::sim::process::{NodeId, Process, TimerKind};
@@ -124,13 +124,13 @@ impl<P: Protocol> Part for Adapter<P> {
         P::MANIFEST.lab
     }
 
-    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+    fn actors(&self, config: &LabConfig) -> Vec<AnyActor> {
         let (names, own) = (config.names(), own(config));
         let party = |(id, name)| {
             let mut party = if P::MANIFEST.has_store && matches!(name, NodeName::Client(_)) {
-                Party::Client(Client::with_caller(config.client(), P::caller(id, names, own)))
+                AnyActor::Client(Client::with_caller(config.client(), P::caller(id, names, own)))
             } else {
-                Party::Own(Box::new(P::new(id, names, own)))
+                AnyActor::Own(Box::new(P::new(id, names, own)))
             };
             for (setting, value) in P::MANIFEST.all_settings().zip(&own.settings) {
                 party.set(setting.number(), *value);

@@ -79,7 +79,7 @@ impl<'a, P: Protocol> ObservedNode<'a, P> {
     /// Returns the state that has reached the node's disk, if any has.
     #[must_use]
     pub fn disk(&self) -> Option<&'a P::Durable> {
-        self.node.disk.synced().party()?.get()
+        self.node.disk.synced().actor()?.get()
     }
 
     /// Tells whether the node's disk hangs, so that its next write will not finish.

@@ -46,7 +46,7 @@ use crate::check::{Check, Verdict};
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::numbered::AnyBug;
 use crate::lab::{Lab, LabMonitor, liars};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::registry;
 use crate::sim::run::Run;
 pub(crate) use coverage::{BRANCHES, prefixed};
@@ -91,7 +91,7 @@ pub struct Drawn {
     /// The inputs that reproduce the run.
     pub trial: Trial,
     /// The run's final state.
-    pub run: Run<Participant<AnyStateMachine>, LabMonitor>,
+    pub run: Run<ClusterNode<AnyStateMachine>, LabMonitor>,
 }
 
 /// Generates the run for `seed`. The run ends early if a check fails.

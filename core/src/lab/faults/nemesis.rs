@@ -20,7 +20,7 @@ use crate::check::Check;
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::session::MAX_STEPS;
 use crate::lab::{Choice, LabMonitor, Timed};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::bounds::Bounds;
 use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::disk::DiskSpeed;
@@ -41,7 +41,7 @@ const MAX_FAULT_FREE_STEPS: u64 = 100_000;
 const HEAVY_LOSS_US: u64 = 60_000 * MILLISECOND_US;
 const MAX_HEAVY_LOSS_STEPS: u64 = 4_000;
 
-pub(crate) type Run = AnyRun<Participant<AnyStateMachine>, LabMonitor>;
+pub(crate) type Run = AnyRun<ClusterNode<AnyStateMachine>, LabMonitor>;
 
 /// The reason why the nemesis stopped advancing a run.
 enum Stop {

@@ -8,7 +8,7 @@ use super::shrink::Shrinker;
 use super::{AnyBug, Demand, Family};
 use crate::lab::LabConfig;
 use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::process::NodeId;
 
 /// A lab's additions to the fault injection that all labs share.
@@ -37,7 +37,7 @@ pub(crate) trait FaultModel: Sync {
     }
 
     /// Tells whether a node is in a short-lived state that a randomly timed fault would seldom hit.
-    fn is_exposed(&self, _: &Participant<AnyStateMachine>) -> bool {
+    fn is_exposed(&self, _: &ClusterNode<AnyStateMachine>) -> bool {
         false
     }
 

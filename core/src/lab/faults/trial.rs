@@ -6,7 +6,7 @@ use crate::lab::liars::disagreement;
 use crate::lab::linearizability::{BUDGET, Charge, HistoryJudge, Seen};
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::{LabConfig, LabMonitor, Timed};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::run::{Goal, Run};
 use crate::sim::time::Moment;
 
@@ -86,8 +86,8 @@ impl Trial {
     fn play(
         &self,
         max_steps: u64,
-        is_enough: impl Fn(&Run<Participant<AnyStateMachine>, LabMonitor>) -> bool,
-    ) -> (Run<Participant<AnyStateMachine>, LabMonitor>, u64) {
+        is_enough: impl Fn(&Run<ClusterNode<AnyStateMachine>, LabMonitor>) -> bool,
+    ) -> (Run<ClusterNode<AnyStateMachine>, LabMonitor>, u64) {
         let mut run = self.config.begin(self.seed, false);
         let effort = |run: &Run<_, LabMonitor>| run.world.steps() + run.load().work;
         let goal = Goal::Moment(self.end);
@@ -100,13 +100,13 @@ impl Trial {
     }
 }
 
-fn failure_of(check: Check, run: &Run<Participant<AnyStateMachine>, LabMonitor>) -> Option<Moment> {
+fn failure_of(check: Check, run: &Run<ClusterNode<AnyStateMachine>, LabMonitor>) -> Option<Moment> {
     run.monitor.failures().find(|(failed, _)| *failed == check).map(|(_, failure)| failure.moment)
 }
 
 /// Returns the violation of the check that failed first.
 pub(crate) fn first_failure(
-    run: &Run<Participant<AnyStateMachine>, LabMonitor>,
+    run: &Run<ClusterNode<AnyStateMachine>, LabMonitor>,
 ) -> Option<Violation> {
     let (check, failure) = run.monitor.failures().min_by_key(|(_, failure)| failure.step)?;
     Some(Violation { check, moment: failure.moment })
@@ -116,7 +116,7 @@ pub(crate) fn first_failure(
 /// a violated assumption explains it.
 pub(crate) fn history_failure(
     config: &LabConfig,
-    run: &Run<Participant<AnyStateMachine>, LabMonitor>,
+    run: &Run<ClusterNode<AnyStateMachine>, LabMonitor>,
 ) -> Option<Violation> {
     let (check, Outcome::Fails(moment)) = history_outcome(config, run)? else { return None };
     Some(Violation { check, moment })
@@ -139,7 +139,7 @@ pub enum Outcome {
 /// not promised to be linearizable is not searched.
 pub(super) fn history_outcome(
     config: &LabConfig,
-    run: &Run<Participant<AnyStateMachine>, LabMonitor>,
+    run: &Run<ClusterNode<AnyStateMachine>, LabMonitor>,
 ) -> Option<(Check, Outcome)> {
     let (seen, histories) = (Seen::of(config, run), config.lab().histories()?);
     let check = config.lab().part().history_check()?;

@@ -9,7 +9,7 @@ use super::{
     AnyDurable, AnyRequest, AnyStateMachine, AnyTraceEvent, Context, ErasedActor, Payload,
 };
 use crate::check::LaneState;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::message::Message;
 use crate::raft::note::TraceEvent;
 use crate::raft::participant::{Stored, Timer};
@@ -17,7 +17,7 @@ use crate::sim::decision::Decision;
 use crate::sim::liar::Edit;
 use crate::sim::process::{NodeId, Output, OutputOf, Process, TimerKind};
 
-/// A process that runs as a party, with the mapping of its types to the shared ones.
+/// A process that runs as an actor, with the mapping of its types to the shared ones.
 pub trait ProtocolAdapter: Process<Durable: 'static> {
     /// The shared timer for each of the process's timers, indexed by timer number.
     const TIMERS: &'static [Timer];
@@ -92,7 +92,7 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
 
 /// Translates an output of the adapted process to the shared types.
 #[inline]
-fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<Participant<AnyStateMachine>> {
+fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<ClusterNode<AnyStateMachine>> {
     let shared = |timer: G::Timer| G::TIMERS[usize::from(timer.number())];
     match output {
         Output::Send { to, message, waits } => {
@@ -102,7 +102,7 @@ fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<Participant<AnySt
             Output::SetTimer { timer: shared(timer), delay_us, steady }
         }
         Output::CancelTimer(timer) => Output::CancelTimer(shared(timer)),
-        Output::Persist(durable) => Output::Persist(Stored::Party(AnyDurable::new(durable))),
+        Output::Persist(durable) => Output::Persist(Stored::Actor(AnyDurable::new(durable))),
         Output::TraceEvent { note, causes } => {
             Output::TraceEvent { note: TraceEvent::Own(G::wrap_event(note)), causes }
         }

@@ -4,7 +4,7 @@ use super::Session;
 use crate::lab::cluster::members::content;
 use crate::lab::cluster::server::server_view;
 use crate::lab::config::Places;
-use crate::lab::machine::Party;
+use crate::lab::machine::AnyActor;
 use crate::lab::view::{Countdown, EntryView, ServerView, countdown};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Index;
@@ -34,8 +34,8 @@ impl Session {
     /// Counts the operations that the clients have completed or abandoned.
     #[must_use]
     pub fn completed_operations(&self) -> u64 {
-        let parties = self.history.run().world.nodes().iter().filter_map(|it| it.process.party());
-        parties.map(Party::completed).sum()
+        let parties = self.history.run().world.nodes().iter().filter_map(|it| it.process.actor());
+        parties.map(AnyActor::completed).sum()
     }
 
     /// Returns the rate of a node's clock, in parts per million of true time.

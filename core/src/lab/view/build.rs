@@ -7,7 +7,7 @@ use crate::lab::cluster::server::{Named, ServerView, server_view};
 use crate::lab::cluster::situation::situation;
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::{LabMonitor, LabView, Names, NodeName};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::client::Client;
 use crate::raft::log::Index;
 use crate::sim::connection::Phase;
@@ -20,7 +20,7 @@ use crate::sim::world::World;
 /// The monitor supplies facts that only servers that have since crashed knew.
 #[must_use]
 pub(crate) fn view(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     max_entries: u64,
     monitor: &LabMonitor,
@@ -33,7 +33,7 @@ pub(crate) fn view(
 
 /// Builds the views of all servers, with their logs from `first_index` on.
 pub(super) fn server_views(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     first_index: Index,
 ) -> Vec<ServerView> {
@@ -46,7 +46,7 @@ pub(super) fn server_views(
 
 /// Completes a view from the views of its servers, whose logs are shown from `first_index` on.
 pub(super) fn view_of_servers(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     (servers, first_index): (Vec<ServerView>, Index),
     monitor: &LabMonitor,

@@ -6,7 +6,7 @@ use crate::lab::machine::AnyStateMachine;
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::producer::Producer;
 use crate::labs::brokers::protocol::setting::Sync;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::world::World;
@@ -35,7 +35,7 @@ impl Bottleneck {
     /// Finds the bottleneck of a queue that is `offered` so many messages a second. A fault that
     /// stops one of the ring's `members` or cuts a link is none: it holds messages up by itself.
     pub(super) fn find(
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
         members: NodeSet,
         offered: u64,
     ) -> Option<Self> {

@@ -17,7 +17,7 @@ use crate::labs::brokers::protocol::note::TraceEvent;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::brokers::protocol::ring::Placement;
 use crate::labs::brokers::protocol::setting::{Features, Setting, Sync};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
@@ -143,7 +143,7 @@ impl FaultModel for BrokerFaults {
 
     /// Tells whether `node` is a broker that is unsettled or has several unconfirmed copies, or a
     /// consumer with an unanswered acknowledgement.
-    fn is_exposed(&self, node: &Participant<AnyStateMachine>) -> bool {
+    fn is_exposed(&self, node: &ClusterNode<AnyStateMachine>) -> bool {
         match node.own::<Node>() {
             Some(Node::Broker(broker)) => !broker.is_settled() || broker.uncopied() > 1,
             Some(Node::Consumer(consumer)) => consumer.pending_acks().next().is_some(),

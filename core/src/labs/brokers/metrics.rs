@@ -8,7 +8,7 @@ use crate::labs::brokers::checks::{BrokerMonitor, Moved, Totals};
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::producer::{Producer, Put};
 use crate::labs::brokers::protocol::record::Id;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::world::World;
 
 /// The number of recent puts per producer in the latency metric. The limit keeps the metric current
@@ -50,13 +50,13 @@ pub struct Metrics {
 }
 
 /// Returns the time at which the application wanted to put a message.
-pub(super) fn wanted_us(world: &World<Participant<AnyStateMachine>>, id: Id) -> Option<u64> {
+pub(super) fn wanted_us(world: &World<ClusterNode<AnyStateMachine>>, id: Id) -> Option<u64> {
     world.node(id.producer()).process.own::<Node>()?.producer()?.put(id).map(Put::wanted_us)
 }
 
 /// Returns that time for the oldest message that is unfinished or held back.
 pub(super) fn oldest_wanted_us(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     monitor: &BrokerMonitor,
 ) -> Option<u64> {
     let stored = monitor.undone().take(MAX_EXAMINED).filter_map(|(id, _)| wanted_us(world, id));
@@ -66,7 +66,7 @@ pub(super) fn oldest_wanted_us(
 
 /// Computes the metrics of the run so far.
 pub(super) fn metrics(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     monitor: &BrokerMonitor,
 ) -> Metrics {
     let nodes = || world.nodes().iter().filter_map(|node| node.process.own::<Node>());

@@ -10,7 +10,7 @@ use crate::lab::view::AnyView;
 use crate::lab::{LabView, Names};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::brokers::protocol::node::Node;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::message::Message;
 use crate::sim::monitor::Coming;
 use crate::sim::node_set::NodeSet;
@@ -32,8 +32,8 @@ impl LabView {
 impl AnyMonitor for BrokerMonitor {
     fn foresee(
         &mut self,
-        coming: &Coming<'_, Participant<AnyStateMachine>>,
-        world: &World<Participant<AnyStateMachine>>,
+        coming: &Coming<'_, ClusterNode<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) {
         if let Coming::Message(flight) = coming
             && let Message::Parcel(Payload::Broker(packet)) = &flight.message
@@ -44,8 +44,8 @@ impl AnyMonitor for BrokerMonitor {
         }
     }
 
-    fn observe(&mut self, stepped: Stepped, world: &World<Participant<AnyStateMachine>>) {
-        Self::observe(self, stepped, world, Participant::own::<Node>, file);
+    fn observe(&mut self, stepped: Stepped, world: &World<ClusterNode<AnyStateMachine>>) {
+        Self::observe(self, stepped, world, ClusterNode::own::<Node>, file);
     }
 
     fn verdict(&self, check: Check) -> Verdict {
@@ -58,16 +58,16 @@ impl AnyMonitor for BrokerMonitor {
     fn overdue(
         &self,
         check: Check,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
         let Check::Broker(check) = check else { return None };
-        Self::overdue(self, check, world, Participant::own::<Node>)
+        Self::overdue(self, check, world, ClusterNode::own::<Node>)
     }
 
     fn needed_clients(
         &self,
         check: Check,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<NodeSet> {
         // A stored message needs no producer, and only its delivery needs a consumer.
         let is_needed = |id: &NodeId| {
@@ -81,7 +81,7 @@ impl AnyMonitor for BrokerMonitor {
     fn uninspected(
         &self,
         check: Check,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
         let Check::Broker(check) = check else { return None };
         Self::uninspected(self, check, world.now_us())
@@ -97,7 +97,7 @@ impl AnyMonitor for BrokerMonitor {
 
     fn view(
         &self,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
         names: Names,
         _: &LabView,
     ) -> Option<AnyView> {

@@ -9,7 +9,7 @@ use super::meter::BrokerMeter;
 use crate::check::Check;
 use crate::lab::about::{About, Field};
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{AnyRequest, Party, Payload};
+use crate::lab::machine::{AnyActor, AnyRequest, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -88,9 +88,9 @@ impl Part for BrokerPart {
         Lab::Brokers
     }
 
-    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+    fn actors(&self, config: &LabConfig) -> Vec<AnyActor> {
         let nodes = config.broker_nodes().into_iter();
-        nodes.map(|node| Party::Own(Box::new(node))).collect()
+        nodes.map(|node| AnyActor::Own(Box::new(node))).collect()
     }
 
     fn monitor(&self, _: &LabConfig) -> Option<Box<dyn AnyMonitor>> {

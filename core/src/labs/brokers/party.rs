@@ -15,7 +15,7 @@ use crate::sim::numbers::picked;
 
 /// Returns the file on a node's disk, if the node belongs to the queue.
 pub(super) fn file(stored: &Stored<AnyStateMachine>) -> Option<&File> {
-    let kept = stored.party()?;
+    let kept = stored.actor()?;
     kept.get().or_else(|| kept.get::<SharedDurable>()?.iter().flatten().find_map(AnyDurable::get))
 }
 

@@ -4,7 +4,7 @@ use super::bottleneck::Bottleneck;
 use crate::lab::machine::AnyStateMachine;
 use crate::labs::brokers::checks::BrokerMonitor;
 use crate::labs::brokers::protocol::node::Node;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::process::NodeId;
 use crate::sim::shared::SharedList;
 use crate::sim::time::SECOND_US;
@@ -32,7 +32,7 @@ pub struct Rates {
 
 impl Rates {
     /// Measures the last second of `world`.
-    pub(super) fn of(world: &World<Participant<AnyStateMachine>>, monitor: &BrokerMonitor) -> Self {
+    pub(super) fn of(world: &World<ClusterNode<AnyStateMachine>>, monitor: &BrokerMonitor) -> Self {
         let (mut rates, mut wanted, now_us) = (Self::default(), 0, world.now_us());
         for (id, node) in (0..).map(NodeId).zip(world.nodes()) {
             let rate = match node.process.own::<Node>() {
@@ -79,7 +79,7 @@ impl Rates {
 /// Returns the share of the second before `now_us` for which a broker was busy, in percent.
 /// Returns 0 for a crashed or paused broker.
 pub(super) fn busy_percent(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     id: NodeId,
     now_us: u64,
 ) -> u64 {

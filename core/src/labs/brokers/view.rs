@@ -21,7 +21,7 @@ use crate::labs::brokers::protocol::old::OldRule;
 use crate::labs::brokers::protocol::producer::Producer;
 use crate::labs::brokers::protocol::record::{Id, State};
 use crate::labs::brokers::protocol::ring::{Table, millionths};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::enums::variant_name;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -304,11 +304,11 @@ impl QueueView {
     }
 }
 
-type Seat = world::Node<Participant<AnyStateMachine>>;
+type Seat = world::Node<ClusterNode<AnyStateMachine>>;
 
 /// Builds the view from `world` and from the `monitor` that has observed it.
 pub(super) fn queue_view(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     monitor: &BrokerMonitor,
 ) -> Option<QueueView> {
@@ -359,7 +359,7 @@ pub(super) fn queue_view(
 
 /// Describes any message of the run, whether a view lists it or not.
 pub(super) fn any_message(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     monitor: &BrokerMonitor,
     id: Id,
@@ -400,7 +400,7 @@ fn ring_view(table: &Table, names: Names) -> RingView {
 fn broker_view(
     (node, name, seat): (NodeId, NodeName, &Seat),
     broker: &Broker,
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     (monitor, table): (&BrokerMonitor, &Table),
 ) -> BrokerView {
@@ -432,7 +432,7 @@ fn broker_view(
 fn consumer_view(
     (node, name, seat): (NodeId, NodeName, &Seat),
     consumer: &Consumer,
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
 ) -> ConsumerView {
     // The consumer's deadlines are on its steady clock, except under the old rule.

@@ -11,7 +11,7 @@ use crate::labs::cache::protocol::address::{Line, Word, Words};
 use crate::labs::cache::protocol::node::{CacheNode, time_on_us};
 use crate::labs::cache::protocol::operation::{Operated, Outcome};
 use crate::labs::cache::protocol::state::CacheState;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::process::NodeId;
 use crate::sim::world::{Node, World};
 
@@ -120,10 +120,10 @@ pub(super) fn stale_words(words: &Words, latest: &Words, count: u8) -> Vec<bool>
     (0..count).map(|word| latest.get(word) != words.get(word)).collect()
 }
 
-pub(super) type Named<'a> = (NodeId, NodeName, &'a Node<Participant<AnyStateMachine>>);
+pub(super) type Named<'a> = (NodeId, NodeName, &'a Node<ClusterNode<AnyStateMachine>>);
 
 pub(super) fn cache_node_view(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     (id, name, node): Named<'_>,
     words: u8,

@@ -17,14 +17,14 @@ use crate::lab::{Lab, Names, NodeName, Session};
 use crate::labs::cache::checks::CacheCheck;
 use crate::labs::cache::protocol::home::Home;
 use crate::labs::cache::protocol::operation::{Operated, Operation as Asked, Outcome};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::store::Text;
 use crate::sim::order::arrange;
 use crate::sim::world::World;
 
 /// Returns the reads and writes of all processors, sorted by start time. Each processor's
 /// operations stay in program order.
-fn history(names: Names, world: &World<Participant<AnyStateMachine>>) -> Vec<Operation<Memory>> {
+fn history(names: Names, world: &World<ClusterNode<AnyStateMachine>>) -> Vec<Operation<Memory>> {
     let of_node = |(node, name): (_, NodeName)| {
         let cache = world.node(node).process.cache_node()?.cache()?;
         let client = Text::from(name.to_string());

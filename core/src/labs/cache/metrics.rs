@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::tally::Tally;
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::times::Times;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::world::World;
 
 /// The number of recent operations per node whose latencies are counted.
@@ -51,7 +51,7 @@ pub struct Misses {
 }
 
 /// Computes the metrics of the run so far.
-pub(super) fn metrics(world: &World<Participant<AnyStateMachine>>, tally: &Tally) -> Metrics {
+pub(super) fn metrics(world: &World<ClusterNode<AnyStateMachine>>, tally: &Tally) -> Metrics {
     let (mut all, mut missed) = (Vec::new(), Vec::new());
     let caches = world.nodes().iter().filter_map(|node| node.process.cache_node()?.cache());
     for cache in caches {

@@ -10,7 +10,7 @@ use crate::lab::monitor::AnyMonitor;
 use crate::lab::view::{AnyView, MessageView};
 use crate::lab::{LabMonitor, LabView, Names, NodeName};
 use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::registry::messages::AnyMessageView;
 use crate::sim::network::Transport;
 use crate::sim::world::{Stepped, World};
@@ -61,7 +61,7 @@ impl MessageView {
 }
 
 impl AnyMonitor for CacheWatch {
-    fn observe(&mut self, stepped: Stepped, world: &World<Participant<AnyStateMachine>>) {
+    fn observe(&mut self, stepped: Stepped, world: &World<ClusterNode<AnyStateMachine>>) {
         self.tally.observe(stepped, world);
         self.checks.observe(stepped, world, |process, place| match place {
             0 => process.cache_node(),
@@ -79,7 +79,7 @@ impl AnyMonitor for CacheWatch {
     fn overdue(
         &self,
         check: Check,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
         let is_own = check == CacheCheck::Answered || check == CacheCheck::DeadGivenUp;
         self.checks.overdue(world.now_us()).filter(|_| is_own)
@@ -95,7 +95,7 @@ impl AnyMonitor for CacheWatch {
 
     fn view(
         &self,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
         names: Names,
         view: &LabView,
     ) -> Option<AnyView> {

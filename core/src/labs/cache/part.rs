@@ -10,7 +10,7 @@ use super::monitor::CacheWatch;
 use crate::check::Check;
 use crate::lab::about::{About, Field};
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{AnyRequest, Party, Payload};
+use crate::lab::machine::{AnyActor, AnyRequest, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -111,9 +111,9 @@ impl Part for CachePart {
         Some(CacheCheck::CacheHistory.into())
     }
 
-    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+    fn actors(&self, config: &LabConfig) -> Vec<AnyActor> {
         let nodes = own(config).nodes(config.transport).into_iter();
-        nodes.map(|node| Party::Own(Box::new(node))).collect()
+        nodes.map(|node| AnyActor::Own(Box::new(node))).collect()
     }
 
     fn monitor(&self, config: &LabConfig) -> Option<Box<dyn AnyMonitor>> {

@@ -7,11 +7,11 @@ use crate::labs::cache::protocol::node::{Node, Packet};
 use crate::labs::cache::protocol::note::TraceEvent;
 use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::cache::protocol::setting::Setting;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::participant::Timer;
 use crate::sim::numbers::picked;
 
-impl Participant<AnyStateMachine> {
+impl ClusterNode<AnyStateMachine> {
     /// Returns the cache protocol's node, if this participant is one.
     #[must_use]
     pub fn cache_node(&self) -> Option<&Node> {

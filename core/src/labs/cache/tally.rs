@@ -25,7 +25,7 @@ use crate::labs::cache::protocol::address::{Address, Line, MAX_LINES};
 use crate::labs::cache::protocol::node::{CacheNode, Node};
 use crate::labs::cache::protocol::operation::{Operation, Outcome};
 use crate::labs::cache::protocol::state::CacheState;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::process::NodeId;
 use crate::sim::world::{Stepped, World};
 
@@ -125,7 +125,7 @@ impl Tally {
     }
 
     /// Updates the counts after a step.
-    pub fn observe(&mut self, stepped: Stepped, world: &World<Participant<AnyStateMachine>>) {
+    pub fn observe(&mut self, stepped: Stepped, world: &World<ClusterNode<AnyStateMachine>>) {
         let caches = 0..self.nodes.len();
         match stepped.node {
             Some(node) if caches.contains(&node.index()) => self.look(node, stepped.meddled, world),
@@ -136,7 +136,7 @@ impl Tally {
         }
     }
 
-    fn look(&mut self, id: NodeId, whole: bool, world: &World<Participant<AnyStateMachine>>) {
+    fn look(&mut self, id: NodeId, whole: bool, world: &World<ClusterNode<AnyStateMachine>>) {
         let node = world.node(id);
         let Some(process) = node.process.cache_node() else { return };
         let Node::Cache(cache) = process else { return };

@@ -21,7 +21,7 @@ use crate::labs::cache::protocol::address::Line;
 use crate::labs::cache::protocol::controller::CachedLine;
 use crate::labs::cache::protocol::state::{CacheState, DirectoryState};
 use crate::labs::cache::protocol::table::{Interconnect, Variant};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::process::NodeId;
 use crate::sim::world::World;
 
@@ -110,7 +110,7 @@ pub struct SeenView {
 /// `tally` must have observed the run.
 #[must_use]
 pub fn cache_view(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     messages: &[Travelling<'_>],
     (monitor, tally): (&CacheMonitor, &Tally),
@@ -159,7 +159,7 @@ fn variant_view(variant: Variant) -> VariantView {
 }
 
 /// Collects the cells that any node has reached.
-fn seen(world: &World<Participant<AnyStateMachine>>) -> SeenView {
+fn seen(world: &World<ClusterNode<AnyStateMachine>>) -> SeenView {
     let caches = || vec![0; CacheState::ALL.len()];
     let directories = || vec![0; DirectoryState::ALL.len()];
     let mut seen = SeenView {
@@ -186,7 +186,7 @@ fn seen(world: &World<Participant<AnyStateMachine>>) -> SeenView {
 /// Lists the transactions in progress: the caches' pending requests, and finished requests that
 /// still have messages in flight.
 fn transactions(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     messages: &[Travelling<'_>],
 ) -> Vec<TransactionView> {

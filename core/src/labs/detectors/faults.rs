@@ -13,7 +13,7 @@ use crate::labs::detectors::protocol::bug::Bug;
 use crate::labs::detectors::protocol::message::{Group, Request};
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::setting::{Features, Sender, Setting};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
@@ -94,7 +94,7 @@ impl FaultModel for DetectorsFaults {
     }
 
     /// Tells whether a node currently suspects another.
-    fn is_exposed(&self, node: &Participant<AnyStateMachine>) -> bool {
+    fn is_exposed(&self, node: &ClusterNode<AnyStateMachine>) -> bool {
         node.own::<Node>().is_some_and(|node| {
             let suspects = |about| {
                 Group::ALL.iter().any(|group| node.group(*group).member(about).suspicion.is_some())

@@ -9,7 +9,7 @@ use crate::lab::{Choice, LabView, Names};
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::detectors::protocol::message::Packet;
 use crate::labs::detectors::protocol::node::Node;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::message::Message;
 use crate::sim::monitor::Coming;
 use crate::sim::world::{Stepped, World};
@@ -34,8 +34,8 @@ const fn packet(message: &Message<AnyStateMachine>) -> Option<&Packet> {
 impl AnyMonitor for DetectorMonitor {
     fn foresee(
         &mut self,
-        coming: &Coming<'_, Participant<AnyStateMachine>>,
-        _: &World<Participant<AnyStateMachine>>,
+        coming: &Coming<'_, ClusterNode<AnyStateMachine>>,
+        _: &World<ClusterNode<AnyStateMachine>>,
     ) {
         match coming {
             Coming::Message(flight) => {
@@ -48,8 +48,8 @@ impl AnyMonitor for DetectorMonitor {
         }
     }
 
-    fn observe(&mut self, stepped: Stepped, world: &World<Participant<AnyStateMachine>>) {
-        Self::observe(self, stepped, world, Participant::own::<Node>, packet);
+    fn observe(&mut self, stepped: Stepped, world: &World<ClusterNode<AnyStateMachine>>) {
+        Self::observe(self, stepped, world, ClusterNode::own::<Node>, packet);
     }
 
     fn verdict(&self, check: Check) -> Verdict {
@@ -62,10 +62,10 @@ impl AnyMonitor for DetectorMonitor {
     fn overdue(
         &self,
         check: Check,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
         let Check::Detector(check) = check else { return None };
-        Self::overdue(self, check, world, Participant::own::<Node>)
+        Self::overdue(self, check, world, ClusterNode::own::<Node>)
     }
 
     fn failures(&self) -> Vec<(Check, &Failure)> {
@@ -78,7 +78,7 @@ impl AnyMonitor for DetectorMonitor {
 
     fn view(
         &self,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
         names: Names,
         _: &LabView,
     ) -> Option<AnyView> {

@@ -10,7 +10,7 @@ use super::sweep::sweep;
 use crate::check::Check;
 use crate::lab::about::Field;
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{AnyRequest, AnyTraceEvent, Party, Payload};
+use crate::lab::machine::{AnyActor, AnyRequest, AnyTraceEvent, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -91,9 +91,9 @@ impl Part for DetectorsPart {
         Lab::Detectors
     }
 
-    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+    fn actors(&self, config: &LabConfig) -> Vec<AnyActor> {
         let nodes = config.detector_nodes().into_iter();
-        nodes.map(|node| Party::Own(Box::new(node))).collect()
+        nodes.map(|node| AnyActor::Own(Box::new(node))).collect()
     }
 
     fn monitor(&self, _: &LabConfig) -> Option<Box<dyn AnyMonitor>> {

@@ -14,7 +14,7 @@ use crate::labs::detectors::protocol::message::Group;
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
 use crate::labs::detectors::protocol::setting::Features;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 use crate::sim::world::World;
@@ -171,7 +171,7 @@ impl DetectorsView {
 
 /// Builds the view from the world and from the `monitor` that has observed it.
 pub(super) fn detectors_view(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     monitor: &DetectorMonitor,
 ) -> DetectorsView {
@@ -185,7 +185,7 @@ pub(super) fn detectors_view(
         };
         let thinks = if seat.up { own.setup().others().map(thought).collect() } else { Vec::new() };
         // The disk holds the incarnation to use after the next restart, or 0 for none.
-        let kept = seat.disk.synced().party().and_then(|party| party.get::<Kept>());
+        let kept = seat.disk.synced().actor().and_then(|party| party.get::<Kept>());
         let next_incarnations = kept.map(|kept| kept.incarnations).unwrap_or_default();
         Some(NodeView {
             node: id,

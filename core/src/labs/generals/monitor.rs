@@ -8,7 +8,7 @@ use crate::lab::view::AnyView;
 use crate::lab::{LabView, Names};
 use crate::labs::generals::checks::{GeneralsCheck, GeneralsMonitor};
 use crate::labs::generals::protocol::General;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::world::{Stepped, World};
 
 impl LabView {
@@ -26,8 +26,8 @@ pub(super) struct GeneralsWatch {
 }
 
 impl AnyMonitor for GeneralsWatch {
-    fn observe(&mut self, _: Stepped, world: &World<Participant<AnyStateMachine>>) {
-        self.checks.observe(world, Participant::own::<General>);
+    fn observe(&mut self, _: Stepped, world: &World<ClusterNode<AnyStateMachine>>) {
+        self.checks.observe(world, ClusterNode::own::<General>);
     }
 
     fn verdict(&self, check: Check) -> Verdict {
@@ -44,7 +44,7 @@ impl AnyMonitor for GeneralsWatch {
 
     fn view(
         &self,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
         names: Names,
         _: &LabView,
     ) -> Option<AnyView> {

@@ -7,7 +7,7 @@ use super::monitor::GeneralsWatch;
 use crate::check::Check;
 use crate::lab::about::Field;
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::{Party, Payload};
+use crate::lab::machine::{AnyActor, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -97,11 +97,11 @@ impl Part for GeneralsPart {
         Lab::Generals
     }
 
-    fn parties(&self, config: &LabConfig) -> Vec<Party> {
+    fn actors(&self, config: &LabConfig) -> Vec<AnyActor> {
         let GeneralsConfig { hour_us, confirmations, ref bugs } = *own(config);
         let mut general = General::new(hour_us, confirmations);
         bugs.iter().for_each(|bug| general.plant(*bug as u16, true));
-        vec![Party::Own(Box::new(general)); 2]
+        vec![AnyActor::Own(Box::new(general)); 2]
     }
 
     fn monitor(&self, _: &LabConfig) -> Option<Box<dyn AnyMonitor>> {

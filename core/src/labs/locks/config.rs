@@ -10,7 +10,7 @@ use crate::labs::locks::protocol::client::link::Group;
 use crate::labs::locks::protocol::client::{Client, ClientSettings};
 use crate::labs::locks::protocol::collector::{Collector, CollectorSettings};
 use crate::labs::locks::protocol::leader_task::LeaderTask;
-use crate::labs::locks::protocol::party::Party;
+use crate::labs::locks::protocol::party::LockActor;
 use crate::labs::locks::protocol::script::{Script, is_name};
 use crate::labs::locks::protocol::setting::{Features, Setting};
 use crate::labs::locks::protocol::table::LockTable;
@@ -143,7 +143,7 @@ impl LockConfig {
     }
 
     /// Creates the non-server nodes (clients, vault, collector) in the order of their IDs.
-    pub(crate) fn parties(&self, config: &LabConfig) -> Vec<Party> {
+    pub(crate) fn actors(&self, config: &LabConfig) -> Vec<LockActor> {
         let names = config.names();
         let count = config.servers / self.groups;
         let group = |group: u8| Group { first: NodeId(group * count), count };
@@ -163,7 +163,7 @@ impl LockConfig {
                 ClientSettings { script: self.script(client).cloned(), ..settings.clone() };
             let mut client = Client::new(settings);
             self.bugs.iter().for_each(|bug| client.plant(*bug, true));
-            Party::Client(Box::new(client))
+            LockActor::Client(Box::new(client))
         };
         let mut vault = Vault::new(settings.resources.clone(), self.features.fencing);
         self.bugs.iter().for_each(|bug| vault.plant(*bug, true));
@@ -172,8 +172,8 @@ impl LockConfig {
             every_us: self.collect_us,
             request_timeout_us: config.request_timeout_us,
         };
-        let collector = (self.groups > 1).then(|| Party::Collector(Collector::new(collector)));
-        (0..config.clients).map(client).chain([Party::Vault(vault)]).chain(collector).collect()
+        let collector = (self.groups > 1).then(|| LockActor::Collector(Collector::new(collector)));
+        (0..config.clients).map(client).chain([LockActor::Vault(vault)]).chain(collector).collect()
     }
 }
 

@@ -22,7 +22,7 @@ use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::script::{Script, Step};
 use crate::labs::locks::protocol::setting::{Features, Setting};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
@@ -115,7 +115,7 @@ impl FaultModel for LockFaults {
 
     /// Tells whether `node` is a leader whose last entry is its own proposal and not yet applied,
     /// or a client that waits while it holds a lock.
-    fn is_exposed(&self, node: &Participant<AnyStateMachine>) -> bool {
+    fn is_exposed(&self, node: &ClusterNode<AnyStateMachine>) -> bool {
         if let Some(server) = node.server() {
             let last = server
                 .log()

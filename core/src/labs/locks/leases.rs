@@ -11,7 +11,7 @@ use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::payload::{self, Access, Verdict};
 use crate::labs::locks::protocol::vault::Vault;
 use crate::labs::locks::protocol::{Owner, Resource, Token};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::message::Message;
 use crate::raft::server::Server;
 use crate::sim::clock::TRUE_RATE_PPM;
@@ -19,7 +19,7 @@ use crate::sim::process::NodeId;
 use crate::sim::shared::SharedList;
 use crate::sim::world::{Stepped, World};
 
-type LabWorld = World<Participant<AnyStateMachine>>;
+type LabWorld = World<ClusterNode<AnyStateMachine>>;
 
 /// The condition of a client's machine.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,14 +1,14 @@
 //! The adapter that runs a lock table as the state machine of a Raft cluster.
 
-use crate::lab::machine::carried::{Carried, LeaderTaskOf, PartyOf};
+use crate::lab::machine::carried::{ActorOf, Carried, LeaderTaskOf};
 use crate::lab::machine::{
     Answer, AnyLeaderTask, AnyRequest, AnyStateMachine, AnyTraceEvent, Command, Payload,
 };
-use crate::labs::locks::protocol::party::Party;
+use crate::labs::locks::protocol::party::LockActor;
 use crate::labs::locks::protocol::setting::Setting;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::{command, leader_task, note, payload};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::state_machine::OWN;
 use crate::sim::numbers::picked;
 
@@ -51,7 +51,7 @@ impl Carried for LockTable {
         Some(leader_task.features().get(picked(&Setting::ALL, setting)?))
     }
 
-    fn completed(party: &Party) -> u64 {
+    fn completed(party: &LockActor) -> u64 {
         let Some(client) = party.client() else { return 0 };
         let record = client.record();
         // Only the newest operation can be pending: a client has one request at a time.
@@ -76,10 +76,10 @@ impl AnyLeaderTask {
     }
 }
 
-impl Participant<AnyStateMachine> {
+impl ClusterNode<AnyStateMachine> {
     /// Returns the lock lab's client, vault or collector, if this node is one.
     #[must_use]
-    pub fn lock_party(&self) -> Option<&Party> {
-        self.own::<PartyOf<LockTable>>().map(|party| &party.0)
+    pub fn lock_party(&self) -> Option<&LockActor> {
+        self.own::<ActorOf<LockTable>>().map(|party| &party.0)
     }
 }

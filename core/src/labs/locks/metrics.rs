@@ -14,7 +14,7 @@ use crate::labs::locks::checks::LockMonitor;
 use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
 use crate::labs::locks::protocol::command::{Answer, Cause, TableRequest};
 use crate::labs::locks::protocol::journal::Change;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::sim::world::World;
 
 /// The number of recent operations per client, and of recent journal lines, that are counted. The
@@ -59,7 +59,7 @@ pub(super) fn got(operated: &Operated) -> Option<(u64, bool)> {
 
 /// Computes the metrics of the run so far.
 pub(super) fn metrics(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     monitor: &LockMonitor,
 ) -> Metrics {

@@ -14,7 +14,7 @@ use crate::labs::locks::checks::{
 use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::setting::Features;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::message::{Message, Reply};
 use crate::raft::participant::Timer;
 use crate::raft::server::Server;
@@ -49,8 +49,8 @@ impl LabView {
 impl AnyMonitor for LockMonitor {
     fn foresee(
         &mut self,
-        coming: &Coming<'_, Participant<AnyStateMachine>>,
-        world: &World<Participant<AnyStateMachine>>,
+        coming: &Coming<'_, ClusterNode<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) {
         let client = |node: NodeId| {
             world.node(node).process.lock_party()?.client().filter(|_| world.node(node).runs())
@@ -91,7 +91,7 @@ impl AnyMonitor for LockMonitor {
         }
     }
 
-    fn observe(&mut self, stepped: Stepped, world: &World<Participant<AnyStateMachine>>) {
+    fn observe(&mut self, stepped: Stepped, world: &World<ClusterNode<AnyStateMachine>>) {
         if stepped.meddled {
             self.survey(circumstances(world), world.now_us());
         } else {
@@ -131,7 +131,7 @@ impl AnyMonitor for LockMonitor {
     fn overdue(
         &self,
         check: Check,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
         if check != LockCheck::ClientsAgree {
             return None;
@@ -148,7 +148,7 @@ impl AnyMonitor for LockMonitor {
     fn uninspected(
         &self,
         check: Check,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
         let Check::Lock(check) = check else { return None };
         Self::uninspected(self, check, world.now_us())
@@ -157,7 +157,7 @@ impl AnyMonitor for LockMonitor {
     fn unjudged(
         &self,
         check: Check,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
         let since_us = (check == LockCheck::DeadlockBroken).then(|| self.deadlocked_us())??;
         Overdue::after(since_us, MAX_WAIT_US, world.now_us())
@@ -173,7 +173,7 @@ impl AnyMonitor for LockMonitor {
 
     fn view(
         &self,
-        world: &World<Participant<AnyStateMachine>>,
+        world: &World<ClusterNode<AnyStateMachine>>,
         names: Names,
         view: &LabView,
     ) -> Option<AnyView> {
@@ -181,7 +181,7 @@ impl AnyMonitor for LockMonitor {
     }
 }
 
-fn observe_node(locks: &mut LockMonitor, id: NodeId, world: &World<Participant<AnyStateMachine>>) {
+fn observe_node(locks: &mut LockMonitor, id: NodeId, world: &World<ClusterNode<AnyStateMachine>>) {
     let node = world.node(id);
     if let Some(server) = node.process.server() {
         observe_server(locks, (server, node.up), world);
@@ -199,7 +199,7 @@ fn observe_node(locks: &mut LockMonitor, id: NodeId, world: &World<Participant<A
 fn observe_server(
     locks: &mut LockMonitor,
     (server, up): (&Server<AnyStateMachine>, bool),
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
 ) {
     let Some(table) = server.machine().locks() else { return };
     if up && locks.is_as_before(server.id(), server.last_applied(), table) {
@@ -230,7 +230,7 @@ fn observe_server(
 
 /// Collects the conditions that the checks depend on, such as settings, clock accuracy and
 /// reachability. All servers have the same settings.
-fn circumstances(world: &World<Participant<AnyStateMachine>>) -> Circumstances {
+fn circumstances(world: &World<ClusterNode<AnyStateMachine>>) -> Circumstances {
     let nodes = world.nodes();
     let strays = nodes.iter().any(|node| node.clock.strays(MAX_DRIFT_PPM));
     let leader_task = nodes.iter().find_map(|node| node.process.server()?.leader_task().locks());
@@ -242,13 +242,13 @@ fn circumstances(world: &World<Participant<AnyStateMachine>>) -> Circumstances {
         let links = one == other || world.link(one, other).up && world.link(other, one).up;
         there.up && !there.paused && links
     };
-    let is_able = |(id, node): (NodeId, &Node<Participant<AnyStateMachine>>)| {
+    let is_able = |(id, node): (NodeId, &Node<ClusterNode<AnyStateMachine>>)| {
         let members = node.process.server()?.configuration();
         let reached = members.all_voters().iter().filter(|other| reaches(id, *other)).collect();
         (reaches(id, id) && members.reached(reached)).then_some(id)
     };
     let able: NodeSet = ids().filter_map(is_able).collect();
-    let collects = |(id, node): (NodeId, &Node<Participant<AnyStateMachine>>)| {
+    let collects = |(id, node): (NodeId, &Node<ClusterNode<AnyStateMachine>>)| {
         let collector = node.process.lock_party().and_then(|party| party.collector());
         collector.is_some() && reaches(id, id) && able.iter().all(|server| reaches(id, server))
     };
@@ -275,7 +275,7 @@ fn circumstances(world: &World<Participant<AnyStateMachine>>) -> Circumstances {
 /// Returns the leader with the highest term among `servers`. Returns `None` if a removed server is
 /// up while another server is down: the removed one may not know the leader, and may redirect
 /// clients to the crashed server forever.
-fn leader_of(world: &World<Participant<AnyStateMachine>>, servers: NodeSet) -> Option<Leader> {
+fn leader_of(world: &World<ClusterNode<AnyStateMachine>>, servers: NodeSet) -> Option<Leader> {
     let running = servers.iter().map(|server| world.node(server)).filter(|node| node.up);
     let leads = running.filter_map(|node| node.process.server()).filter(|one| one.is_leader());
     let leader = leads.max_by_key(|server| server.current_term())?;
@@ -289,7 +289,7 @@ fn leader_of(world: &World<Participant<AnyStateMachine>>, servers: NodeSet) -> O
     Some(Leader { node, term, last_index, applied, has_backlog })
 }
 
-fn askers(world: &World<Participant<AnyStateMachine>>) -> Vec<Asker<'_>> {
+fn askers(world: &World<ClusterNode<AnyStateMachine>>) -> Vec<Asker<'_>> {
     let mut found = Vec::new();
     for (node, one) in (0..).map(NodeId).zip(world.nodes()) {
         if let Some(client) = one.process.lock_party().and_then(|party| party.client()) {
@@ -304,28 +304,28 @@ fn askers(world: &World<Participant<AnyStateMachine>>) -> Vec<Asker<'_>> {
 /// servers, no link is cut, no message is lost, and the clocks are right. `able` holds the servers
 /// that reach a majority.
 fn fault_free_period(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     features: &Features,
     able: NodeSet,
 ) -> Option<Peace> {
     let lease_us = features.lease_us;
     let nodes = || (0..).map(NodeId).zip(world.nodes());
-    let client = |node: &'_ Node<Participant<AnyStateMachine>>| {
+    let client = |node: &'_ Node<ClusterNode<AnyStateMachine>>| {
         node.process
             .lock_party()
             .and_then(|party| party.client())
             .map(|client| client.settings().clone())
     };
-    let runs = |node: &Node<Participant<AnyStateMachine>>| node.up && !node.paused;
+    let runs = |node: &Node<ClusterNode<AnyStateMachine>>| node.up && !node.paused;
     // A non-member may not know the leader, and may redirect a client forever.
-    let is_member = |node: &Node<Participant<AnyStateMachine>>| {
+    let is_member = |node: &Node<ClusterNode<AnyStateMachine>>| {
         let server = node.process.server();
         server.is_none_or(|server| server.configuration().members().contains(server.id()))
     };
     let is_absent =
-        |node: &Node<Participant<AnyStateMachine>>| !node.up && node.process.server().is_some();
+        |node: &Node<ClusterNode<AnyStateMachine>>| !node.up && node.process.server().is_some();
     let is_well =
-        |(id, node): (NodeId, &Node<Participant<AnyStateMachine>>)| match node.process.server() {
+        |(id, node): (NodeId, &Node<ClusterNode<AnyStateMachine>>)| match node.process.server() {
             Some(_) => is_absent(node) || able.contains(id) && is_member(node),
             None => runs(node) || client(node).is_some(),
         };
@@ -372,7 +372,7 @@ fn fault_free_period(
 /// A leader ends leases and waits when its timer fires or when it applies an entry. If no client
 /// calls any more, a timer that was set under a longer lease must still expire, and a timer that
 /// was forced to fire early is not set again.
-fn attended_us(world: &World<Participant<AnyStateMachine>>) -> Option<u64> {
+fn attended_us(world: &World<ClusterNode<AnyStateMachine>>) -> Option<u64> {
     let now_us = world.now_us();
     let mut attended_us = now_us;
     for (id, node) in (0..).map(NodeId).zip(world.nodes()) {

@@ -9,8 +9,8 @@ use super::meter::LockMeter;
 use crate::check::Check;
 use crate::lab::about::Field;
 use crate::lab::config::{ConfigProblem, Must};
-use crate::lab::machine::carried::{LeaderTaskOf, PartyOf};
-use crate::lab::machine::{AnyLeaderTask, AnyRequest, AnyStateMachine, Command, Party, Payload};
+use crate::lab::machine::carried::{ActorOf, LeaderTaskOf};
+use crate::lab::machine::{AnyActor, AnyLeaderTask, AnyRequest, AnyStateMachine, Command, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -147,9 +147,9 @@ impl Part for LocksPart {
         )
     }
 
-    fn parties(&self, config: &LabConfig) -> Vec<Party> {
-        let parties = own(config).parties(config).into_iter();
-        parties.map(|party| Party::Own(Box::new(PartyOf::<LockTable>(party)))).collect()
+    fn actors(&self, config: &LabConfig) -> Vec<AnyActor> {
+        let parties = own(config).actors(config).into_iter();
+        parties.map(|party| AnyActor::Own(Box::new(ActorOf::<LockTable>(party)))).collect()
     }
 
     fn monitor(&self, config: &LabConfig) -> Option<Box<dyn AnyMonitor>> {

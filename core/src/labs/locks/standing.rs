@@ -5,7 +5,7 @@ use crate::labs::locks::protocol::Owner;
 use crate::labs::locks::protocol::command::Action;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::view::{LockerView, pending};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::server::Server;
 use crate::sim::world::World;
 
@@ -32,7 +32,7 @@ pub enum LeaseView {
 
 /// Returns the servers' record of `client`.
 pub(super) fn standing(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     tables: &[(&Server<AnyStateMachine>, &LockTable)],
     client: &LockerView,
 ) -> StandingView {

@@ -26,7 +26,7 @@ use crate::labs::locks::protocol::payload::Verdict;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::vault::{Accessed, Vault};
 use crate::labs::locks::protocol::{Owner, Token};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::log::{Index, Payload};
 use crate::raft::server::Server;
 use crate::sim::process::NodeId;
@@ -260,11 +260,11 @@ impl LocksView {
     }
 }
 
-pub(super) type LabNode = Node<Participant<AnyStateMachine>>;
+pub(super) type LabNode = Node<ClusterNode<AnyStateMachine>>;
 
 /// Lists the lock manager's clients with their IDs, names and nodes.
 pub(super) fn lockers(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
 ) -> impl Iterator<Item = (NodeId, NodeName, &LabNode, &Client)> {
     names.nodes().filter_map(|(id, name)| {
@@ -277,7 +277,7 @@ pub(super) fn lockers(
 /// cut links. `monitor` must have observed the run.
 #[must_use]
 pub fn locks_view(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     raft: (&[ServerView], &[(NodeName, NodeName)]),
     monitor: &LockMonitor,
@@ -331,7 +331,7 @@ pub fn locks_view(
 /// Returns, for each cluster, the server that has applied the most entries, and its table. The
 /// leader wins a tie.
 pub(super) fn tables(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
 ) -> Vec<(&Server<AnyStateMachine>, &LockTable)> {
     let mut best: Vec<(&Server<AnyStateMachine>, &LockTable)> = Vec::new();
     for node in world.nodes() {
@@ -349,7 +349,7 @@ pub(super) fn tables(
 }
 
 fn table_view(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     (server, table): (&Server<AnyStateMachine>, &LockTable),
     (servers, cuts): (&[ServerView], &[(NodeName, NodeName)]),
@@ -472,7 +472,7 @@ fn resources(
 }
 
 fn collector_view(
-    world: &World<Participant<AnyStateMachine>>,
+    world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
 ) -> Option<CollectorView> {
     let node = names.id(NodeName::Collector)?;

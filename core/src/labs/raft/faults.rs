@@ -2,7 +2,7 @@
 
 use crate::lab::faults::{BRANCHES, FaultModel, LabRun, Nemesis};
 use crate::lab::machine::AnyStateMachine;
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::raft::server::{Role, Server};
 use crate::sim::process::NodeId;
 
@@ -19,7 +19,7 @@ pub(crate) static FAULT_MODEL: RaftFaults = RaftFaults;
 impl FaultModel for RaftFaults {
     /// Tells whether a server is at a vulnerable moment: it is a candidate, a leader with work in
     /// progress or no commit in its term, or has an uncommitted configuration or a fresh snapshot.
-    fn is_exposed(&self, node: &Participant<AnyStateMachine>) -> bool {
+    fn is_exposed(&self, node: &ClusterNode<AnyStateMachine>) -> bool {
         node.server().is_some_and(|server: &Server<AnyStateMachine>| {
             let (log, leading) = (server.log(), server.leading());
             let is_busy =

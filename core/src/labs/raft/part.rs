@@ -4,7 +4,7 @@
 use crate::check::Check;
 use crate::check::raft::RaftCheck;
 use crate::lab::cluster::answers::{OF_SERVERS, OF_STORE, answer, answer_in_run, named};
-use crate::lab::machine::{AnyRequest, Party};
+use crate::lab::machine::{AnyActor, AnyRequest};
 use crate::lab::parts::{Part, Setup};
 use crate::lab::query::{Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names};
@@ -74,7 +74,7 @@ impl Part for RaftPart {
         named(view)
     }
 
-    fn parties(&self, config: &LabConfig) -> Vec<Party> {
-        (0..config.clients).map(|_| Party::Client(Client::new(config.client()))).collect()
+    fn actors(&self, config: &LabConfig) -> Vec<AnyActor> {
+        (0..config.clients).map(|_| AnyActor::Client(Client::new(config.client()))).collect()
     }
 }

@@ -1,4 +1,4 @@
-//! Co-located layers: the parties of several labs on one node, sharing its disk, clock and
+//! Co-located layers: the actors of several labs on one node, sharing its disk, clock and
 //! connections.
 //!
 //! Each *layer* was written to run alone. It gets a turn when an event arrives for it, and its
@@ -12,7 +12,7 @@ use super::lanes;
 use super::rush::{Customers, VISIT_TIMER};
 use super::trade::Trade;
 use crate::check::{First, LaneState};
-use crate::lab::machine::carried::PartyOf;
+use crate::lab::machine::carried::ActorOf;
 use crate::lab::machine::{
     AnyDurable, AnyRequest, AnyStateMachine, Context, ErasedActor, Payload, SharedDurable,
 };
@@ -63,7 +63,7 @@ pub(super) type Turns = [u32; Layer::ALL.len()];
 pub(super) struct Layers {
     pub(super) names: Names,
     lines: u8,
-    pub(super) locks: Option<PartyOf<LockTable>>,
+    pub(super) locks: Option<ActorOf<LockTable>>,
     pub(super) queue: QueueNode,
     pub(super) cache: Option<CacheNode>,
     home: Option<CacheNode>,
@@ -90,7 +90,7 @@ impl Layers {
         // Only the shops' orders make up the load: no layer generates its own.
         let idle = LabConfig { load_us: None, ..config.clone() };
         let lockers =
-            own.locks.parties(if matches!(trade, Trade::Shop(..)) { config } else { &idle });
+            own.locks.actors(if matches!(trade, Trade::Shop(..)) { config } else { &idle });
         let locker = node
             .0
             .checked_sub(names.servers)
@@ -105,7 +105,7 @@ impl Layers {
         let mut layers = Self {
             names,
             lines: own.cache.lines,
-            locks: locker.map(PartyOf),
+            locks: locker.map(ActorOf),
             queue: idle.broker_nodes().swap_remove(node.index()),
             cache: cache(node.0),
             home: cache(names.count() + node.0),
@@ -124,7 +124,7 @@ impl Layers {
         layers
     }
 
-    fn party(&self, layer: Layer) -> Option<&dyn ErasedActor> {
+    fn actor(&self, layer: Layer) -> Option<&dyn ErasedActor> {
         Some(match layer {
             Layer::Locks => self.locks.as_ref()?,
             Layer::Queue => &self.queue,
@@ -144,8 +144,8 @@ impl Layers {
         })
     }
 
-    fn parties(&self) -> impl Iterator<Item = &dyn ErasedActor> {
-        Layer::ALL.into_iter().filter_map(|layer| self.party(layer))
+    fn actors(&self) -> impl Iterator<Item = &dyn ErasedActor> {
+        Layer::ALL.into_iter().filter_map(|layer| self.actor(layer))
     }
 
     /// Calls `run` on a layer, if this node has that layer.
@@ -188,9 +188,9 @@ impl Layers {
                 }
                 Output::Persist(stored) => {
                     let slot = layer.disk_slot().expect("who writes has a place on the disk");
-                    self.written[slot] = stored.party().cloned();
+                    self.written[slot] = stored.actor().cloned();
                     self.detector_waits |= layer == Layer::Detector;
-                    *stored = Stored::Party(AnyDurable::new(self.written.clone()));
+                    *stored = Stored::Actor(AnyDurable::new(self.written.clone()));
                 }
                 Output::TraceEvent { .. } => {}
             }
@@ -222,7 +222,7 @@ impl Layers {
     }
 
     /// Reports that the connection with `peer` has opened or broken. Each layer is told about the
-    /// parties on that node that speak its protocol.
+    /// actors on that node that speak its protocol.
     fn tell(&mut self, peer: NodeId, is_open: bool, context: &mut Context<'_>) {
         let Names { servers, clients, homes, .. } = self.names;
         let (home, is_other) = (NodeId(self.names.count() + peer.0), peer != context.node());
@@ -247,7 +247,7 @@ impl Layers {
 
     /// Returns a layer as it restarts after a crash.
     fn back<P: 'static>(&self, layer: Layer, written: &SharedDurable) -> Option<P> {
-        let party = self.party(layer)?;
+        let party = self.actor(layer)?;
         let back: Box<dyn Any> = match layer.disk_slot().and_then(|slot| written[slot].as_ref()) {
             Some(kept) => party.recovered_from(kept),
             None => party.recovered(),
@@ -288,7 +288,7 @@ impl ErasedActor for Layers {
             0 if of == TypeId::of::<CacheNode>() => self.cache.as_ref()?,
             1 if of == TypeId::of::<CacheNode>() => self.home.as_ref()?,
             0 if of == TypeId::of::<DetectorNode>() => self.detector.as_ref()?,
-            0 if of == TypeId::of::<PartyOf<LockTable>>() => self.locks.as_ref()?,
+            0 if of == TypeId::of::<ActorOf<LockTable>>() => self.locks.as_ref()?,
             _ => return None,
         })
     }
@@ -385,7 +385,7 @@ impl ErasedActor for Layers {
 
     fn setting(&self, setting: u16) -> Option<u64> {
         let own = of_shop(&Setting::ALL, setting).map(|own| self.features.get(own));
-        own.or_else(|| self.parties().find_map(|party| party.setting(setting)))
+        own.or_else(|| self.actors().find_map(|party| party.setting(setting)))
     }
 
     fn set(&mut self, setting: u16, value: u64) {
@@ -421,11 +421,11 @@ impl ErasedActor for Layers {
     }
 
     fn begun(&self) -> u64 {
-        self.parties().map(ErasedActor::begun).sum()
+        self.actors().map(ErasedActor::begun).sum()
     }
 
     fn completed(&self) -> u64 {
-        self.parties().map(ErasedActor::completed).sum()
+        self.actors().map(ErasedActor::completed).sum()
     }
 
     fn activity(&self) -> Activity {
@@ -447,7 +447,7 @@ impl ErasedActor for Layers {
             lanes::DETECTORS..lanes::LINES => (Layer::Detector, lanes::DETECTORS),
             _ => (Layer::Cache, lanes::LINES),
         };
-        self.party(layer).map_or(Some(LaneState::Idle), |party| party.lane(aspect - first))
+        self.actor(layer).map_or(Some(LaneState::Idle), |party| party.lane(aspect - first))
     }
 }
 

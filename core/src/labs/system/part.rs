@@ -14,7 +14,7 @@ use crate::lab::about::Field;
 use crate::lab::cluster::answers::listed;
 use crate::lab::config::{ConfigProblem, Must};
 use crate::lab::machine::{
-    AnyLeaderTask, AnyRequest, AnyStateMachine, AnyTraceEvent, Party, Payload,
+    AnyActor, AnyLeaderTask, AnyRequest, AnyStateMachine, AnyTraceEvent, Payload,
 };
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
@@ -136,8 +136,8 @@ impl Setup for SystemSetup {
     }
 }
 
-fn party(config: &LabConfig, node: NodeId) -> Party {
-    Party::Own(Box::new(Layers::new(config, node)))
+fn actor(config: &LabConfig, node: NodeId) -> AnyActor {
+    AnyActor::Own(Box::new(Layers::new(config, node)))
 }
 
 impl Part for SystemPart {
@@ -150,12 +150,12 @@ impl Part for SystemPart {
     }
 
     fn housed(&self, config: &LabConfig, server: Server<AnyStateMachine>) -> Node {
-        let party = party(config, server.id());
+        let party = actor(config, server.id());
         Node::Host(Box::new(Host::new(server, party)))
     }
 
-    fn parties(&self, config: &LabConfig) -> Vec<Party> {
-        (config.servers..config.names().count()).map(|node| party(config, NodeId(node))).collect()
+    fn actors(&self, config: &LabConfig) -> Vec<AnyActor> {
+        (config.servers..config.names().count()).map(|node| actor(config, NodeId(node))).collect()
     }
 
     /// Lets the machines forward, so that no layer needs rules of its own for one cut link.

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use super::config::{memory_store, own};
 use super::layers::{Layer, Layers};
 use super::rush::PACKING_US;
-use crate::lab::machine::carried::PartyOf;
+use crate::lab::machine::carried::ActorOf;
 use crate::lab::machine::{AnyTraceEvent, Context, Payload};
 use crate::lab::{LabConfig, NodeName, TraceEvent};
 use crate::labs::brokers::protocol::message::{Packet, Request as QueueOrder};
@@ -18,7 +18,7 @@ use crate::labs::cache::protocol::node::Node as CacheNode;
 use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::cache::protocol::store;
 use crate::labs::locks::protocol::client::selling::Flaws;
-use crate::labs::locks::protocol::party::Party;
+use crate::labs::locks::protocol::party::LockActor;
 use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::script::Script;
 use crate::labs::locks::protocol::table::LockTable;
@@ -79,7 +79,7 @@ impl Trade {
 }
 
 fn neighbours<'a>(
-    locks: Option<&'a PartyOf<LockTable>>,
+    locks: Option<&'a ActorOf<LockTable>>,
     cache: Option<&'a CacheNode>,
     queue: &'a QueueNode,
 ) -> Option<Neighbours<'a>> {
@@ -110,13 +110,13 @@ impl Layers {
             });
         }
         match self.locks.as_mut().map(|party| &mut party.0) {
-            Some(Party::Client(client)) => client.set_flaws(Flaws {
+            Some(LockActor::Client(client)) => client.set_flaws(Flaws {
                 ignores_limit: self.bugs.has(Bug::LimitIgnored),
                 numbers_attempts: self.bugs.has(Bug::NumberPerAttempt),
                 refuses_last: self.bugs.has(Bug::LastPieceRefused),
             }),
-            Some(Party::Vault(vault)) => vault.know_orders(self.features.known_orders),
-            Some(Party::Collector(_)) | None => {}
+            Some(LockActor::Vault(vault)) => vault.know_orders(self.features.known_orders),
+            Some(LockActor::Collector(_)) | None => {}
         }
     }
 

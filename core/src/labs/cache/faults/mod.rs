@@ -31,7 +31,7 @@ use crate::labs::cache::protocol::setting::{Features, Setting};
 use crate::labs::cache::protocol::state::CacheState;
 use crate::labs::cache::protocol::table::Interconnect;
 use crate::labs::cache::protocol::workload::{Pattern, Workload};
-use crate::raft::Participant;
+use crate::raft::ClusterNode;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
@@ -95,7 +95,7 @@ impl FaultModel for CacheFaults {
 
     /// Tells whether `node` is a cache that is evicting a copy, or that waits only for other caches
     /// to invalidate theirs.
-    fn is_exposed(&self, node: &Participant<AnyStateMachine>) -> bool {
+    fn is_exposed(&self, node: &ClusterNode<AnyStateMachine>) -> bool {
         let is_between = |state: CacheState| {
             state.is_given_up() && state != CacheState::I
                 || state.awaits_acks() && !state.awaits_data()

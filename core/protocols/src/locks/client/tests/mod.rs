@@ -12,7 +12,7 @@ use lockstep_kernel::process::{Kernel, NodeLuck, Output};
 use lockstep_kernel::random::Luck;
 use lockstep_raft::message::{Message, Reply};
 use lockstep_raft::note::TraceEvent as RaftNote;
-use lockstep_raft::party::Party as Trait;
+use lockstep_raft::party::Actor as Trait;
 use lockstep_raft::server::ServerContext;
 use lockstep_raft::state_machine::{Effects, OWN, Origin, StateMachine};
 
@@ -20,7 +20,7 @@ use super::transaction::{Mishap, Why};
 use super::*;
 use crate::locks::bug::Bug;
 use crate::locks::command::{Action, Answer, Call, Cause, Command, Refusal};
-use crate::locks::party::Party;
+use crate::locks::party::LockActor;
 use crate::locks::payload::{Access, Payload, Verdict};
 
 /// A state machine that does nothing, because the tests supply the answers.
@@ -30,7 +30,7 @@ pub(in crate::locks) struct Nothing;
 impl StateMachine for Nothing {
     type Command = Command;
     type Answer = Answer;
-    type Party = Party;
+    type Actor = LockActor;
     type Request = Request;
     type Parcel = Payload;
     type Steward = ();
@@ -97,7 +97,7 @@ impl Wanted {
 
 /// A client under test.
 struct Bench {
-    party: Party,
+    party: LockActor,
     rng: NodeLuck,
     steps: u64,
     passed_us: u64,
@@ -124,7 +124,7 @@ impl Bench {
     }
 
     fn with(settings: ClientSettings) -> Self {
-        let party = Party::Client(Box::new(Client::new(settings)));
+        let party = LockActor::Client(Box::new(Client::new(settings)));
         let rng = NodeLuck::new(Luck::new(3));
         let mut bench = Self { party, rng, steps: 0, passed_us: 0, last: Wanted::default() };
         bench.event(Trait::start);
@@ -151,7 +151,7 @@ impl Bench {
 
     fn event(
         &mut self,
-        handle: impl FnOnce(&mut Party, &mut ServerContext<'_, Nothing>),
+        handle: impl FnOnce(&mut LockActor, &mut ServerContext<'_, Nothing>),
     ) -> &Wanted {
         self.steps += 1;
         let mut outputs = Vec::new();
