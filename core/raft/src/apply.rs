@@ -198,7 +198,7 @@ impl<S: StateMachine> Server<S> {
                 context.send(client, Message::Answer { request, attempt: 0, reply });
             }
             for (to, payload) in parcels {
-                context.send(to, Message::Parcel(payload));
+                context.send(to, Message::Payload(payload));
             }
         }
         answer

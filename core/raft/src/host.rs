@@ -88,7 +88,7 @@ impl<S: StateMachine> Process for Host<S> {
     #[inline(never)]
     fn receive(&mut self, from: NodeId, message: Message<S>, context: &mut ServerContext<'_, S>) {
         match message {
-            Message::Parcel(_) => self.party.receive(from, message, context),
+            Message::Payload(_) => self.party.receive(from, message, context),
             _ => self.server.receive(from, message, context),
         }
         self.finish_event(context);

@@ -117,7 +117,7 @@ pub enum Message<S: StateMachine> {
         term: Term,
     },
     /// An application payload to or from a non-server node. Raft does not interpret it.
-    Parcel(S::Parcel),
+    Payload(S::Payload),
     /// A heartbeat that measures a round trip: see [`tuning`](super::tuning).
     TimedHeartbeat {
         /// The leader's term.
@@ -238,7 +238,7 @@ where
                 digest.word(10);
                 digest.word(*term);
             }
-            Self::Parcel(payload) => {
+            Self::Payload(payload) => {
                 digest.word(11);
                 payload.encode(digest);
             }
@@ -315,7 +315,7 @@ impl<S: StateMachine> Message<S> {
             | Self::TimedHeartbeat { term, .. }
             | Self::Echo { term, .. }
             | Self::TimeoutNow { term } => Some(*term),
-            Self::Request { .. } | Self::Answer { .. } | Self::Parcel(_) => None,
+            Self::Request { .. } | Self::Answer { .. } | Self::Payload(_) => None,
         }
     }
 }

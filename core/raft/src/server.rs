@@ -181,7 +181,7 @@ pub struct Server<S: StateMachine> {
     pub(super) machine: S,
     /// The task that proposes time-driven commands, such as the expiry of a lock's lease, while
     /// this server leads.
-    pub(super) leader_task: S::Steward,
+    pub(super) leader_task: S::LeaderTask,
     /// The time at which the leader task is next due, on the server's clock, in microseconds.
     pub(super) leader_task_due_us: Option<u64>,
     pub(super) sessions: Sessions<S::Answer>,
@@ -201,7 +201,7 @@ impl<S: StateMachine> Server<S> {
     /// If the settings are invalid or exclude this server. The caller must validate them first.
     #[must_use]
     pub fn carrying(
-        (blank, leader_task): (S, S::Steward),
+        (blank, leader_task): (S, S::LeaderTask),
         id: NodeId,
         settings: Settings,
         mut durable: Durable<S>,
@@ -255,9 +255,9 @@ impl<S: StateMachine> Server<S> {
     pub fn new(id: NodeId, settings: Settings, durable: Durable<S>) -> Self
     where
         S: Default,
-        S::Steward: Default,
+        S::LeaderTask: Default,
     {
-        Self::carrying((S::default(), S::Steward::default()), id, settings, durable)
+        Self::carrying((S::default(), S::LeaderTask::default()), id, settings, durable)
     }
 
     /// Plants or removes a bug.
@@ -351,7 +351,7 @@ impl<S: StateMachine> Server<S> {
 
     /// Returns the leader task, which proposes the state machine's time-driven commands.
     #[must_use]
-    pub const fn leader_task(&self) -> &S::Steward {
+    pub const fn leader_task(&self) -> &S::LeaderTask {
         &self.leader_task
     }
 
@@ -468,7 +468,7 @@ impl<S: StateMachine> Server<S> {
             Message::Echo { term, number, sent_us } => {
                 self.hear_echo(from, (term, number, sent_us), context);
             }
-            Message::Answer { .. } | Message::Parcel(_) => {}
+            Message::Answer { .. } | Message::Payload(_) => {}
         }
     }
 
@@ -558,9 +558,9 @@ impl<S: StateMachine> Process for Server<S> {
     }
 
     /// Tells whether a message uses a second connection, where it does not queue behind the others.
-    /// Only the state machine's own messages (`Parcel`) can use that connection.
+    /// Only the state machine's own messages (`Payload`) can use that connection.
     fn is_apart(message: &Message<S>) -> bool {
-        if let Message::Parcel(payload) = message { S::is_apart(payload) } else { false }
+        if let Message::Payload(payload) = message { S::is_apart(payload) } else { false }
     }
 
     fn synced(&mut self, stored: &Stored<S>, context: &mut ServerContext<'_, S>) {

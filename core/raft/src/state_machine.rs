@@ -50,7 +50,7 @@ pub struct Effects<S: StateMachine> {
     /// Delayed answers to earlier requests, each as client, request number and answer.
     pub answers: Vec<(NodeId, u64, S::Answer)>,
     /// Payloads to send, each with its receiver.
-    pub parcels: Vec<(NodeId, S::Parcel)>,
+    pub parcels: Vec<(NodeId, S::Payload)>,
     /// Trace events.
     pub notes: Vec<S::TraceEvent>,
 }
@@ -90,9 +90,9 @@ pub trait StateMachine: Clone + Eq + Hash + Debug {
     /// An operation that a user or a script can ask of a non-server node.
     type Request: Clone + Eq + Hash + Debug + Encode;
     /// An application payload to or from a non-server node, sent outside the log.
-    type Parcel: Clone + Eq + Hash + Debug + Encode;
+    type Payload: Clone + Eq + Hash + Debug + Encode;
     /// The leader task, which proposes time-driven commands.
-    type Steward: LeaderTask<Self>;
+    type LeaderTask: LeaderTask<Self>;
     /// A trace event, used to explain a run to the user.
     type TraceEvent: NamedEvent;
 
@@ -118,7 +118,7 @@ pub trait StateMachine: Clone + Eq + Hash + Debug {
 
     /// Tells whether a payload uses a second connection, and so does not queue behind other
     /// messages (see [`Process::is_apart`](lockstep_kernel::process::Process::is_apart)).
-    fn is_apart(_payload: &Self::Parcel) -> bool {
+    fn is_apart(_payload: &Self::Payload) -> bool {
         false
     }
 

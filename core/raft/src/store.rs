@@ -18,8 +18,8 @@ impl StateMachine for Store {
     type Answer = Answer;
     type Actor = Client<Self>;
     type Request = Operation;
-    type Parcel = Infallible;
-    type Steward = ();
+    type Payload = Infallible;
+    type LeaderTask = ();
     type TraceEvent = Infallible;
 
     fn apply(&mut self, _: &Origin, command: &Operation, _: &mut Effects<Self>) -> Answer {

@@ -45,7 +45,7 @@ pub enum End {
 /// What a message is about, if it belongs to a transaction.
 #[must_use]
 pub fn about(message: &Message<AnyStateMachine>) -> Option<About> {
-    let Message::Parcel(payload) = message else { return None };
+    let Message::Payload(payload) = message else { return None };
     payload.lab().part().about(payload)
 }
 

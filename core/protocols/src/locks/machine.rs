@@ -23,8 +23,8 @@ impl StateMachine for LockTable {
     type Answer = Answer;
     type Actor = LockActor;
     type Request = Request;
-    type Parcel = Payload;
-    type Steward = LeaderTask;
+    type Payload = Payload;
+    type LeaderTask = LeaderTask;
     type TraceEvent = TraceEvent;
 
     fn overrule(&mut self, decision: Decision) -> bool {

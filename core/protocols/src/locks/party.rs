@@ -25,7 +25,7 @@ pub trait Locks:
         Command = Command,
         Answer = Answer,
         Ask = Request,
-        Parcel = Payload,
+        Payload = Payload,
         TraceEvent = TraceEvent,
     >
 {
@@ -36,7 +36,7 @@ impl<S> Locks for S where
             Command = Command,
             Answer = Answer,
             Ask = Request,
-            Parcel = Payload,
+            Payload = Payload,
             TraceEvent = TraceEvent,
         >
 {
@@ -106,10 +106,10 @@ impl<S: Locks> party::Actor<S> for LockActor {
             (Self::Client(client), Message::Answer { request, attempt, reply }) => {
                 client.answered(from, (request, attempt), reply, context);
             }
-            (Self::Client(client), Message::Parcel(Payload::Judged { number, verdict })) => {
+            (Self::Client(client), Message::Payload(Payload::Judged { number, verdict })) => {
                 client.handle_verdict(number, verdict, context);
             }
-            (Self::Vault(vault), Message::Parcel(payload)) => {
+            (Self::Vault(vault), Message::Payload(payload)) => {
                 vault.receive(from, &payload, context)
             }
             (Self::Collector(collector), Message::Answer { request, attempt, reply }) => {

@@ -258,7 +258,7 @@ impl Vault {
             Payload::Access { number, access } => {
                 if let Some(verdict) = self.answer(from.into(), *number, access, context) {
                     let payload = Payload::Judged { number: *number, verdict };
-                    context.send(from, Message::Parcel(payload));
+                    context.send(from, Message::Payload(payload));
                 }
             }
             Payload::Judged { .. } => {}

@@ -50,7 +50,7 @@ impl<P: Protocol> ProtocolAdapter for P {
     const TIMERS: &'static [Timer] = Adapter::<P>::TIMERS.split_at(P::Timer::ALL.len()).0;
     const FIRST: u16 = P::MANIFEST.lab.first();
 
-    fn parcel(message: P::Message) -> Payload {
+    fn payload(message: P::Message) -> Payload {
         Payload::Declared(Packet::new::<P>(message))
     }
 
@@ -61,13 +61,13 @@ impl<P: Protocol> ProtocolAdapter for P {
     fn wrap(message: P::Message) -> Message<AnyStateMachine> {
         match P::as_exchange(&message) {
             Some(exchange) => store::message(exchange),
-            None => Message::Parcel(Self::parcel(message)),
+            None => Message::Payload(Self::payload(message)),
         }
     }
 
     fn unwrap(message: Message<AnyStateMachine>) -> Option<P::Message> {
         match message {
-            Message::Parcel(payload) => Self::message(payload),
+            Message::Payload(payload) => Self::message(payload),
             other => P::from_exchange(store::exchange(&other)?),
         }
     }
@@ -102,7 +102,7 @@ impl<P: Protocol> ProtocolAdapter for P {
     }
 
     fn client_of(&self, message: &Message<AnyStateMachine>) -> Option<NodeId> {
-        let Message::Parcel(Payload::Declared(packet)) = message else { return None };
+        let Message::Payload(Payload::Declared(packet)) = message else { return None };
         <P as Process>::requester(self, packet.get::<P>()?)
     }
 

@@ -151,7 +151,7 @@ impl<'a, P: Protocol> Observed<'a, P> {
     /// Lists the protocol's messages in flight, each with its sender and receiver.
     pub fn in_flight(&self) -> impl Iterator<Item = (NodeId, NodeId, &'a P::Message)> + use<'a, P> {
         self.world.flights().filter_map(|flight| {
-            let Message::Parcel(Payload::Declared(packet)) = &flight.message else { return None };
+            let Message::Payload(Payload::Declared(packet)) = &flight.message else { return None };
             Some((flight.id.from, flight.id.to, packet.get::<P>()?))
         })
     }

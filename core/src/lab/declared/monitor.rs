@@ -120,7 +120,7 @@ impl<P: Protocol> AnyMonitor for Monitor<P> {
             }
             Coming::Message(flight) => {
                 let (from, to) = (flight.id.from, flight.id.to);
-                if let Message::Parcel(Payload::Declared(packet)) = &flight.message
+                if let Message::Payload(Payload::Declared(packet)) = &flight.message
                     && let Some(message) = packet.get::<P>()
                 {
                     self.checker.before_delivery(from, to, message);

@@ -161,7 +161,7 @@ fn branch(event: &Event, own: &dyn FaultModel) -> Option<&'static str> {
         EventKind::Delivered { id, .. } if id.copy > 0 => Some("copy_arrived"),
         EventKind::Delivered { message, .. } => {
             let told =
-                if let Message::Parcel(payload) = message { own.message(payload) } else { None };
+                if let Message::Payload(payload) = message { own.message(payload) } else { None };
             told.or_else(|| own.branch("message", message_kind(message).name()))
         }
         EventKind::Lost { reason, .. } => own.branch("lost", reason.name()),

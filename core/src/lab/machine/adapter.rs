@@ -25,7 +25,7 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
     const FIRST: u16;
 
     /// Wraps a message in the shared payload type.
-    fn parcel(message: Self::Message) -> Payload;
+    fn payload(message: Self::Message) -> Payload;
 
     /// Unwraps a payload, if it belongs to this protocol.
     fn message(payload: Payload) -> Option<Self::Message>;
@@ -33,13 +33,13 @@ pub trait ProtocolAdapter: Process<Durable: 'static> {
     /// Converts a message to the shared type. By default it travels as a payload.
     #[inline]
     fn wrap(message: Self::Message) -> Message<AnyStateMachine> {
-        Message::Parcel(Self::parcel(message))
+        Message::Payload(Self::payload(message))
     }
 
     /// Converts a shared message, if it belongs to this protocol.
     #[inline]
     fn unwrap(message: Message<AnyStateMachine>) -> Option<Self::Message> {
-        if let Message::Parcel(payload) = message { Self::message(payload) } else { None }
+        if let Message::Payload(payload) = message { Self::message(payload) } else { None }
     }
 
     /// Returns the initial content of the node's disk. By default the disk is empty.

@@ -68,7 +68,7 @@ pub fn message_kind(message: &Message<AnyStateMachine>) -> MessageKind {
         Message::PreVoteAnswer { granted: false, .. } => MessageKind::PreVoteRefused,
         Message::InstallSnapshot { .. } => MessageKind::Snapshot,
         Message::TimeoutNow { .. } => MessageKind::TimeoutNow,
-        Message::Parcel(payload) => payload.kind(),
+        Message::Payload(payload) => payload.kind(),
         Message::TimedHeartbeat { .. } => MessageKind::Heartbeat,
         Message::Echo { .. } => MessageKind::Accepted,
     }
@@ -78,7 +78,7 @@ pub fn message_kind(message: &Message<AnyStateMachine>) -> MessageKind {
 #[must_use]
 pub fn message_kind_name(message: &Message<AnyStateMachine>) -> &'static str {
     match message {
-        Message::Parcel(Payload::Declared(packet)) => packet.kind().name,
+        Message::Payload(Payload::Declared(packet)) => packet.kind().name,
         _ => message_kind(message).name(),
     }
 }
@@ -113,7 +113,7 @@ impl MessageView {
             held: false,
             held_us: None,
             own: match message {
-                Message::Parcel(payload) => payload.lab().part().message(payload, names),
+                Message::Payload(payload) => payload.lab().part().message(payload, names),
                 _ => None,
             },
         }
@@ -181,7 +181,7 @@ pub fn message_fields(
             }
             fields
         }
-        Message::Parcel(payload) => payload.lab().part().fields(payload, names),
+        Message::Payload(payload) => payload.lab().part().fields(payload, names),
         Message::Vote { term, granted, .. } => {
             vec![("term", text(term)), ("voteGranted", text(granted))]
         }

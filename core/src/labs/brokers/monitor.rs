@@ -36,7 +36,7 @@ impl AnyMonitor for BrokerMonitor {
         world: &World<ClusterNode<AnyStateMachine>>,
     ) {
         if let Coming::Message(flight) = coming
-            && let Message::Parcel(Payload::Broker(packet)) = &flight.message
+            && let Message::Payload(Payload::Broker(packet)) = &flight.message
             && let Some(node) = world.node(flight.id.to).process.own::<Node>()
         {
             let now_us = world.node(flight.id.to).clock.steady_us(world.now_us());

@@ -32,7 +32,7 @@ impl ProtocolAdapter for Node {
     ];
     const FIRST: u16 = First::BROKER;
 
-    fn parcel(packet: Packet) -> Payload {
+    fn payload(packet: Packet) -> Payload {
         Payload::Broker(packet)
     }
 

@@ -28,7 +28,7 @@ impl LabView {
 
 /// Returns the detector packet in a message, if it has one.
 const fn packet(message: &Message<AnyStateMachine>) -> Option<&Packet> {
-    if let Message::Parcel(Payload::Detector(packet)) = message { Some(packet) } else { None }
+    if let Message::Payload(Payload::Detector(packet)) = message { Some(packet) } else { None }
 }
 
 impl AnyMonitor for DetectorMonitor {

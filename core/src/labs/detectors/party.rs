@@ -15,7 +15,7 @@ impl ProtocolAdapter for Node {
         &[Timer::Heartbeat, Timer::Silence, Timer::Probe, Timer::OtherProbe, Timer::Load];
     const FIRST: u16 = First::DETECTOR;
 
-    fn parcel(packet: Packet) -> Payload {
+    fn payload(packet: Packet) -> Payload {
         Payload::Detector(packet)
     }
 

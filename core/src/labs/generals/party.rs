@@ -16,7 +16,7 @@ impl ProtocolAdapter for General {
     const TIMERS: &'static [Timer] = &[Timer::Work];
     const FIRST: u16 = First::GENERALS;
 
-    fn parcel(message: Message) -> Payload {
+    fn payload(message: Message) -> Payload {
         Payload::Generals(message)
     }
 

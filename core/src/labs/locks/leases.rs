@@ -153,7 +153,7 @@ impl LeaseRecorder {
     /// Returns the histories up to now.
     pub(super) fn view(&self, world: &LabWorld) -> LeasesView {
         let in_flight = world.flights().filter_map(|flight| match &flight.message {
-            Message::Parcel(Payload::Lock(payload::Payload::Access { access, .. })) => {
+            Message::Payload(Payload::Lock(payload::Payload::Access { access, .. })) => {
                 Some(AccessInFlight {
                     client: flight.id.from.into(),
                     access: access.clone(),

@@ -31,11 +31,11 @@ impl Carried for LockTable {
         if let Answer::Lock(answer) = answer { Some(answer) } else { None }
     }
 
-    fn parcel(payload: payload::Payload) -> Payload {
+    fn payload(payload: payload::Payload) -> Payload {
         Payload::Lock(payload)
     }
 
-    fn own_parcel(payload: Payload) -> Option<payload::Payload> {
+    fn own_payload(payload: Payload) -> Option<payload::Payload> {
         if let Payload::Lock(payload) = payload { Some(payload) } else { None }
     }
 

@@ -69,7 +69,7 @@ impl AnyMonitor for LockMonitor {
                         );
                     }
                 }
-                Message::Parcel(Payload::Lock(payload)) => {
+                Message::Payload(Payload::Lock(payload)) => {
                     self.waits.on_answer(flight.id.to);
                     self.foresee_payload(
                         (flight.id, flight.sent_by().step()),

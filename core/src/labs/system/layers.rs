@@ -175,11 +175,11 @@ impl Layers {
                     *waits &=
                         layer == Layer::Queue || layer == Layer::Detector && self.detector_waits;
                     let (from_home, to_home) = (layer == Layer::Home, to.0 >= nodes);
-                    if let Message::Parcel(Payload::Cache(packet)) = message
+                    if let Message::Payload(Payload::Cache(packet)) = message
                         && (from_home || to_home)
                     {
                         let seated = Seated { from_home, to_home, packet: packet.clone() };
-                        *message = Message::Parcel(Payload::Seated(Box::new(seated)));
+                        *message = Message::Payload(Payload::Seated(Box::new(seated)));
                         to.0 %= nodes;
                     }
                 }
@@ -331,22 +331,22 @@ impl ErasedActor for Layers {
         context: &mut Context<'_>,
     ) {
         let (layer, from, message) = match message {
-            Message::Parcel(Payload::Shop(report)) => return self.hear(report, context),
-            Message::Parcel(Payload::Seated(seated)) => {
+            Message::Payload(Payload::Shop(report)) => return self.hear(report, context),
+            Message::Payload(Payload::Seated(seated)) => {
                 let Seated { from_home, to_home, packet } = *seated;
                 let from = if from_home { NodeId(self.names.count() + from.0) } else { from };
                 (
                     if to_home { Layer::Home } else { Layer::Cache },
                     from,
-                    Message::Parcel(Payload::Cache(packet)),
+                    Message::Payload(Payload::Cache(packet)),
                 )
             }
-            Message::Parcel(Payload::Broker(ref packet)) => {
+            Message::Payload(Payload::Broker(ref packet)) => {
                 self.ship(packet, context);
                 (Layer::Queue, from, message)
             }
-            Message::Parcel(Payload::Cache(_)) => (Layer::Cache, from, message),
-            Message::Parcel(Payload::Detector(_)) => (Layer::Detector, from, message),
+            Message::Payload(Payload::Cache(_)) => (Layer::Cache, from, message),
+            Message::Payload(Payload::Detector(_)) => (Layer::Detector, from, message),
             _ => (Layer::Locks, from, message),
         };
         self.turn(layer, context, |party, context| party.receive(from, message, context));

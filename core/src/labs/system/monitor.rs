@@ -146,7 +146,7 @@ impl SystemMonitor {
                 }
             }
             Coming::Message(flight) => {
-                if let Message::Parcel(Payload::Shop(report)) = flight.message
+                if let Message::Payload(Payload::Shop(report)) = flight.message
                     && layers(world, flight.id.to).features.ring_by.is_some()
                 {
                     self.shop.foresee_report(report);
@@ -161,8 +161,8 @@ impl SystemMonitor {
         let (from, to) = (flight.id.from, flight.id.to);
         match &flight.message {
             Message::Answer { request, .. } => routes.foresee_answer(from, to, *request),
-            Message::Parcel(Payload::Broker(packet)) => routes.foresee_packet(from, to, packet),
-            Message::Parcel(payload) => {
+            Message::Payload(Payload::Broker(packet)) => routes.foresee_packet(from, to, packet),
+            Message::Payload(payload) => {
                 if let Some(message) = payload.cache_packet().and_then(|packet| packet.message()) {
                     routes.foresee_coherence(from, to, message);
                 }

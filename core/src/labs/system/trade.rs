@@ -146,7 +146,7 @@ impl Layers {
                 if let Some(report) = reporter.due(detector, by, context.now_us()) {
                     context.send(
                         self.queue.setup().layout.keeper(),
-                        Message::Parcel(Payload::Shop(report)),
+                        Message::Payload(Payload::Shop(report)),
                     );
                 }
             }

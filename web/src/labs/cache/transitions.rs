@@ -119,7 +119,7 @@ pub(crate) fn stable_name(state: DirectoryState) -> &'static str {
 
 /// Tells whether a message carries the words of a line.
 fn has_data(message: &Message<AnyStateMachine>) -> bool {
-    let Message::Parcel(payload) = message else { return false };
+    let Message::Payload(payload) = message else { return false };
     let said = payload.cache_packet().and_then(Packet::message);
     matches!(said, Some(Coherence { what, .. }) if what.words().is_some())
 }

@@ -37,7 +37,7 @@ impl Trace {
                 EventKind::Lost { message, .. } => (&mut trace.lost, message),
                 _ => continue,
             };
-            if let Message::Parcel(Payload::Generals(message)) = message {
+            if let Message::Payload(Payload::Generals(message)) = message {
                 *highest = message.0.max(*highest);
             }
         }

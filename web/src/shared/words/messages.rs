@@ -39,7 +39,7 @@ impl Language {
     /// Returns the name of a message's kind.
     #[must_use]
     pub fn kind_of(self, message: &Message<AnyStateMachine>) -> &'static str {
-        let lab = if let Message::Parcel(payload) = message { payload.lab() } else { Lab::Raft };
+        let lab = if let Message::Payload(payload) = message { payload.lab() } else { Lab::Raft };
         self.message_in(lab, message_kind(message), message_kind_name(message))
     }
 

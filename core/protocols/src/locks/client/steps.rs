@@ -230,7 +230,7 @@ impl Client {
         };
         let Some(vault) = self.settings.vault else { return };
         let (number, access) = (accessing.number, accessing.access.clone());
-        context.send(vault, Message::Parcel(Payload::Access { number, access }));
+        context.send(vault, Message::Payload(Payload::Access { number, access }));
         context.set_timer(Timer::RequestTimeout, self.settings.request_timeout_us);
     }
 

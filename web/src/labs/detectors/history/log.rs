@@ -189,7 +189,7 @@ impl Log {
         id: MessageId,
         message: &'a Message<AnyStateMachine>,
     ) -> Option<&'a Packet> {
-        let Message::Parcel(Payload::Detector(packet)) = message else { return None };
+        let Message::Payload(Payload::Detector(packet)) = message else { return None };
         let is_wanted = match packet {
             Packet::Member { .. } => true,
             Packet::Job(_) if (id.from, id.to) == self.key.pair => true,

@@ -32,8 +32,8 @@ impl StateMachine for Nothing {
     type Answer = Answer;
     type Actor = LockActor;
     type Request = Request;
-    type Parcel = Payload;
-    type Steward = ();
+    type Payload = Payload;
+    type LeaderTask = ();
     type TraceEvent = TraceEvent;
 
     fn apply(&mut self, _: &Origin, _: &Command, _: &mut Effects<Self>) -> Answer {
@@ -82,7 +82,7 @@ impl Wanted {
     /// Returns the only access sent to the vault, with its number.
     fn access(&self) -> (u64, Access) {
         match &self.sent[..] {
-            [(VAULT, Message::Parcel(Payload::Access { number, access }))] => {
+            [(VAULT, Message::Payload(Payload::Access { number, access }))] => {
                 (*number, access.clone())
             }
             sent => panic!("an access was expected: {sent:?}"),
@@ -227,7 +227,7 @@ impl Bench {
     }
 
     fn give_verdict_on(&mut self, number: u64, verdict: Verdict) -> &Wanted {
-        let message = Message::Parcel(Payload::Judged { number, verdict });
+        let message = Message::Payload(Payload::Judged { number, verdict });
         self.event(|party, context| party.receive(VAULT, message, context))
     }
 
