@@ -1,16 +1,16 @@
 //! Numbers, drawn in order: what random tests of several kinds share.
 
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 
 /// A stream of numbers.
 pub(crate) struct Rng {
-    luck: Luck,
+    luck: RandomStream,
     drawn: u64,
 }
 
 impl Rng {
     pub(crate) fn new(seed: u64) -> Self {
-        Self { luck: Luck::new(seed), drawn: 0 }
+        Self { luck: RandomStream::new(seed), drawn: 0 }
     }
 
     /// A number below `sides`.

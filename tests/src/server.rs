@@ -18,7 +18,7 @@ use lockstep_core::raft::store::{Operation, Store};
 use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::{Context, Kernel, NodeId, NodeLuck, Output, OutputOf, Process};
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 
 use crate::messages::{Disk, Message, N1, disk, granted};
 
@@ -183,7 +183,7 @@ impl TestServer {
             synced: participant.durable(),
             participant,
             node,
-            luck: NodeLuck::new(Luck::new(seed)),
+            luck: NodeLuck::new(RandomStream::new(seed)),
             steps: 0,
             passed_us: 0,
             unsynced: None,

@@ -16,7 +16,7 @@ use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::{Context, Kernel, NodeId, NodeLuck, Output, Process};
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_tests::sample::is_long_sample;
 
 /// The variables of the specification.
@@ -68,7 +68,7 @@ impl System {
     /// Runs a handler of one node, and projects the result.
     fn after(&self, id: NodeId, handle: impl FnOnce(&mut Node, &mut Context<'_, Node>)) -> Self {
         let (mut next, is_coordinator) = (self.clone(), id == self.coordinator());
-        let (clock, mut luck) = (Clock::default(), NodeLuck::new(Luck::new(1)));
+        let (clock, mut luck) = (Clock::default(), NodeLuck::new(RandomStream::new(1)));
         let (node, mut outputs) = (Rc::make_mut(&mut next.nodes[id.index()]), Vec::new());
         let event = EventId::new(0, 0);
         handle(node, &mut Kernel::new(id, (&clock, 0), event, &mut luck, &mut outputs, false));

@@ -15,7 +15,7 @@ use lockstep_core::comparison::{
 use lockstep_core::scenario::{Scenario, Wrong};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 use lockstep_tests::sample;
@@ -54,7 +54,7 @@ fn nodes(numbers: &[u8]) -> NodeSet {
 
 /// Generates a script with every kind of fault, with long and short phases.
 fn random_script(seed: u64) -> Script {
-    let (luck, mut count) = (Luck::new(seed), 0);
+    let (luck, mut count) = (RandomStream::new(seed), 0);
     let mut draw = |below: u64| {
         count += 1;
         luck.between(count, 0, 0, below - 1)

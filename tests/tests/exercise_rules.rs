@@ -216,7 +216,7 @@ fn only_the_allowed_kinds_nodes_times_and_number_of_moves_pass() {
     let Choice::Fire { timer, .. } = exercise.start().choices[0].1 else { unreachable!() };
     let fire = |node, timer| at(400, Choice::Fire { node: NodeId(node), timer });
     assert_eq!(check(vec![fire(1, timer), at(300, Choice::HealAll)]), Ok(()));
-    assert_eq!(check(vec![fire(1, timer), at(400, Choice::Luck(2))]), Err(Breach::Kind(1)));
+    assert_eq!(check(vec![fire(1, timer), at(400, Choice::Reseed(2))]), Err(Breach::Kind(1)));
     assert_eq!(check(vec![fire(1, timer + 1)]), Err(Breach::Kind(0)));
     assert_eq!(check(vec![fire(3, timer)]), Err(Breach::Kind(0)));
     assert_eq!(check(vec![at(400, cut)]), Err(Breach::Node(0, NodeId(1))));

@@ -3,7 +3,7 @@
 use lockstep_core::lab::{Choice, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment, SECOND_US};
 
@@ -52,7 +52,8 @@ fn each_undo_returns_to_the_state_before_its_move_and_redo_repeats_it() {
 #[test]
 fn random_moves_are_undone_with_their_branches_and_the_script_that_they_overruled() {
     for seed in 0..60 {
-        let (rng, mut session, mut states) = (Luck::new(seed), opened("raft", SCRIPT), Vec::new());
+        let (rng, mut session, mut states) =
+            (RandomStream::new(seed), opened("raft", SCRIPT), Vec::new());
         let first = outcome(&session);
         for count in 0..8 {
             let node = NodeId(u8::try_from(rng.between(count, 0, 0, 2)).unwrap());

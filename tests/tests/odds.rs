@@ -104,7 +104,7 @@ fn what_has_happened_before_a_moment_has_in_all_of_its_futures() {
 #[test]
 fn luck_that_the_run_chooses_later_does_not_make_its_futures_alike() {
     let mut scenario = story("write-just-too-late");
-    scenario.choices.insert(0, (Moment::before(1), Choice::Luck(5)));
+    scenario.choices.insert(0, (Moment::before(1), Choice::Reseed(5)));
     let session = played(&scenario, scenario.end());
     assert_eq!(Tally::count(&session, Moment::before(1), "kept c1", 1..41).answers.len(), 2);
 }
@@ -130,7 +130,7 @@ fn the_same_seed_has_the_same_future_and_the_own_one_changes_nothing() {
     let digest = |luck: Option<u64>| {
         let mut changed = Scenario { cursor: None, ..scenario.clone() };
         if let Some(seed) = luck {
-            changed.choices.insert(0, (Moment::START, Choice::Luck(seed)));
+            changed.choices.insert(0, (Moment::START, Choice::Reseed(seed)));
         }
         let mut session = changed.open();
         session.go(Goal::Moment(Moment::after(2_000_000)));
@@ -218,7 +218,7 @@ mod long {
     fn only_the_faults_happen_that_are_allowed_and_each_has_its_end() {
         let (found, end) = feared("outcome c1 1 is uncommitted", &[Family::Crashes]).expect("lost");
         for (_, choice) in &found.needed {
-            assert!(matches!(choice, Choice::Crash(_) | Choice::Restart(_) | Choice::Luck(_)));
+            assert!(matches!(choice, Choice::Crash(_) | Choice::Restart(_) | Choice::Reseed(_)));
         }
         assert!(end.view(0).servers.iter().all(|server| server.up));
         assert!(feared("role n1 is down at any time", &[Family::Cuts, Family::Pauses]).is_none());

@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use lockstep_core::check::{Kind, Verdict};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::Scenario;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 use lockstep_tests::sample::is_long_sample;
@@ -116,7 +116,7 @@ const ORDER: &str = "client: 'c1', run: 'lock book x; ask price book; write belo
 
 /// Draws the lasting faults of a run, as choices of a scenario file.
 fn faults(subject: &Subject, seed: u64) -> Vec<String> {
-    let (luck, mut count) = (Luck::new(seed), 0);
+    let (luck, mut count) = (RandomStream::new(seed), 0);
     let mut below = |limit: usize| {
         count += 1;
         usize::try_from(luck.between(count, 0, 0, limit as u64 - 1)).unwrap()

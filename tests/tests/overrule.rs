@@ -3,7 +3,7 @@
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 use lockstep_tests::sample;
@@ -71,7 +71,8 @@ mod long {
         for lab in [Lab::Raft, Lab::Locks, Lab::Cache] {
             let mut taken = 0;
             for story in sample::stories().filter(|it| it.section().lab() == lab) {
-                let (scenario, luck) = (story.in_english(), Luck::new(sample::hash_of(story)));
+                let (scenario, luck) =
+                    (story.in_english(), RandomStream::new(sample::hash_of(story)));
                 let (mut session, decisions) = (scenario.open(), lab.decisions());
                 let (nodes, end_us) = (session.names().count(), scenario.end().time_us);
                 for nth in 1..=40 {

@@ -15,7 +15,7 @@ use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::{Kernel, NodeId, NodeLuck, Output, Process};
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 
 const MAX_BALLOTS: usize = 3;
 const VALUES: [Letter; 2] = [Letter::X, Letter::Y];
@@ -195,7 +195,7 @@ impl Model {
             Message::Accept { ballot, slot: 1, value: Command::Letter(value), prefix: 0 }
         });
         let (clock, mut luck, mut outputs) =
-            (Clock::default(), NodeLuck::new(Luck::new(1)), Vec::new());
+            (Clock::default(), NodeLuck::new(RandomStream::new(1)), Vec::new());
         let mut context =
             Kernel::new(id, (&clock, 0), EventId::default(), &mut luck, &mut outputs, false);
         server.receive(PROPOSER, message, &mut context);

@@ -9,7 +9,7 @@ use lockstep_core::lab::{Choice, Lab, LabConfig, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::history::keep_ascending;
 use lockstep_core::sim::place::{CITIES, PlaceAction};
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 use lockstep_tests::sample;
@@ -21,7 +21,7 @@ fn seeds() -> u64 {
 /// Puts the nodes in random cities, and some in none. With two seeds in three the cities are only a
 /// few milliseconds apart, so that the checks that need a quick network still apply.
 fn placed(config: &LabConfig, seed: u64) -> LabConfig {
-    let (mut config, rng) = (config.clone(), Luck::new(seed));
+    let (mut config, rng) = (config.clone(), RandomStream::new(seed));
     for (node, name) in config.names().nodes() {
         let city = usize::try_from(rng.between(node.0.into(), 0, 0, 7)).unwrap();
         config.places.put(name, CITIES.get(city).copied());

@@ -10,7 +10,7 @@ use lockstep_core::lab::{Lab, LabConfig, NodeName, Session};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::place::CITIES;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 use lockstep_tests::sample;
@@ -138,7 +138,7 @@ mod long {
     fn a_write_takes_within_a_fifth_of_its_round_trips_and_syncs() {
         let mut worst_permille = 0;
         for seed in 0..sample::runs(100) {
-            let (rng, servers) = (Luck::new(seed), 3 + 2 * (seed % 3));
+            let (rng, servers) = (RandomStream::new(seed), 3 + 2 * (seed % 3));
             let city = |node| CITIES[usize::try_from(rng.between(node, 0, 0, 6)).unwrap()];
             let places: String =
                 (1..=servers).map(|it| format!("n{it}: '{}', ", city(it))).collect();

@@ -17,7 +17,7 @@ use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::{Kernel, NodeId, NodeLuck, Output, Process};
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 
 /// A message with its sender and its receiver.
 type Flight = (NodeId, NodeId, Message);
@@ -42,7 +42,7 @@ fn cluster(servers: u8, replicas: u8, versions: Versions) -> Cluster {
 /// Lets a server handle a message, and returns those that it sends. Disks take no time.
 fn deliver(servers: &mut [Server], (from, to, message): Flight) -> Vec<Flight> {
     let (clock, mut luck, mut outputs) =
-        (Clock::default(), NodeLuck::new(Luck::new(1)), Vec::new());
+        (Clock::default(), NodeLuck::new(RandomStream::new(1)), Vec::new());
     let mut context =
         Kernel::new(to, (&clock, 0), EventId::default(), &mut luck, &mut outputs, false);
     servers[to.index()].receive(from, message, &mut context);
@@ -166,7 +166,7 @@ fn fresh_percent(write_mean_ms: f64) -> f64 {
     let (coordinator, client) = (NodeId(3), NodeId(4));
     let is_fresh = |trial: &u32| {
         let mut servers = servers(cluster(4, 3, Versions::Clock), [1, 1], ReadRepair::Off);
-        let mut draws = (0..).map(|count| Luck::new((*trial).into()).draw(count, 0) >> 32);
+        let mut draws = (0..).map(|count| RandomStream::new((*trial).into()).draw(count, 0) >> 32);
         let mut queue = vec![(0.0, request(client, coordinator, 1, Some("A")))];
         loop {
             queue.sort_by(|one, other| f64::total_cmp(&other.0, &one.0));

@@ -148,7 +148,7 @@ pub enum Choice<O> {
     /// A reseed: later random draws use this seed. Values already drawn are kept, namely the
     /// arrival times of messages in flight, the completion times of running syncs and the deadlines
     /// of running timers. Reseeding with the seed already in use has no effect.
-    Luck(u64),
+    Reseed(u64),
     /// The split of a running node into two honest copies that talk to different peers, or new
     /// sides for a node that is split.
     Twin {
@@ -325,7 +325,7 @@ impl<O> Choice<O> {
             | Self::Set { .. }
             | Self::AtPlace { .. }
             | Self::Manual(_)
-            | Self::Luck(_) => Vec::new(),
+            | Self::Reseed(_) => Vec::new(),
         }
     }
 
@@ -466,7 +466,7 @@ impl<O> Choice<O> {
             Self::Instruct { .. } => 21,
             Self::Link { .. } => 22,
             Self::DestroyDisk(_) => 23,
-            Self::Luck(_) => 24,
+            Self::Reseed(_) => 24,
             Self::Twin { .. } => 25,
             Self::Tamper { .. } => 26,
             Self::StopLying(_) => 27,
@@ -552,7 +552,7 @@ impl<O: Encode> Encode for Choice<O> {
                 digest.word(u64::from(*both_ways));
                 settings.encode(digest);
             }
-            Self::Luck(seed) => digest.word(*seed),
+            Self::Reseed(seed) => digest.word(*seed),
             Self::Manual(is_on) => digest.word(u64::from(*is_on)),
             Self::Twin { node: at, sides: [first, second] } => {
                 node(at);

@@ -38,7 +38,7 @@
 use super::event::EventId;
 use super::network::{DELAY, HOLD_UP, LOSS, LinkSettings, REORDER};
 use super::process::NodeId;
-use super::random::Luck;
+use super::random::RandomStream;
 
 /// The number of times a message is transmitted before its connection breaks.
 pub const MAX_TRANSMISSIONS: u32 = 6;
@@ -60,7 +60,7 @@ pub(super) struct Journey {
 
 impl Journey {
     /// Draws the delivery plan of message `count` from its link's random stream.
-    pub(super) fn draw(luck: Luck, count: u64, settings: &LinkSettings) -> Self {
+    pub(super) fn draw(luck: RandomStream, count: u64, settings: &LinkSettings) -> Self {
         let mut waited_us = 0;
         for transmission in 0..MAX_TRANSMISSIONS {
             let own = match transmission {
@@ -78,7 +78,7 @@ impl Journey {
 }
 
 /// Returns the delay of a transmission that is not lost, which equals that of a datagram.
-pub(super) fn plain_delay_us(luck: Luck, count: u64, settings: &LinkSettings) -> u64 {
+pub(super) fn plain_delay_us(luck: RandomStream, count: u64, settings: &LinkSettings) -> u64 {
     let LinkSettings { delay_min_us, delay_max_us, reorder, .. } = *settings;
     let delay_us = luck.between(count, DELAY, delay_min_us, delay_max_us);
     if luck.happens(count, REORDER, reorder) {
@@ -89,12 +89,12 @@ pub(super) fn plain_delay_us(luck: Luck, count: u64, settings: &LinkSettings) ->
 }
 
 /// Returns the time it takes to give up on a silent peer: the sum of all retransmission timeouts.
-fn patience_us(luck: Luck, count: u64, settings: &LinkSettings) -> u64 {
+fn patience_us(luck: RandomStream, count: u64, settings: &LinkSettings) -> u64 {
     (0..MAX_TRANSMISSIONS).map(|lost| timeout_us(luck, count, lost, settings)).sum()
 }
 
 /// Returns the timeout that follows the given transmission, counted from 0.
-fn timeout_us(luck: Luck, count: u64, transmission: u32, settings: &LinkSettings) -> u64 {
+fn timeout_us(luck: RandomStream, count: u64, transmission: u32, settings: &LinkSettings) -> u64 {
     let longest_us = settings.delay_max_us;
     let luck = luck.stream(TRANSMISSION + u64::from(transmission));
     luck.between(count, TIMEOUT, longest_us * 2, longest_us * 4) << transmission
@@ -184,7 +184,7 @@ pub struct Connection {
     phase: Phase,
     /// The ends at the lower-numbered and the higher-numbered node.
     ends: [End; 2],
-    luck: Luck,
+    luck: RandomStream,
     /// The number of handshakes started.
     attempts: u32,
     /// The number of times the connection has broken.
@@ -200,7 +200,7 @@ const BREAK: u64 = 1;
 
 impl Connection {
     /// Creates an open connection with its own random stream.
-    pub(super) const fn new(lower: NodeId, higher: NodeId, luck: Luck) -> Self {
+    pub(super) const fn new(lower: NodeId, higher: NodeId, luck: RandomStream) -> Self {
         assert!(lower.0 <= higher.0);
         let believes = Some(1);
         let streams = [Stream { last_us: 0, held: false }; 2];
@@ -220,7 +220,7 @@ impl Connection {
     }
 
     /// Switches to this connection's random stream under the root `luck`, keeping the counters.
-    pub(super) const fn draw_from(&mut self, luck: Luck) {
+    pub(super) const fn draw_from(&mut self, luck: RandomStream) {
         self.luck = luck.stream((self.lower.0 as u64) << 8 | self.higher.0 as u64);
     }
 
@@ -390,12 +390,12 @@ mod tests {
     };
 
     fn journeys(settings: LinkSettings) -> Vec<Journey> {
-        (1..=2_000).map(|count| Journey::draw(Luck::new(5), count * 2, &settings)).collect()
+        (1..=2_000).map(|count| Journey::draw(RandomStream::new(5), count * 2, &settings)).collect()
     }
 
     #[test]
     fn on_a_quiet_link_a_message_takes_as_long_as_a_datagram() {
-        let mut link = Link::new(SETTINGS, Luck::new(5));
+        let mut link = Link::new(SETTINGS, RandomStream::new(5));
         for journey in journeys(SETTINGS) {
             let (_, plan, _) = link.accept();
             assert_eq!((journey.delay_us, journey.given_up), (plan.delay_us, false));
@@ -406,7 +406,7 @@ mod tests {
     fn what_would_lose_a_datagram_delays_a_message_by_a_timeout_at_least() {
         let loss = Probability::from_parts(1 << 30).expect("a quarter");
         let lossy = LinkSettings { loss, ..SETTINGS };
-        let mut link = Link::new(lossy, Luck::new(5));
+        let mut link = Link::new(lossy, RandomStream::new(5));
         let mut lost = 0;
         for (journey, quiet) in journeys(lossy).into_iter().zip(journeys(SETTINGS)) {
             let (_, plan, _) = link.accept();
@@ -426,7 +426,7 @@ mod tests {
             // 1 + 2 + 4 + … + 32 timeouts of 4 to 8 ms.
             assert!((63 * 4_000..=63 * 8_000).contains(&journey.delay_us));
         }
-        let luck = Luck::new(1);
+        let luck = RandomStream::new(1);
         for transmission in 0..MAX_TRANSMISSIONS {
             let timeout_us = timeout_us(luck, 1, transmission, &SETTINGS);
             assert!((4_000 << transmission..=8_000 << transmission).contains(&timeout_us));

@@ -70,7 +70,7 @@ impl<P: Process> World<P> {
             Choice::Plant { .. } | Choice::Set { .. } | Choice::AtPlace { .. } | Choice::Manual(_)
         );
         // Client operations and reseeding are not faults, so they do not end a fault-free period.
-        let meddled = !matches!(choice, Choice::Operate { .. } | Choice::Luck(_));
+        let meddled = !matches!(choice, Choice::Operate { .. } | Choice::Reseed(_));
         Stepped { node: (!everywhere).then_some(node), meddled }
     }
 
@@ -149,7 +149,7 @@ impl<P: Process> World<P> {
             | Choice::DestroyDisk(_)
             | Choice::Disk { .. }
             | Choice::Manual(_)
-            | Choice::Luck(_) => None,
+            | Choice::Reseed(_) => None,
         }
     }
 
@@ -231,7 +231,7 @@ impl<P: Process> World<P> {
             Choice::Instruct { node, .. } | Choice::Overrule { node, .. } => {
                 self.instruct(*node, choice, event)
             }
-            Choice::Luck(seed) => self.draw_from(*seed),
+            Choice::Reseed(seed) => self.draw_from(*seed),
             Choice::Link { from, to, both_ways, settings } => {
                 self.behave(*from, *to, *settings);
                 if *both_ways {

@@ -15,7 +15,7 @@ use super::connection::{Journey, plain_delay_us};
 use super::digest::{Digest, Encode};
 use super::event::EventId;
 use super::process::NodeId;
-use super::random::{Luck, Probability};
+use super::random::{Probability, RandomStream};
 
 /// The ID of a message: sender, receiver, sequence number on the link, and copy number. IDs are
 /// stable across replays, so a choice always refers to the same message.
@@ -130,7 +130,7 @@ pub struct Link {
     /// The choice that cut it, while it is cut.
     pub(super) cut_by: Option<EventId>,
     sent: u32,
-    luck: Luck,
+    luck: RandomStream,
 }
 
 // The slots of one message's random draws. Its duplicate uses the same slots plus `COPY`.
@@ -143,7 +143,7 @@ const COPY: u64 = 4;
 impl Link {
     /// Creates a link that is up, with its own random stream.
     #[must_use]
-    pub const fn new(settings: LinkSettings, luck: Luck) -> Self {
+    pub const fn new(settings: LinkSettings, luck: RandomStream) -> Self {
         Self { up: true, settings, cut_by: None, sent: 0, luck }
     }
 
@@ -160,7 +160,7 @@ impl Link {
     }
 
     /// Switches to another random stream, keeping the message count.
-    pub(super) const fn draw_from(&mut self, luck: Luck) {
+    pub(super) const fn draw_from(&mut self, luck: RandomStream) {
         self.luck = luck;
     }
 
@@ -228,7 +228,7 @@ mod tests {
     use super::*;
 
     fn link(settings: LinkSettings) -> Link {
-        Link::new(settings, Luck::new(3))
+        Link::new(settings, RandomStream::new(3))
     }
 
     #[test]

@@ -61,12 +61,12 @@ pub fn ascending(numbers: &[u64]) -> Vec<u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::random::Luck;
+    use crate::random::RandomStream;
 
     #[test]
     fn lists_of_every_length_come_out_as_the_standard_library_sorts_them() {
         // Use few distinct keys, so that many are equal.
-        let draw = |nth, slot| Luck::new(1).between(nth, slot, 0, 4);
+        let draw = |nth, slot| RandomStream::new(1).between(nth, slot, 0, 4);
         for length in 0..200 {
             let keys: Vec<(u64, u64)> =
                 (0..length).map(|nth| (draw(nth, 0), draw(nth, 1))).collect();

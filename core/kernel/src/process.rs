@@ -19,7 +19,7 @@ use super::decision::Decision;
 use super::digest::Encode;
 use super::event::EventId;
 use super::liar::Edit;
-use super::random::Luck;
+use super::random::RandomStream;
 use super::rules::Rules;
 
 /// A node's identifier: its index in the list of nodes.
@@ -223,7 +223,7 @@ const LAYERS: usize = 5;
 /// One node's RNG state: a random stream, and the number of draws per layer and purpose.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NodeLuck {
-    stream: Luck,
+    stream: RandomStream,
     drawn: [[u64; PURPOSES]; LAYERS],
     /// The co-located layer (protocol) that is currently drawing.
     layer: usize,
@@ -232,12 +232,12 @@ pub struct NodeLuck {
 impl NodeLuck {
     /// Creates the RNG state of a node that draws from `stream`.
     #[must_use]
-    pub const fn new(stream: Luck) -> Self {
+    pub const fn new(stream: RandomStream) -> Self {
         Self { stream, drawn: [[0; PURPOSES]; LAYERS], layer: 0 }
     }
 
     /// Switches to another random stream, keeping the draw counts.
-    pub(super) const fn draw_from(&mut self, stream: Luck) {
+    pub(super) const fn draw_from(&mut self, stream: RandomStream) {
         self.stream = stream;
     }
 

@@ -66,9 +66,9 @@ impl Probability {
 
 /// An addressable random stream. "Luck" in identifiers means such a stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Luck(u64);
+pub struct RandomStream(u64);
 
-impl Luck {
+impl RandomStream {
     /// Creates the root stream of a run, from which all others derive.
     #[must_use]
     pub const fn new(seed: u64) -> Self {
@@ -123,7 +123,7 @@ mod tests {
 
     #[test]
     fn draws_stay_in_their_range_and_reach_its_ends() {
-        let luck = Luck::new(1).stream(2);
+        let luck = RandomStream::new(1).stream(2);
         let draws: Vec<u64> = (0..1_000).map(|count| luck.between(count, 0, 5, 8)).collect();
         assert!(draws.iter().all(|draw| (5..=8).contains(draw)));
         assert!((5..=8).all(|value| draws.contains(&value)));
@@ -131,7 +131,7 @@ mod tests {
 
     #[test]
     fn never_and_always_are_certain_and_a_half_is_about_a_half() {
-        let luck = Luck::new(9);
+        let luck = RandomStream::new(9);
         let count = |probability| (0..10_000).filter(|&n| luck.happens(n, 3, probability)).count();
         assert_eq!(count(Probability::NEVER), 0);
         assert_eq!(count(Probability::ALWAYS), 10_000);
@@ -140,7 +140,7 @@ mod tests {
 
     #[test]
     fn streams_of_different_purposes_differ() {
-        let root = Luck::new(7);
+        let root = RandomStream::new(7);
         assert_ne!(root.stream(1).draw(0, 0), root.stream(2).draw(0, 0));
         assert_ne!(root.stream(1).stream(2).draw(0, 0), root.stream(2).stream(1).draw(0, 0));
     }

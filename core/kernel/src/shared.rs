@@ -260,7 +260,7 @@ impl<T: Clone + Hash> Hash for SharedList<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::random::Luck;
+    use crate::random::RandomStream;
 
     #[test]
     fn an_update_changes_one_item_and_no_clone() {
@@ -288,7 +288,7 @@ mod tests {
 
     #[test]
     fn it_is_a_list_whatever_is_done_to_it() {
-        let luck = Luck::new(5);
+        let luck = RandomStream::new(5);
         let (mut list, mut twin) = (SharedList::default(), Vec::new());
         for count in 0..2_000 {
             match luck.between(count, 0, 0, 20) {

@@ -456,12 +456,12 @@ impl<K: Ord + Clone + Hash, V: Clone + Hash> Hash for SharedMap<K, V> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::random::Luck;
+    use crate::random::RandomStream;
     use std::collections::BTreeMap;
 
     #[test]
     fn it_is_a_map_whatever_is_done_to_it_and_its_copies_do_not_feel_it() {
-        let luck = Luck::new(7);
+        let luck = RandomStream::new(7);
         let (mut map, mut twin) = (SharedMap::default(), BTreeMap::new());
         let mut copy = (map.clone(), twin.clone());
         for count in 0..4_000 {

@@ -298,7 +298,7 @@ impl Timers {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::random::Luck;
+    use crate::random::RandomStream;
 
     fn setting(now_us: u64, delay_us: u64, sequence: u64) -> Setting {
         Setting { now_us, delay_us, steady: false, sequence, cause: EventId::default() }
@@ -340,7 +340,7 @@ mod tests {
 
     #[test]
     fn the_next_is_the_least_of_all_that_run_and_are_not_frozen() {
-        let (luck, mut clock) = (Luck::new(7), Clock::default());
+        let (luck, mut clock) = (RandomStream::new(7), Clock::default());
         let mut timers = Timers::new(5, 9);
         for count in 0..5_000 {
             let draw = |slot, most| {

@@ -27,7 +27,7 @@ use super::network::{Link, LinkSettings, MessageId, Transport};
 use super::node_set::NodeSet;
 use super::process::{NodeId, NodeLuck, OutputOf, Process, TimerKind};
 use super::queue::{NEVER, Queue};
-use super::random::{Luck, Probability};
+use super::random::{Probability, RandomStream};
 use super::rules::Rules;
 use super::shared::SharedList;
 use super::time::Moment;
@@ -178,7 +178,7 @@ pub struct Node<P: Process> {
     /// The node's disk.
     pub disk: Disk<P::Durable>,
     pub(super) luck: NodeLuck,
-    pub(super) sync_luck: Luck,
+    pub(super) sync_luck: RandomStream,
     pub(super) outbox: VecDeque<Outgoing<P::Message>>,
     /// The items that arrived while the node was paused.
     pub(super) backlog: Vec<Item<P::Message>>,
@@ -270,7 +270,7 @@ impl<P: Process> World<P> {
         narrates: bool,
     ) -> Self {
         assert!(processes.len() <= 64, "a world has at most 64 nodes");
-        let luck = Luck::new(surroundings.seed);
+        let luck = RandomStream::new(surroundings.seed);
         // A link's random stream depends only on its ends, so adding a node changes no other
         // stream.
         let nodes = || 0..processes.len() as u64;
@@ -355,7 +355,7 @@ impl<P: Process> World<P> {
 
     /// Reseeds all random streams. Later draws use the same addresses as with the run's own seed.
     pub(super) fn draw_from(&mut self, seed: u64) {
-        let (luck, nodes) = (Luck::new(seed), self.nodes.len());
+        let (luck, nodes) = (RandomStream::new(seed), self.nodes.len());
         for (place, link) in self.links.iter_mut().enumerate() {
             let (from, to) = ((place / nodes) as u64, (place % nodes) as u64);
             link.draw_from(luck.stream(1).stream(from << 8 | to));
@@ -664,7 +664,7 @@ impl<P: Process> World<P> {
 
 /// Creates the connections between `nodes` nodes, all open. A connection's random stream depends
 /// only on its ends.
-fn connections(nodes: usize, luck: Luck) -> Vec<Connection> {
+fn connections(nodes: usize, luck: RandomStream) -> Vec<Connection> {
     let nodes = u8::try_from(nodes).expect("at most 64 nodes");
     let of = |higher: u8| {
         (0..=higher).map(move |lower| {

@@ -1,7 +1,7 @@
 //! Futures: in how many of a hundred continuations an outcome occurs, from any moment of a run.
 //!
 //! A run is one of many possible runs. The analysis reseeds it from a given moment on
-//! ([`Choice::Luck`]) and counts the futures in which an [`Outcome`] occurs. This answers three
+//! ([`Choice::Reseed`]) and counts the futures in which an [`Outcome`] occurs. This answers three
 //! questions:
 //!
 //! - *From when on?* Where the [`Curve`] of these shares jumps from one step to the next, it was
@@ -16,7 +16,7 @@
 //! Every moment is given the same seeds. Luck is addressed, so moments that lie close together have
 //! nearly the same futures, and their shares differ by what lies between them, not by noise.
 //!
-//! [`Choice::Luck`]: crate::lab::Choice::Luck
+//! [`Choice::Reseed`]: crate::lab::Choice::Luck
 
 mod curve;
 mod decider;

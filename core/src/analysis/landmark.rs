@@ -140,7 +140,7 @@ pub const fn is_fault(event: &Event) -> bool {
         | Choice::Overrule { .. }
         | Choice::StopLying(_)
         | Choice::Locate { .. }
-        | Choice::Luck(_) => false,
+        | Choice::Reseed(_) => false,
         // A loss of power counts through its crashes, which are events of their own.
         Choice::AtPlace { .. } => choice.cuts(),
     }

@@ -15,7 +15,7 @@ use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::resolution::{Rules, Whose, resolve};
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::{Owner, Resource};
-use crate::sim::random::Luck;
+use crate::sim::random::RandomStream;
 
 /// How many clients there are, in turn.
 pub const SIZES: [u32; 3] = [100, 1_000, 10_000];
@@ -48,7 +48,7 @@ impl Work {
     pub fn new(clients: u32) -> Self {
         let names: Rc<[Resource]> =
             (0..=clients).map(|number| Resource::from(number.to_string())).collect();
-        let luck = Luck::new(SEED);
+        let luck = RandomStream::new(SEED);
         let mut order: Vec<u32> = (0..clients).collect();
         order.sort_by_key(|number| luck.draw(u64::from(*number), 0));
         let requests = vec![0; place(clients)];

@@ -14,16 +14,16 @@ use crate::scenario::Wording;
 use crate::scenario::exercise::Variation;
 use crate::sim::digest::Digest;
 use crate::sim::process::NodeId;
-use crate::sim::random::Luck;
+use crate::sim::random::RandomStream;
 use crate::sim::time::{MILLISECOND_US, Moment};
 
 /// The least and greatest value that a variant draws. Two digits keep it apart from counts.
 const VALUES: (u64, u64) = (12, 99);
 
-fn student_rng(key: &str) -> Luck {
+fn student_rng(key: &str) -> RandomStream {
     let mut digest = Digest::new();
     digest.text(key);
-    Luck::new(digest.value())
+    RandomStream::new(digest.value())
 }
 
 /// Returns the seed of the student with this key. It is the same in every exercise, so that marking

@@ -7,7 +7,7 @@ use super::script::Script;
 use super::{Address, Answer, Deal, Lesson, Sequel, Sheet};
 use crate::scenario::show::Picture;
 use crate::scenario::{self, Question, Wording};
-use crate::sim::random::Luck;
+use crate::sim::random::RandomStream;
 
 /// The most scripts that are tried. No kind comes near it.
 const MAX_ATTEMPTS: u64 = 100_000;
@@ -46,7 +46,7 @@ pub(super) fn deal<D: Dealer, L: Translator>(
     given: Option<Answer>,
     language: L,
 ) -> Deal {
-    let stream = Luck::new(seed).stream(kind as u64);
+    let stream = RandomStream::new(seed).stream(kind as u64);
     let shape = *Rng::new(stream).pick(D::SHAPES).expect("a kind has a shape");
     let mut drawn =
         (0..MAX_ATTEMPTS).filter_map(|it| D::draw(shape, &mut Rng::new(stream.stream(it))));

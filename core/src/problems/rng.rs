@@ -2,16 +2,16 @@
 
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
-use crate::sim::random::Luck;
+use crate::sim::random::RandomStream;
 
 /// A sequence of draws.
 pub(super) struct Rng {
-    stream: Luck,
+    stream: RandomStream,
     count: u64,
 }
 
 impl Rng {
-    pub(super) const fn new(stream: Luck) -> Self {
+    pub(super) const fn new(stream: RandomStream) -> Self {
         Self { stream, count: 0 }
     }
 

@@ -20,7 +20,7 @@ use crate::format::{Must, Problem, Wrong};
 use crate::scenario::exercise::{Answers, HandIn, MAX_PROBLEMS};
 use crate::scenario::fragment::Fragment;
 use crate::scenario::{Scenario, Wording};
-use crate::sim::random::Luck;
+use crate::sim::random::RandomStream;
 
 /// A lecturer's set.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -101,7 +101,7 @@ impl Set {
     /// Returns a student's problem at a place, after `tries` wrong answers there.
     #[must_use]
     pub fn problem(&self, student: &str, place: usize, tries: u16) -> Address {
-        let rng = Luck::new(student_seed(&student_key(student))).stream(self.salt.into());
+        let rng = RandomStream::new(student_seed(&student_key(student))).stream(self.salt.into());
         let first = usize::from(rng.draw(0, 0).to_le_bytes()[0]);
         let seed = rng.stream(place as u64).draw(tries.into(), 0) >> 32;
         Address { kind: self.kinds[(first + place) % self.kinds.len()], seed }

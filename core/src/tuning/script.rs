@@ -77,7 +77,7 @@ const fn kind(choice: &Choice) -> Kind {
         | Choice::Manual(_)
         | Choice::Instruct { .. }
         | Choice::Overrule { .. }
-        | Choice::Luck(_) => Kind::RunSpecific,
+        | Choice::Reseed(_) => Kind::RunSpecific,
     }
 }
 
@@ -96,7 +96,7 @@ pub(super) const fn can_stall(choice: &Choice) -> bool {
 pub(super) fn whole(scenario: &Scenario, max_steps: u64) -> Option<Script> {
     let mut choices = scenario.open().choices().to_vec();
     // A reseed would make the runs of all seeds alike.
-    choices.retain(|(_, choice)| !matches!(choice, Choice::Luck(_)));
+    choices.retain(|(_, choice)| !matches!(choice, Choice::Reseed(_)));
     let last_us = choices.last()?.0.time_us;
     let recovery_us = (2 * scenario.config.election_max_us).max(SECOND_US);
     let end_us = scenario.until_us.max(scenario.end().time_us).min(last_us + LONGEST_TAIL_US);

@@ -21,7 +21,7 @@ use crate::raft::round_trips::MIN_SAMPLES;
 use crate::raft::server::Role;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
-use crate::sim::random::Luck;
+use crate::sim::random::RandomStream;
 use crate::sim::run::{Goal, Run};
 use crate::sim::time::{LONGEST_RUN_US, Moment};
 use crate::sim::world::World;
@@ -148,7 +148,8 @@ pub(super) fn keeps_leader(
 ) -> (bool, u64) {
     let world = config.begin(seed, false).world;
     let mut cluster = Cluster::new(config, world, &stalled.before, limits.steps);
-    let phase_us = Luck::new(seed).stream(STALL_STREAM).between(0, 0, 1, config.heartbeat_us);
+    let phase_us =
+        RandomStream::new(seed).stream(STALL_STREAM).between(0, 0, 1, config.heartbeat_us);
     let is_kept = stall_leader(&mut cluster, config, stalled, phase_us, limits).is_some();
     (is_kept, limits.steps - cluster.steps_left)
 }
@@ -202,7 +203,7 @@ fn watch(
     }
     let (start_us, start_steps) = (cluster.run.world.now_us(), cluster.run.world.steps());
     let (start_term, start_heartbeats) = (cluster.term, cluster.heartbeats);
-    let rng = Luck::new(trial.seed).stream(CRASH_STREAM);
+    let rng = RandomStream::new(trial.seed).stream(CRASH_STREAM);
     // The first part has no crash, so that the cluster settles. Each later part has one.
     let part_us = watch_us / (CRASHES + 1);
     for part in 1..=CRASHES + 1 {

@@ -10,7 +10,7 @@ use lockstep_core::labs::locks::protocol::vault::Accessed;
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::random::{Luck, Probability};
+use lockstep_core::sim::random::{Probability, RandomStream};
 
 use crate::parties::bench::{Bench, MS, Plan, SECOND};
 
@@ -38,7 +38,7 @@ fn with_faults(seed: u64, policy: Policy, groups: u8, bug: Option<Bug>) -> Bench
     if let Some(bug) = bug {
         bench.plant(bug);
     }
-    let luck = Luck::new(seed).stream(77);
+    let luck = RandomStream::new(seed).stream(77);
     let nodes = bench.world.nodes().len() as u64;
     for count in 0..STORM {
         bench.pass(100 * MS);

@@ -10,7 +10,7 @@
 use std::thread;
 
 use lockstep_core::scenario::Scenario;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_core::tuning::DEFAULT_STEPS;
 
 use super::{advised, oracle, search};
@@ -26,7 +26,7 @@ const TIMEOUTS: [&str; 4] = [
 
 /// Returns the file of a scenario of 20 s under load, with two to five faults.
 fn file(seed: u64) -> String {
-    let (rng, mut count) = (Luck::new(seed), 0);
+    let (rng, mut count) = (RandomStream::new(seed), 0);
     let mut below = |limit: usize| {
         count += 1;
         usize::try_from(rng.between(count, 0, 0, limit as u64 - 1)).unwrap()

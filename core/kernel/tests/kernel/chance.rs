@@ -180,7 +180,7 @@ fn other_luck_leaves_what_has_been_drawn_and_changes_all_that_comes() {
         bench.before(50_000);
         let under_way: Vec<MessageId> = bench.world().flights().map(|flight| flight.id).collect();
         if let Some(seed) = seed {
-            bench.choose(Choice::Luck(seed));
+            bench.choose(Choice::Reseed(seed));
         }
         bench.through(200_000);
         (under_way, course(&bench))

@@ -261,11 +261,11 @@ impl Source {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lockstep_kernel::random::Luck;
+    use lockstep_kernel::random::RandomStream;
 
     /// Counts the uses of each line in 10,000 operations of one node.
     fn uses(workload: Workload, lines: u8) -> Vec<u64> {
-        let rng = Luck::new(7);
+        let rng = RandomStream::new(7);
         let mut counts = [0_u64; 4];
         let mut draw = |purpose: usize, low, high| {
             counts[purpose] += 1;

@@ -266,7 +266,7 @@ fn choice_steps(session: &Session) -> Vec<u64> {
         }
         match choice {
             _ if run.applied() == applied => {}
-            Choice::Luck(_) => {}
+            Choice::Reseed(_) => {}
             Choice::Operate { .. } => requests.push(run.world.steps()),
             _ => interventions.push(run.world.steps()),
         }

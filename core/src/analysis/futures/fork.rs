@@ -101,11 +101,11 @@ impl<'a> Fork<'a> {
     /// All choices of the future that has the luck of a seed.
     pub(super) fn with_luck(&self, seed: u64) -> Vec<Timed> {
         let mut choices = self.made().to_vec();
-        choices.extend(self.run.is_some().then(|| (self.moment(), Choice::Luck(seed))));
+        choices.extend(self.run.is_some().then(|| (self.moment(), Choice::Reseed(seed))));
         choices.extend(self.is_manual().then(|| (self.moment(), Choice::Manual(false))));
         // Luck that the run chooses later would make all futures alike again.
         let ahead = self.ahead().unwrap_or_default().iter();
-        choices.extend(ahead.filter(|(_, choice)| !matches!(choice, Choice::Luck(_))).cloned());
+        choices.extend(ahead.filter(|(_, choice)| !matches!(choice, Choice::Reseed(_))).cloned());
         keep_ascending(&mut choices);
         choices
     }

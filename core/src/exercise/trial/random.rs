@@ -11,7 +11,7 @@ use crate::scenario::exercise::{MoveKind, Permission};
 use crate::sim::disk::DiskSpeed;
 use crate::sim::network::MessageId;
 use crate::sim::process::{NodeId, TimerKind};
-use crate::sim::random::Luck;
+use crate::sim::random::RandomStream;
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
 
@@ -31,7 +31,7 @@ pub(super) struct RandomMoves<'a> {
 
 /// A sequence of random numbers.
 struct Draws {
-    rng: Luck,
+    rng: RandomStream,
     count: u64,
 }
 
@@ -87,7 +87,7 @@ impl<'a> RandomMoves<'a> {
     /// Draws the attempt with this number: from one move up to as many as are allowed.
     pub(super) fn attempt(&self, number: u64) -> Vec<Timed> {
         let allow = &self.assignment.exercise.allow;
-        let rng = Luck::new(self.assignment.start.seed).stream(number);
+        let rng = RandomStream::new(self.assignment.start.seed).stream(number);
         let draws = &mut Draws { rng, count: 0 };
         let count = draws.between(1, allow.max_moves.into());
         if self.assignment.is_manual() {

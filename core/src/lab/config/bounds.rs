@@ -104,7 +104,7 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
         | Choice::AtPlace { .. }
         | Choice::Locate { .. }
         | Choice::Manual(_)
-        | Choice::Luck(_) => Ok(()),
+        | Choice::Reseed(_) => Ok(()),
     }
 }
 

@@ -63,7 +63,7 @@ impl Timing {
     /// Records an intervention that is about to be made.
     pub(super) fn foresee(&mut self, choice: &Choice, now_us: u64) {
         self.is_surveyed = false;
-        if !matches!(choice, Choice::Operate { .. } | Choice::Luck(_)) {
+        if !matches!(choice, Choice::Operate { .. } | Choice::Reseed(_)) {
             self.changed_us = now_us;
             self.is_only_paused = matches!(choice, Choice::Pause(_) | Choice::Resume(_))
                 && (self.is_only_paused || self.is_synchronous(now_us));

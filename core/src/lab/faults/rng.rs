@@ -4,7 +4,7 @@
 //! them. The code that *generates* a run does not need that: it draws numbers in sequence from its
 //! own stream, and the same seed gives the same run.
 
-use crate::sim::random::{Luck, Probability};
+use crate::sim::random::{Probability, RandomStream};
 
 /// The random stream for fault injection. The kernel does not use this number.
 const FAULT_STREAM: u64 = 77;
@@ -60,14 +60,14 @@ pub enum Apart {
 /// A seeded random number generator.
 #[derive(Clone, Debug)]
 pub struct Rng {
-    source: Luck,
+    source: RandomStream,
     drawn: u64,
 }
 
 impl Rng {
     /// Creates the RNG of a seed.
     pub const fn new(seed: u64) -> Self {
-        Self { source: Luck::new(seed).stream(FAULT_STREAM), drawn: 0 }
+        Self { source: RandomStream::new(seed).stream(FAULT_STREAM), drawn: 0 }
     }
 
     /// Returns an independent RNG for one decision, derived from the same seed.

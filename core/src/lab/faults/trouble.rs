@@ -5,8 +5,7 @@ use super::fault::Fault;
 use super::nemesis::{Ending, Nemesis, Purpose, Run};
 use super::profile::FaultProfile;
 use super::rng::Rng;
-use crate::lab::LabConfig;
-use crate::lab::{Choice, Timed};
+use crate::lab::{Choice, LabConfig, Timed};
 use crate::sim::time::LONGEST_RUN_US;
 
 /// The maximum number of profiles drawn to find one that has any of the allowed faults.
@@ -54,7 +53,7 @@ impl Trouble {
         }
         profile.steps = run.world.steps() + self.steps;
         let mut nemesis = Nemesis::going_on(profile, rng, sequel);
-        nemesis.act(run, Choice::Luck(seed));
+        nemesis.act(run, Choice::Reseed(seed));
         if run.world.is_manual() {
             nemesis.act(run, Choice::Manual(false));
         }

@@ -18,7 +18,7 @@ use crate::registry::AnyConfig;
 use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::process::NodeId;
-use crate::sim::random::Luck;
+use crate::sim::random::RandomStream;
 use crate::sim::run::Goal;
 use crate::sim::time::{Moment, SECOND_US};
 
@@ -174,7 +174,7 @@ fn healed(config: &LabConfig) -> impl Iterator<Item = Choice> {
 /// Returns choices that crash and restart the second node repeatedly, each time at a random point
 /// between two heartbeats, and their total duration.
 fn crashes(beat_us: u64) -> (Vec<Timed>, u64) {
-    let (rng, node) = (Luck::new(1), NodeId(1));
+    let (rng, node) = (RandomStream::new(1), NodeId(1));
     let mut now_us = 0;
     let mut choices = Vec::new();
     for count in 0..CRASHES {

@@ -8,7 +8,7 @@ use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{ENGINE_VERSION, MAX_BRANCHES, Scenario};
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::rules::Rules;
 
 use crate::app::action::{Action, Open, Page, Window};
@@ -67,13 +67,13 @@ pub(crate) fn seek(model: &mut Model, time_us: u64) {
 
 /// A seeded source of random decisions.
 pub(crate) struct Random {
-    luck: Luck,
+    luck: RandomStream,
     drawn: u64,
 }
 
 impl Random {
     pub(crate) const fn new(seed: u64) -> Self {
-        Self { luck: Luck::new(seed), drawn: 0 }
+        Self { luck: RandomStream::new(seed), drawn: 0 }
     }
 
     pub(crate) fn below(&mut self, end: usize) -> usize {

@@ -5,15 +5,14 @@ use std::path::Path;
 use lockstep_core::lab::Choice;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_learn::{Chapter, Figure, Prose, Question, Task};
 
 use crate::app::action::{Action, Open, Page, Window};
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Preferences};
-use crate::app::update::playground;
 use crate::app::update::tests::{act, page, settle};
-use crate::app::update::update;
+use crate::app::update::{playground, update};
 use crate::app::view::move_keys;
 use crate::app::view::rendered::{Rendered, offered_actions};
 use crate::player::interventions::{self, Command};
@@ -360,7 +359,7 @@ mod long {
             let is_passed = |_: &usize| {
                 for draw in draws.by_ref().take(10) {
                     let keys = &model.story.as_ref().unwrap().task().unwrap().keys;
-                    let nth = Luck::new(1).draw(draw, 0) % keys.len() as u64;
+                    let nth = RandomStream::new(1).draw(draw, 0) % keys.len() as u64;
                     let name = &keys[usize::try_from(nth).unwrap()];
                     let key = move_keys::named(&model, name);
                     if let (Some(Ok(action)), None) = (key.map(|key| key.action), ending(&model)) {

@@ -9,7 +9,7 @@ use lockstep_core::labs::locks::protocol::script::MAX_STEPS;
 use lockstep_core::labs::locks::situation::Going;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 
 use crate::app::action::{Action, Open, Page, Window};
 use crate::app::features::autoplay;
@@ -235,7 +235,7 @@ mod long {
             let mut model =
                 configured(&format!(r#""features": {{ "policy": "{policy}" }}"#), false);
             for draw in 0..40 {
-                let pick = |nth, count| Luck::new(seed).draw(draw, nth) % count;
+                let pick = |nth, count| RandomStream::new(seed).draw(draw, nth) % count;
                 let client = 1 + pick(0, 3);
                 let resource = if pick(1, 2) == 0 { "orders" } else { "stock" };
                 let mode = if pick(2, 3) == 0 { Mode::Shared } else { Mode::Exclusive };

@@ -20,7 +20,7 @@ use crate::shared::words::Language;
 fn runs() -> impl Iterator<Item = (Model, u64)> {
     seeds(4, 40).zip([0, 200_000, 900_000, 5_000_000].into_iter().cycle()).map(|(seed, gap_us)| {
         let mut model = opened(Lab::Raft);
-        make(&mut model, Choice::Luck(seed + 2));
+        make(&mut model, Choice::Reseed(seed + 2));
         (model, gap_us)
     })
 }

@@ -54,7 +54,7 @@ pub fn deed(run: &Run, one_way: bool, command: Command) -> Result<Deed, Reason> 
         Command::Network => {
             Ok(Deed::Ask(Tool::Numbers(NumberForm::network(run.session.network()))))
         }
-        Command::Luck => Ok(Deed::Make(Choice::Luck(other_luck(run)))),
+        Command::Luck => Ok(Deed::Make(Choice::Reseed(other_luck(run)))),
         Command::Clock => {
             let node = selected_node(run)?;
             let rate_ppm = run.session.clock_rate_ppm(node);
@@ -84,7 +84,7 @@ pub fn deed(run: &Run, one_way: bool, command: Command) -> Result<Deed, Reason> 
 /// their count is always new.
 fn other_luck(run: &Run) -> u64 {
     let choices = run.session.choices().iter();
-    let tried = choices.filter(|(_, choice)| matches!(choice, Choice::Luck(_))).count();
+    let tried = choices.filter(|(_, choice)| matches!(choice, Choice::Reseed(_))).count();
     (run.scene.branches.len() + tried) as u64
 }
 

@@ -105,7 +105,7 @@ fn the_laboratorys_current_branch_is_the_solution() {
 fn a_move_in_the_past_keeps_later_moves_and_a_refused_kind_is_set_up() {
     let mut model = solved();
     make(&mut model, 200, Choice::Pause(NodeId(2)));
-    make(&mut model, 100, Choice::Luck(7));
+    make(&mut model, 100, Choice::Reseed(7));
     assert_eq!(solution(&model), [Choice::Pause(NodeId(2)), Choice::Crash(N1)]);
     edit(&mut model, [Action::Classify(1, true), Action::Classify(2, false), Action::Remove(0)]);
     assert_eq!((solution(&model), draft(&model).choices().len()), (vec![Choice::Crash(N1)], 3));

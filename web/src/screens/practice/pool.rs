@@ -3,7 +3,7 @@
 use lockstep_core::problems::Kind;
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::sim::order::arrange;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 
 use crate::screens::catalogue::practised::Practised;
 use crate::screens::catalogue::progress::Progress;
@@ -73,7 +73,7 @@ impl Pool {
     /// Draws a round on a topic. Kinds that have not been answered right come first.
     pub(super) fn round(&self, topic: usize, progress: &Progress, seed: u64) -> Vec<Item> {
         let topic = &self.topics[topic];
-        let mut kinds = shuffled(topic.kinds.clone(), Luck::new(seed).stream(2));
+        let mut kinds = shuffled(topic.kinds.clone(), RandomStream::new(seed).stream(2));
         arrange(&mut kinds, |kind| ((progress.was_problem_right(*kind) == Some(true)).into(), 0));
         self.mix(&topic.questions, (&kinds, topic.problem_count()), progress, seed)
     }
@@ -117,7 +117,7 @@ pub(super) fn draw(
     seed: u64,
 ) -> Vec<ShortLink> {
     let is_known = |question: ShortLink| progress.was_right(question) == Some(true);
-    let candidates = shuffled(candidates.to_vec(), Luck::new(seed).stream(0));
+    let candidates = shuffled(candidates.to_vec(), RandomStream::new(seed).stream(0));
     let mut ranked: Vec<(ShortLink, (u64, u64))> = Vec::new();
     for (index, question) in candidates.iter().copied().enumerate() {
         let precedes = |other: &&ShortLink| {
@@ -128,7 +128,7 @@ pub(super) fn draw(
     }
     arrange(&mut ranked, |(_, rank)| *rank);
     let chosen: Vec<_> = ranked.iter().take(count).map(|(question, _)| *question).collect();
-    let mut round = shuffled(chosen, Luck::new(seed).stream(1));
+    let mut round = shuffled(chosen, RandomStream::new(seed).stream(1));
     // A story's questions keep their order: a later one's setting may answer an earlier one.
     for first in 0..round.len() {
         for second in first + 1..round.len() {
@@ -140,7 +140,7 @@ pub(super) fn draw(
     round
 }
 
-fn shuffled<T>(items: Vec<T>, rng: Luck) -> Vec<T> {
+fn shuffled<T>(items: Vec<T>, rng: RandomStream) -> Vec<T> {
     let mut numbered: Vec<_> = (0..).zip(items).collect();
     arrange(&mut numbered, |(number, _)| (rng.draw(*number, 0), 0));
     numbered.into_iter().map(|(_, item)| item).collect()

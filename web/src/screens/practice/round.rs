@@ -2,7 +2,7 @@
 
 use lockstep_core::problems::{Address, Answer, Answered, Kind, Request, Set, Work};
 use lockstep_core::scenario::gallery::ShortLink;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 
 use crate::screens::practice::question::Question;
 use crate::screens::story::Verdict;
@@ -75,7 +75,7 @@ pub(super) fn fresh(kinds: &[Kind], count: usize, seed: u64) -> impl Iterator<It
     // Short seeds make short addresses.
     let problem = move |(nth, kind): (u64, &Kind)| Address {
         kind: *kind,
-        seed: Luck::new(seed).draw(nth, 1) % 1_000_000,
+        seed: RandomStream::new(seed).draw(nth, 1) % 1_000_000,
     };
     (0..).zip(kinds.iter().cycle().take(count)).map(problem)
 }

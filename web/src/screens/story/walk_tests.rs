@@ -7,7 +7,7 @@
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Caption, caption_answer};
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::random::Luck;
+use lockstep_core::sim::random::RandomStream;
 use lockstep_tests::sample;
 
 use crate::app::action::{Action, Open};
@@ -34,7 +34,7 @@ const MAX_FRAMES: u32 = 10_000;
 struct Walk {
     model: Model,
     story: Story,
-    luck: Luck,
+    luck: RandomStream,
     /// The number of random draws so far.
     drawn: u64,
     now_ms: f64,
@@ -48,7 +48,7 @@ impl Walk {
     fn begin(story: Story, seed: u64) -> Self {
         let mut model = page();
         model.story = Some(Telling::default());
-        let luck = Luck::new(seed).stream(sample::hash_of(story));
+        let luck = RandomStream::new(seed).stream(sample::hash_of(story));
         let mut walk =
             Self { model, story, luck, drawn: 0, now_ms: 0.0, seen: 0, untrue: Vec::new() };
         walk.does(Action::Open(Open::Story(story)));

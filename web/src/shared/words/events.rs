@@ -118,7 +118,7 @@ impl Language {
                 say!(self, "{node}'s disk is destroyed.")
             }
             Choice::Disk { node, speed } => self.disk_change(name(node), *speed),
-            Choice::Luck(seed) => {
+            Choice::Reseed(seed) => {
                 say!(self, "Reseeded: from here on, delays, losses and timers use seed {seed}.")
             }
             Choice::Restart(node) => {
@@ -311,7 +311,7 @@ impl Language {
                 tr!(self, "disk lost", context = "intervention")
             }
             Choice::Disk { speed, .. } => self.disk_speed(*speed),
-            Choice::Luck(_) => tr!(self, "reseed", context = "intervention"),
+            Choice::Reseed(_) => tr!(self, "reseed", context = "intervention"),
             Choice::Restart(_) => tr!(self, "restart", context = "intervention"),
             Choice::Pause(_) => tr!(self, "pause", context = "intervention"),
             Choice::Resume(_) => tr!(self, "resume", context = "intervention"),

@@ -3,7 +3,7 @@
 use lockstep_kernel::clock::Clock;
 use lockstep_kernel::event::EventId;
 use lockstep_kernel::process::{Kernel, NodeLuck, Output};
-use lockstep_kernel::random::Luck;
+use lockstep_kernel::random::RandomStream;
 use lockstep_raft::message::Message;
 use lockstep_raft::server::ServerContext;
 
@@ -35,7 +35,7 @@ impl Bench {
         };
         let mut bench = Self {
             collector: Collector::new(settings),
-            rng: NodeLuck::new(Luck::new(3)),
+            rng: NodeLuck::new(RandomStream::new(3)),
             steps: 0,
             passed_us: 0,
             notes: Vec::new(),

@@ -1,6 +1,6 @@
 //! Tests of valid scripts, invalid scripts and the positions of errors.
 
-use lockstep_kernel::random::Luck;
+use lockstep_kernel::random::RandomStream;
 
 use super::*;
 
@@ -16,7 +16,7 @@ fn wrong(text: &str) -> (usize, usize, Problem) {
 
 /// A generator of random valid scripts.
 struct Author {
-    rng: Luck,
+    rng: RandomStream,
     count: u64,
 }
 
@@ -79,7 +79,7 @@ impl Author {
 
 #[test]
 fn every_script_reads_as_it_is_written() {
-    let mut author = Author { rng: Luck::new(5), count: 0 };
+    let mut author = Author { rng: RandomStream::new(5), count: 0 };
     for _ in 0..500 {
         let script = author.script();
         let text = script.to_string();

@@ -1,6 +1,6 @@
 //! Unit tests of the vault, one for each rule.
 
-use lockstep_kernel::random::Luck;
+use lockstep_kernel::random::RandomStream;
 
 use super::*;
 
@@ -118,7 +118,7 @@ fn a_vault_that_forgets_reads_takes_a_write_that_a_later_reader_did_not_expect()
 
 #[test]
 fn with_fencing_no_two_accesses_in_conflict_are_accepted_against_the_order_of_their_tokens() {
-    let rng = Luck::new(11);
+    let rng = RandomStream::new(11);
     let mut vault = vault();
     let mut accepted: Vec<Access> = Vec::new();
     for count in 0..5_000 {

@@ -9,7 +9,7 @@ mod talk;
 use lockstep_kernel::clock::Clock;
 use lockstep_kernel::event::EventId;
 use lockstep_kernel::process::{Kernel, NodeLuck, Output};
-use lockstep_kernel::random::Luck;
+use lockstep_kernel::random::RandomStream;
 use lockstep_raft::message::{Message, Reply};
 use lockstep_raft::note::TraceEvent as RaftNote;
 use lockstep_raft::party::Actor as Trait;
@@ -125,7 +125,7 @@ impl Bench {
 
     fn with(settings: ClientSettings) -> Self {
         let party = LockActor::Client(Box::new(Client::new(settings)));
-        let rng = NodeLuck::new(Luck::new(3));
+        let rng = NodeLuck::new(RandomStream::new(3));
         let mut bench = Self { party, rng, steps: 0, passed_us: 0, last: Wanted::default() };
         bench.event(Trait::start);
         bench
