@@ -105,7 +105,7 @@ impl Suite {
 
     /// Asserts that no check fails when assumptions are broken either.
     pub fn assert_sound_when_wild(&self) {
-        let (checks, runs) = (self.lab.part().checks(), sample::runs(self.wild_runs));
+        let (checks, runs) = (self.lab.runtime().checks(), sample::runs(self.wild_runs));
         let void = self.count_sound(runs, true, |drawn| {
             checks.iter().any(|check| drawn.run.monitor.verdict(*check).assumption().is_some())
         });

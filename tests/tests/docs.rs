@@ -8,7 +8,7 @@ use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::labs::cache::protocol::workload::Pattern;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::Expected;
-use lockstep_core::scenario::show::{Detail, Panel, Part};
+use lockstep_core::scenario::show::{Detail, Element, Panel};
 use lockstep_core::sim::process::TimerKind;
 use lockstep_tests::manual;
 
@@ -24,7 +24,7 @@ fn every_name_is_in_the_reference() {
     let names = names.chain(Expected::ALL.map(Expected::name));
     let pictures = Lab::ALL.into_iter().flat_map(Lab::pictures).map(|picture| picture.name());
     let names = names.chain(pictures).chain(Detail::ALL.map(Detail::name));
-    let names = names.chain(Panel::ALL.map(Panel::name)).chain(Part::ALL.map(Part::name));
+    let names = names.chain(Panel::ALL.map(Panel::name)).chain(Element::ALL.map(Element::name));
     let reference = manual::reference();
     let is_there = |name: &str| {
         reference.contains(&format!("`{name}`")) || reference.contains(&format!("\"{name}\""))

@@ -8,7 +8,7 @@ use lockstep_core::lab::{LabConfig, Session};
 use lockstep_core::labs::brokers::bottleneck::Bottleneck;
 use lockstep_core::labs::brokers::protocol::record::{Content, Draft};
 use lockstep_core::labs::brokers::protocol::ring::Table;
-use lockstep_core::labs::brokers::protocol::setup::Setup;
+use lockstep_core::labs::brokers::protocol::setup::NodeConfig;
 use lockstep_core::scenario::{LogLine, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
@@ -59,7 +59,7 @@ fn processed_by_owner(session: &Session) -> [u64; BROKERS] {
     let queue = session.config().brokers().expect("a queue");
     let (layout, features) = (queue.layout(), queue.features);
     let bugs = Default::default();
-    let setup = Setup { node: NodeId(0), layout, features, followed: features, bugs };
+    let setup = NodeConfig { node: NodeId(0), layout, features, followed: features, bugs };
     let (table, mut counts) = (Table::new(setup.first_ring(), 0), [0; BROKERS]);
     let [processed] = logged(session, [("processed message ", "")]);
     for name in processed {
@@ -164,7 +164,7 @@ mod long {
             assert!(matches!(rates.bottleneck, Some(Bottleneck::Broker(_))), "{rates:?}");
 
             // The manual's formula, with the share of 10,000 messages that the busiest stores.
-            let setup = Setup {
+            let setup = NodeConfig {
                 node: NodeId(0),
                 layout,
                 features,

@@ -140,7 +140,7 @@ impl Condition {
     /// Tells whether a failure of the check on the clients' history can make it come true.
     pub(super) fn needs_history(&self, lab: Lab) -> bool {
         let Occasion::Happening(Landmark::Failure(check)) = self.occasion else { return false };
-        let of_history = lab.part().history_check();
+        let of_history = lab.runtime().history_check();
         of_history.is_some() && (check.is_none() || check == of_history)
     }
 }

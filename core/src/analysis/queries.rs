@@ -39,7 +39,7 @@ impl Witness<'_> {
         let mut words = query.split(' ');
         let (word, lab) = (words.next().unwrap_or_default(), self.config.lab());
         if matches!(relation, Relation::AtLeast | Relation::AtMost) {
-            let exact = lab.part().exact_answer(self, word, &words.collect::<Vec<_>>());
+            let exact = lab.runtime().exact_answer(self, word, &words.collect::<Vec<_>>());
             return relation.holds(&exact.unwrap_or_else(|| self.answer(query)), answer);
         }
         let found = self.answer(query);
@@ -60,7 +60,7 @@ impl Witness<'_> {
     /// Returns what the view alone says to a query.
     fn view_answer(&self, query: &str) -> Option<String> {
         let mut words = query.split(' ');
-        let (word, part) = (words.next()?, self.config.lab().part());
+        let (word, part) = (words.next()?, self.config.lab().runtime());
         // These two never came from the view.
         if word == CHECK.word || word == "outcome" {
             return None;

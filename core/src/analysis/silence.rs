@@ -101,7 +101,7 @@ pub(super) fn awaited_since(session: &Session, event: &Event) -> Option<EventId>
             Some(since).filter(|since| since.step() < event.id.step())
         }
         (EventKind::Noted(TraceEvent::Own(note)), &[_, since]) => {
-            session.config().lab().part().silent(note).map(|_| since)
+            session.config().lab().runtime().silent(note).map(|_| since)
         }
         _ => None,
     }
@@ -127,7 +127,7 @@ impl Silence {
                 (Awaited::Answer(asked), past.unanswered(node, asked))
             }
             EventKind::Noted(TraceEvent::Own(note)) => {
-                let silent = session.config().lab().part().silent(note)?;
+                let silent = session.config().lab().runtime().silent(note)?;
                 (Awaited::Sign(silent), past.unheard(silent, node))
             }
             _ => return None,

@@ -46,7 +46,7 @@ pub enum End {
 #[must_use]
 pub fn about(message: &Message<AnyStateMachine>) -> Option<About> {
     let Message::Payload(payload) = message else { return None };
-    payload.lab().part().about(payload)
+    payload.lab().runtime().about(payload)
 }
 
 /// A message, sent once and arriving once.

@@ -193,7 +193,7 @@ fn node_count(answer: &str) -> usize {
 /// Lists goal lines that the solution may meet, each with its dullness.
 fn candidates(solved: &Scenario, idle: &Scenario) -> Vec<(u32, String)> {
     let lab = solved.config.lab();
-    let checks = watched(lab).chain(lab.part().history_check());
+    let checks = watched(lab).chain(lab.runtime().history_check());
     let mut lines: Vec<_> = checks.map(|check| (0, format!("failure {}", check.name()))).collect();
     lines.extend((2..=SMALL_COUNT).map(|count| (1, format!("leader {count} times"))));
     let (with, without) = (Observed::of(solved), Observed::of(idle));

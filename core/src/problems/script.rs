@@ -6,7 +6,7 @@ use crate::lab::machine::AnyRequest;
 use crate::lab::numbered::AnyBug;
 use crate::lab::{Choice, Lab, LabConfig, LabView, NodeName, Session};
 use crate::raft::participant::Timer;
-use crate::scenario::show::{Part, Parts, Picture, Show};
+use crate::scenario::show::{Element, Elements, Picture, Show};
 use crate::scenario::{Caption, Cursor, Expected, Scenario};
 use crate::sim::decision::Decision;
 use crate::sim::network::LinkSettings;
@@ -190,7 +190,7 @@ impl Script {
     pub(super) fn story(&self, picture: Option<Picture>) -> Scenario {
         let config = self.session.config().clone();
         let parts = config.lab().parts().iter().copied();
-        let without: Parts = parts.filter(|it| FINE_PARTS.contains(it)).collect();
+        let without: Elements = parts.filter(|it| FINE_PARTS.contains(it)).collect();
         let show = Some(Box::new(Show { picture, without, ..Show::default() }));
         let shown = |caption: &Caption| Caption { show: show.clone(), ..caption.clone() };
         let checks = self.session.checks().into_iter();
@@ -216,8 +216,8 @@ impl Script {
 }
 
 /// The parts of pictures that no problem needs.
-const FINE_PARTS: [Part; 11] = {
-    use Part::{
+const FINE_PARTS: [Element; 11] = {
+    use Element::{
         Awaited, Key, Leases, Readings, Records, Scripts, Servers, StateDiagram, Store, Switches,
         Times,
     };

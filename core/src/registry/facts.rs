@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::AnyConfig;
-use super::parts::Part;
+use super::parts::Element;
 use super::pictures::{Detail, Picture};
 use crate::lab::{Choice, LabConfig};
 use crate::labs::cache::protocol::workload::Workload;
@@ -162,7 +162,7 @@ pub(crate) enum ShowFact {
     Panel(u8),
     Aspect(u8),
     /// A part that is left out.
-    Without(Part),
+    Without(Element),
 }
 
 /// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**

@@ -52,7 +52,7 @@ pub use crate::labs::locks::protocol::script::ScriptError;
 use crate::lab::faults::FaultModel;
 use crate::lab::json_codec::JsonCodec;
 use crate::lab::linearizability::Histories;
-use crate::lab::parts::{Part, Setup};
+use crate::lab::parts::{Runtime, Schema};
 use crate::labs::{self, cache, locks, raft, system};
 
 macro_rules! tables {
@@ -60,13 +60,13 @@ macro_rules! tables {
         typed { $($_lab:ident $_name:literal $_block:literal $typed:ident,)+ }
         declared { $($__lab:ident $__name:literal $__block:literal $declared:ident,)* }
     ) => {
-        /// The setup of each lab.
-        pub(crate) static SETUPS: [&dyn Setup; Lab::ALL.len()] =
-            [$(&labs::$typed::SETUP,)+ $(&labs::$declared::MANIFEST,)*];
+        /// The schema of each lab.
+        pub(crate) static SCHEMAS: [&dyn Schema; Lab::ALL.len()] =
+            [$(&labs::$typed::SCHEMA,)+ $(&labs::$declared::MANIFEST,)*];
 
-        /// The runtime part of each lab.
-        pub(crate) static PARTS: [&dyn Part; Lab::ALL.len()] =
-            [$(&labs::$typed::PART,)+ $(&labs::$declared::PART,)*];
+        /// The runtime of each lab.
+        pub(crate) static RUNTIMES: [&dyn Runtime; Lab::ALL.len()] =
+            [$(&labs::$typed::RUNTIME,)+ $(&labs::$declared::RUNTIME,)*];
 
         /// The JSON codec of each lab.
         pub(crate) static JSON_CODECS: [&dyn JsonCodec; Lab::ALL.len()] =

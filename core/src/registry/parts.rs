@@ -11,7 +11,7 @@ use crate::sim::enums::variants;
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
 )]
 #[strum(serialize_all = "snake_case")]
-pub enum Part {
+pub enum Element {
     /// The terms of servers and of entries.
     Terms,
     /// Election timers, and the queue's visibility timeouts.
@@ -68,7 +68,7 @@ pub enum Part {
     Messages,
 }
 
-impl Part {
+impl Element {
     /// All parts.
     pub const ALL: [Self; Self::VARIANTS.len()] = variants();
 
@@ -81,17 +81,17 @@ impl Part {
 
 /// A set of parts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Parts(u32);
+pub struct Elements(u32);
 
-const _: () = assert!(Part::ALL.len() <= u32::BITS as usize, "each part needs a bit");
+const _: () = assert!(Element::ALL.len() <= u32::BITS as usize, "each part needs a bit");
 
-impl Parts {
+impl Elements {
     /// The empty set.
     pub const NONE: Self = Self(0);
 
     /// Tells whether the set has a part.
     #[must_use]
-    pub const fn contains(self, part: Part) -> bool {
+    pub const fn contains(self, part: Element) -> bool {
         self.0 & 1 << part as u32 != 0
     }
 
@@ -102,18 +102,18 @@ impl Parts {
     }
 
     /// Adds a part.
-    pub const fn insert(&mut self, part: Part) {
+    pub const fn insert(&mut self, part: Element) {
         self.0 |= 1 << part as u32;
     }
 
     /// Lists the parts, in the order of their declaration.
-    pub fn members(self) -> impl Iterator<Item = Part> {
-        Part::ALL.into_iter().filter(move |part| self.contains(*part))
+    pub fn members(self) -> impl Iterator<Item = Element> {
+        Element::ALL.into_iter().filter(move |part| self.contains(*part))
     }
 }
 
-impl FromIterator<Part> for Parts {
-    fn from_iter<I: IntoIterator<Item = Part>>(parts: I) -> Self {
+impl FromIterator<Element> for Elements {
+    fn from_iter<I: IntoIterator<Item = Element>>(parts: I) -> Self {
         let mut set = Self::NONE;
         parts.into_iter().for_each(|part| set.insert(part));
         set
@@ -123,8 +123,8 @@ impl FromIterator<Part> for Parts {
 impl Lab {
     /// Lists the parts that the lab's pictures can leave out.
     #[must_use]
-    pub const fn parts(self) -> &'static [Part] {
-        use Part::{
+    pub const fn parts(self) -> &'static [Element] {
+        use Element::{
             Applied, Awaited, Copies, Followers, Graph, Heartbeats, Hits, Keeper, Key, Learners,
             Leases, Logs, Messages, Readings, Records, Roles, Scripts, Servers, StateDiagram,
             States, Store, Switches, Terms, Timers, Times, Tokens, Unused,

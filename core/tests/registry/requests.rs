@@ -13,7 +13,7 @@ fn every_example_is_a_request_of_its_lab_and_is_written_as_it_was_typed() {
         let lab = config.lab();
         for RequestForm { verb, example } in config.request_forms() {
             let ask = AnyRequest::parse(lab, verb, &example).expect("the example parses");
-            assert!(lab.setup().has(&config, &ask), "{lab:?}: {verb} {example}");
+            assert!(lab.schema().has(&config, &ask), "{lab:?}: {verb} {example}");
             assert_eq!(ask.typed(), (verb.to_owned(), example));
         }
     }

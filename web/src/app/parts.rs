@@ -34,7 +34,7 @@ use std::task::Poll;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::linearizability::Histories;
 use lockstep_core::lab::parts::{
-    Part as LabPart, Setup, install as install_lab, install_histories, install_setup,
+    Runtime as LabPart, Schema, install as install_lab, install_histories, install_schema,
 };
 use lockstep_core::scenario::Outline;
 
@@ -53,10 +53,9 @@ use crate::shared::run::rule::{RuleTexts, TYPED_TEXTS};
 use crate::shared::run::stories::STORIES;
 use crate::shared::run::{beats, truth};
 use crate::shared::words::{LabWords, WORDS};
-use crate::tools::new_run;
 use crate::tools::new_run::lab::LabForm;
-use crate::tools::quiz;
 use crate::tools::quiz::LabQuiz;
+use crate::tools::{new_run, quiz};
 
 /// A chunk of the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -131,7 +130,7 @@ pub struct ViewerParts {
     pub confirms: truth::Confirms,
     pub derive_beats: beats::Derive,
     /// The setups of the other labs: enough to read a link of theirs.
-    pub setups: &'static [&'static dyn Setup],
+    pub setups: &'static [&'static dyn Schema],
     /// The words of Raft, whose checks, settings and bugs other labs have too.
     pub raft_words: &'static dyn LabWords,
 }
@@ -175,7 +174,7 @@ pub fn install_outline_reader(read: OutlineReader) {
 
 /// Installs the viewer chunk once it has loaded.
 pub fn install_viewer(parts: &'static ViewerParts) {
-    parts.setups.iter().copied().for_each(install_setup);
+    parts.setups.iter().copied().for_each(install_schema);
     truth::install(parts.confirms);
     let _ = beats::DERIVE.set(parts.derive_beats);
     WORDS.put(Lab::Raft, parts.raft_words);

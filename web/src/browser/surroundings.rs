@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use lockstep_core::scenario::show::Parts;
+use lockstep_core::scenario::show::Elements;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlInputElement, HtmlSelectElement, KeyboardEvent, MediaQueryList};
 use yew::Callback;
@@ -61,7 +61,7 @@ pub fn look() -> Surroundings {
         form: form(matches(narrow())),
         stage_px: handover::room_px().map(|room| room.map(measure::pixels)),
         picture_px: None,
-        without: Parts::NONE,
+        without: Elements::NONE,
         wants_whole: false,
         has_columns: false,
         line_px: 0,

@@ -2,13 +2,12 @@
 
 use std::rc::Rc;
 
-use lockstep_core::scenario::show::{Detail, Parts, Picture, Show};
+use lockstep_core::scenario::show::{Detail, Elements, Picture, Show};
 use lockstep_core::sim::time::Moment;
 use yew::prelude::*;
 
 use crate::labs::{Action, arrange, page};
-use crate::player::closeups;
-use crate::player::map;
+use crate::player::{closeups, map};
 use crate::shared::geometry::STAGES;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;
@@ -43,7 +42,7 @@ pub(crate) fn leave_out(run: &mut Run) {
         _ if let (Some(_), Some(without)) = (step, run.focus.without) => without,
         Some(show) => show.without,
         None if run.is_free_play() => run.focus.without.unwrap_or_else(details),
-        None => Parts::NONE,
+        None => Elements::NONE,
     };
     if std::mem::replace(&mut run.window.without, without) != without {
         run.lay_out_like(&Rc::clone(&run.scene.layout));

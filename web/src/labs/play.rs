@@ -9,7 +9,7 @@
 
 use lockstep_core::lab::{Choice, Event, EventKind, Lab, LabView, Session, TraceEvent};
 use lockstep_core::scenario::fragment::Fragment;
-use lockstep_core::scenario::show::Parts;
+use lockstep_core::scenario::show::Elements;
 use lockstep_core::sim::process::NodeId;
 
 pub use crate::labs::claim::{Answer, Claim};
@@ -74,7 +74,7 @@ pub struct Moved<'a> {
     pub session: &'a Session,
     pub(super) last: &'a LastMove,
     /// The parts that a chapter's figure leaves out, because its reader may not know them yet.
-    pub(crate) untaught: Parts,
+    pub(crate) untaught: Elements,
 }
 
 impl Moved<'_> {
@@ -137,7 +137,7 @@ pub(crate) fn keys(run: &Run, language: Language) -> Vec<Key> {
 /// Returns the run's last move, as it stands at the cursor of `session`.
 pub(crate) fn moved<'a>(run: &'a Run, session: &'a Session, now: &'a LabView) -> Option<Moved<'a>> {
     let last = run.last_move.as_deref()?;
-    let untaught = if run.window.is_figure() { run.window.without } else { Parts::default() };
+    let untaught = if run.window.is_figure() { run.window.without } else { Elements::default() };
     Some(Moved { choices: &last.choices, before: &last.before, now, session, last, untaught })
 }
 

@@ -27,7 +27,7 @@ use super::message::Packet;
 use super::note::TraceEvent;
 use super::old::OldRule;
 use super::record::{Content, Id};
-use super::setup::{RETRY_US, Setup};
+use super::setup::{NodeConfig, RETRY_US};
 
 /// The interval at which a consumer renews its subscriptions, in microseconds. Renewals are needed
 /// because a broker may have restarted, or a delivery may have been lost.
@@ -103,7 +103,7 @@ struct PendingAck {
 /// A consumer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Consumer {
-    setup: Setup,
+    setup: NodeConfig,
     /// The minimum and maximum processing time of a message that specifies none, in microseconds.
     work_us: (u64, u64),
     is_subscribed: bool,
@@ -133,7 +133,7 @@ pub struct Consumer {
 impl Consumer {
     /// Creates a consumer that holds no messages.
     #[must_use]
-    pub fn new(setup: Setup, work_us: (u64, u64)) -> Self {
+    pub fn new(setup: NodeConfig, work_us: (u64, u64)) -> Self {
         Self {
             setup,
             work_us,
@@ -162,11 +162,11 @@ impl Consumer {
 
     /// Returns the node's identity and current settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 
-    pub(super) const fn setup_mut(&mut self) -> &mut Setup {
+    pub(super) const fn setup_mut(&mut self) -> &mut NodeConfig {
         &mut self.setup
     }
 

@@ -21,7 +21,7 @@ use super::message::Packet;
 use super::note::TraceEvent;
 use super::old::OldRule;
 use super::ring::{MAX_BROKERS, Placement, Ring};
-use super::setup::{HEARTBEAT_US, Setup};
+use super::setup::{HEARTBEAT_US, NodeConfig};
 use super::store::{Entry, File, Store};
 
 /// The keeper's record of one broker.
@@ -42,7 +42,7 @@ struct BrokerStatus {
 /// The keeper.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Keeper {
-    setup: Setup,
+    setup: NodeConfig,
     file: File,
     ring: Ring,
     known: [BrokerStatus; MAX_BROKERS],
@@ -59,7 +59,7 @@ pub struct Keeper {
 impl Keeper {
     /// Creates a keeper with the initial ring.
     #[must_use]
-    pub fn new(setup: Setup) -> Self {
+    pub fn new(setup: NodeConfig) -> Self {
         let ring = setup.first_ring();
         let (known, file) = ([BrokerStatus::default(); MAX_BROKERS], File::default());
         let [missing, recovering, unheard] = [NodeSet::EMPTY; 3];
@@ -80,11 +80,11 @@ impl Keeper {
 
     /// Returns the node's identity and current settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 
-    pub(super) const fn setup_mut(&mut self) -> &mut Setup {
+    pub(super) const fn setup_mut(&mut self) -> &mut NodeConfig {
         &mut self.setup
     }
 

@@ -13,12 +13,12 @@ use super::kernel::Kernel;
 use super::message::Packet;
 use super::note::TraceEvent;
 use super::record::Id;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 
 /// The ledger.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Ledger {
-    setup: Setup,
+    setup: NodeConfig,
     /// The number of recorded effects of each message.
     effects: SharedMap<Id, u32>,
     booked: u64,
@@ -27,17 +27,17 @@ pub struct Ledger {
 impl Ledger {
     /// Creates an empty ledger.
     #[must_use]
-    pub fn new(setup: Setup) -> Self {
+    pub fn new(setup: NodeConfig) -> Self {
         Self { setup, effects: SharedMap::default(), booked: 0 }
     }
 
     /// Returns the node's identity and current settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 
-    pub(super) const fn setup_mut(&mut self) -> &mut Setup {
+    pub(super) const fn setup_mut(&mut self) -> &mut NodeConfig {
         &mut self.setup
     }
 

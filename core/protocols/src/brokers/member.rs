@@ -35,7 +35,7 @@ use super::replication::Replication;
 use super::ring::{Key, MAX_BROKERS, Placement, Places, Ring, Table};
 use super::service::{BusyPeriods, Inbox};
 use super::setting::Sync;
-use super::setup::{HEARTBEAT_US, RETRY_US, Setup};
+use super::setup::{HEARTBEAT_US, NodeConfig, RETRY_US};
 use super::store::{Entry, File, Store};
 
 /// A consumer's subscription at a broker.
@@ -79,7 +79,7 @@ pub struct Promise {
 /// A broker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Broker {
-    pub(super) setup: Setup,
+    pub(super) setup: NodeConfig,
     pub(super) file: File,
     pub(super) store: Store,
     /// Whether the file has entries that must still be persisted.
@@ -148,11 +148,11 @@ pub struct Broker {
 impl Broker {
     /// Creates a broker with an empty disk.
     #[must_use]
-    pub fn new(setup: Setup) -> Self {
+    pub fn new(setup: NodeConfig) -> Self {
         Self::with(setup, File::default(), 0, SharedList::default())
     }
 
-    fn with(setup: Setup, file: File, life: u32, promises: SharedList<Promise>) -> Self {
+    fn with(setup: NodeConfig, file: File, life: u32, promises: SharedList<Promise>) -> Self {
         let store = Store::read(&file);
         // A broker that restarts with an empty disk does not know the current ring, so it uses
         // epoch (ring version) 0. At its first start, a broker has the initial ring, of epoch 1.
@@ -218,7 +218,7 @@ impl Broker {
 
     /// Returns the node's identity and current settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 

@@ -12,7 +12,7 @@ use super::message::{Packet, Request};
 use super::note::TraceEvent;
 use super::producer::{Pace, Producer};
 use super::setting::Features;
-use super::setup::{Layout, Setup};
+use super::setup::{Layout, NodeConfig};
 use super::store::File;
 
 /// The configuration of a run's nodes.
@@ -39,7 +39,8 @@ impl NodeSettings {
         let keeper = layout.keeper();
         let last = layout.ledger().unwrap_or(keeper);
         let node = |number: u8| {
-            let setup = Setup { node: NodeId(number), layout, features, followed: features, bugs };
+            let setup =
+                NodeConfig { node: NodeId(number), layout, features, followed: features, bugs };
             match number {
                 _ if number < layout.brokers => Node::Broker(Box::new(Broker::new(setup))),
                 _ if number < consumers => Node::Consumer(Consumer::new(setup, work_us)),
@@ -100,7 +101,7 @@ impl Node {
 
     /// Returns the node's identity and current settings.
     #[must_use]
-    pub fn setup(&self) -> &Setup {
+    pub fn setup(&self) -> &NodeConfig {
         match self {
             Self::Broker(broker) => broker.setup(),
             Self::Consumer(consumer) => consumer.setup(),
@@ -110,7 +111,7 @@ impl Node {
         }
     }
 
-    fn setup_mut(&mut self) -> &mut Setup {
+    fn setup_mut(&mut self) -> &mut NodeConfig {
         match self {
             Self::Broker(broker) => &mut broker.setup,
             Self::Consumer(consumer) => consumer.setup_mut(),

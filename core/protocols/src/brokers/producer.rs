@@ -27,7 +27,7 @@ use super::note::TraceEvent;
 use super::old::OldRule;
 use super::record::{Content, Draft, Id};
 use super::ring::{Ring, Table};
-use super::setup::{RETRY_US, Setup};
+use super::setup::{NodeConfig, RETRY_US};
 
 /// The maximum number of messages that are held back.
 pub const MAX_WAITING: usize = 10_000;
@@ -104,7 +104,7 @@ impl Unanswered {
 /// A producer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Producer {
-    setup: Setup,
+    setup: NodeConfig,
     pace: Pace,
     table: Rc<Table>,
     /// The messages that are held back, each with the true time at which it was to be put.
@@ -120,7 +120,7 @@ pub struct Producer {
 impl Producer {
     /// Creates a producer that has put nothing.
     #[must_use]
-    pub fn new(setup: Setup, pace: Pace) -> Self {
+    pub fn new(setup: NodeConfig, pace: Pace) -> Self {
         let table = Rc::new(Table::new(setup.first_ring(), 0));
         Self {
             setup,
@@ -147,11 +147,11 @@ impl Producer {
 
     /// Returns the node's identity and current settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 
-    pub(super) const fn setup_mut(&mut self) -> &mut Setup {
+    pub(super) const fn setup_mut(&mut self) -> &mut NodeConfig {
         &mut self.setup
     }
 

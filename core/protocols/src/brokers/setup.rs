@@ -58,7 +58,7 @@ impl Layout {
 
 /// A node's identity and current settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Setup {
+pub struct NodeConfig {
     /// The node.
     pub node: NodeId,
     /// The role of each node.
@@ -71,7 +71,7 @@ pub struct Setup {
     pub bugs: Bugs,
 }
 
-impl Setup {
+impl NodeConfig {
     /// Tells whether `bug` is planted.
     #[must_use]
     pub fn has(&self, bug: Bug) -> bool {

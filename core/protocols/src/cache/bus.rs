@@ -22,7 +22,7 @@ use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::placement::Placement;
 use super::setting::Features;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 
 /// The state of one line in the memory behind the bus.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -53,7 +53,7 @@ pub struct Serving {
 /// A bus.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Bus {
-    setup: Setup,
+    setup: NodeConfig,
     lines: Vec<BusLine>,
     waiting: VecDeque<(NodeId, Message)>,
     serving: Option<Serving>,
@@ -66,7 +66,7 @@ impl Bus {
     #[must_use]
     pub fn new(node: NodeId, placement: Placement, lines: u8, features: Features) -> Self {
         Self {
-            setup: Setup::new(node, placement, features),
+            setup: NodeConfig::new(node, placement, features),
             lines: vec![BusLine::default(); usize::from(lines)],
             waiting: VecDeque::new(),
             serving: None,
@@ -77,12 +77,12 @@ impl Bus {
 
     /// Returns the bus's identity and settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 
     /// Returns the bus's identity and settings for modification.
-    pub const fn setup_mut(&mut self) -> &mut Setup {
+    pub const fn setup_mut(&mut self) -> &mut NodeConfig {
         &mut self.setup
     }
 

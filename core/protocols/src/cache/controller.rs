@@ -36,7 +36,7 @@ use super::outlet::Outlet;
 use super::placement::Placement;
 use super::recency::Recency;
 use super::setting::Features;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 use super::state::CacheState;
 use super::table::{CacheAction, CacheCell, broken_cache_cell, cache_cell_or_fallback};
 
@@ -80,7 +80,7 @@ pub struct Asked {
 /// The controller of one cache.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CacheController {
-    setup: Setup,
+    setup: NodeConfig,
     assignment: Assignment,
     /// The store: the node that keeps the homes' memory durable, if the run has one.
     store: Option<NodeId>,
@@ -111,7 +111,7 @@ impl CacheController {
     #[must_use]
     pub fn new(node: NodeId, placement: Placement, lines: u8, features: Features) -> Self {
         Self {
-            setup: Setup::new(node, placement, features),
+            setup: NodeConfig::new(node, placement, features),
             assignment: Assignment::new(placement),
             store: None,
             lines: vec![CachedLine::default(); usize::from(lines)],
@@ -147,12 +147,12 @@ impl CacheController {
 
     /// Returns the cache's identity and settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 
     /// Returns the cache's identity and settings for modification.
-    pub const fn setup_mut(&mut self) -> &mut Setup {
+    pub const fn setup_mut(&mut self) -> &mut NodeConfig {
         &mut self.setup
     }
 

@@ -29,7 +29,7 @@ use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::placement::Placement;
 use super::setting::Features;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 use super::state::DirectoryState;
 use super::table::{
     Cell, DirectoryAction, DirectoryCell, broken_directory_cell, directory_cell_or_fallback,
@@ -53,7 +53,7 @@ pub struct HomeLine {
 /// A home.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Home {
-    setup: Setup,
+    setup: NodeConfig,
     assignment: Assignment,
     /// The bit set of lines that this home currently serves.
     served: u64,
@@ -91,7 +91,7 @@ impl Home {
     pub fn new(node: NodeId, placement: Placement, lines: u8, features: Features) -> Self {
         let own = (0..lines).map(Line).filter(|line| placement.home_of(*line) == node);
         Self {
-            setup: Setup::new(node, placement, features),
+            setup: NodeConfig::new(node, placement, features),
             assignment: Assignment::new(placement),
             served: own.map(Line::bit).sum(),
             lines: vec![HomeLine::default(); usize::from(lines)],
@@ -108,12 +108,12 @@ impl Home {
 
     /// Returns the home's identity and settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 
     /// Returns the home's identity and settings for modification.
-    pub const fn setup_mut(&mut self) -> &mut Setup {
+    pub const fn setup_mut(&mut self) -> &mut NodeConfig {
         &mut self.setup
     }
 

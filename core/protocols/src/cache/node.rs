@@ -32,7 +32,7 @@ use super::note::TraceEvent;
 use super::operation::Operation;
 use super::placement::Placement;
 use super::setting::Features;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 use super::workload::Workload;
 
 /// The configuration of a run's nodes.
@@ -137,7 +137,7 @@ impl Node {
 
     /// Returns the node's identity and settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         match self {
             Self::Cache(cache) => cache.controller.setup(),
             Self::Home(node) => node.home.setup(),
@@ -146,7 +146,7 @@ impl Node {
         }
     }
 
-    const fn setup_mut(&mut self) -> &mut Setup {
+    const fn setup_mut(&mut self) -> &mut NodeConfig {
         match self {
             Self::Cache(cache) => cache.controller.setup_mut(),
             Self::Home(node) => node.home.setup_mut(),

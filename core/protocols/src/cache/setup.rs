@@ -10,7 +10,7 @@ use super::table::Variant;
 
 /// A controller's identity and settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Setup {
+pub struct NodeConfig {
     /// The controller's node.
     pub node: NodeId,
     /// The roles of all nodes.
@@ -25,7 +25,7 @@ pub struct Setup {
     pub(super) shortest_lease_us: u64,
 }
 
-impl Setup {
+impl NodeConfig {
     /// Creates the setup of `node`, with no planted bugs.
     #[must_use]
     pub fn new(node: NodeId, placement: Placement, features: Features) -> Self {

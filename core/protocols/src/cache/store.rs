@@ -38,7 +38,7 @@ use super::lease::{MAX_HOMES, patience_us, renewal_us};
 use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::setting::Features;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 
 /// The longest interval between a home's lease renewals, and between the store's checks.
 const MAX_PERIOD_US: u64 = 250 * MILLISECOND_US;
@@ -93,7 +93,7 @@ struct Entry {
 /// The store. Its times are on the node's steady (monotonic) clock.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Store {
-    setup: Setup,
+    setup: NodeConfig,
     flaws: Flaws,
     assignment: Assignment,
     shards: [Shard; MAX_HOMES],
@@ -106,7 +106,7 @@ pub struct Store {
 impl Store {
     /// Creates a store whose lines hold `memory`.
     #[must_use]
-    pub fn new(setup: Setup, memory: &[Words]) -> Self {
+    pub fn new(setup: NodeConfig, memory: &[Words]) -> Self {
         Self {
             setup,
             flaws: Flaws::default(),
@@ -120,11 +120,11 @@ impl Store {
 
     /// Returns the store's identity and settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 
-    pub(super) const fn setup_mut(&mut self) -> &mut Setup {
+    pub(super) const fn setup_mut(&mut self) -> &mut NodeConfig {
         &mut self.setup
     }
 

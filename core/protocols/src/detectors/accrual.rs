@@ -24,7 +24,7 @@ use super::bug::Bug;
 use super::normal::Tail;
 use super::opinion::Detector;
 use super::setting::Features;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 use super::window::Window;
 
 /// The natural logarithm of 10, in millionths.
@@ -52,7 +52,7 @@ pub fn first_guess(by: Detector, features: &Features) -> Window {
 /// Tells whether a detector adds an interval to its window. `failed` is true if the detector
 /// declared the sender failed during that interval.
 #[must_use]
-pub fn learns(by: Detector, interval_us: u64, failed: bool, setup: &Setup) -> bool {
+pub fn learns(by: Detector, interval_us: u64, failed: bool, setup: &NodeConfig) -> bool {
     match by {
         // Every interval counts (Hayashibara et al.).
         Detector::Phi => true,

@@ -5,7 +5,7 @@ use lockstep_kernel::process::NodeId;
 
 use super::claim::Rumour;
 use super::membership::Membership;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 
 /// The maximum number of queued rumours that one message piggybacks.
 const MAX_RUMOURS: usize = 6;
@@ -43,7 +43,7 @@ impl Membership {
 
     /// Returns the rumours to piggyback on a message to `to`, the least sent first (SWIM §4.1).
     /// Skips the receiver's own claim about itself, and drops rumours that were sent often enough.
-    pub(super) fn take_piggyback(&mut self, to: NodeId, setup: &Setup) -> Vec<Rumour> {
+    pub(super) fn take_piggyback(&mut self, to: NodeId, setup: &NodeConfig) -> Vec<Rumour> {
         let max_sends = retransmit_limit(RETRANSMIT_MULT, self.size(setup));
         arrange(&mut self.rumours, |queued| (queued.sent.into(), 0));
         let mut taken = Vec::new();

@@ -25,7 +25,7 @@ use super::note::{Evidence, TraceEvent};
 use super::old::OldRule;
 use super::opinion::Opinion;
 use super::probing::{IndirectProbe, Probe};
-use super::setup::Setup;
+use super::setup::NodeConfig;
 use super::suspicion::{Patience, Suspicion};
 
 /// The maximum of Lifeguard's local health score. A higher score means worse health.
@@ -80,7 +80,7 @@ pub struct Membership {
 impl Membership {
     /// Creates the state of a node that has `incarnation` and considers all other nodes alive.
     #[must_use]
-    pub fn new(group: Group, setup: &Setup, incarnation: u32) -> Self {
+    pub fn new(group: Group, setup: &NodeConfig, incarnation: u32) -> Self {
         let claim = Claim::alive(0);
         let told_by = setup.node;
         let member = Member { claim, told_by, since_us: 0, suspicion: None };
@@ -140,7 +140,7 @@ impl Membership {
     }
 
     /// Returns the number of members that are not forgotten, including this node.
-    pub(super) fn size(&self, setup: &Setup) -> u64 {
+    pub(super) fn size(&self, setup: &NodeConfig) -> u64 {
         let listed = |node: &NodeId| self.member(*node).claim.opinion != Opinion::Forgotten;
         setup.others().filter(listed).count() as u64 + 1
     }
@@ -157,7 +157,7 @@ impl Membership {
         &mut self,
         from: NodeId,
         (incarnation, rumours): (u32, &[Rumour]),
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         self.handle_rumour(
@@ -176,7 +176,7 @@ impl Membership {
         &mut self,
         from: NodeId,
         (incarnation, speech): (u32, Speech),
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         match speech {
@@ -215,7 +215,7 @@ impl Membership {
         to: NodeId,
         speech: Speech,
         spoken: Option<u32>,
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         let claim = self.member(to).claim;
@@ -237,7 +237,7 @@ impl Membership {
         &self,
         to: NodeId,
         answers: bool,
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         let names_accusers = !kernel.rules().has(OldRule::RelayerAccuses);
@@ -259,7 +259,7 @@ impl Membership {
         to: NodeId,
         mut rumours: Vec<Rumour>,
         speech: Speech,
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         // Keep every rumour, unless a planted bug hides from the receiver what is said about it.
@@ -278,7 +278,7 @@ impl Membership {
         &mut self,
         rumour: Rumour,
         sender: NodeId,
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         let Rumour { about, claim, from } = rumour;
@@ -332,7 +332,7 @@ impl Membership {
         &mut self,
         rumour: Rumour,
         sender: NodeId,
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         let Rumour { about, claim, from } = rumour;
@@ -366,7 +366,7 @@ impl Membership {
 
     /// Handles another accusation of a suspect. Each new accuser shortens the suspicion
     /// (Lifeguard).
-    fn count_accuser(&mut self, rumour: Rumour, setup: &Setup, kernel: &mut Kernel<'_>) {
+    fn count_accuser(&mut self, rumour: Rumour, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let Rumour { about, from, .. } = rumour;
         let Some(suspicion) = &mut self.members[about.index()].suspicion else { return };
         let is_known = suspicion.accusers.contains(from);
@@ -387,7 +387,7 @@ impl Membership {
     ///
     /// A restarted node may also hear that it is alive at a higher number than its own. That number
     /// is from before the restart, and the node raises its own above it.
-    fn handle_own_claim(&mut self, claim: Claim, setup: &Setup, kernel: &mut Kernel<'_>) {
+    fn handle_own_claim(&mut self, claim: Claim, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let Claim { incarnation, opinion } = claim;
         let is_accused = opinion != Opinion::Alive && incarnation >= self.incarnation;
         // The claim is out of date, or agrees with ours: there is nothing to refute.

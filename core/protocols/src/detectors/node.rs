@@ -15,14 +15,14 @@ use super::old::OldRule;
 use super::opinion::{Detector, Detectors, Opinion};
 use super::probing::START_DELAY_STREAM;
 use super::setting::{Features, Sender};
-use super::setup::Setup;
+use super::setup::NodeConfig;
 use super::watch::{Beat, Watch};
 use super::worker::Worker;
 
 /// A node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
-    setup: Setup,
+    setup: NodeConfig,
     /// The settings from which the current deadlines and timers were computed.
     applied_settings: Features,
     /// The generation, a number that increases with every restart. It is the start time on the
@@ -47,11 +47,11 @@ pub struct Node {
 impl Node {
     /// Creates a node that has not started.
     #[must_use]
-    pub fn new(setup: Setup) -> Self {
+    pub fn new(setup: NodeConfig) -> Self {
         Self::with(setup, Kept::default(), true)
     }
 
-    fn with(setup: Setup, kept: Kept, connected: bool) -> Self {
+    fn with(setup: NodeConfig, kept: Kept, connected: bool) -> Self {
         let nodes = usize::from(setup.nodes);
         let group =
             |group: Group| Membership::new(group, &setup, kept.incarnations[group as usize]);
@@ -72,7 +72,7 @@ impl Node {
 
     /// Returns the node's identity and current settings.
     #[must_use]
-    pub const fn setup(&self) -> &Setup {
+    pub const fn setup(&self) -> &NodeConfig {
         &self.setup
     }
 
@@ -157,7 +157,7 @@ impl Node {
 
     /// Handles the heartbeat timer: sends a heartbeat to every other node.
     fn send_heartbeats(&mut self, kernel: &mut Kernel<'_>) {
-        let Setup { features, .. } = self.setup;
+        let NodeConfig { features, .. } = self.setup;
         self.set_heartbeat_timer(features.beat_us, kernel);
         let by_worker = features.sent_by == Sender::Worker && !self.setup.has(Bug::BeatsWhileStuck);
         // If the worker sends the heartbeats, they stop while it is stalled (Kafka before KIP-62).

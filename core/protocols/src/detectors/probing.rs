@@ -14,7 +14,7 @@ use super::message::Speech;
 use super::note::TraceEvent;
 use super::opinion::Opinion;
 use super::setting::Features;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 use super::suspicion::Patience;
 
 // The node's random streams, one for each purpose.
@@ -54,7 +54,7 @@ pub(super) struct IndirectProbe {
 
 impl Membership {
     /// Starts the protocol. Random delays keep nodes that start together from probing together.
-    pub(super) fn begin(&mut self, setup: &Setup, kernel: &mut Kernel<'_>) {
+    pub(super) fn begin(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let now_us = kernel.steady_now_us();
         let mut soon = |max_us: u64| now_us + kernel.random_between(START_DELAY_STREAM, 0, max_us);
         self.period_us = soon(setup.features.period_us);
@@ -65,7 +65,7 @@ impl Membership {
 
     /// Applies changed settings. Brings deadlines forward where the new settings are shorter, and
     /// recomputes the timeout of each running suspicion.
-    pub(super) fn adjust(&mut self, setup: &Setup, kernel: &mut Kernel<'_>) {
+    pub(super) fn adjust(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let Features { period_us, ping_timeout_us, full_sync_us, .. } = setup.features;
         let now_us = kernel.steady_now_us();
         let periods = u64::from(self.score) + 1;
@@ -88,7 +88,7 @@ impl Membership {
     }
 
     /// Returns the earliest deadline, on the steady clock.
-    fn next_us(&self, setup: &Setup) -> u64 {
+    fn next_us(&self, setup: &NodeConfig) -> u64 {
         let mut next_us = self.period_us;
         let mut or = |time_us: u64| next_us = next_us.min(time_us);
         if let Some(probe) = &self.probe
@@ -111,7 +111,7 @@ impl Membership {
     }
 
     /// Sets the protocol's timer to the earliest deadline.
-    pub(super) fn arm(&mut self, setup: &Setup, kernel: &mut Kernel<'_>) {
+    pub(super) fn arm(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let next_us = self.next_us(setup);
         if self.due_us != Some(next_us) {
             self.due_us = Some(next_us);
@@ -121,7 +121,7 @@ impl Membership {
     }
 
     /// Handles the protocol's timer: acts on every deadline that has passed.
-    pub(super) fn tick(&mut self, setup: &Setup, kernel: &mut Kernel<'_>) {
+    pub(super) fn tick(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let now_us = kernel.steady_now_us();
         self.due_us = None;
         self.expire_indirect_probes(now_us, setup, kernel);
@@ -159,13 +159,19 @@ impl Membership {
     }
 
     /// Applies a claim that this node makes itself, by the same rules as a received one.
-    fn declare(&mut self, about: NodeId, claim: Claim, setup: &Setup, kernel: &mut Kernel<'_>) {
+    fn declare(
+        &mut self,
+        about: NodeId,
+        claim: Claim,
+        setup: &NodeConfig,
+        kernel: &mut Kernel<'_>,
+    ) {
         let from = setup.node;
         self.handle_rumour(Rumour { about, claim, from }, from, setup, kernel);
     }
 
     /// Starts a full sync with the next node in turn, even if that node is considered failed.
-    fn sync(&mut self, now_us: u64, setup: &Setup, kernel: &mut Kernel<'_>) {
+    fn sync(&mut self, now_us: u64, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let every_us = setup.features.full_sync_us;
         self.sync_us = (every_us > 0).then_some(now_us + every_us);
         if every_us > 0
@@ -177,7 +183,7 @@ impl Membership {
     }
 
     /// Ends the protocol period. If the probe got no ack, accuses its target.
-    fn end_period(&mut self, setup: &Setup, kernel: &mut Kernel<'_>) {
+    fn end_period(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let Some(probe) = self.probe.take() else { return };
         // Successful probe: lower the local health score (Lifeguard).
         if probe.answered {
@@ -209,7 +215,7 @@ impl Membership {
     }
 
     /// Starts a protocol period and pings the next target (SWIM §3.1).
-    fn begin_period(&mut self, now_us: u64, setup: &Setup, kernel: &mut Kernel<'_>) {
+    fn begin_period(&mut self, now_us: u64, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         // A node in poor health lengthens its period, giving the target more time (Lifeguard).
         let lasts_us = setup.features.period_us * (u64::from(self.score) + 1);
         self.period_us = now_us + lasts_us;
@@ -225,7 +231,7 @@ impl Membership {
     /// Returns the next probe target. Each round probes every member once, in a new random order.
     /// Unlike a random choice in each period, this bounds the time between two probes of a member
     /// (SWIM §4.3).
-    fn next_target(&mut self, setup: &Setup, kernel: &mut Kernel<'_>) -> Option<NodeId> {
+    fn next_target(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) -> Option<NodeId> {
         let is_probed = |node: &NodeId| {
             matches!(self.members[node.index()].claim.opinion, Opinion::Alive | Opinion::Suspect)
         };
@@ -237,7 +243,7 @@ impl Membership {
     }
 
     /// Sends a ping-req to randomly chosen live members (SWIM §3.1).
-    fn ask_helpers(&mut self, setup: &Setup, kernel: &mut Kernel<'_>) {
+    fn ask_helpers(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let Some(Probe { target, number, .. }) = self.probe else { return };
         let can_help =
             |node: &NodeId| *node != target && self.member(*node).claim.opinion == Opinion::Alive;
@@ -266,7 +272,7 @@ impl Membership {
         &mut self,
         (by, request_number): (NodeId, u32),
         target: NodeId,
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         self.pings += 1;
@@ -277,7 +283,7 @@ impl Membership {
     }
 
     /// Ends the indirect probes that this node runs as a helper and that have timed out.
-    fn expire_indirect_probes(&mut self, now_us: u64, setup: &Setup, kernel: &mut Kernel<'_>) {
+    fn expire_indirect_probes(&mut self, now_us: u64, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let is_over = |indirect_probe: &IndirectProbe| indirect_probe.until_us <= now_us;
         let over: Vec<IndirectProbe> =
             self.indirect_probes.iter().copied().filter(is_over).collect();
@@ -291,7 +297,7 @@ impl Membership {
     }
 
     /// Handles an ack, for this node's own probe or for one that it runs as a helper.
-    pub(super) fn handle_ack(&mut self, number: u32, setup: &Setup, kernel: &mut Kernel<'_>) {
+    pub(super) fn handle_ack(&mut self, number: u32, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         if let Some(probe) = self.probe.as_mut().filter(|probe| probe.number == number) {
             probe.answered = true;
         }

@@ -8,7 +8,7 @@ use super::setting::{Features, Setting};
 
 /// A node's identity, with its current settings and planted bugs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Setup {
+pub struct NodeConfig {
     /// The node's own id.
     pub node: NodeId,
     /// The number of nodes.
@@ -24,7 +24,7 @@ pub struct Setup {
     pub bugs: Bugs,
 }
 
-impl Setup {
+impl NodeConfig {
     /// Tells whether `bug` is planted.
     #[must_use]
     pub fn has(&self, bug: Bug) -> bool {

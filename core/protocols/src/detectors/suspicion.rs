@@ -8,7 +8,7 @@ use lockstep_kernel::node_set::NodeSet;
 
 use super::bug::Bug;
 use super::normal::log2;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 
 /// The ratio of Lifeguard's maximum suspicion timeout to its minimum.
 const MAX_FACTOR: u64 = 6;
@@ -40,7 +40,7 @@ pub const fn least_us(periods: u8, nodes: u64, period_us: u64) -> u64 {
 impl Patience {
     /// Returns the parameters for SWIM or Lifeguard in a cluster of `nodes` members.
     #[must_use]
-    pub fn of(setup: &Setup, is_lifeguard: bool, nodes: u64) -> Self {
+    pub fn of(setup: &NodeConfig, is_lifeguard: bool, nodes: u64) -> Self {
         let low_us = least_us(setup.features.suspicion, nodes, setup.features.period_us);
         if !is_lifeguard {
             return Self { low_us, high_us: low_us, accusers: 0 };

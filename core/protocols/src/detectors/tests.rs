@@ -11,7 +11,7 @@ use super::message::Request;
 use super::node::Node;
 use super::opinion::{Detector, Opinion};
 use super::setting::Features;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 
 const SECOND_US: u64 = 1_000_000;
 
@@ -21,7 +21,14 @@ fn world(nodes: u8, transport: Transport, change: impl FnOnce(&mut Features)) ->
     let streams = transport == Transport::Streams;
     let node = |node| {
         let node = NodeId(node);
-        Node::new(Setup { node, nodes, streams, load_us: None, features, bugs: Bugs::default() })
+        Node::new(NodeConfig {
+            node,
+            nodes,
+            streams,
+            load_us: None,
+            features,
+            bugs: Bugs::default(),
+        })
     };
     let network =
         LinkSettings { delay_min_us: 2_000, delay_max_us: 6_000, ..LinkSettings::default() };

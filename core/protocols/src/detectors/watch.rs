@@ -12,7 +12,7 @@ use super::kernel::Kernel;
 use super::note::{Evidence, TraceEvent};
 use super::opinion::{Detector, Detectors};
 use super::setting::Features;
-use super::setup::Setup;
+use super::setup::NodeConfig;
 use super::window::Window;
 
 /// A heartbeat's identity. Ordering by generation, then by number, gives the order of sending.
@@ -56,7 +56,7 @@ pub struct Watch {
 impl Watch {
     /// Creates an empty record. Silence is measured from `now_us`.
     #[must_use]
-    pub fn new(setup: &Setup, now_us: u64) -> Self {
+    pub fn new(setup: &NodeConfig, now_us: u64) -> Self {
         let estimates = Detector::BY_HEARTBEATS.map(|by| {
             let window = first_guess(by, &setup.features);
             let allowed_us = allowed_us(by, &window, &setup.features);
@@ -108,7 +108,7 @@ impl Watch {
     pub(super) fn handle_heartbeat(
         &mut self,
         (from, beat): (NodeId, Beat),
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         // Duplicated or reordered heartbeat: drop it, as it is no new sign of life.
@@ -160,7 +160,7 @@ impl Watch {
     }
 
     /// Recomputes the allowed silences after a settings change.
-    pub(super) fn adjust(&mut self, setup: &Setup) {
+    pub(super) fn adjust(&mut self, setup: &NodeConfig) {
         for (by, estimate) in Detector::BY_HEARTBEATS.into_iter().zip(&mut self.estimates) {
             if estimate.window.taken() == 0 {
                 estimate.window = first_guess(by, &setup.features);
@@ -178,7 +178,7 @@ impl Watch {
 
     /// Returns the earliest deadline of the detectors that still consider the node alive, in
     /// microseconds.
-    pub(super) fn due_us(&self, setup: &Setup) -> Option<u64> {
+    pub(super) fn due_us(&self, setup: &NodeConfig) -> Option<u64> {
         if setup.has(Bug::WaitsForSecondBeat) && self.heard < 2 {
             return None;
         }
@@ -191,7 +191,7 @@ impl Watch {
     pub(super) fn check_deadlines(
         &mut self,
         about: NodeId,
-        setup: &Setup,
+        setup: &NodeConfig,
         kernel: &mut Kernel<'_>,
     ) {
         let now_us = kernel.steady_now_us();

@@ -49,7 +49,7 @@ impl Scope<'_> {
                 let node = query.split(' ').nth(1).and_then(|name| name.parse().ok());
                 let can_come = |word: &&&str| {
                     let question = Question { word: topic.word, node, answer: Some(word) };
-                    owner.setup().can_answer(self.config, question)
+                    owner.schema().can_answer(self.config, question)
                 };
                 one_of(answer, words.iter().filter(can_come))
             }
@@ -59,7 +59,7 @@ impl Scope<'_> {
             Values::Text(_) if is_literal => Ok(()),
             Values::Text(words) => self.check_text(words, answer),
             Values::Name | Values::Numbers => {
-                owner.setup().check_answer(self.config, topic.word, answer)
+                owner.schema().check_answer(self.config, topic.word, answer)
             }
         };
         checked.map_err(|mut possible| {

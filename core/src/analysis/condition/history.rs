@@ -7,11 +7,10 @@
 
 use crate::check::Check;
 use crate::check::linearizability::Verdict;
-use crate::lab::LabConfig;
-use crate::lab::Timed;
 use crate::lab::faults::LabRun;
 use crate::lab::linearizability::{BUDGET, Histories, HistoryJudge, Seen};
 use crate::lab::session::excess;
+use crate::lab::{LabConfig, Timed};
 use crate::sim::run::Goal;
 
 /// The fewest steps of a stride.
@@ -57,7 +56,7 @@ impl HistoryScout {
             *self = stride(config, config.lab().loaded_histories()?, choices, sound);
         }
         let fails = matches!(self, Self::FailsAt(first) if *first == step);
-        fails.then(|| config.lab().part().history_check())?
+        fails.then(|| config.lab().runtime().history_check())?
     }
 }
 

@@ -12,10 +12,9 @@ use crate::analysis::landmark::Landmark;
 use crate::check::Check;
 use crate::format::word::{instead, shortened};
 use crate::format::{Must, Problem, Wrong};
-use crate::lab::LabConfig;
 use crate::lab::query::{LONGEST_QUERY, Question, Subject, Topic, one_of, topics};
 use crate::lab::session::watched;
-use crate::lab::{Lab, NodeName, Session, Timed};
+use crate::lab::{Lab, LabConfig, NodeName, Session, Timed};
 
 /// The words with which people go on after a whole condition.
 const CONNECTIVES: [&str; 13] = [
@@ -184,7 +183,7 @@ impl<'a> Scope<'a> {
             Landmark::Leader | Landmark::Commit | Landmark::RoleChange(None) => lab.has_raft(),
             Landmark::RoleChange(Some(node)) => lab.has_raft() && node.0 < self.config.servers,
             Landmark::Failure(Some(check)) => {
-                watched(lab).chain(lab.part().history_check()).any(|known| known == check)
+                watched(lab).chain(lab.runtime().history_check()).any(|known| known == check)
             }
             Landmark::Own(mark) => mark.lab() == lab || lab.layers().contains(&mark.lab()),
             _ => true,
@@ -212,7 +211,7 @@ impl<'a> Scope<'a> {
     pub fn topics(&self) -> Vec<&'static Topic> {
         let (lab, mut topics) = (self.config.lab(), topics(self.config.lab()));
         let question = |topic: &Topic| Question { word: topic.word, node: None, answer: None };
-        topics.retain(|topic| lab.setup().can_answer(self.config, question(topic)));
+        topics.retain(|topic| lab.schema().can_answer(self.config, question(topic)));
         topics
     }
 
@@ -222,7 +221,7 @@ impl<'a> Scope<'a> {
         let lab = self.config.lab();
         let (word, subjects) = (query.split(' ').next(), query.split(' ').count() - 1);
         let of_layer =
-            |layer: &Lab| layer.setup().topics().into_iter().zip([*layer].into_iter().cycle());
+            |layer: &Lab| layer.schema().topics().into_iter().zip([*layer].into_iter().cycle());
         let layered: Vec<_> = lab.layers().iter().flat_map(of_layer).collect();
         let mut own = self.topics();
         own.retain(|topic| layered.iter().all(|(other, _)| other != topic));
@@ -256,7 +255,7 @@ impl<'a> Scope<'a> {
             }
         }
         let lab = self.config.lab();
-        let history_check = lab.part().history_check().map(Check::name);
+        let history_check = lab.runtime().history_check().map(Check::name);
         Err(match unknown {
             // The history is judged as a whole, and has no verdict after each step.
             Some((place, _))
@@ -288,7 +287,7 @@ impl<'a> Scope<'a> {
                 let (word, answer) = (topic.word, None);
                 let has_answer = |node: &NodeName| {
                     let question = Question { word, node: Some(*node), answer };
-                    owner.setup().can_answer(self.config, question)
+                    owner.schema().can_answer(self.config, question)
                 };
                 one_of(name, self.nodes(subject).filter(has_answer))
             }
@@ -300,7 +299,7 @@ impl<'a> Scope<'a> {
             }
             Subject::Name => Ok(()),
         }?;
-        owner.setup().check_subject(self.config, topic.word, subject, name)
+        owner.schema().check_subject(self.config, topic.word, subject, name)
     }
 
     /// Keeps those of `names` that can stand as the subject in a place of a topic's queries.

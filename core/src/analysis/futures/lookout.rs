@@ -6,11 +6,10 @@ use crate::analysis::condition::Occasion;
 use crate::analysis::condition::history::HistoryScout;
 use crate::analysis::condition::watch::Watch;
 use crate::analysis::walk::{Glance, Roles};
-use crate::lab::LabConfig;
-use crate::lab::Timed;
 use crate::lab::faults::{Ending, LabRun, Purpose, Sequel, Trouble, history_failure};
 use crate::lab::query::Witness;
 use crate::lab::session::excess;
+use crate::lab::{LabConfig, Timed};
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
 
@@ -125,7 +124,7 @@ impl<'a> Lookout<'a> {
                     return Some(run.world.moment());
                 }
                 // What clients saw is judged once, in the end.
-                let of_history = self.config.lab().part().history_check();
+                let of_history = self.config.lab().runtime().history_check();
                 let is_asked = check.is_none() || *check == of_history;
                 (is_asked && history_failure(self.config, run).is_some()).then_some(end)
             }

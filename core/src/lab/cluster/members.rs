@@ -135,7 +135,7 @@ pub(crate) fn content(entry: &Entry<Command>, names: Names) -> EntryContent {
             Command::Store(operation) => EntryContent::Operation(operation.clone()),
             command => {
                 let words =
-                    command.lab().part().command_words(command, entry.proposal.client, names);
+                    command.lab().runtime().command_words(command, entry.proposal.client, names);
                 EntryContent::Own(CommandWords { kind: command.kind(), words })
             }
         },

@@ -139,7 +139,7 @@ impl LabConfig {
     /// Returns the names of the nodes.
     #[must_use]
     pub fn names(&self) -> Names {
-        self.lab().setup().names(self)
+        self.lab().schema().names(self)
     }
 
     /// Validates the configuration.
@@ -156,7 +156,7 @@ impl LabConfig {
         self.check_range(Field::SyncMin, Field::SyncMax)?;
         self.check_features()?;
         self.check_presets()?;
-        self.lab().setup().check(self)?;
+        self.lab().schema().check(self)?;
         self.places.check(self.names())?;
         if !self.bugs.is_sorted_by(|one, other| one.number() < other.number()) {
             return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
@@ -187,7 +187,7 @@ impl LabConfig {
             return field.check(value);
         }
         // The maximum number of clients depends on the lab.
-        let most = u64::from(self.lab().setup().most_clients());
+        let most = u64::from(self.lab().schema().most_clients());
         let problem = ConfigProblem { field: field.name(), must: Must::LieBetween(0, most) };
         if value <= most { Ok(()) } else { Err(problem) }
     }
@@ -257,7 +257,7 @@ impl LabConfig {
             sync_max_us: self.sync_max_us,
             rules: self.rules,
         };
-        let part = self.lab().part();
+        let part = self.lab().runtime();
         let parties = part.actors(self).into_iter().map(ClusterNode::Actor);
         let servers = self.clusters().flat_map(|cluster| cluster.iter());
         let nodes = servers
@@ -277,7 +277,7 @@ impl LabConfig {
     /// Returns the number of clusters that the servers are divided into.
     #[must_use]
     pub fn groups(&self) -> u8 {
-        self.lab().setup().groups(self)
+        self.lab().schema().groups(self)
     }
 
     /// Lists the servers of each cluster; empty in a lab without Raft.
@@ -302,7 +302,7 @@ impl LabConfig {
             features: self.features,
         };
         let mut server =
-            Server::carrying(self.lab().part().carried(self, group), id, settings, durable);
+            Server::carrying(self.lab().runtime().carried(self, group), id, settings, durable);
         for bug in &self.bugs {
             server.plant(*bug, true);
         }

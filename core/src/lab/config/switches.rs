@@ -1,15 +1,14 @@
 //! Access to the settings and planted bugs of a configuration, for any protocol.
 
 use crate::format::Must;
-use crate::lab::LabConfig;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::{Choice, Lab};
+use crate::lab::{Choice, Lab, LabConfig};
 
 impl LabConfig {
     /// Returns a lab's default configuration.
     #[must_use]
     pub fn usual(lab: Lab) -> Self {
-        lab.setup().usual()
+        lab.schema().usual()
     }
 
     /// Tells whether this lab has the operation, bug, setting, instruction, decision, lie or place
@@ -18,7 +17,7 @@ impl LabConfig {
     pub fn has(&self, choice: &Choice) -> bool {
         let lab = self.lab();
         match choice {
-            Choice::Operate { operation, .. } => lab.setup().has(self, operation),
+            Choice::Operate { operation, .. } => lab.schema().has(self, operation),
             Choice::Plant { bug, .. } => AnyBug::numbered(*bug).is_none_or(|bug| bug.is_of(lab)),
             Choice::Set { setting, .. } => {
                 AnySetting::numbered(*setting).is_none_or(|setting| setting.is_of(lab))
@@ -40,7 +39,7 @@ impl LabConfig {
     pub fn setting(&self, setting: AnySetting) -> Option<u64> {
         match setting {
             AnySetting::Raft(setting) => self.lab().has_raft().then(|| self.features.get(setting)),
-            own => self.lab().setup().setting(self, own),
+            own => self.lab().schema().setting(self, own),
         }
     }
 
@@ -49,20 +48,20 @@ impl LabConfig {
         match setting {
             AnySetting::Raft(_) if !self.lab().has_raft() => {}
             AnySetting::Raft(setting) => self.features.set(setting, value),
-            own => self.lab().setup().set(self, own, value),
+            own => self.lab().schema().set(self, own, value),
         }
     }
 
     /// Lists the bugs that are planted from the start, in order.
     pub fn all_bugs(&self) -> impl Iterator<Item = AnyBug> {
         let raft = self.bugs.iter().copied().map(AnyBug::Raft);
-        raft.chain(self.lab().setup().bugs(self))
+        raft.chain(self.lab().schema().bugs(self))
     }
 
     /// Sorts the planted bugs.
     pub fn sort_bugs(&mut self) {
         self.bugs.sort_unstable();
-        self.lab().setup().sort_bugs(self);
+        self.lab().schema().sort_bugs(self);
     }
 
     /// Appends a bug to those planted from the start. [`Self::sort_bugs`] restores their order.
@@ -76,7 +75,7 @@ impl LabConfig {
                 self.bugs.push(bug);
                 Ok(())
             }
-            own => self.lab().setup().plant(self, own),
+            own => self.lab().schema().plant(self, own),
         }
     }
 }

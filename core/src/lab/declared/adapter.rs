@@ -13,7 +13,7 @@ use crate::lab::machine::{
 };
 use crate::lab::metrics::{Meter, Metric, Record, Run};
 use crate::lab::monitor::AnyMonitor;
-use crate::lab::parts::Part;
+use crate::lab::parts::Runtime;
 use crate::lab::query::{NOBODY, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names, NodeName, cluster};
 use crate::raft::client::Client;
@@ -24,7 +24,7 @@ use crate::registry::messages::AnyMessageView;
 use crate::sim::liar::Edit;
 use crate::sim::process::{NodeId, Process, TimerKind};
 
-/// The runtime part of the lab whose protocol is `P`.
+/// The runtime of the lab whose protocol is `P`.
 #[derive(Debug)]
 pub struct Adapter<P>(PhantomData<fn() -> P>);
 
@@ -119,7 +119,7 @@ fn message<P: Protocol>(payload: &Payload) -> Option<&P::Message> {
     if let Payload::Declared(packet) = payload { packet.get::<P>() } else { None }
 }
 
-impl<P: Protocol> Part for Adapter<P> {
+impl<P: Protocol> Runtime for Adapter<P> {
     fn lab(&self) -> Lab {
         P::MANIFEST.lab
     }

@@ -4,7 +4,7 @@ use super::{Manifest, Number, Program};
 use crate::format::{ConfigProblem, Must};
 use crate::lab::cluster::answers::OF_STORE;
 use crate::lab::machine::AnyRequest;
-use crate::lab::parts::Setup;
+use crate::lab::parts::Schema;
 use crate::lab::query::Topic;
 use crate::lab::{Lab, LabConfig, Names};
 use crate::registry::AnyConfig;
@@ -178,7 +178,7 @@ impl Manifest {
     }
 }
 
-impl Setup for Manifest {
+impl Schema for Manifest {
     fn lab(&self) -> Lab {
         self.lab
     }

@@ -11,7 +11,7 @@ use crate::lab::faults::{
     network_of,
 };
 use crate::lab::machine::AnyRequest;
-use crate::lab::parts::Setup;
+use crate::lab::parts::Schema;
 use crate::lab::{Choice, LabConfig, Names, NodeName};
 use crate::raft::participant::Timer;
 use crate::sim::bounds::Bounds;

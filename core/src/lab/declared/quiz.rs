@@ -2,7 +2,7 @@
 
 use super::Manifest;
 use crate::lab::LabConfig;
-use crate::lab::parts::Setup;
+use crate::lab::parts::Schema;
 use crate::registry::numbered::AnyBug;
 use crate::sim::time::MILLISECOND_US;
 

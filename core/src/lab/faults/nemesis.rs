@@ -402,7 +402,7 @@ impl Nemesis {
     /// Crashes a node. A replica may instead be paused, be isolated, or have its disk hang.
     fn stop_for_good(&mut self, run: &mut Run, node: NodeId) {
         let lab = self.profile.config.lab();
-        let is_replica = lab.setup().manifest().map_or(lab.has_store(), |it| it.is_replicated);
+        let is_replica = lab.schema().manifest().map_or(lab.has_store(), |it| it.is_replicated);
         match if is_replica { self.rng.between(0, 5) } else { 0 } {
             3 => self.act(run, Choice::Pause(node)),
             4 => self.act(run, Choice::Disk { node, speed: DiskSpeed::Hung }),

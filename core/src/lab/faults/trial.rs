@@ -49,7 +49,7 @@ impl Trial {
     /// Returns the moment at which `check` fails, if it does within `max_steps` steps, and the
     /// number of steps replayed.
     pub(super) fn replay(&self, check: Check, max_steps: u64) -> (Option<Moment>, u64) {
-        if Some(check) == self.config.lab().part().history_check() {
+        if Some(check) == self.config.lab().runtime().history_check() {
             let (run, steps) = self.play(max_steps, |_| false);
             return (history_failure(&self.config, &run).map(|found| found.moment), steps);
         }
@@ -142,7 +142,7 @@ pub(super) fn history_outcome(
     run: &Run<ClusterNode<AnyStateMachine>, LabMonitor>,
 ) -> Option<(Check, Outcome)> {
     let (seen, histories) = (Seen::of(config, run), config.lab().histories()?);
-    let check = config.lab().part().history_check()?;
+    let check = config.lab().runtime().history_check()?;
     if seen.excuse(histories).is_some() {
         return Some((check, Outcome::Void));
     }

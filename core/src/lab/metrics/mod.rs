@@ -12,7 +12,7 @@
 //!
 //! **Meters.** `kernel` measures what every lab has: messages, losses, disk writes and crashes.
 //! [`cluster::meter`](crate::lab::cluster::meter) measures Raft clusters. A lab adds its own
-//! metrics through [`Part::meter`](super::parts::Part::meter).
+//! metrics through [`Part::meter`](super::parts::Runtime::meter).
 //!
 //! - [`mod@record`]: the measured values over time.
 //! - [`durations`]: histograms of durations over time.

@@ -37,7 +37,7 @@ impl Survey {
     pub fn of(session: &Session, branch: usize) -> Self {
         let lab = session.config().lab();
         // The lab's own metrics come first, followed by those of the layers beneath it.
-        let mut meters: Vec<Box<dyn Meter>> = lab.part().meter().into_iter().collect();
+        let mut meters: Vec<Box<dyn Meter>> = lab.runtime().meter().into_iter().collect();
         if lab.has_store_clients() {
             meters.push(Box::new(ClientMeter::default()));
         }

@@ -26,9 +26,9 @@ pub enum Values {
     Time,
     /// One of these words, or a text that the key-value store holds.
     Text(&'static [&'static str]),
-    /// A name that the lab [knows](crate::lab::parts::Setup::check_answer).
+    /// A name that the lab [knows](crate::lab::parts::Schema::check_answer).
     Name,
-    /// As many numbers as the lab [says](crate::lab::parts::Setup::check_answer). A comparison
+    /// As many numbers as the lab [says](crate::lab::parts::Schema::check_answer). A comparison
     /// looks at the first.
     Numbers,
 }

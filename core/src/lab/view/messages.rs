@@ -113,7 +113,7 @@ impl MessageView {
             held: false,
             held_us: None,
             own: match message {
-                Message::Payload(payload) => payload.lab().part().message(payload, names),
+                Message::Payload(payload) => payload.lab().runtime().message(payload, names),
                 _ => None,
             },
         }
@@ -181,7 +181,7 @@ pub fn message_fields(
             }
             fields
         }
-        Message::Payload(payload) => payload.lab().part().fields(payload, names),
+        Message::Payload(payload) => payload.lab().runtime().fields(payload, names),
         Message::Vote { term, granted, .. } => {
             vec![("term", text(term)), ("voteGranted", text(granted))]
         }

@@ -31,5 +31,5 @@ pub use lockstep_protocols::brokers as protocol;
 pub use config::BrokerConfig;
 pub(crate) use faults::FAULT_MODEL;
 pub(crate) use json_codec::JSON_CODEC;
-pub use part::{PART, SETUP};
+pub use part::{RUNTIME, SCHEMA};
 pub use view::QueueView;

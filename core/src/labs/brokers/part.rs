@@ -1,5 +1,5 @@
-//! The queue lab's `Setup` and `Part`: the glue that connects its `protocol` and `checks` to the
-//! lab framework. The lab has no Raft servers.
+//! The queue lab's `Schema` and `Runtime`: the glue that connects its `protocol` and `checks` to
+//! the lab framework. The lab has no Raft servers.
 
 use super::BrokerConfig;
 use super::answers::{answer, answer_in_run, check_subject, named, topics};
@@ -13,7 +13,7 @@ use crate::lab::machine::{AnyActor, AnyRequest, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup, settings_and_bugs};
+use crate::lab::parts::{Runtime, Schema, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
@@ -24,20 +24,20 @@ use crate::registry::messages::AnyMessageView;
 pub struct BrokerPart;
 
 /// The instance of this lab's part.
-pub static PART: BrokerPart = BrokerPart;
+pub static RUNTIME: BrokerPart = BrokerPart;
 
 /// The queue lab's setup.
 #[derive(Debug)]
 pub struct BrokerSetup;
 
 /// The instance of this lab's setup.
-pub static SETUP: BrokerSetup = BrokerSetup;
+pub static SCHEMA: BrokerSetup = BrokerSetup;
 
 pub(super) fn own(config: &LabConfig) -> &BrokerConfig {
     config.brokers().expect("it is a queue lab")
 }
 
-impl Setup for BrokerSetup {
+impl Schema for BrokerSetup {
     fn lab(&self) -> Lab {
         Lab::Brokers
     }
@@ -83,7 +83,7 @@ impl Setup for BrokerSetup {
     settings_and_bugs!(Broker, brokers, brokers_mut);
 }
 
-impl Part for BrokerPart {
+impl Runtime for BrokerPart {
     fn lab(&self) -> Lab {
         Lab::Brokers
     }

@@ -36,5 +36,5 @@ pub(crate) use faults::FAULT_MODEL;
 pub use history::HISTORIES;
 pub(crate) use json_codec::JSON_CODEC;
 pub use monitor::CacheWatch;
-pub use part::{PART, SETUP};
+pub use part::{RUNTIME, SCHEMA};
 pub use view::{CacheView, cache_view};

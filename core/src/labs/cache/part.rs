@@ -1,5 +1,5 @@
-//! The cache lab's `Setup` and `Part`: the glue that connects its `protocol` and `checks` to the
-//! lab framework. The lab has no Raft servers.
+//! The cache lab's `Schema` and `Runtime`: the glue that connects its `protocol` and `checks` to
+//! the lab framework. The lab has no Raft servers.
 
 use super::CacheConfig;
 use super::answers::{answer, check_answer, check_subject, named, topics};
@@ -14,7 +14,7 @@ use crate::lab::machine::{AnyActor, AnyRequest, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup, settings_and_bugs};
+use crate::lab::parts::{Runtime, Schema, settings_and_bugs};
 use crate::lab::query::{Subject, Topic};
 use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::cache::checks::CacheCheck;
@@ -28,14 +28,14 @@ use crate::sim::time::MILLISECOND_US;
 pub struct CachePart;
 
 /// The instance of this lab's part.
-pub static PART: CachePart = CachePart;
+pub static RUNTIME: CachePart = CachePart;
 
 /// The cache lab's setup.
 #[derive(Debug)]
 pub struct CacheSetup;
 
 /// The instance of this lab's setup.
-pub static SETUP: CacheSetup = CacheSetup;
+pub static SCHEMA: CacheSetup = CacheSetup;
 
 impl LabConfig {
     /// Returns the default cache lab: nearby nodes, and a network that keeps the messages between
@@ -59,7 +59,7 @@ pub(super) fn own(config: &LabConfig) -> &CacheConfig {
     config.cache().expect("it is a cache lab")
 }
 
-impl Setup for CacheSetup {
+impl Schema for CacheSetup {
     fn lab(&self) -> Lab {
         Lab::Cache
     }
@@ -102,7 +102,7 @@ impl Setup for CacheSetup {
     settings_and_bugs!(Cache, cache, cache_mut);
 }
 
-impl Part for CachePart {
+impl Runtime for CachePart {
     fn lab(&self) -> Lab {
         Lab::Cache
     }

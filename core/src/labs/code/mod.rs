@@ -146,8 +146,8 @@ pub static MANIFEST: Manifest = Manifest {
     ..Manifest::of(Lab::Code)
 };
 
-/// The lab's runtime part.
-pub static PART: Adapter<Node> = Adapter::NEW;
+/// The lab's runtime.
+pub static RUNTIME: Adapter<Node> = Adapter::NEW;
 
 fn narrow(name: &str, _: Names, config: &Config) -> Option<Bounds> {
     let challenge = Challenge::in_config(config)?;

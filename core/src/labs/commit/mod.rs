@@ -25,7 +25,7 @@ use protocol::acceptor::Acceptor;
 use protocol::client::Client;
 use protocol::coordinator::Coordinator;
 use protocol::participant::Participant;
-use protocol::{Message, Node, Request, Role, Setup, TraceEvent, Variant};
+use protocol::{Message, Node, NodeConfig, Request, Role, TraceEvent, Variant};
 
 declare! {
     /// A number that is fixed for a run.
@@ -216,8 +216,8 @@ pub static MANIFEST: Manifest = Manifest {
     ..Manifest::of(Lab::Commit)
 };
 
-/// The lab's runtime part.
-pub static PART: Adapter<Node> = Adapter::NEW;
+/// The lab's runtime.
+pub static RUNTIME: Adapter<Node> = Adapter::NEW;
 
 /// Returns the protocol that a run uses.
 #[must_use]
@@ -230,10 +230,10 @@ pub fn variant(config: &Config) -> Variant {
 }
 
 /// Returns the configuration of a run's nodes, before settings and bugs are applied.
-fn setup(names: Names, config: &Config) -> Setup {
+fn setup(names: Names, config: &Config) -> NodeConfig {
     let participants = NodeSet::first(names.servers);
     let coordinator = NodeId(names.servers + names.clients);
-    Setup {
+    NodeConfig {
         variant: variant(config),
         participants,
         clients: NodeSet::first(coordinator.0).minus(participants),

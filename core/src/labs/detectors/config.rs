@@ -6,7 +6,7 @@ use crate::labs::detectors::protocol::bug::{Bug, Bugs};
 use crate::labs::detectors::protocol::message::Request;
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::setting::{Features, Setting};
-use crate::labs::detectors::protocol::setup::Setup;
+use crate::labs::detectors::protocol::setup::NodeConfig;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
@@ -113,7 +113,7 @@ impl LabConfig {
         own.bugs.iter().for_each(|bug| bugs.set(*bug, true));
         let (nodes, load_us, features) = (own.nodes, self.load_us, own.features);
         let streams = self.transport == Transport::Streams;
-        let setup = |node| Setup { node, nodes, streams, load_us, features, bugs };
+        let setup = |node| NodeConfig { node, nodes, streams, load_us, features, bugs };
         (0..nodes).map(|node| Node::new(setup(NodeId(node)))).collect()
     }
 }

@@ -27,5 +27,5 @@ pub use lockstep_protocols::detectors as protocol;
 pub use config::DetectorConfig;
 pub(crate) use faults::FAULT_MODEL;
 pub(crate) use json_codec::JSON_CODEC;
-pub use part::{PART, SETUP};
+pub use part::{RUNTIME, SCHEMA};
 pub use view::DetectorsView;

@@ -1,4 +1,4 @@
-//! The failure detector lab's `Setup` and `Part`: the glue that connects its `protocol` and
+//! The failure detector lab's `Schema` and `Runtime`: the glue that connects its `protocol` and
 //! `checks` to the lab framework. The lab has no Raft servers.
 
 use super::DetectorConfig;
@@ -14,7 +14,7 @@ use crate::lab::machine::{AnyActor, AnyRequest, AnyTraceEvent, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup, settings_and_bugs};
+use crate::lab::parts::{Runtime, Schema, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names, Session};
 use crate::labs::detectors::checks::{DetectorCheck, DetectorMonitor};
@@ -27,20 +27,20 @@ use crate::sim::process::NodeId;
 pub struct DetectorsPart;
 
 /// The instance of this lab's part.
-pub static PART: DetectorsPart = DetectorsPart;
+pub static RUNTIME: DetectorsPart = DetectorsPart;
 
 /// This lab's setup.
 #[derive(Debug)]
 pub struct DetectorsSetup;
 
 /// The instance of this lab's setup.
-pub static SETUP: DetectorsSetup = DetectorsSetup;
+pub static SCHEMA: DetectorsSetup = DetectorsSetup;
 
 fn own(config: &LabConfig) -> &DetectorConfig {
     config.detectors().expect("it is a lab of failure detectors")
 }
 
-impl Setup for DetectorsSetup {
+impl Schema for DetectorsSetup {
     fn lab(&self) -> Lab {
         Lab::Detectors
     }
@@ -86,7 +86,7 @@ impl Setup for DetectorsSetup {
     settings_and_bugs!(Detector, detectors, detectors_mut);
 }
 
-impl Part for DetectorsPart {
+impl Runtime for DetectorsPart {
     fn lab(&self) -> Lab {
         Lab::Detectors
     }

@@ -82,8 +82,8 @@ pub static MANIFEST: Manifest = Manifest {
     ..Manifest::of(Lab::Example)
 };
 
-/// The lab's runtime part.
-pub static PART: Adapter<Node> = Adapter::NEW;
+/// The lab's runtime.
+pub static RUNTIME: Adapter<Node> = Adapter::NEW;
 
 impl Protocol for Node {
     const MANIFEST: &'static Manifest = &MANIFEST;

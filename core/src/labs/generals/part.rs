@@ -1,5 +1,5 @@
-//! The two generals lab's `Setup` and `Part`: the glue that connects its `protocol` and `checks` to
-//! the lab framework.
+//! The two generals lab's `Schema` and `Runtime`: the glue that connects its `protocol` and
+//! `checks` to the lab framework.
 
 use super::GeneralsConfig;
 use super::meter::GeneralsMeter;
@@ -11,7 +11,7 @@ use crate::lab::machine::{AnyActor, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup};
+use crate::lab::parts::{Runtime, Schema};
 use crate::lab::query::{Answers, Subject, Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::generals::checks::GeneralsCheck;
@@ -20,19 +20,19 @@ use crate::labs::generals::protocol::rules::Setting;
 use crate::registry::messages::AnyMessageView;
 use crate::sim::process::Process;
 
-/// This lab's [`Setup`], which describes and validates its configurations.
+/// This lab's [`Schema`], which describes and validates its configurations.
 #[derive(Debug)]
 pub struct GeneralsSetup;
 
 /// The instance of this lab's setup.
-pub static SETUP: GeneralsSetup = GeneralsSetup;
+pub static SCHEMA: GeneralsSetup = GeneralsSetup;
 
-/// This lab's [`Part`], which builds its nodes and answers queries.
+/// This lab's [`Runtime`], which builds its nodes and answers queries.
 #[derive(Debug)]
 pub struct GeneralsPart;
 
 /// The instance of this lab's part.
-pub static PART: GeneralsPart = GeneralsPart;
+pub static RUNTIME: GeneralsPart = GeneralsPart;
 
 /// This lab's only query: whether a general attacks.
 static ATTACKS: Topic =
@@ -42,7 +42,7 @@ fn own(config: &LabConfig) -> &GeneralsConfig {
     config.generals().expect("it is a lab of generals")
 }
 
-impl Setup for GeneralsSetup {
+impl Schema for GeneralsSetup {
     fn lab(&self) -> Lab {
         Lab::Generals
     }
@@ -92,7 +92,7 @@ impl Setup for GeneralsSetup {
     }
 }
 
-impl Part for GeneralsPart {
+impl Runtime for GeneralsPart {
     fn lab(&self) -> Lab {
         Lab::Generals
     }

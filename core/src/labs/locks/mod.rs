@@ -36,5 +36,5 @@ pub use config::LockConfig;
 pub(crate) use faults::FAULT_MODEL;
 pub use history::HISTORIES;
 pub(crate) use json_codec::JSON_CODEC;
-pub use part::{PART, SETUP};
+pub use part::{RUNTIME, SCHEMA};
 pub use view::{LocksView, locks_view};

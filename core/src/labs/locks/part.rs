@@ -1,4 +1,4 @@
-//! The lock lab's `Setup` and `Part`: the glue that adds its `protocol` and `checks` to a Raft
+//! The lock lab's `Schema` and `Runtime`: the glue that adds its `protocol` and `checks` to a Raft
 //! cluster.
 
 use super::LockConfig;
@@ -14,7 +14,7 @@ use crate::lab::machine::{AnyActor, AnyLeaderTask, AnyRequest, AnyStateMachine, 
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup, settings_and_bugs};
+use crate::lab::parts::{Runtime, Schema, settings_and_bugs};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::locks::checks::{LockCheck, LockMonitor};
@@ -31,14 +31,14 @@ use crate::sim::time::MILLISECOND_US;
 pub struct LocksPart;
 
 /// The instance of this lab's part.
-pub static PART: LocksPart = LocksPart;
+pub static RUNTIME: LocksPart = LocksPart;
 
 /// The lock lab's setup.
 #[derive(Debug)]
 pub struct LocksSetup;
 
 /// The instance of this lab's setup.
-pub static SETUP: LocksSetup = LocksSetup;
+pub static SCHEMA: LocksSetup = LocksSetup;
 
 impl LabConfig {
     /// Returns the default lock lab: three nearby servers with the Raft features of a production
@@ -71,7 +71,7 @@ fn own(config: &LabConfig) -> &LockConfig {
     config.locks().expect("it is a lock lab")
 }
 
-impl Setup for LocksSetup {
+impl Schema for LocksSetup {
     fn lab(&self) -> Lab {
         Lab::Locks
     }
@@ -129,7 +129,7 @@ impl Setup for LocksSetup {
     settings_and_bugs!(Lock, locks, locks_mut);
 }
 
-impl Part for LocksPart {
+impl Runtime for LocksPart {
     fn lab(&self) -> Lab {
         Lab::Locks
     }

@@ -171,8 +171,8 @@ pub static MANIFEST: Manifest = Manifest {
     ..Manifest::of(Lab::Paxos)
 };
 
-/// The lab's runtime part.
-pub static PART: Adapter<Server> = Adapter::NEW;
+/// The lab's runtime.
+pub static RUNTIME: Adapter<Server> = Adapter::NEW;
 
 /// Narrows the bounds: only a log has clients, and no quorum is larger than the cluster.
 fn narrow(name: &str, names: Names, config: &Config) -> Option<Bounds> {

@@ -202,8 +202,8 @@ pub static MANIFEST: Manifest = Manifest {
     ..Manifest::of(Lab::Pbft)
 };
 
-/// The lab's runtime part.
-pub static PART: Adapter<Replica> = Adapter::NEW;
+/// The lab's runtime.
+pub static RUNTIME: Adapter<Replica> = Adapter::NEW;
 
 /// Narrows the bounds: no quorum is larger than the cluster.
 fn narrow(name: &str, names: Names, _: &Config) -> Option<Bounds> {

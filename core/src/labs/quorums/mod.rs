@@ -154,8 +154,8 @@ pub static MANIFEST: Manifest = Manifest {
     ..Manifest::of(Lab::Quorums)
 };
 
-/// The lab's runtime part.
-pub static PART: Adapter<Server> = Adapter::NEW;
+/// The lab's runtime.
+pub static RUNTIME: Adapter<Server> = Adapter::NEW;
 
 /// Narrows the bounds: the replicas are among the servers, and a quorum is among the replicas.
 fn narrow(name: &str, names: Names, config: &Config) -> Option<Bounds> {

@@ -16,4 +16,4 @@ pub mod planted;
 pub(crate) use faults::FAULT_MODEL;
 pub use history::HISTORIES;
 pub(crate) use json_codec::JSON_CODEC;
-pub use part::{PART, SETUP};
+pub use part::{RUNTIME, SCHEMA};

@@ -1,11 +1,11 @@
-//! The Raft lab's `Setup` and `Part`: the glue that adds the key-value store's clients to a Raft
-//! cluster.
+//! The Raft lab's `Schema` and `Runtime`: the glue that adds the key-value store's clients to a
+//! Raft cluster.
 
 use crate::check::Check;
 use crate::check::raft::RaftCheck;
 use crate::lab::cluster::answers::{OF_SERVERS, OF_STORE, answer, answer_in_run, named};
 use crate::lab::machine::{AnyActor, AnyRequest};
-use crate::lab::parts::{Part, Setup};
+use crate::lab::parts::{Runtime, Schema};
 use crate::lab::query::{Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::raft::client::Client;
@@ -15,16 +15,16 @@ use crate::raft::client::Client;
 pub struct RaftPart;
 
 /// The instance of this lab's part.
-pub static PART: RaftPart = RaftPart;
+pub static RUNTIME: RaftPart = RaftPart;
 
 /// The Raft lab's setup.
 #[derive(Debug)]
 pub struct RaftSetup;
 
 /// The instance of this lab's setup.
-pub static SETUP: RaftSetup = RaftSetup;
+pub static SCHEMA: RaftSetup = RaftSetup;
 
-impl Setup for RaftSetup {
+impl Schema for RaftSetup {
     fn lab(&self) -> Lab {
         Lab::Raft
     }
@@ -49,7 +49,7 @@ impl Setup for RaftSetup {
     }
 }
 
-impl Part for RaftPart {
+impl Runtime for RaftPart {
     fn lab(&self) -> Lab {
         Lab::Raft
     }

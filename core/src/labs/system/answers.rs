@@ -1,10 +1,8 @@
 //! The queries of the whole system: those about the shop, and those of all layers.
 
 use super::LAYERS;
-use crate::lab::Lab;
-use crate::lab::LabConfig;
-use crate::lab::LabView;
 use crate::lab::query::{Answers, MORE, Subject, Topic, Values, Witness, one_of};
+use crate::lab::{Lab, LabConfig, LabView};
 use crate::labs::cache::answers::STATES;
 
 const HOW_OFTEN: [&str; 4] = ["0", "1", "2", MORE];
@@ -30,7 +28,7 @@ static OF_CLIENTS_CACHES: [Topic; 2] = [
 /// Lists this lab's queries.
 pub(super) fn topics() -> Vec<&'static Topic> {
     let mut all: Vec<&Topic> = OF_SHOP.iter().collect();
-    for topic in LAYERS.iter().flat_map(|lab| lab.setup().topics()).chain(&OF_CLIENTS_CACHES) {
+    for topic in LAYERS.iter().flat_map(|lab| lab.schema().topics()).chain(&OF_CLIENTS_CACHES) {
         if !all.iter().any(|known| (known.word, known.about) == (topic.word, topic.about)) {
             all.push(topic);
         }
@@ -41,7 +39,7 @@ pub(super) fn topics() -> Vec<&'static Topic> {
 /// Returns the layers that have a query `word` with `about` arguments.
 fn layers_with(word: &str, about: usize) -> impl Iterator<Item = Lab> {
     let is_it = move |topic: &Topic| topic.word == word && topic.about.len() == about;
-    LAYERS.iter().copied().filter(move |lab| lab.setup().topics().into_iter().any(is_it))
+    LAYERS.iter().copied().filter(move |lab| lab.schema().topics().into_iter().any(is_it))
 }
 
 /// Returns the first layer with a query `word` of `about` arguments, or else the system lab.
@@ -55,7 +53,7 @@ pub(super) fn named(view: &LabView) -> Vec<String> {
     let nodes = view.system().into_iter().flat_map(|system| &system.shop.nodes);
     LAYERS
         .iter()
-        .flat_map(|lab| lab.part().named(view))
+        .flat_map(|lab| lab.runtime().named(view))
         .chain(nodes.map(|(name, _)| name.to_string()))
         .collect()
 }
@@ -78,7 +76,8 @@ pub(super) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<Strin
         "paid" => order()?.price?.to_string(),
         "price" => item()?.price.to_string(),
         "stock" => (i64::from(item()?.pieces) - i64::from(item()?.sold)).to_string(),
-        _ => layers_with(word, about.len()).find_map(|lab| lab.part().answer(view, word, about))?,
+        _ => layers_with(word, about.len())
+            .find_map(|lab| lab.runtime().answer(view, word, about))?,
     })
 }
 
@@ -87,7 +86,7 @@ pub(super) fn answer_in_run(run: &Witness<'_>, word: &str, about: &[&str]) -> Op
     if OF_SHOP.iter().any(|topic| topic.word == word) {
         return answer(run.view(), word, about);
     }
-    layers_with(word, about.len()).find_map(|lab| lab.part().answer_in_run(run, word, about))
+    layers_with(word, about.len()).find_map(|lab| lab.runtime().answer_in_run(run, word, about))
 }
 
 /// Returns the count behind `more`, or a layer's exact answer.
@@ -99,7 +98,7 @@ pub(super) fn exact_answer(run: &Witness<'_>, word: &str, about: &[&str]) -> Opt
     match word {
         "sales" => Some(order()?.sales.to_string()),
         "shipped" => Some(order()?.parcels.to_string()),
-        _ => LAYERS.iter().find_map(|lab| lab.part().exact_answer(run, word, about)),
+        _ => LAYERS.iter().find_map(|lab| lab.runtime().exact_answer(run, word, about)),
     }
 }
 
@@ -112,8 +111,8 @@ pub(super) fn check_subject(
 ) -> Result<(), Vec<String>> {
     match word {
         "condition" => one_of(name, config.names().nodes().map(|(_, node)| node)),
-        "price" | "stock" => Lab::Locks.setup().check_subject(config, word, subject, name),
-        "state" | "copy" => Lab::Cache.setup().check_subject(config, word, subject, name),
+        "price" | "stock" => Lab::Locks.schema().check_subject(config, word, subject, name),
+        "state" | "copy" => Lab::Cache.schema().check_subject(config, word, subject, name),
         _ => Ok(()),
     }
 }
@@ -124,5 +123,5 @@ pub(super) fn check_answer(
     word: &str,
     answer: &str,
 ) -> Result<(), Vec<String>> {
-    Lab::Cache.setup().check_answer(config, word, answer)
+    Lab::Cache.schema().check_answer(config, word, answer)
 }

@@ -27,7 +27,7 @@ pub(super) struct SystemMeter {
 impl SystemMeter {
     pub(super) fn new() -> Self {
         Self {
-            layers: LAYERS.iter().filter_map(|lab| lab.part().meter()).collect(),
+            layers: LAYERS.iter().filter_map(|lab| lab.runtime().meter()).collect(),
             orders: Ended::default(),
         }
     }

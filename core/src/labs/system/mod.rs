@@ -48,7 +48,7 @@ pub use config::SystemConfig;
 pub(crate) use faults::FAULT_MODEL;
 pub use history::HISTORIES;
 pub(crate) use json_codec::JSON_CODEC;
-pub use part::{PART, SETUP};
+pub use part::{RUNTIME, SCHEMA};
 pub use view::SystemView;
 
 use crate::lab::Lab;

@@ -1,5 +1,6 @@
-//! The whole system's `Setup` and `Part`: the glue that adds the layers and the shop's `protocol`
-//! and `checks` to a Raft cluster. Anything specific to one layer is delegated to that layer's lab.
+//! The whole system's `Schema` and `Runtime`: the glue that adds the layers and the shop's
+//! `protocol` and `checks` to a Raft cluster. Anything specific to one layer is delegated to that
+//! layer's lab.
 
 use super::LAYERS;
 use super::answers::{
@@ -19,7 +20,7 @@ use crate::lab::machine::{
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::lab::parts::{Part, Setup};
+use crate::lab::parts::{Runtime, Schema};
 use crate::lab::query::{Subject, Topic, Witness};
 use crate::lab::{Lab, LabConfig, LabView, Names, Node};
 use crate::labs::locks::protocol::payload::Request;
@@ -30,26 +31,26 @@ use crate::raft::server::Server;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
-/// This lab's [`Part`], which builds its nodes and answers queries.
+/// This lab's [`Runtime`], which builds its nodes and answers queries.
 #[derive(Debug)]
 pub struct SystemPart;
 
 /// The instance of this lab's part.
-pub static PART: SystemPart = SystemPart;
+pub static RUNTIME: SystemPart = SystemPart;
 
-/// This lab's [`Setup`], which describes and validates its configurations.
+/// This lab's [`Schema`], which describes and validates its configurations.
 #[derive(Debug)]
 pub struct SystemSetup;
 
 /// The instance of this lab's setup.
-pub static SETUP: SystemSetup = SystemSetup;
+pub static SCHEMA: SystemSetup = SystemSetup;
 
 /// Returns the setup of `lab`, if it is a layer.
-fn layer(lab: Lab) -> Option<&'static dyn Setup> {
-    LAYERS.contains(&lab).then(|| lab.setup())
+fn layer(lab: Lab) -> Option<&'static dyn Schema> {
+    LAYERS.contains(&lab).then(|| lab.schema())
 }
 
-impl Setup for SystemSetup {
+impl Schema for SystemSetup {
     fn lab(&self) -> Lab {
         Lab::System
     }
@@ -63,7 +64,7 @@ impl Setup for SystemSetup {
     }
 
     fn most_clients(&self) -> u8 {
-        Lab::Locks.setup().most_clients()
+        Lab::Locks.schema().most_clients()
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
@@ -119,7 +120,7 @@ impl Setup for SystemSetup {
 
     fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
         let of_shop = own(config).bugs.iter().copied().map(AnyBug::Shop);
-        LAYERS.iter().flat_map(|lab| lab.setup().bugs(config)).chain(of_shop).collect()
+        LAYERS.iter().flat_map(|lab| lab.schema().bugs(config)).chain(of_shop).collect()
     }
 
     fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
@@ -131,7 +132,7 @@ impl Setup for SystemSetup {
     }
 
     fn sort_bugs(&self, config: &mut LabConfig) {
-        LAYERS.iter().for_each(|lab| lab.setup().sort_bugs(config));
+        LAYERS.iter().for_each(|lab| lab.schema().sort_bugs(config));
         own_mut(config).bugs.sort_unstable();
     }
 }
@@ -140,13 +141,13 @@ fn actor(config: &LabConfig, node: NodeId) -> AnyActor {
     AnyActor::Own(Box::new(Layers::new(config, node)))
 }
 
-impl Part for SystemPart {
+impl Runtime for SystemPart {
     fn lab(&self) -> Lab {
         Lab::System
     }
 
     fn carried(&self, config: &LabConfig, group: u8) -> (AnyStateMachine, AnyLeaderTask) {
-        Lab::Locks.part().carried(config, group)
+        Lab::Locks.runtime().carried(config, group)
     }
 
     fn housed(&self, config: &LabConfig, server: Server<AnyStateMachine>) -> Node {
@@ -172,13 +173,13 @@ impl Part for SystemPart {
     }
 
     fn history_check(&self) -> Option<Check> {
-        Lab::Locks.part().history_check()
+        Lab::Locks.runtime().history_check()
     }
 
     fn checks(&self) -> Vec<Check> {
         LAYERS
             .iter()
-            .flat_map(|lab| lab.part().checks())
+            .flat_map(|lab| lab.runtime().checks())
             .chain(ShopCheck::ALL.map(Check::Shop))
             .collect()
     }
@@ -206,6 +207,6 @@ impl Part for SystemPart {
     }
 
     fn silent(&self, note: &AnyTraceEvent) -> Option<NodeId> {
-        Lab::Detectors.part().silent(note)
+        Lab::Detectors.runtime().silent(note)
     }
 }

@@ -7,7 +7,7 @@ use super::read::node;
 use crate::format::Must;
 use crate::format::reader::{Fields, Reader};
 use crate::lab::{Lab, LabConfig, Names};
-use crate::scenario::show::{Detail, Panel, Part, Picture, SavedScreen, Selection, Show};
+use crate::scenario::show::{Detail, Element, Panel, Picture, SavedScreen, Selection, Show};
 use crate::scenario::text::duration;
 use crate::scenario::{Problem, Wrong};
 use crate::sim::event::EventId;
@@ -72,11 +72,11 @@ fn picture(reader: &Reader<'_>, lab: Lab) -> Result<Picture, Problem> {
     reader.one_of(lab.pictures(), Picture::name)
 }
 
-fn part(reader: &Reader<'_>, lab: Lab) -> Result<Part, Problem> {
+fn part(reader: &Reader<'_>, lab: Lab) -> Result<Element, Problem> {
     if lab.parts().is_empty() {
         return Err(reader.problem(Wrong::OutOfBounds(Must::BelongToLab)));
     }
-    reader.one_of(lab.parts(), Part::name)
+    reader.one_of(lab.parts(), Element::name)
 }
 
 fn selection(reader: &Reader<'_>, names: Names) -> Result<Selection, Problem> {
@@ -92,7 +92,7 @@ fn selection(reader: &Reader<'_>, names: Names) -> Result<Selection, Problem> {
 pub(super) fn write_show(show: &Show, names: Names) -> Map<String, Value> {
     let node = |node| json!(names.name(node).to_string());
     let details: Vec<&str> = show.details.iter().map(|detail| detail.name()).collect();
-    let without: Vec<&str> = show.without.members().map(Part::name).collect();
+    let without: Vec<&str> = show.without.members().map(Element::name).collect();
     present([
         ("layer", show.layer.map(|layer| layer.name().into())),
         ("picture", show.picture.map(|picture| picture.name().into())),

@@ -10,7 +10,7 @@ use strum::VariantArray;
 use super::{Caption, Problem, Scenario, Wrong};
 use crate::format::Must;
 use crate::lab::{Lab, LabConfig};
-pub use crate::registry::parts::{Part, Parts};
+pub use crate::registry::parts::{Element, Elements};
 pub use crate::registry::pictures::{Detail, Picture};
 use crate::sim::enums::variants;
 use crate::sim::event::EventId;
@@ -37,7 +37,7 @@ pub struct Show {
     /// Some of the [details](Lab::details) of the layer or the lab, each once.
     pub details: Vec<Detail>,
     /// The [parts](Lab::parts) that are left out.
-    pub without: Parts,
+    pub without: Elements,
     /// The terms of a log that is drawn below the servers' logs, for comparison.
     pub log: Vec<u64>,
     /// The scene of the demo that the step belongs to, from 0.

@@ -1,7 +1,7 @@
 //! The labs on the page: their requests.
 
 use lockstep_core::scenario::Caption;
-use lockstep_core::scenario::show::Parts;
+use lockstep_core::scenario::show::Elements;
 use lockstep_core::sim::transaction::Transaction;
 
 use crate::app::action::{Action as PageAction, Page};
@@ -59,7 +59,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
         return autoplay::plan::carry_out(model, plan);
     }
     if let Action::Details(are_shown) = action {
-        model.run.focus.without = are_shown.then_some(Parts::NONE);
+        model.run.focus.without = are_shown.then_some(Elements::NONE);
         return Vec::new();
     }
     if let Action::Closeup(picture) = action {

@@ -3,7 +3,7 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::show::{Part, Picture, SavedScreen, Show};
+use lockstep_core::scenario::show::{Element, Picture, SavedScreen, Show};
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use yew::Callback;
@@ -80,12 +80,12 @@ fn an_author_leaves_a_part_out_of_all_steps_and_the_laboratory_still_has_it() {
     let has_terms = |model: &Model| Rendered::of(model).text("[data-node=n1]").contains("term");
     let mut author = visited("story=split-vote");
     does(&mut author, Action::Author(Edit::Write(true)));
-    does(&mut author, Action::Author(Edit::Toggle(Part::Terms)));
+    does(&mut author, Action::Author(Edit::Toggle(Element::Terms)));
     let mut class = visited(&shared(&mut author));
-    assert!(choices(&mut class).iter().all(|show| show.without.contains(Part::Terms)));
+    assert!(choices(&mut class).iter().all(|show| show.without.contains(Element::Terms)));
     assert!(!has_terms(&author) && !has_terms(&class));
     does(&mut class, Action::Story(Tell(false)));
-    does(&mut author, Action::Author(Edit::Toggle(Part::Terms)));
+    does(&mut author, Action::Author(Edit::Toggle(Element::Terms)));
     assert!(has_terms(&author) && has_terms(&class));
 }
 
@@ -98,7 +98,7 @@ fn a_file_keeps_its_parts_and_refuses_those_of_another_lab() {
     };
     let read = file(r#""timers", "terms""#).unwrap();
     let without = read.captions[0].show.as_ref().unwrap().without;
-    assert_eq!(Vec::from_iter(without.members()), [Part::Terms, Part::Timers]);
+    assert_eq!(Vec::from_iter(without.members()), [Element::Terms, Element::Timers]);
     assert_eq!(Scenario::from_json(&read.to_json()).unwrap(), read);
     assert!(file(r#""tokens""#).unwrap_err().place.ends_with("show.without[0]"));
 }

@@ -60,7 +60,7 @@ pub(crate) mod what_if;
 
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use yew::prelude::*;
 
 use crate::app::action::Action;
@@ -89,7 +89,7 @@ pub(crate) fn lab_page(model: &Model) -> &'static dyn LabPage {
 pub(crate) fn signs(run: &Run, lab: &dyn LabPage, language: Language) -> &'static str {
     match Diagram::of(run) {
         Some(_) => language.diagram_key(),
-        None if lab.has_signs(run) && run.draws(Part::Key) => lab.signs(language),
+        None if lab.has_signs(run) && run.draws(Element::Key) => lab.signs(language),
         None => "",
     }
 }

@@ -4,7 +4,7 @@
 //! the right. On a phone the producers are above the lines, and the consumers below them.
 
 use lockstep_core::lab::{Lab, Names, NodeName};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::shared::geometry::{Area, Form, LOWEST, Layout, OFF_STAGE, Room};
 use crate::shared::table::Own;
@@ -125,7 +125,7 @@ impl Layout {
             Form::Wide => Self::wide_queue(names, room, prefetches),
             Form::Narrow => Self::narrow_queue(names, room.upright(), prefetches),
         };
-        let keeper = names.id(NodeName::Keeper).filter(|_| room.without.contains(Part::Keeper));
+        let keeper = names.id(NodeName::Keeper).filter(|_| room.without.contains(Element::Keeper));
         if let Some(card) = keeper.and_then(|it| layout.others.get_mut(it.index())) {
             *card = OFF_STAGE;
         }

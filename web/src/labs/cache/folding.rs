@@ -6,7 +6,7 @@ use lockstep_core::lab::{Choice, Lab, NodeName};
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::view::{CacheNodeView, HomeView};
 use lockstep_core::scenario::Question;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::cache::geometry::CachePlaces;
@@ -74,7 +74,7 @@ pub(super) fn update(run: &mut Run) {
     let may_fold = run.is_told() && run.scene.lab != Lab::Cache;
     let folding = may_fold.then(|| Folding::of(run, places.picture)).flatten();
     let folding = folding.unwrap_or_else(|| Folding {
-        only_line: (!run.draws(Part::Unused)).then(|| sole_line(run).unwrap_or(run.focus.line)),
+        only_line: (!run.draws(Element::Unused)).then(|| sole_line(run).unwrap_or(run.focus.line)),
         is_row: has_row(run) && run.focus.picture.is_none(),
         ..Folding::default()
     });

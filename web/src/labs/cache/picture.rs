@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab};
-use lockstep_core::scenario::show::{Detail, Part, Picture as Named};
+use lockstep_core::scenario::show::{Detail, Element, Picture as Named};
 use lockstep_core::scenario::{Caption, Question};
 
 use crate::labs::cache::geometry::CachePlaces;
@@ -30,7 +30,7 @@ pub enum Picture {
 pub(super) fn arrange(run: &mut Run) {
     let Some(places) = run.scene.layout.cache() else { return };
     let wanted = match run.picture() {
-        _ if !run.draws(Part::StateDiagram) => Picture::Cards,
+        _ if !run.draws(Element::StateDiagram) => Picture::Cards,
         Some(Named::States) => Picture::States,
         Some(Named::AllStates) => Picture::Transient,
         // The cards have no switch that leads to the other pictures.

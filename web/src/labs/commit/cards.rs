@@ -6,7 +6,7 @@ use lockstep_core::labs::commit::picture::{AcceptorView, ClientView};
 use lockstep_core::labs::commit::protocol::coordinator::Phase;
 use lockstep_core::labs::commit::protocol::{Answer, Outcome, Variant};
 use lockstep_core::labs::commit::{State, ballot_text};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 
@@ -96,7 +96,8 @@ fn coordinator(shown: &Shown<'_>, situation: Situation<'_>, node: &NodeView, are
     let Situation { language, view, scene } = situation;
     let is_voting = matches!(scene.coordinator.round, Some((Phase::Voting, _))) && !view.manual;
     let timer = shown.run.session.timers(node.node).pop().filter(|_| is_voting && !node.paused);
-    let [has_records, has_times] = [Part::Records, Part::Times].map(|part| shown.run.draws(part));
+    let [has_records, has_times] =
+        [Element::Records, Element::Times].map(|part| shown.run.draws(part));
     let disk = if has_records { disk } else { String::new() };
     let last = timer.filter(|_| has_times).map_or(disk, |(_, countdown)| {
         let left = language.duration(countdown.due_us.saturating_sub(view.time_us) / 1_000 * 1_000);

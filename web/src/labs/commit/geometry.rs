@@ -4,7 +4,7 @@
 //! On a phone, more than three participants stand in two columns, with an aisle for the messages.
 
 use lockstep_core::lab::Names;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::commit::by_hand::{Wiring, wiring};
 use crate::shared::geometry::lane::shifted;
@@ -103,7 +103,7 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
         let card_height = (0.55 * free).clamp(CARD_HEIGHT, 140.0).round();
         (width, card_height, free - card_height)
     };
-    let saved = if room.without.contains(Part::Records) { RECORDS_HEIGHT } else { 0.0 };
+    let saved = if room.without.contains(Element::Records) { RECORDS_HEIGHT } else { 0.0 };
     let (card_height, band) = (card_height - saved, band + saved);
     let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, top_height);
     let first_row = Area { top: top.bottom() + band, height: card_height, ..top };

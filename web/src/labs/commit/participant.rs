@@ -4,7 +4,7 @@ use lockstep_core::lab::declared::NodeView;
 use lockstep_core::labs::commit::picture::{DoubtView, ParticipantView};
 use lockstep_core::labs::commit::protocol::termination::Step;
 use lockstep_core::labs::commit::{State, ballot_text};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::commit::cards::INSET;
 use crate::labs::commit::geometry::{CARD_HEIGHT, WIDE_CARD};
@@ -49,13 +49,13 @@ pub(super) fn card(
     let (language, node) = (situation.language, situation.node(card.id));
     let (is_wide, doubt) = (area.width >= WIDE_CARD, account.doubt.as_ref());
     // A card without its records ends at the rule above them.
-    let (has_records, rule) = (run.draws(Part::Records), if is_wide { 81.0 } else { 67.0 });
+    let (has_records, rule) = (run.draws(Element::Records), if is_wide { 81.0 } else { 67.0 });
     let height = if has_records { CARD_HEIGHT } else { rule };
     let at = |x: f64, y: f64| Point::new(area.left + x, area.top + y * area.height / height);
     let margin = if is_wide { INSET } else { 4.0 };
     let row = |x: f64, y: f64| Area::new(area.left + x, at(x, y).y, area.width - x - margin, 0.0);
     let (name, state) = (node.name.to_string(), state(language, node, account));
-    let timed = doubt.filter(|_| run.draws(Part::Times));
+    let timed = doubt.filter(|_| run.draws(Element::Times));
     let clock = timed.map(|doubt| situation.time_in_doubt(doubt)).unwrap_or_default();
     let sum = account.balance.to_string();
     let balance = [&*format!("{} {sum}", term(language, "balance")), &sum];

@@ -5,7 +5,7 @@ use std::fmt::Debug;
 use lockstep_core::lab::declared::{Label, NodeView, Shape, Value};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -51,7 +51,7 @@ pub trait Drawing: Debug + Sync {
     }
 
     /// Lists the parts that free play leaves out, until the user asks for them.
-    fn fine_parts(&self) -> &'static [Part] {
+    fn fine_parts(&self) -> &'static [Element] {
         &[]
     }
 

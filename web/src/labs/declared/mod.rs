@@ -23,7 +23,7 @@ mod words;
 use lockstep_core::lab::declared::{Label, Manifest, Shape};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 use yew::prelude::*;
@@ -35,9 +35,8 @@ pub use crate::labs::declared::drawing::{Cards, Drawing};
 pub use crate::labs::declared::request::RequestForm;
 pub use crate::labs::declared::words::{DeclaredUi, Sentences};
 
-use crate::labs::fault_words;
 use crate::labs::play::{Answer, Key, Moved};
-use crate::labs::{Action, Changed, LabPage, Request, Shown};
+use crate::labs::{Action, Changed, LabPage, Request, Shown, fault_words};
 use crate::player::interventions::{Command, Deed, Tool, Verb, fire, selected_node};
 use crate::player::timeline::moments::KeyMoment;
 use crate::shared::geometry::inbox::{self, Inboxes};
@@ -85,7 +84,7 @@ impl<D: Drawing> LabStage for DeclaredPage<D> {
         self.1.band(layout)
     }
 
-    fn fine_parts(&self) -> &'static [Part] {
+    fn fine_parts(&self) -> &'static [Element] {
         self.1.fine_parts()
     }
 

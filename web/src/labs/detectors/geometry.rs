@@ -4,7 +4,7 @@
 //! has its nodes in a column, left of a chart along time.
 
 use lockstep_core::lab::{Lab, Session};
-use lockstep_core::scenario::show::{Part, Parts};
+use lockstep_core::scenario::show::{Element, Elements};
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::detectors::history::Logs;
@@ -40,7 +40,7 @@ pub(super) struct Places {
     /// The whole picture, without the footer that the whole system adds.
     pub(super) whole: Area,
     pub(super) is_narrow: bool,
-    pub(super) without: Parts,
+    pub(super) without: Elements,
     /// Whether the titles stand at the left, and not above their halves.
     pub(super) has_gutter: bool,
     /// The part of the chart or the grid above the line. Its bottom is the line.
@@ -126,7 +126,7 @@ impl Places {
 
     /// Tells whether the only verdict stands in the line of its heading, without any numbers.
     pub(super) const fn has_verdict_line(&self) -> bool {
-        self.is_narrow && self.subject.listed.len() == 1 && self.without.contains(Part::Readings)
+        self.is_narrow && self.subject.listed.len() == 1 && self.without.contains(Element::Readings)
     }
 
     /// Returns the area of a row of truth.
@@ -176,7 +176,7 @@ impl Places {
 
     /// Returns the height above the truth's contents.
     const fn head(&self) -> f64 {
-        match self.without.contains(Part::Switches) {
+        match self.without.contains(Element::Switches) {
             _ if self.has_gutter => 4.0,
             true => 26.0,
             false => 32.0,

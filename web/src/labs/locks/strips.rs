@@ -1,6 +1,6 @@
 //! The layout of Raft's strips, one for each cluster.
 
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::locks::geometry::Cast;
 use crate::player::stage::view::BEAD_RADIUS;
@@ -44,7 +44,7 @@ fn strip_height(cast: Cast, width: f64) -> f64 {
 
 /// Returns the height of all strips in an area of this width.
 pub(super) fn height(cast: Cast, room: Room, width: f64) -> f64 {
-    if room.without.contains(Part::Servers) {
+    if room.without.contains(Element::Servers) {
         return 0.0;
     }
     (strip_height(cast, width) + GAP) * f64::from(cast.groups) - GAP
@@ -52,7 +52,7 @@ pub(super) fn height(cast: Cast, room: Room, width: f64) -> f64 {
 
 /// Places the servers and the collector in `area`, unless they are left out. Returns the strips.
 pub(super) fn lay_out(layout: &mut Layout, cast: Cast, room: Room, area: Area) -> Vec<Strip> {
-    if !room.without.contains(Part::Servers) {
+    if !room.without.contains(Element::Servers) {
         return place(layout, cast, area);
     }
     layout.servers = vec![OFF_STAGE.centre(); cast.servers.into()];

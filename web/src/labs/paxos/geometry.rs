@@ -4,7 +4,7 @@
 //! in a column, each beside its log. Messages between servers fly in arcs on the free side.
 
 use lockstep_core::lab::Names;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::paxos::rows::Rows;
 use crate::shared::geometry::room::UPRIGHT;
@@ -67,7 +67,7 @@ pub(super) fn decree(names: Names, room: Room) -> Layout {
     // The arcs and the names of the quorums need their room in a plain picture too.
     let servers = row(if is_wide { 0.14 * height } else { 0.17 * height.max(UPRIGHT.1) }, band);
     let learners_height = if is_wide { (0.13 * height).min(48.0) } else { 44.0 };
-    let has_learners = !room.without.contains(Part::Learners);
+    let has_learners = !room.without.contains(Element::Learners);
     let learners = has_learners.then(|| row(height - learners_height, learners_height));
     let end = learners.map_or(height, |it| it.top);
     let ballots = row(servers.bottom() + 5.0, end - servers.bottom() - 5.0);

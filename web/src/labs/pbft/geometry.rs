@@ -4,7 +4,7 @@
 //! row take an arc through the band above it.
 
 use lockstep_core::lab::Names;
-use lockstep_core::scenario::show::{Part, Parts};
+use lockstep_core::scenario::show::{Element, Elements};
 
 use crate::shared::geometry::lane::shifted;
 use crate::shared::geometry::{
@@ -49,14 +49,14 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     let (servers, clients) = (f64::from(names.servers), f64::from(names.clients));
     let least_width = (servers * 122.0).max(clients * 150.0).max(520.0);
     // Brief cards are as wide as full ones.
-    let upright = Room { without: Parts::NONE, ..room }.upright();
+    let upright = Room { without: Elements::NONE, ..room }.upright();
     let (width, height) = if is_wide { room.filled(least_width, LOWEST) } else { upright };
     let top = Area::new(MARGIN, MARGIN, width - 2.0 * MARGIN, if is_wide { 58.0 } else { 50.0 });
     let (client_cards, between) = place_clients(names.clients, top, is_wide);
     let start = client_cards.iter().map(|card| card.bottom()).fold(0.0, f64::max);
     let line = if between.is_some() { 0.0 } else { SUMMARY_LINE };
     let free = height - start - line - MARGIN;
-    let are_brief = room.without.contains(Part::Logs) && names.servers <= MAX_BRIEF;
+    let are_brief = room.without.contains(Element::Logs) && names.servers <= MAX_BRIEF;
     let share = if are_brief { BRIEF_HEIGHT / CARD_HEIGHT } else { 1.0 };
     let (in_row, card_height, band) = if is_wide {
         let card_height = share * (0.68 * free).clamp(CARD_HEIGHT, 190.0);

@@ -32,7 +32,7 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
 use lockstep_core::labs::pbft::phases::Beginning;
 use lockstep_core::labs::pbft::picture::Board;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use yew::prelude::*;
 
 pub use crate::labs::pbft::dictionary::WORDS;
@@ -69,8 +69,8 @@ impl Drawing for Seats {
         geometry::places(layout)?.votes
     }
 
-    fn fine_parts(&self) -> &'static [Part] {
-        &[Part::Logs]
+    fn fine_parts(&self) -> &'static [Element] {
+        &[Element::Logs]
     }
 
     fn first_config(&self) -> Option<LabConfig> {

@@ -2,7 +2,7 @@
 //! Messages between servers fly in arcs above the row.
 
 use lockstep_core::lab::Names;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::quorums::by_hand::Parts;
 use crate::shared::geometry::{Area, Form, LOWEST, Lane, Layout, Point, Room};
@@ -41,7 +41,7 @@ pub(super) fn layout(names: Names, room: Room) -> Layout {
     let (left, free) = if is_wide { (0.19 * width, 0.53 * width) } else { (1.0, width - 2.0) };
     let row_width = free.min(180.0 * count);
     let row = |top, height| Area::new(left + (free - row_width) / 2.0, top, row_width, height);
-    let has_heading = !is_wide && !room.without.contains(Part::Readings);
+    let has_heading = !is_wide && !room.without.contains(Element::Readings);
     let clients = row(if has_heading { HEADING + 2.0 } else { 2.0 }, CLIENT_HEIGHT);
     let arcs = if is_wide { (0.14 * height).min(60.0) } else { 0.11 * height };
     let servers = row(

@@ -24,7 +24,7 @@ use lockstep_core::lab::view::{ClientView, MessageView};
 use lockstep_core::lab::{Lab, LabConfig, LabView, Session};
 use lockstep_core::labs::quorums::picture::Board;
 use lockstep_core::labs::quorums::{Bug, MessageKind, State};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use yew::prelude::*;
 
 pub use crate::labs::quorums::dictionary::WORDS;
@@ -119,7 +119,7 @@ impl Drawing for Replicas {
         let Some((board, grid)) = parts else { return Item::default() };
         // In the manual mode, the waiting messages have the room of the arcs.
         let arcs = Parts::of(layout).is_none().then(|| arcs(shown.run));
-        let has_readings = shown.run.draws(Part::Readings);
+        let has_readings = shown.run.draws(Element::Readings);
         let scene = board::Scene { language, layout, grid, board, has_readings };
         group("quorums", [scene.draw(), arcs.into()]).unspoken()
     }
@@ -133,7 +133,7 @@ impl Drawing for Replicas {
         let Some(board) = view.picture::<Board>() else { return Item::default() };
         let servers = view.declared_nodes().iter().map(|it| server(shown, page, board, it));
         let clients =
-            view.clients.iter().filter(|it| it.last.is_some() || shown.run.draws(Part::Unused));
+            view.clients.iter().filter(|it| it.last.is_some() || shown.run.draws(Element::Unused));
         group("quorums", servers.chain(clients.map(|it| client(shown, page, it))))
     }
 
@@ -233,7 +233,7 @@ fn server(shown: &Shown<'_>, page: &Page<Action>, board: &Board, node: &NodeView
     let middle = area.inset(4.0, LINE + 3.0);
     let below = Area { top: middle.bottom() + 1.0, height: LINE, ..area.inset(2.0, 0.0) };
     // A value with nothing below it takes that room.
-    let is_alone = note.is_none() && !shown.run.draws(Part::Readings);
+    let is_alone = note.is_none() && !shown.run.draws(Element::Readings);
     let middle = Area { height: middle.height + if is_alone { LINE - 4.0 } else { 0.0 }, ..middle };
     let below = note.map_or_else(
         || (!is_alone).then(|| values::versions(language, &column.copy, below)).into(),

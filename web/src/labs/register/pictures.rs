@@ -1,6 +1,6 @@
 //! The names of the labs' pictures and of their parts, for the story editor.
 
-use lockstep_core::scenario::show::{Part, Picture};
+use lockstep_core::scenario::show::{Element, Picture};
 
 use crate::shared::words::{Language, tr};
 
@@ -35,35 +35,37 @@ impl Language {
     }
 
     /// Names a part of a picture.
-    pub(crate) fn part_name(self, part: Part) -> &'static str {
+    pub(crate) fn part_name(self, part: Element) -> &'static str {
         match part {
-            Part::Terms => tr!(self, "terms", context = "part of a picture"),
-            Part::Timers => tr!(self, "timers", context = "part of a picture"),
-            Part::Roles => tr!(self, "all roles", context = "part of a picture"),
-            Part::Followers => tr!(self, "roles but the leader's", context = "part of a picture"),
-            Part::Heartbeats => tr!(self, "heartbeats", context = "part of a picture"),
-            Part::Copies => tr!(self, "counts of copies", context = "part of a picture"),
-            Part::Applied => tr!(self, "applied values", context = "part of a picture"),
-            Part::Logs => tr!(self, "logs", context = "part of a picture"),
-            Part::Servers => tr!(self, "Raft's servers", context = "part of a picture"),
-            Part::Leases => tr!(self, "leases", context = "part of a picture"),
-            Part::Tokens => tr!(self, "tokens", context = "part of a picture"),
-            Part::Graph => tr!(self, "wait-for graph", context = "part of a picture"),
-            Part::Scripts => tr!(self, "scripts", context = "part of a picture"),
-            Part::Store => tr!(self, "store", context = "part of a picture"),
-            Part::StateDiagram => tr!(self, "state diagram", context = "part of a picture"),
-            Part::States => tr!(self, "letters of states", context = "part of a picture"),
-            Part::Hits => tr!(self, "hits and misses", context = "part of a picture"),
-            Part::Awaited => tr!(self, "awaited messages", context = "part of a picture"),
-            Part::Keeper => tr!(self, "keeper", context = "part of a picture"),
-            Part::Times => tr!(self, "times", context = "part of a picture"),
-            Part::Readings => tr!(self, "readings", context = "part of a picture"),
-            Part::Unused => tr!(self, "unused parts", context = "part of a picture"),
-            Part::Key => tr!(self, "legend", context = "part of a picture"),
-            Part::Switches => tr!(self, "switches", context = "part of a picture"),
-            Part::Learners => tr!(self, "learned values", context = "part of a picture"),
-            Part::Messages => tr!(self, "messages in flight", context = "part of a picture"),
-            Part::Records => {
+            Element::Terms => tr!(self, "terms", context = "part of a picture"),
+            Element::Timers => tr!(self, "timers", context = "part of a picture"),
+            Element::Roles => tr!(self, "all roles", context = "part of a picture"),
+            Element::Followers => {
+                tr!(self, "roles but the leader's", context = "part of a picture")
+            }
+            Element::Heartbeats => tr!(self, "heartbeats", context = "part of a picture"),
+            Element::Copies => tr!(self, "counts of copies", context = "part of a picture"),
+            Element::Applied => tr!(self, "applied values", context = "part of a picture"),
+            Element::Logs => tr!(self, "logs", context = "part of a picture"),
+            Element::Servers => tr!(self, "Raft's servers", context = "part of a picture"),
+            Element::Leases => tr!(self, "leases", context = "part of a picture"),
+            Element::Tokens => tr!(self, "tokens", context = "part of a picture"),
+            Element::Graph => tr!(self, "wait-for graph", context = "part of a picture"),
+            Element::Scripts => tr!(self, "scripts", context = "part of a picture"),
+            Element::Store => tr!(self, "store", context = "part of a picture"),
+            Element::StateDiagram => tr!(self, "state diagram", context = "part of a picture"),
+            Element::States => tr!(self, "letters of states", context = "part of a picture"),
+            Element::Hits => tr!(self, "hits and misses", context = "part of a picture"),
+            Element::Awaited => tr!(self, "awaited messages", context = "part of a picture"),
+            Element::Keeper => tr!(self, "keeper", context = "part of a picture"),
+            Element::Times => tr!(self, "times", context = "part of a picture"),
+            Element::Readings => tr!(self, "readings", context = "part of a picture"),
+            Element::Unused => tr!(self, "unused parts", context = "part of a picture"),
+            Element::Key => tr!(self, "legend", context = "part of a picture"),
+            Element::Switches => tr!(self, "switches", context = "part of a picture"),
+            Element::Learners => tr!(self, "learned values", context = "part of a picture"),
+            Element::Messages => tr!(self, "messages in flight", context = "part of a picture"),
+            Element::Records => {
                 tr!(self, "records in memory and on disk", context = "part of a picture")
             }
         }

@@ -30,13 +30,12 @@ pub(crate) mod view;
 mod waiting;
 pub(crate) mod words;
 
-use lockstep_core::lab::LabView;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
-use lockstep_core::lab::{Choice, Lab, LabConfig, NodeName, Session};
+use lockstep_core::lab::{Choice, Lab, LabConfig, LabView, NodeName, Session};
 use lockstep_core::labs::system::SystemView;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::sim::transaction::Transaction;
@@ -111,8 +110,15 @@ impl LabStage for SystemPage {
         verbs::has_rush(session)
     }
 
-    fn fine_parts(&self) -> &'static [Part] {
-        &[Part::Terms, Part::Heartbeats, Part::Logs, Part::Leases, Part::States, Part::Times]
+    fn fine_parts(&self) -> &'static [Element] {
+        &[
+            Element::Terms,
+            Element::Heartbeats,
+            Element::Logs,
+            Element::Leases,
+            Element::States,
+            Element::Times,
+        ]
     }
 
     fn names_partition(&self) -> bool {

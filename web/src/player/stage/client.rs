@@ -3,7 +3,7 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::view::{ClientView, OperationView, OutcomeView, RoleView};
 use lockstep_core::raft::store::{Answer, Operation};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::player::interventions::{Action, Interventions};
 use crate::player::stage::copies::{holders, tally};
@@ -118,7 +118,7 @@ fn awaited(
     let leader =
         view.servers.iter().find(|it| it.name == node && it.up && it.role == RoleView::Leader);
     let copies =
-        leader.filter(|_| view.liars.is_empty() && run.draws(Part::Copies)).and_then(|leader| {
+        leader.filter(|_| view.liars.is_empty() && run.draws(Element::Copies)).and_then(|leader| {
             let entry = leader.log.iter().rfind(|it| it.asked == request && !it.committed)?;
             Some(tally(language, leader, &holders(view, leader, entry)))
         });

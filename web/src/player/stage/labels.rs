@@ -6,7 +6,7 @@ use lockstep_core::check::LaneState;
 use lockstep_core::lab::view::{RoleView, ServerView, Standing};
 use lockstep_core::lab::{Choice, Event, EventKind, Lab, LabView, NodeName, TraceEvent};
 use lockstep_core::raft::bug::Bug;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 
 use crate::player::stage::liars;
@@ -79,13 +79,13 @@ pub(crate) fn labels(run: &Run, language: Language, is_asking: bool) -> Vec<Labe
         }
         match state(server) {
             LaneState::Down | LaneState::Paused => {}
-            _ if !run.draws(Part::Roles) => label.text = say!(language, "server"),
+            _ if !run.draws(Element::Roles) => label.text = say!(language, "server"),
             // A disk takes the room of a second line.
             LaneState::Leader if run.scene.layout.disk_row().is_some() => {
                 label.text.truncate(label.text.find(" · ").unwrap_or(label.text.len()));
             }
             LaneState::Leader => {}
-            _ if !run.draws(Part::Followers) => label.text.clear(),
+            _ if !run.draws(Element::Followers) => label.text.clear(),
             _ => {}
         }
         label.is_stale = weakness(view, server) == Some(Weakness::Stale);

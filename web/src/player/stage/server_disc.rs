@@ -3,7 +3,7 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::view::ServerView;
 use lockstep_core::lab::{Lab, LabView};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use yew::classes;
 
 use crate::player::interventions::{Action, Interventions};
@@ -36,11 +36,12 @@ pub(super) fn draw(
     let (radius, name, term) = (layout.radius, server.name, server.current_term);
     let long = say!(language, "term {term}");
     let short = format!("t{term}");
-    let mut content = vec![face(server, radius, run.draws(Part::Terms).then_some([&long, &short]))];
+    let mut content =
+        vec![face(server, radius, run.draws(Element::Terms).then_some([&long, &short]))];
     if radius > BEAD_RADIUS {
         let is_saving = server.syncing && radius >= TERM_RADIUS && !run.is_plain();
         content.extend([
-            run.draws(Part::Timers).then(|| rim(server, radius, view.time_us)).into(),
+            run.draws(Element::Timers).then(|| rim(server, radius, view.time_us)).into(),
             (!label.text.is_empty()).then(|| role(layout, server.node.index(), &label.text)).into(),
             is_saving.then(|| saving(language, layout, server.node.index())).into(),
             strip(view, layout, server),
@@ -50,7 +51,7 @@ pub(super) fn draw(
     content.push(disc("hit", Point::ORIGIN, reach).role(Role::Hollow));
     // The name follows the order of the visible texts, for users of voice control.
     let said = match radius >= TERM_RADIUS {
-        _ if !run.draws(Part::Terms) => format!("{name} {}", label.text),
+        _ if !run.draws(Element::Terms) => format!("{name} {}", label.text),
         true => format!("{name} {long} {}", label.text),
         false => format!("{name} {} {long}", label.text),
     };
@@ -68,7 +69,7 @@ pub(super) fn button(
 ) -> Item {
     let claim = if label.is_stale { Lead::Stale } else { Lead::Current };
     let outage = Outage::of(server.up, server.paused);
-    let has_role = outage.is_some() || run.draws(Part::Roles);
+    let has_role = outage.is_some() || run.draws(Element::Roles);
     let state = if has_role { state(server) } else { LaneState::Follower };
     let lead = (state == LaneState::Leader).then_some(claim);
     let outside = label.is_outside.then_some("outside");

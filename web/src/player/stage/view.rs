@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lockstep_core::lab::view::{ClientView, MessageView, OutcomeView, ServerView};
 use lockstep_core::lab::{Names, NodeName};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -144,7 +144,7 @@ pub(crate) fn picture(
     let servers = view.servers.iter().take(layout.server_count());
     let servers = servers.filter(|server| layout.shows(server.node.index()));
     let shown = view.clients.iter().filter(|client| layout.shows(client.node.index()));
-    let shown = shown.filter(|client| client.last.is_some() || run.draws(Part::Unused));
+    let shown = shown.filter(|client| client.last.is_some() || run.draws(Element::Unused));
     let clients = shown.clone().filter(|_| !layout.has_own_clients);
     let lifts = lifts(&chips);
     let marks = apart.into_iter().zip(lifts).zip(&chips);

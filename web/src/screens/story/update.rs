@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::scenario::{Answer, Caption, Scenario, Wording, Words};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, MILLISECOND_US, Moment};
@@ -54,9 +54,10 @@ pub(crate) fn welcome(run: &mut Run) -> Telling {
     }
     if telling.is_home() {
         // A newcomer knows no more than the reader of the first chapters' figures.
-        run.window.without = [Part::Terms, Part::Copies, Part::Applied, Part::Unused, Part::Key]
-            .into_iter()
-            .collect();
+        run.window.without =
+            [Element::Terms, Element::Copies, Element::Applied, Element::Unused, Element::Key]
+                .into_iter()
+                .collect();
         run.focus.without = Some(run.window.without);
         run.lay_out(true);
     }

@@ -29,7 +29,7 @@ pub(crate) mod words;
 use std::rc::Rc;
 
 use lockstep_core::lab::Timed;
-use lockstep_core::scenario::show::{Part, Picture};
+use lockstep_core::scenario::show::{Element, Picture};
 use lockstep_core::scenario::{Caption, Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
@@ -141,7 +141,7 @@ pub enum Action {
     /// Shows one of the lab's pictures, or its default, and stores that in the note at the cursor.
     Picture(Option<Picture>),
     /// Leaves a part out of the pictures of all notes, or draws it again.
-    Toggle(Part),
+    Toggle(Element),
     /// Stores the picture on the stage in the note at the cursor.
     KeepPicture,
     /// Sets a field's text.

@@ -1,7 +1,7 @@
 //! Stores the picture that the author sees in the story's notes, and offers the lab's pictures.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::scenario::show::{Part, Show};
+use lockstep_core::scenario::show::{Element, Show};
 use lockstep_core::scenario::{Caption, Scenario};
 use yew::prelude::*;
 
@@ -63,7 +63,7 @@ pub(super) fn menu(run: &Run, page: &Page<Action>) -> Option<Html> {
 }
 
 /// Leaves a part out of all notes of a run of `lab` whose pictures have it, or draws it again.
-pub(super) fn leave_out(notes: &mut [Caption], lab: Lab, part: Part, is_left_out: bool) {
+pub(super) fn leave_out(notes: &mut [Caption], lab: Lab, part: Element, is_left_out: bool) {
     for note in notes {
         let layer = note.show.as_ref().and_then(|show| show.layer).unwrap_or(lab);
         if layer.parts().contains(&part) {
@@ -82,8 +82,8 @@ pub(super) fn parts(run: &Run, page: &Page<Action>) -> Option<Html> {
         Action::Toggle(all.iter().copied().find(|part| part.name() == name).unwrap_or(first))
     });
     // New keys replace the options, so that the title is selected again.
-    let state: String = run.window.without.members().map(Part::name).collect();
-    let option = |part: &Part| {
+    let state: String = run.window.without.members().map(Element::name).collect();
+    let option = |part: &Element| {
         let (value, name) = (part.name(), language.part_name(*part));
         let label = match run.draws(*part) {
             true => say!(language, "Hide: {name}"),

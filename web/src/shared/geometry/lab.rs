@@ -2,10 +2,9 @@
 
 use std::fmt::Debug;
 
-use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Event, Lab, Session};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::lab::{Event, Lab, LabView, Session};
+use lockstep_core::scenario::show::Element;
 
 use crate::shared::geometry::{Area, Lane, Layout, Room};
 use crate::shared::hop::{Followed, Hop};
@@ -66,7 +65,7 @@ pub trait LabStage: Debug + Sync {
     }
 
     /// Lists the parts that free play leaves out, until the user asks for them.
-    fn fine_parts(&self) -> &'static [Part] {
+    fn fine_parts(&self) -> &'static [Element] {
         &[]
     }
 

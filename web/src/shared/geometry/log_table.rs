@@ -1,6 +1,6 @@
 //! The layout of a cluster with the table of its logs: beside the ring, or else below it.
 
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::shared::geometry::{Area, Form, LOWEST, Layout, Room, ring};
 use crate::shared::table::Own;
@@ -69,7 +69,7 @@ impl Layout {
         let is_beside = room.form == Form::Wide && room.size_px.is_none_or(is_flat);
         let has_footnote = extras.wants_footnote && (is_beside || servers <= 3);
         let padding = if is_beside { 6.0 } else { 0.0 };
-        let key = if room.without.contains(Part::Key) { 0.2 } else { 1.0 };
+        let key = if room.without.contains(Element::Key) { 0.2 } else { 1.0 };
         let fixed = LINE_HEIGHT * (1.0 + key + f64::from(has_footnote)) + 2.0 * padding;
         let needed = |row_height: f64| fixed + rows * row_height + 2.0 * MARGIN;
         let (least, ring_width) = (needed(ROW_HEIGHTS.0), ring::least_width(servers, clients));

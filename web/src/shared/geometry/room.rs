@@ -8,7 +8,7 @@
 //!
 //! A drawing scrolls rather than let its text fall below 11 pixels, or 10 on a phone.
 
-use lockstep_core::scenario::show::Parts;
+use lockstep_core::scenario::show::Elements;
 
 use crate::shared::geometry::{Form, Layout};
 
@@ -36,12 +36,12 @@ pub struct Room {
     /// The width and the height in pixels, once they have been measured.
     pub size_px: Option<[u32; 2]>,
     /// The parts that the drawing leaves out, and that so need no room.
-    pub without: Parts,
+    pub without: Elements,
 }
 
 impl From<Form> for Room {
     fn from(form: Form) -> Self {
-        Self { form, size_px: None, without: Parts::NONE }
+        Self { form, size_px: None, without: Elements::NONE }
     }
 }
 
@@ -49,7 +49,7 @@ impl Room {
     /// Returns a measured room for a whole picture.
     #[must_use]
     pub const fn of(form: Form, size_px: [u32; 2]) -> Self {
-        Self { form, size_px: Some(size_px), without: Parts::NONE }
+        Self { form, size_px: Some(size_px), without: Elements::NONE }
     }
 
     /// Returns whether the room is wider than high, as on a phone in landscape.

@@ -5,7 +5,7 @@
 
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::registry::AnyLandmark;
-use lockstep_core::scenario::show::{Part, Parts, Picture, Show};
+use lockstep_core::scenario::show::{Element, Elements, Picture, Show};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
@@ -34,7 +34,7 @@ pub struct Focus {
     /// The picture that the reader has chosen in place of the step's or the lab's own.
     pub picture: Option<Picture>,
     /// The parts that are left out in place of a step's own, or of the lab's details in free play.
-    pub without: Option<Parts>,
+    pub without: Option<Elements>,
     /// The node that the reader wants that picture to be about.
     pub subject: Option<NodeId>,
     /// The node whose opinion of the subject the reader wants to see.
@@ -71,7 +71,7 @@ impl Run {
     }
 
     /// Tells whether the picture has a part, which a story's step or free play may leave out.
-    pub(crate) const fn draws(&self, part: Part) -> bool {
+    pub(crate) const fn draws(&self, part: Element) -> bool {
         !self.window.without.contains(part)
     }
 
@@ -91,11 +91,11 @@ impl Run {
         let (layout, ends) =
             (&self.scene.layout, [message.id.from, message.id.to].map(NodeId::index));
         layout.closeup.is_some()
-            || !self.draws(Part::Messages)
+            || !self.draws(Element::Messages)
             || STAGES.of(layout.lab).omits(layout, ends)
             || self.is_plain() && !ends.into_iter().all(|node| layout.shows(node))
-            || matches!(message.kind, Heartbeat | Accepted) && !self.draws(Part::Heartbeats)
+            || matches!(message.kind, Heartbeat | Accepted) && !self.draws(Element::Heartbeats)
             || matches!(message.kind, VoteRequest | VoteGranted | VoteRefused)
-                && !self.draws(Part::Followers)
+                && !self.draws(Element::Followers)
     }
 }

@@ -29,7 +29,7 @@ use std::rc::Rc;
 
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::show::Parts;
+use lockstep_core::scenario::show::Elements;
 pub use lockstep_core::scenario::show::Selection;
 use lockstep_core::scenario::{Caption, Source, Wording};
 
@@ -138,7 +138,7 @@ impl Run {
             selection: None,
             focus: Focus::default(),
             watch: Watch::default(),
-            window: Surroundings { form, stage_px: None, without: Parts::NONE, ..self.window },
+            window: Surroundings { form, stage_px: None, without: Elements::NONE, ..self.window },
             map: self.map.clone(),
             ..*self
         }

@@ -1,6 +1,6 @@
 //! The window that the run is shown in.
 
-use lockstep_core::scenario::show::Parts;
+use lockstep_core::scenario::show::Elements;
 
 use crate::shared::geometry::{Form, Room};
 use crate::shared::run::embed::Embed;
@@ -18,7 +18,7 @@ pub struct Surroundings {
     /// The room that the picture is laid out for instead, while inboxes take a margin of it.
     pub picture_px: Option<[u32; 2]>,
     /// The parts that the picture leaves out.
-    pub without: Parts,
+    pub without: Elements,
     /// Whether the reader wants to see the whole drawing, even if it becomes too small to read.
     pub wants_whole: bool,
     /// Whether the stage is one of several columns, with other runs beside it.

@@ -197,7 +197,7 @@ pub fn carry_out(
         }
         ["sweep", link] => {
             let session = at_cursor(&scenario(language, link)?);
-            let lab = session.config().lab().part();
+            let lab = session.config().lab().runtime();
             for (text, percent) in (0..).map_while(|number| lab.sweep(&session, number)) {
                 give((format!("{text}\n"), percent));
             }

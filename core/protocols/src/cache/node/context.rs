@@ -13,7 +13,7 @@ use crate::cache::message::Message;
 use crate::cache::note::TraceEvent;
 use crate::cache::operation::Outcome;
 use crate::cache::outlet::Outlet;
-use crate::cache::setup::Setup;
+use crate::cache::setup::NodeConfig;
 use crate::cache::state::CacheState;
 use crate::cache::store::StoreMessage;
 use crate::cache::store::uplink::Uplink;
@@ -80,7 +80,7 @@ impl Common {
     }
 
     /// Records a change of settings or planted bugs. A new variant resets `correct_coverage`.
-    pub(super) fn record_settings(&mut self, setup: &Setup) {
+    pub(super) fn record_settings(&mut self, setup: &NodeConfig) {
         let is_new = self.seen == [0; ROWS];
         let correct_coverage = &mut self.correct_coverage;
         correct_coverage.broken = !setup.bugs.is_empty() || (correct_coverage.broken && !is_new);

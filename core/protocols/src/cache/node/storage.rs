@@ -11,7 +11,7 @@ use super::{HomeNode, LinkLayer, Node, NodeSettings};
 use crate::cache::address::Words;
 use crate::cache::message::Message;
 use crate::cache::outlet::Outlet;
-use crate::cache::setup::Setup;
+use crate::cache::setup::NodeConfig;
 use crate::cache::store::uplink::Uplink;
 use crate::cache::store::{Store, StoreMessage};
 
@@ -41,7 +41,7 @@ impl NodeSettings {
                 Node::Bus(_) | Node::Store(_) => {}
             }
         }
-        let store = Store::new(Setup::new(store, self.placement, self.features), memory);
+        let store = Store::new(NodeConfig::new(store, self.placement, self.features), memory);
         let common = Common::new(&Self { links: LinkLayer::Bare, ..*self });
         nodes.push(Node::Store(Box::new(StoreNode { store, common })));
         nodes

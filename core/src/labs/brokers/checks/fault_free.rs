@@ -15,7 +15,7 @@ use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::record::Id;
 use crate::labs::brokers::protocol::replication::MAX_BATCH;
 use crate::labs::brokers::protocol::setting::Features;
-use crate::labs::brokers::protocol::setup::{HEARTBEAT_US, Setup};
+use crate::labs::brokers::protocol::setup::{HEARTBEAT_US, NodeConfig};
 use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::connection::Phase;
 use crate::sim::node_set::NodeSet;
@@ -166,7 +166,7 @@ impl FaultFree {
     /// is the maximum duration of a disk sync.
     pub(super) fn begin(
         &mut self,
-        setup: Option<&Setup>,
+        setup: Option<&NodeConfig>,
         sync_us: u64,
         is_fault_free: bool,
         now_us: u64,
@@ -224,7 +224,7 @@ pub(super) const fn default_span_us(features: &Features) -> u64 {
 
 /// Returns the longest time that a request waits for the brokers' service: for every put in flight
 /// with its copies, and for a batch from each other broker.
-pub(crate) fn longest_service_us(Setup { layout, features, .. }: &Setup) -> u64 {
+pub(crate) fn longest_service_us(NodeConfig { layout, features, .. }: &NodeConfig) -> u64 {
     let puts = u64::from(layout.producers) * u64::from(features.window);
     let batches = u64::from(layout.brokers - 1) * MAX_BATCH as u64;
     (puts * u64::from(features.copies) + batches) * features.service_us

@@ -15,7 +15,7 @@ pub use record::{Ledger, Recent, Record};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::protocol::{
-    Disk, Message, Node, Outcome, Role, Setup, Transaction, TransactionId, Variant,
+    Disk, Message, Node, NodeConfig, Outcome, Role, Transaction, TransactionId, Variant,
 };
 use super::{BALANCES, Check, setup};
 use crate::check::outage::MAX_WAIT_US;
@@ -39,7 +39,7 @@ struct Delivery {
 #[derive(Clone, Debug)]
 pub struct Checks {
     /// The run's nodes, protocol and timeouts.
-    pub setup: Setup,
+    pub setup: NodeConfig,
     /// The history of each transaction that has reached a participant.
     pub records: SharedMap<TransactionId, Record>,
     /// The history of each participant.
@@ -74,7 +74,7 @@ pub struct Checks {
 }
 
 /// Tells whether a transaction ends before any timeout if its messages take up to `delay_us`.
-fn has_time(setup: Setup, delay_us: u64, world: &Observed<'_, Node>) -> bool {
+fn has_time(setup: NodeConfig, delay_us: u64, world: &Observed<'_, Node>) -> bool {
     let timeout_us = setup.vote_timeout_us.min(setup.decision_timeout_us);
     timeout_us > COMMIT_DELAYS * (delay_us + world.max_write_us())
 }
@@ -83,7 +83,7 @@ fn has_time(setup: Setup, delay_us: u64, world: &Observed<'_, Node>) -> bool {
 struct Judge<'a, 'b> {
     world: &'a Observed<'a, Node>,
     report: &'a mut Report<'b>,
-    setup: Setup,
+    setup: NodeConfig,
 }
 
 impl Judge<'_, '_> {

@@ -1,6 +1,6 @@
 //! The client. It sends each request once, and may have many under way.
 
-use super::{Body, Context, Disk, Event, Message, Request, Setup, Transaction, TransactionId};
+use super::{Body, Context, Disk, Event, Message, NodeConfig, Request, Transaction, TransactionId};
 use crate::sim::node_set::NodeSet;
 use crate::sim::shared_map::SharedSet;
 
@@ -21,7 +21,12 @@ impl Client {
     }
 
     /// Numbers the request and sends it to the payer.
-    pub(super) fn begin(&mut self, request: Request, setup: &Setup, context: &mut Context<'_>) {
+    pub(super) fn begin(
+        &mut self,
+        request: Request,
+        setup: &NodeConfig,
+        context: &mut Context<'_>,
+    ) {
         let client = context.node();
         let (payer, payees, amount) = match request {
             Request::Spread { from, amount } => (from, setup.participants.without(from), amount),

@@ -8,8 +8,8 @@
 use std::collections::BTreeMap;
 
 use super::{
-    Ballot, Body, Bug, Context, Disk, Event, Message, Outcome, Replies, Setup, Standing, Timer,
-    Transaction, TransactionId, Variant, Vote,
+    Ballot, Body, Bug, Context, Disk, Event, Message, NodeConfig, Outcome, Replies, Standing,
+    Timer, Transaction, TransactionId, Variant, Vote,
 };
 use crate::sim::process::NodeId;
 
@@ -83,7 +83,7 @@ impl Coordinator {
     }
 
     /// Repeats each logged commit: the acknowledgements were only in memory (R*).
-    pub(super) fn start(&mut self, setup: &Setup, context: &mut Context<'_>) {
+    pub(super) fn start(&mut self, setup: &NodeConfig, context: &mut Context<'_>) {
         for transaction in self.log.commits.clone() {
             self.announce_commit(transaction, setup, context);
         }
@@ -94,7 +94,7 @@ impl Coordinator {
         &mut self,
         from: NodeId,
         Message { transaction, body }: Message,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) {
         let is_new = !self.log.is_closed(&transaction);
@@ -148,7 +148,13 @@ impl Coordinator {
     }
 
     /// Counts a reply, and ends the phase if it was the last one needed.
-    fn count(&mut self, from: NodeId, id: TransactionId, setup: &Setup, context: &mut Context<'_>) {
+    fn count(
+        &mut self,
+        from: NodeId,
+        id: TransactionId,
+        setup: &NodeConfig,
+        context: &mut Context<'_>,
+    ) {
         let Some(round) = self.rounds.get_mut(&id) else { return };
         round.replies.add(from, context);
         let (transaction, replies) = (round.transaction, &round.replies);
@@ -208,7 +214,7 @@ impl Coordinator {
     }
 
     /// Ends the wait of the transaction with the earliest deadline.
-    pub(super) fn timeout(&mut self, setup: &Setup, context: &mut Context<'_>) {
+    pub(super) fn timeout(&mut self, setup: &NodeConfig, context: &mut Context<'_>) {
         self.timer_us = None;
         let Some(round) = self.rounds.values_mut().min_by_key(|round| round.deadline_us) else {
             return;
@@ -249,7 +255,12 @@ impl Coordinator {
     }
 
     /// Writes the commit record. `Commit` leaves only once the record is on disk (3.1).
-    fn log_commit(&mut self, transaction: Transaction, setup: &Setup, context: &mut Context<'_>) {
+    fn log_commit(
+        &mut self,
+        transaction: Transaction,
+        setup: &NodeConfig,
+        context: &mut Context<'_>,
+    ) {
         self.log.close(&transaction);
         // Write the commit record before telling anybody. Once it is on disk, no crash can undo the
         // decision (Gray and Lamport §3.1).
@@ -264,7 +275,7 @@ impl Coordinator {
     fn announce_commit(
         &mut self,
         transaction: Transaction,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) {
         self.last = Some((transaction, Outcome::Committed));
@@ -274,7 +285,7 @@ impl Coordinator {
     }
 
     /// Aborts, and forgets the transaction at once. A participant that misses `Abort` will ask.
-    fn abort(&mut self, transaction: Transaction, setup: &Setup, context: &mut Context<'_>) {
+    fn abort(&mut self, transaction: Transaction, setup: &NodeConfig, context: &mut Context<'_>) {
         if let Some(round) = self.rounds.remove(&transaction.id) {
             round.replies.explain(transaction.id, Event::Decided(Outcome::Aborted), context);
         }
@@ -299,7 +310,7 @@ impl Coordinator {
     }
 
     /// Ends the voting for good. With a replicated decision, a second vote would do no harm.
-    fn close(&mut self, transaction: Transaction, setup: &Setup, context: &mut Context<'_>) {
+    fn close(&mut self, transaction: Transaction, setup: &NodeConfig, context: &mut Context<'_>) {
         if setup.variant != Variant::Replicated && !self.log.is_closed(&transaction) {
             self.log.close(&transaction);
             self.persist(context);
@@ -310,7 +321,7 @@ impl Coordinator {
         &mut self,
         transaction: Transaction,
         phase: Phase,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &Context<'_>,
     ) {
         let (replies, deadline_us) = (Replies::default(), deadline_us(setup, context));
@@ -335,7 +346,7 @@ impl Coordinator {
 }
 
 /// Returns the end of a wait for replies that starts now.
-fn deadline_us(setup: &Setup, context: &Context<'_>) -> u64 {
+fn deadline_us(setup: &NodeConfig, context: &Context<'_>) -> u64 {
     let deadline_us = context.steady_now_us() + setup.vote_timeout_us;
     if setup.bugs.has(Bug::DeadlineTruncated) {
         deadline_us - deadline_us % setup.vote_timeout_us

@@ -55,7 +55,7 @@ pub enum Variant {
 
 /// The configuration, which all nodes share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Setup {
+pub struct NodeConfig {
     /// The protocol.
     pub variant: Variant,
     /// The participants.
@@ -76,7 +76,7 @@ pub struct Setup {
     pub bugs: Planted<Bug>,
 }
 
-impl Setup {
+impl NodeConfig {
     /// Tells whether these acceptors are a majority.
     #[must_use]
     pub const fn is_quorum(&self, acceptors: NodeSet) -> bool {
@@ -163,7 +163,7 @@ pub enum Disk {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
     /// The configuration.
-    pub setup: Setup,
+    pub setup: NodeConfig,
     /// The role and its state.
     pub role: Role,
 }

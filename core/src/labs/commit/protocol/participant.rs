@@ -5,8 +5,8 @@
 
 use super::termination::Doubt;
 use super::{
-    Answer, Body, Bug, Context, Disk, Event, Message, Outcome, Setup, Standing, Timer, Transaction,
-    TransactionId,
+    Answer, Body, Bug, Context, Disk, Event, Message, NodeConfig, Outcome, Standing, Timer,
+    Transaction, TransactionId,
 };
 use crate::sim::process::NodeId;
 use crate::sim::shared_map::SharedMap;
@@ -65,14 +65,14 @@ impl Participant {
         Self { account: Account { balance, ..Account::default() }, doubt: Doubt::default() }
     }
 
-    pub(super) fn recover(mut account: Account, setup: &Setup) -> Self {
+    pub(super) fn recover(mut account: Account, setup: &NodeConfig) -> Self {
         if setup.bugs.has(Bug::PreparedLost) {
             account.lock = None;
         }
         Self { account, doubt: Doubt::after_restart() }
     }
 
-    pub(super) fn start(&self, setup: &Setup, context: &mut Context<'_>) {
+    pub(super) fn start(&self, setup: &NodeConfig, context: &mut Context<'_>) {
         // A participant that restarts in doubt keeps its lock, and asks for the decision (3.1).
         if self.account.lock.is_some() && !setup.bugs.has(Bug::NoRecovery) {
             // Rule: restart
@@ -84,7 +84,7 @@ impl Participant {
         &mut self,
         from: NodeId,
         message: Message,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) {
         let Message { transaction, body } = message;
@@ -156,7 +156,7 @@ impl Participant {
 
     /// Answers a read. The balance of a locked account is unknown: its transaction may have
     /// committed elsewhere.
-    fn read(&self, transaction: Transaction, setup: &Setup, context: &mut Context<'_>) {
+    fn read(&self, transaction: Transaction, setup: &NodeConfig, context: &mut Context<'_>) {
         let answer = match self.account.lock {
             Some(lock) if !setup.bugs.has(Bug::ReadPassesLock) => {
                 transaction.trace(Event::RefusedAtLock(lock.transaction.id), context);
@@ -172,7 +172,7 @@ impl Participant {
     fn prepare(
         &mut self,
         transaction: Transaction,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) -> bool {
         let balance = self.account.balance.checked_add_signed(transaction.change(context.node()));
@@ -212,7 +212,7 @@ impl Participant {
         &mut self,
         transaction: Transaction,
         decision: Outcome,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) {
         let is_in_doubt = self.account.lock_of(transaction.id).is_some();

@@ -20,7 +20,7 @@ pub(crate) mod task;
 use std::ops::Range;
 
 use lockstep_core::lab::{Lab, Session};
-use lockstep_core::scenario::show::{Parts, Picture};
+use lockstep_core::scenario::show::{Elements, Picture};
 use lockstep_core::scenario::{Caption, Problem, Wrong};
 
 use crate::app::effect::Effect;
@@ -110,7 +110,7 @@ fn steps(options: &str) -> Option<Range<usize>> {
 }
 
 /// Reads the picture and the parts that a figure asks for.
-fn shown(options: &str, lab: Lab) -> Result<(Option<Picture>, Option<Parts>), Problem> {
+fn shown(options: &str, lab: Lab) -> Result<(Option<Picture>, Option<Elements>), Problem> {
     let unknown = |key, name: &str| Problem::new(key, Wrong::NoSuchName(name.to_owned()));
     let picture = |name: &str| {
         let found = lab.pictures().iter().find(|it| it.name() == name);

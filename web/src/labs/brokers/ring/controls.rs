@@ -4,7 +4,7 @@ use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::labs::brokers::protocol::setting::Setting;
 use lockstep_core::labs::brokers::protocol::setup::HEARTBEAT_US;
 use lockstep_core::labs::brokers::view::BrokerView;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use yew::{Callback, classes};
 
 use super::geometry::{BUTTON, switch_area};
@@ -34,7 +34,7 @@ fn face(target: Area) -> Area {
 pub(in crate::labs::brokers) fn switch(shown: &Shown<'_>, page: &Page<Action>) -> Item {
     let layout = &shown.run.scene.layout;
     let has_ring = shown.run.session.names().servers > 1 || is_shown(layout);
-    if !has_ring || !shown.run.draws(Part::Switches) {
+    if !has_ring || !shown.run.draws(Element::Switches) {
         return Item::default();
     }
     let target = switch_area(layout);

@@ -2,7 +2,7 @@
 //! right. On a phone, the rows are below the circle.
 
 use lockstep_core::lab::{Lab, Names};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use super::circle::Circle;
 use crate::shared::geometry::{Area, Body, Form, Lane, Layout, OFF_STAGE, Point, Room};
@@ -84,7 +84,7 @@ pub(in crate::labs::brokers) fn layout(names: Names, room: Room, told: bool) -> 
     let others = names.clients + producers + 1 + u8::from(names.ledger);
     let in_row = others.min(6);
     // The keeper takes its whole row with it.
-    let has_others = !room.without.contains(Part::Keeper);
+    let has_others = !room.without.contains(Element::Keeper);
     let strips = if has_others { STRIP * f64::from(others.div_ceil(in_row)) } else { 0.0 };
     let frame = Layout::frame(names.servers, room.form);
     let brokers = f64::from(names.servers);

@@ -4,7 +4,7 @@ use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::brokers::placement::MembershipChange;
 use lockstep_core::labs::brokers::protocol::bug::Bug;
 use lockstep_core::labs::brokers::protocol::ring::Placement;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use yew::classes;
 
 use super::Picture;
@@ -94,7 +94,7 @@ impl<'a> Picture<'a> {
         let notes = [
             self.change.and_then(|change| language.ring_event(change, names)).map(|it| ("", it)),
             (misplaced > 0).then(|| ("is-misplaced", language.ring_misplaced(misplaced))),
-            self.shown.run.draws(Part::Readings).then(|| ("", language.ring_rule(view))),
+            self.shown.run.draws(Element::Readings).then(|| ("", language.ring_rule(view))),
             (self.has_circle() && view.metrics.waiting > listed)
                 .then(|| ("", language.ring_listed(listed))),
         ];

@@ -3,7 +3,7 @@
 use lockstep_core::lab::Names;
 use lockstep_core::labs::brokers::QueueView;
 use lockstep_core::labs::brokers::view::LedgerView;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
@@ -56,7 +56,7 @@ pub(in crate::labs::brokers) fn cast(
             list(view.producers.iter().filter_map(|one| picture.producer(one))),
             list(view.brokers.iter().map(|one| picture.broker(one))),
             list(view.consumers.iter().filter_map(|one| picture.consumer(one))),
-            shown.run.draws(Part::Keeper).then(|| picture.keeper()).into(),
+            shown.run.draws(Element::Keeper).then(|| picture.keeper()).into(),
             view.ledger.as_ref().map(|one| picture.ledger(one)).into(),
         ],
     )
@@ -94,7 +94,7 @@ impl Picture<'_> {
             item.name.is_none().then_some("is-stack"),
         );
         let timer = match (note, &item.note) {
-            _ if item.left.is_some() && !self.shown.run.draws(Part::Timers) => Item::default(),
+            _ if item.left.is_some() && !self.shown.run.draws(Element::Timers) => Item::default(),
             (Some(note), Some(words)) => {
                 let watch = if item.left.is_some() { WATCH } else { 0.0 };
                 let half = f64::midpoint(Font::PLAIN.width(words), watch);

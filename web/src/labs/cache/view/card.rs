@@ -1,7 +1,7 @@
 //! The parts that the cards of caches and homes share: the frame, and a row for each line.
 
 use lockstep_core::labs::cache::CacheView;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 use yew::classes;
 
@@ -48,7 +48,7 @@ impl Card<'_> {
 
     /// Returns the `x` at which a row's texts begin.
     pub(super) const fn indent(&self) -> f64 {
-        let tile = if self.shown.run.draws(Part::States) { 18.0 } else { 0.0 };
+        let tile = if self.shown.run.draws(Element::States) { 18.0 } else { 0.0 };
         2.0 * self.padding() + self.name_width + tile
     }
 
@@ -78,7 +78,10 @@ impl Card<'_> {
         let parts = [
             rect("row-body", body, 5.0).role(Role::Hollow),
             text("line-name", Point::new(self.padding(), 0.0), BOLD, &name),
-            state.filter(|_| self.shown.run.draws(Part::States)).map(|it| tile(it, tile_at)).into(),
+            state
+                .filter(|_| self.shown.run.draws(Element::States))
+                .map(|it| tile(it, tile_at))
+                .into(),
             texts,
         ];
         let row = group(classes!("line-row", is_chosen.then_some("chosen")), parts)

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::view::{HomeView, LineView};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::order::arrange;
 
 use crate::labs::cache::geometry::{COLUMNS_FROM, FLAT_ROW, HOME_HEAD};
@@ -118,7 +118,7 @@ pub(super) fn waits(language: Language, line: &LineView) -> [String; 2] {
 fn texts(card: &Card<'_>, line: &LineView) -> Item {
     let (language, width) = (card.shown.language, card.area.width);
     let (x, end) = (card.indent() + 2.0, width - 4.0);
-    let waits = card.shown.run.draws(Part::Awaited).then(|| waits(language, line));
+    let waits = card.shown.run.draws(Element::Awaited).then(|| waits(language, line));
     let (holders, [awaited, stalled]) = (holders(language, line), waits.unwrap_or_default());
     let names: Vec<_> = line.owner.iter().chain(&line.sharers).map(ToString::to_string).collect();
     let (names, is_flat) = (names.join(" "), card.places.home_row <= FLAT_ROW);

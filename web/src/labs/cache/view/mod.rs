@@ -41,7 +41,7 @@ use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::{Line, Word};
 use lockstep_core::labs::cache::protocol::message::Transaction;
 use lockstep_core::labs::cache::protocol::state::CacheState;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 
@@ -88,13 +88,15 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, view: &CacheView) -> 
         |area: Area, draw: &dyn Fn(Area) -> Item| (area.height > 0.0).then(|| draw(area)).into();
     let bar = || bar::bar(shown, page, view, places);
     let parts = [
-        within(places.bar, &|_| run.draws(Part::Switches).then(bar).into()),
+        within(places.bar, &|_| run.draws(Element::Switches).then(bar).into()),
         places.switches.map(|areas| bar::beside_home(shown, page, view, areas)).into(),
         within(places.states, &|area| mesi::diagram(shown, page, view, area)),
         list(of_lit.map(|message| line("way-of", layout.way(message)))),
         list(caches),
         list(homes.chain(memory)),
-        within(places.key, &|_| run.draws(Part::Key).then(|| key::key(shown, view, places)).into()),
+        within(places.key, &|_| {
+            run.draws(Element::Key).then(|| key::key(shown, view, places)).into()
+        }),
         within(places.diagram, &|area| diagram::diagram(shown, page, view, chosen, area)),
         within(places.transactions, &|area| transactions::draw(shown, page, view, area)),
     ];

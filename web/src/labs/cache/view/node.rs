@@ -3,7 +3,7 @@
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::view::{CacheNodeView, CopyView, OperationView};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::order::arrange;
 
 use crate::labs::Action;
@@ -47,7 +47,7 @@ pub(super) fn draw(card: &Card<'_>, cache: &CacheNodeView, is_chosen: bool) -> I
 fn no_copy(card: &Card<'_>) -> Item {
     let (at, words) = (Point::new(card.indent(), 0.0), tr!(card.shown.language, "no copy"));
     let words = || fitted("aside", at, PLAIN, &[words, "–"], card.area.width - at.x - 2.0);
-    (!card.shown.run.draws(Part::States)).then(words).into()
+    (!card.shown.run.draws(Element::States)).then(words).into()
 }
 
 /// Lists the lines to show, in order. If not all fit, these are the chosen line and the most
@@ -70,7 +70,7 @@ fn shown_lines(card: &Card<'_>, cache: &CacheNodeView) -> Vec<u8> {
 fn head(card: &Card<'_>, cache: &CacheNodeView) -> Vec<Item> {
     let (language, name) = (card.shown.language, cache.name.to_string());
     let [operation, mut answer] = operation(language, cache);
-    let has_hits = card.shown.run.draws(Part::Hits);
+    let has_hits = card.shown.run.draws(Element::Hits);
     if !has_hits && cache.operation.is_none() {
         answer.clear();
     }
@@ -230,7 +230,7 @@ fn transient(card: &Card<'_>, copy: &CopyView, room: f64) -> Item {
         text("transient", first.shifted(indent, 0.0), PLAIN, &name),
         card.shown
             .run
-            .draws(Part::Awaited)
+            .draws(Element::Awaited)
             .then(|| text("transient", below, PLAIN, &awaited))
             .into(),
     ])

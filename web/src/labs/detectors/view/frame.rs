@@ -1,7 +1,7 @@
 //! The parts that both pictures have: the two halves with their titles, the nodes and the switch.
 
 use lockstep_core::labs::detectors::view::NodeView;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::detectors::geometry::{GUTTER, Places};
 use crate::labs::detectors::own;
@@ -69,7 +69,7 @@ pub(in crate::labs::detectors) fn cast(shown: &Shown<'_>, page: &Page<Action>) -
     let places = Places::of(&scene.layout)?;
     let nodes = own(&scene.view).nodes.iter().filter(|it| scene.layout.shows(it.node.index()));
     let nodes = list(nodes.map(|it| node(shown, page, places, it)));
-    let switch = shown.run.draws(Part::Switches).then(|| switch(page, places));
+    let switch = shown.run.draws(Element::Switches).then(|| switch(page, places));
     Some(group("detectors", [nodes, switch.into()]))
 }
 

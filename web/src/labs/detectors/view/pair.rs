@@ -3,7 +3,7 @@
 use lockstep_core::labs::detectors::DetectorsView;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::time::Moment;
 
 use crate::labs::detectors::geometry::Places;
@@ -225,7 +225,7 @@ impl Pair<'_> {
         {
             let at = Point::new(self.x(time_us), y + 12.0);
             strokes::mark(&mut axis, (at.x, y), "v4");
-            if self.shown.run.draws(Part::Times) {
+            if self.shown.run.draws(Element::Times) {
                 labels.offer("quiet", &[at], &format!("{} s", self.language.brief(time_us)));
             }
         }

@@ -3,7 +3,7 @@
 use lockstep_core::labs::detectors::protocol::accrual::phi;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
 use lockstep_core::labs::detectors::view::{OpinionView, ThoughtView};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use yew::classes;
 
 use crate::labs::Action;
@@ -159,7 +159,7 @@ fn details(
             if pair.was_down(since_us) { language.untrue() } else { language.false_positive() };
         lines.push(("alarm", text.to_owned()));
     }
-    if !run.draws(Part::Readings) {
+    if !run.draws(Element::Readings) {
         return lines;
     }
     if reading.is_some() || !is_wrong {

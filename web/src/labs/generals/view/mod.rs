@@ -6,7 +6,7 @@ mod scenery;
 
 use lockstep_core::check::LaneState;
 use lockstep_core::labs::generals::GeneralView;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use yew::prelude::*;
 
 use crate::labs::generals::chain::Chain;
@@ -26,7 +26,7 @@ const SIDES: [&str; 2] = ["west", "east"];
 
 /// Draws the valley, the clock and the chain.
 pub(super) fn backdrop(shown: &Shown<'_>) -> Item {
-    let has_clock = shown.run.draws(Part::Times);
+    let has_clock = shown.run.draws(Element::Times);
     let valley = Valley { has_clock, ..Valley::of(&shown.run.scene.layout) };
     let chain = links::chain(shown, valley, &Chain::of(shown.run));
     group("generals", [scenery::land(valley), scenery::clock(shown, valley), chain])

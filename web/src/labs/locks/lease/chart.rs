@@ -5,7 +5,7 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::leases::{JudgedAccess, LockLog, Tenure};
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::view::LockerView;
-use lockstep_core::scenario::show::{Part, Parts};
+use lockstep_core::scenario::show::{Element, Elements};
 
 use crate::labs::Shown;
 use crate::labs::locks::lease::canvas::{Canvas, LINE};
@@ -47,7 +47,7 @@ pub(super) struct Stretch<'a> {
 
 /// The data of the lease picture at one moment.
 pub(super) struct Chart<'a> {
-    without: Parts,
+    without: Elements,
     pub(super) language: Language,
     pub(super) places: &'a LeasePlaces,
     pub(super) locks: &'a LocksView,
@@ -129,7 +129,7 @@ impl<'a> Chart<'a> {
     }
 
     /// Tells whether the picture has a part.
-    pub(super) const fn draws(&self, part: Part) -> bool {
+    pub(super) const fn draws(&self, part: Element) -> bool {
         !self.without.contains(part)
     }
 
@@ -154,7 +154,8 @@ impl<'a> Chart<'a> {
         {
             let (x, text) = (self.x(time_us), format!("{} s", self.language.brief(time_us)));
             strokes::line(&mut axis, (x, y), (x, y + 4.0));
-            if self.draws(Part::Times) && canvas.claim(around(x, Font::BOLD.width(&text) + 4.0)) {
+            if self.draws(Element::Times) && canvas.claim(around(x, Font::BOLD.width(&text) + 4.0))
+            {
                 canvas.text((Font::PLAIN, QUIET), around(x, 0.0).centre(), &text);
             }
         }

@@ -4,7 +4,7 @@
 //! left, and in a wide room each row's present state at the right.
 
 use lockstep_core::lab::{Lab, Names};
-use lockstep_core::scenario::show::{Part, Parts};
+use lockstep_core::scenario::show::{Element, Elements};
 
 use crate::shared::geometry::{Area, Body, Form, Layout, OFF_STAGE, Point, Room};
 use crate::shared::table::Own;
@@ -96,7 +96,7 @@ impl LeasePlaces {
 pub(super) fn layout(names: Names, subject: Subject, room: Room, told: bool) -> Layout {
     let mut layout = Layout { told, lab: Lab::Locks, ..Layout::frame(names.servers, room.form) };
     // The store's row and card are about tokens alone.
-    let has_store = !room.without.contains(Part::Tokens);
+    let has_store = !room.without.contains(Element::Tokens);
     let (places, store, last_server) = if room.form == Form::Wide {
         (layout.width, layout.height) = room.filled(700.0, 280.0);
         let Layout { width, height, .. } = layout;
@@ -114,7 +114,7 @@ pub(super) fn layout(names: Names, subject: Subject, room: Room, told: bool) -> 
     } else {
         (layout.width, layout.height) = room.upright();
         let store = Area::new(8.0, layout.height - CARD - 3.0, layout.width - 16.0, CARD + 2.0);
-        let is_headless = [Part::Servers, Part::Switches].map(|it| room.without.contains(it));
+        let is_headless = [Element::Servers, Element::Switches].map(|it| room.without.contains(it));
         let top = if is_headless == [true; 2] { 28.0 } else { 62.0 };
         let bottom = if has_store { store.top } else { layout.height };
         let plot = Area::new(72.0, top, layout.width - 86.0, bottom - top - AXIS - 3.0);
@@ -140,6 +140,6 @@ pub(super) fn layout(names: Names, subject: Subject, room: Room, told: bool) -> 
 }
 
 /// Tells whether the servers are drawn: one cluster, if it is small.
-pub(super) const fn has_servers(names: Names, without: Parts) -> bool {
-    names.servers <= MAX_SERVERS && !names.collector && !without.contains(Part::Servers)
+pub(super) const fn has_servers(names: Names, without: Elements) -> bool {
+    names.servers <= MAX_SERVERS && !names.collector && !without.contains(Element::Servers)
 }

@@ -17,7 +17,7 @@ mod tests;
 mod wedges;
 
 use lockstep_core::lab::{LabView, Session};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 pub(super) use crate::labs::locks::lease::choice::arrange;
 
@@ -72,7 +72,7 @@ fn picture(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -> Item {
     chart.draw_axis(&mut canvas);
     clients::draw(chart, &mut canvas);
     wedges::draw(chart, &mut canvas);
-    if chart.draws(Part::Tokens) {
+    if chart.draws(Element::Tokens) {
         store::draw(chart, &mut canvas);
         store::label(chart, &mut canvas);
     }

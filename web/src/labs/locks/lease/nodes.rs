@@ -1,7 +1,7 @@
 //! The nodes of the lease picture: the cards that name its rows, and the servers.
 
 use lockstep_core::lab::view::{RoleView, ServerView};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::locks::lease::chart::{Chart, QUIET, Row};
 use crate::labs::locks::lease::geometry::{SERVER_RADIUS, has_servers};
@@ -52,7 +52,7 @@ pub(super) fn cards(shown: &Shown<'_>, page: &Page<Action>, chart: &Chart<'_>) -
         None => tr!(language, "lease"),
     };
     let lock = name_and_role(places.card(places.lease), &chart.log.resource, role);
-    let store = chart.draws(Part::Tokens).then(|| store(shown, page, chart));
+    let store = chart.draws(Element::Tokens).then(|| store(shown, page, chart));
     list([list(chart.rows.iter().map(client)), lock, store.into()])
 }
 

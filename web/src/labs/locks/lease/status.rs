@@ -5,7 +5,7 @@ use std::fmt::Display;
 use lockstep_core::labs::locks::leases::{JudgedAccess, Tenure};
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::payload::Verdict;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::locks::lease::chart::{BAD, Chart, QUIET, Row};
 use crate::labs::locks::lease::store::{is_let_in, is_overwritten};
@@ -53,7 +53,7 @@ pub(super) fn column(chart: &Chart<'_>) -> Item {
     list([
         list(chart.rows.iter().map(|row| draw(of_client(chart, row), row.area.centre().y))),
         draw(of_lease(chart), chart.places.lease.centre().y),
-        chart.draws(Part::Tokens).then(|| list([draw(of_store(chart), y), value])).into(),
+        chart.draws(Element::Tokens).then(|| list([draw(of_store(chart), y), value])).into(),
     ])
 }
 

@@ -1,6 +1,6 @@
 //! The switch between the lock lab's two pictures.
 
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::Action;
 use crate::labs::locks::lease::choice::is_offered;
@@ -17,7 +17,7 @@ pub(super) const AREA: Area = Area::new(2.0, 2.0, 112.0, 26.0);
 
 /// Draws the switch, if the lease is on offer.
 pub(super) fn switch(run: &Run, page: &Page<Action>) -> Item {
-    if !is_offered(run) || !run.draws(Part::Switches) {
+    if !is_offered(run) || !run.draws(Element::Switches) {
         return Item::default();
     }
     let language = page.language;

@@ -1,7 +1,7 @@
 //! The lease's row: a wedge for each grant, which drains with time and is refilled by a renewal.
 
 use lockstep_core::labs::locks::leases::{Lease, Tenure};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::locks::lease::canvas::{Canvas, INSIDE, LINE, Ticket};
 use crate::labs::locks::lease::chart::{BAD, Chart, QUIET, Row, Stretch};
@@ -137,7 +137,7 @@ pub(super) fn label(chart: &Chart<'_>, canvas: &mut Canvas) {
             canvas.miss(text);
         }
     }
-    for grant in grants.iter().rev().filter(|_| chart.draws(Part::Tokens)) {
+    for grant in grants.iter().rev().filter(|_| chart.draws(Element::Tokens)) {
         let (Some(x), Some(token)) = (grant.handover(chart), grant.stretch.tenures[0].granted)
         else {
             continue;

@@ -4,7 +4,7 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::view::{BeliefView, LockerView, MishapView};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::Shown;
 use crate::labs::locks::geometry::CARD_HEAD;
@@ -31,7 +31,7 @@ pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, buttons: Optio
     let remarks = remarks(drawing, nth, buttons.is_some(), width);
     // Without the graph, the table alone says who waits.
     let only_waits = client.doing == Doing::Waiting && client.up && !client.paused;
-    if only_waits && remarks.is_empty() && !drawing.shown.run.draws(Part::Graph) {
+    if only_waits && remarks.is_empty() && !drawing.shown.run.draws(Element::Graph) {
         return Item::default();
     }
     for (class, remark, filled) in remarks {
@@ -66,14 +66,14 @@ fn remarks(drawing: &Drawing<'_>, nth: usize, has_buttons: bool, width: f64) -> 
     let belief = |BeliefView { resource, token, valid, .. }: &BeliefView| {
         let class = if *valid { "belief" } else { "belief void" };
         let resource = resource_name(drawing.shown, resource);
-        match is_shop || !run.draws(Part::Tokens) {
+        match is_shop || !run.draws(Element::Tokens) {
             true => (class, say!(language, "holds {resource}"), 0.0),
             false => (class, say!(language, "{resource} token {token}"), 0.0),
         }
     };
     let beliefs = |is_valid| client.holds.iter().filter(move |it| it.valid == is_valid).map(belief);
     let mut remarks: Vec<Remark> = beliefs(false).collect();
-    let badge = match run.draws(Part::Leases) {
+    let badge = match run.draws(Element::Leases) {
         true => badge::of(language, drawing.locks, nth),
         false => badge::without_lease(language, drawing.locks, nth),
     };
@@ -83,7 +83,9 @@ fn remarks(drawing: &Drawing<'_>, nth: usize, has_buttons: bool, width: f64) -> 
     let has_failed = mishap(client).is_some();
     if is_shop && !has_failed && client.doing != Doing::Idle {
         remarks.extend(wish(drawing.shown, client).map(|text| ("step", text, 0.0)));
-    } else if has_failed || !has_buttons && run.draws(Part::Scripts) || client.doing == Doing::Idle
+    } else if has_failed
+        || !has_buttons && run.draws(Element::Scripts)
+        || client.doing == Doing::Idle
     {
         let class = if has_failed { "step bad" } else { "step" };
         let room = if has_buttons { width } else { 1.7 * width };
@@ -91,7 +93,7 @@ fn remarks(drawing: &Drawing<'_>, nth: usize, has_buttons: bool, width: f64) -> 
     }
     remarks.extend(attempt.map(|text| ("step", text, 0.0)));
     remarks.extend(last_read(language, drawing.locks, client).map(|text| ("belief", text, 0.0)));
-    remarks.extend(beliefs(true).filter(|_| !has_buttons && run.draws(Part::Tokens)));
+    remarks.extend(beliefs(true).filter(|_| !has_buttons && run.draws(Element::Tokens)));
     remarks
 }
 

@@ -3,7 +3,7 @@
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::labs::locks::protocol::setting::Features;
 use lockstep_core::raft::message::{Message, Reply};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::Shown;
 use crate::labs::locks::own;
@@ -24,7 +24,7 @@ pub(crate) fn of(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
     let name = match message.kind {
         _ if !is_calm && !run.is_told() => return None,
         MessageKind::Request => "command",
-        MessageKind::Access if run.draws(Part::Tokens) => "token",
+        MessageKind::Access if run.draws(Element::Tokens) => "token",
         MessageKind::Answer if !is_asking => "answer",
         MessageKind::Barred if !is_asking => {
             return Some(

@@ -29,7 +29,7 @@ pub(crate) mod vault;
 use std::fmt::Display;
 
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 pub(crate) use crate::labs::locks::view::figures::panel;
 pub(crate) use crate::labs::locks::view::inspect::{of_node, of_table};
@@ -98,7 +98,7 @@ fn draw(
 /// Draws the parts below servers and messages: the table, Raft's strips and the graph's arrows.
 pub(crate) fn backdrop(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) -> Item {
     draw(shown, page, locks, |drawing| {
-        let graph = drawing.shown.run.draws(Part::Graph).then(|| graph::graph(drawing));
+        let graph = drawing.shown.run.draws(Element::Graph).then(|| graph::graph(drawing));
         list([table::table(drawing), strip::strips(drawing), graph.into()])
     })
 }
@@ -111,8 +111,9 @@ pub(crate) fn cast(shown: &Shown<'_>, page: &Page<Action>, locks: &LocksView) ->
             card::card(drawing, nth, room, buttons.get(place).copied())
         };
         let clients = usize::from(cast.hidden())..drawing.seats.len();
-        let vault = drawing.shown.run.draws(Part::Store).then(|| vault::vault(drawing));
-        let collector = drawing.shown.run.draws(Part::Servers).then(|| strip::collector(drawing));
+        let vault = drawing.shown.run.draws(Element::Store).then(|| vault::vault(drawing));
+        let collector =
+            drawing.shown.run.draws(Element::Servers).then(|| strip::collector(drawing));
         list([
             list(drawing.owners(cards).enumerate().map(card)),
             list(clients.filter_map(|nth| client::disc(drawing, nth))),

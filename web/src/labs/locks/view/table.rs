@@ -4,7 +4,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use yew::classes;
 
 use crate::labs::locks::geometry::Slot;
@@ -170,7 +170,7 @@ impl<'a> Lock<'a> {
         let tokens: Vec<_> = self.lock.holders.iter().map(|it| it.token.to_string()).collect();
         facts.extend(match &tokens[..] {
             [] => Some(tr!(language, "free", context = "a lock that nobody holds").to_owned()),
-            _ if !self.drawing.shown.run.draws(Part::Tokens) => None,
+            _ if !self.drawing.shown.run.draws(Element::Tokens) => None,
             [seen] => Some(say!(language, "token {seen}")),
             _ => {
                 let tokens = tokens.join(", ");

@@ -4,7 +4,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::view::{RefusalView, ShelfView};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::Shown;
 use crate::labs::locks::geometry::Slot;
@@ -24,7 +24,7 @@ pub(super) fn vault(drawing: &Drawing<'_>) -> Item {
     let outage = Outage::of(vault.up, vault.paused);
     let (state, status) = match refusal {
         _ if let Some(outage) = outage => ("", outage.word(language).to_owned()),
-        _ if !shown.run.draws(Part::Tokens) => ("", String::new()),
+        _ if !shown.run.draws(Element::Tokens) => ("", String::new()),
         Some(refusal) => ("refusing", refused(language, refusal)),
         None if vault.fencing => ("", tr!(language, "fencing on").to_owned()),
         None => ("unfenced", tr!(language, "fencing off").to_owned()),
@@ -79,7 +79,7 @@ fn shelf(shown: &Shown<'_>, one: &ShelfView, is_sales: bool, area: Area) -> Item
         false => format!("{name} = {count}"),
     };
     let (value, has_remark) = (fitting(value, format!("= {count}")), area.height > 20.0);
-    let has_remark = has_remark && (*lost > 0 || shown.run.draws(Part::Tokens));
+    let has_remark = has_remark && (*lost > 0 || shown.run.draws(Element::Tokens));
     let at = area.centre().shifted(0.0, if has_remark { -7.0 } else { 0.0 });
     let (class, font) = if *lost > 0 { ("lost", Font::BOLD) } else { ("quiet", Font::PLAIN) };
     let remark = has_remark.then(|| heading(class, at.shifted(0.0, 14.0), font, &remark, room));

@@ -5,7 +5,7 @@ use lockstep_core::lab::{Choice, LabView};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::store::Operation;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 
 use super::{have_timers_run, logs, news, standstill};
@@ -120,7 +120,7 @@ fn stopped(language: Language, moved: &Moved<'_>, server: &ServerView) -> Option
     let (view, node) = (moved.now, server.name);
     let starts_election = majority_leader(moved.before).is_some_and(|it| it.name == node)
         && running(view).any(|it| has_majority(view, it))
-        && !moved.untaught.contains(Part::Heartbeats);
+        && !moved.untaught.contains(Element::Heartbeats);
     Some(match (server.up, starts_election) {
         (false, true) => say!(language, "{node} is down, so its heartbeats stop."),
         (false, false) => say!(language, "{node} is down."),
@@ -171,7 +171,7 @@ fn follows(server: &ServerView, leader: &ServerView) -> bool {
 
 fn elected(language: Language, moved: &Moved<'_>, server: &ServerView) -> String {
     let (leader, term, voters) = (server.name, server.current_term, &server.members.voters);
-    if moved.untaught.contains(Part::Terms) {
+    if moved.untaught.contains(Element::Terms) {
         return say!(language, "{leader} is the new leader.");
     }
     let view = moved.now;

@@ -1,7 +1,7 @@
 //! The full plan of a phone, in which machines are columns and the order flows downwards.
 
 use lockstep_core::lab::Names;
-use lockstep_core::scenario::show::Parts;
+use lockstep_core::scenario::show::Elements;
 
 use super::{FIGURE, Machine, Plan, Shape, Spot};
 use crate::labs::system::geometry::ENLARGED;
@@ -22,7 +22,7 @@ const RING: f64 = 31.0;
 
 /// Returns the size that gives the picture the scale of the layers' own.
 pub(super) fn size(room: Room) -> (f64, f64) {
-    let (width, height) = Room { without: Parts::NONE, ..room }.upright();
+    let (width, height) = Room { without: Elements::NONE, ..room }.upright();
     (width * ENLARGED, (height * ENLARGED).max(HEIGHT))
 }
 

@@ -11,7 +11,7 @@ mod tests;
 
 use lockstep_core::lab::Names;
 use lockstep_core::labs::system::timing::Stage;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::shared::geometry::{Area, Form, Point, Room};
 
@@ -92,14 +92,14 @@ pub(super) struct Plan {
 
 /// Tells whether the machines need no room for heartbeats and logs.
 fn is_plain(room: Room) -> bool {
-    [Part::Heartbeats, Part::Logs].iter().all(|it| room.without.contains(*it))
+    [Element::Heartbeats, Element::Logs].iter().all(|it| room.without.contains(*it))
 }
 
 impl Plan {
     /// Lays out the picture of a story, which `is_told`, or of the laboratory.
     pub(super) fn new(names: Names, room: Room, is_told: bool) -> Self {
         // A story's pictures have one scale. A figure, which has no key, has only plain ones.
-        let keeps_scale = is_told && !room.without.contains(Part::Key);
+        let keeps_scale = is_told && !room.without.contains(Element::Key);
         let columns = |names, room| match (is_plain(room), keeps_scale) {
             (true, false) => spine::plan(names, room.upright()),
             (true, true) => spine::plan(names, columns::size(room)),

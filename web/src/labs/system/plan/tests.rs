@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::{LabConfig, Names};
 use lockstep_core::labs::system::config::Size;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use super::{Plan, Shape};
 use crate::shared::geometry::area::assert_apart;
@@ -29,7 +29,7 @@ fn all_sizes() -> Vec<Names> {
 fn nodes_and_the_parts_of_machines_stay_apart_in_every_size_and_room() {
     let more = [[360, 340], [390, 442], [390, 600]].map(|size| room(Form::Narrow, size));
     let small = [room(Form::Wide, [270, 160]), room(Form::Wide, [320, 500])];
-    let without = [Part::Heartbeats, Part::Logs].into_iter().collect();
+    let without = [Element::Heartbeats, Element::Logs].into_iter().collect();
     let rooms = Room::samples().chain(more).chain(small);
     for room in rooms.flat_map(|room| [room, Room { without, ..room }]) {
         for names in all_sizes() {

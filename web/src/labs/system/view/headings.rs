@@ -3,7 +3,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::system::timing::Stage;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::Action;
 use crate::labs::system::update::Sight;
@@ -40,14 +40,14 @@ impl Picture<'_> {
             let title = self.title(post, 0.0, tr!(language, "Shipped", context = "heading"));
             list([title, self.subtitle(post, 0.0, "", &[[&parcels, ""]])])
         };
-        let has_beats = self.shown.run.draws(Part::Heartbeats);
+        let has_beats = self.shown.run.draws(Element::Heartbeats);
         list([
             self.title(shops, 0.0, tr!(language, "Shop")),
             self.subtitle(shops, 0.0, "", &[[&open, ""]]),
             self.opening(Lab::Raft, machines, machine),
             has_beats.then(|| self.opening(Lab::Detectors, beats, hears)).into(),
             list(Stage::ALL.map(|stage| self.stage_heading(stage, stages[stage as usize]))),
-            self.shown.run.draws(Part::Key).then(|| shipped.class("shipped-count")).into(),
+            self.shown.run.draws(Element::Key).then(|| shipped.class("shipped-count")).into(),
         ])
     }
 
@@ -84,7 +84,7 @@ impl Picture<'_> {
             self.order.map_or(0, |it| it.timing.spent_us(self.view.time_us)[stage as usize]);
         let is_hit = stage == Stage::Price && self.order.is_some_and(|order| order.route.is_hit);
         let is_current = self.order.is_some_and(|order| order.timing.stage == Some(stage));
-        let has_times = self.shown.run.draws(Part::Times);
+        let has_times = self.shown.run.draws(Element::Times);
         let (class, time) = match time_us {
             _ if is_current && has_times => ("is-current", language.duration(time_us)),
             _ if is_hit => {

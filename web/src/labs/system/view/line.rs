@@ -3,7 +3,7 @@
 use lockstep_core::labs::system::route::{FailedTry, Setback};
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::system::geometry::LINE;
 use crate::labs::system::journey::{self, Journey};
@@ -79,7 +79,7 @@ impl Picture<'_> {
 
     /// Marks a station that the order has passed: with the number of its heading, or else a tick.
     fn passed(&self, stage: Stage, at: Point) -> Item {
-        if self.shown.run.draws(Part::Times) {
+        if self.shown.run.draws(Element::Times) {
             return self.number(stage, at, "is-done");
         }
         let parts = [disc("", Point::ORIGIN, 9.0).role(Role::Sign), path("passed-tick", TICK)];
@@ -88,7 +88,7 @@ impl Picture<'_> {
 
     /// Draws the number of a stage on a disc.
     pub(super) fn number(&self, stage: Stage, at: Point, class: &'static str) -> Item {
-        if !self.shown.run.draws(Part::Times) {
+        if !self.shown.run.draws(Element::Times) {
             return Item::default();
         }
         let radius = match self.plan.shape {
@@ -192,7 +192,7 @@ impl Picture<'_> {
     fn hint(&self) -> Item {
         let hint = tr!(self.language, "Place an order to see where its time goes.");
         let hint = || self.text("minor", self.plan.status, Font::PLAIN.start(), &[hint]);
-        (!self.shown.run.is_told() && self.shown.run.draws(Part::Times)).then(hint).into()
+        (!self.shown.run.is_told() && self.shown.run.draws(Element::Times)).then(hint).into()
     }
 
     /// Says what the order waits for, and why. On a phone the reason has a line of its own, which

@@ -3,7 +3,7 @@
 use lockstep_core::lab::view::{RoleView, ServerView};
 use lockstep_core::labs::detectors::protocol::opinion::Opinion;
 use lockstep_core::labs::detectors::view::ThoughtView;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::system::plan::Shape;
 use crate::labs::system::view::picture::Picture;
@@ -32,8 +32,8 @@ impl Picture<'_> {
             rect("body", place.back, 8.0),
             self.ring(server, place.ring),
             (place.role.width > 0.0).then(|| self.role(server, place.role, how)).into(),
-            self.part(Part::Heartbeats, || self.pulses(index, place.pulses).class("pulses")),
-            self.part(Part::Logs, || self.log(server, place.log)),
+            self.part(Element::Heartbeats, || self.pulses(index, place.pulses).class("pulses")),
+            self.part(Element::Logs, || self.log(server, place.log)),
             self.locks(index, place.locks).unspoken(),
             self.tags(index, place.tags).unspoken(),
             self.queue(index, place.queue).unspoken(),
@@ -41,7 +41,7 @@ impl Picture<'_> {
     }
 
     /// Draws a part for the eye alone, unless the picture leaves it out.
-    fn part(&self, part: Part, draw: impl FnOnce() -> Item) -> Item {
+    fn part(&self, part: Element, draw: impl FnOnce() -> Item) -> Item {
         self.shown.run.draws(part).then(|| draw().unspoken()).into()
     }
 
@@ -62,14 +62,14 @@ impl Picture<'_> {
                 ("good", [language.stale_leader(), tr!(language, "stale")])
             }
             (_, RoleView::Leader) => ("good", [full.as_str(), plain]),
-            _ if !self.shown.run.draws(Part::Followers) => ("", [""; 2]),
+            _ if !self.shown.run.draws(Element::Followers) => ("", [""; 2]),
             (_, RoleView::Follower) => ("calm", [full.as_str(), plain]),
             _ => ("busy", [full.as_str(), tr!(language, "candidate")]),
         };
         let (tone_after, term) = match how {
             "down" => ("", String::new()),
             "cut off" => ("bad", language.node_condition(how).to_owned()),
-            _ if !self.shown.run.draws(Part::Terms) => ("", String::new()),
+            _ if !self.shown.run.draws(Element::Terms) => ("", String::new()),
             _ => ("minor", say!(language, "term {term}")),
         };
         if area.height <= 0.0 {
@@ -142,7 +142,7 @@ impl Picture<'_> {
             _ => "candidate",
         };
         let timer = server.election.filter(|_| server.up && server.role != RoleView::Leader);
-        let has_timer = self.shown.run.draws(Part::Timers);
+        let has_timer = self.shown.run.draws(Element::Timers);
         let timer = timer.filter(|_| has_timer);
         let left = timer.map_or(0.0, |timer| 1.0 - fraction(timer.set_us, timer.due_us, now_us));
         let font = match self.plan.shape {

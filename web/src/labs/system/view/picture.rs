@@ -4,7 +4,7 @@
 use lockstep_core::lab::{LabView, NodeName};
 use lockstep_core::labs::system::SystemView;
 use lockstep_core::labs::system::view::OrderView;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 
 use crate::labs::system::journey::Journey;
@@ -76,7 +76,7 @@ impl Picture<'_> {
         };
         let headings = (self.plan.shape != Shape::Miniature).then(|| self.headings());
         let nodes = list((0..).map(NodeId).zip(&self.system.shop.nodes).map(node));
-        let band = self.shown.run.draws(Part::Logs).then(|| self.band());
+        let band = self.shown.run.draws(Element::Logs).then(|| self.band());
         group("system", [headings.into(), nodes, band.into(), self.line()])
     }
 

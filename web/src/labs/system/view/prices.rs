@@ -3,7 +3,7 @@
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::view::CopyView;
 use lockstep_core::labs::system::timing::Stage;
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 
 use crate::labs::system::geometry::LINE;
 use crate::labs::system::pictures;
@@ -48,7 +48,7 @@ impl Picture<'_> {
         let has_hole = area.height > 35.0;
         let at = area.centre().shifted(0.0, if has_hole { 4.0 } else { 0.5 });
         // Beside a price, an unexplained letter would read as a currency.
-        let letter = self.shown.run.draws(Part::States).then_some(letter);
+        let letter = self.shown.run.draws(Element::States).then_some(letter);
         let letter = letter.filter(|_| pictures::knows_states(self.shown.run));
         let lift = if price.is_some() && letter.is_some() { 6.0 } else { 0.0 };
         let parts = [
@@ -77,7 +77,7 @@ impl Picture<'_> {
             .lines
             .get(self.item)?
             .home
-            .filter(|_| has_lease && self.shown.run.draws(Part::Leases))?;
+            .filter(|_| has_lease && self.shown.run.draws(Element::Leases))?;
         let lease =
             cache.caches[node].leases.iter().find(|it| it.home == home && it.left_us > 0)?;
         let left = language.duration(lease.left_us);
@@ -117,7 +117,7 @@ impl Picture<'_> {
                 place.shifted((32.0 - pitch).max(0.0) * f64::from(nth), 0.0)
             };
             let shape = Area::around(place.centre(), (pitch.min(36.0) - 2.0, place.height));
-            let tag = if copy.is_some() || self.shown.run.draws(Part::States) {
+            let tag = if copy.is_some() || self.shown.run.draws(Element::States) {
                 self.tag(copy, shape)
             } else if item(nth.into()) == self.item && self.has_served(index) {
                 // The home has only passed the price on, so its tag is an outline.

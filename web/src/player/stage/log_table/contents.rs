@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{PeerView, RoleView, ServerView};
-use lockstep_core::scenario::show::{Detail, Parts};
+use lockstep_core::scenario::show::{Detail, Elements};
 use lockstep_core::sim::process::NodeId;
 use yew::Properties;
 
@@ -28,7 +28,7 @@ pub(super) struct Contents {
     /// The terms of the log that a question asks about.
     pub(super) asked: Option<Vec<u64>>,
     pub(super) selection: Option<Selection>,
-    pub(super) without: Parts,
+    pub(super) without: Elements,
     /// The index of the entry that the step's sentence names.
     pub(super) named: Option<u64>,
     /// The logs that a message is about to overwrite, each with the first such index.

@@ -19,7 +19,7 @@ use lockstep_core::lab::{Choice, Lab, LabConfig, Session, Timed};
 use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::instruction::Instruction;
-use lockstep_core::scenario::show::{Part, Picture};
+use lockstep_core::scenario::show::{Element, Picture};
 
 pub(crate) use self::summary::Summary;
 use crate::player::stage::{disk_row, seats};
@@ -63,7 +63,7 @@ fn extras(run: &Run) -> Extras {
         twins: split.map(|liar| 1_u16 << liar.node.0).sum(),
         has_asked_row: run.is_told()
             && run.captions.iter().any(|step| asked::in_question(step).is_some()),
-        wants_footnote: longest_preset(run.session.config()) > 0 && run.draws(Part::Key),
+        wants_footnote: longest_preset(run.session.config()) > 0 && run.draws(Element::Key),
     }
 }
 

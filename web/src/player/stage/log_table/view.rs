@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::view::{EntryView, PeerView, RoleView, ServerView};
 use lockstep_core::lab::{LabView, NodeName};
-use lockstep_core::scenario::show::Part;
+use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 use yew::{Html, classes, component, html};
 
@@ -63,10 +63,10 @@ fn draw(contents: &Contents) -> Item {
     let (view, top) = (&*contents.logs.0, table.row(0));
     let wording = match summary {
         None => Wording::Term,
-        Some(_) if draws(Part::Terms) => Wording::with_commands(top.height),
+        Some(_) if draws(Element::Terms) => Wording::with_commands(top.height),
         Some(_) => Wording::Command,
     };
-    let summary = summary.filter(|it| *it != Summary::Applied || draws(Part::Applied));
+    let summary = summary.filter(|it| *it != Summary::Applied || draws(Element::Applied));
     let mut rows = rows(view, twins, table);
     let (mut last_width, title) = (0.0, summary.map(|it| it.title(language, without.is_empty())));
     if let Some(summary) = summary {
@@ -90,7 +90,7 @@ fn draw(contents: &Contents) -> Item {
         let column = column.union(columns.cell(below.shifted(0.0, -below.height), index));
         rect(NAMED, column.inset(-3.0, -2.0), 6.0).role(Role::Hollow)
     };
-    let last_numbered = if draws(Part::Unused) { u64::MAX } else { view.last_index };
+    let last_numbered = if draws(Element::Unused) { u64::MAX } else { view.last_index };
     let parts = [
         rect("log-card", table.area, 9.0).role(Role::Body),
         list(rows.iter().filter(is_selected).map(band)),
@@ -101,11 +101,11 @@ fn draw(contents: &Contents) -> Item {
         list(rows.windows(2).filter_map(|two| border(view, &two[0], &two[1]))),
         list(
             leaders
-                .filter(|_| draws(Part::Copies))
+                .filter(|_| draws(Element::Copies))
                 .filter_map(|it| majority(language, view, table, &columns, it)),
         ),
         asked.as_ref().map(|terms| asked_row(language, &columns, terms, below)).into(),
-        draws(Part::Key).then(|| key::draw(language, view, table, &columns)).into(),
+        draws(Element::Key).then(|| key::draw(language, view, table, &columns)).into(),
     ];
     group("log-table", parts).with("role", "group").named(language.log_table())
 }

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 
 use super::participant::Participant;
 use super::{
-    Ballot, Body, Bug, Context, Event, Message, Outcome, Replies, Setup, Standing, Timer,
+    Ballot, Body, Bug, Context, Event, Message, NodeConfig, Outcome, Replies, Standing, Timer,
     Transaction, Variant, Vote,
 };
 use crate::labs::paxos::protocol::synod::Promises;
@@ -65,7 +65,7 @@ const fn peers(transaction: Transaction, context: &Context<'_>) -> NodeSet {
 }
 
 impl Participant {
-    pub(super) fn timeout(&mut self, setup: &Setup, context: &mut Context<'_>) {
+    pub(super) fn timeout(&mut self, setup: &NodeConfig, context: &mut Context<'_>) {
         let Some(transaction) = self.account.lock.map(|lock| lock.transaction) else { return };
         transaction.trace(Event::Overdue, context);
         if setup.bugs.has(Bug::AbortsAlone) {
@@ -99,7 +99,7 @@ impl Participant {
         &mut self,
         from: NodeId,
         message: Message,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) {
         if let Body::Unsure(standing) = message.body {

@@ -6,7 +6,7 @@
 use super::Step;
 use crate::labs::commit::protocol::participant::Participant;
 use crate::labs::commit::protocol::{
-    Ballot, Body, Bug, Context, Event, Message, Outcome, Setup, Timer, Transaction, Vote,
+    Ballot, Body, Bug, Context, Event, Message, NodeConfig, Outcome, Timer, Transaction, Vote,
 };
 use crate::labs::paxos::protocol::synod::Promises;
 use crate::sim::process::NodeId;
@@ -19,7 +19,7 @@ impl Participant {
     pub(super) fn take_over(
         &mut self,
         transaction: Transaction,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) {
         self.account.round += 1;
@@ -40,7 +40,7 @@ impl Participant {
         &mut self,
         from: NodeId,
         Message { transaction, body }: Message,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) {
         let doubt = &mut self.doubt;

@@ -7,7 +7,7 @@
 use super::{Step, peers};
 use crate::labs::commit::protocol::participant::Participant;
 use crate::labs::commit::protocol::{
-    Body, Context, Event, Message, Outcome, Setup, Standing, Timer, Transaction,
+    Body, Context, Event, Message, NodeConfig, Outcome, Standing, Timer, Transaction,
 };
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -17,7 +17,7 @@ impl Participant {
     pub(super) fn end_step(
         &mut self,
         transaction: Transaction,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) {
         if let Step::PreCommitting(_) = self.doubt.step {
@@ -37,7 +37,7 @@ impl Participant {
         &mut self,
         from: NodeId,
         Message { transaction, body }: Message,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) {
         match (body, self.doubt.step) {
@@ -62,7 +62,7 @@ impl Participant {
     fn try_lead(
         &mut self,
         transaction: Transaction,
-        setup: &Setup,
+        setup: &NodeConfig,
         context: &mut Context<'_>,
     ) -> bool {
         let (me, doubt) = (context.node(), &self.doubt);
