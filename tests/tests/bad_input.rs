@@ -5,16 +5,16 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::json::LONGEST_FILE;
-use lockstep_core::scenario::{Kind, Position, Problem, Scenario, Wrong};
+use lockstep_core::scenario::{ErrorKind, InputError, Kind, Position, Scenario};
 use serde_json::{Value, json};
 
-fn refusal(text: &str) -> Problem {
+fn refusal(text: &str) -> InputError {
     Scenario::from_json(text).expect_err(text)
 }
 
 /// What is said of a file, but for the line and column.
 fn of_file(text: &str) -> String {
-    Problem { position: None, ..refusal(text) }.to_string()
+    InputError { position: None, ..refusal(text) }.to_string()
 }
 
 /// A scenario file with these further fields.
@@ -254,7 +254,7 @@ fn every_kind_of_problem_is_one_line() {
         Kind::Address,
     ];
     for kind in kinds {
-        let words = Problem::new("here", Wrong::NotA(kind)).to_string();
+        let words = InputError::new("here", ErrorKind::NotA(kind)).to_string();
         assert!(words.starts_with("here: must be ") && !words.contains('\n'), "{words}");
     }
 }

@@ -12,7 +12,7 @@ use lockstep_core::comparison::{
     Address, CONDITIONS, Comparison, Fault, Figures, Power, Replay, Run, Script, Story, Target,
     Verdict, VerdictKind, Write,
 };
-use lockstep_core::scenario::{Scenario, Wrong};
+use lockstep_core::scenario::{ErrorKind, Scenario};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::RandomStream;
@@ -477,7 +477,7 @@ fn a_bad_file_is_refused_with_cause_and_place() {
     let too_many = Script::from_json(&file(5, "2s", &many)).unwrap_err().to_string();
     assert!(too_many.contains("40 faults"), "{too_many}");
     let newer = Script::from_json(r#"{ "comparison": 2 }"#).unwrap_err();
-    assert_eq!(newer.wrong, Wrong::UnknownVersion(2));
+    assert_eq!(newer.wrong, ErrorKind::UnknownVersion(2));
 }
 
 mod long {

@@ -3,7 +3,7 @@
 
 use lockstep_core::lab::Session;
 use lockstep_core::lab::session::{Excess, MAX_UNDER_WAY};
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{InputError, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 use serde_json::{Value, json};
@@ -28,7 +28,7 @@ fn run(config: Value) -> Session {
 fn is_stopped(session: &Session) {
     assert_eq!(session.excess(), Some(Excess::Messages));
     assert!(!session.is_travelling());
-    let problem = Problem::of_run(session).map(|problem| problem.to_string());
+    let problem = InputError::of_run(session).map(|problem| problem.to_string());
     let words =
         format!("run: has more than the {MAX_UNDER_WAY} messages allowed in flight at once");
     assert_eq!(problem, Some(words));

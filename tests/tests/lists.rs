@@ -15,7 +15,7 @@ use lockstep_core::marking::{
 use lockstep_core::problems::{Answer, Kind, Set, Work};
 use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::{Problem, Scenario, Wording, Wrong};
+use lockstep_core::scenario::{ErrorKind, InputError, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::words::English;
@@ -163,7 +163,7 @@ fn of_two_devices_the_link_with_more_right_answers_counts() {
 #[test]
 fn a_list_with_too_large_a_set_is_refused_with_the_limit() {
     let large = "problems=raft-vote_25_1";
-    let unread = Target::Unknown(large.into(), Box::new(Problem::new("", Wrong::Missing)));
+    let unread = Target::Unknown(large.into(), Box::new(InputError::new("", ErrorKind::Missing)));
     let list = List::read(&list([unread]).link()).unwrap().unwrap();
     let refusal = Homework::new(&list, 1, 1).unwrap_err().to_string();
     assert_eq!(refusal, "item 1: problems: must be a set of 1 to 20 problems");
@@ -210,8 +210,8 @@ fn a_link_is_repaired_after_a_chat_and_refused_wherever_it_is_cut() {
     let wrapped = format!("{ADDRESS}{}\n{}).", &link[..40], &link[40..]);
     assert_eq!(List::read(&wrapped), Some(Ok(week())));
     for length in "list=".len()..link.len() {
-        let Problem { wrong, .. } = List::read(&link[..length]).unwrap().unwrap_err();
-        assert!(matches!(wrong, Wrong::Cut | Wrong::Altered), "{length}: {wrong:?}");
+        let InputError { wrong, .. } = List::read(&link[..length]).unwrap().unwrap_err();
+        assert!(matches!(wrong, ErrorKind::Cut | ErrorKind::Altered), "{length}: {wrong:?}");
     }
     assert_eq!(List::read("https://example.edu/watch?list=abc"), None);
     assert_eq!(List::read(&format!("https://example.edu/?playlist=1#{link}")), Some(Ok(week())));
@@ -367,7 +367,7 @@ fn one_exercise_can_be_marked_alone_from_the_same_hand_ins() {
 #[test]
 fn a_list_is_not_marked_without_a_task_or_with_one_that_may_be_missing() {
     let unknown = |place| {
-        let problem = Problem::new(place, Wrong::NoSuchName("later".into()));
+        let problem = InputError::new(place, ErrorKind::NoSuchName("later".into()));
         Target::Unknown(format!("{place}=later"), Box::new(problem))
     };
     let refusal = |targets: Vec<_>| Homework::new(&list(targets), 1, 1).err();

@@ -7,7 +7,7 @@ use lockstep_core::lab::{Choice, EventKind, LabConfig, Session};
 use lockstep_core::labs::code::{
     Cause, Challenge, Finding, LINE_FIELD, Limit, Picture, Reason, search,
 };
-use lockstep_core::scenario::{Scenario, Wrong};
+use lockstep_core::scenario::{ErrorKind, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -62,7 +62,7 @@ fn a_link_and_a_file_carry_the_code_and_the_version_of_the_sandbox() {
     let mut newer = scenario.clone();
     newer.config.declared_mut().unwrap().program.as_mut().unwrap().sandbox =
         Program::NEWEST_SANDBOX + 1;
-    assert_eq!(Scenario::decode(&newer.encode()).unwrap_err().wrong, Wrong::Newer);
+    assert_eq!(Scenario::decode(&newer.encode()).unwrap_err().wrong, ErrorKind::Newer);
     assert!(Scenario::from_json(&newer.to_json()).unwrap_err().to_string().contains("sandbox"));
 }
 

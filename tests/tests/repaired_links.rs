@@ -3,7 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{InputError, Scenario};
 use lockstep_core::sim::digest::Digest;
 use lockstep_core::story;
 use lockstep_tests::scenarios::{cases, played};
@@ -99,7 +99,7 @@ fn a_link_that_lost_more_is_refused_as_if_nothing_had_been_tried() {
         format!("link, character {}: not a Lockstep link", half.len() + 1)
     });
     assert_eq!(refused(half), "link: the link is incomplete or was altered");
-    let problem: Problem = Scenario::decode("https://a.example/").expect_err("no link");
+    let problem: InputError = Scenario::decode("https://a.example/").expect_err("no link");
     assert_eq!(problem.to_string(), "link, character 6: not a Lockstep link");
 }
 

@@ -18,7 +18,7 @@ use super::futures::Outcome;
 use super::released_goals::Leniency;
 use super::walk::{Glance, Roles};
 use crate::format::word::{instead, meant, shortened};
-use crate::format::{Must, Problem, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError};
 use crate::lab::faults::{LabRun, history_failure};
 use crate::lab::numbered::AnySetting;
 use crate::lab::query::Witness;
@@ -73,7 +73,7 @@ impl GoalLine {
     ///
     /// # Errors
     /// If the text is no goal line, or cannot be meant in this run. The problem has no place.
-    pub fn read(text: &str, config: &LabConfig, script: &[Timed]) -> Result<Self, Problem> {
+    pub fn read(text: &str, config: &LabConfig, script: &[Timed]) -> Result<Self, InputError> {
         let text = text.trim();
         let (replay, text) = match text.strip_prefix("with ").and_then(|it| it.split_once(':')) {
             Some((setting, rest)) => (Replay::read(setting.trim(), config)?, rest.trim_start()),
@@ -124,12 +124,12 @@ pub fn setting_text(setting: AnySetting, value: u64) -> String {
 
 impl Replay {
     /// Parses the text between `with` and the colon.
-    fn read(text: &str, config: &LabConfig) -> Result<Self, Problem> {
+    fn read(text: &str, config: &LabConfig) -> Result<Self, InputError> {
         if text == YOUR_SETTING {
             return Ok(Self::WithYours);
         }
         let find = |word: &str, known: &[&str]| {
-            let unknown = || Problem::new("", Wrong::NoSuchName(shortened(word)));
+            let unknown = || InputError::new("", ErrorKind::NoSuchName(shortened(word)));
             meant(word, known).ok_or_else(|| unknown().instead(instead(word, known)))
         };
         let (name, value) = text.split_once(' ').unwrap_or((text, "on"));
@@ -141,8 +141,8 @@ impl Replay {
             return Ok(Self::With(setting, find(value.trim(), &values)? as u64));
         }
         let number = value.trim().parse().ok().filter(|number| bounds.contains(*number));
-        let wrong = Wrong::OutOfBounds(Must::LieBetween(bounds.low, bounds.high));
-        Ok(Self::With(setting, number.ok_or_else(|| Problem::new("", wrong))?))
+        let wrong = ErrorKind::OutOfBounds(Constraint::LieBetween(bounds.low, bounds.high));
+        Ok(Self::With(setting, number.ok_or_else(|| InputError::new("", wrong))?))
     }
 }
 

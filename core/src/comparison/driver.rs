@@ -6,7 +6,7 @@ use super::elections::Elections;
 use super::faults::Injector;
 use super::verdict::{Outlook, Service, judge};
 use super::{CONDITIONS, Contender, Phase, Run, Script, Verdict, Write};
-use crate::format::{Problem, Wrong};
+use crate::format::{ErrorKind, InputError};
 use crate::lab::machine::AnyRequest;
 use crate::lab::replica::Replica;
 use crate::lab::session::excess;
@@ -53,7 +53,7 @@ struct Observer {
 }
 
 /// Runs a script that has been checked.
-pub(super) fn run(script: &Script, contender: &'static Contender) -> Result<Run, Problem> {
+pub(super) fn run(script: &Script, contender: &'static Contender) -> Result<Run, InputError> {
     let (config, names) = (config(script, contender), script.names());
     let run = config.begin(script.seed, true);
     let mut workload = Workload { contender, run, names, choices: Vec::new(), turns: 0 };
@@ -176,7 +176,7 @@ impl Workload {
         &mut self,
         time_us: u64,
         mut observer: Option<&mut Observer>,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), InputError> {
         loop {
             let turn_us = (self.turns as u64 + 1) * TURN_US;
             let goal = Goal::Moment(Moment::before(turn_us.min(time_us)));
@@ -200,16 +200,16 @@ impl Workload {
         }
     }
 
-    fn check_limits(&self) -> Result<(), Problem> {
+    fn check_limits(&self) -> Result<(), InputError> {
         if self.run.world.steps() >= MAX_STEPS {
-            return Err(Problem::new("run", Wrong::TooManySteps(MAX_STEPS)));
+            return Err(InputError::new("run", ErrorKind::TooManySteps(MAX_STEPS)));
         }
-        excess(&self.run).map_or(Ok(()), |excess| Err(Problem::of_excess(excess)))
+        excess(&self.run).map_or(Ok(()), |excess| Err(InputError::of_excess(excess)))
     }
 
     /// Judges the clients' answers in the phase that ends now. The servers last applied a new
     /// command at `applied_us`.
-    fn service(&self, phase: Window, applied_us: u64) -> Result<Verdict, Problem> {
+    fn service(&self, phase: Window, applied_us: u64) -> Result<Verdict, InputError> {
         let service = |client| Service::of(client, &self.writes(client), phase);
         let services: Vec<Service> = self.clients().map(service).collect();
         let writes = self.clients().flat_map(|client| self.writes(client));
@@ -224,7 +224,7 @@ impl Workload {
     /// Continues a copy of the run without further faults, until each client that is stuck so far
     /// has had a new write answered or patience runs out. Slow links stretch the patience for as
     /// long as the servers apply nothing.
-    fn outlook(&self, mut outlook: Outlook) -> Result<Outlook, Problem> {
+    fn outlook(&self, mut outlook: Outlook) -> Result<Outlook, InputError> {
         let (mut copy, from_us) = (self.clone(), self.run.world.now_us());
         copy.run.world.narrate(false);
         let (patience_us, delay_us) = (CONDITIONS.patience_us, self.slowest_delay_us());

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use serde::{Deserialize, Serialize};
 
 use super::{Comparison, Cost, Phase, Run, Script, VerdictKind};
-use crate::format::Problem;
+use crate::format::InputError;
 use crate::sim::time::Window;
 
 /// The default number of seeds.
@@ -75,7 +75,7 @@ impl Script {
     ///
     /// # Errors
     /// As for [`Self::run`].
-    pub fn sample(&self, offset: u64) -> Result<Sample, Problem> {
+    pub fn sample(&self, offset: u64) -> Result<Sample, InputError> {
         Ok(Self { seed: self.seed.wrapping_add(offset), ..self.clone() }.run()?.sample())
     }
 }

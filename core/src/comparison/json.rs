@@ -8,7 +8,7 @@ use super::{CONTENDERS, Caption, Expectation, Fault, Script, Target, VerdictKind
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::word::{plain, shortened};
-use crate::format::{Kind, Problem, Wrong};
+use crate::format::{ErrorKind, InputError, Kind};
 use crate::lab::NodeName;
 use crate::scenario::Wording;
 use crate::scenario::json::{file_text, in_languages, read_text, wording};
@@ -34,7 +34,7 @@ impl Script {
     ///
     /// # Errors
     /// The first thing that is wrong, with its line and column.
-    pub fn from_bytes(bytes: Vec<u8>) -> Result<Self, Problem> {
+    pub fn from_bytes(bytes: Vec<u8>) -> Result<Self, InputError> {
         Self::from_json(&file_text(bytes)?)
     }
 
@@ -42,7 +42,7 @@ impl Script {
     ///
     /// # Errors
     /// The first thing that is wrong, with its line and column.
-    pub fn from_json(text: &str) -> Result<Self, Problem> {
+    pub fn from_json(text: &str) -> Result<Self, InputError> {
         read_text(text, |tree| {
             let script = script(&Reader::root(tree).fields()?)?;
             script.check().map(|()| script)
@@ -75,11 +75,11 @@ impl Script {
     }
 }
 
-fn script(fields: &Fields<'_>) -> Result<Script, Problem> {
+fn script(fields: &Fields<'_>) -> Result<Script, InputError> {
     match fields.get("comparison").and_then(|version| version.number().ok()) {
         Some(VERSION) => {}
-        Some(other) => return Err(Problem::new("comparison", Wrong::UnknownVersion(other))),
-        None => return Err(Problem::new("comparison", Wrong::NotA(Kind::Version))),
+        Some(other) => return Err(InputError::new("comparison", ErrorKind::UnknownVersion(other))),
+        None => return Err(InputError::new("comparison", ErrorKind::NotA(Kind::Version))),
     }
     let mut script = Script::default();
     fields.read("engine", &mut script.engine, Reader::narrow)?;
@@ -98,14 +98,14 @@ fn script(fields: &Fields<'_>) -> Result<Script, Problem> {
     Ok(script)
 }
 
-fn timed_fault(fields: &Fields<'_>, machines: u8) -> Result<(u64, Fault), Problem> {
+fn timed_fault(fields: &Fields<'_>, machines: u8) -> Result<(u64, Fault), InputError> {
     // Named first, so that a mistyped verb is reported and not the fields beside it.
     let (at, by) = (fields.get("at"), fields.get("by"));
     let (verb, what) = fields.only(&VERBS, Kind::Choice)?;
     let target = |reader: &Reader<'_>| target(reader, machines);
     let ends = || {
         let [one, other] = what.tuple(Kind::Link)?;
-        Ok::<_, Problem>([target(&one)?, target(&other)?])
+        Ok::<_, InputError>([target(&one)?, target(&other)?])
     };
     let group = |group: &Reader<'_>| group.list()?.iter().map(target).collect();
     let by_us = || fields.require("by")?.duration();
@@ -122,8 +122,8 @@ fn timed_fault(fields: &Fields<'_>, machines: u8) -> Result<(u64, Fault), Proble
         "partition" => Fault::Partition(what.list()?.iter().map(group).collect::<Result<_, _>>()?),
         "heal" if what.is_word("all") => Fault::Heal,
         "heal" => {
-            let wrong = |word: &str| Wrong::NoSuchName(shortened(word));
-            let wrong = what.text().map_or(Wrong::NotA(Kind::Text), wrong);
+            let wrong = |word: &str| ErrorKind::NoSuchName(shortened(word));
+            let wrong = what.text().map_or(ErrorKind::NotA(Kind::Text), wrong);
             return Err(what.problem(wrong).instead(vec!["all".to_owned()]));
         }
         "slow" if what.list().is_ok() => Fault::SlowLink(ends()?, by_us()?),
@@ -132,14 +132,14 @@ fn timed_fault(fields: &Fields<'_>, machines: u8) -> Result<(u64, Fault), Proble
         _ => Fault::StopLying(target(&what)?),
     };
     if let Some(by) = by.filter(|_| verb != "slow") {
-        return Err(by.problem(Wrong::UnknownField));
+        return Err(by.problem(ErrorKind::UnknownField));
     }
     fields.finish()?;
     Ok((at.map_or_else(|| fields.require("at"), Ok)?.duration()?, fault))
 }
 
 /// Reads a target. [`Script::check`] decides whether its fault may name it.
-fn target(reader: &Reader<'_>, machines: u8) -> Result<Target, Problem> {
+fn target(reader: &Reader<'_>, machines: u8) -> Result<Target, InputError> {
     let word = reader.text().map_err(|_| reader.not_a(Kind::Node))?;
     match (plain(word).as_str(), plain(word).parse()) {
         ("leader" | "primary", _) => Ok(Target::Leader),
@@ -151,23 +151,23 @@ fn target(reader: &Reader<'_>, machines: u8) -> Result<Target, Problem> {
             let targets = Fault::Crash(Target::Leader).allowed_targets(machines);
             let names: Vec<String> = targets.iter().map(Target::to_string).collect();
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
-            Err(reader.unknown(word, &names, Wrong::NoSuchName))
+            Err(reader.unknown(word, &names, ErrorKind::NoSuchName))
         }
     }
 }
 
-fn caption(reader: &Reader<'_>) -> Result<Caption, Problem> {
+fn caption(reader: &Reader<'_>) -> Result<Caption, InputError> {
     let fields = reader.fields()?;
     let at_us = fields.require("at")?.duration()?;
     let text = in_languages(&fields)?;
     let mut expect = Vec::new();
     fields.read("expect", &mut expect, expectations)?;
     fields.finish()?;
-    let missing = || Problem::new(format!("{}.en", reader.path()), Wrong::Missing);
+    let missing = || InputError::new(format!("{}.en", reader.path()), ErrorKind::Missing);
     Ok(Caption { at_us, text: text.ok_or_else(missing)?, expect })
 }
 
-fn expectations(reader: &Reader<'_>) -> Result<Vec<Expectation>, Problem> {
+fn expectations(reader: &Reader<'_>) -> Result<Vec<Expectation>, InputError> {
     let verdict = |field: &Reader<'_>| field.one_of(&VerdictKind::ALL, VerdictKind::name).map(Some);
     let number = |field: &Reader<'_>| field.number().map(Some);
     let (labs, mut all) = (reader.fields()?, Vec::new());

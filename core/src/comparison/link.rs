@@ -9,7 +9,7 @@ use postcard::{DecodeError, DeserializerError};
 use serde::{Deserialize, Serialize};
 
 use super::{Caption, Comparison, Expectation, Fault, Script, Story};
-use crate::format::{Problem, Wrong};
+use crate::format::{ErrorKind, InputError};
 use crate::scenario::fragment::Fragment;
 use crate::scenario::link::{payload_in, short, wording, written};
 use crate::scenario::{ENGINE_VERSION, Wording};
@@ -58,7 +58,7 @@ struct Payload {
 impl Address {
     /// Reads an address or its fragment. Returns `None` if it is no link to a comparison.
     #[must_use]
-    pub fn read(link: &str) -> Option<Result<Self, Problem>> {
+    pub fn read(link: &str) -> Option<Result<Self, InputError>> {
         let fragment = Fragment::with_key(link, "compare")?;
         if let Ok(story) = fragment.named(Story::named) {
             return Some(Ok(Self::Story(story)));
@@ -79,18 +79,18 @@ impl Address {
 
 impl Script {
     /// Decodes a link without its prefix, and repairs damage from mail and chat programs.
-    pub(super) fn decode(text: &str) -> Result<(Self, Digests), Problem> {
-        let at_link = |wrong| Problem::new("link", wrong);
+    pub(super) fn decode(text: &str) -> Result<(Self, Digests), InputError> {
+        let at_link = |wrong| InputError::new("link", wrong);
         let bytes = payload_in(text)?;
         let Some((&VERSION, bytes)) = bytes.split_first() else {
-            return Err(at_link(Wrong::Newer));
+            return Err(at_link(ErrorKind::Newer));
         };
         let payload: Payload = match postcard::take_from_bytes(bytes) {
             Ok((payload, [])) => payload,
             Ok(_) | Err(DeserializerError::Decode(DecodeError::Pop(_))) => {
-                return Err(at_link(Wrong::Altered));
+                return Err(at_link(ErrorKind::Altered));
             }
-            Err(_) => return Err(at_link(Wrong::Newer)),
+            Err(_) => return Err(at_link(ErrorKind::Newer)),
         };
         let Payload { engine, machines, duration_us, seed, faults, .. } = payload;
         let caption = |(at_us, text, expect)| Caption { at_us, text: wording(text), expect };

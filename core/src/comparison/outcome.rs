@@ -6,7 +6,7 @@ use super::{
     CONTENDERS, Caption, Contender, Cost, Disagreement, Expectation, Machine, Script, Verdict,
     driver,
 };
-use crate::format::Problem;
+use crate::format::InputError;
 use crate::scenario::{Cursor, Scenario};
 use crate::sim::node_set::NodeSet;
 use crate::sim::time::{Moment, Window};
@@ -78,7 +78,7 @@ impl Script {
     ///
     /// # Errors
     /// If the script is invalid, or a run exceeds the limits on steps or messages.
-    pub fn run(&self) -> Result<Comparison, Problem> {
+    pub fn run(&self) -> Result<Comparison, InputError> {
         let runs = CONTENDERS.iter().map(|contender| self.run_one(contender));
         Ok(Comparison { script: self.clone(), runs: runs.collect::<Result<_, _>>()? })
     }
@@ -87,7 +87,7 @@ impl Script {
     ///
     /// # Errors
     /// As for [`Self::run`].
-    pub fn run_one(&self, contender: &'static Contender) -> Result<Run, Problem> {
+    pub fn run_one(&self, contender: &'static Contender) -> Result<Run, InputError> {
         self.check()?;
         driver::run(self, contender)
     }

@@ -6,7 +6,7 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use super::{CONDITIONS, CONTENDERS, VerdictKind};
-use crate::format::{Must, Problem, Unit, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError, Unit};
 use crate::lab::{Names, NodeName};
 use crate::scenario::{ENGINE_VERSION, LONGEST_CAPTION, LONGEST_TITLE, Wording};
 use crate::sim::bounds::Bounds;
@@ -162,15 +162,15 @@ impl Script {
     ///
     /// # Errors
     /// The first thing that is wrong, with its place in a file.
-    pub fn check(&self) -> Result<(), Problem> {
+    pub fn check(&self) -> Result<(), InputError> {
         if !MACHINES.contains(self.machines.into()) {
-            let must = Must::LieBetween(MACHINES.low, MACHINES.high);
-            return Err(Problem::new("machines", Wrong::OutOfBounds(must)));
+            let must = Constraint::LieBetween(MACHINES.low, MACHINES.high);
+            return Err(InputError::new("machines", ErrorKind::OutOfBounds(must)));
         }
         check_time("duration", self.duration_us, DURATION_US)?;
         if self.engine == 0 {
-            let must = Must::LieBetween(1, ENGINE_VERSION.into());
-            return Err(Problem::new("engine", Wrong::OutOfBounds(must)));
+            let must = Constraint::LieBetween(1, ENGINE_VERSION.into());
+            return Err(InputError::new("engine", ErrorKind::OutOfBounds(must)));
         }
         self.question.check("question", LONGEST_TITLE)?;
         let times = self.faults.iter().map(|(at_us, _)| *at_us);
@@ -189,46 +189,46 @@ impl Script {
             let place = format!("captions[{index}]");
             text.check(&place, LONGEST_CAPTION)?;
             if expect.iter().any(|expected| expected.contender >= CONTENDERS.len()) {
-                return Err(Problem::new(place, Wrong::Newer));
+                return Err(InputError::new(place, ErrorKind::Newer));
             }
             if !expect.is_sorted_by(|one, other| one.contender < other.contender) {
-                return Err(Problem::new(format!("{place}.expect"), Wrong::Repeated));
+                return Err(InputError::new(format!("{place}.expect"), ErrorKind::Repeated));
             }
         }
         Ok(())
     }
 
-    fn check_fault(&self, path: &str, fault: &Fault) -> Result<(), Problem> {
+    fn check_fault(&self, path: &str, fault: &Fault) -> Result<(), InputError> {
         if let Fault::SlowServer(_, by_us) | Fault::SlowLink(_, by_us) = fault {
             check_time(&format!("{path}.by"), *by_us, SLOWDOWN_US)?;
         }
-        let problem = |wrong| Problem::new(format!("{path}.{}", fault.verb()), wrong);
+        let problem = |wrong| InputError::new(format!("{path}.{}", fault.verb()), wrong);
         let (targets, allowed) = (fault.targets(), fault.allowed_targets(self.machines));
         for (index, target) in targets.iter().enumerate() {
             if !allowed.contains(target) {
                 let names = allowed.iter().map(Target::to_string).collect();
-                return Err(problem(Wrong::NoSuchName(target.to_string())).instead(names));
+                return Err(problem(ErrorKind::NoSuchName(target.to_string())).instead(names));
             }
             // Each "follower" stands for another server.
             if *target != Target::Follower && targets[..index].contains(target) {
-                return Err(problem(Wrong::Repeated));
+                return Err(problem(ErrorKind::Repeated));
             }
         }
         let Fault::Partition(groups) = fault else { return Ok(()) };
         if groups.is_empty() || groups.iter().any(Vec::is_empty) {
-            return Err(problem(Wrong::OutOfBounds(Must::HaveNoEmptyGroup)));
+            return Err(problem(ErrorKind::OutOfBounds(Constraint::HaveNoEmptyGroup)));
         }
         let servers = targets.iter().filter(|target| !matches!(target, Target::Client(_)));
         if servers.count() > self.machines.into() {
-            return Err(problem(Wrong::OutOfBounds(Must::NameServers)));
+            return Err(problem(ErrorKind::OutOfBounds(Constraint::NameServers)));
         }
         Ok(())
     }
 }
 
-fn check_time(place: &str, time_us: u64, bounds: Bounds) -> Result<(), Problem> {
-    let wrong = Wrong::OutOfBounds(Must::LastBetween(bounds.low, bounds.high));
-    if bounds.contains(time_us) { Ok(()) } else { Err(Problem::new(place, wrong)) }
+fn check_time(place: &str, time_us: u64, bounds: Bounds) -> Result<(), InputError> {
+    let wrong = ErrorKind::OutOfBounds(Constraint::LastBetween(bounds.low, bounds.high));
+    if bounds.contains(time_us) { Ok(()) } else { Err(InputError::new(place, wrong)) }
 }
 
 /// Checks that a list is not too long, and that its times ascend up to `last_us`.
@@ -237,16 +237,16 @@ fn check_times(
     times: impl ExactSizeIterator<Item = u64>,
     (max, unit): (usize, Unit),
     last_us: u64,
-) -> Result<(), Problem> {
+) -> Result<(), InputError> {
     if times.len() > max {
-        return Err(Problem::new(list, Wrong::TooLong(max as u64, unit)));
+        return Err(InputError::new(list, ErrorKind::TooLong(max as u64, unit)));
     }
     let mut previous_us = 0;
     for (index, time_us) in times.enumerate() {
         let place = format!("{list}[{index}].at");
         check_time(&place, time_us, Bounds::new(0, last_us))?;
         if time_us < std::mem::replace(&mut previous_us, time_us) {
-            return Err(Problem::new(place, Wrong::OutOfOrder));
+            return Err(InputError::new(place, ErrorKind::OutOfOrder));
         }
     }
     Ok(())

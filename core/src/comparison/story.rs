@@ -6,7 +6,7 @@
 
 use super::{LINK_PREFIX, Script};
 use crate::format::word::{instead, shortened};
-use crate::format::{Problem, Wrong};
+use crate::format::{ErrorKind, InputError};
 
 const LINKS: &str = include_str!("stories.txt");
 
@@ -60,8 +60,9 @@ impl Story {
     }
 
     /// Returns the problem that no story has this name.
-    pub(super) fn unknown(name: &str) -> Problem {
+    pub(super) fn unknown(name: &str) -> InputError {
         let names: Vec<&str> = Self::all().map(|story| story.name).collect();
-        Problem::new("link", Wrong::NoSuchName(shortened(name))).instead(instead(name, &names))
+        InputError::new("link", ErrorKind::NoSuchName(shortened(name)))
+            .instead(instead(name, &names))
     }
 }

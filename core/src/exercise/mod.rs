@@ -40,7 +40,7 @@ use crate::lab::numbered::AnySetting;
 use crate::lab::session::Excess;
 use crate::lab::{Choice, LabConfig, NodeName, Session, Timed};
 use crate::scenario::exercise::{Exercise, HandIn, MoveKind, Permission};
-use crate::scenario::{Problem, Scenario};
+use crate::scenario::{InputError, Scenario};
 use crate::sim::history::keep_ascending;
 use crate::sim::process::NodeId;
 use crate::sim::time::Moment;
@@ -110,7 +110,7 @@ impl Assignment {
     ///
     /// # Errors
     /// If the scenario is no exercise, or a part of it cannot be meant.
-    pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
+    pub fn new(scenario: &Scenario) -> Result<Self, InputError> {
         scenario.check()?;
         let goal = scenario.goal()?;
         let script = scenario.choices.iter().enumerate();

@@ -6,7 +6,7 @@ use std::fmt;
 use lockstep_words::text;
 
 use super::text::{duration, unscaled};
-use super::{Kind, Must, Position, Problem, Syntax, Unit, Wrong};
+use super::{Constraint, ErrorKind, InputError, Kind, Position, Syntax, Unit};
 
 impl Unit {
     /// Returns its English wording.
@@ -95,7 +95,7 @@ impl Syntax {
     }
 }
 
-impl fmt::Display for Problem {
+impl fmt::Display for InputError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { place, wrong, position, instead } = self;
         if let Some(Position { line, column }) = position {
@@ -114,10 +114,10 @@ impl fmt::Display for Problem {
     }
 }
 
-impl std::error::Error for Problem {}
+impl std::error::Error for InputError {}
 
 // Constants, so that the page can show these without downloading the English of the others.
-impl Wrong {
+impl ErrorKind {
     /// The English wording of [`Self::AlreadySo`].
     pub const ALREADY_SO_TEXT: &str = text!("has no effect: it is already so");
     /// The English wording of [`Self::BelongsInFeatures`].
@@ -131,7 +131,7 @@ impl Wrong {
     pub const NEWER_TEXT: &str = text!("made by a newer version of Lockstep");
 }
 
-impl fmt::Display for Wrong {
+impl fmt::Display for ErrorKind {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NotText => crate::text::NotText.fmt(formatter),
@@ -174,56 +174,64 @@ impl fmt::Display for Wrong {
     }
 }
 
-struct English(Must);
+struct English(Constraint);
 
 impl fmt::Display for English {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
-            Must::LieBetween(low, high) => write!(formatter, "lie between {low} and {high}"),
-            Must::LastBetween(low_us, high_us) => {
+            Constraint::LieBetween(low, high) => write!(formatter, "lie between {low} and {high}"),
+            Constraint::LastBetween(low_us, high_us) => {
                 let (low, high) = (duration(low_us), duration(high_us));
                 write!(formatter, "last between {low} and {high}")
             }
-            Must::Ascend => formatter.write_str("have its smaller value first"),
-            Must::NotRepeat => {
+            Constraint::Ascend => formatter.write_str("have its smaller value first"),
+            Constraint::NotRepeat => {
                 formatter.write_str("not end in `repeat`: `extend` leaves its transaction open")
             }
-            Must::NameServers => formatter.write_str("name servers that exist, each once"),
-            Must::HaveRisingTerms => formatter.write_str(
+            Constraint::NameServers => formatter.write_str("name servers that exist, each once"),
+            Constraint::HaveRisingTerms => formatter.write_str(
                 "have log terms that start at 1 or more, never decrease and do not exceed \
                  the server's term",
             ),
-            Must::NameEachOnce => formatter.write_str("list each item once, in order"),
-            Must::NameTwoNodes => formatter.write_str("name two different nodes"),
-            Must::BeShort(most) => write!(formatter, "have strings of at most {most} bytes"),
-            Must::BeFactorBetween(low, high) => {
+            Constraint::NameEachOnce => formatter.write_str("list each item once, in order"),
+            Constraint::NameTwoNodes => formatter.write_str("name two different nodes"),
+            Constraint::BeShort(most) => write!(formatter, "have strings of at most {most} bytes"),
+            Constraint::BeFactorBetween(low, high) => {
                 write!(formatter, "lie between {} and {}", unscaled(low, 6), unscaled(high, 6))
             }
-            Must::HaveNoEmptyGroup => formatter.write_str("have at least one node in every group"),
-            Must::HaveEntries(most) => write!(formatter, "have a log of at most {most} entries"),
-            Must::HaveProblems(most) => write!(formatter, "be a set of 1 to {most} problems"),
-            Must::BeSet => formatter.write_str("have the form KINDS_COUNT_SALT"),
-            Must::BePlainNames => formatter.write_str(
+            Constraint::HaveNoEmptyGroup => {
+                formatter.write_str("have at least one node in every group")
+            }
+            Constraint::HaveEntries(most) => {
+                write!(formatter, "have a log of at most {most} entries")
+            }
+            Constraint::HaveProblems(most) => write!(formatter, "be a set of 1 to {most} problems"),
+            Constraint::BeSet => formatter.write_str("have the form KINDS_COUNT_SALT"),
+            Constraint::BePlainNames => formatter.write_str(
                 "have names of at most 32 letters from a to z, digits, - and _, none of them a \
                  script keyword",
             ),
-            Must::NameClients => formatter.write_str("name clients that exist, each once"),
-            Must::DivideByGroups => formatter.write_str("be divisible by the number of groups"),
-            Must::BeHash => formatter.write_str("be a SHA-256 hash, in place of code"),
-            Must::PutOrGet => formatter.write_str(
+            Constraint::NameClients => formatter.write_str("name clients that exist, each once"),
+            Constraint::DivideByGroups => {
+                formatter.write_str("be divisible by the number of groups")
+            }
+            Constraint::BeHash => formatter.write_str("be a SHA-256 hash, in place of code"),
+            Constraint::PutOrGet => formatter.write_str(
                 "be a put or a get: reading and writing in one step needs consensus, as in Raft",
             ),
-            Must::BelongToLab => formatter.write_str("be something that this lab has"),
-            Must::BeAnswered => formatter.write_str("be followed by a caption that answers it"),
-            Must::HaveRoundTrips => {
+            Constraint::BelongToLab => formatter.write_str("be something that this lab has"),
+            Constraint::BeAnswered => {
+                formatter.write_str("be followed by a caption that answers it")
+            }
+            Constraint::HaveRoundTrips => {
                 formatter.write_str("be given: every pair of places in use needs a round trip")
             }
-            Must::HaveFewPairs => formatter.write_str("have at most 120 pairs of places"),
-            Must::LeaveChoice => formatter.write_str("have two answers or more"),
-            Must::NameOtherBranch => {
+            Constraint::HaveFewPairs => formatter.write_str("have at most 120 pairs of places"),
+            Constraint::LeaveChoice => formatter.write_str("have two answers or more"),
+            Constraint::NameOtherBranch => {
                 formatter.write_str("name a branch other than the one the cursor is on")
             }
-            Must::HaveTerms(most) => write!(formatter, "have terms of at most {most}"),
+            Constraint::HaveTerms(most) => write!(formatter, "have terms of at most {most}"),
         }
     }
 }

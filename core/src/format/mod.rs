@@ -11,4 +11,4 @@ pub(crate) mod reader;
 pub mod text;
 pub(crate) mod word;
 
-pub use problem::{ConfigProblem, Kind, Must, Position, Problem, Syntax, Unit, Wrong};
+pub use problem::{ConfigProblem, Constraint, ErrorKind, InputError, Kind, Position, Syntax, Unit};

@@ -8,11 +8,11 @@ use crate::registry::ScriptError;
 
 /// Something wrong, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub struct InputError {
     /// A path into the file, or into the link.
     pub place: String,
     /// What is wrong there.
-    pub wrong: Wrong,
+    pub wrong: ErrorKind,
     /// Where in the text of a file it is; `None` for links, and for what is not there.
     pub position: Option<Position>,
     /// Names that would have been right: the nearest, or all; empty if it is no matter of names.
@@ -30,7 +30,7 @@ pub struct Position {
 
 /// What is wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Wrong {
+pub enum ErrorKind {
     /// The file is no text.
     NotText,
     /// The file is not JSON.
@@ -48,7 +48,7 @@ pub enum Wrong {
     /// Nothing is called so.
     NoSuchName(String),
     /// A value out of its bounds.
-    OutOfBounds(Must),
+    OutOfBounds(Constraint),
     /// It must come after what stands before it.
     OutOfOrder,
     /// It was named before.
@@ -208,7 +208,7 @@ pub enum Kind {
     Place,
 }
 
-impl Problem {
+impl InputError {
     /// Returns the same problem at another place.
     #[must_use]
     pub fn within(self, place: impl Into<String>) -> Self {
@@ -217,7 +217,7 @@ impl Problem {
 
     /// A problem at a place.
     #[must_use]
-    pub fn new(place: impl Into<String>, wrong: Wrong) -> Self {
+    pub fn new(place: impl Into<String>, wrong: ErrorKind) -> Self {
         Self { place: place.into(), wrong, position: None, instead: Vec::new() }
     }
 
@@ -237,7 +237,7 @@ impl Problem {
     #[must_use]
     pub fn of_config(prefix: &str, problem: ConfigProblem) -> Self {
         let ConfigProblem { field, must } = problem;
-        Self::new(format!("{prefix}{field}"), Wrong::OutOfBounds(must))
+        Self::new(format!("{prefix}{field}"), ErrorKind::OutOfBounds(must))
     }
 }
 
@@ -247,12 +247,12 @@ pub struct ConfigProblem {
     /// The field, as a scenario file calls it.
     pub field: &'static str,
     /// What it must be.
-    pub must: Must,
+    pub must: Constraint,
 }
 
 /// What a field must be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Must {
+pub enum Constraint {
     /// A number from the first to the second.
     LieBetween(u64, u64),
     /// A time from the first to the second, in microseconds.

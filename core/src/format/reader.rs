@@ -9,7 +9,7 @@ use jsonc_parser::common::Ranged;
 
 use super::text::{filled, parse_duration, parse_moment, parse_probability, parse_whole, scaled};
 use super::word::{instead, meant, plain, shortened};
-use super::{Kind, Problem, Wrong};
+use super::{ErrorKind, InputError, Kind};
 use crate::sim::random::Probability;
 use crate::sim::time::{MILLISECOND_US, Moment};
 
@@ -43,9 +43,9 @@ impl<'a> Reader<'a> {
     }
 
     /// A problem at this place.
-    pub(crate) fn problem(&self, wrong: Wrong) -> Problem {
+    pub(crate) fn problem(&self, wrong: ErrorKind) -> InputError {
         let place = if self.path.is_empty() { "file" } else { &self.path };
-        Problem::new(place, wrong)
+        InputError::new(place, wrong)
     }
 
     /// Where it is.
@@ -53,8 +53,8 @@ impl<'a> Reader<'a> {
         &self.path
     }
 
-    pub(crate) fn not_a(&self, kind: Kind) -> Problem {
-        self.problem(Wrong::NotA(kind))
+    pub(crate) fn not_a(&self, kind: Kind) -> InputError {
+        self.problem(ErrorKind::NotA(kind))
     }
 
     /// Whether nothing is said: programs write `null` for what they leave open.
@@ -62,7 +62,7 @@ impl<'a> Reader<'a> {
         matches!(self.value, Value::NullKeyword(_))
     }
 
-    pub(crate) fn fields(&self) -> Result<Fields<'a>, Problem> {
+    pub(crate) fn fields(&self) -> Result<Fields<'a>, InputError> {
         let object = self.value.as_object().ok_or_else(|| self.not_a(Kind::Object))?;
         let mut fields =
             Fields { map: BTreeMap::new(), path: self.path.clone(), known: RefCell::default() };
@@ -71,20 +71,20 @@ impl<'a> Reader<'a> {
             // JSON allows a field to stand twice, and most readers silently keep the last. Here a
             // second `crash` in a choice is a mistake of its author, who should hear of it.
             if fields.map.insert(plain(name), Field { name, value: &field.value }).is_some() {
-                return Err(Problem::new(fields.place(name), Wrong::Repeated));
+                return Err(InputError::new(fields.place(name), ErrorKind::Repeated));
             }
         }
         Ok(fields)
     }
 
-    pub(crate) fn list(&self) -> Result<Vec<Self>, Problem> {
+    pub(crate) fn list(&self) -> Result<Vec<Self>, InputError> {
         let list = self.value.as_array().ok_or_else(|| self.not_a(Kind::List))?;
         let item = |(place, value)| Self { value, path: format!("{}[{place}]", self.path) };
         Ok(list.elements.iter().enumerate().map(item).collect())
     }
 
     /// A list of exactly `N` things, described by `kind`.
-    pub(crate) fn tuple<const N: usize>(&self, kind: Kind) -> Result<[Self; N], Problem> {
+    pub(crate) fn tuple<const N: usize>(&self, kind: Kind) -> Result<[Self; N], InputError> {
         let list = self.list().map_err(|_| self.not_a(kind))?;
         list.try_into().map_err(|_| self.not_a(kind))
     }
@@ -93,7 +93,7 @@ impl<'a> Reader<'a> {
         self.value.as_string_lit().map(|text| &*text.value)
     }
 
-    pub(crate) fn text(&self) -> Result<&'a str, Problem> {
+    pub(crate) fn text(&self) -> Result<&'a str, InputError> {
         self.as_text().ok_or_else(|| self.not_a(Kind::Text))
     }
 
@@ -112,16 +112,16 @@ impl<'a> Reader<'a> {
         &self,
         all: &[T],
         name: impl Fn(T) -> &'static str,
-    ) -> Result<T, Problem> {
+    ) -> Result<T, InputError> {
         let names: Vec<&str> = all.iter().map(|one| name(*one)).collect();
         self.which(&names).map(|place| all[place])
     }
 
     /// The place of the name in a list that stands here.
-    pub(crate) fn which(&self, names: &[&str]) -> Result<usize, Problem> {
+    pub(crate) fn which(&self, names: &[&str]) -> Result<usize, InputError> {
         let all = || names.iter().map(|name| (*name).to_owned()).collect();
         let word = self.text().map_err(|problem| problem.instead(all()))?;
-        meant(word, names).ok_or_else(|| self.unknown(word, names, Wrong::NoSuchName))
+        meant(word, names).ok_or_else(|| self.unknown(word, names, ErrorKind::NoSuchName))
     }
 
     /// A problem with a word that is none of these names.
@@ -129,26 +129,26 @@ impl<'a> Reader<'a> {
         &self,
         word: &str,
         names: &[&str],
-        wrong: fn(String) -> Wrong,
-    ) -> Problem {
+        wrong: fn(String) -> ErrorKind,
+    ) -> InputError {
         self.problem(wrong(shortened(word))).instead(instead(word, names))
     }
 
-    pub(crate) fn number(&self) -> Result<u64, Problem> {
+    pub(crate) fn number(&self) -> Result<u64, InputError> {
         self.spelling().and_then(parse_whole).ok_or_else(|| self.not_a(Kind::Number))
     }
 
     /// A number that fits into a narrower type; its bounds are checked elsewhere.
-    pub(crate) fn narrow<T: TryFrom<u64>>(&self) -> Result<T, Problem> {
+    pub(crate) fn narrow<T: TryFrom<u64>>(&self) -> Result<T, InputError> {
         self.number()?.try_into().map_err(|_| self.not_a(Kind::Number))
     }
 
     /// A number of nodes; its bounds, which are narrower, are checked elsewhere.
-    pub(crate) fn few(&self) -> Result<u8, Problem> {
+    pub(crate) fn few(&self) -> Result<u8, InputError> {
         Ok(u8::try_from(self.number()?).unwrap_or(u8::MAX))
     }
 
-    pub(crate) fn boolean(&self) -> Result<bool, Problem> {
+    pub(crate) fn boolean(&self) -> Result<bool, InputError> {
         match self.value {
             Value::BooleanLit(literal) => Ok(literal.value),
             _ if self.is_word("true") => Ok(true),
@@ -175,12 +175,12 @@ impl<'a> Reader<'a> {
         &self,
         kind: Kind,
         parse: impl FnOnce(&str) -> Option<T>,
-    ) -> Result<T, Problem> {
+    ) -> Result<T, InputError> {
         self.as_text().and_then(parse).ok_or_else(|| self.not_a(kind))
     }
 
     /// A time. Only nothing needs no unit.
-    pub(crate) fn duration(&self) -> Result<u64, Problem> {
+    pub(crate) fn duration(&self) -> Result<u64, InputError> {
         match self.number() {
             Ok(0) => Ok(0),
             _ => self.parsed(Kind::Time, parse_duration),
@@ -188,32 +188,32 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a number of milliseconds, or a time that is a whole number of them.
-    pub(crate) fn milliseconds(&self) -> Result<u64, Problem> {
+    pub(crate) fn milliseconds(&self) -> Result<u64, InputError> {
         let time_us = || self.duration().ok().filter(|it| it.is_multiple_of(MILLISECOND_US));
         let number = self.number().ok().or_else(|| Some(time_us()? / MILLISECOND_US));
         number.ok_or_else(|| self.not_a(Kind::Milliseconds))
     }
 
-    pub(crate) fn moment(&self) -> Result<Moment, Problem> {
+    pub(crate) fn moment(&self) -> Result<Moment, InputError> {
         match self.number() {
             Ok(0) => Ok(Moment::START),
             _ => self.parsed(Kind::Moment, parse_moment),
         }
     }
 
-    pub(crate) fn durations(&self) -> Result<(u64, u64), Problem> {
+    pub(crate) fn durations(&self) -> Result<(u64, u64), InputError> {
         let [low, high] = self.tuple(Kind::TimeRange)?;
         Ok((low.duration()?, high.duration()?))
     }
 
-    pub(crate) fn probability(&self) -> Result<Probability, Problem> {
+    pub(crate) fn probability(&self) -> Result<Probability, InputError> {
         let fraction = self.fraction();
         let probability = fraction.and_then(|fraction| parse_probability(&fraction));
         probability.ok_or_else(|| self.not_a(Kind::Probability))
     }
 
     /// A fraction in millionths.
-    pub(crate) fn millionths(&self) -> Result<u64, Problem> {
+    pub(crate) fn millionths(&self) -> Result<u64, InputError> {
         let fraction = self.fraction();
         let millionths = fraction.and_then(|fraction| scaled(&fraction, 6));
         millionths.ok_or_else(|| self.not_a(Kind::Factor))
@@ -237,8 +237,8 @@ impl<'a> Fields<'a> {
     }
 
     /// A field that must be there.
-    pub(crate) fn require(&self, name: &'static str) -> Result<Reader<'a>, Problem> {
-        self.get(name).ok_or_else(|| Problem::new(self.place(name), Wrong::Missing))
+    pub(crate) fn require(&self, name: &'static str) -> Result<Reader<'a>, InputError> {
+        self.get(name).ok_or_else(|| InputError::new(self.place(name), ErrorKind::Missing))
     }
 
     /// The one of several fields that is there, where exactly one must be.
@@ -246,7 +246,7 @@ impl<'a> Fields<'a> {
         &self,
         names: &[&'static str],
         kind: Kind,
-    ) -> Result<(&'static str, Reader<'a>), Problem> {
+    ) -> Result<(&'static str, Reader<'a>), InputError> {
         let mut there = names.iter().filter(|name| self.has(name));
         match (there.next(), there.next()) {
             (Some(name), None) => Ok((*name, self.require(name)?)),
@@ -254,9 +254,9 @@ impl<'a> Fields<'a> {
                 // Most likely it is there, but mistyped.
                 self.known.borrow_mut().extend(names);
                 self.finish()?;
-                Err(self.problem(Wrong::NotA(kind)))
+                Err(self.problem(ErrorKind::NotA(kind)))
             }
-            _ => Err(self.problem(Wrong::NotA(kind))),
+            _ => Err(self.problem(ErrorKind::NotA(kind))),
         }
     }
 
@@ -265,8 +265,8 @@ impl<'a> Fields<'a> {
         &self,
         name: &'static str,
         target: &mut T,
-        read: impl FnOnce(&Reader<'a>) -> Result<T, Problem>,
-    ) -> Result<(), Problem> {
+        read: impl FnOnce(&Reader<'a>) -> Result<T, InputError>,
+    ) -> Result<(), InputError> {
         if let Some(field) = self.get(name) {
             *target = read(&field)?;
         }
@@ -286,8 +286,8 @@ impl<'a> Fields<'a> {
     }
 
     /// A problem with the object as a whole.
-    pub(crate) fn problem(&self, wrong: Wrong) -> Problem {
-        Problem::new(self.path.clone(), wrong)
+    pub(crate) fn problem(&self, wrong: ErrorKind) -> InputError {
+        InputError::new(self.path.clone(), wrong)
     }
 
     fn place(&self, name: &str) -> String {
@@ -312,10 +312,10 @@ impl<'a> Fields<'a> {
     }
 
     /// Refuses the first field whose name nobody has asked for.
-    pub(crate) fn finish(&self) -> Result<(), Problem> {
+    pub(crate) fn finish(&self) -> Result<(), InputError> {
         let Some((name, field)) = self.unknown() else { return Ok(()) };
         let known = self.known.borrow();
         let free: Vec<&str> = known.iter().copied().filter(|name| !self.has(name)).collect();
-        Err(field.problem(Wrong::UnknownField).instead(instead(name, &free)))
+        Err(field.problem(ErrorKind::UnknownField).instead(instead(name, &free)))
     }
 }

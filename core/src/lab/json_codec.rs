@@ -11,24 +11,24 @@ use crate::check::{Evidence, Failure};
 use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
 use crate::format::word::{instead, meant, shortened};
-use crate::format::{Must, Problem, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError};
 use crate::registry;
 use crate::sim::process::NodeId;
 
 /// The JSON codec of one lab. Every configuration passed to it belongs to that lab.
 pub(crate) trait JsonCodec: Sync {
     /// Reads the lab-specific fields of a configuration. Absent fields keep their values.
-    fn read(&self, _: &Fields<'_>, _: &mut LabConfig) -> Result<(), Problem> {
+    fn read(&self, _: &Fields<'_>, _: &mut LabConfig) -> Result<(), InputError> {
         Ok(())
     }
 
     /// Reads the lab-specific fields of a configuration's `load`.
-    fn read_load(&self, _: &Fields<'_>, _: &mut LabConfig) -> Result<(), Problem> {
+    fn read_load(&self, _: &Fields<'_>, _: &mut LabConfig) -> Result<(), InputError> {
         Ok(())
     }
 
     /// Reads the fields that name nodes. Called once the set of nodes is known.
-    fn read_named(&self, _: &Fields<'_>, _: &mut LabConfig) -> Result<(), Problem> {
+    fn read_named(&self, _: &Fields<'_>, _: &mut LabConfig) -> Result<(), InputError> {
         Ok(())
     }
 
@@ -36,8 +36,8 @@ pub(crate) trait JsonCodec: Sync {
     fn write(&self, _: &LabConfig, _default: &LabConfig, _: &mut Map<String, Value>) {}
 
     /// Reads a request to a node. The default implementation rejects every request.
-    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<AnyRequest, Problem> {
-        Err(fields.problem(Wrong::OutOfBounds(Must::BelongToLab)))
+    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<AnyRequest, InputError> {
+        Err(fields.problem(ErrorKind::OutOfBounds(Constraint::BelongToLab)))
     }
 
     /// Writes a request to a node.
@@ -75,7 +75,11 @@ impl Lab {
 }
 
 /// Resolves a node name that is the value or the key at the reader's position.
-pub(crate) fn named_node(reader: &Reader<'_>, name: &str, names: Names) -> Result<NodeId, Problem> {
+pub(crate) fn named_node(
+    reader: &Reader<'_>,
+    name: &str,
+    names: Names,
+) -> Result<NodeId, InputError> {
     node_of(reader.path(), name, names)
 }
 
@@ -83,17 +87,17 @@ pub(crate) fn named_node(reader: &Reader<'_>, name: &str, names: Names) -> Resul
 ///
 /// # Errors
 /// If no node has this name. The error suggests existing names.
-pub fn node_of(place: &str, name: &str, names: Names) -> Result<NodeId, Problem> {
+pub fn node_of(place: &str, name: &str, names: Names) -> Result<NodeId, InputError> {
     let (nodes, known): (Vec<NodeId>, Vec<String>) =
         names.nodes().map(|(node, name)| (node, name.to_string())).unzip();
     let known: Vec<&str> = known.iter().map(String::as_str).collect();
-    let problem = || Problem::new(place, Wrong::NoSuchNode(shortened(name)));
+    let problem = || InputError::new(place, ErrorKind::NoSuchNode(shortened(name)));
     let number = meant(name, &known).ok_or_else(|| problem().instead(instead(name, &known)))?;
     Ok(nodes[number])
 }
 
 /// Reads the field `disk` of a configuration.
-pub(crate) fn read_disk(fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+pub(crate) fn read_disk(fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
     if let Some(disk) = fields.get("disk") {
         let disk = disk.fields()?;
         let mut sync = (config.sync_min_us, config.sync_max_us);

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value};
 
 use crate::format::reader::{Fields, Reader};
-use crate::format::{Kind, Must, Problem, Unit, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError, Kind, Unit};
 use crate::lab::LabConfig;
 use crate::lab::config::LONGEST_TEXT;
 use crate::lab::json_codec::named_node;
@@ -11,7 +11,7 @@ use crate::lab::machine::AnyRequest;
 use crate::raft::store::{Operation, Text};
 
 /// Reads the timeouts and the load of the store's clients.
-pub(crate) fn read_clients(fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+pub(crate) fn read_clients(fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
     fields.read("request_timeout", &mut config.request_timeout_us, Reader::duration)?;
     fields.read("retry", &mut config.retry_us, Reader::duration)?;
     if let Some(load) = fields.get("load") {
@@ -24,13 +24,13 @@ pub(crate) fn read_clients(fields: &Fields<'_>, config: &mut LabConfig) -> Resul
 }
 
 /// Reads an operation.
-pub(crate) fn operation(fields: &Fields<'_>) -> Result<Operation, Problem> {
+pub(crate) fn operation(fields: &Fields<'_>) -> Result<Operation, InputError> {
     let kind = Kind::Operation;
     // The store holds texts; a number is the text of its digits.
     let text = |reader: &Reader<'_>| {
         let text = reader.spelling().ok_or_else(|| reader.not_a(Kind::Text))?;
         let is_short = text.len() as u64 <= LONGEST_TEXT;
-        let too_long = || reader.problem(Wrong::TooLong(LONGEST_TEXT, Unit::Bytes));
+        let too_long = || reader.problem(ErrorKind::TooLong(LONGEST_TEXT, Unit::Bytes));
         if is_short { Ok(Text::from(text)) } else { Err(too_long()) }
     };
     let (name, field) = fields.only(&["put", "get", "append", "cas", "add"], kind)?;
@@ -58,7 +58,10 @@ pub(crate) fn write_operation(operation: &Operation) -> Map<String, Value> {
 }
 
 /// Reads a request to a client of the store: an operation, or `connect`.
-pub(crate) fn read_request(fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
+pub(crate) fn read_request(
+    fields: &Fields<'_>,
+    config: &LabConfig,
+) -> Result<AnyRequest, InputError> {
     if !fields.has("connect") {
         return operation(fields).map(AnyRequest::Store);
     }
@@ -66,6 +69,6 @@ pub(crate) fn read_request(fields: &Fields<'_>, config: &LabConfig) -> Result<An
     let name = field.text().map_err(|_| field.not_a(Kind::Node))?;
     match named_node(&field, name, config.names())? {
         server if server.0 < config.servers => Ok(AnyRequest::Connect(server)),
-        _ => Err(field.problem(Wrong::OutOfBounds(Must::NameServers))),
+        _ => Err(field.problem(ErrorKind::OutOfBounds(Constraint::NameServers))),
     }
 }

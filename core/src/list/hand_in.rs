@@ -10,7 +10,7 @@
 
 use super::link::{Kind, check_count, checked_name, pack, unpack};
 use super::{Item, List, MAX_TASKS, Target};
-use crate::format::{Problem, Unit, Wrong};
+use crate::format::{ErrorKind, InputError, Unit};
 use crate::problems::Set;
 use crate::scenario::Scenario;
 use crate::scenario::link::{LONGEST_LINK, LONGEST_PAYLOAD, payload_in};
@@ -32,16 +32,16 @@ impl ListHandIn {
     ///
     /// # Errors
     /// If the parts are not one student's hand-ins, or the link would be too long to open.
-    pub fn link(&self) -> Result<String, Problem> {
+    pub fn link(&self) -> Result<String, InputError> {
         self.check()?;
         let parts = Vec::from_iter(self.parts.iter().map(Scenario::payload));
         let size_bytes: usize = parts.iter().map(Vec::len).sum();
         let link = pack(Kind::HandIn, &(&self.name, parts));
         // Half of the payload's limit leaves room for the name and the lengths.
         if link.len() > LONGEST_LINK || size_bytes > LONGEST_PAYLOAD / 2 {
-            return Err(Problem::new(
+            return Err(InputError::new(
                 "link",
-                Wrong::TooLong(LONGEST_LINK as u64, Unit::Characters),
+                ErrorKind::TooLong(LONGEST_LINK as u64, Unit::Characters),
             ));
         }
         Ok(link)
@@ -49,7 +49,7 @@ impl ListHandIn {
 
     /// Reads an address or its fragment. Returns `None` unless it is a whole link of this kind.
     #[must_use]
-    pub fn read(link: &str) -> Option<Result<Self, Problem>> {
+    pub fn read(link: &str) -> Option<Result<Self, InputError>> {
         let payload = unpack::<Payload>(Kind::HandIn, &payload_in(link).ok()?)?;
         Some(payload.and_then(|(name, parts)| {
             check_count("hand-ins", parts.len(), MAX_TASKS)?;
@@ -79,13 +79,13 @@ impl ListHandIn {
         self.parts.first().and_then(|part| part.hand_in.as_ref()).map_or("", |own| &own.student)
     }
 
-    fn check(&self) -> Result<(), Problem> {
+    fn check(&self) -> Result<(), InputError> {
         check_count("hand-ins", self.parts.len(), MAX_TASKS)?;
         let mut students = self.parts.iter().map(|part| Some(&part.hand_in.as_ref()?.student));
         match students.next().flatten() {
-            None => Err(Problem::new("hand-ins", Wrong::Missing)),
+            None => Err(InputError::new("hand-ins", ErrorKind::Missing)),
             first if students.all(|other| other == first) => Ok(()),
-            _ => Err(Problem::new("link", Wrong::Altered)),
+            _ => Err(InputError::new("link", ErrorKind::Altered)),
         }
     }
 }

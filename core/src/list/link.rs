@@ -13,7 +13,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::{Item, List, MAX_ITEMS, MAX_NAME_CHARS, Target};
-use crate::format::{Must, Problem, Unit, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError, Unit};
 use crate::scenario::fragment::Fragment;
 use crate::scenario::link::{LONGEST_LINK, payload_in, written};
 
@@ -52,21 +52,21 @@ impl List {
     /// Reads an address or its fragment, and repairs damage from mail and chat programs. Returns
     /// `None` if it is no link to a list. It needs no lab to be loaded.
     #[must_use]
-    pub fn read(link: &str) -> Option<Result<Self, Problem>> {
+    pub fn read(link: &str) -> Option<Result<Self, InputError>> {
         Fragment::with_key(link, "list")?.value().map(Self::decode)
     }
 
     /// Decodes a link without its prefix.
-    pub(crate) fn decode(code: &str) -> Result<Self, Problem> {
+    pub(crate) fn decode(code: &str) -> Result<Self, InputError> {
         let bytes = payload_in(code)?;
-        let (name, items): Payload =
-            unpack(Kind::List, &bytes).unwrap_or(Err(Problem::new("link", Wrong::Altered)))?;
+        let (name, items): Payload = unpack(Kind::List, &bytes)
+            .unwrap_or(Err(InputError::new("link", ErrorKind::Altered)))?;
         check_count("items", items.len(), MAX_ITEMS)?;
         let mut list = Self { name: checked_name(name)?, items: Vec::new() };
         for (fragment, name) in items {
             let target = Target::stored(fragment);
             // No page writes such a list.
-            list.admit(&target).map_err(|_| Problem::new("link", Wrong::Altered))?;
+            list.admit(&target).map_err(|_| InputError::new("link", ErrorKind::Altered))?;
             list.items.push(Item { target, name: checked_name(name)? });
         }
         Ok(list)
@@ -87,22 +87,27 @@ pub fn pack(kind: Kind, payload: &impl Serialize) -> String {
 }
 
 /// Reads a payload. Returns `None` if it is of another kind.
-pub(super) fn unpack<T: DeserializeOwned>(kind: Kind, bytes: &[u8]) -> Option<Result<T, Problem>> {
+pub(super) fn unpack<T: DeserializeOwned>(
+    kind: Kind,
+    bytes: &[u8],
+) -> Option<Result<T, InputError>> {
     let versioned = bytes.strip_prefix(&MARKER)?.strip_prefix(&[kind as u8])?;
     let read = match versioned.strip_prefix(&[VERSION]).map(postcard::take_from_bytes) {
         Some(Ok((payload, []))) => Ok(payload),
-        Some(_) => Err(Wrong::Altered),
-        None => Err(Wrong::Newer),
+        Some(_) => Err(ErrorKind::Altered),
+        None => Err(ErrorKind::Newer),
     };
-    Some(read.map_err(|wrong| Problem::new("link", wrong)))
+    Some(read.map_err(|wrong| InputError::new("link", wrong)))
 }
 
-pub(super) fn check_count(place: &str, count: usize, max: usize) -> Result<(), Problem> {
-    let too_many = || Problem::new(place, Wrong::OutOfBounds(Must::LieBetween(0, max as u64)));
+pub(super) fn check_count(place: &str, count: usize, max: usize) -> Result<(), InputError> {
+    let too_many =
+        || InputError::new(place, ErrorKind::OutOfBounds(Constraint::LieBetween(0, max as u64)));
     if count > max { Err(too_many()) } else { Ok(()) }
 }
 
-pub(super) fn checked_name(name: String) -> Result<String, Problem> {
-    let too_long = || Problem::new("name", Wrong::TooLong(MAX_NAME_CHARS as u64, Unit::Characters));
+pub(super) fn checked_name(name: String) -> Result<String, InputError> {
+    let too_long =
+        || InputError::new("name", ErrorKind::TooLong(MAX_NAME_CHARS as u64, Unit::Characters));
     if name.chars().count() > MAX_NAME_CHARS { Err(too_long()) } else { Ok(name) }
 }

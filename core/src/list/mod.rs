@@ -15,7 +15,7 @@ pub use hand_in::ListHandIn;
 pub use link::LINK_PREFIX;
 pub use target::Target;
 
-use crate::scenario::Problem;
+use crate::scenario::InputError;
 
 /// The most items of a list.
 pub const MAX_ITEMS: usize = 60;
@@ -48,7 +48,7 @@ pub enum Refusal {
     /// The text is no link to a run, story, exercise, challenge or comparison.
     NoLockstepLink,
     /// The link does not open.
-    Link(Problem),
+    Link(InputError),
     /// The link is that of a list.
     Nested,
     /// The link is an exercise with its solution: a draft, or a student's hand-in.

@@ -10,7 +10,7 @@ use crate::problems::Set;
 use crate::scenario::fragment::Fragment;
 use crate::scenario::gallery::{ShortLink, Story, Unknown};
 use crate::scenario::link::has_version;
-use crate::scenario::{Problem, Scenario, Wrong};
+use crate::scenario::{ErrorKind, InputError, Scenario};
 
 const EXERCISE_PREFIX: &str = "exercise=";
 const CHALLENGE_PREFIX: &str = "write=";
@@ -34,7 +34,7 @@ pub enum Target {
     /// A comparison of the lecturer's own, after its address.
     Script(String, Box<Script>),
     /// An address that this version cannot open, and the reason. It stays in the list.
-    Unknown(String, Box<Problem>),
+    Unknown(String, Box<InputError>),
     /// A chapter, by the name in its address. Only the page knows which chapters exist.
     Chapter(String),
     /// The free play of a lab.
@@ -59,9 +59,9 @@ impl Target {
             Ok(Self::Scenario(run)) if is_solved(&run) => Err(Refusal::Solution),
             Ok(target) => Ok(target),
             Err(_) if ListHandIn::read(link).is_some() => Err(Refusal::Solution),
-            Err(Problem { wrong: Wrong::NotALink | Wrong::UnknownVersion(_), .. }) => {
-                Err(Refusal::NoLockstepLink)
-            }
+            Err(InputError {
+                wrong: ErrorKind::NotALink | ErrorKind::UnknownVersion(_), ..
+            }) => Err(Refusal::NoLockstepLink),
             Err(problem) => Err(Refusal::Link(problem)),
         }
     }
@@ -73,17 +73,18 @@ impl Target {
             fragment.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_=".contains(&it));
         let problem = match is_plain.then(|| Self::parse(&fragment)) {
             Some(Ok(target)) => return target,
-            Some(Err(problem @ Problem { wrong: Wrong::NoSuchName(_), .. })) => problem,
+            Some(Err(problem @ InputError { wrong: ErrorKind::NoSuchName(_), .. })) => problem,
             Some(Err(problem)) if problem.place.starts_with("problems") => problem,
             // The list's checksum was right, so the address is as its maker wrote it.
-            _ => Problem::new("link", Wrong::Newer),
+            _ => InputError::new("link", ErrorKind::Newer),
         };
         Self::Unknown(fragment, Box::new(problem))
     }
 
-    fn parse(link: &str) -> Result<Self, Problem> {
+    fn parse(link: &str) -> Result<Self, InputError> {
         let fragment = link.trim().rsplit('#').next().unwrap_or_default();
-        let unknown = |kind, name: &str| Problem::new(kind, Wrong::NoSuchName(shortened(name)));
+        let unknown =
+            |kind, name: &str| InputError::new(kind, ErrorKind::NoSuchName(shortened(name)));
         if let Some(named) = Fragment::with_key(link, "exercise") {
             return named
                 .named(BuiltIn::named)
@@ -123,7 +124,7 @@ impl Target {
             None => Scenario::decode(link).map(Self::of_scenario).map_err(|problem| {
                 // An anchor of another site, or one of the page's views, is not a damaged link.
                 let is_code = has_version(fragment) && fragment.len() >= MIN_DAMAGED_CHARS;
-                if is_code { problem } else { Problem::new("link", Wrong::NotALink) }
+                if is_code { problem } else { InputError::new("link", ErrorKind::NotALink) }
             }),
         }
     }

@@ -14,7 +14,7 @@ use crate::lab::declared::Program;
 use crate::labs::code::Challenge;
 use crate::labs::code::search::{Answers, Failure, attempt};
 use crate::scenario::exercise::HandIn;
-use crate::scenario::{Problem, Scenario, Wrong};
+use crate::scenario::{ErrorKind, InputError, Scenario};
 use crate::sim::digest::Digest;
 
 /// The runs that a program has to pass.
@@ -64,9 +64,9 @@ pub struct FailedRun {
 ///
 /// # Errors
 /// If there is none. The problem offers the nearest names.
-pub fn challenge_named(name: &str) -> Result<Challenge, Problem> {
+pub fn challenge_named(name: &str) -> Result<Challenge, InputError> {
     meant(name, &Challenge::NAMES).map(|index| Challenge::ALL[index]).ok_or_else(|| {
-        let unknown = Problem::new("challenge", Wrong::NoSuchName(shortened(name)));
+        let unknown = InputError::new("challenge", ErrorKind::NoSuchName(shortened(name)));
         unknown.instead(instead(name, &Challenge::NAMES))
     })
 }

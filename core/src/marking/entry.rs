@@ -11,7 +11,7 @@ use super::read::{
     has_several_students, task,
 };
 use crate::exercise::student_key;
-use crate::scenario::Wrong;
+use crate::scenario::ErrorKind;
 use crate::scenario::fragment::Fragment;
 use crate::scenario::link::LONGEST_LINK;
 
@@ -234,11 +234,12 @@ fn earlier(links: &[Link], has_scripts: bool) -> Vec<Claim> {
 fn claim(link: &Link) -> Result<Claim, Missing> {
     let scenario = link.scenario.as_ref().map_err(|problem| {
         Missing::Damaged(match problem.wrong {
-            Wrong::Cut if problem.place == CUT_HYPERLINK => Damage::CutByWorkbook,
-            Wrong::NotALink | Wrong::Cut | Wrong::Altered | Wrong::UnknownVersion(_) => {
-                Damage::Incomplete
-            }
-            Wrong::Newer => Damage::Newer,
+            ErrorKind::Cut if problem.place == CUT_HYPERLINK => Damage::CutByWorkbook,
+            ErrorKind::NotALink
+            | ErrorKind::Cut
+            | ErrorKind::Altered
+            | ErrorKind::UnknownVersion(_) => Damage::Incomplete,
+            ErrorKind::Newer => Damage::Newer,
             _ => Damage::Invalid,
         })
     })?;

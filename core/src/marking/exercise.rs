@@ -6,7 +6,7 @@ use std::fmt;
 use crate::exercise::{Assignment, BuiltIn, Objection};
 use crate::format::word::{instead, shortened};
 use crate::scenario::fragment::Fragment;
-use crate::scenario::{Problem, Scenario, Wrong};
+use crate::scenario::{ErrorKind, InputError, Scenario};
 
 /// The reason why a scenario cannot be marked against.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub enum Refusal {
     /// It has no task and goal.
     NoExercise,
     /// It does not open, or a part of its exercise cannot be meant.
-    Invalid(Problem),
+    Invalid(InputError),
 }
 
 /// Returns the scenario of a built-in exercise's name, of an address that ends in
@@ -24,7 +24,7 @@ pub enum Refusal {
 ///
 /// # Errors
 /// If the text is none of these.
-pub fn linked_scenario(text: &str) -> Result<Scenario, Problem> {
+pub fn linked_scenario(text: &str) -> Result<Scenario, InputError> {
     linked(text, BuiltIn::scenario)
 }
 
@@ -32,12 +32,12 @@ pub fn linked_scenario(text: &str) -> Result<Scenario, Problem> {
 ///
 /// # Errors
 /// As for [`linked_scenario`].
-pub fn untranslated_scenario(text: &str) -> Result<Scenario, Problem> {
+pub fn untranslated_scenario(text: &str) -> Result<Scenario, InputError> {
     linked(text, BuiltIn::in_english).map(Scenario::without_built_in_translation)
 }
 
 /// Reads a name, an address or a link, and gets a built-in exercise from `scenario_of`.
-fn linked(text: &str, scenario_of: fn(BuiltIn) -> Scenario) -> Result<Scenario, Problem> {
+fn linked(text: &str, scenario_of: fn(BuiltIn) -> Scenario) -> Result<Scenario, InputError> {
     let named = Fragment::with_key(text, "exercise");
     let bare = text.trim().rsplit('#').next().unwrap_or_default();
     let found = match &named {
@@ -54,7 +54,7 @@ fn linked(text: &str, scenario_of: fn(BuiltIn) -> Scenario) -> Result<Scenario, 
             return problem;
         }
         let names: Vec<&str> = BuiltIn::all().map(|built_in| built_in.name).collect();
-        let unknown = Problem::new("exercise", Wrong::NoSuchName(shortened(name)));
+        let unknown = InputError::new("exercise", ErrorKind::NoSuchName(shortened(name)));
         unknown.instead(instead(name, &names))
     })
 }

@@ -9,7 +9,7 @@ use std::fmt;
 
 use super::Kind;
 use crate::format::word::{instead, shortened};
-use crate::format::{Problem, Wrong};
+use crate::format::{ErrorKind, InputError};
 use crate::scenario::fragment::Fragment;
 
 impl Kind {
@@ -53,9 +53,10 @@ pub struct Request {
 impl Request {
     /// Reads an address or its fragment. Returns `None` if it names no problem.
     #[must_use]
-    pub fn read(link: &str) -> Option<Result<Self, Problem>> {
+    pub fn read(link: &str) -> Option<Result<Self, InputError>> {
         let fragment = Fragment::with_key(link, "problem")?;
-        let unknown = |place, name: &str| Problem::new(place, Wrong::NoSuchName(shortened(name)));
+        let unknown =
+            |place, name: &str| InputError::new(place, ErrorKind::NoSuchName(shortened(name)));
         let kinds = fragment.named(Kind::all_named).map_err(|name| {
             unknown("problem", &name).instead(instead(&name, &Kind::ALL.map(Kind::name)))
         });

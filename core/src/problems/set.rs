@@ -16,7 +16,7 @@ use super::{Address, Answer, Kind};
 use crate::exercise::student_key;
 use crate::exercise::variant::student_seed;
 use crate::format::word::shortened;
-use crate::format::{Must, Problem, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError};
 use crate::scenario::exercise::{Answers, HandIn, MAX_PROBLEMS};
 use crate::scenario::fragment::Fragment;
 use crate::scenario::{Scenario, Wording};
@@ -55,28 +55,30 @@ impl Set {
 
     /// Reads an address or its fragment. Returns `None` if it names no set.
     #[must_use]
-    pub fn read(link: &str) -> Option<Result<Self, Problem>> {
+    pub fn read(link: &str) -> Option<Result<Self, InputError>> {
         let set = Fragment::with_key(link, "problems")?.named(|name| Self::parse(name).ok());
         Some(set.or_else(|name| Self::parse(&name)))
     }
 
     /// Parses `KINDS_COUNT_SALT`.
-    fn parse(name: &str) -> Result<Self, Problem> {
-        let wrong = |wrong| Problem::new("problems", wrong);
+    fn parse(name: &str) -> Result<Self, InputError> {
+        let wrong = |wrong| InputError::new("problems", wrong);
         let is_number = |it: &str| !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_digit());
         let (names, count, salt) = match *Vec::from_iter(name.rsplitn(3, '_')) {
             [salt, count, names] if is_number(count) && is_number(salt) => (names, count, salt),
-            _ => return Err(wrong(Wrong::OutOfBounds(Must::BeSet))),
+            _ => return Err(wrong(ErrorKind::OutOfBounds(Constraint::BeSet))),
         };
         let unknown = names.split('_').find(|name| Kind::named(name).is_none());
         let kinds = Kind::all_named(names).ok_or_else(|| match unknown {
-            Some(name) => wrong(Wrong::NoSuchName(shortened(name))),
-            None => Problem::new("problems.kind", Wrong::Repeated),
+            Some(name) => wrong(ErrorKind::NoSuchName(shortened(name))),
+            None => InputError::new("problems.kind", ErrorKind::Repeated),
         })?;
-        let salts = Wrong::OutOfBounds(Must::LieBetween(0, u32::MAX.into()));
-        let salt = salt.parse().map_err(|_| Problem::new("problems.salt", salts))?;
+        let salts = ErrorKind::OutOfBounds(Constraint::LieBetween(0, u32::MAX.into()));
+        let salt = salt.parse().map_err(|_| InputError::new("problems.salt", salts))?;
         let set = count.parse().ok().and_then(|count| Self::new(kinds, count, salt));
-        set.ok_or_else(|| wrong(Wrong::OutOfBounds(Must::HaveProblems(MAX_PROBLEMS as u64))))
+        set.ok_or_else(|| {
+            wrong(ErrorKind::OutOfBounds(Constraint::HaveProblems(MAX_PROBLEMS as u64)))
+        })
     }
 
     /// Returns its kinds.

@@ -2,7 +2,8 @@
 
 use super::breakpoint::read_outcome;
 use super::{
-    Answer, Caption, Expectations, Must, Origin, Problem, Question, Scenario, Wrong, check_length,
+    Answer, Caption, Constraint, ErrorKind, Expectations, InputError, Origin, Question, Scenario,
+    check_length,
 };
 use crate::analysis::message_clocks::ClockQuery;
 use crate::lab::query::{LONGEST_QUERY, topic};
@@ -24,7 +25,7 @@ pub struct Untrue {
 }
 
 impl Scenario {
-    pub(super) fn check_queries(&self, path: &str, caption: &Caption) -> Result<(), Problem> {
+    pub(super) fn check_queries(&self, path: &str, caption: &Caption) -> Result<(), InputError> {
         let (lab, names) = (self.config.lab(), self.config.names());
         let asked = caption.ask.iter().filter_map(Question::query);
         let asked = asked.map(|query| ("ask", query, true));
@@ -46,12 +47,12 @@ impl Scenario {
                 "expect" => check_expected(lab, names, query),
                 _ => topic(lab, names, query, guessed).map(drop),
             };
-            known.map_err(|(wrong, forms)| Problem::new(path, wrong).instead(forms))?;
+            known.map_err(|(wrong, forms)| InputError::new(path, wrong).instead(forms))?;
         }
         let path = format!("{path}.expect");
         caption.expect.iter().try_for_each(|(_, said)| check_length(&path, said, LONGEST_QUERY))?;
         if !caption.expect.is_sorted_by(|(one, _), (other, _)| one < other) {
-            return Err(Problem::new(path, Wrong::OutOfBounds(Must::NameEachOnce)));
+            return Err(InputError::new(path, ErrorKind::OutOfBounds(Constraint::NameEachOnce)));
         }
         Ok(())
     }
@@ -90,7 +91,7 @@ pub(super) fn check_expected(
     lab: Lab,
     names: Names,
     query: &str,
-) -> Result<(), (Wrong, Vec<String>)> {
+) -> Result<(), (ErrorKind, Vec<String>)> {
     if ClockQuery::read(names, query).is_some() {
         return Ok(());
     }

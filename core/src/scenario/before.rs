@@ -1,8 +1,8 @@
 //! The run that a change of the settings has replaced. The page compares its steps with those of
 //! the scenario's own run, so the reader of a link sees the sender's comparison.
 
-use super::{Cursor, Problem, Scenario, Wrong};
-use crate::format::Must;
+use super::{Cursor, ErrorKind, InputError, Scenario};
+use crate::format::Constraint;
 use crate::lab::{LabConfig, Session, Timed};
 use crate::sim::rules::Rules;
 
@@ -46,12 +46,12 @@ impl Before {
 
 impl Scenario {
     /// Checks the run before a change, which must be one of the same lab.
-    pub(super) fn check_before(&self) -> Result<(), Problem> {
+    pub(super) fn check_before(&self) -> Result<(), InputError> {
         let Some(before) = &self.before else { return Ok(()) };
         if before.config.lab() != self.config.lab() {
-            return Err(Problem::new("before", Wrong::OutOfBounds(Must::BelongToLab)));
+            return Err(InputError::new("before", ErrorKind::OutOfBounds(Constraint::BelongToLab)));
         }
-        let inside = |it: Problem| Problem { place: format!("before.{}", it.place), ..it };
+        let inside = |it: InputError| InputError { place: format!("before.{}", it.place), ..it };
         before.scenario(self.config.rules).check().map_err(inside)
     }
 }

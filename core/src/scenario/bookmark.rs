@@ -3,8 +3,10 @@
 //! The page writes captions, which can do more, and takes bookmarks for such ([`Scenario::notes`]).
 //! Files and links that have some go on working.
 
-use super::{Caption, LONGEST_CAPTION, MAX_BOOKMARKS, Problem, Scenario, Unit, Wrong};
-use super::{check_length, check_moment, no_branch};
+use super::{
+    Caption, ErrorKind, InputError, LONGEST_CAPTION, MAX_BOOKMARKS, Scenario, Unit, check_length,
+    check_moment, no_branch,
+};
 use crate::lab::Session;
 use crate::sim::order::arrange;
 use crate::sim::time::Moment;
@@ -31,25 +33,28 @@ impl Bookmark {
 }
 
 impl Scenario {
-    pub(super) fn check_bookmarks(&self) -> Result<(), Problem> {
+    pub(super) fn check_bookmarks(&self) -> Result<(), InputError> {
         if self.bookmarks.len() > MAX_BOOKMARKS {
-            let wrong = Wrong::TooLong(MAX_BOOKMARKS as u64, Unit::Bookmarks);
-            return Err(Problem::new("bookmarks", wrong));
+            let wrong = ErrorKind::TooLong(MAX_BOOKMARKS as u64, Unit::Bookmarks);
+            return Err(InputError::new("bookmarks", wrong));
         }
         let mut before = None;
         for (nth, bookmark) in self.bookmarks.iter().enumerate() {
             let path = format!("bookmarks[{nth}]");
             if bookmark.branch > self.branches.len() {
-                return Err(Problem::new(format!("{path}.branch"), no_branch(self.branches.len())));
+                return Err(InputError::new(
+                    format!("{path}.branch"),
+                    no_branch(self.branches.len()),
+                ));
             }
             check_moment(&format!("{path}.at"), bookmark.at)?;
             if before >= Some(bookmark.place()) {
-                return Err(Problem::new(format!("{path}.at"), Wrong::OutOfOrder));
+                return Err(InputError::new(format!("{path}.at"), ErrorKind::OutOfOrder));
             }
             before = Some(bookmark.place());
             // A text in one language is one in the other too, unless that has its own.
             if bookmark.english.is_empty() != bookmark.indonesian.is_empty() {
-                return Err(Problem::new(format!("{path}.say"), Wrong::Missing));
+                return Err(InputError::new(format!("{path}.say"), ErrorKind::Missing));
             }
             for text in [&bookmark.english, &bookmark.indonesian] {
                 check_length(&path, text, LONGEST_CAPTION)?;

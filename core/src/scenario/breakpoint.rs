@@ -4,7 +4,7 @@
 //! `"leader is nobody for 500ms"`. A link writes what happens as two numbers, and any other
 //! condition as its text and its place. Numbers are never used again.
 
-use super::{Problem, Scenario, Unit, Wrong};
+use super::{ErrorKind, InputError, Scenario, Unit};
 use crate::analysis::condition::Condition;
 use crate::analysis::futures::Outcome;
 use crate::analysis::landmark::{AnyLandmark, Landmark};
@@ -61,7 +61,7 @@ pub fn read_condition(
     text: &str,
     lab: Lab,
     names: Names,
-) -> Result<Condition, Problem> {
+) -> Result<Condition, InputError> {
     Condition::read(text, lab, names).map_err(|refusal| problem(place, text, refusal))
 }
 
@@ -69,28 +69,33 @@ pub fn read_condition(
 ///
 /// # Errors
 /// What is wrong with it, and what may have been meant.
-pub fn read_outcome(place: &str, text: &str, lab: Lab, names: Names) -> Result<Outcome, Problem> {
+pub fn read_outcome(
+    place: &str,
+    text: &str,
+    lab: Lab,
+    names: Names,
+) -> Result<Outcome, InputError> {
     Outcome::read(text, lab, names).map_err(|refusal| problem(place, text, refusal))
 }
 
-fn problem(place: &str, text: &str, (wrong, forms): (Wrong, Vec<String>)) -> Problem {
+fn problem(place: &str, text: &str, (wrong, forms): (ErrorKind, Vec<String>)) -> InputError {
     let near = match forms.as_slice() {
         [_] => forms,
         _ => instead(text, &forms.iter().map(String::as_str).collect::<Vec<_>>()),
     };
-    Problem::new(place, wrong).instead(near)
+    InputError::new(place, wrong).instead(near)
 }
 
 impl Scenario {
     /// Puts conditions that a link tells between the other breakpoints, each in its place. By now
     /// it is known that the configuration is sound.
-    pub(super) fn put_conditions(&mut self, told: Vec<(u16, String)>) -> Result<(), Problem> {
+    pub(super) fn put_conditions(&mut self, told: Vec<(u16, String)>) -> Result<(), InputError> {
         let (lab, names) = (self.config.lab(), self.config.names());
         for (place, text) in told {
-            let wrong = |wrong| Problem::new(format!("breakpoints[{place}]"), wrong);
+            let wrong = |wrong| InputError::new(format!("breakpoints[{place}]"), wrong);
             let condition = Condition::read(&text, lab, names).map_err(|(why, _)| wrong(why))?;
             if usize::from(place) > self.breakpoints.len() {
-                return Err(wrong(Wrong::OutOfOrder));
+                return Err(wrong(ErrorKind::OutOfOrder));
             }
             self.breakpoints.insert(place.into(), condition);
         }
@@ -98,34 +103,34 @@ impl Scenario {
     }
 
     /// Every breakpoint names what exists, and each is there once: so they are few.
-    pub(super) fn check_breakpoints(&self) -> Result<(), Problem> {
+    pub(super) fn check_breakpoints(&self) -> Result<(), InputError> {
         let (lab, names) = (self.config.lab(), self.config.names());
         let conditions = self.breakpoints.iter().filter(|one| one.landmark().is_none());
         if conditions.count() > MAX_CONDITIONS {
-            let wrong = Wrong::TooLong(MAX_CONDITIONS as u64, Unit::Conditions);
-            return Err(Problem::new("breakpoints", wrong));
+            let wrong = ErrorKind::TooLong(MAX_CONDITIONS as u64, Unit::Conditions);
+            return Err(InputError::new("breakpoints", wrong));
         }
         for (place, breakpoint) in self.breakpoints.iter().enumerate() {
-            let problem = |wrong| Err(Problem::new(format!("breakpoints[{place}]"), wrong));
+            let problem = |wrong| Err(InputError::new(format!("breakpoints[{place}]"), wrong));
             match breakpoint.landmark() {
                 Some(landmark) => {
                     if let Some(node) = landmark.node()
                         && node.0 >= names.count()
                     {
-                        return problem(Wrong::NoSuchNode(format!("{}", node.0)));
+                        return problem(ErrorKind::NoSuchNode(format!("{}", node.0)));
                     }
                     if number(landmark).is_none() {
-                        return problem(Wrong::NoSuchName(format!("{landmark:?}")));
+                        return problem(ErrorKind::NoSuchName(format!("{landmark:?}")));
                     }
                 }
                 None => match Condition::read(&breakpoint.text(names), lab, names) {
                     Ok(same) if same == *breakpoint => {}
-                    Ok(_) => return problem(Wrong::NoSuchName(breakpoint.text(names))),
+                    Ok(_) => return problem(ErrorKind::NoSuchName(breakpoint.text(names))),
                     Err((wrong, _)) => return problem(wrong),
                 },
             }
             if self.breakpoints[..place].contains(breakpoint) {
-                return problem(Wrong::Repeated);
+                return problem(ErrorKind::Repeated);
             }
         }
         Ok(())

@@ -5,8 +5,8 @@
 //! it runs the protocol again, and the digest tells whether the same thing happened.
 //!
 //! A scenario has two encodings: JSON for people ([`mod@json`]) and a link for sharing ([`link`]).
-//! Both are closed schemas with hard limits; every error is a [`Problem`] that gives its location.
-//! The [`gallery`] holds scenarios on questions that are worth asking.
+//! Both are closed schemas with hard limits; every error is a [`InputError`] that gives its
+//! location. The [`gallery`] holds scenarios on questions that are worth asking.
 
 mod asking;
 mod before;
@@ -48,15 +48,14 @@ pub use source::{Date, Source};
 use crate::sim::enums::variants;
 pub use crate::sim::rules::ENGINE_VERSION;
 
-pub use crate::format::{Kind, Position, Problem, Syntax, Unit, Wrong, text};
+pub use crate::format::{ErrorKind, InputError, Kind, Position, Syntax, Unit, text};
 
 use crate::analysis::condition::Condition;
 use crate::check::{Check, Verdict};
-use crate::format::Must;
-use crate::lab::LabConfig;
+use crate::format::Constraint;
 use crate::lab::config::bounds::check_choice;
 use crate::lab::session::{Excess, MAX_STEPS, MAX_UNDER_WAY, usual_name};
-use crate::lab::{Choice, Lab, Session, Timed};
+use crate::lab::{Choice, Lab, LabConfig, Session, Timed};
 use crate::sim::history::Record;
 use crate::sim::rules::Rules;
 use crate::sim::run::Goal;
@@ -82,7 +81,7 @@ pub const LONGEST_NAME: usize = 40;
 pub const MAX_TAKEN: u32 = MAX_STEPS as u32;
 
 /// The problem of a scenario with more than [`MAX_BESIDE`] other configurations.
-const TOO_MANY_BESIDE: Wrong = Wrong::TooLong(MAX_BESIDE as u64, Unit::Configurations);
+const TOO_MANY_BESIDE: ErrorKind = ErrorKind::TooLong(MAX_BESIDE as u64, Unit::Configurations);
 
 /// A run, as a thing to write down.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -289,14 +288,17 @@ impl Scenario {
     ///
     /// # Errors
     /// The first thing that is wrong, and where.
-    pub fn check(&self) -> Result<(), Problem> {
-        self.config.check().map_err(|problem| Problem::of_config("config.", problem))?;
+    pub fn check(&self) -> Result<(), InputError> {
+        self.config.check().map_err(|problem| InputError::of_config("config.", problem))?;
         check_moment("until", Moment::before(self.until_us))?;
         let named =
             |branch: &Branch| branch.choices.len() + branch.follows.as_ref().map_or(0, Vec::len);
         let all = self.branches.iter().map(named).sum::<usize>() + self.choices.len();
         if all > MAX_CHOICES {
-            return Err(Problem::new("choices", Wrong::TooLong(MAX_CHOICES as u64, Unit::Choices)));
+            return Err(InputError::new(
+                "choices",
+                ErrorKind::TooLong(MAX_CHOICES as u64, Unit::Choices),
+            ));
         }
         self.check_choices("choices", Moment::START, &self.choices)?;
         check_name("first", &self.first)?;
@@ -304,7 +306,7 @@ impl Scenario {
         if let Some(Cursor { branch, at }) = self.cursor {
             check_moment("cursor.at", at)?;
             if branch > self.branches.len() {
-                return Err(Problem::new("cursor.branch", no_branch(self.branches.len())));
+                return Err(InputError::new("cursor.branch", no_branch(self.branches.len())));
             }
         }
         self.check_compared()?;
@@ -316,50 +318,55 @@ impl Scenario {
         self.check_bookmarks()?;
         self.check_breakpoints()?;
         if !self.expect.is_sorted_by(|(one, _), (other, _)| one < other) {
-            return Err(Problem::new("expect", Wrong::OutOfBounds(Must::NameEachOnce)));
+            return Err(InputError::new(
+                "expect",
+                ErrorKind::OutOfBounds(Constraint::NameEachOnce),
+            ));
         }
         self.source.as_ref().map_or(Ok(()), Source::check)?;
         self.check_exercise()?;
         self.title.check("title", LONGEST_TITLE)
     }
 
-    fn check_compared(&self) -> Result<(), Problem> {
+    fn check_compared(&self) -> Result<(), InputError> {
         let wrong = match self.compare {
             Some(other) if other > self.branches.len() => no_branch(self.branches.len()),
             Some(other) if other == self.cursor.map_or(0, |cursor| cursor.branch) => {
-                Wrong::OutOfBounds(Must::NameOtherBranch)
+                ErrorKind::OutOfBounds(Constraint::NameOtherBranch)
             }
             _ => return Ok(()),
         };
-        Err(Problem::new("compare", wrong))
+        Err(InputError::new("compare", wrong))
     }
 
-    fn check_beside(&self) -> Result<(), Problem> {
+    fn check_beside(&self) -> Result<(), InputError> {
         if self.beside.len() > MAX_BESIDE {
-            return Err(Problem::new("beside", TOO_MANY_BESIDE));
+            return Err(InputError::new("beside", TOO_MANY_BESIDE));
         }
         for (place, config) in self.beside.iter().enumerate() {
             let path = format!("beside[{place}]");
             if config.lab() != self.config.lab() {
-                return Err(Problem::new(path, Wrong::OutOfBounds(Must::BelongToLab)));
+                return Err(InputError::new(path, ErrorKind::OutOfBounds(Constraint::BelongToLab)));
             }
-            config.check().map_err(|problem| Problem::of_config(&format!("{path}."), problem))?;
+            config
+                .check()
+                .map_err(|problem| InputError::of_config(&format!("{path}."), problem))?;
         }
         Ok(())
     }
 
-    fn check_layer(&self) -> Result<(), Problem> {
+    fn check_layer(&self) -> Result<(), InputError> {
         if self.layer.is_none_or(|layer| show::has_layer(self.config.lab(), layer)) {
             return Ok(());
         }
-        Err(Problem::new("layer", Wrong::OutOfBounds(Must::BelongToLab)))
+        Err(InputError::new("layer", ErrorKind::OutOfBounds(Constraint::BelongToLab)))
     }
 
-    fn check_captions(&self) -> Result<(), Problem> {
+    fn check_captions(&self) -> Result<(), InputError> {
         if self.captions.len() > MAX_CAPTIONS {
-            return Err(Problem::new(
+            return Err(InputError::new(
                 "captions",
-                Wrong::TooLong(MAX_CAPTIONS as u64, Unit::Captions),
+                ErrorKind::TooLong(MAX_CAPTIONS as u64, Unit::Captions),
             ));
         }
         let mut before = (0, Moment::START);
@@ -368,10 +375,10 @@ impl Scenario {
             check_moment(&format!("{path}.at"), caption.at)?;
             if caption.branch > self.branches.len() {
                 let wrong = no_branch(self.branches.len());
-                return Err(Problem::new(format!("{path}.branch"), wrong));
+                return Err(InputError::new(format!("{path}.branch"), wrong));
             }
             if caption.place() < before {
-                return Err(Problem::new(format!("{path}.at"), Wrong::OutOfOrder));
+                return Err(InputError::new(format!("{path}.at"), ErrorKind::OutOfOrder));
             }
             before = caption.place();
             for text in [&caption.english, &caption.indonesian] {
@@ -381,8 +388,8 @@ impl Scenario {
             let is_answered = following.is_some_and(|next| next.branch == caption.branch);
             let asked = caption.ask.as_ref();
             if asked.and_then(Question::query).is_some() && !is_answered {
-                let wrong = Wrong::OutOfBounds(Must::BeAnswered);
-                return Err(Problem::new(format!("{path}.ask"), wrong));
+                let wrong = ErrorKind::OutOfBounds(Constraint::BeAnswered);
+                return Err(InputError::new(format!("{path}.ask"), wrong));
             }
             asked.map_or(Ok(()), |question| question.check(&path))?;
             self.check_queries(&path, caption)?;
@@ -393,17 +400,17 @@ impl Scenario {
         Ok(())
     }
 
-    fn check_branches(&self) -> Result<(), Problem> {
+    fn check_branches(&self) -> Result<(), InputError> {
         if self.branches.len() > MAX_BRANCHES {
-            return Err(Problem::new(
+            return Err(InputError::new(
                 "branches",
-                Wrong::TooLong(MAX_BRANCHES as u64, Unit::Branches),
+                ErrorKind::TooLong(MAX_BRANCHES as u64, Unit::Branches),
             ));
         }
         for (place, branch) in self.branches.iter().enumerate() {
             let path = format!("branches[{place}]");
             if branch.parent > place {
-                return Err(Problem::new(format!("{path}.from"), no_branch(place)));
+                return Err(InputError::new(format!("{path}.from"), no_branch(place)));
             }
             check_moment(&format!("{path}.at"), branch.at)?;
             check_name(&format!("{path}.name"), &branch.name)?;
@@ -412,31 +419,31 @@ impl Scenario {
             without.iter().try_for_each(|at| check_moment(&format!("{path}.without"), *at))?;
             let is_late = without.first().is_none_or(|first| *first >= branch.at);
             if !is_late || !without.is_sorted_by(|one, other| one < other) {
-                return Err(Problem::new(format!("{path}.without"), Wrong::OutOfOrder));
+                return Err(InputError::new(format!("{path}.without"), ErrorKind::OutOfOrder));
             }
         }
         Ok(())
     }
 
-    fn check_choices(&self, path: &str, from: Moment, choices: &[Timed]) -> Result<(), Problem> {
+    fn check_choices(&self, path: &str, from: Moment, choices: &[Timed]) -> Result<(), InputError> {
         let mut before = None;
         for (place, (at, choice)) in choices.iter().enumerate() {
             let path = format!("{path}[{place}]");
             if *at < from || before.is_some_and(|before| *at <= before) {
-                return Err(Problem::new(format!("{path}.at"), Wrong::OutOfOrder));
+                return Err(InputError::new(format!("{path}.at"), ErrorKind::OutOfOrder));
             }
             check_moment(&format!("{path}.at"), *at)?;
             before = Some(*at);
             let count = self.config.names().count();
             if let Some(nobody) = choice.nodes().into_iter().find(|node| node.0 >= count) {
                 let name = self.config.names().name(nobody).to_string();
-                return Err(Problem::new(path, Wrong::NoSuchNode(name)));
+                return Err(InputError::new(path, ErrorKind::NoSuchNode(name)));
             }
             check_possible(&self.config, &path, choice)?;
             if let Choice::Operate { operation, .. } = choice
                 && operation.repeats_wrongly(self.config.rules)
             {
-                return Err(Problem::new(&path, Wrong::OutOfBounds(Must::NotRepeat)));
+                return Err(InputError::new(&path, ErrorKind::OutOfBounds(Constraint::NotRepeat)));
             }
         }
         Ok(())
@@ -539,7 +546,7 @@ impl Scenario {
     }
 }
 
-impl Problem {
+impl InputError {
     /// The limit that a run has reached, if it has.
     #[must_use]
     pub fn of_run(session: &Session) -> Option<Self> {
@@ -550,59 +557,59 @@ impl Problem {
     #[must_use]
     pub fn of_excess(excess: Excess) -> Self {
         let wrong = match excess {
-            Excess::Steps => Wrong::TooManySteps(MAX_STEPS),
-            Excess::Messages => Wrong::TooManyMessages(MAX_UNDER_WAY as u64),
+            Excess::Steps => ErrorKind::TooManySteps(MAX_STEPS),
+            Excess::Messages => ErrorKind::TooManyMessages(MAX_UNDER_WAY as u64),
         };
         Self::new("run", wrong)
     }
 }
 
 /// Whether a choice can be made in a run of this configuration.
-fn check_possible(config: &LabConfig, path: &str, choice: &Choice) -> Result<(), Problem> {
-    check_choice(choice).map_err(|problem| Problem::of_config(&format!("{path}."), problem))?;
+fn check_possible(config: &LabConfig, path: &str, choice: &Choice) -> Result<(), InputError> {
+    check_choice(choice).map_err(|problem| InputError::of_config(&format!("{path}."), problem))?;
     // Only users' code sends messages to itself.
     if choice.message().is_some_and(|id| id.from == id.to) && !config.lab().has_program() {
-        return Err(Problem::new(path, Wrong::OutOfBounds(Must::NameTwoNodes)));
+        return Err(InputError::new(path, ErrorKind::OutOfBounds(Constraint::NameTwoNodes)));
     }
     if config.allows(choice) {
         return Ok(());
     }
     let must = match choice {
         Choice::Operate { operation, .. } if config.lacks_consensus_for(operation) => {
-            Must::PutOrGet
+            Constraint::PutOrGet
         }
-        _ if config.has(choice) => Must::NameServers,
-        _ => Must::BelongToLab,
+        _ if config.has(choice) => Constraint::NameServers,
+        _ => Constraint::BelongToLab,
     };
-    Err(Problem::new(path, Wrong::OutOfBounds(must)))
+    Err(InputError::new(path, ErrorKind::OutOfBounds(must)))
 }
 
 /// Whether a moment can be one of a run.
-fn check_moment(place: &str, at: Moment) -> Result<(), Problem> {
+fn check_moment(place: &str, at: Moment) -> Result<(), InputError> {
     if at.time_us > LONGEST_RUN_US {
-        let must = Must::LastBetween(0, LONGEST_RUN_US);
-        return Err(Problem::new(place, Wrong::OutOfBounds(must)));
+        let must = Constraint::LastBetween(0, LONGEST_RUN_US);
+        return Err(InputError::new(place, ErrorKind::OutOfBounds(must)));
     }
     if at.taken > MAX_TAKEN {
-        return Err(Problem::new(place, Wrong::TooManySteps(MAX_TAKEN.into())));
+        return Err(InputError::new(place, ErrorKind::TooManySteps(MAX_TAKEN.into())));
     }
     Ok(())
 }
 
-fn check_name(place: &str, name: &str) -> Result<(), Problem> {
+fn check_name(place: &str, name: &str) -> Result<(), InputError> {
     if name.is_empty() {
-        return Err(Problem::new(place, Wrong::Missing));
+        return Err(InputError::new(place, ErrorKind::Missing));
     }
     check_length(place, name, LONGEST_NAME)
 }
 
-fn check_length(place: &str, text: &str, longest: usize) -> Result<(), Problem> {
+fn check_length(place: &str, text: &str, longest: usize) -> Result<(), InputError> {
     if text.chars().count() > longest {
-        return Err(Problem::new(place, Wrong::TooLong(longest as u64, Unit::Characters)));
+        return Err(InputError::new(place, ErrorKind::TooLong(longest as u64, Unit::Characters)));
     }
     Ok(())
 }
 
-fn no_branch(most: usize) -> Wrong {
-    Wrong::OutOfBounds(Must::LieBetween(0, most as u64))
+fn no_branch(most: usize) -> ErrorKind {
+    ErrorKind::OutOfBounds(Constraint::LieBetween(0, most as u64))
 }

@@ -7,7 +7,7 @@
 //!
 //! [futures]: crate::analysis::futures
 
-use super::{Must, Problem, Unit, Wrong, check_length};
+use super::{Constraint, ErrorKind, InputError, Unit, check_length};
 use crate::lab::query::LONGEST_QUERY;
 
 /// The longest title of a scenario, in characters.
@@ -43,9 +43,9 @@ impl Wording {
     }
 
     /// Whether it has both texts or none, and neither is too long.
-    pub(crate) fn check(&self, place: &str, longest: usize) -> Result<(), Problem> {
+    pub(crate) fn check(&self, place: &str, longest: usize) -> Result<(), InputError> {
         if self.english.is_empty() != self.indonesian.is_empty() {
-            return Err(Problem::new(place, Wrong::Missing));
+            return Err(InputError::new(place, ErrorKind::Missing));
         }
         [&self.english, &self.indonesian]
             .into_iter()
@@ -130,14 +130,16 @@ impl Question {
     ///
     /// # Errors
     /// The first thing that is wrong. `caption`: where it stands.
-    pub fn check(&self, caption: &str) -> Result<(), Problem> {
+    pub fn check(&self, caption: &str) -> Result<(), InputError> {
         let path = format!("{caption}.question");
         match &self.words {
             Words::Sentence => {}
             Words::Written(words) if !words.is_empty() => words.check(&path, LONGEST_QUESTION)?,
             Words::Usual if self.has_usual_words() => {}
             // The page has no words for answers that somebody else has written.
-            Words::Usual | Words::Written(_) => return Err(Problem::new(path, Wrong::Missing)),
+            Words::Usual | Words::Written(_) => {
+                return Err(InputError::new(path, ErrorKind::Missing));
+            }
         }
         self.answer.check(caption)
     }
@@ -145,32 +147,32 @@ impl Question {
 
 impl Answer {
     /// Whether written answers can be told apart, and one of them is right.
-    pub(super) fn check(&self, caption: &str) -> Result<(), Problem> {
+    pub(super) fn check(&self, caption: &str) -> Result<(), InputError> {
         let Self::Written { all, right } = self else { return Ok(()) };
         let path = format!("{caption}.answers");
         let (least, most) = ANSWERS;
         if all.len() > most {
-            return Err(Problem::new(path, Wrong::TooLong(most as u64, Unit::Answers)));
+            return Err(InputError::new(path, ErrorKind::TooLong(most as u64, Unit::Answers)));
         }
         if all.len() < least {
-            return Err(Problem::new(path, Wrong::OutOfBounds(Must::LeaveChoice)));
+            return Err(InputError::new(path, ErrorKind::OutOfBounds(Constraint::LeaveChoice)));
         }
         for (place, answer) in all.iter().enumerate() {
             let path = format!("{path}[{place}]");
             if answer.is_empty() {
-                return Err(Problem::new(path, Wrong::Missing));
+                return Err(InputError::new(path, ErrorKind::Missing));
             }
             answer.check(&path, LONGEST_ANSWER)?;
             let is_same = |other: &Wording| {
                 other.english == answer.english || other.indonesian == answer.indonesian
             };
             if all[..place].iter().any(is_same) {
-                return Err(Problem::new(path, Wrong::Repeated));
+                return Err(InputError::new(path, ErrorKind::Repeated));
             }
         }
         if *right >= all.len() {
-            let wrong = Wrong::OutOfBounds(Must::LieBetween(0, all.len() as u64 - 1));
-            return Err(Problem::new(format!("{caption}.right"), wrong));
+            let wrong = ErrorKind::OutOfBounds(Constraint::LieBetween(0, all.len() as u64 - 1));
+            return Err(InputError::new(format!("{caption}.right"), wrong));
         }
         Ok(())
     }

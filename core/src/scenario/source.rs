@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Kind, Problem, Wrong, check_length};
+use super::{ErrorKind, InputError, Kind, check_length};
 
 /// The longest address of a report, in characters.
 pub const LONGEST_ADDRESS: usize = 500;
@@ -19,7 +19,7 @@ pub struct Source {
 impl Source {
     /// Whether a page can lead its reader there: by https, and to a host that is called by its name
     /// alone, so that what stands before it cannot pass for another one.
-    pub(crate) fn check(&self) -> Result<(), Problem> {
+    pub(crate) fn check(&self) -> Result<(), InputError> {
         check_length("source.url", &self.url, LONGEST_ADDRESS)?;
         let after = self.url.strip_prefix("https://").unwrap_or_default();
         let host = after.split(['/', '?', '#']).next().unwrap_or_default();
@@ -28,7 +28,7 @@ impl Source {
         if is_host && after.bytes().all(|letter| letter.is_ascii_graphic()) {
             Ok(())
         } else {
-            Err(Problem::new("source.url", Wrong::NotA(Kind::WebPage)))
+            Err(InputError::new("source.url", ErrorKind::NotA(Kind::WebPage)))
         }
     }
 }

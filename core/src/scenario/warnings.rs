@@ -3,7 +3,7 @@
 //! Typed on the command line or in the page, they are refused. A file or a link that holds one
 //! still opens, and the reader is warned.
 
-use super::{Answer, Caption, Problem, Scenario, Wrong};
+use super::{Answer, Caption, ErrorKind, InputError, Scenario};
 use crate::analysis::condition::scope::Scope;
 use crate::analysis::condition::{Fact, Relation};
 use crate::analysis::message_clocks::ClockQuery;
@@ -21,7 +21,7 @@ impl Scenario {
     /// Lists what cannot be meant in its settings, breakpoints, captions and choices. The lab must
     /// be loaded.
     #[must_use]
-    pub fn warnings(&self) -> Vec<Problem> {
+    pub fn warnings(&self) -> Vec<InputError> {
         let (scope, names) = (self.scope(), self.config.names());
         let mut warnings = self.futile_settings();
         for (place, condition) in self.breakpoints.iter().enumerate() {
@@ -37,7 +37,7 @@ impl Scenario {
         for (place, (_, choice)) in self.choices.iter().enumerate() {
             let Choice::Plant { bug, planted: is_wanted } = *choice else { continue };
             if planted.contains(&bug) == is_wanted {
-                warnings.push(Problem::new(format!("choices[{place}]"), Wrong::AlreadySo));
+                warnings.push(InputError::new(format!("choices[{place}]"), ErrorKind::AlreadySo));
             }
             planted.retain(|other| *other != bug);
             planted.extend(is_wanted.then_some(bug));
@@ -46,7 +46,7 @@ impl Scenario {
     }
 
     /// Lists the values of a declared lab's settings that have no effect in this configuration.
-    fn futile_settings(&self) -> Vec<Problem> {
+    fn futile_settings(&self) -> Vec<InputError> {
         let Some((own, manifest)) = self.config.declared().zip(self.config.lab().manifest()) else {
             return Vec::new();
         };
@@ -55,20 +55,24 @@ impl Scenario {
         let initial = manifest.settings.iter().zip(&own.settings).enumerate();
         let initial = initial.filter_map(|(index, (row, value))| {
             let wrong = futile(index, *value)?;
-            Some(Problem::new(format!("config.features.{}", row.name), wrong))
+            Some(InputError::new(format!("config.features.{}", row.name), wrong))
         });
         let later = self.choices.iter().enumerate().filter_map(|(place, (_, choice))| {
             let Choice::Set { setting, value } = *choice else { return None };
             let index = manifest.all_settings().position(|it| it.number() == setting)?;
             let wrong = futile(index, value)?;
-            Some(Problem::new(format!("choices[{place}]"), wrong))
+            Some(InputError::new(format!("choices[{place}]"), wrong))
         });
         initial.chain(later).collect()
     }
 }
 
 /// Lists the problems of a caption, each with its field.
-fn of_caption(scope: &Scope<'_>, names: Names, caption: &Caption) -> Vec<(&'static str, Problem)> {
+fn of_caption(
+    scope: &Scope<'_>,
+    names: Names,
+    caption: &Caption,
+) -> Vec<(&'static str, InputError)> {
     let asked = caption.ask.iter().map(|question| match &question.answer {
         Answer::Run(query) => ("ask", scope.check_query(query)),
         Answer::Possible(query) => ("possible", scope.check_query(query)),

@@ -1,7 +1,7 @@
 //! Private parts of links, exports and the gallery.
 
 use crate::scenario::export::{self, mermaid};
-use crate::scenario::{Date, Problem, Source, link};
+use crate::scenario::{Date, InputError, Source, link};
 
 pub use crate::scenario::gallery::short::steps;
 pub use crate::scenario::log::text;
@@ -32,6 +32,6 @@ pub fn parse_date(text: &str) -> Option<Date> {
 }
 
 /// Calls `Source::check`.
-pub fn check_source(source: &Source) -> Result<(), Problem> {
+pub fn check_source(source: &Source) -> Result<(), InputError> {
     source.check()
 }

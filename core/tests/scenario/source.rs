@@ -1,6 +1,6 @@
 //! The date and the address of an incident's report.
 
-use lockstep_core::scenario::{Date, Kind, Problem, Source, Wrong};
+use lockstep_core::scenario::{Date, ErrorKind, InputError, Kind, Source};
 use lockstep_core::test_support::scenario::{LONGEST_ADDRESS, check_source, parse_date};
 
 #[test]
@@ -34,9 +34,9 @@ fn a_report_is_on_a_host_that_its_address_shows() {
         "https://a.example/\u{202e}",
         " https://a.example/",
     ] {
-        let refused = Problem::new("source.url", Wrong::NotA(Kind::WebPage));
+        let refused = InputError::new("source.url", ErrorKind::NotA(Kind::WebPage));
         assert_eq!(checked(wrong), Err(refused), "{wrong}");
     }
     let long = format!("https://a.example/{}", "x".repeat(LONGEST_ADDRESS));
-    assert!(matches!(checked(&long), Err(Problem { wrong: Wrong::TooLong(..), .. })));
+    assert!(matches!(checked(&long), Err(InputError { wrong: ErrorKind::TooLong(..), .. })));
 }

@@ -7,7 +7,7 @@ use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Session, Timed};
 use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::show::SavedScreen;
-use lockstep_core::scenario::{Cursor, Problem, Scenario, Wrong};
+use lockstep_core::scenario::{Cursor, ErrorKind, InputError, Scenario};
 use lockstep_core::sim::choice::Ignored;
 use lockstep_core::sim::process::NodeId;
 
@@ -243,8 +243,8 @@ pub enum Notice {
     },
     CannotDo(Reason),
     /// A move or a run that the page has built fails the validation.
-    Invalid(Wrong),
-    BadLink(Problem),
+    Invalid(ErrorKind),
+    BadLink(InputError),
     /// A short link names a story or a step that does not exist.
     Unknown(Unknown),
     /// A file cannot be opened. The reason is empty if the web worker has failed to load.
@@ -252,11 +252,11 @@ pub enum Notice {
     /// A file cannot be written. The reason is empty if the web worker has failed to load.
     NotWritten(String),
     /// The run has reached a limit and goes no further.
-    AtLimit(Problem),
+    AtLimit(InputError),
     /// The run has reached the greatest length.
     AtEnd,
     /// The run exceeds the limits of a link.
-    CannotShare(Problem),
+    CannotShare(InputError),
     Branched,
     /// The number of moves that no longer apply after a move or the configuration was changed.
     LeftOut(usize),
@@ -271,7 +271,7 @@ pub enum Notice {
     /// The run that was opened holds a condition or a query that cannot be meant.
     Warning {
         /// The first such problem.
-        problem: Problem,
+        problem: InputError,
         /// Whether the run goes by older rules, too.
         is_older: bool,
     },

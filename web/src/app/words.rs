@@ -1,7 +1,7 @@
 //! The texts of notices and shortcuts.
 
 use lockstep_core::lab::{Lab, Names};
-use lockstep_core::scenario::Problem;
+use lockstep_core::scenario::InputError;
 use lockstep_core::scenario::gallery::Unknown;
 
 use crate::app::keys::{Group, Shortcut};
@@ -77,7 +77,7 @@ impl Language {
                 say!(self, "This run cannot continue — {problem}.")
             }
             Notice::Invalid(wrong) => {
-                let problem = self.problem(&Problem::new("", wrong.clone()));
+                let problem = self.problem(&InputError::new("", wrong.clone()));
                 say!(self, "That is not possible in this run — {problem}. The run is unchanged.")
             }
             Notice::CannotShare(problem) => {

@@ -4,7 +4,7 @@ use super::scope::{Scope, refusal};
 use super::{Fact, MILLION, Relation, number};
 use crate::format::text::parse_duration;
 use crate::format::word::{instead, shortened};
-use crate::format::{Kind, Must, Problem, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError, Kind};
 use crate::lab::Lab;
 use crate::lab::query::{MORE, Max, NOBODY, NOTHING, Question, Subject, Topic, Values, one_of};
 
@@ -19,13 +19,13 @@ impl Scope<'_> {
         topic: &Topic,
         Fact { query, relation, answer }: &Fact,
         is_literal: bool,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), InputError> {
         if matches!(relation, Relation::AtLeast | Relation::AtMost) {
             return self.check_bound(topic, query, *relation, answer);
         }
         let must_be = |is_so: bool, kind| match is_so {
             true => Ok(()),
-            false => Err(Problem::new("", Wrong::NotA(kind))),
+            false => Err(InputError::new("", ErrorKind::NotA(kind))),
         };
         let checked = match topic.values {
             _ if answer == NOTHING && topic.is_optional => Ok(()),
@@ -33,7 +33,10 @@ impl Scope<'_> {
                 let whole = answer.parse::<i128>().ok().filter(|it| it.to_string() == *answer);
                 must_be(whole.is_some(), Kind::Number)?;
                 if let Some(max) = self.max(topic).filter(|max| whole > Some((*max).into())) {
-                    return Err(Problem::new("", Wrong::OutOfBounds(Must::LieBetween(0, max))));
+                    return Err(InputError::new(
+                        "",
+                        ErrorKind::OutOfBounds(Constraint::LieBetween(0, max)),
+                    ));
                 }
                 let is_possible = whole >= Some(0) || topic.values == Values::Integer;
                 if is_possible { Ok(()) } else { one_of("", ["0", "1", "2", "…"]) }
@@ -64,11 +67,11 @@ impl Scope<'_> {
         };
         checked.map_err(|mut possible| {
             possible.extend(topic.is_optional.then(|| NOTHING.to_owned()));
-            let wrong = Wrong::NeverAnswered(shortened(answer));
+            let wrong = ErrorKind::NeverAnswered(shortened(answer));
             match topic.values {
                 // The nearest spelling of a number is no help.
                 Values::Count | Values::Time | Values::Numbers => {
-                    Problem::new("", wrong).instead(possible)
+                    InputError::new("", wrong).instead(possible)
                 }
                 _ => refusal(wrong, answer, &possible),
             }
@@ -82,16 +85,16 @@ impl Scope<'_> {
         query: &str,
         relation: Relation,
         bound: &str,
-    ) -> Result<(), Problem> {
-        let problem = |wrong| Err(Problem::new("", wrong));
+    ) -> Result<(), InputError> {
+        let problem = |wrong| Err(InputError::new("", wrong));
         let (signed, max) = match topic.values {
             Values::Words(_) | Values::Name => {
                 let words = if let Values::Words(words) = topic.values { words } else { &["…"] };
                 let facts: Vec<_> = words.iter().map(|word| format!("{query} is {word}")).collect();
-                return Err(refusal(Wrong::NotComparable(shortened(query)), "", &facts));
+                return Err(refusal(ErrorKind::NotComparable(shortened(query)), "", &facts));
             }
             Values::Time if parse_duration(bound).is_some() => return Ok(()),
-            Values::Time if number(bound).is_none() => return problem(Wrong::NotA(Kind::Time)),
+            Values::Time if number(bound).is_none() => return problem(ErrorKind::NotA(Kind::Time)),
             Values::SmallCount if bound == MORE && relation == Relation::AtLeast => return Ok(()),
             Values::Integer | Values::Text(_) => (true, None),
             Values::Server | Values::Client => (false, Some(1)),
@@ -101,16 +104,17 @@ impl Scope<'_> {
             Values::Count => (false, self.max(topic)),
             Values::SmallCount | Values::Time | Values::Numbers => (false, None),
         };
-        let Some(number) = number(bound) else { return problem(Wrong::NotA(Kind::Number)) };
+        let Some(number) = number(bound) else { return problem(ErrorKind::NotA(Kind::Number)) };
         let is_too_high =
             |max: u64| relation == Relation::AtLeast && number > i128::from(max) * MILLION;
         match max {
             Some(max) if number < 0 || is_too_high(max) => {
-                problem(Wrong::OutOfBounds(Must::LieBetween(0, max)))
+                problem(ErrorKind::OutOfBounds(Constraint::LieBetween(0, max)))
             }
             None if number < 0 && !signed => {
                 let possible = ["0", "1", "2", "…"].map(str::to_owned).into();
-                Err(Problem::new("", Wrong::NeverAnswered(shortened(bound))).instead(possible))
+                Err(InputError::new("", ErrorKind::NeverAnswered(shortened(bound)))
+                    .instead(possible))
             }
             _ => Ok(()),
         }

@@ -11,7 +11,7 @@ use crate::analysis::futures::Outcome;
 use crate::analysis::landmark::Landmark;
 use crate::check::Check;
 use crate::format::word::{instead, shortened};
-use crate::format::{Must, Problem, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError};
 use crate::lab::query::{LONGEST_QUERY, Question, Subject, Topic, one_of, topics};
 use crate::lab::session::watched;
 use crate::lab::{Lab, LabConfig, NodeName, Session, Timed};
@@ -23,7 +23,7 @@ const CONNECTIVES: [&str; 13] = [
 ];
 
 /// The run in which conditions and queries are read. Its problems have no place: see
-/// [`Problem::within`].
+/// [`InputError::within`].
 #[derive(Clone, Debug)]
 pub struct Scope<'a> {
     pub(super) config: &'a LabConfig,
@@ -33,12 +33,12 @@ pub struct Scope<'a> {
 }
 
 /// Makes a problem that offers the nearest of the `possible` texts, or all of them.
-pub(super) fn refusal(wrong: Wrong, typed: &str, possible: &[String]) -> Problem {
+pub(super) fn refusal(wrong: ErrorKind, typed: &str, possible: &[String]) -> InputError {
     let near = match possible {
         [_] => possible.to_vec(),
         _ => instead(typed, &possible.iter().map(String::as_str).collect::<Vec<_>>()),
     };
-    Problem::new("", wrong).instead(near)
+    InputError::new("", wrong).instead(near)
 }
 
 impl<'a> Scope<'a> {
@@ -58,7 +58,7 @@ impl<'a> Scope<'a> {
     ///
     /// # Errors
     /// If it is no condition, or cannot be meant in this run.
-    pub fn condition(&self, text: &str) -> Result<Condition, Problem> {
+    pub fn condition(&self, text: &str) -> Result<Condition, InputError> {
         self.read(text).map_err(|problem| self.trailing_text(text).unwrap_or(problem))
     }
 
@@ -66,7 +66,7 @@ impl<'a> Scope<'a> {
     ///
     /// # Errors
     /// If it is no goal, or cannot be meant in this run.
-    pub fn outcome(&self, text: &str) -> Result<Outcome, Problem> {
+    pub fn outcome(&self, text: &str) -> Result<Outcome, InputError> {
         // As a goal, `check NAME is fails` may name the history check, too.
         if let Ok(Outcome::Fails(check)) =
             Outcome::read(text, self.config.lab(), self.config.names())
@@ -81,7 +81,7 @@ impl<'a> Scope<'a> {
     ///
     /// # Errors
     /// If it cannot be meant in this run.
-    pub fn check(&self, condition: &Condition) -> Result<(), Problem> {
+    pub fn check(&self, condition: &Condition) -> Result<(), InputError> {
         let text = condition.text(self.config.names());
         // Its answer stands in quotes only because of its own spelling: nobody has vouched for it.
         let checked = self.check_occasion(&condition.occasion, false);
@@ -90,7 +90,7 @@ impl<'a> Scope<'a> {
             same if same == *condition => Ok(()),
             other => {
                 let spelling = vec![other.text(self.config.names())];
-                Err(Problem::new("", Wrong::NoSuchName(shortened(&text))).instead(spelling))
+                Err(InputError::new("", ErrorKind::NoSuchName(shortened(&text))).instead(spelling))
             }
         }
     }
@@ -99,7 +99,7 @@ impl<'a> Scope<'a> {
     ///
     /// # Errors
     /// If the lab has no such topic, or the run nothing of such a name.
-    pub fn check_query(&self, query: &str) -> Result<(), Problem> {
+    pub fn check_query(&self, query: &str) -> Result<(), InputError> {
         self.topic(query).map(drop)
     }
 
@@ -107,12 +107,12 @@ impl<'a> Scope<'a> {
     ///
     /// # Errors
     /// If the query or the answer cannot be meant. `is_literal`: any text is a possible value.
-    pub fn check_fact(&self, fact: &Fact, is_literal: bool) -> Result<(), Problem> {
+    pub fn check_fact(&self, fact: &Fact, is_literal: bool) -> Result<(), InputError> {
         let (owner, topic) = self.topic(&fact.query)?;
         self.check_answer(owner, topic, fact, is_literal)
     }
 
-    fn read(&self, text: &str) -> Result<Condition, Problem> {
+    fn read(&self, text: &str) -> Result<Condition, InputError> {
         match Condition::read(text, self.config.lab(), self.config.names()) {
             Ok(condition) => {
                 self.check_occasion(&condition.occasion, text.contains('"'))?;
@@ -123,17 +123,17 @@ impl<'a> Scope<'a> {
     }
 
     /// Adds to an error of the grammar what is possible in this run.
-    fn explain(&self, text: &str, wrong: Wrong, mut forms: Vec<String>) -> Problem {
+    fn explain(&self, text: &str, wrong: ErrorKind, mut forms: Vec<String>) -> InputError {
         let names = self.config.names();
         let is_of_topic = |query: &str| self.candidates(query).next().is_some();
         match &wrong {
             // The right number of subjects, one of which is unknown.
-            Wrong::NoSuchName(query) if forms.len() == 1 && is_of_topic(query) => {
+            ErrorKind::NoSuchName(query) if forms.len() == 1 && is_of_topic(query) => {
                 if let Err(problem) = self.topic(query) {
                     return problem;
                 }
             }
-            Wrong::NoSuchNode(node) => {
+            ErrorKind::NoSuchNode(node) => {
                 let mut topics = topics(self.config.lab()).into_iter();
                 let word = text.split_whitespace().next().unwrap_or_default().to_lowercase();
                 let topic = topics.find(|topic| topic.word == word);
@@ -149,7 +149,7 @@ impl<'a> Scope<'a> {
     }
 
     /// Finds the longest condition that `text` begins with, if a connective follows it.
-    fn trailing_text(&self, text: &str) -> Option<Problem> {
+    fn trailing_text(&self, text: &str) -> Option<InputError> {
         let words: Vec<&str> = text.split_whitespace().take(LONGEST_QUERY).collect();
         let is_connective = |place: &usize| {
             let is_relation = matches!(words[*place..], ["at", "least" | "most", ..]);
@@ -166,11 +166,11 @@ impl<'a> Scope<'a> {
                 possible.push(whole + " 3 times");
             }
             let rest = shortened(&words[place..].join(" "));
-            Some(Problem::new("", Wrong::AfterCondition(rest)).instead(possible))
+            Some(InputError::new("", ErrorKind::AfterCondition(rest)).instead(possible))
         })
     }
 
-    fn check_occasion(&self, occasion: &Occasion, is_literal: bool) -> Result<(), Problem> {
+    fn check_occasion(&self, occasion: &Occasion, is_literal: bool) -> Result<(), InputError> {
         match occasion {
             Occasion::Happening(event) => self.check_event(*event),
             Occasion::Fact(fact) => self.check_fact(fact, is_literal),
@@ -190,7 +190,7 @@ impl<'a> Scope<'a> {
         }
     }
 
-    fn check_event(&self, event: Landmark) -> Result<(), Problem> {
+    fn check_event(&self, event: Landmark) -> Result<(), InputError> {
         if self.has_event(event) {
             return Ok(());
         }
@@ -203,7 +203,7 @@ impl<'a> Scope<'a> {
         if possible.iter().any(is_alike) {
             possible.retain(is_alike);
         }
-        Err(refusal(Wrong::NeverHappens(text), "", &possible))
+        Err(refusal(ErrorKind::NeverHappens(text), "", &possible))
     }
 
     /// Lists the topics that a run with this configuration can answer.
@@ -231,7 +231,7 @@ impl<'a> Scope<'a> {
     }
 
     /// Finds the topic of a query, and the lab that answers it.
-    fn topic(&self, query: &str) -> Result<(Lab, &'static Topic), Problem> {
+    fn topic(&self, query: &str) -> Result<(Lab, &'static Topic), InputError> {
         let about: Vec<&str> = query.split(' ').skip(1).collect();
         // The subject that is unknown, by its place, and what could stand there.
         let mut unknown: Option<(usize, Vec<String>)> = None;
@@ -244,7 +244,10 @@ impl<'a> Scope<'a> {
                 (None, _)
                     if topic.about.starts_with(&[Subject::Server; 2]) && about[0] == about[1] =>
                 {
-                    return Err(Problem::new("", Wrong::OutOfBounds(Must::NameTwoNodes)));
+                    return Err(InputError::new(
+                        "",
+                        ErrorKind::OutOfBounds(Constraint::NameTwoNodes),
+                    ));
                 }
                 (None, _) => return Ok((owner, topic)),
                 (Some((place, more)), Some((known, possible))) if place == *known => {
@@ -262,14 +265,14 @@ impl<'a> Scope<'a> {
                 if query.starts_with("check ") && history_check == Some(about[place]) =>
             {
                 let possible = vec![format!("failure {}", about[place])];
-                Problem::new("", Wrong::NoSuchName(shortened(query))).instead(possible)
+                InputError::new("", ErrorKind::NoSuchName(shortened(query))).instead(possible)
             }
             Some((place, possible)) => {
-                refusal(Wrong::NoSuchName(shortened(about[place])), about[place], &possible)
+                refusal(ErrorKind::NoSuchName(shortened(about[place])), about[place], &possible)
             }
             None => {
                 let forms = self.topics().iter().map(|topic| topic.form()).collect();
-                Problem::new("", Wrong::NoSuchName(shortened(query))).instead(forms)
+                InputError::new("", ErrorKind::NoSuchName(shortened(query))).instead(forms)
             }
         })
     }

@@ -10,7 +10,7 @@ use crate::analysis::landmark::{AnyLandmark, Landmark};
 use crate::check::Check;
 use crate::format::text::{duration, parse_duration};
 use crate::format::word::{meant, plain, shortened};
-use crate::format::{Kind, Must, Unit, Wrong};
+use crate::format::{Constraint, ErrorKind, Kind, Unit};
 use crate::lab::query::{
     Answers, LONGEST_QUERY, MORE, NOBODY, NOTHING, Subject, Topic, VERDICTS, topics,
 };
@@ -108,10 +108,10 @@ impl Condition {
     ///
     /// # Errors
     /// What is wrong with it, and what there is instead.
-    pub fn read(text: &str, lab: Lab, names: Names) -> Result<Self, (Wrong, Vec<String>)> {
+    pub fn read(text: &str, lab: Lab, names: Names) -> Result<Self, (ErrorKind, Vec<String>)> {
         if text.chars().count() > LONGEST_CONDITION {
             let longest = LONGEST_CONDITION as u64;
-            return Err((Wrong::TooLong(longest, Unit::Characters), Vec::new()));
+            return Err((ErrorKind::TooLong(longest, Unit::Characters), Vec::new()));
         }
         let words: Vec<&str> = text.split_whitespace().collect();
         let text = words.join(" ");
@@ -122,21 +122,21 @@ impl Condition {
         };
         if let (Occasion::Happening(_), 1..) = (&occasion, for_us) {
             // What happens takes no time.
-            return Err((Wrong::NoSuchName(shortened(&text)), vec![rest.to_owned()]));
+            return Err((ErrorKind::NoSuchName(shortened(&text)), vec![rest.to_owned()]));
         }
         Ok(Self { occasion, for_us, times })
     }
 }
 
 /// Takes from the end of a text for how long something has to be so, and how often.
-fn ending(text: &str) -> Result<(&str, u64, u32), Wrong> {
+fn ending(text: &str) -> Result<(&str, u64, u32), ErrorKind> {
     let (mut rest, mut for_us, mut times) = (text, 0, 0);
     let counted = rest.strip_suffix(" times").or_else(|| rest.strip_suffix(" time"));
     if let Some((before, count)) = counted.and_then(|counted| counted.rsplit_once(' '))
         && count.bytes().all(|byte| byte.is_ascii_digit())
     {
         let most = u64::from(MAX_TIMES);
-        let bounds = Wrong::OutOfBounds(Must::LieBetween(1, most));
+        let bounds = ErrorKind::OutOfBounds(Constraint::LieBetween(1, most));
         let count = count.parse().ok().filter(|count| (1..=MAX_TIMES).contains(count));
         (rest, times) = (before, count.ok_or(bounds)?);
     }
@@ -144,20 +144,20 @@ fn ending(text: &str) -> Result<(&str, u64, u32), Wrong> {
         && let Some(time_us) = parse_duration(time)
     {
         if !(1..=LONGEST_RUN_US).contains(&time_us) {
-            return Err(Wrong::OutOfBounds(Must::LastBetween(1, LONGEST_RUN_US)));
+            return Err(ErrorKind::OutOfBounds(Constraint::LastBetween(1, LONGEST_RUN_US)));
         }
         (rest, for_us) = (before, time_us);
     }
     Ok((rest, for_us, times))
 }
 
-fn happening(text: &str, lab: Lab, names: Names) -> Result<Landmark, (Wrong, Vec<String>)> {
+fn happening(text: &str, lab: Lab, names: Names) -> Result<Landmark, (ErrorKind, Vec<String>)> {
     let all = Landmark::all(names);
     let known: Vec<String> = all.iter().filter_map(|one| one.text(names)).collect();
     let words: Vec<&str> = known.iter().map(String::as_str).collect();
     let place = meant(text, &words);
     let forms = || known.iter().cloned().chain(forms(lab)).collect();
-    place.map(|place| all[place]).ok_or_else(|| (Wrong::NoSuchName(shortened(text)), forms()))
+    place.map(|place| all[place]).ok_or_else(|| (ErrorKind::NoSuchName(shortened(text)), forms()))
 }
 
 /// How facts of a lab are written.
@@ -178,7 +178,7 @@ fn related<'a>(query: &str, text: &'a str) -> Option<(Relation, &'a str)> {
 }
 
 /// Reads a fact; `None` if nothing is said of what it is about.
-fn fact(text: &str, lab: Lab, names: Names) -> Result<Option<Fact>, (Wrong, Vec<String>)> {
+fn fact(text: &str, lab: Lab, names: Names) -> Result<Option<Fact>, (ErrorKind, Vec<String>)> {
     let topics = topics(lab);
     let mut words = text.splitn(2, ' ');
     let word = plain(words.next().unwrap_or_default());
@@ -198,7 +198,7 @@ fn fact(text: &str, lab: Lab, names: Names) -> Result<Option<Fact>, (Wrong, Vec<
         if !parts.iter().any(relates) {
             return Ok(None);
         }
-        return Err((Wrong::NoSuchName(shortened(text)), forms(lab).collect()));
+        return Err((ErrorKind::NoSuchName(shortened(text)), forms(lab).collect()));
     };
     best
 }
@@ -208,14 +208,14 @@ fn fact_about(
     topic: &Topic,
     after: &str,
     names: Names,
-) -> Result<Option<Fact>, (Wrong, Vec<String>)> {
+) -> Result<Option<Fact>, (ErrorKind, Vec<String>)> {
     let parts: Vec<&str> = after.splitn(topic.about.len() + 1, ' ').collect();
     let rest = parts.get(topic.about.len()).copied().unwrap_or_default();
     let about = topic.about.iter().zip(&parts).map(|(subject, part)| subject.read(part));
     let query = std::iter::once(topic.word.to_owned()).chain(about).collect::<Vec<_>>().join(" ");
     let Some((relation, said)) = related(&query, rest) else { return Ok(None) };
     if query.chars().count() > LONGEST_QUERY || !topic.fits(names, &query) {
-        return Err((Wrong::NoSuchName(shortened(&query)), vec![topic.form()]));
+        return Err((ErrorKind::NoSuchName(shortened(&query)), vec![topic.form()]));
     }
     let answer = answer(topic, relation, said, names)?;
     Ok(Some(Fact { query, relation, answer }))
@@ -241,7 +241,7 @@ fn answer(
     relation: Relation,
     said: &str,
     names: Names,
-) -> Result<String, (Wrong, Vec<String>)> {
+) -> Result<String, (ErrorKind, Vec<String>)> {
     let quoted = said.strip_prefix('"').and_then(|said| said.strip_suffix('"'));
     let said = quoted.unwrap_or(said);
     if matches!(relation, Relation::AtLeast | Relation::AtMost) {
@@ -249,7 +249,7 @@ fn answer(
         let is_number = said == MORE || !said.starts_with(char::is_alphabetic);
         return match is_number && amount(said).is_some() {
             true => Ok(said.to_owned()),
-            false => Err((Wrong::NotA(Kind::Number), Vec::new())),
+            false => Err((ErrorKind::NotA(Kind::Number), Vec::new())),
         };
     }
     let known = |words: &[&str]| meant(said, words).map_or(said, |place| words[place]).to_owned();
@@ -257,7 +257,7 @@ fn answer(
         _ if topic.about == [Subject::Check] => {
             let of_check = VERDICTS.map(str::to_owned).into();
             let verdict = meant(said, &VERDICTS).map(|place| VERDICTS[place].to_owned());
-            verdict.ok_or_else(|| (Wrong::NoSuchName(shortened(said)), of_check))?
+            verdict.ok_or_else(|| (ErrorKind::NoSuchName(shortened(said)), of_check))?
         }
         Answers::OneOf(words) => known(words),
         Answers::Server | Answers::Client => {
@@ -267,7 +267,9 @@ fn answer(
                 [NOBODY, NOTHING].contains(&word) || node.and_then(|node| names.id(node)).is_some()
             };
             match said.split(' ').find(|word| !is_there(word)) {
-                Some(strange) => return Err((Wrong::NoSuchNode(shortened(strange)), Vec::new())),
+                Some(strange) => {
+                    return Err((ErrorKind::NoSuchNode(shortened(strange)), Vec::new()));
+                }
                 None => said,
             }
         }

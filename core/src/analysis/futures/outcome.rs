@@ -6,7 +6,7 @@
 use crate::analysis::condition::{Condition, Fact, Occasion, Relation};
 use crate::analysis::landmark::Landmark;
 use crate::check::Check;
-use crate::format::Wrong;
+use crate::format::ErrorKind;
 use crate::lab::faults::{Families, Family};
 use crate::lab::{Lab, Names};
 
@@ -40,7 +40,7 @@ impl Outcome {
     ///
     /// # Errors
     /// What is wrong with it, and what there is instead.
-    pub fn read(text: &str, lab: Lab, names: Names) -> Result<Self, (Wrong, Vec<String>)> {
+    pub fn read(text: &str, lab: Lab, names: Names) -> Result<Self, (ErrorKind, Vec<String>)> {
         let (text, any_time) = Self::without_any_time(text);
         Ok(Self::of(Condition::read(text, lab, names)?, any_time))
     }

@@ -8,7 +8,7 @@ use std::process::ExitCode;
 
 use clap::Args;
 use lockstep_core::comparison::{Address, DEFAULT_SEEDS, Digests, Figures, Replay, Script, Story};
-use lockstep_core::scenario::{Problem, text};
+use lockstep_core::scenario::{InputError, text};
 
 use crate::failure::Failure;
 use crate::source::{is_file, read_file};
@@ -50,7 +50,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     if prints_script {
         return print(&script.to_json());
     }
-    let refused = |problem: Problem| Failure::Input(problem.to_string());
+    let refused = |problem: InputError| Failure::Input(problem.to_string());
     let comparison = script.run().map_err(refused)?;
     let mut figures = Figures::default();
     figures.add(comparison.sample());

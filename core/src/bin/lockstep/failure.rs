@@ -4,7 +4,7 @@ use std::error::Error;
 use std::process::ExitCode;
 use std::{fmt, io};
 
-use lockstep_core::scenario::Problem;
+use lockstep_core::scenario::InputError;
 
 /// An error that ends the program with exit code 2.
 #[derive(Debug)]
@@ -44,6 +44,6 @@ impl fmt::Display for Failure {
 impl Error for Failure {}
 
 /// Returns a function that reports a problem as bad input in the value of `option`.
-pub(crate) fn refused(option: &str) -> impl Fn(Problem) -> Failure {
+pub(crate) fn refused(option: &str) -> impl Fn(InputError) -> Failure {
     move |problem| Failure::Input(problem.within(option).to_string())
 }

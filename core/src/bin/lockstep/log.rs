@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use clap::Args;
 use lockstep_core::lab::Event;
 use lockstep_core::lab::json_codec::node_of;
-use lockstep_core::scenario::{LogLine, Problem, log_line};
+use lockstep_core::scenario::{InputError, LogLine, log_line};
 use regex::Regex;
 use regex_syntax::Error;
 
@@ -50,7 +50,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     let end = until.end(&scenario)?;
     let session = scenario.open();
     let names = session.names();
-    let in_words = |problem: Problem| Failure::Input(problem.to_string());
+    let in_words = |problem: InputError| Failure::Input(problem.to_string());
     let nodes = nodes.iter().map(|name| node_of("--node", name, names).map_err(in_words));
     let nodes = nodes.collect::<Result<Vec<_>, _>>()?;
     let line_of = |event: &Event| {
@@ -83,7 +83,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
         let is_at_end = reader.steps() == before;
         let checks_limits = is_at_end || reader.steps().is_multiple_of(SLICE);
         if let Some(excess) = reader.excess().filter(|_| checks_limits) {
-            return Err(in_words(Problem::of_excess(excess)));
+            return Err(in_words(InputError::of_excess(excess)));
         }
         if is_at_end {
             if let Some(line) = end.line() {

@@ -23,7 +23,7 @@ use lockstep_core::marking::{
     Class, CodeTest, Entry, Group, Judgement, Table, exercise_in, linked_scenario,
 };
 use lockstep_core::problems::Set;
-use lockstep_core::scenario::{Scenario, Wrong};
+use lockstep_core::scenario::{ErrorKind, Scenario};
 
 use crate::failure::Failure;
 use crate::random::fresh_seed;
@@ -167,7 +167,7 @@ fn read_exercise(argument: &str) -> Result<Assignment, Failure> {
         source::load(argument)?.scenario
     } else {
         linked_scenario(argument).map_err(|problem| {
-            let is_no_link = problem.wrong == Wrong::NotALink;
+            let is_no_link = problem.wrong == ErrorKind::NotALink;
             let hint = if is_no_link { " (and no file of that name exists)" } else { "" };
             Failure::Input(format!("{problem}{hint}"))
         })?

@@ -1,7 +1,7 @@
 //! Plays a scenario up to a moment.
 
 use lockstep_core::lab::Session;
-use lockstep_core::scenario::{Problem, Scenario, ignored_text};
+use lockstep_core::scenario::{InputError, Scenario, ignored_text};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
@@ -16,7 +16,7 @@ pub(crate) fn played(scenario: &Scenario, end: Moment) -> Result<Session, Failur
     let mut session = scenario.open();
     session.seek(Goal::Moment(end));
     while !session.work(u64::MAX) {}
-    if let Some(problem) = Problem::of_run(&session) {
+    if let Some(problem) = InputError::of_run(&session) {
         return Err(Failure::Input(problem.to_string()));
     }
     warn_of_ignored(&session);

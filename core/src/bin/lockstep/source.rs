@@ -12,7 +12,7 @@ use lockstep_core::problems::Request;
 use lockstep_core::scenario::fragment::{Fragment, link_in_file};
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::scenario::json::LONGEST_FILE;
-use lockstep_core::scenario::{Origin, Scenario, Wrong};
+use lockstep_core::scenario::{ErrorKind, Origin, Scenario};
 use lockstep_core::words::English;
 
 use crate::failure::Failure;
@@ -163,7 +163,7 @@ fn read_link(argument: &str) -> Result<Scenario, Failure> {
             return Failure::Input(message);
         }
         let hint = match problem.wrong {
-            Wrong::NotALink => " (and no file of that name exists)",
+            ErrorKind::NotALink => " (and no file of that name exists)",
             _ => "",
         };
         Failure::Input(format!("{problem}{hint}"))

@@ -1,6 +1,6 @@
 //! Bounds checks for choices. External input is validated before it is applied.
 
-use super::{ConfigProblem, LONGEST_TEXT, Must, check_network};
+use super::{ConfigProblem, Constraint, LONGEST_TEXT, check_network};
 use crate::lab::Choice;
 use crate::lab::machine::AnyRequest;
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -15,11 +15,11 @@ use crate::sim::process::{NodeId, TimerKind};
 use crate::sim::time::LONGEST_RUN_US;
 
 /// Checks the lengths of the keys and values in a store operation.
-pub(super) fn check_texts(operation: &Operation) -> Result<(), Must> {
+pub(super) fn check_texts(operation: &Operation) -> Result<(), Constraint> {
     let short = |text: &Text| text.len() as u64 <= LONGEST_TEXT;
     match operation.texts().into_iter().flatten().all(short) {
         true => Ok(()),
-        false => Err(Must::BeShort(LONGEST_TEXT)),
+        false => Err(Constraint::BeShort(LONGEST_TEXT)),
     }
 }
 
@@ -29,7 +29,7 @@ pub(super) fn check_texts(operation: &Operation) -> Result<(), Must> {
 /// # Errors
 /// The field that is out of bounds.
 pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
-    let bounded = |field, value: u64, low, high, must: fn(u64, u64) -> Must| {
+    let bounded = |field, value: u64, low, high, must: fn(u64, u64) -> Constraint| {
         let problem = ConfigProblem { field, must: must(low, high) };
         if (low..=high).contains(&value) { Ok(()) } else { Err(problem) }
     };
@@ -37,22 +37,22 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
     match choice {
         Choice::Fire { timer, .. } | Choice::FireTwin { timer, .. } => {
             let last = Timer::ALL.len() as u64 - 1;
-            bounded("timer", (*timer).into(), 0, last, Must::LieBetween)
+            bounded("timer", (*timer).into(), 0, last, Constraint::LieBetween)
         }
         Choice::Plant { bug, .. } => {
-            let must = Must::LieBetween(0, Bug::ALL.len() as u64 - 1);
+            let must = Constraint::LieBetween(0, Bug::ALL.len() as u64 - 1);
             let known = AnyBug::numbered(*bug).is_some();
             if known { Ok(()) } else { Err(ConfigProblem { field: "plant", must }) }
         }
-        Choice::Delay { by_us, .. } => bounded("by", *by_us, 0, hour, Must::LastBetween),
+        Choice::Delay { by_us, .. } => bounded("by", *by_us, 0, hour, Constraint::LastBetween),
         Choice::ClockRate { rate_ppm, .. } => {
-            bounded("rate", *rate_ppm, 1, 100_000_000, Must::BeFactorBetween)
+            bounded("rate", *rate_ppm, 1, 100_000_000, Constraint::BeFactorBetween)
         }
         Choice::ClockJump { by_us, .. } => {
-            bounded("jump", by_us.unsigned_abs(), 0, hour, Must::LastBetween)
+            bounded("jump", by_us.unsigned_abs(), 0, hour, Constraint::LastBetween)
         }
         Choice::Disk { speed: DiskSpeed::Slow(sync_us), .. } => {
-            bounded("sync", *sync_us, 0, hour, Must::LastBetween)
+            bounded("sync", *sync_us, 0, hour, Constraint::LastBetween)
         }
         Choice::Network(settings) => check_network(settings),
         Choice::Operate { operation, .. } => {
@@ -70,16 +70,16 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
         Choice::Set { setting, value } => {
             let known = AnySetting::numbered(*setting);
             let last = Setting::ALL.len() as u64 - 1;
-            let must = Must::LieBetween(0, last);
+            let must = Constraint::LieBetween(0, last);
             let setting = known.ok_or(ConfigProblem { field: "set", must })?;
             let Bounds { low, high } = setting.bounds();
-            bounded("to", *value, low, high, Must::LieBetween)
+            bounded("to", *value, low, high, Constraint::LieBetween)
         }
         Choice::Instruct { instruction, operand, .. } => {
             let last = u64::from(Instruction::KINDS) - 1;
-            bounded("instruction", (*instruction).into(), 0, last, Must::LieBetween)?;
+            bounded("instruction", (*instruction).into(), 0, last, Constraint::LieBetween)?;
             let known = Instruction::from_numbers(*instruction, *operand).is_some();
-            let problem = ConfigProblem { field: "instruction", must: Must::NameServers };
+            let problem = ConfigProblem { field: "instruction", must: Constraint::NameServers };
             if known { Ok(()) } else { Err(problem) }
         }
         Choice::Partition(groups) => check_groups(groups),
@@ -110,7 +110,7 @@ pub fn check_choice(choice: &Choice) -> Result<(), ConfigProblem> {
 
 /// Checks that the two nodes differ: no node has a link to itself.
 fn apart(field: &'static str, from: NodeId, to: NodeId) -> Result<(), ConfigProblem> {
-    if from == to { Err(ConfigProblem { field, must: Must::NameTwoNodes }) } else { Ok(()) }
+    if from == to { Err(ConfigProblem { field, must: Constraint::NameTwoNodes }) } else { Ok(()) }
 }
 
 /// Checks that a liar's peers are distinct, and do not include the liar.
@@ -126,12 +126,12 @@ fn check_groups(groups: &[Vec<NodeId>]) -> Result<(), ConfigProblem> {
     for node in groups.iter().flatten() {
         let bit = 1_u64.checked_shl(node.0.into()).unwrap_or(0);
         if bit == 0 || seen & bit != 0 {
-            return Err(ConfigProblem { field: "partition", must: Must::NameEachOnce });
+            return Err(ConfigProblem { field: "partition", must: Constraint::NameEachOnce });
         }
         seen |= bit;
     }
     if groups.iter().any(Vec::is_empty) {
-        return Err(ConfigProblem { field: "partition", must: Must::HaveNoEmptyGroup });
+        return Err(ConfigProblem { field: "partition", must: Constraint::HaveNoEmptyGroup });
     }
     Ok(())
 }

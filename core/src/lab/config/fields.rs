@@ -5,7 +5,7 @@
 
 use strum::VariantArray;
 
-use super::{ConfigProblem, MAX_CLIENTS, MAX_ENTRIES, Must, SHORTEST_TIMER_US};
+use super::{ConfigProblem, Constraint, MAX_CLIENTS, MAX_ENTRIES, SHORTEST_TIMER_US};
 use crate::lab::LabConfig;
 use crate::raft::server::MAX_SERVERS;
 use crate::sim::bounds::Bounds;
@@ -122,8 +122,8 @@ impl Field {
     pub fn check(self, value: u64) -> Result<(), ConfigProblem> {
         let Bounds { low, high } = self.bounds();
         let must = match self.unit() {
-            Unit::Time => Must::LastBetween(low, high),
-            Unit::Count | Unit::Probability => Must::LieBetween(low, high),
+            Unit::Time => Constraint::LastBetween(low, high),
+            Unit::Count | Unit::Probability => Constraint::LieBetween(low, high),
         };
         let problem = ConfigProblem { field: self.name(), must };
         if self.bounds().contains(value) { Ok(()) } else { Err(problem) }

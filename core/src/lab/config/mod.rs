@@ -16,7 +16,7 @@ pub use places::Places;
 use std::rc::Rc;
 
 use super::config::bounds::check_texts;
-pub use crate::format::{ConfigProblem, Must};
+pub use crate::format::{ConfigProblem, Constraint};
 use crate::lab::machine::{AnyStateMachine, Command};
 use crate::lab::{Choice, LabMonitor, Names, NodeName};
 use crate::raft::ClusterNode;
@@ -159,7 +159,7 @@ impl LabConfig {
         self.lab().schema().check(self)?;
         self.places.check(self.names())?;
         if !self.bugs.is_sorted_by(|one, other| one.number() < other.number()) {
-            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+            return Err(ConfigProblem { field: "bugs", must: Constraint::NameEachOnce });
         }
         Ok(())
     }
@@ -177,7 +177,7 @@ impl LabConfig {
             Self { rules, network, transport, own: self.own.clone(), ..default.clone() };
         plain.places = self.places.clone();
         copy_used(&mut plain);
-        let problem = ConfigProblem { field: "lab", must: Must::BelongToLab };
+        let problem = ConfigProblem { field: "lab", must: Constraint::BelongToLab };
         if *self == plain { Ok(()) } else { Err(problem) }
     }
 
@@ -188,20 +188,20 @@ impl LabConfig {
         }
         // The maximum number of clients depends on the lab.
         let most = u64::from(self.lab().schema().most_clients());
-        let problem = ConfigProblem { field: field.name(), must: Must::LieBetween(0, most) };
+        let problem = ConfigProblem { field: field.name(), must: Constraint::LieBetween(0, most) };
         if value <= most { Ok(()) } else { Err(problem) }
     }
 
     fn check_range(&self, low: Field, high: Field) -> Result<(), ConfigProblem> {
         self.check_field(low)?;
         self.check_field(high)?;
-        let problem = ConfigProblem { field: low.name(), must: Must::Ascend };
+        let problem = ConfigProblem { field: low.name(), must: Constraint::Ascend };
         if low.get(self) <= high.get(self) { Ok(()) } else { Err(problem) }
     }
 
     fn check_features(&self) -> Result<(), ConfigProblem> {
         if self.voters > self.servers {
-            let must = Must::LieBetween(0, self.servers.into());
+            let must = Constraint::LieBetween(0, self.servers.into());
             return Err(ConfigProblem { field: "voters", must });
         }
         let bounded = |setting: &Setting| setting.bounds().contains(self.features.get(*setting));
@@ -209,7 +209,7 @@ impl LabConfig {
             None => Ok(()),
             Some(setting) => {
                 let Bounds { low, high } = setting.bounds();
-                Err(ConfigProblem { field: "features", must: Must::LieBetween(low, high) })
+                Err(ConfigProblem { field: "features", must: Constraint::LieBetween(low, high) })
             }
         }
     }
@@ -219,13 +219,13 @@ impl LabConfig {
         if !self.presets.is_sorted_by(|(one, _), (other, _)| one < other)
             || self.presets.iter().any(|(server, _)| server.0 >= self.servers)
         {
-            return Err(problem(Must::NameServers));
+            return Err(problem(Constraint::NameServers));
         }
         // An initial log can hold only operations of the key-value store.
         let has_log = |(_, preset): &(_, Preset)| !preset.log.is_empty();
         let lab = self.lab();
         if lab.has_raft() && !lab.has_store() && self.presets.iter().any(has_log) {
-            return Err(problem(Must::BelongToLab));
+            return Err(problem(Constraint::BelongToLab));
         }
         self.presets.iter().try_for_each(|(_, preset)| preset.check(self.servers)).map_err(problem)
     }
@@ -364,19 +364,19 @@ impl Preset {
     ///
     /// # Errors
     /// The requirement that it violates.
-    pub fn check(&self, servers: u8) -> Result<(), Must> {
+    pub fn check(&self, servers: u8) -> Result<(), Constraint> {
         if self.voted_for.is_some_and(|to| to.0 >= servers) {
-            return Err(Must::NameServers);
+            return Err(Constraint::NameServers);
         }
         if self.log.len() > MAX_PRESET_ENTRIES {
-            return Err(Must::HaveEntries(MAX_PRESET_ENTRIES as u64));
+            return Err(Constraint::HaveEntries(MAX_PRESET_ENTRIES as u64));
         }
         let terms = self.log.iter().map(|(term, _)| *term).chain([self.term]);
         if !terms.is_sorted() || self.log.iter().any(|(term, _)| *term == 0) {
-            return Err(Must::HaveRisingTerms);
+            return Err(Constraint::HaveRisingTerms);
         }
         if self.term > u64::from(u32::MAX) {
-            return Err(Must::HaveTerms(u32::MAX.into()));
+            return Err(Constraint::HaveTerms(u32::MAX.into()));
         }
         self.log.iter().filter_map(|(_, said)| said.as_ref()).try_for_each(check_texts)
     }

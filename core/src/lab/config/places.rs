@@ -1,7 +1,7 @@
 //! The places of a configuration: where each node is, and the user's own round trips.
 
 use super::fields::LONGEST_DELAY_US;
-use super::{ConfigProblem, Must};
+use super::{ConfigProblem, Constraint};
 use crate::lab::{Names, NodeName};
 use crate::sim::bounds::Bounds;
 use crate::sim::geography::Geography;
@@ -104,27 +104,27 @@ impl Places {
         let Self { nodes, round_trips } = self;
         let problem = |field, must| Err(ConfigProblem { field, must });
         if !nodes.is_sorted_by(|(one, _), (other, _)| one < other) {
-            return problem("places", Must::NameEachOnce);
+            return problem("places", Constraint::NameEachOnce);
         }
         if nodes.iter().any(|(name, _)| names.id(*name).is_none()) {
-            return problem("places", Must::BelongToLab);
+            return problem("places", Constraint::BelongToLab);
         }
         if round_trips.len() > MAX_ROUND_TRIPS {
-            return problem("round_trips", Must::HaveFewPairs);
+            return problem("round_trips", Constraint::HaveFewPairs);
         }
         if !round_trips.is_sorted_by(|one, other| one.between < other.between)
             || round_trips.iter().any(|trip| trip.between[0] >= trip.between[1])
         {
-            return problem("round_trips", Must::NameEachOnce);
+            return problem("round_trips", Constraint::NameEachOnce);
         }
         if round_trips.iter().any(|trip| !ROUND_TRIP_US.contains(trip.time_us)) {
             return problem(
                 "round_trips",
-                Must::LastBetween(ROUND_TRIP_US.low, ROUND_TRIP_US.high),
+                Constraint::LastBetween(ROUND_TRIP_US.low, ROUND_TRIP_US.high),
             );
         }
         match self.missing_round_trip() {
-            Some(_) => problem("round_trips", Must::HaveRoundTrips),
+            Some(_) => problem("round_trips", Constraint::HaveRoundTrips),
             None => Ok(()),
         }
     }

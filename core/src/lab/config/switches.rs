@@ -1,6 +1,6 @@
 //! Access to the settings and planted bugs of a configuration, for any protocol.
 
-use crate::format::Must;
+use crate::format::Constraint;
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::{Choice, Lab, LabConfig};
 
@@ -68,9 +68,9 @@ impl LabConfig {
     ///
     /// # Errors
     /// If the bug does not belong to this lab.
-    pub fn plant(&mut self, bug: AnyBug) -> Result<(), Must> {
+    pub fn plant(&mut self, bug: AnyBug) -> Result<(), Constraint> {
         match bug {
-            AnyBug::Raft(_) if !self.lab().has_raft() => Err(Must::BelongToLab),
+            AnyBug::Raft(_) if !self.lab().has_raft() => Err(Constraint::BelongToLab),
             AnyBug::Raft(bug) => {
                 self.bugs.push(bug);
                 Ok(())

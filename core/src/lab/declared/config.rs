@@ -1,7 +1,7 @@
 //! The configuration of a declared lab: one number for each row of its manifest.
 
 use super::{Manifest, Number, Program};
-use crate::format::{ConfigProblem, Must};
+use crate::format::{ConfigProblem, Constraint};
 use crate::lab::cluster::answers::OF_STORE;
 use crate::lab::machine::AnyRequest;
 use crate::lab::parts::Schema;
@@ -121,7 +121,7 @@ fn counts(config: &LabConfig) -> Names {
 }
 
 fn within(field: &'static str, value: u64, bounds: Bounds) -> Result<(), ConfigProblem> {
-    let problem = ConfigProblem { field, must: Must::LieBetween(bounds.low, bounds.high) };
+    let problem = ConfigProblem { field, must: Constraint::LieBetween(bounds.low, bounds.high) };
     if bounds.contains(value) { Ok(()) } else { Err(problem) }
 }
 
@@ -130,7 +130,7 @@ impl Number {
     pub(super) fn check(&self, value: u64) -> Result<(), ConfigProblem> {
         let Bounds { low, high } = self.bounds;
         within(self.name, value, self.bounds).map_err(|problem| {
-            let must = Must::LastBetween(low * MILLISECOND_US, high * MILLISECOND_US);
+            let must = Constraint::LastBetween(low * MILLISECOND_US, high * MILLISECOND_US);
             if self.is_time { ConfigProblem { must, ..problem } } else { problem }
         })
     }
@@ -249,7 +249,7 @@ impl Schema for Manifest {
             || own.bugs.iter().any(|bug| bug.lab() != self.lab)
             || own.program.is_some() && !self.lab.has_program()
         {
-            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
+            return Err(ConfigProblem { field: "lab", must: Constraint::BelongToLab });
         }
         own.program.iter().try_for_each(Program::check)?;
         for (row, value) in self.parameters.iter().zip(&own.parameters) {
@@ -265,7 +265,7 @@ impl Schema for Manifest {
             self.narrowed(row.name, config).map_or(Ok(()), |it| within(row.name, *value, it))?;
         }
         if !own.bugs.is_sorted_by(|one, other| one < other) {
-            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+            return Err(ConfigProblem { field: "bugs", must: Constraint::NameEachOnce });
         }
         Ok(())
     }
@@ -298,9 +298,9 @@ impl Schema for Manifest {
         own(config).bugs.clone()
     }
 
-    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Constraint> {
         let own = config.declared_mut().filter(|_| bug.lab() == self.lab);
-        own.ok_or(Must::BelongToLab)?.bugs.push(bug);
+        own.ok_or(Constraint::BelongToLab)?.bugs.push(bug);
         Ok(())
     }
 

@@ -6,7 +6,7 @@ use super::config::own;
 use super::{Manifest, Number, Program, Request};
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
-use crate::format::{Kind, Must, Problem, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError, Kind};
 use crate::lab::LabConfig;
 use crate::lab::json_codec::{JsonCodec, read_disk};
 use crate::lab::machine::AnyRequest;
@@ -20,14 +20,15 @@ impl Number {
     }
 
     /// Reads a value, and refuses one that is out of bounds.
-    fn read(&self, reader: &Reader<'_>) -> Result<u64, Problem> {
+    fn read(&self, reader: &Reader<'_>) -> Result<u64, InputError> {
         let value = match self.options {
             [] if self.is_time => reader.milliseconds()?,
             [] if self.is_switch() => reader.boolean()?.into(),
             [] => reader.number()?,
             options => reader.which(options)? as u64,
         };
-        self.check(value).map_err(|problem| reader.problem(Wrong::OutOfBounds(problem.must)))?;
+        self.check(value)
+            .map_err(|problem| reader.problem(ErrorKind::OutOfBounds(problem.must)))?;
         Ok(value)
     }
 
@@ -42,7 +43,7 @@ impl Number {
 }
 
 /// Reads `code`, a text or a list of lines, or else `wasm`; and `sandbox`.
-fn read_program(fields: &Fields<'_>) -> Result<Option<Program>, Problem> {
+fn read_program(fields: &Fields<'_>) -> Result<Option<Program>, InputError> {
     let (code, wasm) = (fields.get("code"), fields.get("wasm"));
     if code.is_none() && wasm.is_none() {
         return Ok(None);
@@ -57,7 +58,7 @@ fn read_program(fields: &Fields<'_>) -> Result<Option<Program>, Problem> {
 }
 
 impl JsonCodec for Manifest {
-    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         fields.read("servers", &mut config.servers, Reader::few)?;
         fields.read("clients", &mut config.clients, Reader::few)?;
         if self.has_disks {
@@ -101,12 +102,12 @@ impl JsonCodec for Manifest {
     }
 
     /// Reads `"write": { "value": 7 }`. An argument that is left out has its default.
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, InputError> {
         if config.asks_store() {
             return read_request(fields, config);
         }
         if self.requests.is_empty() {
-            return Err(fields.problem(Wrong::OutOfBounds(Must::BelongToLab)));
+            return Err(fields.problem(ErrorKind::OutOfBounds(Constraint::BelongToLab)));
         }
         let names: Vec<&'static str> = self.requests.iter().map(|row| row.name).collect();
         let (name, given) = fields.only(&names, Kind::Choice)?;

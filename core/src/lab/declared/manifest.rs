@@ -8,7 +8,7 @@
 use super::looks::{Label, Shape, Tone};
 use super::{Config, Rule};
 use crate::check::{Check, Kind};
-use crate::format::Wrong;
+use crate::format::ErrorKind;
 use crate::lab::faults::{FaultProfile, Rng};
 use crate::lab::metrics::Metric;
 use crate::lab::query::{Question, Topic};
@@ -63,7 +63,7 @@ pub struct Manifest {
     pub presets: &'static [Preset],
     /// Returns the reason why a value of the setting with this index has no effect in a run, if
     /// there is one. A scenario that has it gets a warning.
-    pub futile_setting: fn(usize, u64, Names, &Config) -> Option<Wrong>,
+    pub futile_setting: fn(usize, u64, Names, &Config) -> Option<ErrorKind>,
     /// The bugs that can be planted.
     pub bugs: &'static [Named],
     /// The checks.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::format::{ConfigProblem, Must};
+use crate::format::{ConfigProblem, Constraint};
 
 /// A node's code in JavaScript or Go, and the sandbox that runs it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -55,16 +55,17 @@ impl Program {
         if self.source.len() > Self::MAX_BYTES {
             return Err(ConfigProblem {
                 field: "code",
-                must: Must::BeShort(Self::MAX_BYTES as u64),
+                must: Constraint::BeShort(Self::MAX_BYTES as u64),
             });
         }
         let is_digit = |byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f');
         if let Some(hash) = &self.wasm
             && !(hash.len() == 64 && hash.bytes().all(is_digit) && self.source.is_empty())
         {
-            return Err(ConfigProblem { field: "wasm", must: Must::BeHash });
+            return Err(ConfigProblem { field: "wasm", must: Constraint::BeHash });
         }
-        let must = Must::LieBetween(self.oldest_sandbox().into(), Self::NEWEST_SANDBOX.into());
+        let must =
+            Constraint::LieBetween(self.oldest_sandbox().into(), Self::NEWEST_SANDBOX.into());
         if self.has_known_sandbox() {
             Ok(())
         } else {

@@ -1,6 +1,6 @@
 //! The queue lab's configuration.
 
-use crate::lab::config::{ConfigProblem, LONGEST_TEXT, Must};
+use crate::lab::config::{ConfigProblem, Constraint, LONGEST_TEXT};
 use crate::lab::{LabConfig, Names};
 use crate::labs::brokers::protocol::bug::{Bug, Bugs};
 use crate::labs::brokers::protocol::load::LoadShape;
@@ -74,32 +74,37 @@ impl BrokerConfig {
     /// # Errors
     /// The first field that is out of bounds.
     pub fn check(&self) -> Result<(), ConfigProblem> {
-        let between = |field, value: u64, bounds: Bounds, must: fn(u64, u64) -> Must| {
+        let between = |field, value: u64, bounds: Bounds, must: fn(u64, u64) -> Constraint| {
             let problem = ConfigProblem { field, must: must(bounds.low, bounds.high) };
             if bounds.contains(value) { Ok(()) } else { Err(problem) }
         };
         let few = |field, value: u8, low: u8, high: u8| {
-            between(field, value.into(), Bounds::new(low.into(), high.into()), Must::LieBetween)
+            between(
+                field,
+                value.into(),
+                Bounds::new(low.into(), high.into()),
+                Constraint::LieBetween,
+            )
         };
         few("brokers", self.brokers, 1, u8::try_from(MAX_BROKERS).unwrap_or(u8::MAX))?;
         few("members", self.members, 0, self.brokers)?;
         few("consumers", self.consumers, 0, MAX_CLIENTS)?;
         few("producers", self.producers, 0, MAX_CLIENTS)?;
-        between("work", self.work_us.0, WORK_US, Must::LastBetween)?;
-        between("work", self.work_us.1, WORK_US, Must::LastBetween)?;
+        between("work", self.work_us.0, WORK_US, Constraint::LastBetween)?;
+        between("work", self.work_us.1, WORK_US, Constraint::LastBetween)?;
         if self.work_us.0 > self.work_us.1 {
-            return Err(ConfigProblem { field: "work", must: Must::Ascend });
+            return Err(ConfigProblem { field: "work", must: Constraint::Ascend });
         }
         few("load.groups", self.load.groups, 0, MAX_GROUPS)?;
         if let Some(until_us) = self.load.until_us {
-            between("load.until", until_us, LOAD_UNTIL_US, Must::LastBetween)?;
+            between("load.until", until_us, LOAD_UNTIL_US, Constraint::LastBetween)?;
         }
         if !self.bugs.is_sorted_by(|one, other| one < other) {
-            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+            return Err(ConfigProblem { field: "bugs", must: Constraint::NameEachOnce });
         }
         for setting in Setting::ALL {
             let value = self.features.get(setting);
-            between("features", value, setting.bounds(), Must::LieBetween)?;
+            between("features", value, setting.bounds(), Constraint::LieBetween)?;
         }
         Ok(())
     }

@@ -7,7 +7,7 @@ use super::BrokerConfig;
 use super::view::MessageItem;
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
-use crate::format::{Kind, Problem};
+use crate::format::{InputError, Kind};
 use crate::lab::json_codec::{JsonCodec, named_node};
 use crate::lab::machine::AnyRequest;
 use crate::lab::{LabConfig, Names, Session};
@@ -24,11 +24,11 @@ pub(crate) static JSON_CODEC: BrokerCodec = BrokerCodec;
 const ORDERS: [&str; 7] = ["put", "leave", "join", "add", "remove", "take", "ack"];
 
 impl JsonCodec for BrokerCodec {
-    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         config.brokers_mut().map_or(Ok(()), |brokers| read(fields, brokers))
     }
 
-    fn read_load(&self, load: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read_load(&self, load: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         let Some(shape) = config.brokers_mut().map(|it| &mut it.load) else { return Ok(()) };
         load.read("groups", &mut shape.groups, Reader::few)?;
         load.read("until", &mut shape.until_us, |until| until.duration().map(Some))
@@ -40,7 +40,7 @@ impl JsonCodec for BrokerCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, InputError> {
         order(fields, config.names()).map(AnyRequest::Broker)
     }
 
@@ -63,7 +63,7 @@ impl JsonCodec for BrokerCodec {
 }
 
 /// Reads a processing time: one duration, or a minimum and a maximum.
-fn work(reader: &Reader<'_>) -> Result<(u64, u64), Problem> {
+fn work(reader: &Reader<'_>) -> Result<(u64, u64), InputError> {
     if reader.text().is_ok() {
         return reader.duration().map(|work_us| (work_us, work_us));
     }
@@ -71,7 +71,7 @@ fn work(reader: &Reader<'_>) -> Result<(u64, u64), Problem> {
 }
 
 /// Reads the fields that are present, and leaves the others unchanged.
-fn read(fields: &Fields<'_>, brokers: &mut BrokerConfig) -> Result<(), Problem> {
+fn read(fields: &Fields<'_>, brokers: &mut BrokerConfig) -> Result<(), InputError> {
     fields.read("brokers", &mut brokers.brokers, Reader::few)?;
     fields.read("members", &mut brokers.members, Reader::few)?;
     fields.read("consumers", &mut brokers.consumers, Reader::few)?;
@@ -109,7 +109,7 @@ fn write(brokers: &BrokerConfig, defaults: &BrokerConfig, object: &mut Map<Strin
 }
 
 /// Reads exactly one operation.
-fn order(fields: &Fields<'_>, names: Names) -> Result<Request, Problem> {
+fn order(fields: &Fields<'_>, names: Names) -> Result<Request, InputError> {
     let (name, field) = fields.only(&ORDERS, Kind::Task)?;
     let node = || named_node(&field, field.text()?, names);
     let is_so = |order| if field.boolean()? { Ok(order) } else { Err(field.not_a(Kind::Task)) };
@@ -125,7 +125,7 @@ fn order(fields: &Fields<'_>, names: Names) -> Result<Request, Problem> {
 }
 
 /// Reads a `put` operation and its options.
-fn put(body: &Reader<'_>, fields: &Fields<'_>) -> Result<Request, Problem> {
+fn put(body: &Reader<'_>, fields: &Fields<'_>) -> Result<Request, InputError> {
     let mut draft = Draft { body: body.text()?.to_owned(), ..Draft::default() };
     let mut times = 1;
     fields.read("group", &mut draft.group, |group| Ok(Some(group.text()?.to_owned())))?;

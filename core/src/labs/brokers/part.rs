@@ -8,7 +8,7 @@ use super::messages::{about, packet_view};
 use super::meter::BrokerMeter;
 use crate::check::Check;
 use crate::lab::about::{About, Field};
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::machine::{AnyActor, AnyRequest, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;

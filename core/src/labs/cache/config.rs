@@ -1,6 +1,6 @@
 //! The cache lab's configuration.
 
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::{LabConfig, Names};
 use crate::labs::cache::protocol::address::{MAX_LINES, MAX_WORDS, Words};
 use crate::labs::cache::protocol::bug::Bug;
@@ -76,11 +76,12 @@ impl CacheConfig {
     /// # Errors
     /// Returns the first field that is out of bounds.
     pub fn check(&self) -> Result<(), ConfigProblem> {
-        let between = |field, value: u64, bounds: Bounds, must: fn(u64, u64) -> Must| {
+        let between = |field, value: u64, bounds: Bounds, must: fn(u64, u64) -> Constraint| {
             let problem = ConfigProblem { field, must: must(bounds.low, bounds.high) };
             if bounds.contains(value) { Ok(()) } else { Err(problem) }
         };
-        let few = |field, value: u8, bounds| between(field, value.into(), bounds, Must::LieBetween);
+        let few =
+            |field, value: u8, bounds| between(field, value.into(), bounds, Constraint::LieBetween);
         let from_one = |max: u8| Bounds::new(1, max.into());
         few("caches", self.caches, CACHES)?;
         // A bus has a single memory, so the number of homes must keep its default of 1.
@@ -89,15 +90,15 @@ impl CacheConfig {
         few("words", self.words, from_one(MAX_WORDS))?;
         let Workload { pattern: _, writes_percent, think_us, zipf_hundredths } = self.workload;
         few("workload.writes_percent", writes_percent, Bounds::new(0, 100))?;
-        between("workload.think", think_us, THINK_US, Must::LastBetween)?;
+        between("workload.think", think_us, THINK_US, Constraint::LastBetween)?;
         let zipf = Bounds::new(0, MAX_ZIPF_HUNDREDTHS.into());
-        between("workload.zipf_hundredths", zipf_hundredths.into(), zipf, Must::LieBetween)?;
+        between("workload.zipf_hundredths", zipf_hundredths.into(), zipf, Constraint::LieBetween)?;
         if !self.bugs.is_sorted_by(|one, other| one < other) {
-            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+            return Err(ConfigProblem { field: "bugs", must: Constraint::NameEachOnce });
         }
         for setting in Setting::ALL {
             let value = self.features.get(setting);
-            between("features", value, setting.bounds(), Must::LieBetween)?;
+            between("features", value, setting.bounds(), Constraint::LieBetween)?;
         }
         Ok(())
     }

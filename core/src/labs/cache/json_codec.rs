@@ -13,7 +13,7 @@ use crate::check::{Evidence, Failure};
 use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
-use crate::format::{Kind, Problem, Wrong};
+use crate::format::{ErrorKind, InputError, Kind};
 use crate::lab::json_codec::JsonCodec;
 use crate::lab::machine::AnyRequest;
 use crate::lab::{LabConfig, Names, Session};
@@ -32,7 +32,7 @@ pub(crate) struct CacheCodec;
 pub(crate) static JSON_CODEC: CacheCodec = CacheCodec;
 
 impl JsonCodec for CacheCodec {
-    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         config.cache_mut().map_or(Ok(()), |cache| read(fields, cache))
     }
 
@@ -42,7 +42,7 @@ impl JsonCodec for CacheCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, InputError> {
         operation(fields, super::part::own(config)).map(AnyRequest::Cache)
     }
 
@@ -127,7 +127,7 @@ fn memory_operation(operation: &Seen<Memory>) -> Value {
 }
 
 /// Reads the fields that are present and leaves the others unchanged.
-fn read(fields: &Fields<'_>, cache: &mut CacheConfig) -> Result<(), Problem> {
+fn read(fields: &Fields<'_>, cache: &mut CacheConfig) -> Result<(), InputError> {
     fields.read("caches", &mut cache.caches, Reader::few)?;
     fields.read("homes", &mut cache.homes, Reader::few)?;
     let mut bus = cache.is_bus();
@@ -143,7 +143,7 @@ fn read(fields: &Fields<'_>, cache: &mut CacheConfig) -> Result<(), Problem> {
 }
 
 /// Parses a workload: an object, or only the name of a pattern.
-fn read_workload(reader: &Reader<'_>) -> Result<Workload, Problem> {
+fn read_workload(reader: &Reader<'_>) -> Result<Workload, InputError> {
     let pattern = |field: &Reader<'_>| field.one_of(&Pattern::ALL, Pattern::name);
     let mut workload = Workload::default();
     if reader.text().is_ok() {
@@ -185,14 +185,14 @@ fn write_workload(workload: &Workload) -> Value {
 }
 
 /// Parses the name of a line that exists in `cache`.
-fn line(reader: &Reader<'_>, cache: &CacheConfig) -> Result<Line, Problem> {
+fn line(reader: &Reader<'_>, cache: &CacheConfig) -> Result<Line, InputError> {
     let line = reader.parsed(Kind::Line, |text| text.trim().to_lowercase().parse().ok())?;
     let all = (0..cache.lines).map(Line);
     known(reader, line, all)
 }
 
 /// Parses the address of a word that exists in `cache`.
-fn address(reader: &Reader<'_>, cache: &CacheConfig) -> Result<Address, Problem> {
+fn address(reader: &Reader<'_>, cache: &CacheConfig) -> Result<Address, InputError> {
     let address = reader.parsed(Kind::Address, |text| text.trim().to_lowercase().parse().ok())?;
     let words = |line| (0..cache.words).map(move |word| Address { line: Line(line), word });
     known(reader, address, (0..cache.lines).flat_map(words))
@@ -203,21 +203,21 @@ fn known<T: PartialEq + Display>(
     reader: &Reader<'_>,
     place: T,
     all: impl Iterator<Item = T> + Clone,
-) -> Result<T, Problem> {
+) -> Result<T, InputError> {
     if all.clone().any(|one| one == place) {
         return Ok(place);
     }
     let names: Vec<String> = all.map(|one| one.to_string()).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    Err(reader.unknown(&place.to_string(), &names, Wrong::NoSuchName))
+    Err(reader.unknown(&place.to_string(), &names, ErrorKind::NoSuchName))
 }
 
-fn word(reader: &Reader<'_>) -> Result<Word, Problem> {
+fn word(reader: &Reader<'_>) -> Result<Word, InputError> {
     reader.narrow()
 }
 
 /// Parses a request to a processor, which must name exactly one operation.
-fn operation(fields: &Fields<'_>, cache: &CacheConfig) -> Result<Operation, Problem> {
+fn operation(fields: &Fields<'_>, cache: &CacheConfig) -> Result<Operation, InputError> {
     let names = ["read", "write", "cas", "own", "evict", "flush", "invalidate"];
     let (name, field) = fields.only(&names, Kind::Access)?;
     Ok(match name {

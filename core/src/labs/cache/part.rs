@@ -9,7 +9,7 @@ use super::meter::CacheMeter;
 use super::monitor::CacheWatch;
 use crate::check::Check;
 use crate::lab::about::{About, Field};
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::machine::{AnyActor, AnyRequest, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;

@@ -1,6 +1,6 @@
 //! The configuration of the failure detector lab.
 
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::{LabConfig, Names};
 use crate::labs::detectors::protocol::bug::{Bug, Bugs};
 use crate::labs::detectors::protocol::message::Request;
@@ -41,12 +41,13 @@ impl DetectorConfig {
     /// Returns the first invalid field.
     pub fn check(&self) -> Result<(), ConfigProblem> {
         let between = |field, value: u64, bounds: Bounds| {
-            let problem = ConfigProblem { field, must: Must::LieBetween(bounds.low, bounds.high) };
+            let problem =
+                ConfigProblem { field, must: Constraint::LieBetween(bounds.low, bounds.high) };
             if bounds.contains(value) { Ok(()) } else { Err(problem) }
         };
         between("nodes", self.nodes.into(), NODES)?;
         if !self.bugs.is_sorted_by(|one, other| one < other) {
-            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+            return Err(ConfigProblem { field: "bugs", must: Constraint::NameEachOnce });
         }
         for setting in Setting::ALL {
             between("features", self.features.get(setting), setting.bounds())?;

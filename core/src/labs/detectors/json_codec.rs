@@ -4,7 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::view::NodeView;
 use crate::format::reader::{Fields, Reader};
-use crate::format::{Kind, Problem};
+use crate::format::{InputError, Kind};
 use crate::lab::json_codec::{JsonCodec, named_node};
 use crate::lab::machine::AnyRequest;
 use crate::lab::{LabConfig, Session};
@@ -20,7 +20,7 @@ pub(crate) static JSON_CODEC: DetectorsCodec = DetectorsCodec;
 const ORDERS: [&str; 2] = ["work", "ask"];
 
 impl JsonCodec for DetectorsCodec {
-    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         let Some(own) = config.detectors_mut() else { return Ok(()) };
         fields.read("nodes", &mut own.nodes, Reader::few)
     }
@@ -33,7 +33,7 @@ impl JsonCodec for DetectorsCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, InputError> {
         let (name, field) = fields.only(&ORDERS, Kind::Task)?;
         let order = match name {
             "work" => Request::Work(field.boolean()?),

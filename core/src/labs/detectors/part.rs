@@ -9,7 +9,7 @@ use super::meter::DetectorMeter;
 use super::sweep::sweep;
 use crate::check::Check;
 use crate::lab::about::Field;
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::machine::{AnyActor, AnyRequest, AnyTraceEvent, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;

@@ -1,6 +1,6 @@
 //! The configuration of the two generals lab, and its encoding in links.
 
-use crate::format::{ConfigProblem, Must};
+use crate::format::{ConfigProblem, Constraint};
 use crate::lab::LabConfig;
 use crate::labs::generals::protocol::rules::{Bug, Setting};
 use crate::registry::AnyConfig;
@@ -38,14 +38,17 @@ impl GeneralsConfig {
     pub fn check(&self) -> Result<(), ConfigProblem> {
         let Bounds { low, high } = HOUR_US;
         if !(low..=high).contains(&self.hour_us) {
-            return Err(ConfigProblem { field: "hour", must: Must::LastBetween(low, high) });
+            return Err(ConfigProblem { field: "hour", must: Constraint::LastBetween(low, high) });
         }
         let Bounds { low, high } = Setting::Confirmations.bounds();
         if !(low..=high).contains(&self.confirmations.into()) {
-            return Err(ConfigProblem { field: "features", must: Must::LieBetween(low, high) });
+            return Err(ConfigProblem {
+                field: "features",
+                must: Constraint::LieBetween(low, high),
+            });
         }
         if !self.bugs.is_sorted_by(|one, other| one < other) {
-            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+            return Err(ConfigProblem { field: "bugs", must: Constraint::NameEachOnce });
         }
         Ok(())
     }

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value};
 
-use crate::format::Problem;
+use crate::format::InputError;
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::lab::LabConfig;
@@ -15,7 +15,7 @@ pub(crate) struct GeneralsCodec;
 pub(crate) static JSON_CODEC: GeneralsCodec = GeneralsCodec;
 
 impl JsonCodec for GeneralsCodec {
-    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         let Some(own) = config.generals_mut() else { return Ok(()) };
         fields.read("hour", &mut own.hour_us, Reader::duration)
     }

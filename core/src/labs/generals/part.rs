@@ -6,7 +6,7 @@ use super::meter::GeneralsMeter;
 use super::monitor::GeneralsWatch;
 use crate::check::Check;
 use crate::lab::about::Field;
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::machine::{AnyActor, Payload};
 use crate::lab::metrics::Meter;
 use crate::lab::monitor::AnyMonitor;
@@ -79,9 +79,9 @@ impl Schema for GeneralsSetup {
         own(config).bugs.iter().copied().map(AnyBug::Generals).collect()
     }
 
-    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Constraint> {
         let (AnyBug::Generals(bug), Some(own)) = (bug, config.generals_mut()) else {
-            return Err(Must::BelongToLab);
+            return Err(Constraint::BelongToLab);
         };
         own.bugs.push(bug);
         Ok(())

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::{LabConfig, NodeName};
 use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::bug::{Bug, Bugs};
@@ -77,37 +77,37 @@ impl LockConfig {
     /// Returns the first field that is out of bounds.
     pub fn check(&self, servers: u8, clients: u8) -> Result<(), ConfigProblem> {
         let problem = |field, must| Err(ConfigProblem { field, must });
-        let between = |field, value: u64, bounds: Bounds, must: fn(u64, u64) -> Must| {
+        let between = |field, value: u64, bounds: Bounds, must: fn(u64, u64) -> Constraint| {
             let must = must(bounds.low, bounds.high);
             if bounds.contains(value) { Ok(()) } else { problem(field, must) }
         };
         let few = Bounds::new(1, MAX_RESOURCES as u64);
-        between("resources", self.resources.len() as u64, few, Must::LieBetween)?;
+        between("resources", self.resources.len() as u64, few, Constraint::LieBetween)?;
         if !self.resources.iter().all(|name| is_name(name)) {
-            return problem("resources", Must::BePlainNames);
+            return problem("resources", Constraint::BePlainNames);
         }
         let repeated = |(place, name)| self.resources[..place].contains(name);
         if self.resources.iter().enumerate().any(repeated) {
-            return problem("resources", Must::NameEachOnce);
+            return problem("resources", Constraint::NameEachOnce);
         }
         if !self.scripts.is_sorted_by(|(one, _), (other, _)| one < other)
             || self.scripts.iter().any(|(client, _)| *client >= clients)
         {
-            return problem("scripts", Must::NameClients);
+            return problem("scripts", Constraint::NameClients);
         }
         if !self.bugs.is_sorted_by(|one, other| one < other) {
-            return problem("bugs", Must::NameEachOnce);
+            return problem("bugs", Constraint::NameEachOnce);
         }
         let few = Bounds::new(1, MAX_GROUPS.into());
-        between("groups", self.groups.into(), few, Must::LieBetween)?;
+        between("groups", self.groups.into(), few, Constraint::LieBetween)?;
         if !servers.is_multiple_of(self.groups) || servers < self.groups {
-            return problem("servers", Must::DivideByGroups);
+            return problem("servers", Constraint::DivideByGroups);
         }
-        between("collect_every", self.collect_us, COLLECT_US, Must::LastBetween)?;
-        between("back_off", self.back_off_us, BACK_OFF_US, Must::LastBetween)?;
+        between("collect_every", self.collect_us, COLLECT_US, Constraint::LastBetween)?;
+        between("back_off", self.back_off_us, BACK_OFF_US, Constraint::LastBetween)?;
         for setting in Setting::ALL {
             let value = self.features.get(setting);
-            between("features", value, setting.bounds(), Must::LieBetween)?;
+            between("features", value, setting.bounds(), Constraint::LieBetween)?;
         }
         Ok(())
     }

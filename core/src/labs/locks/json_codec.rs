@@ -9,7 +9,7 @@ use crate::check::linearizability::Operation;
 use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
-use crate::format::{Kind, Must, Problem, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError, Kind};
 use crate::lab::json_codec::{JsonCodec, named_node};
 use crate::lab::machine::AnyRequest;
 use crate::lab::{LabConfig, Names, Session};
@@ -26,11 +26,11 @@ pub(crate) struct LockCodec;
 pub(crate) static JSON_CODEC: LockCodec = LockCodec;
 
 impl JsonCodec for LockCodec {
-    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         config.locks_mut().map_or(Ok(()), |locks| read(fields, locks))
     }
 
-    fn read_named(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read_named(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         let names = config.names();
         config.locks_mut().map_or(Ok(()), |locks| read_scripts(fields, names, locks))
     }
@@ -41,7 +41,7 @@ impl JsonCodec for LockCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<AnyRequest, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, _: &LabConfig) -> Result<AnyRequest, InputError> {
         order(fields).map(AnyRequest::Lock)
     }
 
@@ -96,18 +96,18 @@ fn lock_operation(operation: &Operation<FencedLock>, names: Names) -> Value {
 }
 
 /// Parses a script. An error includes its position.
-fn script(reader: &Reader<'_>) -> Result<Script, Problem> {
+fn script(reader: &Reader<'_>) -> Result<Script, InputError> {
     let text = reader.text()?;
-    text.parse().map_err(|error| reader.problem(Wrong::BadScript(error)))
+    text.parse().map_err(|error| reader.problem(ErrorKind::BadScript(error)))
 }
 
 /// Parses an instruction to a client: `"run": "…"`, `"stop": true` or `"extend": "…"`.
-fn order(fields: &Fields<'_>) -> Result<Request, Problem> {
+fn order(fields: &Fields<'_>) -> Result<Request, InputError> {
     match fields.only(&["run", "stop", "extend"], Kind::Order)? {
         ("run", run) => script(&run).map(Request::Run),
         ("extend", steps) => Script::extension(steps.text()?)
             .map(Request::Extend)
-            .map_err(|error| steps.problem(Wrong::BadScript(error))),
+            .map_err(|error| steps.problem(ErrorKind::BadScript(error))),
         (_, stop) if stop.boolean()? => Ok(Request::Stop),
         (_, stop) => Err(stop.not_a(Kind::Order)),
     }
@@ -115,7 +115,7 @@ fn order(fields: &Fields<'_>) -> Result<Request, Problem> {
 
 /// Reads the fields that are present and leaves the others unchanged. Whether the clients exist is
 /// checked later, with the whole configuration.
-fn read(fields: &Fields<'_>, locks: &mut LockConfig) -> Result<(), Problem> {
+fn read(fields: &Fields<'_>, locks: &mut LockConfig) -> Result<(), InputError> {
     if let Some(resources) = fields.get("resources") {
         let names = resources.list()?;
         locks.resources =
@@ -127,12 +127,16 @@ fn read(fields: &Fields<'_>, locks: &mut LockConfig) -> Result<(), Problem> {
 }
 
 /// Reads the clients' scripts. The number of clients must already be known.
-fn read_scripts(fields: &Fields<'_>, names: Names, locks: &mut LockConfig) -> Result<(), Problem> {
+fn read_scripts(
+    fields: &Fields<'_>,
+    names: Names,
+    locks: &mut LockConfig,
+) -> Result<(), InputError> {
     let Some(scripts) = fields.get("scripts") else { return Ok(()) };
     for (name, field) in scripts.fields()?.all() {
         let client = named_node(&field, name, names)?.0.checked_sub(names.servers);
         let client = client.filter(|client| *client < names.clients);
-        let nobody = || field.problem(Wrong::OutOfBounds(Must::NameClients));
+        let nobody = || field.problem(ErrorKind::OutOfBounds(Constraint::NameClients));
         locks.scripts.push((client.ok_or_else(nobody)?, script(&field)?));
     }
     locks.scripts.sort_unstable_by_key(|(client, _)| *client);

@@ -8,7 +8,7 @@ use super::fields::{command_words, payload_fields};
 use super::meter::LockMeter;
 use crate::check::Check;
 use crate::lab::about::Field;
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::machine::carried::{ActorOf, LeaderTaskOf};
 use crate::lab::machine::{AnyActor, AnyLeaderTask, AnyRequest, AnyStateMachine, Command, Payload};
 use crate::lab::metrics::Meter;
@@ -96,7 +96,7 @@ impl Schema for LocksSetup {
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         if own(config).scripts.iter().any(|(_, script)| script.is_order()) {
-            return Err(ConfigProblem { field: "scripts", must: Must::BelongToLab });
+            return Err(ConfigProblem { field: "scripts", must: Constraint::BelongToLab });
         }
         own(config).check(config.servers, config.clients)
     }

@@ -8,7 +8,7 @@ mod queries;
 pub mod rules;
 mod view;
 
-use crate::format::Wrong;
+use crate::format::ErrorKind;
 use crate::lab::LabConfig;
 use crate::lab::declared::{
     Adapter, Config, Count, Lab, Label, Manifest, Metric, Named, Names, Number, Preset, Property,
@@ -185,10 +185,10 @@ fn like_cassandra(config: &mut Config) {
 }
 
 /// Objects to hints and sloppy quorums if every server is a replica.
-fn futile_setting(setting: usize, value: u64, names: Names, config: &Config) -> Option<Wrong> {
+fn futile_setting(setting: usize, value: u64, names: Names, config: &Config) -> Option<ErrorKind> {
     let is_used = setting == usize::from(Setting::Fallbacks) && value != Fallbacks::Off as u64;
     let has_fallback = config.parameter(Parameter::Replicas) < names.servers.into();
-    (is_used && !has_fallback).then_some(Wrong::NoFallback)
+    (is_used && !has_fallback).then_some(ErrorKind::NoFallback)
 }
 
 /// Configures "Find the planted bug": the hints and vectors that some bugs need, and at times the

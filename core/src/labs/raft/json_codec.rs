@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value};
 
-use crate::format::Problem;
+use crate::format::InputError;
 use crate::format::reader::Fields;
 use crate::lab::LabConfig;
 use crate::lab::json_codec::JsonCodec;
@@ -16,7 +16,7 @@ pub(crate) struct StoreCodec;
 pub(crate) static JSON_CODEC: StoreCodec = StoreCodec;
 
 impl JsonCodec for StoreCodec {
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, InputError> {
         read_request(fields, config)
     }
 

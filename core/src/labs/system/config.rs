@@ -1,6 +1,6 @@
 //! The configuration of the whole system: that of each layer, and the shop's items.
 
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::{LabConfig, Names};
 use crate::labs::brokers::BrokerConfig;
 use crate::labs::cache::CacheConfig;
@@ -148,16 +148,16 @@ impl SystemConfig {
             self.knows(script) && (*client >= size.workers || !script.is_order())
         };
         if !self.locks.scripts.iter().all(can_run) {
-            return Err(ConfigProblem { field: "scripts", must: Must::BelongToLab });
+            return Err(ConfigProblem { field: "scripts", must: Constraint::BelongToLab });
         }
         if !self.bugs.is_sorted_by(|one, other| one < other) {
-            return Err(ConfigProblem { field: "bugs", must: Must::NameEachOnce });
+            return Err(ConfigProblem { field: "bugs", must: Constraint::NameEachOnce });
         }
         // All layers must have matching node counts.
         let mut fitted = config.clone();
         fitted.resize_system(size);
         if fitted != *config || self.items[items..] != default_items()[items..] {
-            return Err(ConfigProblem { field: "lab", must: Must::BelongToLab });
+            return Err(ConfigProblem { field: "lab", must: Constraint::BelongToLab });
         }
         Ok(())
     }
@@ -177,7 +177,7 @@ impl Size {
 }
 
 fn between(field: &'static str, value: u8, bounds: Bounds) -> Result<(), ConfigProblem> {
-    let problem = ConfigProblem { field, must: Must::LieBetween(bounds.low, bounds.high) };
+    let problem = ConfigProblem { field, must: Constraint::LieBetween(bounds.low, bounds.high) };
     if bounds.contains(value.into()) { Ok(()) } else { Err(problem) }
 }
 

@@ -7,7 +7,7 @@ use super::config::{Item, own, own_mut};
 use super::view::ItemView;
 use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
-use crate::format::{Kind, Must, Problem, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError, Kind};
 use crate::lab::json_codec::JsonCodec;
 use crate::lab::machine::AnyRequest;
 use crate::lab::{Lab, LabConfig, Session};
@@ -50,28 +50,30 @@ const OF_ITEMS: [(&str, Number); 2] =
     [("pieces", |item| &mut item.pieces), ("prices", |item| &mut item.price)];
 
 impl JsonCodec for SystemCodec {
-    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         if let Some(name) = DERIVED.into_iter().find(|name| fields.has(name)) {
-            let problem = fields.require(name)?.problem(Wrong::OutOfBounds(Must::BelongToLab));
+            let problem =
+                fields.require(name)?.problem(ErrorKind::OutOfBounds(Constraint::BelongToLab));
             return Err(problem.instead(["machines", "workers", "shops"].map(Into::into).into()));
         }
         let mut size = own(config).size();
         fields.read("machines", &mut size.machines, Reader::few)?;
         fields.read("workers", &mut size.workers, Reader::few)?;
         fields.read("shops", &mut size.shops, Reader::few)?;
-        size.check().map_err(|problem| Problem::of_config("config.", problem))?;
+        size.check().map_err(|problem| InputError::of_config("config.", problem))?;
         config.resize_system(size);
         LAYERS.iter().try_for_each(|lab| lab.json_codec().read(fields, config))
     }
 
-    fn read_named(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+    fn read_named(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         let own = own_mut(config);
         let names: Vec<&str> = own.locks.resources.iter().map(AsRef::as_ref).collect();
         for (field, number) in OF_ITEMS {
             let Some(field) = fields.get(field) else { continue };
             for (name, value) in field.fields()?.all() {
                 let place = names.iter().position(|known| *known == name);
-                let place = place.ok_or_else(|| value.unknown(name, &names, Wrong::NoSuchName))?;
+                let place =
+                    place.ok_or_else(|| value.unknown(name, &names, ErrorKind::NoSuchName))?;
                 *number(&mut own.items[place]) = value.narrow()?;
             }
         }
@@ -101,7 +103,7 @@ impl JsonCodec for SystemCodec {
         }
     }
 
-    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, Problem> {
+    fn read_ask(&self, fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, InputError> {
         match VERBS.iter().find(|(_, verbs)| verbs.iter().any(|verb| fields.has(verb))) {
             Some((lab, _)) => lab.json_codec().read_ask(fields, config),
             None => {

@@ -13,7 +13,7 @@ use super::monitor::SystemMonitor;
 use crate::check::Check;
 use crate::lab::about::Field;
 use crate::lab::cluster::answers::listed;
-use crate::lab::config::{ConfigProblem, Must};
+use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::machine::{
     AnyActor, AnyLeaderTask, AnyRequest, AnyStateMachine, AnyTraceEvent, Payload,
 };
@@ -123,9 +123,9 @@ impl Schema for SystemSetup {
         LAYERS.iter().flat_map(|lab| lab.schema().bugs(config)).chain(of_shop).collect()
     }
 
-    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Must> {
+    fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Constraint> {
         let AnyBug::Shop(bug) = bug else {
-            return layer(bug.lab()).ok_or(Must::BelongToLab)?.plant(config, bug);
+            return layer(bug.lab()).ok_or(Constraint::BelongToLab)?.plant(config, bug);
         };
         own_mut(config).bugs.push(bug);
         Ok(())

@@ -8,7 +8,7 @@ use crate::labs::code::Challenge;
 use crate::list::{LINK_PREFIX, List, ListHandIn};
 use crate::marking::{Named, code_hand_in};
 use crate::scenario::exercise::HandIn;
-use crate::scenario::{Problem, Scenario, Wrong};
+use crate::scenario::{ErrorKind, InputError, Scenario};
 use crate::sim::digest::Digest;
 
 /// Returns the keys of the student numbers in the links.
@@ -43,12 +43,12 @@ pub(in crate::marking) fn task(scenario: &Scenario) -> u64 {
 impl Link {
     /// Returns the link of a whole code that is no scenario, for the reason `problem`. It may be a
     /// list, or a list's hand-in.
-    pub(super) fn of_other(code: String, problem: Problem) -> Self {
+    pub(super) fn of_other(code: String, problem: InputError) -> Self {
         match ListHandIn::read(&code) {
             Some(read) => Self { scenario: read.map(|mut it| it.parts.swap_remove(0)), text: code },
             None if List::decode(&code).is_ok() => Self {
                 text: [LINK_PREFIX, &code].concat(),
-                scenario: Err(Problem::new("hand-ins", Wrong::Missing)),
+                scenario: Err(InputError::new("hand-ins", ErrorKind::Missing)),
             },
             None => Self { text: code, scenario: Err(problem) },
         }

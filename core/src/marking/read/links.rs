@@ -9,7 +9,7 @@ use std::ops::Range;
 use super::Link;
 use crate::list::LINK_PREFIX;
 use crate::scenario::link::has_version;
-use crate::scenario::{Problem, Scenario, Wrong};
+use crate::scenario::{ErrorKind, InputError, Scenario};
 
 /// The length of the shortest code that opens.
 const MIN_CODE_CHARS: usize = 10;
@@ -160,7 +160,9 @@ impl Finder<'_> {
                 Ok(scenario) => {
                     return Some((Link { text: scenario.encode(), scenario: Ok(scenario) }, end));
                 }
-                Err(Problem { wrong: Wrong::Cut | Wrong::Altered, .. }) => self.work += code.len(),
+                Err(InputError { wrong: ErrorKind::Cut | ErrorKind::Altered, .. }) => {
+                    self.work += code.len()
+                }
                 // The code is whole, but is of another kind or version, or exceeds a limit.
                 Err(problem) => return Some((Link::of_other(code, problem), end)),
             }

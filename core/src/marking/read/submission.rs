@@ -6,7 +6,7 @@ use lockstep_words::{English, text};
 use serde::{Deserialize, Serialize};
 
 use crate::marking::wording;
-use crate::scenario::{Problem, Scenario};
+use crate::scenario::{InputError, Scenario};
 
 /// One row of a table, one line of a list, or one student's files in an archive.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -113,7 +113,7 @@ pub struct Link {
     pub text: String,
     /// The decoded link, or the reason why it does not open. For a list's hand-in, this is its
     /// first part.
-    pub scenario: Result<Scenario, Problem>,
+    pub scenario: Result<Scenario, InputError>,
 }
 
 /// The reason why a file cannot be searched for links.

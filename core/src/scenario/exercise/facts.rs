@@ -4,7 +4,7 @@ use super::{Answers, Exercise, HandIn, MoveKind, Permission, Requirement};
 use crate::lab::numbered::AnySetting;
 use crate::registry::facts::ExerciseFact as Fact;
 use crate::scenario::link::{short, wording};
-use crate::scenario::{Scenario, Wrong};
+use crate::scenario::{ErrorKind, Scenario};
 
 /// Lists the facts of a scenario's exercise and hand-in.
 pub(in crate::scenario) fn exercise_facts(scenario: &Scenario) -> Vec<Fact> {
@@ -37,7 +37,10 @@ pub(in crate::scenario) fn exercise_facts(scenario: &Scenario) -> Vec<Fact> {
 }
 
 /// Applies one fact to a scenario.
-pub(in crate::scenario) fn set_exercise(scenario: &mut Scenario, fact: Fact) -> Result<(), Wrong> {
+pub(in crate::scenario) fn set_exercise(
+    scenario: &mut Scenario,
+    fact: Fact,
+) -> Result<(), ErrorKind> {
     match fact {
         Fact::Task(english, other) => exercise(scenario).task = wording((english, other)),
         Fact::Limits(max_moves, from_us) => {
@@ -65,12 +68,12 @@ pub(in crate::scenario) fn set_exercise(scenario: &mut Scenario, fact: Fact) -> 
                 Some(Box::new(HandIn { student, reason, tries, ..HandIn::default() }));
         }
         Fact::Answers(set, places) => {
-            scenario.hand_in.as_mut().ok_or(Wrong::Altered)?.answers =
+            scenario.hand_in.as_mut().ok_or(ErrorKind::Altered)?.answers =
                 Some(Answers { set, places });
         }
         Fact::NamedSetting(setting, value) => {
-            let setting = AnySetting::numbered(setting).ok_or(Wrong::Newer)?;
-            scenario.hand_in.as_mut().ok_or(Wrong::Altered)?.setting = Some((setting, value));
+            let setting = AnySetting::numbered(setting).ok_or(ErrorKind::Newer)?;
+            scenario.hand_in.as_mut().ok_or(ErrorKind::Altered)?.setting = Some((setting, value));
         }
     }
     Ok(())

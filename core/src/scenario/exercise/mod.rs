@@ -8,9 +8,9 @@ mod kind;
 pub(super) use facts::{exercise_facts, set_exercise};
 pub use kind::MoveKind;
 
-use super::{LONGEST_CAPTION, Problem, Scenario, Unit, Wording, Wrong, check_length};
+use super::{ErrorKind, InputError, LONGEST_CAPTION, Scenario, Unit, Wording, check_length};
 use crate::analysis::goal::GoalLine;
-use crate::format::Must;
+use crate::format::Constraint;
 use crate::format::word::{instead, shortened};
 use crate::lab::config::bounds::check_choice;
 use crate::lab::numbered::AnySetting;
@@ -140,31 +140,33 @@ pub fn limited_nodes(choice: &Choice) -> Vec<NodeId> {
     if let Choice::Twin { node, .. } = choice { vec![*node] } else { choice.nodes() }
 }
 
-fn within(place: &str, value: u64, (low, high): (u64, u64)) -> Result<(), Problem> {
-    let problem = || Problem::new(place, Wrong::OutOfBounds(Must::LieBetween(low, high)));
+fn within(place: &str, value: u64, (low, high): (u64, u64)) -> Result<(), InputError> {
+    let problem =
+        || InputError::new(place, ErrorKind::OutOfBounds(Constraint::LieBetween(low, high)));
     if (low..=high).contains(&value) { Ok(()) } else { Err(problem()) }
 }
 
-fn lasts(place: &str, time_us: u64, max_us: u64) -> Result<(), Problem> {
-    let problem = || Problem::new(place, Wrong::OutOfBounds(Must::LastBetween(0, max_us)));
+fn lasts(place: &str, time_us: u64, max_us: u64) -> Result<(), InputError> {
+    let problem =
+        || InputError::new(place, ErrorKind::OutOfBounds(Constraint::LastBetween(0, max_us)));
     if time_us <= max_us { Ok(()) } else { Err(problem()) }
 }
 
 /// Checks that a list is neither empty nor longer than `max`.
-fn counts(place: &str, length: usize, max: usize, unit: Unit) -> Result<(), Problem> {
+fn counts(place: &str, length: usize, max: usize, unit: Unit) -> Result<(), InputError> {
     match length {
-        0 => Err(Problem::new(place, Wrong::Missing)),
-        _ if length > max => Err(Problem::new(place, Wrong::TooLong(max as u64, unit))),
+        0 => Err(InputError::new(place, ErrorKind::Missing)),
+        _ if length > max => Err(InputError::new(place, ErrorKind::TooLong(max as u64, unit))),
         _ => Ok(()),
     }
 }
 
 /// Checks that the nodes exist, and that none is named twice.
-fn check_nodes(place: &str, nodes: &[NodeId], config: &LabConfig) -> Result<(), Problem> {
+fn check_nodes(place: &str, nodes: &[NodeId], config: &LabConfig) -> Result<(), InputError> {
     let is_new = |(index, node): (usize, &NodeId)| {
         node.0 < config.names().count() && !nodes[..index].contains(node)
     };
-    let problem = || Problem::new(place, Wrong::OutOfBounds(Must::NameEachOnce));
+    let problem = || InputError::new(place, ErrorKind::OutOfBounds(Constraint::NameEachOnce));
     if nodes.iter().enumerate().all(is_new) { Ok(()) } else { Err(problem()) }
 }
 
@@ -177,7 +179,7 @@ impl Scenario {
     }
 
     /// Checks the sizes and bounds of the exercise and the hand-in.
-    pub(super) fn check_exercise(&self) -> Result<(), Problem> {
+    pub(super) fn check_exercise(&self) -> Result<(), InputError> {
         let answers = self.hand_in.as_ref().and_then(|it| it.answers.as_ref());
         if let Some(Answers { set, places }) = answers {
             check_length("hand_in.problems", set, LONGEST_CAPTION)?;
@@ -189,8 +191,8 @@ impl Scenario {
             if let Some((setting, value)) = *setting {
                 let choice = Choice::Set { setting: setting.number(), value };
                 if check_choice(&choice).is_err() || !self.config.has(&choice) {
-                    let wrong = Wrong::OutOfBounds(Must::BelongToLab);
-                    return Err(Problem::new("hand_in.setting", wrong));
+                    let wrong = ErrorKind::OutOfBounds(Constraint::BelongToLab);
+                    return Err(InputError::new("hand_in.setting", wrong));
                 }
             }
         }
@@ -216,7 +218,7 @@ impl Scenario {
         for (index, Permission { kind, nodes }) in allow.moves.iter().enumerate() {
             let place = format!("exercise.allow[{index}]");
             if allow.moves[..index].iter().any(|earlier| earlier.kind == *kind) {
-                return Err(Problem::new(place, Wrong::Repeated));
+                return Err(InputError::new(place, ErrorKind::Repeated));
             }
             check_nodes(&place, nodes, &self.config)?;
         }
@@ -236,7 +238,7 @@ impl Scenario {
     ///
     /// # Errors
     /// If the scenario is no exercise, or a part of it cannot be meant.
-    pub fn goal(&self) -> Result<Vec<GoalLine>, Problem> {
+    pub fn goal(&self) -> Result<Vec<GoalLine>, InputError> {
         let Exercise { allow, goal, vary, .. } =
             self.exercise.as_deref().ok_or_else(no_exercise)?;
         let known: Vec<String> = MoveKind::all(&self.config).iter().map(MoveKind::name).collect();
@@ -244,8 +246,8 @@ impl Scenario {
         for (index, permission) in allow.moves.iter().enumerate() {
             let name = permission.kind.name();
             if !known.contains(&&*name) {
-                let wrong = Wrong::NoSuchName(shortened(&name));
-                let problem = Problem::new(format!("exercise.allow[{index}]"), wrong);
+                let wrong = ErrorKind::NoSuchName(shortened(&name));
+                let problem = InputError::new(format!("exercise.allow[{index}]"), wrong);
                 return Err(problem.instead(instead(&name, &known)));
             }
         }
@@ -254,8 +256,8 @@ impl Scenario {
         for (index, group) in vary.roles.iter().enumerate() {
             if let Some(other) = group.iter().find(|node| kind(node) != kind(&group[0])) {
                 let alike = names.nodes().filter(|(node, _)| kind(node) == kind(&group[0]));
-                let wrong = Wrong::NoSuchName(names.name(*other).to_string());
-                let problem = Problem::new(format!("exercise.vary.roles[{index}]"), wrong);
+                let wrong = ErrorKind::NoSuchName(names.name(*other).to_string());
+                let problem = InputError::new(format!("exercise.vary.roles[{index}]"), wrong);
                 return Err(problem.instead(alike.map(|(_, name)| name.to_string()).collect()));
             }
         }
@@ -267,6 +269,6 @@ impl Scenario {
     }
 }
 
-fn no_exercise() -> Problem {
-    Problem::new("exercise", Wrong::Missing)
+fn no_exercise() -> InputError {
+    InputError::new("exercise", ErrorKind::Missing)
 }

@@ -10,10 +10,13 @@ use crate::lab::{LabConfig, Names};
 use crate::scenario::exercise::{
     Allowed, Answers, Exercise, HandIn, MoveKind, Permission, Requirement, Variation,
 };
-use crate::scenario::{Kind, Problem, Wrong};
+use crate::scenario::{ErrorKind, InputError, Kind};
 use crate::sim::process::NodeId;
 
-pub(super) fn read_exercise(reader: &Reader<'_>, config: &LabConfig) -> Result<Exercise, Problem> {
+pub(super) fn read_exercise(
+    reader: &Reader<'_>,
+    config: &LabConfig,
+) -> Result<Exercise, InputError> {
     let fields = reader.fields()?;
     let task = read::wording(&fields.require("task")?)?;
     let moves = fields.require("allow")?.list()?;
@@ -32,7 +35,7 @@ pub(super) fn read_exercise(reader: &Reader<'_>, config: &LabConfig) -> Result<E
 }
 
 /// Reads `"crash"` or `{ "move": "crash", "nodes": ["n1"] }`.
-fn permission(reader: &Reader<'_>, config: &LabConfig) -> Result<Permission, Problem> {
+fn permission(reader: &Reader<'_>, config: &LabConfig) -> Result<Permission, InputError> {
     let Ok(fields) = reader.fields() else {
         return Ok(Permission { kind: kind(reader, config)?, nodes: Vec::new() });
     };
@@ -40,27 +43,27 @@ fn permission(reader: &Reader<'_>, config: &LabConfig) -> Result<Permission, Pro
         Permission { kind: kind(&fields.require("move")?, config)?, nodes: Vec::new() };
     fields.read("nodes", &mut permission.nodes, |list| match nodes(list, config.names())? {
         // An empty list would allow every node.
-        nodes if nodes.is_empty() => Err(list.problem(Wrong::Missing)),
+        nodes if nodes.is_empty() => Err(list.problem(ErrorKind::Missing)),
         nodes => Ok(nodes),
     })?;
     fields.finish()?;
     Ok(permission)
 }
 
-fn kind(reader: &Reader<'_>, config: &LabConfig) -> Result<MoveKind, Problem> {
+fn kind(reader: &Reader<'_>, config: &LabConfig) -> Result<MoveKind, InputError> {
     let (mut all, text) = (MoveKind::all(config), reader.text()?);
     let names: Vec<String> = all.iter().map(MoveKind::name).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    let unknown = || reader.unknown(text, &names, Wrong::NoSuchName);
+    let unknown = || reader.unknown(text, &names, ErrorKind::NoSuchName);
     Ok(all.swap_remove(meant(text, &names).ok_or_else(unknown)?))
 }
 
-fn nodes(list: &Reader<'_>, names: Names) -> Result<Vec<NodeId>, Problem> {
+fn nodes(list: &Reader<'_>, names: Names) -> Result<Vec<NodeId>, InputError> {
     list.list()?.iter().map(|name| read::node(name, names)).collect()
 }
 
 /// Reads `"leader is n1"` or `{ "condition": "leader is n1", "say": "…" }`.
-fn requirement(reader: &Reader<'_>) -> Result<Requirement, Problem> {
+fn requirement(reader: &Reader<'_>) -> Result<Requirement, InputError> {
     let mut line = Requirement::default();
     let Ok(fields) = reader.fields() else {
         return Ok(Requirement { condition: reader.text()?.to_owned(), ..line });
@@ -71,7 +74,7 @@ fn requirement(reader: &Reader<'_>) -> Result<Requirement, Problem> {
     Ok(line)
 }
 
-fn variation(reader: &Reader<'_>, names: Names) -> Result<Variation, Problem> {
+fn variation(reader: &Reader<'_>, names: Names) -> Result<Variation, InputError> {
     let (fields, mut vary) = (reader.fields()?, Variation::default());
     fields.read("roles", &mut vary.roles, |groups| {
         groups.list()?.iter().map(|group| nodes(group, names)).collect()
@@ -84,7 +87,7 @@ fn variation(reader: &Reader<'_>, names: Names) -> Result<Variation, Problem> {
     Ok(vary)
 }
 
-pub(super) fn read_hand_in(reader: &Reader<'_>, config: &LabConfig) -> Result<HandIn, Problem> {
+pub(super) fn read_hand_in(reader: &Reader<'_>, config: &LabConfig) -> Result<HandIn, InputError> {
     let (fields, mut hand_in) = (reader.fields()?, HandIn::default());
     let text = |field: &Reader<'_>| field.text().map(str::to_owned);
     fields.read("student", &mut hand_in.student, text)?;
@@ -100,7 +103,7 @@ pub(super) fn read_hand_in(reader: &Reader<'_>, config: &LabConfig) -> Result<Ha
             Ok((tries.narrow()?, answer.narrow()?))
         };
         let places = fields.require("answers")?.list()?.into_iter().map(place);
-        let places = places.collect::<Result<_, Problem>>()?;
+        let places = places.collect::<Result<_, InputError>>()?;
         hand_in.answers = Some(Answers { set: text(&set)?, places });
     }
     fields.finish()?;

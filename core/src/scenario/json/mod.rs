@@ -21,7 +21,7 @@ mod write;
 
 use jsonc_parser::ast::Value;
 
-use super::{Problem, Scenario, Unit, Wrong};
+use super::{ErrorKind, InputError, Scenario, Unit};
 pub(super) use names::names_in;
 pub(crate) use read::{in_languages, wording};
 pub use write::choice_value as write_choice;
@@ -36,7 +36,7 @@ impl Scenario {
     ///
     /// # Errors
     /// What is wrong with it, and where.
-    pub fn from_bytes(bytes: Vec<u8>) -> Result<Self, Problem> {
+    pub fn from_bytes(bytes: Vec<u8>) -> Result<Self, InputError> {
         Self::from_json(&file_text(bytes)?)
     }
 
@@ -44,7 +44,7 @@ impl Scenario {
     ///
     /// # Errors
     /// What is wrong with it, and where.
-    pub fn from_json(text: &str) -> Result<Self, Problem> {
+    pub fn from_json(text: &str) -> Result<Self, InputError> {
         read_text(text, |tree| {
             let scenario = read::scenario(tree)?;
             scenario.check()?;
@@ -65,17 +65,18 @@ impl Scenario {
 }
 
 /// Decodes a file as it is on disk.
-pub(crate) fn file_text(bytes: Vec<u8>) -> Result<String, Problem> {
+pub(crate) fn file_text(bytes: Vec<u8>) -> Result<String, InputError> {
     check_size(bytes.len())?;
-    let decoded = crate::text::decode(&bytes).map_err(|_| Problem::new("file", Wrong::NotText))?;
+    let decoded =
+        crate::text::decode(&bytes).map_err(|_| InputError::new("file", ErrorKind::NotText))?;
     Ok(decoded.text)
 }
 
 /// Parses a file's text and passes its tree to `read`. Adds the line and column to any problem.
 pub(crate) fn read_text<T>(
     text: &str,
-    read: impl FnOnce(&Value<'_>) -> Result<T, Problem>,
-) -> Result<T, Problem> {
+    read: impl FnOnce(&Value<'_>) -> Result<T, InputError>,
+) -> Result<T, InputError> {
     check_size(text.len())?;
     let text = syntax::without_fence(text);
     let text = &*syntax::with_escaped_tabs(&text);
@@ -83,7 +84,7 @@ pub(crate) fn read_text<T>(
     read(&tree).map_err(|problem| place::located(problem, &tree, text))
 }
 
-fn check_size(bytes: usize) -> Result<(), Problem> {
-    let wrong = Wrong::TooLong(LONGEST_FILE as u64, Unit::Bytes);
-    if bytes > LONGEST_FILE { Err(Problem::new("file", wrong)) } else { Ok(()) }
+fn check_size(bytes: usize) -> Result<(), InputError> {
+    let wrong = ErrorKind::TooLong(LONGEST_FILE as u64, Unit::Bytes);
+    if bytes > LONGEST_FILE { Err(InputError::new("file", wrong)) } else { Ok(()) }
 }

@@ -9,13 +9,13 @@ use jsonc_parser::ast::Value;
 use jsonc_parser::common::Ranged;
 
 use crate::format::word::plain;
-use crate::format::{Position, Problem};
+use crate::format::{InputError, Position};
 
 /// The most characters of a path that are shown: only names that nobody expects are longer.
 const LONGEST_PATH: usize = 120;
 
 /// A problem with its place in the text.
-pub(super) fn located(mut problem: Problem, tree: &Value<'_>, text: &str) -> Problem {
+pub(super) fn located(mut problem: InputError, tree: &Value<'_>, text: &str) -> InputError {
     let start = if problem.place == "file" { Some(tree.start()) } else { None };
     problem.position =
         start.or_else(|| start_of(tree, &problem.place)).map(|start| position(text, start));

@@ -5,7 +5,7 @@ use serde_json::{Map, Value};
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::word::{instead, meant, shortened};
-use crate::format::{Kind, Must, Problem, Wrong};
+use crate::format::{Constraint, ErrorKind, InputError, Kind};
 use crate::lab::Names;
 use crate::lab::config::Places;
 use crate::lab::config::places::{MAX_ROUND_TRIPS, ROUND_TRIP_US};
@@ -13,7 +13,7 @@ use crate::lab::json_codec::named_node;
 use crate::sim::place::{CITIES, Place, RoundTrip};
 
 /// Reads the fields `places` and `round_trips` of a configuration.
-pub(super) fn read(config: &Fields<'_>, names: Names) -> Result<Places, Problem> {
+pub(super) fn read(config: &Fields<'_>, names: Names) -> Result<Places, InputError> {
     let mut places = Places::default();
     // Each place with the field that names it.
     let (mut placed, mut linked) = (Vec::new(), Vec::new());
@@ -47,34 +47,34 @@ pub(super) fn read(config: &Fields<'_>, names: Names) -> Result<Places, Problem>
         check_spelling(*place, field, &linked)?;
     }
     let path = format!("{}.round_trips.{one}.{other}", config.path());
-    Err(Problem::new(path, Wrong::OutOfBounds(Must::HaveRoundTrips)))
+    Err(InputError::new(path, ErrorKind::OutOfBounds(Constraint::HaveRoundTrips)))
 }
 
 fn add_round_trip(
     places: &mut Places,
     [one, other]: [Place; 2],
     time: &Reader<'_>,
-) -> Result<(), Problem> {
+) -> Result<(), InputError> {
     let (time_us, before) = (time.duration()?, places.round_trips.len());
     places.set_round_trip(one, other, Some(time_us));
     let wrong = if one == other || places.round_trips.len() == before {
-        Wrong::Repeated
+        ErrorKind::Repeated
     } else if !ROUND_TRIP_US.contains(time_us) {
-        Wrong::OutOfBounds(Must::LastBetween(ROUND_TRIP_US.low, ROUND_TRIP_US.high))
+        ErrorKind::OutOfBounds(Constraint::LastBetween(ROUND_TRIP_US.low, ROUND_TRIP_US.high))
     } else if before == MAX_ROUND_TRIPS {
-        Wrong::OutOfBounds(Must::HaveFewPairs)
+        ErrorKind::OutOfBounds(Constraint::HaveFewPairs)
     } else {
         return Ok(());
     };
     Err(time.problem(wrong))
 }
 
-fn text<'a>(field: &Reader<'a>) -> Result<&'a str, Problem> {
+fn text<'a>(field: &Reader<'a>) -> Result<&'a str, InputError> {
     field.text().map_err(|_| field.not_a(Kind::Place))
 }
 
 /// Returns the city that `word` means, or else the user's own place of that name.
-fn spelled(field: &Reader<'_>, word: &str) -> Result<Place, Problem> {
+fn spelled(field: &Reader<'_>, word: &str) -> Result<Place, InputError> {
     let name = word.trim().to_lowercase().replace('ã', "a").replace(' ', "_");
     let city = meant(&name, &CITIES.each_ref().map(Place::name)).map(|index| CITIES[index]);
     city.or_else(|| Place::named(&name)).ok_or_else(|| field.not_a(Kind::Place))
@@ -89,7 +89,7 @@ fn names_of(places: &[Place]) -> Vec<&str> {
 
 /// Refuses a place that looks like a misspelling of one of `known`. Names that differ by a suffix
 /// or a number, such as `tokyo-b` and `zone2`, are taken to be meant.
-fn check_spelling(place: Place, field: &Reader<'_>, known: &[Place]) -> Result<(), Problem> {
+fn check_spelling(place: Place, field: &Reader<'_>, known: &[Place]) -> Result<(), InputError> {
     let (name, known) = (place.name(), names_of(known));
     let near = instead(name, &known);
     let is_meant = known.iter().any(|other| name.starts_with(other))
@@ -98,14 +98,14 @@ fn check_spelling(place: Place, field: &Reader<'_>, known: &[Place]) -> Result<(
     if is_meant || near.len() > 2 {
         return Ok(());
     }
-    Err(field.problem(Wrong::NoSuchName(shortened(name))).instead(near))
+    Err(field.problem(ErrorKind::NoSuchName(shortened(name))).instead(near))
 }
 
 /// Reads a place that a choice names.
-pub(super) fn known(field: &Reader<'_>, places: &Places) -> Result<Place, Problem> {
+pub(super) fn known(field: &Reader<'_>, places: &Places) -> Result<Place, InputError> {
     let (word, known) = (text(field)?, places.known());
     let place = spelled(field, word).ok().filter(|place| known.contains(place));
-    place.ok_or_else(|| field.unknown(word, &names_of(&known), Wrong::NoSuchName))
+    place.ok_or_else(|| field.unknown(word, &names_of(&known), ErrorKind::NoSuchName))
 }
 
 /// Writes the place of each node that has one.

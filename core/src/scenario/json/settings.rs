@@ -3,19 +3,18 @@
 
 use serde_json::{Map, Value};
 
-use crate::format::Must;
+use crate::format::Constraint;
 use crate::format::reader::{Fields, Reader};
 use crate::format::text::duration;
 use crate::format::word::{meant, plain};
-use crate::lab::Lab;
-use crate::lab::LabConfig;
 use crate::lab::numbered::AnySetting;
-use crate::scenario::{Problem, Wrong};
+use crate::lab::{Lab, LabConfig};
+use crate::scenario::{ErrorKind, InputError};
 use crate::sim::bounds::Bounds;
 
 /// The setting that a text names. One of another lab is known too, and refused elsewhere; what is
 /// offered is this lab's.
-pub(super) fn named(reader: &Reader<'_>, lab: Lab) -> Result<AnySetting, Problem> {
+pub(super) fn named(reader: &Reader<'_>, lab: Lab) -> Result<AnySetting, InputError> {
     if let Some(own) = reader.text().ok().and_then(|name| AnySetting::with_short_name(name, lab)) {
         return Ok(own);
     }
@@ -31,7 +30,7 @@ fn is_switch(setting: AnySetting) -> bool {
 }
 
 /// What a setting is set to.
-pub(super) fn value(setting: AnySetting, reader: &Reader<'_>) -> Result<u64, Problem> {
+pub(super) fn value(setting: AnySetting, reader: &Reader<'_>) -> Result<u64, InputError> {
     if is_switch(setting) {
         return reader.boolean().map(u64::from);
     }
@@ -41,11 +40,11 @@ pub(super) fn value(setting: AnySetting, reader: &Reader<'_>) -> Result<u64, Pro
     }
     let Bounds { low, high } = setting.bounds();
     let (value, must) = match setting {
-        _ if setting.is_fine_time() => (reader.duration()?, Must::LastBetween(low, high)),
-        _ if setting.is_time() => (reader.milliseconds()?, Must::LieBetween(low, high)),
-        _ => (reader.number()?, Must::LieBetween(low, high)),
+        _ if setting.is_fine_time() => (reader.duration()?, Constraint::LastBetween(low, high)),
+        _ if setting.is_time() => (reader.milliseconds()?, Constraint::LieBetween(low, high)),
+        _ => (reader.number()?, Constraint::LieBetween(low, high)),
     };
-    let out_of_bounds = || reader.problem(Wrong::OutOfBounds(must));
+    let out_of_bounds = || reader.problem(ErrorKind::OutOfBounds(must));
     if setting.bounds().contains(value) { Ok(value) } else { Err(out_of_bounds()) }
 }
 
@@ -62,30 +61,30 @@ pub(super) fn spelled(setting: AnySetting, value: u64) -> Value {
 }
 
 /// Refuses a setting that stands among the `fields` of a configuration, and is none of them.
-pub(super) fn refuse_misplaced(fields: &Fields<'_>, lab: Lab) -> Result<(), Problem> {
+pub(super) fn refuse_misplaced(fields: &Fields<'_>, lab: Lab) -> Result<(), InputError> {
     let is_setting = |name: &str| {
         let is_named = |setting: AnySetting| plain(setting.name()) == plain(name);
         AnySetting::with_short_name(name, lab).is_some() || AnySetting::of_lab(lab).any(is_named)
     };
     match fields.unknown() {
-        Some((name, field)) if is_setting(name) => Err(field.problem(Wrong::BelongsInFeatures)),
+        Some((name, field)) if is_setting(name) => Err(field.problem(ErrorKind::BelongsInFeatures)),
         _ => Ok(()),
     }
 }
 
 /// Reads what is set; the rest stays as it is.
-pub(super) fn read(reader: &Reader<'_>, config: &mut LabConfig) -> Result<(), Problem> {
+pub(super) fn read(reader: &Reader<'_>, config: &mut LabConfig) -> Result<(), InputError> {
     let all = AnySetting::all().filter(|one| config.setting(*one).is_some());
     let all: Vec<AnySetting> = all.collect();
     let names: Vec<&str> = all.iter().copied().map(AnySetting::name).collect();
     let mut listed = Vec::new();
     for (name, field) in reader.fields()?.all() {
-        let unknown = || field.unknown(name, &names, |_| Wrong::UnknownField);
+        let unknown = || field.unknown(name, &names, |_| ErrorKind::UnknownField);
         let own = AnySetting::with_short_name(name, config.lab());
         let setting = own.or_else(|| Some(all[meant(name, &names)?])).ok_or_else(unknown)?;
         // A short name and the full one are two spellings of one field.
         if listed.contains(&setting) {
-            return Err(field.problem(Wrong::Repeated));
+            return Err(field.problem(ErrorKind::Repeated));
         }
         listed.push(setting);
         if !field.is_null() {

@@ -4,16 +4,16 @@ use serde_json::{Map, Value, json};
 
 use super::choice::message_id;
 use super::read::node;
-use crate::format::Must;
+use crate::format::Constraint;
 use crate::format::reader::{Fields, Reader};
 use crate::lab::{Lab, LabConfig, Names};
 use crate::scenario::show::{Detail, Element, Panel, Picture, SavedScreen, Selection, Show};
 use crate::scenario::text::duration;
-use crate::scenario::{Problem, Wrong};
+use crate::scenario::{ErrorKind, InputError};
 use crate::sim::event::EventId;
 
 /// Reads a caption's `show`: an object, or only the name of a picture.
-pub(super) fn read_show(reader: &Reader<'_>, config: &LabConfig) -> Result<Show, Problem> {
+pub(super) fn read_show(reader: &Reader<'_>, config: &LabConfig) -> Result<Show, InputError> {
     if reader.text().is_ok() {
         return Ok(Show { picture: Some(picture(reader, config.lab())?), ..Show::default() });
     }
@@ -28,7 +28,7 @@ pub(super) fn read_screen(
     reader: &Reader<'_>,
     config: &LabConfig,
     usual: Lab,
-) -> Result<SavedScreen, Problem> {
+) -> Result<SavedScreen, InputError> {
     let mut screen = SavedScreen::default();
     if reader.text().is_ok() {
         screen.show.picture = Some(picture(reader, usual)?);
@@ -44,7 +44,7 @@ pub(super) fn read_screen(
     Ok(screen)
 }
 
-fn show_in(fields: &Fields<'_>, config: &LabConfig, usual: Lab) -> Result<Show, Problem> {
+fn show_in(fields: &Fields<'_>, config: &LabConfig, usual: Lab) -> Result<Show, InputError> {
     let (mut show, names) = (Show::default(), config.names());
     fields.read("layer", &mut show.layer, |it| it.one_of(&Lab::ALL, Lab::name).map(Some))?;
     let lab = show.layer.unwrap_or(usual);
@@ -65,21 +65,21 @@ fn show_in(fields: &Fields<'_>, config: &LabConfig, usual: Lab) -> Result<Show, 
     Ok(show)
 }
 
-fn picture(reader: &Reader<'_>, lab: Lab) -> Result<Picture, Problem> {
+fn picture(reader: &Reader<'_>, lab: Lab) -> Result<Picture, InputError> {
     if lab.pictures().is_empty() {
-        return Err(reader.problem(Wrong::OutOfBounds(Must::BelongToLab)));
+        return Err(reader.problem(ErrorKind::OutOfBounds(Constraint::BelongToLab)));
     }
     reader.one_of(lab.pictures(), Picture::name)
 }
 
-fn part(reader: &Reader<'_>, lab: Lab) -> Result<Element, Problem> {
+fn part(reader: &Reader<'_>, lab: Lab) -> Result<Element, InputError> {
     if lab.parts().is_empty() {
-        return Err(reader.problem(Wrong::OutOfBounds(Must::BelongToLab)));
+        return Err(reader.problem(ErrorKind::OutOfBounds(Constraint::BelongToLab)));
     }
     reader.one_of(lab.parts(), Element::name)
 }
 
-fn selection(reader: &Reader<'_>, names: Names) -> Result<Selection, Problem> {
+fn selection(reader: &Reader<'_>, names: Names) -> Result<Selection, InputError> {
     if let Ok([step, ordinal]) = reader.list().as_deref() {
         Ok(Selection::Event(EventId::new(step.narrow::<u32>()?.into(), ordinal.narrow()?)))
     } else if reader.text().is_ok_and(|text| text.contains('>')) {

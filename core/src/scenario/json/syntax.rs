@@ -15,7 +15,7 @@ use jsonc_parser::{
 };
 
 use super::place::position;
-use crate::scenario::{Problem, Syntax, Wrong};
+use crate::scenario::{ErrorKind, InputError, Syntax};
 
 /// How deep brackets may stand in each other. A scenario needs eight levels; the parser calls
 /// itself for each, and the stack of a worker in a browser is small.
@@ -65,9 +65,10 @@ fn scanner(text: &str) -> Scanner<'_> {
 }
 
 /// The value that a text holds.
-pub(super) fn parse(text: &str) -> Result<Value<'_>, Problem> {
-    let problem =
-        |(syntax, start)| Problem::new("file", Wrong::NotJson(syntax)).at(position(text, start));
+pub(super) fn parse(text: &str) -> Result<Value<'_>, InputError> {
+    let problem = |(syntax, start)| {
+        InputError::new("file", ErrorKind::NotJson(syntax)).at(position(text, start))
+    };
     check_tokens(text).map_err(problem)?;
     let options = ParseOptions {
         allow_missing_commas: false,

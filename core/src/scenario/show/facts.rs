@@ -3,7 +3,7 @@
 use super::{Panel, SavedScreen, Selection, Show};
 use crate::lab::Lab;
 use crate::registry::facts::ShowFact;
-use crate::scenario::Wrong;
+use crate::scenario::ErrorKind;
 use crate::sim::event::EventId;
 
 pub(in crate::scenario) fn of_show(show: &Show) -> Vec<ShowFact> {
@@ -38,13 +38,13 @@ pub(in crate::scenario) fn of_screen(screen: &SavedScreen) -> Vec<ShowFact> {
 }
 
 /// Reads the facts of a screen. Those of a step are a subset.
-pub(in crate::scenario) fn screen(facts: Vec<ShowFact>) -> Result<SavedScreen, Wrong> {
+pub(in crate::scenario) fn screen(facts: Vec<ShowFact>) -> Result<SavedScreen, ErrorKind> {
     let mut screen = SavedScreen::default();
     let show = &mut screen.show;
     for fact in facts {
         match fact {
             ShowFact::Layer(index) => {
-                show.layer = Some(*Lab::ALL.get(usize::from(index)).ok_or(Wrong::Newer)?);
+                show.layer = Some(*Lab::ALL.get(usize::from(index)).ok_or(ErrorKind::Newer)?);
             }
             ShowFact::Picture(picture) => show.picture = Some(picture),
             ShowFact::Subject(node) => show.subject = Some(node),
@@ -62,7 +62,7 @@ pub(in crate::scenario) fn screen(facts: Vec<ShowFact>) -> Result<SavedScreen, W
                 screen.selection = Some(Selection::Event(EventId::new(step.into(), ordinal)));
             }
             ShowFact::Panel(index) => {
-                screen.panel = Some(*Panel::ALL.get(usize::from(index)).ok_or(Wrong::Newer)?);
+                screen.panel = Some(*Panel::ALL.get(usize::from(index)).ok_or(ErrorKind::Newer)?);
             }
             ShowFact::Aspect(aspect) => screen.aspect = Some(aspect),
         }

@@ -7,8 +7,8 @@ mod old;
 
 use strum::VariantArray;
 
-use super::{Caption, Problem, Scenario, Wrong};
-use crate::format::Must;
+use super::{Caption, ErrorKind, InputError, Scenario};
+use crate::format::Constraint;
 use crate::lab::{Lab, LabConfig};
 pub use crate::registry::parts::{Element, Elements};
 pub use crate::registry::pictures::{Detail, Picture};
@@ -129,56 +129,61 @@ pub(super) fn has_layer(lab: Lab, layer: Lab) -> bool {
     is_raft_layer || lab.layers().contains(&layer)
 }
 
-fn check_node(config: &LabConfig, path: &str, node: NodeId) -> Result<(), Problem> {
+fn check_node(config: &LabConfig, path: &str, node: NodeId) -> Result<(), InputError> {
     let names = config.names();
     if node.0 < names.count() {
         return Ok(());
     }
-    Err(Problem::new(path, Wrong::NoSuchNode(names.name(node).to_string())))
+    Err(InputError::new(path, ErrorKind::NoSuchNode(names.name(node).to_string())))
 }
 
 impl Show {
     /// Validates the choice for a run that shows `usual` unless the choice names a layer.
-    pub(super) fn check(&self, path: &str, config: &LabConfig, usual: Lab) -> Result<(), Problem> {
+    pub(super) fn check(
+        &self,
+        path: &str,
+        config: &LabConfig,
+        usual: Lab,
+    ) -> Result<(), InputError> {
         for node in [self.subject, self.observer].into_iter().flatten() {
             check_node(config, path, node)?;
         }
         let (lab, shown) = (config.lab(), self.layer.unwrap_or(usual));
         let known = shown.details().iter().filter(|it| self.details.contains(it)).count();
         let (field, must) = if shown != lab && !has_layer(lab, shown) {
-            ("layer", Must::BelongToLab)
+            ("layer", Constraint::BelongToLab)
         } else if self.picture.is_some_and(|it| !shown.pictures().contains(&it)) {
-            ("picture", Must::BelongToLab)
+            ("picture", Constraint::BelongToLab)
         } else if self.details.iter().any(|it| !shown.details().contains(it)) {
-            ("with", Must::BelongToLab)
+            ("with", Constraint::BelongToLab)
         } else if known < self.details.len() {
-            ("with", Must::NameEachOnce)
+            ("with", Constraint::NameEachOnce)
         } else if self.without.members().any(|it| !shown.parts().contains(&it)) {
-            ("without", Must::BelongToLab)
+            ("without", Constraint::BelongToLab)
         } else if self.observer.is_some() && self.subject.or(self.observer) == self.observer {
-            ("observer", Must::NameTwoNodes)
+            ("observer", Constraint::NameTwoNodes)
         } else if self.range_us.is_some_and(|(from_us, to_us)| from_us >= to_us) {
-            ("range", Must::Ascend)
+            ("range", Constraint::Ascend)
         } else if self.range_us.is_some_and(|(_, to_us)| to_us > LONGEST_RUN_US) {
-            ("range", Must::LastBetween(0, LONGEST_RUN_US))
+            ("range", Constraint::LastBetween(0, LONGEST_RUN_US))
         } else if self.log.len() > MAX_ASKED_ENTRIES {
-            ("log", Must::HaveEntries(MAX_ASKED_ENTRIES as u64))
+            ("log", Constraint::HaveEntries(MAX_ASKED_ENTRIES as u64))
         } else {
             return Ok(());
         };
-        Err(Problem::new(format!("{path}.{field}"), Wrong::OutOfBounds(must)))
+        Err(InputError::new(format!("{path}.{field}"), ErrorKind::OutOfBounds(must)))
     }
 }
 
 impl Scenario {
-    pub(super) fn check_screen(&self) -> Result<(), Problem> {
+    pub(super) fn check_screen(&self) -> Result<(), InputError> {
         let Some(screen) = &self.screen else { return Ok(()) };
         let (config, usual) = (&self.config, self.layer.unwrap_or(self.config.lab()));
         screen.show.check("show", config, usual)?;
         let last = config.last_aspect(screen.show.layer.unwrap_or(usual));
         if screen.aspect > Some(last) {
-            let must = Must::LieBetween(0, last.into());
-            return Err(Problem::new("show.aspect", Wrong::OutOfBounds(must)));
+            let must = Constraint::LieBetween(0, last.into());
+            return Err(InputError::new("show.aspect", ErrorKind::OutOfBounds(must)));
         }
         match screen.selection {
             Some(Selection::Node(node)) => check_node(config, "show.select", node),

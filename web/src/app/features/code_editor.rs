@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::code::Challenge;
-use lockstep_core::scenario::{LONGEST_NAME, Problem, Scenario, Wrong};
+use lockstep_core::scenario::{ErrorKind, InputError, LONGEST_NAME, Scenario};
 use web_sys::File;
 
 use crate::app;
@@ -110,8 +110,8 @@ pub(crate) fn open(model: &mut Model, name: &str) -> Vec<Effect> {
         return send(model, Action::Choose(challenge.unwrap_or(Challenge::Blank)));
     }
     let mut effects = screen::cover(model, Screen::Exercises);
-    let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
-    effects.extend(say(model, Notice::BadLink(Problem::new(list::ADDRESS, wrong))));
+    let wrong = ErrorKind::NoSuchName(name.chars().take(LONGEST_NAME).collect());
+    effects.extend(say(model, Notice::BadLink(InputError::new(list::ADDRESS, wrong))));
     effects
 }
 

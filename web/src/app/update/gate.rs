@@ -3,7 +3,7 @@
 //! A session panics on a choice or a configuration that [`Scenario::check`] would refuse.
 
 use lockstep_core::lab::{Choice, Session};
-use lockstep_core::scenario::{Cursor, Problem, Scenario, Unit, Wrong};
+use lockstep_core::scenario::{Cursor, ErrorKind, InputError, Scenario, Unit};
 use lockstep_core::sim::time::Moment;
 
 use crate::app::model::Notice;
@@ -15,9 +15,10 @@ pub(crate) fn check_run(scenario: &Scenario) -> Result<(), Notice> {
     let scenario = Scenario { cursor, ..scenario.clone() };
     match scenario.check() {
         // A run may outgrow a link move by move, and Undo must still bring it back.
-        Ok(()) | Err(Problem { wrong: Wrong::TooLong(_, Unit::Choices | Unit::Branches), .. }) => {
-            Ok(())
-        }
+        Ok(())
+        | Err(InputError {
+            wrong: ErrorKind::TooLong(_, Unit::Choices | Unit::Branches), ..
+        }) => Ok(()),
         Err(problem) => Err(Notice::Invalid(problem.wrong)),
     }
 }

@@ -4,31 +4,27 @@ use std::mem::replace;
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
-use lockstep_core::scenario::{LONGEST_NAME, Problem, Scenario, Wrong};
+use lockstep_core::scenario::{ErrorKind, InputError, LONGEST_NAME, Scenario};
 use lockstep_core::sim::rules::Rules;
 use web_sys::File;
 
 use crate::app::action::Open;
 use crate::app::effect::Effect;
-use crate::app::features;
 use crate::app::features::steps::what_if::Source;
 use crate::app::features::trail;
-use crate::app::languages;
 use crate::app::model::{Dialog, Model, Notice, PerRun};
 use crate::app::parts::lazy_ui;
-use crate::app::screen;
 use crate::app::update::visit::{is_told, visit};
 use crate::app::update::{gate, playing, say};
+use crate::app::{features, languages, screen};
 use crate::labs::sweep::Sweep;
 use crate::labs::{first_run, play, skip_start};
 use crate::player::interventions::Interventions;
 use crate::player::playback::update as playback;
-use crate::screens::backup;
-use crate::screens::code_editor;
-use crate::screens::exercise;
 use crate::screens::screen::Screen;
 use crate::screens::side_by_side::SideBySide;
 use crate::screens::story::{self, Telling};
+use crate::screens::{backup, code_editor, exercise};
 use crate::shared::run::focus::Focus;
 use crate::shared::run::history::Watch;
 use crate::shared::run::{Origin, Play, Replay, Run, Scene, stories};
@@ -134,7 +130,7 @@ pub(crate) fn decoded(model: &mut Model, link: &str, origin: Origin) -> Vec<Effe
 /// Opens a decoded link, or shows why it is invalid.
 pub(super) fn show(
     model: &mut Model,
-    link: Result<Scenario, Problem>,
+    link: Result<Scenario, InputError>,
     origin: Origin,
 ) -> Vec<Effect> {
     match link {
@@ -223,8 +219,8 @@ fn of_lab(model: &mut Model, named: Result<Lab, String>) -> Vec<Effect> {
 }
 
 fn refuse_name(model: &mut Model, key: &str, name: &str) -> Vec<Effect> {
-    let wrong = Wrong::NoSuchName(name.chars().take(LONGEST_NAME).collect());
-    say(model, Notice::BadLink(Problem::new(key, wrong)))
+    let wrong = ErrorKind::NoSuchName(name.chars().take(LONGEST_NAME).collect());
+    say(model, Notice::BadLink(InputError::new(key, wrong)))
 }
 
 /// Shows the screen that a link leads to, unless it is a list. Returns `None` for any other link.

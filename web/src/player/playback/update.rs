@@ -1,7 +1,7 @@
 //! The cursor's movement: playing, stepping, seeking and switching branches.
 
 use lockstep_core::lab::session::MAX_STEPS;
-use lockstep_core::scenario::Problem;
+use lockstep_core::scenario::InputError;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{LONGEST_RUN_US, Moment};
 
@@ -131,7 +131,7 @@ pub(crate) fn travel(run: &mut Run) {
 
 /// Stops playback if the run has hit a limit, and records it for the user. Returns whether it has.
 fn stop_at_limit(run: &mut Run) -> bool {
-    Problem::of_run(&run.session).map(|limit| run.player.stop_at(limit)).is_some()
+    InputError::of_run(&run.session).map(|limit| run.player.stop_at(limit)).is_some()
 }
 
 fn start(run: &mut Run) -> Result<(), Reason> {

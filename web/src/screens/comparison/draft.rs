@@ -4,7 +4,7 @@
 use lockstep_core::comparison::{
     Comparison, DURATION_US, Fault, MAX_FAULTS, SLOWDOWN_US, Script, Target,
 };
-use lockstep_core::scenario::Problem;
+use lockstep_core::scenario::InputError;
 use lockstep_core::scenario::text::{scaled, unscaled};
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::time::{MILLISECOND_US, SECOND_US};
@@ -82,7 +82,7 @@ pub(super) enum Mistake {
     At(usize, u64),
     By(usize),
     /// The core refuses a row, or the whole script.
-    Refused(Option<usize>, Problem),
+    Refused(Option<usize>, InputError),
 }
 
 impl Kind {

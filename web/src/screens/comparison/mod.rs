@@ -22,7 +22,7 @@ pub(crate) mod view;
 mod words;
 
 use lockstep_core::comparison::{Address, Caption, Comparison, Figures, Replay, Script, Story};
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{InputError, Scenario};
 
 use crate::screens::comparison::cursor::Cursor;
 use crate::screens::comparison::draft::Draft;
@@ -116,7 +116,7 @@ pub(crate) enum Request {
 
 impl Board {
     /// Runs the comparison at an address. The protocols' labs must be loaded.
-    pub(crate) fn open(address: &str) -> Result<Self, Problem> {
+    pub(crate) fn open(address: &str) -> Result<Self, InputError> {
         let (link, step) = address.split_once(STEP).unwrap_or((address, ""));
         let mut board = match Address::read(link).transpose()? {
             // The address is just `compare`.

@@ -42,7 +42,7 @@ use std::ops::Range;
 use lockstep_core::exercise::{Assignment, Attempt, BuiltIn};
 use lockstep_core::lab::{Choice, Timed};
 use lockstep_core::scenario::exercise::{HandIn, MoveKind};
-use lockstep_core::scenario::{Problem, Scenario, Wording};
+use lockstep_core::scenario::{InputError, Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
 pub use crate::screens::exercise::action::{Action, Request};
@@ -133,7 +133,7 @@ impl Solving {
         scenario: &Scenario,
         student: &str,
         is_marked: bool,
-    ) -> Result<Self, Problem> {
+    ) -> Result<Self, InputError> {
         let assignment = Assignment::new(scenario)?;
         let handed_in = scenario.hand_in.as_deref().cloned();
         let variant_of = handed_in.as_ref().map_or("", |own| &own.student);

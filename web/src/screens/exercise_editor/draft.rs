@@ -10,7 +10,7 @@ use lockstep_core::scenario::exercise::{
     Exercise, MAX_EXERCISE_US, MAX_MOVES, MAX_TAPS, MoveKind, Permission, Requirement,
     limited_nodes,
 };
-use lockstep_core::scenario::{Cursor, Problem, Scenario, Wording};
+use lockstep_core::scenario::{Cursor, InputError, Scenario, Wording};
 use lockstep_core::sim::history::keep_ascending;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment, SECOND_US};
@@ -335,7 +335,7 @@ impl Draft {
     }
 
     /// Parses a goal line as the student's page will, which does not have the solution.
-    pub(super) fn read_line(&self, text: &str) -> Result<GoalLine, Problem> {
+    pub(super) fn read_line(&self, text: &str) -> Result<GoalLine, InputError> {
         GoalLine::read(text, &self.solved.config, &self.set_up())
     }
 
@@ -359,7 +359,7 @@ impl Draft {
     }
 
     /// Checks the exercise as it will be handed out.
-    pub(super) fn assignment(&self) -> Result<Assignment, Problem> {
+    pub(super) fn assignment(&self) -> Result<Assignment, InputError> {
         let (choices, exercise) = (self.set_up(), Some(Box::new(self.exercise.clone())));
         Assignment::new(&Scenario { choices, by_hand: Vec::new(), exercise, ..self.solved.clone() })
     }

@@ -21,7 +21,7 @@ pub(crate) mod words;
 use lockstep_core::exercise::Assignment;
 use lockstep_core::exercise::trial::{Flaw, Report};
 use lockstep_core::scenario::exercise::MoveKind;
-use lockstep_core::scenario::{Problem, Scenario, Wording};
+use lockstep_core::scenario::{InputError, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 
@@ -44,7 +44,7 @@ pub struct Editor {
     typing: Option<Field>,
     step: Step,
     /// The goal line that is being typed, and the reason why it was refused.
-    line: (String, Option<Problem>),
+    line: (String, Option<InputError>),
     /// The number that is being typed, as typed.
     number: Option<(Number, String)>,
     /// The title, task or wording of a goal line that was typed last.

@@ -1,7 +1,7 @@
 //! The list that a student follows, and the position in it.
 
 use lockstep_core::list::{List, ListHandIn, Target};
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{InputError, Scenario};
 use lockstep_core::sim::digest::Digest;
 
 use crate::screens::list::is_known;
@@ -32,7 +32,7 @@ pub(crate) struct Following {
 }
 
 /// Reads the link of a list's hand-in, or that of the answers to a set alone.
-fn hand_in_at(link: &str) -> Option<Result<(ListHandIn, String), Problem>> {
+fn hand_in_at(link: &str) -> Option<Result<(ListHandIn, String), InputError>> {
     let with_link = |hand_in: ListHandIn| hand_in.link().map(|link| (hand_in, link));
     ListHandIn::read(link).map(|hand_in| hand_in.and_then(with_link)).or_else(|| {
         let part = Scenario::decode(link).ok().filter(|part| answers::set_of(part).is_some())?;
@@ -43,7 +43,7 @@ fn hand_in_at(link: &str) -> Option<Result<(ListHandIn, String), Problem>> {
 
 impl Following {
     /// Reads the link of a list or of a hand-in. Returns `None` for any other.
-    pub(crate) fn open(link: &str) -> Option<Result<Self, Problem>> {
+    pub(crate) fn open(link: &str) -> Option<Result<Self, InputError>> {
         let of_list = |list: List| Self::new(list.link(), list, None);
         let of_hand_in = |(own, link): (ListHandIn, _)| Self::new(link, own.items(), Some(own));
         List::read(link)

@@ -30,7 +30,7 @@ pub mod work;
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::List;
 pub use lockstep_core::list::Target;
-use lockstep_core::scenario::{LONGEST_NAME, Problem, Wrong};
+use lockstep_core::scenario::{ErrorKind, InputError, LONGEST_NAME};
 
 use crate::screens::chapters::Chapter;
 use crate::screens::list::draft::Draft;
@@ -91,8 +91,8 @@ fn is_known(target: &Target) -> bool {
 }
 
 /// Returns the problem of an address that names no chapter of this version.
-pub(crate) fn no_chapter(slug: &str) -> Problem {
-    Problem::new("chapter", Wrong::NoSuchName(slug.chars().take(LONGEST_NAME).collect()))
+pub(crate) fn no_chapter(slug: &str) -> InputError {
+    InputError::new("chapter", ErrorKind::NoSuchName(slug.chars().take(LONGEST_NAME).collect()))
 }
 
 impl Lists {

@@ -2,12 +2,11 @@
 
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::{Item, List, MAX_ITEMS, MAX_TASKS, Refusal, Target};
-use lockstep_core::scenario::{Problem, Wrong};
+use lockstep_core::scenario::{ErrorKind, InputError};
 
 use crate::screens::chapters::Chapter;
-use crate::screens::code_editor;
-use crate::screens::exercise;
 use crate::screens::list::no_chapter;
+use crate::screens::{code_editor, exercise};
 use crate::shared::words::{Language, plural, say, sentences, tr};
 
 pub(super) fn my_list(language: Language) -> &'static str {
@@ -90,9 +89,9 @@ pub(super) fn kind(language: Language, target: &Target) -> String {
     format!("{} · {kind}", language.lab(lab))
 }
 
-fn unknown(language: Language, problem: &Problem) -> String {
+fn unknown(language: Language, problem: &InputError) -> String {
     match &problem.wrong {
-        Wrong::NoSuchName(name) => {
+        ErrorKind::NoSuchName(name) => {
             say!(language, "This version of Lockstep has no “{name}”. A newer one may have it.")
         }
         _ => say!(language, "This item needs a newer version of Lockstep."),

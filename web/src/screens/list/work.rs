@@ -10,7 +10,7 @@ use lockstep_core::list::{List, ListHandIn, Target};
 use lockstep_core::marking::code_hand_in;
 use lockstep_core::problems::{self, Set};
 use lockstep_core::scenario::exercise::HandIn;
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{InputError, Scenario};
 
 use crate::screens::code_editor::drafts;
 use crate::screens::exercise::stored;
@@ -23,7 +23,7 @@ pub(crate) struct Gathered {
     /// The item index and the work of each task.
     pub(super) works: Vec<(usize, Work)>,
     /// The hand-in link, or `None` if there is no work.
-    pub(super) link: Option<Result<String, Problem>>,
+    pub(super) link: Option<Result<String, InputError>>,
     /// The challenges with code that was written without a number.
     pub(super) offers: Vec<Challenge>,
     /// Whether a task has no work, while the browser has some under another number.

@@ -30,7 +30,7 @@ mod words;
 
 use lockstep_core::lab::Lab;
 use lockstep_core::problems::{Address, Answer, Kind, Set};
-use lockstep_core::scenario::Problem;
+use lockstep_core::scenario::InputError;
 use lockstep_core::scenario::gallery::ShortLink;
 
 use crate::screens::catalogue::practised::Practised;
@@ -128,7 +128,7 @@ pub enum Request {
     /// Add a set to "My list".
     Assign(Set),
     /// Say that the page's address names no problem.
-    Refuse(Problem),
+    Refuse(InputError),
 }
 
 impl Practice {

@@ -1,7 +1,7 @@
 //! Action handling for practice.
 
 use lockstep_core::problems::{self, Set};
-use lockstep_core::scenario::{Problem, Scenario};
+use lockstep_core::scenario::{InputError, Scenario};
 
 use crate::player::playback::update as playback;
 use crate::screens::catalogue::progress::{self, Progress};
@@ -121,7 +121,7 @@ fn follow_answers(practice: &mut Practice, store: &Store) {
 }
 
 /// Reads the problems that the page's address asks for.
-fn asked(practice: &Practice) -> Option<Result<problems::Request, Problem>> {
+fn asked(practice: &Practice) -> Option<Result<problems::Request, InputError>> {
     problems::Request::read(&practice.screen().fragment())
 }
 

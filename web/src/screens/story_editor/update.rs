@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::{Choice, LabConfig};
 use lockstep_core::scenario::{
-    ANSWERS, Answer, Caption, Problem, Question, Scenario, Wording, Words,
+    ANSWERS, Answer, Caption, InputError, Question, Scenario, Wording, Words,
 };
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -15,9 +15,8 @@ use crate::screens::story_editor::notes::{
 };
 use crate::screens::story_editor::view::title;
 use crate::screens::story_editor::{
-    Action, Answers, Author, Draft, Dragged, Field, Request, Stage, Typing,
+    Action, Answers, Author, Draft, Dragged, Field, Request, Stage, Typing, faults, notes, pictures,
 };
-use crate::screens::story_editor::{faults, notes, pictures};
 use crate::shared::run::focus::Focus;
 use crate::shared::run::{Origin, Run};
 use crate::shared::words::Language;
@@ -189,7 +188,7 @@ pub(crate) fn inject(
     choice: Choice,
     is_first: bool,
     is_played: bool,
-) -> Result<Scenario, Problem> {
+) -> Result<Scenario, InputError> {
     let titled = |story| Scenario { title: title(run, author.first), ..story };
     let before = titled(faults::story(run, &run.session, run.captions.to_vec()));
     before.check()?;

@@ -2,21 +2,23 @@
 //! worker reads files, so the page loads without these texts.
 
 use lockstep_core::recording::{Cause, wording};
-use lockstep_core::scenario::{Kind, Position, Problem, Syntax, Wrong};
+use lockstep_core::scenario::{ErrorKind, InputError, Kind, Position, Syntax};
 
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// Says what is wrong with a file, and where.
     #[must_use]
-    pub fn file_problem(self, problem: &Problem) -> String {
-        let Problem { place, wrong, position, instead } = problem;
+    pub fn file_problem(self, problem: &InputError) -> String {
+        let InputError { place, wrong, position, instead } = problem;
         let wrong = match wrong {
-            Wrong::NotText => self.not_text(),
-            Wrong::NotJson(syntax) => self.syntax(*syntax).to_owned(),
-            Wrong::UnknownField => tr!(self, "unknown field").to_owned(),
-            Wrong::BelongsInFeatures => self.translate_marked(Wrong::IN_FEATURES_TEXT).to_owned(),
-            Wrong::NotA(kind) => {
+            ErrorKind::NotText => self.not_text(),
+            ErrorKind::NotJson(syntax) => self.syntax(*syntax).to_owned(),
+            ErrorKind::UnknownField => tr!(self, "unknown field").to_owned(),
+            ErrorKind::BelongsInFeatures => {
+                self.translate_marked(ErrorKind::IN_FEATURES_TEXT).to_owned()
+            }
+            ErrorKind::NotA(kind) => {
                 let kind = self.kind(*kind);
                 // Translators: {kind} is a noun phrase, such as "a whole number".
                 say!(self, "must be {kind}")

@@ -1,16 +1,16 @@
 //! The error messages for links and runs. Those that only a file can cause are in
 //! [`file_problems`](crate::shared::words::file_problems).
 
-use lockstep_core::format::Must;
+use lockstep_core::format::Constraint;
 use lockstep_core::scenario::text::unscaled;
-use lockstep_core::scenario::{Problem, Unit, Wrong};
+use lockstep_core::scenario::{ErrorKind, InputError, Unit};
 
 use crate::shared::words::{Language, say, tr};
 
 impl Language {
     /// Says what is wrong with outside input, and where.
     #[must_use]
-    pub fn problem(self, problem: &Problem) -> String {
+    pub fn problem(self, problem: &InputError) -> String {
         let (place, wrong) = (self.problem_place(&problem.place), self.wrong(&problem.wrong));
         if place.is_empty() { wrong } else { self.with_label(&place, &wrong) }
     }
@@ -44,48 +44,48 @@ impl Language {
         }
     }
 
-    pub(crate) fn wrong(self, wrong: &Wrong) -> String {
+    pub(crate) fn wrong(self, wrong: &ErrorKind) -> String {
         match wrong {
-            Wrong::Missing => tr!(self, "is required").to_owned(),
-            Wrong::UnknownVersion(version) => {
+            ErrorKind::Missing => tr!(self, "is required").to_owned(),
+            ErrorKind::UnknownVersion(version) => {
                 say!(self, "format version {version} is not supported")
             }
-            Wrong::NoSuchNode(name) => {
+            ErrorKind::NoSuchNode(name) => {
                 say!(self, "there is no node named “{name}”")
             }
-            Wrong::NoSuchName(name) => {
+            ErrorKind::NoSuchName(name) => {
                 say!(self, "unknown name “{name}”")
             }
-            Wrong::BadScript(error) => self.script_error(*error),
-            Wrong::OutOfBounds(must) => self.must(*must),
-            Wrong::OutOfOrder => tr!(self, "must come after the previous item").to_owned(),
-            Wrong::Repeated => tr!(self, "appears more than once").to_owned(),
-            Wrong::TooLong(most, unit) => {
+            ErrorKind::BadScript(error) => self.script_error(*error),
+            ErrorKind::OutOfBounds(must) => self.must(*must),
+            ErrorKind::OutOfOrder => tr!(self, "must come after the previous item").to_owned(),
+            ErrorKind::Repeated => tr!(self, "appears more than once").to_owned(),
+            ErrorKind::TooLong(most, unit) => {
                 let unit = self.unit(*unit);
                 // Translators: {unit} is a text with the context "unit of a limit".
                 say!(self, "exceeds the limit of {most} {unit}")
             }
-            Wrong::TooManySteps(most) => {
+            ErrorKind::TooManySteps(most) => {
                 say!(self, "exceeds the limit of {most} steps")
             }
-            Wrong::TooManyMessages(most) => {
+            ErrorKind::TooManyMessages(most) => {
                 say!(self, "exceeds the limit of {most} messages in flight at once")
             }
-            Wrong::NotALink | Wrong::Cut | Wrong::Altered | Wrong::Newer => {
+            ErrorKind::NotALink | ErrorKind::Cut | ErrorKind::Altered | ErrorKind::Newer => {
                 self.broken_link(wrong).to_owned()
             }
-            Wrong::AlreadySo => self.translate_marked(Wrong::ALREADY_SO_TEXT).to_owned(),
-            Wrong::NoFallback => self.translate_marked(Wrong::NO_FALLBACK_TEXT).to_owned(),
+            ErrorKind::AlreadySo => self.translate_marked(ErrorKind::ALREADY_SO_TEXT).to_owned(),
+            ErrorKind::NoFallback => self.translate_marked(ErrorKind::NO_FALLBACK_TEXT).to_owned(),
             // No link has these problems, so the viewer does not download their words.
-            Wrong::NotText
-            | Wrong::NotJson(_)
-            | Wrong::NotA(_)
-            | Wrong::UnknownField
-            | Wrong::BelongsInFeatures
-            | Wrong::NeverAnswered(_)
-            | Wrong::NeverHappens(_)
-            | Wrong::NotComparable(_)
-            | Wrong::AfterCondition(_) => tr!(self, "is not valid").to_owned(),
+            ErrorKind::NotText
+            | ErrorKind::NotJson(_)
+            | ErrorKind::NotA(_)
+            | ErrorKind::UnknownField
+            | ErrorKind::BelongsInFeatures
+            | ErrorKind::NeverAnswered(_)
+            | ErrorKind::NeverHappens(_)
+            | ErrorKind::NotComparable(_)
+            | ErrorKind::AfterCondition(_) => tr!(self, "is not valid").to_owned(),
         }
     }
 
@@ -108,32 +108,36 @@ impl Language {
         }
     }
 
-    fn broken_link(self, wrong: &Wrong) -> &'static str {
+    fn broken_link(self, wrong: &ErrorKind) -> &'static str {
         match wrong {
-            Wrong::Cut => tr!(self, "the link is truncated: its end is missing"),
-            Wrong::Altered => self.translate_marked(Wrong::ALTERED_TEXT),
-            Wrong::Newer => self.translate_marked(Wrong::NEWER_TEXT),
+            ErrorKind::Cut => tr!(self, "the link is truncated: its end is missing"),
+            ErrorKind::Altered => self.translate_marked(ErrorKind::ALTERED_TEXT),
+            ErrorKind::Newer => self.translate_marked(ErrorKind::NEWER_TEXT),
             _ => tr!(self, "this is not a Lockstep link"),
         }
     }
 
-    fn must(self, must: Must) -> String {
+    fn must(self, must: Constraint) -> String {
         match must {
-            Must::LieBetween(low, high) => {
+            Constraint::LieBetween(low, high) => {
                 say!(self, "must be between {low} and {high}")
             }
-            Must::LastBetween(low_us, high_us) => {
+            Constraint::LastBetween(low_us, high_us) => {
                 let (low, high) = (self.duration(low_us), self.duration(high_us));
                 say!(self, "must last between {low} and {high}")
             }
-            Must::BeShort(most) => say!(self, "each string must be at most {most} bytes long"),
-            Must::BeFactorBetween(low, high) => {
+            Constraint::BeShort(most) => {
+                say!(self, "each string must be at most {most} bytes long")
+            }
+            Constraint::BeFactorBetween(low, high) => {
                 let (low, high) = (unscaled(low, 6), unscaled(high, 6));
                 say!(self, "must be between {low} and {high}")
             }
-            Must::HaveEntries(most) => say!(self, "must have a log of at most {most} entries"),
-            Must::HaveProblems(most) => say!(self, "must be a set of 1 to {most} problems"),
-            Must::HaveTerms(most) => {
+            Constraint::HaveEntries(most) => {
+                say!(self, "must have a log of at most {most} entries")
+            }
+            Constraint::HaveProblems(most) => say!(self, "must be a set of 1 to {most} problems"),
+            Constraint::HaveTerms(most) => {
                 say!(self, "must have no term above {most}")
             }
             other => self.must_be(other).to_owned(),
@@ -141,55 +145,55 @@ impl Language {
     }
 
     /// Words a requirement that has no number.
-    fn must_be(self, must: Must) -> &'static str {
+    fn must_be(self, must: Constraint) -> &'static str {
         match must {
-            Must::Ascend => tr!(self, "must have its smaller value first"),
-            Must::NotRepeat => {
+            Constraint::Ascend => tr!(self, "must have its smaller value first"),
+            Constraint::NotRepeat => {
                 tr!(self, "must not end in “repeat”: “extend” leaves its transaction open")
             }
-            Must::NameServers => tr!(self, "must name servers that exist, each once"),
-            Must::HaveRisingTerms => tr!(
+            Constraint::NameServers => tr!(self, "must name servers that exist, each once"),
+            Constraint::HaveRisingTerms => tr!(
                 self,
                 "log terms must be at least 1, never decrease, and not exceed the server's term",
             ),
-            Must::NameEachOnce => tr!(self, "must list each item once, in order"),
-            Must::NameTwoNodes => {
+            Constraint::NameEachOnce => tr!(self, "must list each item once, in order"),
+            Constraint::NameTwoNodes => {
                 tr!(self, "must name two different nodes")
             }
-            Must::BeSet => tr!(self, "must have the form KINDS_COUNT_SALT"),
-            Must::HaveNoEmptyGroup => tr!(self, "must have at least one node in every group"),
-            Must::BePlainNames => tr!(
+            Constraint::BeSet => tr!(self, "must have the form KINDS_COUNT_SALT"),
+            Constraint::HaveNoEmptyGroup => tr!(self, "must have at least one node in every group"),
+            Constraint::BePlainNames => tr!(
                 self,
                 "names must have at most 32 characters (a–z, digits, - and _) and not be script \
                  keywords",
             ),
-            Must::NameClients => tr!(self, "must name clients that exist, each once"),
-            Must::DivideByGroups => tr!(self, "must be divisible by the number of groups"),
-            Must::BeHash => tr!(self, "must be a SHA-256 hash, in place of code"),
-            Must::PutOrGet => tr!(
+            Constraint::NameClients => tr!(self, "must name clients that exist, each once"),
+            Constraint::DivideByGroups => tr!(self, "must be divisible by the number of groups"),
+            Constraint::BeHash => tr!(self, "must be a SHA-256 hash, in place of code"),
+            Constraint::PutOrGet => tr!(
                 self,
                 "must be a put or a get: reading and writing in one step needs consensus, as in \
                  Raft",
             ),
-            Must::BelongToLab => {
+            Constraint::BelongToLab => {
                 tr!(self, "is not available in this lab")
             }
-            Must::BeAnswered => tr!(self, "must be followed by a caption that answers it"),
-            Must::LeaveChoice => {
+            Constraint::BeAnswered => tr!(self, "must be followed by a caption that answers it"),
+            Constraint::LeaveChoice => {
                 tr!(self, "must have at least two answers")
             }
-            Must::HaveRoundTrips => {
+            Constraint::HaveRoundTrips => {
                 tr!(self, "must be given: every pair of places in use needs a round trip")
             }
-            Must::HaveFewPairs => tr!(self, "must have at most 120 pairs of places"),
-            Must::NameOtherBranch => tr!(self, "must name a branch other than the cursor's"),
-            Must::LieBetween(..)
-            | Must::LastBetween(..)
-            | Must::BeShort(_)
-            | Must::BeFactorBetween(..)
-            | Must::HaveEntries(_)
-            | Must::HaveProblems(_)
-            | Must::HaveTerms(_) => tr!(self, "is not valid"),
+            Constraint::HaveFewPairs => tr!(self, "must have at most 120 pairs of places"),
+            Constraint::NameOtherBranch => tr!(self, "must name a branch other than the cursor's"),
+            Constraint::LieBetween(..)
+            | Constraint::LastBetween(..)
+            | Constraint::BeShort(_)
+            | Constraint::BeFactorBetween(..)
+            | Constraint::HaveEntries(_)
+            | Constraint::HaveProblems(_)
+            | Constraint::HaveTerms(_) => tr!(self, "is not valid"),
         }
     }
 }

@@ -13,7 +13,7 @@ mod xml;
 use super::archive::{Archive, Budget};
 use super::grid::Grid;
 use super::{Content, ReadError, Submission, Unreadable, links};
-use crate::scenario::Wrong;
+use crate::scenario::ErrorKind;
 use package::Package;
 
 /// The place of a link's problem, if the workbook has kept only the start of the link.
@@ -42,7 +42,7 @@ pub(super) fn explain_cut_links(submissions: &mut [Submission]) {
         let Content::Links(links) = &mut submission.content else { continue };
         for link in links.iter_mut().filter(|link| link.text.len() == KEPT_FRAGMENT_CHARS) {
             if let Err(problem) = &mut link.scenario {
-                (problem.place, problem.wrong) = (CUT_HYPERLINK.to_owned(), Wrong::Cut);
+                (problem.place, problem.wrong) = (CUT_HYPERLINK.to_owned(), ErrorKind::Cut);
             }
         }
     }

@@ -21,7 +21,7 @@ use std::ops::Range;
 
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::show::{Elements, Picture};
-use lockstep_core::scenario::{Caption, Problem, Wrong};
+use lockstep_core::scenario::{Caption, ErrorKind, InputError};
 
 use crate::app::effect::Effect;
 use crate::app::model::{Model, Notice};
@@ -86,7 +86,7 @@ pub(crate) fn open(model: &mut Model, fragment: &str) -> Vec<Effect> {
 }
 
 /// Gives all steps of a story the picture and the parts that a figure's options ask for.
-pub(crate) fn choose_picture(run: &mut Run, options: &str) -> Result<(), Problem> {
+pub(crate) fn choose_picture(run: &mut Run, options: &str) -> Result<(), InputError> {
     let (picture, without) = shown(options, run.scene.lab)?;
     let overridden = |step: &Caption| {
         let mut step = step.clone();
@@ -110,8 +110,8 @@ fn steps(options: &str) -> Option<Range<usize>> {
 }
 
 /// Reads the picture and the parts that a figure asks for.
-fn shown(options: &str, lab: Lab) -> Result<(Option<Picture>, Option<Elements>), Problem> {
-    let unknown = |key, name: &str| Problem::new(key, Wrong::NoSuchName(name.to_owned()));
+fn shown(options: &str, lab: Lab) -> Result<(Option<Picture>, Option<Elements>), InputError> {
+    let unknown = |key, name: &str| InputError::new(key, ErrorKind::NoSuchName(name.to_owned()));
     let picture = |name: &str| {
         let found = lab.pictures().iter().find(|it| it.name() == name);
         found.copied().ok_or_else(|| unknown("picture", name))

@@ -1,7 +1,7 @@
 //! The second step: proposed goal lines to tap, and a field for any other.
 
 use lockstep_core::lab::query::topics;
-use lockstep_core::scenario::Problem;
+use lockstep_core::scenario::InputError;
 use lockstep_core::scenario::exercise::{MAX_GOAL_CHARS, MAX_GOAL_LINES};
 use yew::prelude::*;
 
@@ -41,7 +41,7 @@ pub(super) fn body(editor: &Editor, page: &Page<Action>) -> Html {
 }
 
 /// Words the problem with a goal line, with its suggestions.
-pub(super) fn refusal(language: Language, problem: &Problem) -> String {
+pub(super) fn refusal(language: Language, problem: &InputError) -> String {
     language.suggesting(&language.problem(problem), &problem.instead)
 }
 

@@ -10,7 +10,7 @@ pub mod pace;
 mod seeking;
 pub mod way;
 
-use lockstep_core::scenario::Problem;
+use lockstep_core::scenario::InputError;
 use lockstep_core::sim::time::Moment;
 
 use crate::shared::run::speed::{Speed, Tempo};
@@ -66,7 +66,7 @@ pub struct Player {
     remainder_us: f64,
     seeking: Seeking,
     /// The limit that the run has hit, until the user has been told.
-    limit: Option<Problem>,
+    limit: Option<InputError>,
 }
 
 /// The motion.
@@ -135,13 +135,13 @@ impl Player {
     }
 
     /// Stops at a limit of the run, and keeps it for the user.
-    pub(crate) fn stop_at(&mut self, limit: Problem) {
+    pub(crate) fn stop_at(&mut self, limit: InputError) {
         self.pause();
         self.limit = Some(limit);
     }
 
     /// Returns that limit, once.
-    pub(crate) const fn take_limit(&mut self) -> Option<Problem> {
+    pub(crate) const fn take_limit(&mut self) -> Option<InputError> {
         self.limit.take()
     }
 }
