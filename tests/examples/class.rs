@@ -14,7 +14,7 @@ use std::fs::File;
 use std::io::Write;
 
 use lockstep_core::exercise::{Assignment, BuiltIn};
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, TimedChoice};
 use lockstep_core::list::{List, ListHandIn, Target};
 use lockstep_core::problems::{Answer, Answered, Set, Work};
 use lockstep_core::scenario::exercise::{HandIn, MoveKind};
@@ -84,7 +84,7 @@ fn attempted(exercise: &Assignment, student: String, index: u64, students: u64) 
     own.hand_in(&moves, HandIn { student, reason, setting, tries: 1, answers: None }).encode()
 }
 
-fn a_move(own: &Assignment, index: u64, students: u64) -> Option<Timed> {
+fn a_move(own: &Assignment, index: u64, students: u64) -> Option<TimedChoice> {
     let allow = &own.exercise().allow;
     let choice = allow.moves.iter().find_map(|permission| {
         let nodes = own.nodes(permission);

@@ -1,12 +1,9 @@
 //! A whole simulated cluster, driven through the same [`Session`] as the page.
 
-use lockstep_core::check::Check;
-use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::lab::LabConfig;
-use lockstep_core::lab::LabView;
+use lockstep_core::check::{Check, Verdict};
 use lockstep_core::lab::view::{OutcomeView, RoleView, ServerView};
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, LabConfig, LabView, Session, TimedChoice};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::log::Term;
 use lockstep_core::raft::participant::Timer;
@@ -47,7 +44,7 @@ impl Cluster {
 
     /// The same with choices to come.
     #[must_use]
-    pub fn scripted(config: &LabConfig, seed: u64, choices: Vec<Timed>) -> Self {
+    pub fn scripted(config: &LabConfig, seed: u64, choices: Vec<TimedChoice>) -> Self {
         Self { session: Session::open(config, seed, choices) }
     }
 

@@ -2,7 +2,7 @@
 //! link keeps apart what is of the script and what a person did.
 
 use lockstep_core::lab::view::OutcomeView;
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, Session, TimedChoice};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::scenario::{MAX_CHOICES, Scenario};
 use lockstep_core::sim::process::NodeId;
@@ -49,7 +49,7 @@ fn reopened(session: &Session) -> Session {
     opened
 }
 
-fn all_choices(session: &mut Session) -> Vec<Vec<Timed>> {
+fn all_choices(session: &mut Session) -> Vec<Vec<TimedChoice>> {
     let count = session.branches().len();
     let choices = |branch| {
         session.switch(branch);

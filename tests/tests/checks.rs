@@ -6,10 +6,9 @@
 
 use lockstep_core::check::raft::{BOUND, RaftCheck};
 use lockstep_core::check::{Assumption, Verdict};
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::faults::{Demand, Trial, draw};
 use lockstep_core::lab::linearizability::BUDGET;
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, LabConfig, Session, TimedChoice};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::{Features, Reads, Setting};
 use lockstep_core::raft::store::Operation;
@@ -30,7 +29,7 @@ fn verdict(session: &Session, check: RaftCheck) -> Verdict {
     report.expect("every check reports").verdict
 }
 
-fn at(time_us: u64, choice: Choice) -> Timed {
+fn at(time_us: u64, choice: Choice) -> TimedChoice {
     (Moment::before(time_us), choice)
 }
 
@@ -39,7 +38,7 @@ fn set(setting: Setting, value: u64) -> Choice {
 }
 
 /// A run of this configuration and these choices, played up to a time.
-fn played(config: &LabConfig, choices: Vec<Timed>, until_us: u64) -> Session {
+fn played(config: &LabConfig, choices: Vec<TimedChoice>, until_us: u64) -> Session {
     let mut session = Session::open(config, 1, choices);
     session.go(Goal::Moment(Moment::after(until_us)));
     session

@@ -1,7 +1,7 @@
 //! The students of a class, their variants of an exercise, and the marking of their attempts.
 
 use lockstep_core::exercise::{Assignment, Attempt, Review, Variant, Verdict};
-use lockstep_core::lab::{Session, Timed};
+use lockstep_core::lab::{Session, TimedChoice};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::sim::process::NodeId;
@@ -51,7 +51,7 @@ impl Student<'_> {
     pub(crate) fn attempt(&self, choices: &str) -> Attempt {
         let file = format!("{{ {}, choices: [{choices}] }}", self.case.header);
         let choices = Scenario::from_json(&file).expect(&file).choices;
-        let own = |timed: &Timed| self.variant.choice(timed, self.own.config());
+        let own = |timed: &TimedChoice| self.variant.choice(timed, self.own.config());
         Attempt { moves: choices.iter().map(own).collect(), setting: None }
     }
 
@@ -77,7 +77,7 @@ impl Student<'_> {
     /// Returns that, and the time in microseconds.
     pub(crate) fn watch<T>(
         &self,
-        moves: &[Timed],
+        moves: &[TimedChoice],
         mut find: impl FnMut(&Session) -> Option<T>,
     ) -> (T, u64) {
         let start = self.own.start();

@@ -4,7 +4,7 @@ use lockstep_core::analysis::condition::Fact;
 use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::analysis::goal::Replay;
 use lockstep_core::exercise::{Assignment, Attempt, BuiltIn};
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, Session, TimedChoice};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
@@ -19,7 +19,11 @@ pub(crate) fn class_size() -> usize {
 }
 
 /// Makes moves one after another. `seek` gets each move's index, and may name a time to go to.
-fn play(own: &Assignment, moves: &[Timed], seek: impl Fn(usize) -> Option<u64>) -> Vec<Timed> {
+fn play(
+    own: &Assignment,
+    moves: &[TimedChoice],
+    seek: impl Fn(usize) -> Option<u64>,
+) -> Vec<TimedChoice> {
     let mut made = Vec::new();
     for (index, (_, choice)) in moves.iter().enumerate() {
         let cursor = seek(index).map_or_else(|| own.cursor_after(&made), Moment::after);
@@ -28,7 +32,7 @@ fn play(own: &Assignment, moves: &[Timed], seek: impl Fn(usize) -> Option<u64>) 
     made
 }
 
-fn at_moment(own: &Assignment, moves: &[Timed], at: Moment) -> Session {
+fn at_moment(own: &Assignment, moves: &[TimedChoice], at: Moment) -> Session {
     let mut session = Session::open(own.config(), own.start().seed, own.replayed(moves, None));
     session.go(Goal::Moment(at));
     session
@@ -36,7 +40,7 @@ fn at_moment(own: &Assignment, moves: &[Timed], at: Moment) -> Session {
 
 /// Returns the moves as a student makes them, who seeks only where they wait for something other
 /// than their own request.
-fn as_played(own: &Assignment, moves: &[Timed]) -> Vec<Timed> {
+fn as_played(own: &Assignment, moves: &[TimedChoice]) -> Vec<TimedChoice> {
     if own.is_manual() {
         // The page chooses the time of a tap.
         return moves.to_vec();

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_core::exercise::{Assignment, Attempt, Breach, Difference, Objection};
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::session::Excess;
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, TimedChoice};
 use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::scenario::{Branch, Cursor, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
@@ -31,12 +31,12 @@ fn exercise(goal: &str) -> Assignment {
     Assignment::new(&Scenario::from_json(&file(goal)).unwrap()).unwrap()
 }
 
-fn at(time_ms: u64, choice: Choice) -> Timed {
+fn at(time_ms: u64, choice: Choice) -> TimedChoice {
     (Moment::before(time_ms * 1_000), choice)
 }
 
 /// Returns the moves that lose the leader's first answer, so that c1 sends its append again.
-fn lose_answer() -> Vec<Timed> {
+fn lose_answer() -> Vec<TimedChoice> {
     let cut = Choice::Cut { from: NodeId(0), to: NodeId(3), both_ways: false };
     vec![at(490, cut), at(600, Choice::HealAll)]
 }
@@ -211,7 +211,7 @@ fn a_link_without_a_student_number_is_judged_with_its_own_seed() {
 #[test]
 fn only_the_allowed_kinds_nodes_times_and_number_of_moves_pass() {
     let exercise = exercise(r#""leader""#);
-    let check = |moves: Vec<Timed>| exercise.check(&Attempt { moves, setting: None });
+    let check = |moves: Vec<TimedChoice>| exercise.check(&Attempt { moves, setting: None });
     let cut = Choice::Cut { from: NodeId(0), to: NodeId(1), both_ways: true };
     let Choice::Fire { timer, .. } = exercise.start().choices[0].1 else { unreachable!() };
     let fire = |node, timer| at(400, Choice::Fire { node: NodeId(node), timer });

@@ -4,7 +4,7 @@
 
 use lockstep_core::exercise::{Assignment, Attempt};
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, Session, TimedChoice};
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 
 use crate::exercise_class::Student;
@@ -27,7 +27,7 @@ fn first_passing(student: &Student<'_>, tries: impl IntoIterator<Item = String>)
     passing.unwrap_or_else(|| panic!("{}: no try passes", student.number))
 }
 
-fn at(time_us: u64, choice: Choice) -> Timed {
+fn at(time_us: u64, choice: Choice) -> TimedChoice {
     (Moment::before(time_us), choice)
 }
 
@@ -150,7 +150,7 @@ pub(crate) fn overwritten_majority(student: &Student<'_>) -> Attempts {
 /// Does the same. The last move reacts to the run in which `make` has made the others.
 pub(crate) fn figure_8(
     student: &Student<'_>,
-    make: fn(&Assignment, &[Timed]) -> Vec<Timed>,
+    make: fn(&Assignment, &[TimedChoice]) -> Vec<TimedChoice>,
 ) -> Attempts {
     let elect = "{ at: '600ms', timeout: 'n1' }, { at: '700ms', timeout: 'n1' }";
     let restart = "{ at: '1200ms', restart: 'n5' }";

@@ -5,7 +5,7 @@ use lockstep_core::exercise::recipe::{Count, Recipe};
 use lockstep_core::exercise::trial::{Flaw, MAX_TRIAL_STEPS, Trial};
 use lockstep_core::exercise::{Assignment, Attempt};
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, TimedChoice};
 use lockstep_core::scenario::exercise::{Exercise, MoveKind, Requirement};
 use lockstep_core::scenario::{Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
@@ -50,7 +50,7 @@ fn leader_crash() -> Scenario {
     scenario(&file(&format!(r#"choices: [{{ at: "700ms", crash: "{leader}", by_hand: true }}]"#)))
 }
 
-fn exercise(solved: &Scenario, goal: &[&str]) -> (Assignment, Vec<Timed>) {
+fn exercise(solved: &Scenario, goal: &[&str]) -> (Assignment, Vec<TimedChoice>) {
     let line = |text: &&str| Requirement { condition: (*text).into(), ..Requirement::default() };
     let exercise = Exercise {
         task: Wording::one("Task"),
@@ -156,7 +156,7 @@ fn a_recipe_counts_steps_or_time_from_each_students_earliest_move() {
         vec![(session.moment(), Choice::Crash(coordinator))]
     };
     let waited_us =
-        |own: &Assignment, moves: &[Timed]| moves[0].0.time_us - own.exercise().allow.from_us;
+        |own: &Assignment, moves: &[TimedChoice]| moves[0].0.time_us - own.exercise().allow.from_us;
     let [giver, own] = ["1", "2"].map(|student| assignment.for_student(student));
     let recipe = Recipe::new(&giver, &stepped(&giver), &mut 0);
     assert_eq!(recipe.follow(&own, Count::Steps, &mut 0), stepped(&own));

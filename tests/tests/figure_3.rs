@@ -6,9 +6,8 @@
 
 use lockstep_core::check::Verdict;
 use lockstep_core::check::raft::RaftCheck;
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::Preset;
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, LabConfig, Session, TimedChoice};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::log::Term;
 use lockstep_core::raft::participant::Timer;
@@ -22,7 +21,7 @@ use lockstep_tests::messages::{N1, N2, N3, N4, N5, put};
 /// A run, and how long it lasts.
 struct Story {
     config: LabConfig,
-    choices: Vec<Timed>,
+    choices: Vec<TimedChoice>,
     until_ms: u64,
 }
 

@@ -1,7 +1,7 @@
 //! Marking: results, one row for each student, flags, and the CSV.
 
 use lockstep_core::exercise::{Assignment, Breach, BuiltIn, Difference};
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, TimedChoice};
 use lockstep_core::marking::read::{Content, Link, Submission, Timestamp, Unreadable};
 use lockstep_core::marking::{
     Class, Doubt, Entry, Group, Judgement, Outcome, Refusal, Row, Table, exercise_in,
@@ -25,11 +25,11 @@ pub(super) fn exercise() -> Assignment {
     Assignment::new(&Scenario::from_json(FILE).unwrap()).unwrap()
 }
 
-fn crash(node: u8, time_us: u64) -> Timed {
+fn crash(node: u8, time_us: u64) -> TimedChoice {
     (Moment::before(time_us), Choice::Crash(NodeId(node)))
 }
 
-fn hand_in(number: &str, moves: &[Timed]) -> Scenario {
+fn hand_in(number: &str, moves: &[TimedChoice]) -> Scenario {
     let own = HandIn {
         student: number.into(),
         reason: "Because.".into(),

@@ -2,9 +2,8 @@
 //! restriction (§5.4.1), in committing entries from previous terms (§5.4.2) and in the argument
 //! (§5.4.3).
 
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::Preset;
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, LabConfig, TimedChoice};
 use lockstep_core::raft::log::Term;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
@@ -226,7 +225,7 @@ fn figure_8() -> Cluster {
         presets: presets([&[1, 2], &[1, 2], &[1], &[1], &[1, 3]]),
         ..LabConfig::default()
     };
-    let down: Timed = (Moment::START, Choice::Crash(N5));
+    let down: TimedChoice = (Moment::START, Choice::Crash(N5));
     let mut cluster = Cluster::scripted(&config, 1, vec![down]);
     cluster.time_out(N1);
     cluster.wait("n1 to lead", |cluster| cluster.leaders() == [N1]);

@@ -7,7 +7,7 @@
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::linearizability::BUDGET;
-use lockstep_core::lab::{Choice, LabConfig, Session, Timed};
+use lockstep_core::lab::{Choice, LabConfig, Session, TimedChoice};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
 use lockstep_core::raft::setting::{Features, Setting};
@@ -205,7 +205,7 @@ fn a_lease_read_can_be_stale_and_the_check_names_the_reason() {
 fn failover_us(features: Features, seed: u64) -> [u64; 2] {
     // The crash falls anywhere between two heartbeats.
     let crash_us = SECOND_US + seed * 7_919 % HEARTBEAT_US;
-    let choices: [Timed; 2] = [
+    let choices: [TimedChoice; 2] = [
         (Moment::START, Choice::Fire { node: N1, timer: 0 }),
         (Moment::before(crash_us), Choice::Crash(N1)),
     ];

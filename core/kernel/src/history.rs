@@ -29,7 +29,7 @@ use super::density::Density;
 use super::event::Event;
 use super::monitor::Monitor;
 use super::process::{NodeId, Process};
-use super::run::{Goal, Run, Timed};
+use super::run::{Goal, Run, TimedChoice};
 use super::time::Moment;
 
 /// The maximum number of keyframes per branch.
@@ -61,7 +61,7 @@ pub struct Branch<P: Process, M> {
     /// The parent branch and the moment of the fork; `None` for the root.
     pub parent: Option<(usize, Moment)>,
     /// Every choice from the beginning of the run on, in order.
-    pub choices: Vec<Timed<P::Operation>>,
+    pub choices: Vec<TimedChoice<P::Operation>>,
     /// The number of leading choices shared with the parent.
     pub shared: usize,
     /// For each choice, whether the user made it. The others belong to the script.
@@ -104,7 +104,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
     /// events, its initial events are available from [`Self::events`]. Later events are regenerated
     /// in either case.
     #[must_use]
-    pub fn new(mut run: Run<P, M>, mut choices: Vec<Timed<P::Operation>>) -> Self {
+    pub fn new(mut run: Run<P, M>, mut choices: Vec<TimedChoice<P::Operation>>) -> Self {
         keep_ascending(&mut choices);
         let beginning = run.world.take_events();
         run.world.narrate(false);
@@ -333,7 +333,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
     ///
     /// # Panics
     /// If there is no such parent.
-    pub fn grow(&mut self, parent: usize, moment: Moment, choices: Vec<Timed<P::Operation>>) {
+    pub fn grow(&mut self, parent: usize, moment: Moment, choices: Vec<TimedChoice<P::Operation>>) {
         self.revision += 1;
         let shared = self.branches[parent].choices_before(moment);
         let mut branch = Branch {
@@ -415,7 +415,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
 
 /// Makes the moments of `choices` strictly increasing. A choice that is not later than its
 /// predecessor moves to just after the predecessor's step.
-pub fn keep_ascending<O>(choices: &mut [Timed<O>]) {
+pub fn keep_ascending<O>(choices: &mut [TimedChoice<O>]) {
     for place in 1..choices.len() {
         let before = choices[place - 1].0;
         let (moment, _) = &mut choices[place];

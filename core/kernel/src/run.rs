@@ -11,7 +11,7 @@ use super::time::{LONGEST_RUN_US, Moment};
 use super::world::{Next, Stepped, World};
 
 /// A choice and its moment.
-pub type Timed<O> = (Moment, Choice<O>);
+pub type TimedChoice<O> = (Moment, Choice<O>);
 
 /// The point at which a run should stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,12 +55,15 @@ impl<P: Process, M: Monitor<P>> Run<P, M> {
     /// Returns the moment of the next step and the step itself, where an inner `None` means a
     /// choice. No step is taken after `LONGEST_RUN_US`: a later moment could be reached, but no
     /// shared link could lead to it.
-    fn next(&mut self, choices: &[Timed<P::Operation>]) -> Option<(Moment, Option<Next>)> {
+    fn next(&mut self, choices: &[TimedChoice<P::Operation>]) -> Option<(Moment, Option<Next>)> {
         self.next_ever(choices).filter(|(moment, _)| moment.time_us <= LONGEST_RUN_US)
     }
 
     #[inline]
-    fn next_ever(&mut self, choices: &[Timed<P::Operation>]) -> Option<(Moment, Option<Next>)> {
+    fn next_ever(
+        &mut self,
+        choices: &[TimedChoice<P::Operation>],
+    ) -> Option<(Moment, Option<Next>)> {
         let next = self.world.next();
         let due = next.map(|Next { time_us, .. }| {
             let taken = self.world.taken_at(time_us);
@@ -77,12 +80,12 @@ impl<P: Process, M: Monitor<P>> Run<P, M> {
     }
 
     /// Returns the time of the next step, in microseconds.
-    pub fn next_time_us(&mut self, choices: &[Timed<P::Operation>]) -> Option<u64> {
+    pub fn next_time_us(&mut self, choices: &[TimedChoice<P::Operation>]) -> Option<u64> {
         self.next(choices).map(|(moment, _)| moment.time_us)
     }
 
     /// Takes the next step that lies before `goal`, if there is one.
-    pub fn step(&mut self, choices: &[Timed<P::Operation>], goal: Goal) -> Option<Stepped> {
+    pub fn step(&mut self, choices: &[TimedChoice<P::Operation>], goal: Goal) -> Option<Stepped> {
         let (moment, next) = self.next(choices)?;
         let within = match goal {
             Goal::Moment(goal) => moment < goal,

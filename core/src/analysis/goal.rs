@@ -23,7 +23,7 @@ use crate::lab::faults::{LabRun, history_failure};
 use crate::lab::numbered::AnySetting;
 use crate::lab::query::Witness;
 use crate::lab::session::{Excess, excess};
-use crate::lab::{LabConfig, Names, Timed};
+use crate::lab::{LabConfig, Names, TimedChoice};
 use crate::sim::bounds::Bounds;
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
@@ -73,7 +73,11 @@ impl GoalLine {
     ///
     /// # Errors
     /// If the text is no goal line, or cannot be meant in this run. The problem has no place.
-    pub fn read(text: &str, config: &LabConfig, script: &[Timed]) -> Result<Self, InputError> {
+    pub fn read(
+        text: &str,
+        config: &LabConfig,
+        script: &[TimedChoice],
+    ) -> Result<Self, InputError> {
         let text = text.trim();
         let (replay, text) = match text.strip_prefix("with ").and_then(|it| it.split_once(':')) {
             Some((setting, rest)) => (Replay::read(setting.trim(), config)?, rest.trim_start()),
@@ -154,7 +158,7 @@ impl Replay {
 pub fn evaluate(
     config: &LabConfig,
     seed: u64,
-    choices: &[Timed],
+    choices: &[TimedChoice],
     end: Moment,
     lines: &[&GoalLine],
 ) -> Result<Vec<Finding>, Excess> {
@@ -165,7 +169,7 @@ pub fn evaluate(
 pub(crate) fn evaluate_counting(
     config: &LabConfig,
     seed: u64,
-    choices: &[Timed],
+    choices: &[TimedChoice],
     end: Moment,
     lines: &[&GoalLine],
     steps: &mut u64,

@@ -11,13 +11,13 @@ use super::walk::Glance;
 use crate::check::{Check, Verdict};
 use crate::lab::faults::LabRun;
 use crate::lab::session::watched;
-use crate::lab::{LabConfig, Timed};
+use crate::lab::{LabConfig, TimedChoice};
 use crate::registry::releases::{Failing, RELEASES, Release, planted_bugs};
 
 /// The failures of a run that its release could not have reported.
 pub(super) struct Leniency<'a> {
     config: &'a LabConfig,
-    choices: &'a [Timed],
+    choices: &'a [TimedChoice],
     /// The releases of the run's engine and all later ones; empty for an unreleased engine.
     releases: &'static [Release],
     excused: Vec<Check>,
@@ -25,7 +25,7 @@ pub(super) struct Leniency<'a> {
 
 impl<'a> Leniency<'a> {
     /// Dates a run by its engine.
-    pub(super) fn of(config: &'a LabConfig, choices: &'a [Timed]) -> Self {
+    pub(super) fn of(config: &'a LabConfig, choices: &'a [TimedChoice]) -> Self {
         let older = RELEASES.partition_point(|release| release.engine < config.rules.engine());
         Self { config, choices, releases: &RELEASES[older..], excused: Vec::new() }
     }

@@ -10,7 +10,7 @@ use crate::format::{ErrorKind, InputError};
 use crate::lab::machine::AnyRequest;
 use crate::lab::replica::Replica;
 use crate::lab::session::excess;
-use crate::lab::{Choice, LabConfig, LabMonitor, Names, Node, Timed};
+use crate::lab::{Choice, LabConfig, LabMonitor, Names, Node, TimedChoice};
 use crate::raft::client::{Client, Operated, Outcome};
 use crate::raft::participant::Timer;
 use crate::raft::store::Operation;
@@ -37,7 +37,7 @@ struct Workload {
     contender: &'static Contender,
     run: run::Run<Node, LabMonitor>,
     names: Names,
-    choices: Vec<Timed>,
+    choices: Vec<TimedChoice>,
     /// The number of turns so far. Turn `n` comes at `n` times [`TURN_US`], and writes `n`.
     turns: usize,
 }
@@ -260,7 +260,7 @@ impl Workload {
     /// Returns the longest delay that a slowdown has given a link so far, or 0. Messages and grown
     /// timeouts outlast a heal, so an earlier slowdown counts too.
     fn slowest_delay_us(&self) -> u64 {
-        let delay_us = |(_, choice): &Timed| match choice {
+        let delay_us = |(_, choice): &TimedChoice| match choice {
             Choice::Link { settings, .. } => settings.delay_max_us,
             _ => 0,
         };

@@ -6,7 +6,7 @@ use super::{Assignment, Attempt, Verdict, merge};
 use crate::analysis::futures::Outcome;
 use crate::analysis::goal::{MAX_JUDGED_STEPS, Replay};
 use crate::lab::session::excess;
-use crate::lab::{Choice, Event, Session, Timed};
+use crate::lab::{Choice, Event, Session, TimedChoice};
 use crate::sim::event::EventKind;
 use crate::sim::run::Goal;
 use crate::sim::time::{MILLISECOND_US, Moment};
@@ -19,7 +19,7 @@ impl Assignment {
     /// messages and disk writes are done: otherwise the next move would race with it, and the
     /// variant's seed would pick the winner. By hand, a tap is played to its end.
     #[must_use]
-    pub fn cursor_after(&self, moves: &[Timed]) -> Moment {
+    pub fn cursor_after(&self, moves: &[TimedChoice]) -> Moment {
         if self.is_manual() {
             return self.played_by_hand(moves).moment();
         }
@@ -36,7 +36,7 @@ impl Assignment {
 
     /// Returns the time of the last step that follows from the last move at `at` without a timer.
     /// Returns `None` if such steps go on beyond the end, or the run is too large.
-    fn settled_us(&self, moves: &[Timed], at: Moment) -> Option<u64> {
+    fn settled_us(&self, moves: &[TimedChoice], at: Moment) -> Option<u64> {
         let (choices, by_hand) = merge(&self.start.choices, moves);
         let index = by_hand[moves.iter().filter(|(other, _)| *other <= at).count() - 1];
         let until_us = self.start.until_us;

@@ -38,7 +38,7 @@ use serde::{Deserialize, Serialize};
 use crate::analysis::goal::{Finding, GoalLine, Replay, evaluate_counting, value_names};
 use crate::lab::numbered::AnySetting;
 use crate::lab::session::Excess;
-use crate::lab::{Choice, LabConfig, NodeName, Session, Timed};
+use crate::lab::{Choice, LabConfig, NodeName, Session, TimedChoice};
 use crate::scenario::exercise::{Exercise, HandIn, MoveKind, Permission};
 use crate::scenario::{InputError, Scenario};
 use crate::sim::history::keep_ascending;
@@ -58,7 +58,7 @@ pub struct Assignment {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attempt {
     /// The moves. Those at the same moment are made in this order.
-    pub moves: Vec<Timed>,
+    pub moves: Vec<TimedChoice>,
     /// The setting and value that the student names, if the goal asks for one.
     pub setting: Option<(AnySetting, u64)>,
 }
@@ -165,7 +165,7 @@ impl Assignment {
 
     /// Returns the scenario to hand in: this variant with the moves and the student's own part.
     #[must_use]
-    pub fn hand_in(&self, moves: &[Timed], hand_in: HandIn) -> Scenario {
+    pub fn hand_in(&self, moves: &[TimedChoice], hand_in: HandIn) -> Scenario {
         let (choices, by_hand) = merge(&self.start.choices, moves);
         Scenario { choices, by_hand, hand_in: Some(Box::new(hand_in)), ..self.handout() }
     }
@@ -270,28 +270,32 @@ impl Assignment {
     /// Returns the choices of a run with these moves. A setting changes when the student may first
     /// act: any earlier, and the run that the moves were chosen for might not come about.
     #[must_use]
-    pub fn replayed(&self, moves: &[Timed], setting: Option<(AnySetting, u64)>) -> Vec<Timed> {
+    pub fn replayed(
+        &self,
+        moves: &[TimedChoice],
+        setting: Option<(AnySetting, u64)>,
+    ) -> Vec<TimedChoice> {
         let at = Moment::before(self.exercise.allow.from_us);
         let change =
             setting.map(|(setting, value)| (at, Choice::Set { setting: setting.number(), value }));
-        let moves: Vec<Timed> = change.into_iter().chain(moves.iter().cloned()).collect();
+        let moves: Vec<TimedChoice> = change.into_iter().chain(moves.iter().cloned()).collect();
         merge(&self.start.choices, &moves).0
     }
 
     /// Opens the run with these moves, at its start.
-    fn open(&self, moves: &[Timed]) -> Session {
+    fn open(&self, moves: &[TimedChoice]) -> Session {
         Session::open(self.config(), self.start.seed, self.replayed(moves, None))
     }
 }
 
 /// Merges moves into a script, and returns the choices and the indexes of the moves among them.
 /// Within one microsecond the script comes first, so moves never displace its choices.
-fn merge(script: &[Timed], moves: &[Timed]) -> (Vec<Timed>, Vec<usize>) {
+fn merge(script: &[TimedChoice], moves: &[TimedChoice]) -> (Vec<TimedChoice>, Vec<usize>) {
     let script = script.iter().map(|timed| (false, timed));
     let mut all: Vec<_> = script.chain(moves.iter().map(|timed| (true, timed))).collect();
     all.sort_by_key(|(is_move, (at, _))| (at.time_us, *is_move, at.taken));
     let by_hand = (0..all.len()).filter(|index| all[*index].0).collect();
-    let mut choices: Vec<Timed> = all.into_iter().map(|(_, timed)| timed.clone()).collect();
+    let mut choices: Vec<TimedChoice> = all.into_iter().map(|(_, timed)| timed.clone()).collect();
     keep_ascending(&mut choices);
     (choices, by_hand)
 }

@@ -7,7 +7,7 @@ use super::{Attempt, taps};
 use crate::analysis::goal::{Finding, GoalLine, evaluate};
 use crate::lab::query::{CHECK, NOTHING, Values, topic};
 use crate::lab::session::{Excess, watched};
-use crate::lab::{Choice, LabConfig, NodeName, Session, Timed};
+use crate::lab::{Choice, LabConfig, NodeName, Session, TimedChoice};
 use crate::scenario::Scenario;
 use crate::scenario::exercise::{
     Allowed, MAX_MOVES, MAX_TAPS, MoveKind, Permission, limited_nodes,
@@ -37,7 +37,7 @@ const TAPS_PER_SPARE: usize = 3;
 const SMALL_COUNT: u64 = 3;
 
 /// Returns the choices of a scenario that were not made by hand.
-fn script(solved: &Scenario) -> Vec<Timed> {
+fn script(solved: &Scenario) -> Vec<TimedChoice> {
     let choices = solved.choices.iter().enumerate();
     let script = choices.filter(|(index, _)| !solved.by_hand.contains(index));
     script.map(|(_, timed)| timed.clone()).collect()
@@ -68,7 +68,7 @@ pub fn propose_rules(solved: &Scenario) -> Allowed {
 }
 
 /// Lists the kinds of these moves and of their repairs, each for all nodes like those named.
-fn permissions(config: &LabConfig, moves: &[Timed]) -> Vec<Permission> {
+fn permissions(config: &LabConfig, moves: &[TimedChoice]) -> Vec<Permission> {
     let mut permissions: Vec<Permission> = Vec::new();
     let kinds = || moves.iter().filter_map(|(_, choice)| MoveKind::of(choice, config));
     for kind in MoveKind::all(config) {
@@ -140,7 +140,7 @@ impl Observed {
         let samples =
             (1..=SAMPLES).map(|it| (Moment::after(solved.until_us * it / SAMPLES), false));
         // The effect of a delivery is the protocol's own work.
-        let stop = |(at, choice): Timed| (at, !matches!(choice, Choice::Deliver(_)));
+        let stop = |(at, choice): TimedChoice| (at, !matches!(choice, Choice::Deliver(_)));
         let moves = Attempt::claimed(solved).moves.into_iter().map(stop);
         let mut stops: Vec<_> = samples.chain(moves).collect();
         stops.retain(|(at, _)| at.time_us <= solved.until_us);
@@ -239,7 +239,7 @@ pub fn propose_goal(solved: &Scenario) -> Result<Vec<String>, Excess> {
     let Scenario { config, seed, until_us, .. } = solved;
     let idle = Scenario { choices: script(solved), by_hand: Vec::new(), ..solved.clone() };
     let read = |text: &str| GoalLine::read(text, config, &idle.choices).ok();
-    let judge = |seed: u64, choices: &[Timed], lines: &[&GoalLine]| {
+    let judge = |seed: u64, choices: &[TimedChoice], lines: &[&GoalLine]| {
         evaluate(config, seed, choices, Moment::after(*until_us), lines)
     };
     // These two runs also show that the rest is affordable.

@@ -4,7 +4,7 @@
 //! delay, which stops a literal copy. It names the same nodes and values as the solution.
 
 use super::Assignment;
-use crate::lab::{Choice, Timed};
+use crate::lab::{Choice, TimedChoice};
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
 
@@ -38,12 +38,12 @@ impl Recipe {
     /// Describes the moves of the student whose exercise is `own`. Adds the steps that it simulates
     /// to `steps`.
     #[must_use]
-    pub fn new(own: &Assignment, moves: &[Timed], steps: &mut u64) -> Self {
+    pub fn new(own: &Assignment, moves: &[TimedChoice], steps: &mut u64) -> Self {
         let mut moves = moves.to_vec();
         moves.sort_by_key(|(at, _)| *at);
         let mut session = own.open(&moves);
         let mut cursor = own.cursor_after(&[]);
-        let describe = |(at, choice): Timed| {
+        let describe = |(at, choice): TimedChoice| {
             session.go(Goal::Moment(cursor));
             let before = session.steps();
             session.go(Goal::Moment(at.max(cursor)));
@@ -59,7 +59,7 @@ impl Recipe {
     /// Returns the moves that following the recipe gives in the exercise `own`. Adds the steps that
     /// it simulates to `steps`.
     #[must_use]
-    pub fn follow(&self, own: &Assignment, count: Count, steps: &mut u64) -> Vec<Timed> {
+    pub fn follow(&self, own: &Assignment, count: Count, steps: &mut u64) -> Vec<TimedChoice> {
         let (mut moves, mut cursor) = (Vec::new(), own.cursor_after(&[]));
         for (distance, choice) in &self.moves {
             let at = match count {

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::variant::student_seed;
 use super::{Assignment, Attempt, Breach, Verdict, variant_key};
 use crate::lab::session::Excess;
-use crate::lab::{LabConfig, Timed};
+use crate::lab::{LabConfig, TimedChoice};
 use crate::scenario::Scenario;
 
 /// The result of reviewing one hand-in.
@@ -100,7 +100,7 @@ impl Assignment {
     }
 
     /// Compares the link's run with this variant, and returns its moves.
-    fn compare(&self, link: &Scenario) -> Result<Vec<Timed>, Objection> {
+    fn compare(&self, link: &Scenario) -> Result<Vec<TimedChoice>, Objection> {
         let (own, other) = (self.config(), &link.config);
         let differs = |difference| Err(Objection::Differs(difference));
         // A variant moves the presets to other servers, so they are compared after the seed.
@@ -126,7 +126,7 @@ impl Assignment {
             _ => link.open().choices_of(branch).to_vec(),
         };
         let mut script = self.start.choices.iter().peekable();
-        let mut is_move = |(at, choice): &Timed| {
+        let mut is_move = |(at, choice): &TimedChoice| {
             script.next_if(|next| (next.0.time_us, &next.1) == (at.time_us, choice)).is_none()
         };
         let moves = choices.into_iter().filter(|timed| is_move(timed)).collect();

@@ -13,7 +13,7 @@ use super::{Assignment, Breach, merge};
 use crate::analysis::goal::MAX_JUDGED_STEPS;
 use crate::lab::machine::AnyRequest;
 use crate::lab::session::Move;
-use crate::lab::{Choice, Session, Timed};
+use crate::lab::{Choice, Session, TimedChoice};
 use crate::raft::participant::Timer;
 use crate::scenario::Scenario;
 use crate::sim::process::TimerKind;
@@ -33,7 +33,7 @@ pub const fn is_always_allowed(choice: &Choice) -> bool {
 }
 
 /// Returns the number of choices of the client's operation with which `moves` begin, if they do.
-fn operation_length(moves: &[Timed]) -> Option<usize> {
+fn operation_length(moves: &[TimedChoice]) -> Option<usize> {
     let client = *moves.first()?.1.nodes().first()?;
     let timeout = Choice::Fire { node: client, timer: Timer::RequestTimeout.number() };
     let mut rest = moves.iter().map(|(_, choice)| choice).peekable();
@@ -56,7 +56,7 @@ fn operation_length(moves: &[Timed]) -> Option<usize> {
 /// large.
 pub fn group(played: &Scenario, indexes: &[usize]) -> Result<Vec<Range<usize>>, Breach> {
     let choices = &played.choices;
-    let moves: Vec<Timed> = indexes.iter().map(|index| choices[*index].clone()).collect();
+    let moves: Vec<TimedChoice> = indexes.iter().map(|index| choices[*index].clone()).collect();
     let mut run = played.config.begin(played.seed, false);
     let mut taps: Vec<Range<usize>> = Vec::new();
     for (index, (at, choice)) in moves.iter().enumerate() {
@@ -82,7 +82,7 @@ pub fn group(played: &Scenario, indexes: &[usize]) -> Result<Vec<Range<usize>>, 
 /// Opens the run of `start` with other choices, and plays it to where the next tap is made: past
 /// `time_us`, and the steps that then follow by themselves.
 #[must_use]
-pub fn resume(start: &Scenario, choices: Vec<Timed>, time_us: u64) -> Session {
+pub fn resume(start: &Scenario, choices: Vec<TimedChoice>, time_us: u64) -> Session {
     let mut session = Session::open(&start.config, start.seed, choices);
     session.go(Goal::Moment(Moment::after(time_us)));
     session.history.finish_move();
@@ -91,7 +91,7 @@ pub fn resume(start: &Scenario, choices: Vec<Timed>, time_us: u64) -> Session {
 
 /// Makes a tap of another run at the end of this one, as soon as it is due. The delivery of all
 /// messages delivers those that wait here. A tap on a message that does not wait is left out.
-pub fn repeat(session: &mut Session, tap: &[Timed]) {
+pub fn repeat(session: &mut Session, tap: &[TimedChoice]) {
     let mut choices: Vec<Choice> = tap.iter().map(|(_, choice)| choice.clone()).collect();
     let waiting = session.round();
     if let [choice] = &choices[..] {
@@ -115,7 +115,7 @@ impl Assignment {
 
     /// Counts the moves as the exercise's limit does: in taps if it is played by hand.
     #[must_use]
-    pub fn count(&self, moves: &[Timed]) -> usize {
+    pub fn count(&self, moves: &[TimedChoice]) -> usize {
         self.taps(moves).map_or(moves.len(), |taps| taps.len())
     }
 
@@ -123,7 +123,7 @@ impl Assignment {
     ///
     /// # Errors
     /// If a move makes a timer expire or a message arrive before it is due.
-    pub fn taps(&self, moves: &[Timed]) -> Result<Vec<Range<usize>>, Breach> {
+    pub fn taps(&self, moves: &[TimedChoice]) -> Result<Vec<Range<usize>>, Breach> {
         if !self.is_manual() {
             return Ok((0..moves.len()).map(|index| index..index + 1).collect());
         }
@@ -132,7 +132,7 @@ impl Assignment {
     }
 
     /// Splits moves into the choices of each tap. Moves that break a rule are one tap each.
-    pub(super) fn split(&self, moves: &[Timed]) -> Vec<Vec<Timed>> {
+    pub(super) fn split(&self, moves: &[TimedChoice]) -> Vec<Vec<TimedChoice>> {
         match self.taps(moves) {
             Ok(taps) => taps.into_iter().map(|tap| moves[tap].to_vec()).collect(),
             Err(_) => moves.iter().map(|timed| vec![timed.clone()]).collect(),
@@ -140,7 +140,7 @@ impl Assignment {
     }
 
     /// Returns the moves of these taps. By hand, each is [repeated](repeat), and gets a new time.
-    pub(super) fn joined(&self, taps: &[Vec<Timed>]) -> Vec<Timed> {
+    pub(super) fn joined(&self, taps: &[Vec<TimedChoice>]) -> Vec<TimedChoice> {
         if !self.is_manual() {
             return taps.concat();
         }
@@ -155,7 +155,7 @@ impl Assignment {
     /// Returns the moves that a tap with these choices adds to `moves`. See
     /// [`Session::make_move`], also for the panics.
     #[must_use]
-    pub fn tap(&self, moves: &[Timed], choices: &[Choice]) -> Vec<Timed> {
+    pub fn tap(&self, moves: &[TimedChoice], choices: &[Choice]) -> Vec<TimedChoice> {
         let mut session = self.played_by_hand(moves);
         let before = session.choices().len();
         session.make_move(choices);
@@ -163,7 +163,7 @@ impl Assignment {
     }
 
     /// Plays the moves, and the steps that follow by themselves.
-    pub(super) fn played_by_hand(&self, moves: &[Timed]) -> Session {
+    pub(super) fn played_by_hand(&self, moves: &[TimedChoice]) -> Session {
         // A tap would overrule a later choice of the script, such as the end of the manual mode.
         let mut script = self.start.choices.clone();
         script.retain(|(at, _)| at.time_us <= self.exercise.allow.from_us);

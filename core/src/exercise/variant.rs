@@ -9,7 +9,7 @@ use crate::analysis::futures::Outcome;
 use crate::analysis::goal::GoalLine;
 use crate::lab::machine::AnyRequest;
 use crate::lab::renaming::with_nodes;
-use crate::lab::{Choice, LabConfig, Names, NodeName, Timed};
+use crate::lab::{Choice, LabConfig, Names, NodeName, TimedChoice};
 use crate::scenario::Wording;
 use crate::scenario::exercise::Variation;
 use crate::sim::digest::Digest;
@@ -61,7 +61,7 @@ impl Variant {
 
     /// Translates a choice of the exercise: its time, its nodes and its value.
     #[must_use]
-    pub fn choice(&self, (at, choice): &Timed, config: &LabConfig) -> Timed {
+    pub fn choice(&self, (at, choice): &TimedChoice, config: &LabConfig) -> TimedChoice {
         let renamed = with_nodes(choice, |node| Some(self.node(node)));
         let mut choice = renamed.unwrap_or_else(|| choice.clone());
         if let Choice::Operate { node, operation } = &choice

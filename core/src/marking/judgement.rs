@@ -6,7 +6,7 @@ use serde_json::Value;
 use super::{CodeJudgement, Score};
 use crate::analysis::goal::{Finding, setting_text};
 use crate::exercise::{Assignment, Attempt, Breach, Objection, Review};
-use crate::lab::{Choice, LabConfig, Timed};
+use crate::lab::{Choice, LabConfig, TimedChoice};
 use crate::scenario::Scenario;
 use crate::scenario::exercise::{MoveKind, Requirement};
 use crate::scenario::json::write_choice;
@@ -117,7 +117,7 @@ impl Judgement {
 }
 
 /// Tells whether a move's time is one that students do not arrive at independently.
-fn is_irregular((at, _): &Timed, variant: &Assignment, has_common_seed: bool) -> bool {
+fn is_irregular((at, _): &TimedChoice, variant: &Assignment, has_common_seed: bool) -> bool {
     let is_offered = at.time_us == variant.exercise().allow.from_us
         || variant.start().choices.iter().any(|(scripted, _)| scripted.time_us == at.time_us);
     // With one seed for all, everybody who steps to an event stops at the same microsecond.
@@ -127,14 +127,14 @@ fn is_irregular((at, _): &Timed, variant: &Assignment, has_common_seed: bool) ->
 
 impl Move {
     /// Describes a tap by its client's operation, or as a round of deliveries.
-    fn of_tap(tap: &[Timed], config: &LabConfig) -> Self {
+    fn of_tap(tap: &[TimedChoice], config: &LabConfig) -> Self {
         let operation = tap.iter().rfind(|(_, choice)| matches!(choice, Choice::Operate { .. }));
         let named = Self::new(operation.unwrap_or(&tap[0]), config);
         let is_round = tap.len() > 1 && operation.is_none();
         if is_round { Self { text: "deliver all".to_owned(), ..named } } else { named }
     }
 
-    fn new((at, choice): &Timed, config: &LabConfig) -> Self {
+    fn new((at, choice): &TimedChoice, config: &LabConfig) -> Self {
         let names = config.names();
         let text = match choice {
             Choice::Operate { node, operation } => format!("{} {operation}", names.name(*node)),

@@ -19,7 +19,7 @@ use crate::sim::process::NodeId;
 
 /// One difference from the default. **Never reordered, never removed: new ones come last.**
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum Fact {
+pub(crate) enum LinkField {
     Engine(u32),
     Seed(u64),
     Until(u64),
@@ -35,8 +35,8 @@ pub(crate) enum Fact {
     Load(u64),
     Start(NodeId, u64, Option<NodeId>, Vec<(u64, Option<Operation>)>),
     Bug(#[serde(with = "compact")] u16),
-    Choices(Vec<Deed>),
-    Branch(u16, u64, u32, Vec<Deed>),
+    Choices(Vec<EncodedChoice>),
+    Branch(u16, u64, u32, Vec<EncodedChoice>),
     Cursor(u16, u64, u32),
     Digest([u8; 8]),
     Caption(u64, u32, String, String),
@@ -113,7 +113,7 @@ pub(crate) enum Fact {
     /// The page shows one layer of the run: the index of that layer's lab.
     Layer(u8),
     /// A part of an exercise or a hand-in.
-    Exercise(ExerciseFact),
+    Exercise(ExerciseField),
     /// The name of a node, and its place.
     Place(String, Place),
     /// The round trip between two places, in microseconds.
@@ -128,19 +128,19 @@ pub(crate) enum Fact {
     /// The user's Go program: the version of its sandbox, and the hash of its file.
     GoProgram(u8, String),
     /// The picture of the caption at this index.
-    Show(u16, Vec<ShowFact>),
+    Show(u16, Vec<ShowField>),
     /// The screen that the run opens with.
-    Screen(Vec<ShowFact>),
+    Screen(Vec<ShowField>),
     /// The number of groups in the queue's load, and the time at which it ends, in microseconds.
     LoadShape(u8, Option<u64>),
     /// The run before a change: its seed, its choices, and those of them that are made by hand and
     /// joined, as in those facts. The facts of its configuration follow.
-    Before(u64, Vec<Deed>, Vec<u16>, Vec<u16>),
+    Before(u64, Vec<EncodedChoice>, Vec<u16>, Vec<u16>),
 }
 
 /// A part of a picture or a screen. **Never reordered, never removed: new ones come last.**
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum ShowFact {
+pub(crate) enum ShowField {
     /// The index of the layer's lab.
     Layer(u8),
     Picture(Picture),
@@ -167,7 +167,7 @@ pub(crate) enum ShowFact {
 
 /// A part of an exercise or a hand-in. **Never reordered, never removed: new ones come last.**
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) enum ExerciseFact {
+pub(crate) enum ExerciseField {
     Task(String, String),
     /// The greatest number of moves, and their earliest time in microseconds.
     Limits(u8, u64),
@@ -192,10 +192,10 @@ pub(crate) enum ExerciseFact {
 /// A choice in a link: the microseconds since the previous choice, the steps taken at its time, and
 /// the choice itself.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct Deed(pub(crate) u64, pub(crate) u32, pub(crate) Choice);
+pub(crate) struct EncodedChoice(pub(crate) u64, pub(crate) u32, pub(crate) Choice);
 
 /// Returns the facts for the lab-specific configuration that differs from the default, `usual`.
-pub(crate) fn own_facts(config: &LabConfig, usual: &LabConfig) -> Vec<Fact> {
+pub(crate) fn own_facts(config: &LabConfig, usual: &LabConfig) -> Vec<LinkField> {
     match (&config.own, &usual.own) {
         (AnyConfig::Locks(locks), AnyConfig::Locks(usual)) => locks.facts(usual),
         (AnyConfig::Cache(cache), AnyConfig::Cache(usual)) => cache.facts(usual),
@@ -209,7 +209,7 @@ pub(crate) fn own_facts(config: &LabConfig, usual: &LabConfig) -> Vec<Fact> {
 }
 
 /// Applies a lab-specific fact. Returns `false` if the lab does not know the fact.
-pub(crate) fn set_own(config: &mut LabConfig, fact: Fact) -> bool {
+pub(crate) fn set_own(config: &mut LabConfig, fact: LinkField) -> bool {
     match &mut config.own {
         AnyConfig::Raft => false,
         AnyConfig::Locks(locks) => locks.set_fact(fact),

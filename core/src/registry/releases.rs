@@ -16,7 +16,7 @@ use crate::check::outage::{MAX_WAIT_US, all_nodes, hung, working};
 use crate::check::raft::RaftCheck;
 use crate::check::{Assumption, Check, First};
 use crate::lab::faults::LabRun;
-use crate::lab::{Choice, LabConfig, Timed};
+use crate::lab::{Choice, LabConfig, TimedChoice};
 use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::CacheCheck;
 use crate::labs::detectors::checks::{DetectorCheck, DetectorMonitor};
@@ -79,7 +79,7 @@ pub(crate) struct Failing<'a> {
     pub(crate) config: &'a LabConfig,
     pub(crate) run: &'a LabRun,
     /// The choices of the run's branch.
-    pub(crate) choices: &'a [Timed],
+    pub(crate) choices: &'a [TimedChoice],
     /// All bugs that the run ever plants.
     pub(crate) bugs: &'a [AnyBug],
 }
@@ -93,7 +93,7 @@ impl Failing<'_> {
 
     /// Tells whether a choice of some kind was made at least `ago_us` earlier.
     fn has_made(self, ago_us: u64, is_of_kind: impl Fn(&Choice) -> bool) -> bool {
-        let is_past = |(at, _): &&Timed| at.time_us + ago_us <= self.run.world.now_us();
+        let is_past = |(at, _): &&TimedChoice| at.time_us + ago_us <= self.run.world.now_us();
         self.choices.iter().filter(is_past).any(|(_, choice)| is_of_kind(choice))
     }
 }
@@ -101,7 +101,7 @@ impl Failing<'_> {
 /// Lists the bugs that a configuration or some of `choices` plant.
 pub(crate) fn planted_bugs<'a>(
     config: &LabConfig,
-    choices: impl Iterator<Item = &'a Timed>,
+    choices: impl Iterator<Item = &'a TimedChoice>,
 ) -> Vec<AnyBug> {
     let planted = choices.filter_map(|timed| match timed {
         (_, Choice::Plant { bug, .. }) => AnyBug::numbered(*bug),

@@ -3,7 +3,7 @@
 
 use super::{Cursor, ErrorKind, InputError, Scenario};
 use crate::format::Constraint;
-use crate::lab::{LabConfig, Session, Timed};
+use crate::lab::{LabConfig, Session, TimedChoice};
 use crate::sim::rules::Rules;
 
 /// One branch of a run before a change. It goes by the rules of the scenario that holds it.
@@ -14,7 +14,7 @@ pub struct Before {
     /// Its seed.
     pub seed: u64,
     /// Its choices. A change can leave some out, so they do not follow from the scenario's.
-    pub choices: Vec<Timed>,
+    pub choices: Vec<TimedChoice>,
     /// See [`Scenario::by_hand`].
     pub by_hand: Vec<usize>,
     /// See [`Scenario::joined`].

@@ -55,7 +55,7 @@ use crate::check::{Check, Verdict};
 use crate::format::Constraint;
 use crate::lab::config::bounds::check_choice;
 use crate::lab::session::{Excess, MAX_STEPS, MAX_UNDER_WAY, usual_name};
-use crate::lab::{Choice, Lab, LabConfig, Session, Timed};
+use crate::lab::{Choice, Lab, LabConfig, Session, TimedChoice};
 use crate::sim::history::Record;
 use crate::sim::rules::Rules;
 use crate::sim::run::Goal;
@@ -95,7 +95,7 @@ pub struct Scenario {
     /// What the first branch is called.
     pub first: String,
     /// The choices of the first branch.
-    pub choices: Vec<Timed>,
+    pub choices: Vec<TimedChoice>,
     /// Which of them a person made who played, by their places, ascending. The others are the
     /// script, which goes on where somebody acts in the past.
     pub by_hand: Vec<usize>,
@@ -152,7 +152,7 @@ pub struct Branch {
     /// What it is called; [`usual_name`] if nobody named it.
     pub name: String,
     /// Its own choices.
-    pub choices: Vec<Timed>,
+    pub choices: Vec<TimedChoice>,
     /// Which of them a person made who played, by their places, ascending.
     pub by_hand: Vec<usize>,
     /// Its parent's later script goes on here too, but for the choices at these moments, which
@@ -425,7 +425,12 @@ impl Scenario {
         Ok(())
     }
 
-    fn check_choices(&self, path: &str, from: Moment, choices: &[Timed]) -> Result<(), InputError> {
+    fn check_choices(
+        &self,
+        path: &str,
+        from: Moment,
+        choices: &[TimedChoice],
+    ) -> Result<(), InputError> {
         let mut before = None;
         for (place, (at, choice)) in choices.iter().enumerate() {
             let path = format!("{path}[{place}]");
@@ -531,7 +536,7 @@ impl Scenario {
     }
 
     /// Lists the indexes of those `choices` of `branch` that continue a move.
-    fn joined_on(&self, branch: usize, choices: &[Timed]) -> Vec<usize> {
+    fn joined_on(&self, branch: usize, choices: &[TimedChoice]) -> Vec<usize> {
         let own = self.joined.iter().filter(|it| it.branch == branch);
         own.filter_map(|it| choices.binary_search_by_key(&it.at, |(at, _)| *at).ok()).collect()
     }

@@ -4,7 +4,7 @@
 
 use super::link::opened;
 use crate::lab::Lab;
-use crate::registry::facts::{Fact, ShowFact};
+use crate::registry::facts::{LinkField, ShowField};
 
 /// The lab and the kind of screen that a link states. Its values are not checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,18 +19,22 @@ impl Outline {
     /// Reads a link's code. Returns `None` if it is damaged or has an unknown lab.
     #[must_use]
     pub fn of(code: &str) -> Option<Self> {
-        let (facts, _): (Vec<Fact>, _) = postcard::take_from_bytes(&opened(code).ok()?).ok()?;
+        let (facts, _): (Vec<LinkField>, _) =
+            postcard::take_from_bytes(&opened(code).ok()?).ok()?;
         let (mut lab, mut has_captions, mut is_for_laboratory) = (Lab::Raft, false, false);
         for fact in facts {
             match fact {
                 // A run beside this one, or before a change, is of the same lab.
-                Fact::Lab(index) => lab = *Lab::ALL.get(usize::from(index) + 1)?,
-                Fact::Caption(..) => has_captions = true,
-                Fact::Compare(_) | Fact::Metrics | Fact::Layer(_) | Fact::Beside => {
+                LinkField::Lab(index) => lab = *Lab::ALL.get(usize::from(index) + 1)?,
+                LinkField::Caption(..) => has_captions = true,
+                LinkField::Compare(_)
+                | LinkField::Metrics
+                | LinkField::Layer(_)
+                | LinkField::Beside => {
                     is_for_laboratory = true;
                 }
-                Fact::Screen(screen) => {
-                    let denies = |fact: &ShowFact| matches!(fact, ShowFact::Story(false));
+                LinkField::Screen(screen) => {
+                    let denies = |fact: &ShowField| matches!(fact, ShowField::Story(false));
                     is_for_laboratory |= screen.iter().any(denies);
                 }
                 _ => {}

@@ -11,7 +11,7 @@ use super::setting::Setting;
 use super::stall::{self, StalledRun};
 use super::timeouts::Timeouts;
 use super::trial::{self, Limits, Trial};
-use crate::lab::{Choice, LabConfig, Timed};
+use crate::lab::{Choice, LabConfig, TimedChoice};
 use crate::scenario::{Cursor, Scenario};
 use crate::sim::time::LONGEST_RUN_US;
 
@@ -44,7 +44,7 @@ impl Measurement {
 pub struct Experiment {
     config: LabConfig,
     /// The choices of the watched runs.
-    script: Vec<Timed>,
+    script: Vec<TimedChoice>,
     majority: MajorityRun,
     /// The run of the longest stall, if the present setting may not outlast it.
     stalled: Option<StalledRun>,

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use crate::lab::{Choice, LabConfig, Node, Timed};
+use crate::lab::{Choice, LabConfig, Node, TimedChoice};
 use crate::raft::configuration::Configuration;
 use crate::raft::instruction::Instruction;
 use crate::raft::log::{Entry, Payload, Proposal};
@@ -23,7 +23,7 @@ use crate::sim::world::World;
 ///
 /// A request counts even if the scenario's own run refuses it, because it may reach the leader on
 /// another seed or with other timeouts.
-pub(super) fn configurations(config: &LabConfig, choices: &[Timed]) -> Vec<Configuration> {
+pub(super) fn configurations(config: &LabConfig, choices: &[TimedChoice]) -> Vec<Configuration> {
     let world = config.begin(0, false).world;
     let first = world.nodes().first().and_then(|node| node.process.server());
     let (Some(first), Some(cluster)) = (first, config.clusters().next()) else { return Vec::new() };
@@ -59,7 +59,7 @@ pub(super) const fn changes_speed(choice: &Choice) -> bool {
 #[derive(Clone, Debug)]
 pub(super) struct MajorityRun {
     /// The choices that set the links and disks, and crash all other servers.
-    pub(super) script: Vec<Timed>,
+    pub(super) script: Vec<TimedChoice>,
     /// The configuration of the majority, unless it is the initial one.
     configuration: Option<Configuration>,
     cluster: NodeSet,
@@ -68,7 +68,7 @@ pub(super) struct MajorityRun {
 impl MajorityRun {
     /// Finds the majority that is slowest in any configuration of `choices`, under the links and
     /// disks of any of their moments. The lab runs Raft.
-    pub(super) fn new(config: &LabConfig, choices: &[Timed]) -> Self {
+    pub(super) fn new(config: &LabConfig, choices: &[TimedChoice]) -> Self {
         let cluster = config.clusters().next().expect("the lab runs Raft");
         let configurations = configurations(config, choices);
         let majorities = smallest_majorities(&configurations);

@@ -15,7 +15,7 @@ use super::timeouts::Timeouts;
 use super::trial::{self, Limits};
 use super::{etcd, majority, replay};
 use crate::lab::session::MAX_STEPS;
-use crate::lab::{Choice, LabConfig, Timed};
+use crate::lab::{Choice, LabConfig, TimedChoice};
 use crate::scenario::Scenario;
 use crate::sim::random::Probability;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
@@ -177,7 +177,7 @@ impl Plan {
         // A quarter of the budget is for the elections at the start and after the crashes.
         let steps_per_seed = options.steps / cost / RUNS_PER_SEED / 4 * 3;
         let affordable_us = steps_per_seed.saturating_mul(SECOND_US) / pilot.watched_steps.max(50);
-        let is_condition = |timed: &&Timed| !matches!(timed.1, Choice::Operate { .. });
+        let is_condition = |timed: &&TimedChoice| !matches!(timed.1, Choice::Operate { .. });
         let script_us = script.iter().rfind(is_condition).map_or(0, |(at, _)| at.time_us);
         let wanted_us = (script_us + SECOND_US).max(PREFERRED_WATCH_US);
         let script_runs = 2 * (options.steps / cost / RUNS_PER_SEED) / script_steps.max(1);
@@ -254,7 +254,10 @@ impl Plan {
 /// Returns the longest round trip and the highest loss between the voters of all configurations, at
 /// the start or after any choice of the script. It reads the world's links, which may differ from
 /// `config.network`.
-fn worst_links(config: &LabConfig, script: &[Timed]) -> Result<(u64, Probability), Unsearchable> {
+fn worst_links(
+    config: &LabConfig,
+    script: &[TimedChoice],
+) -> Result<(u64, Probability), Unsearchable> {
     let mut world = config.begin(0, false).world;
     let configurations = majority::configurations(config, script);
     if configurations.first().ok_or(Unsearchable::NoRaft)?.voters.len() < 3 {

@@ -2,7 +2,7 @@
 
 use crate::lab::session::MAX_UNDER_WAY;
 use crate::lab::unwatched::unwatched;
-use crate::lab::{LabConfig, Node, Timed};
+use crate::lab::{LabConfig, Node, TimedChoice};
 use crate::raft::client::Outcome;
 use crate::raft::log::Term;
 use crate::sim::disk::DiskSpeed;
@@ -15,7 +15,7 @@ use crate::sim::world::World;
 /// A whole script, and the limits of its runs.
 #[derive(Clone, Debug)]
 pub(super) struct Script {
-    pub(super) choices: Vec<Timed>,
+    pub(super) choices: Vec<TimedChoice>,
     /// The end of a run, in microseconds.
     pub(super) until_us: u64,
     /// The time in which the present setting should elect a leader, in microseconds.

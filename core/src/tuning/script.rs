@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::majority::changes_speed;
 use super::replay::Script;
-use crate::lab::{Choice, Timed};
+use crate::lab::{Choice, TimedChoice};
 use crate::scenario::{MAX_CHOICES, Scenario};
 use crate::sim::disk::DiskSpeed;
 use crate::sim::process::NodeId;
@@ -105,7 +105,7 @@ pub(super) fn whole(scenario: &Scenario, max_steps: u64) -> Option<Script> {
 }
 
 /// Returns the choices of the cursor's branch that are kept before `until_us`, and counts them all.
-pub(super) fn kept(scenario: &Scenario, until_us: u64) -> (Vec<Timed>, ScriptUse) {
+pub(super) fn kept(scenario: &Scenario, until_us: u64) -> (Vec<TimedChoice>, ScriptUse) {
     let session = scenario.open();
     let choices = session.choices();
     let (mut kept, mut counts) = (Vec::new(), ScriptUse::default());
@@ -130,10 +130,10 @@ pub(super) fn kept(scenario: &Scenario, until_us: u64) -> (Vec<Timed>, ScriptUse
 }
 
 /// Returns the end of the stall that the choice at `index` begins or ends, if it is part of one.
-fn stall_end_us(choices: &[Timed], index: usize) -> Option<u64> {
-    let find = |wanted: Choice| move |timed: &&Timed| timed.1 == wanted;
+fn stall_end_us(choices: &[TimedChoice], index: usize) -> Option<u64> {
+    let find = |wanted: Choice| move |timed: &&TimedChoice| timed.1 == wanted;
     let frees = |disk: NodeId| {
-        move |timed: &&Timed| match timed.1 {
+        move |timed: &&TimedChoice| match timed.1 {
             Choice::Disk { node, speed } => node == disk && speed != DiskSpeed::Hung,
             _ => false,
         }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::replay::Script;
 use super::script;
 use super::timeouts::Timeouts;
-use crate::lab::{Choice, LabConfig, Node, Timed};
+use crate::lab::{Choice, LabConfig, Node, TimedChoice};
 use crate::sim::disk::DiskSpeed;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -70,7 +70,7 @@ pub(super) const fn outlasts(timeouts: Timeouts, silence_us: u64) -> bool {
 pub(super) struct StalledRun {
     pub(super) stall: Stall,
     /// The conditions and client requests before the stall.
-    pub(super) before: Vec<Timed>,
+    pub(super) before: Vec<TimedChoice>,
     /// Those during the stall, each with its time since the stall's start, in microseconds.
     pub(super) during: Vec<(u64, Choice)>,
     /// The earliest start of the stall, in microseconds. It waits for a leader.
@@ -81,7 +81,7 @@ pub(super) struct StalledRun {
 
 impl StalledRun {
     /// Prepares the run of a stall that is part of `choices`.
-    pub(super) fn new(stall: Stall, choices: &[Timed]) -> Self {
+    pub(super) fn new(stall: Stall, choices: &[TimedChoice]) -> Self {
         let Stall { start_us, end_us, .. } = stall;
         let conditions = choices.iter().filter(|(_, choice)| script::is_condition(choice));
         let before = conditions.clone().filter(|(at, _)| at.time_us < start_us);

@@ -14,7 +14,7 @@ use super::replay::Replay;
 use super::stall::StalledRun;
 use crate::lab::session::MAX_UNDER_WAY;
 use crate::lab::unwatched::Unwatched;
-use crate::lab::{Choice, LabConfig, Node, Timed};
+use crate::lab::{Choice, LabConfig, Node, TimedChoice};
 use crate::raft::log::Term;
 use crate::raft::participant::Timer;
 use crate::raft::round_trips::MIN_SAMPLES;
@@ -103,7 +103,7 @@ impl Trial {
 #[derive(Clone)]
 struct Cluster<'a> {
     run: Run<Node, Unwatched>,
-    script: &'a [Timed],
+    script: &'a [TimedChoice],
     servers: NodeSet,
     steps_left: u64,
     /// The highest term of any server.
@@ -116,7 +116,7 @@ struct Cluster<'a> {
 }
 
 /// Runs a trial. The configuration has been checked, and its lab runs Raft.
-pub(super) fn run(config: &LabConfig, script: &[Timed], seed: u64, limits: Limits) -> Trial {
+pub(super) fn run(config: &LabConfig, script: &[TimedChoice], seed: u64, limits: Limits) -> Trial {
     let mut cluster = Cluster::new(config, config.begin(seed, false).world, script, limits.steps);
     let patience_us = patience_us(config, limits);
     let mut trial = Trial { seed, patience_us, ..Trial::default() };
@@ -226,7 +226,12 @@ fn watch(
 }
 
 impl<'a> Cluster<'a> {
-    fn new(config: &LabConfig, world: World<Node>, script: &'a [Timed], steps_left: u64) -> Self {
+    fn new(
+        config: &LabConfig,
+        world: World<Node>,
+        script: &'a [TimedChoice],
+        steps_left: u64,
+    ) -> Self {
         Self {
             run: Run::new(world, Unwatched),
             script,

@@ -1,6 +1,6 @@
 //! The sweep over the settings of failure detectors.
 
-use lockstep_core::lab::{Choice, Lab, LabConfig, Session, Timed};
+use lockstep_core::lab::{Choice, Lab, LabConfig, Session, TimedChoice};
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::labs::detectors::sweep::{Dot, sweep};
 use lockstep_core::sim::network::Transport;
@@ -13,7 +13,7 @@ use lockstep_core::test_support::labs::SWEEP_PARTS;
 use crate::sample::is_long_sample;
 
 /// Returns the results of the settings from number `first` on, for a run of `seconds` seconds.
-fn swept(config: &LabConfig, choices: Vec<Timed>, seconds: u64, first: usize) -> Vec<Dot> {
+fn swept(config: &LabConfig, choices: Vec<TimedChoice>, seconds: u64, first: usize) -> Vec<Dot> {
     let mut session = Session::open(config, 1, choices);
     session.go(Goal::Moment(Moment::after(seconds * SECOND_US)));
     let parts: Vec<Vec<Dot>> = (first..).map_while(|part| Some(sweep(&session, part)?.0)).collect();

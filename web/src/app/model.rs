@@ -4,7 +4,7 @@
 //! change only in [`update`](crate::app::update).
 
 use lockstep_core::lab::machine::AnyRequest;
-use lockstep_core::lab::{Session, Timed};
+use lockstep_core::lab::{Session, TimedChoice};
 use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::show::SavedScreen;
 use lockstep_core::scenario::{Cursor, ErrorKind, InputError, Scenario};
@@ -283,7 +283,7 @@ pub enum Notice {
     Search(Finding),
     Saved(Said),
     /// The changes that the sender of the opened link made by hand.
-    Received(Vec<Timed>),
+    Received(Vec<TimedChoice>),
     /// The opened link has this many steps, which can be played from the start.
     Lesson(usize),
     /// The search for better settings has opened this run.

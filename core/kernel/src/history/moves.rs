@@ -6,7 +6,9 @@
 
 use std::ops::Range;
 
-use super::{Branch, Choice, Goal, History, Moment, Monitor, Process, Run, Timed, keep_ascending};
+use super::{
+    Branch, Choice, Goal, History, Moment, Monitor, Process, Run, TimedChoice, keep_ascending,
+};
 use crate::time::{LONGEST_RUN_US, SECOND_US};
 
 /// The most steps that follow a choice by themselves. A handshake can fail and repeat for ever.
@@ -16,7 +18,7 @@ const MAX_FOLLOWING_US: u64 = 60 * SECOND_US;
 
 /// Tells whether two choices are the same and at the same time. A move can push a scripted choice
 /// back within its microsecond.
-fn is_alike<O: PartialEq>((at, choice): &Timed<O>, other: &Timed<O>) -> bool {
+fn is_alike<O: PartialEq>((at, choice): &TimedChoice<O>, other: &TimedChoice<O>) -> bool {
     at.time_us == other.0.time_us && *choice == other.1
 }
 
@@ -42,7 +44,7 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
     }
 
     /// Returns the index of the first of the user's choices that overrules the `scripted` one.
-    fn overruling(&self, scripted: &Timed<P::Operation>) -> Option<usize> {
+    fn overruling(&self, scripted: &TimedChoice<P::Operation>) -> Option<usize> {
         let mut is_manual = false;
         let mut before = self.choices.iter().take_while(|(at, _)| at.time_us <= scripted.0.time_us);
         let mut by_hand = self.by_hand.iter();

@@ -9,7 +9,7 @@
 //!
 //! A branch therefore repeats much of its parent. Its saved form ([`Record`]) omits the repetition.
 
-use super::{Branch, Choice, History, Moment, Monitor, Process, Timed, keep_ascending};
+use super::{Branch, Choice, History, Moment, Monitor, Process, TimedChoice, keep_ascending};
 use crate::order::order;
 
 /// The saved form of a branch, apart from its fork point. [`History::grow`],
@@ -17,7 +17,7 @@ use crate::order::order;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record<O> {
     /// The choices that are not inherited from the parent.
-    pub choices: Vec<Timed<O>>,
+    pub choices: Vec<TimedChoice<O>>,
     /// The indices in `choices` of the user's choices.
     pub by_hand: Vec<usize>,
     /// The moments of the parent's later scripted choices to skip, if the branch inherits that
@@ -39,7 +39,7 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
 
     /// Inserts a user's choice after the first `applied` choices. Other choices at the same moment
     /// move after it.
-    pub(super) fn insert(&mut self, applied: usize, choice: Timed<P::Operation>) {
+    pub(super) fn insert(&mut self, applied: usize, choice: TimedChoice<P::Operation>) {
         self.choices.insert(applied, choice);
         self.by_hand.insert(applied, true);
         keep_ascending(&mut self.choices[applied..]);
@@ -83,13 +83,16 @@ impl<P: Process, M: Monitor<P>> Branch<P, M> {
     }
 
     /// Tells whether the script contains this exact choice at this exact moment.
-    fn scripts(&self, timed: &Timed<P::Operation>) -> bool {
+    fn scripts(&self, timed: &TimedChoice<P::Operation>) -> bool {
         let place = self.choices.binary_search_by_key(&timed.0, |(moment, _)| *moment);
         place.is_ok_and(|place| !self.by_hand[place] && self.choices[place] == *timed)
     }
 
     /// Returns the scripted choices from index `first` on.
-    pub(super) fn script_from(&self, first: usize) -> impl Iterator<Item = &Timed<P::Operation>> {
+    pub(super) fn script_from(
+        &self,
+        first: usize,
+    ) -> impl Iterator<Item = &TimedChoice<P::Operation>> {
         let all = self.choices.iter().zip(&self.by_hand).skip(first);
         all.filter(|(_, by_hand)| !**by_hand).map(|(timed, _)| timed)
     }
@@ -108,7 +111,7 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
     ///
     /// # Panics
     /// If there is no such branch.
-    pub fn own_choices(&self, branch: usize) -> impl Iterator<Item = &Timed<P::Operation>> {
+    pub fn own_choices(&self, branch: usize) -> impl Iterator<Item = &TimedChoice<P::Operation>> {
         let line = &self.branches[branch];
         let own = (line.shared..line.choices.len())
             .filter(move |place| !self.is_taken_over(branch, *place));
@@ -157,8 +160,8 @@ impl<P: Process, M: Monitor<P>> History<P, M> {
         let (parent, _) = line.parent.expect("the first branch goes on from none");
         let ahead = self.branches[parent].script_from(line.shared);
         let ahead = ahead.filter(|(moment, _)| without.binary_search(moment).is_err());
-        let all: Vec<&Timed<P::Operation>> = line.choices.iter().chain(ahead).collect();
-        let key = |(moment, _): &&Timed<P::Operation>| (moment.time_us, moment.taken.into());
+        let all: Vec<&TimedChoice<P::Operation>> = line.choices.iter().chain(ahead).collect();
+        let key = |(moment, _): &&TimedChoice<P::Operation>| (moment.time_us, moment.taken.into());
         let places = order(&all.iter().map(key).collect::<Vec<_>>());
         let choices = places.iter().map(|place| all[*place].clone()).collect();
         let by_hand = |place: &usize| line.by_hand.get(*place) == Some(&true);

@@ -7,7 +7,7 @@ use lockstep_kernel::network::{LinkSettings, MessageId, Transport};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::random::Probability;
 use lockstep_kernel::rules::Rules;
-use lockstep_kernel::run::{Goal, Run, Timed};
+use lockstep_kernel::run::{Goal, Run, TimedChoice};
 use lockstep_kernel::time::Moment;
 pub(crate) use lockstep_kernel::world::Surroundings;
 use lockstep_kernel::world::World;
@@ -70,7 +70,7 @@ pub(crate) fn lively(seed: u64) -> PingRun {
 }
 
 /// A run from its beginning straight to a goal.
-pub(crate) fn straight(mut run: PingRun, choices: &[Timed<Request>], goal: Goal) -> PingRun {
+pub(crate) fn straight(mut run: PingRun, choices: &[TimedChoice<Request>], goal: Goal) -> PingRun {
     while run.step(choices, goal).is_some() {}
     run.settle(goal);
     run

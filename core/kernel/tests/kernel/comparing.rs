@@ -5,7 +5,7 @@ use lockstep_kernel::compare::Finding;
 use lockstep_kernel::event::{Event, EventKind, LossReason};
 use lockstep_kernel::history::History;
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::run::{Goal, Timed};
+use lockstep_kernel::run::{Goal, TimedChoice};
 use lockstep_kernel::time::Moment;
 use proptest::prelude::*;
 
@@ -92,7 +92,7 @@ proptest! {
         slice in 1..2_000_u64,
     ) {
         let mut history = History::new(lively(41), script);
-        let mut own: Vec<Timed<Request>> = own;
+        let mut own: Vec<TimedChoice<Request>> = own;
         own.iter_mut().for_each(|(moment, _)| moment.time_us += grown_us);
         own.sort_by_key(|(moment, _)| *moment);
         history.grow(0, Moment::before(grown_us), own);

@@ -4,7 +4,7 @@ use lockstep_kernel::choice::Choice;
 use lockstep_kernel::event::EventKind;
 use lockstep_kernel::history::History;
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::run::{Goal, Run, Timed};
+use lockstep_kernel::run::{Goal, Run, TimedChoice};
 use lockstep_kernel::time::Moment;
 
 use crate::bench::{A, B, C, DELAY_US, PingRun, lively, portrait, rough, steady, straight, world};
@@ -12,7 +12,7 @@ use crate::ping::{DOWN, Ping, Request, Watch};
 
 type PingHistory = History<Ping, Watch>;
 
-fn history(choices: &[Timed<Request>]) -> PingHistory {
+fn history(choices: &[TimedChoice<Request>]) -> PingHistory {
     History::new(lively(31), choices.to_vec())
 }
 
@@ -102,7 +102,7 @@ fn to_act_at_the_edge_extends_the_branch_and_keeps_what_is_ahead() {
 }
 
 /// The moments and choices that are still ahead of the cursor.
-fn ahead(history: &PingHistory) -> Vec<Timed<Request>> {
+fn ahead(history: &PingHistory) -> Vec<TimedChoice<Request>> {
     history.branches()[history.current()].choices[history.run().applied()..].to_vec()
 }
 
@@ -151,7 +151,7 @@ fn the_script_leaves_alone_what_a_person_has_dealt_with() {
         history.go(before(50_000));
         history.act(deed.clone());
         let left = (0..script.len()).filter(|place| !left_out.contains(place));
-        let left: Vec<Timed<Request>> = left.map(|place| script[place].clone()).collect();
+        let left: Vec<TimedChoice<Request>> = left.map(|place| script[place].clone()).collect();
         assert_eq!(ahead(&history), left, "{deed:?}");
         // Where something is left out a branch grows, and the script is still there.
         let count = if left_out.is_empty() { 1 } else { 2 };

@@ -3,7 +3,7 @@
 use lockstep_kernel::choice::{Choice, Refusal};
 use lockstep_kernel::event::{Event, EventKind, LossReason};
 use lockstep_kernel::network::{LinkSettings, MessageId};
-use lockstep_kernel::run::{Goal, Timed};
+use lockstep_kernel::run::{Goal, TimedChoice};
 use lockstep_kernel::time::Moment;
 
 use crate::bench::{A, B, Bench, DELAY_US, Surroundings, lively, one_in, steady, straight, world};
@@ -188,7 +188,7 @@ fn what_is_lost_on_a_cut_link_is_caused_by_the_cut() {
 
 #[test]
 fn a_named_message_is_the_same_one_after_a_replay() {
-    let choices: Vec<Timed<Request>> = {
+    let choices: Vec<TimedChoice<Request>> = {
         let alone = straight(lively(8), &[], Goal::Moment(Moment::before(40_000)));
         let named: Vec<MessageId> = alone.world.flights().map(|flight| flight.id).collect();
         assert!(named.len() > 3);

@@ -12,7 +12,7 @@ use lockstep_kernel::history::keep_ascending;
 use lockstep_kernel::monitor::Monitor;
 use lockstep_kernel::network::{LinkSettings, MessageId};
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::run::{Goal, Run, Timed};
+use lockstep_kernel::run::{Goal, Run, TimedChoice};
 use lockstep_kernel::time::Moment;
 use lockstep_kernel::world::{Node, Stepped, World};
 use proptest::collection::vec;
@@ -45,7 +45,7 @@ fn nodes() -> impl Iterator<Item = NodeId> + Clone {
     (0..NODES).map(NodeId)
 }
 
-fn run(seed: u64, script: &[Timed<Say>]) -> Run<Relay, Nobody> {
+fn run(seed: u64, script: &[TimedChoice<Say>]) -> Run<Relay, Nobody> {
     let processes = nodes().map(|_| Relay::new(NODES)).collect();
     let network = LinkSettings { loss: one_in(6), duplicate: one_in(6), ..rough(seed).network };
     let surroundings = lockstep_kernel::world::Surroundings { network, ..rough(seed) };
@@ -146,7 +146,7 @@ fn choice() -> impl Strategy<Value = Choice<Say>> {
 }
 
 /// Random choices; then everything is made whole, and later everybody speaks to all, twice.
-fn script() -> impl Strategy<Value = Vec<Timed<Say>>> {
+fn script() -> impl Strategy<Value = Vec<TimedChoice<Say>>> {
     let timed = (0..WHOLE_US).prop_map(Moment::before);
     vec((timed, choice()), 0..60).prop_map(|mut script| {
         keep_ascending(&mut script);
@@ -190,7 +190,7 @@ proptest! {
 #[test]
 fn crashes_reset_links_and_much_is_heard() {
     let say = |node| Choice::Operate { node, operation: Say { to: NodeId(1), count: 3 } };
-    let mut script: Vec<Timed<Say>> =
+    let mut script: Vec<TimedChoice<Say>> =
         (1..20).map(|round| (Moment::before(round * 40_000), say(NodeId(0)))).collect();
     for round in 1..4 {
         let crash_us = round * 200_000;

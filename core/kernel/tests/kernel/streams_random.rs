@@ -11,7 +11,7 @@ use lockstep_kernel::event::{Event, EventKind};
 use lockstep_kernel::history::keep_ascending;
 use lockstep_kernel::network::{LinkSettings, Transport};
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::run::{Goal, Run, Timed};
+use lockstep_kernel::run::{Goal, Run, TimedChoice};
 use lockstep_kernel::time::Moment;
 use proptest::prelude::*;
 
@@ -92,7 +92,7 @@ fn recorded(events: &[Event<Ping>]) -> Record {
 }
 
 /// Everything that was done to a world is undone.
-fn made_whole(at: Moment) -> Vec<Timed<Request>> {
+fn made_whole(at: Moment) -> Vec<TimedChoice<Request>> {
     let nodes = || (0..NODES).map(NodeId);
     let fault_free = LinkSettings { delay_min_us: 500, ..steady().network };
     let mut all: Vec<Choice<Request>> = nodes().map(Choice::Restart).collect();
@@ -107,7 +107,7 @@ fn the_record_sees_messages_of_many_epochs() {
     let (from, to) = (NodeId(0), NodeId(2));
     let cut =
         |round: u64| at(round * 60, Choice::Cut { from, to, both_ways: round.is_multiple_of(2) });
-    let mut script: Vec<Timed<Request>> = (1..6).map(cut).collect();
+    let mut script: Vec<TimedChoice<Request>> = (1..6).map(cut).collect();
     script.extend((1..6).map(|round: u64| at(round * 60 + 5, Choice::HealAll)));
     script.push(at(60, Choice::Crash(NodeId(1))));
     script.push(at(90, Choice::Restart(NodeId(1))));

@@ -14,7 +14,7 @@ use lockstep_kernel::history::{Band, History, Record, keep_ascending};
 use lockstep_kernel::monitor::Monitor;
 use lockstep_kernel::network::{LinkSettings, MessageId};
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::run::{Goal, Run, Timed};
+use lockstep_kernel::run::{Goal, Run, TimedChoice};
 use lockstep_kernel::time::Moment;
 
 use crate::bench::{PingChoice, PingRun, lively, one_in, portrait, rough, straight, world};
@@ -97,7 +97,7 @@ fn moment() -> impl Strategy<Value = Moment> {
     (time, taken).prop_map(|(time_us, taken)| Moment { time_us, taken })
 }
 
-pub(crate) fn choices(most: usize) -> impl Strategy<Value = Vec<Timed<Request>>> {
+pub(crate) fn choices(most: usize) -> impl Strategy<Value = Vec<TimedChoice<Request>>> {
     vec((moment(), choice()), 0..most)
 }
 
@@ -121,7 +121,7 @@ enum Move {
     /// Switch to a branch, modulo their number.
     Switch(usize),
     /// Grow a branch from one, modulo their number.
-    Grow(usize, u64, Vec<Timed<Request>>),
+    Grow(usize, u64, Vec<TimedChoice<Request>>),
     /// Take a branch away, modulo their number, if there are two.
     Remove(usize),
 }
@@ -144,7 +144,7 @@ fn moves() -> impl Strategy<Value = Vec<Move>> {
 /// What the model knows of a branch: its choices, and how far it has been seen.
 #[derive(Clone, Debug, Default)]
 struct Line {
-    choices: Vec<Timed<Request>>,
+    choices: Vec<TimedChoice<Request>>,
     /// For each choice whether it was made by an act, and is not of the script.
     by_hand: Vec<bool>,
     /// Where it grew from its parent.
@@ -161,7 +161,7 @@ impl Line {
     }
 
     /// Leaves out some choices after the first `applied`.
-    fn without(self, applied: usize, is_out: impl Fn(&Timed<Request>, bool) -> bool) -> Self {
+    fn without(self, applied: usize, is_out: impl Fn(&TimedChoice<Request>, bool) -> bool) -> Self {
         let all = self.choices.into_iter().zip(self.by_hand).enumerate();
         let stays =
             all.filter(|(place, (timed, by_hand))| *place < applied || !is_out(timed, *by_hand));
@@ -170,7 +170,7 @@ impl Line {
     }
 
     /// Whether its script makes this very choice at this very moment.
-    fn scripts(&self, timed: &Timed<Request>) -> bool {
+    fn scripts(&self, timed: &TimedChoice<Request>) -> bool {
         self.choices.iter().zip(&self.by_hand).any(|(own, by_hand)| own == timed && !by_hand)
     }
 }
@@ -181,7 +181,7 @@ struct Journey {
 }
 
 impl Journey {
-    fn new(mut choices: Vec<Timed<Request>>) -> Self {
+    fn new(mut choices: Vec<TimedChoice<Request>>) -> Self {
         keep_ascending(&mut choices);
         let by_hand = vec![false; choices.len()];
         let line = Line { choices: choices.clone(), by_hand, ..Line::default() };
@@ -270,7 +270,7 @@ impl Journey {
         ahead.filter(|(_, ahead)| choice.overrules(ahead)).any(is_own)
     }
 
-    fn grow(&mut self, parent: usize, at_us: u64, mut choices: Vec<Timed<Request>>) {
+    fn grow(&mut self, parent: usize, at_us: u64, mut choices: Vec<TimedChoice<Request>>) {
         let parent = parent % self.lines.len();
         let at = Moment::before(at_us).max(self.lines[parent].grew_at);
         choices.iter_mut().for_each(|(moment, _)| moment.time_us += at.time_us + 1);

@@ -10,7 +10,7 @@ use crate::check::linearizability::Verdict;
 use crate::lab::faults::LabRun;
 use crate::lab::linearizability::{BUDGET, Histories, HistoryJudge, Seen};
 use crate::lab::session::excess;
-use crate::lab::{LabConfig, Timed};
+use crate::lab::{LabConfig, TimedChoice};
 use crate::sim::run::Goal;
 
 /// The fewest steps of a stride.
@@ -47,7 +47,7 @@ impl HistoryScout {
     pub(crate) fn failure_in(
         &mut self,
         config: &LabConfig,
-        choices: &[Timed],
+        choices: &[TimedChoice],
         step: u64,
     ) -> Option<Check> {
         while let Self::Sound(sound) = self
@@ -64,7 +64,7 @@ impl HistoryScout {
 fn stride(
     config: &LabConfig,
     histories: &dyn Histories,
-    choices: &[Timed],
+    choices: &[TimedChoice],
     sound: &LabRun,
 ) -> HistoryScout {
     let steps = sound.world.steps();
@@ -90,7 +90,7 @@ fn stride(
 }
 
 /// Returns a copy of a run that has taken `steps` steps in all, or as many as it can.
-fn advanced(run: &LabRun, choices: &[Timed], steps: u64) -> Box<LabRun> {
+fn advanced(run: &LabRun, choices: &[TimedChoice], steps: u64) -> Box<LabRun> {
     let mut run = Box::new(run.clone());
     while excess(&run).is_none() && run.step(choices, Goal::Steps(steps)).is_some() {}
     run

@@ -14,7 +14,7 @@ use crate::format::word::{instead, shortened};
 use crate::format::{Constraint, ErrorKind, InputError};
 use crate::lab::query::{LONGEST_QUERY, Question, Subject, Topic, one_of, topics};
 use crate::lab::session::watched;
-use crate::lab::{Lab, LabConfig, NodeName, Session, Timed};
+use crate::lab::{Lab, LabConfig, NodeName, Session, TimedChoice};
 
 /// The words with which people go on after a whole condition.
 const CONNECTIVES: [&str; 13] = [
@@ -43,7 +43,10 @@ pub(super) fn refusal(wrong: ErrorKind, typed: &str, possible: &[String]) -> Inp
 
 impl<'a> Scope<'a> {
     /// Creates the scope of a run in which a person may still act.
-    pub fn new<'b>(config: &'a LabConfig, choices: impl IntoIterator<Item = &'b Timed>) -> Self {
+    pub fn new<'b>(
+        config: &'a LabConfig,
+        choices: impl IntoIterator<Item = &'b TimedChoice>,
+    ) -> Self {
         Self { config, texts: Texts::of(config, choices.into_iter()), is_closed: false }
     }
 

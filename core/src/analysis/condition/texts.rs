@@ -1,7 +1,7 @@
 //! The keys and values that the key-value store can hold in a run, to tell misspelt ones.
 
 use crate::lab::machine::AnyRequest;
-use crate::lab::{Choice, LabConfig, Timed};
+use crate::lab::{Choice, LabConfig, TimedChoice};
 use crate::raft::store::{Operation, Text};
 use crate::sim::liar::Edit;
 
@@ -21,7 +21,10 @@ pub(crate) struct Texts {
 
 impl Texts {
     /// Collects them from a configuration and choices.
-    pub(crate) fn of<'a>(config: &LabConfig, choices: impl Iterator<Item = &'a Timed>) -> Self {
+    pub(crate) fn of<'a>(
+        config: &LabConfig,
+        choices: impl Iterator<Item = &'a TimedChoice>,
+    ) -> Self {
         let mut texts = Self { keys: RANDOM_KEYS.map(Text::from).into(), values: Vec::new() };
         for (_, preset) in &config.presets {
             preset.operations().for_each(|(_, operation)| texts.add(&operation));

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::lookout::Lookout;
 use super::{Curve, Decider, Future, Odds, Point, Share};
-use crate::lab::Timed;
+use crate::lab::TimedChoice;
 use crate::sim::run::Goal;
 
 /// Where a run was decided.
@@ -70,7 +70,7 @@ impl Odds<'_> {
         next.step(own, Goal::Steps(fork.steps() + 1));
         let without = [made, &own[next.applied()..]].concat();
         let lookout = Lookout::at(&fork, self.outcome);
-        let differs = |choices: &&[Timed]| {
+        let differs = |choices: &&[TimedChoice]| {
             lookout.follow(&mut fork.begin(seed), choices, fork.end()).is_some() != in_the_run
         };
         if let Some(choices) = [&without, made].into_iter().find(differs) {

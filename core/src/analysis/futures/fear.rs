@@ -12,7 +12,7 @@ use super::fork::Fork;
 use super::lookout::{Lookout, Troubled};
 use super::{Future, Outcome};
 use crate::lab::faults::{Families, Purpose, Trouble};
-use crate::lab::{Choice, Session, Timed};
+use crate::lab::{Choice, Session, TimedChoice};
 use crate::sim::history::keep_ascending;
 use crate::sim::time::Moment;
 
@@ -32,7 +32,7 @@ pub struct Found {
     /// The future.
     pub future: Future,
     /// Its choices before the outcome that the run does not have.
-    pub needed: Vec<Timed>,
+    pub needed: Vec<TimedChoice>,
 }
 
 impl<'a> Fear<'a> {
@@ -115,12 +115,12 @@ impl<'a> Fear<'a> {
 }
 
 /// Which choices stay: the script, the faults in these places, and the end of each.
-fn staying(choices: &[(Timed, Purpose)], faults: &[usize]) -> Vec<bool> {
+fn staying(choices: &[(TimedChoice, Purpose)], faults: &[usize]) -> Vec<bool> {
     let mut stays: Vec<bool> = choices.iter().map(|(_, it)| *it == Purpose::Script).collect();
     for place in faults {
         stays[*place] = true;
         let ((_, fault), _) = &choices[*place];
-        let is_its_end = |((_, later), purpose): &(Timed, Purpose)| {
+        let is_its_end = |((_, later), purpose): &(TimedChoice, Purpose)| {
             *purpose == Purpose::End && ends(later, fault)
         };
         if let Some(distance) = choices[*place..].iter().position(is_its_end) {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::lab::faults::LabRun;
-use crate::lab::{Choice, Session, Timed};
+use crate::lab::{Choice, Session, TimedChoice};
 use crate::sim::history::keep_ascending;
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
@@ -17,7 +17,7 @@ pub struct Future {
     /// Where it parts from the run.
     pub at: Moment,
     /// Its choices from there on.
-    pub choices: Vec<Timed>,
+    pub choices: Vec<TimedChoice>,
     /// Where one sees how it ends.
     pub end: Moment,
 }
@@ -88,18 +88,18 @@ impl<'a> Fork<'a> {
     }
 
     /// The choices that led here.
-    pub(super) fn made(&self) -> &'a [Timed] {
+    pub(super) fn made(&self) -> &'a [TimedChoice] {
         &self.session.choices()[..self.run.as_ref().map_or(0, LabRun::applied)]
     }
 
     /// The choices that lie ahead, if they are made.
-    pub(super) fn ahead(&self) -> Option<&'a [Timed]> {
+    pub(super) fn ahead(&self) -> Option<&'a [TimedChoice]> {
         let ahead = &self.session.choices()[self.made().len()..];
         self.goes_on.then(|| if self.is_manual() { &[][..] } else { ahead })
     }
 
     /// All choices of the future that has the luck of a seed.
-    pub(super) fn with_luck(&self, seed: u64) -> Vec<Timed> {
+    pub(super) fn with_luck(&self, seed: u64) -> Vec<TimedChoice> {
         let mut choices = self.made().to_vec();
         choices.extend(self.run.is_some().then(|| (self.moment(), Choice::Reseed(seed))));
         choices.extend(self.is_manual().then(|| (self.moment(), Choice::Manual(false))));
@@ -111,7 +111,7 @@ impl<'a> Fork<'a> {
     }
 
     /// The future of a seed, given all of its choices.
-    pub(super) fn future(&self, seed: u64, choices: &[Timed], end: Moment) -> Future {
+    pub(super) fn future(&self, seed: u64, choices: &[TimedChoice], end: Moment) -> Future {
         let seed = if self.run.is_some() { self.session.seed() } else { seed };
         Future { seed, at: self.moment(), choices: choices[self.made().len()..].to_vec(), end }
     }

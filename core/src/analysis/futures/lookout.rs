@@ -9,7 +9,7 @@ use crate::analysis::walk::{Glance, Roles};
 use crate::lab::faults::{Ending, LabRun, Purpose, Sequel, Trouble, history_failure};
 use crate::lab::query::Witness;
 use crate::lab::session::excess;
-use crate::lab::{LabConfig, Timed};
+use crate::lab::{LabConfig, TimedChoice};
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
 
@@ -30,7 +30,7 @@ pub(super) struct Lookout<'a> {
 /// A future with random faults.
 pub(super) struct Troubled {
     /// Its choices since it parted from the run.
-    pub(super) choices: Vec<(Timed, Purpose)>,
+    pub(super) choices: Vec<(TimedChoice, Purpose)>,
     /// When it is over.
     pub(super) end: Moment,
     /// Where the outcome is to be seen, if it came about.
@@ -39,13 +39,13 @@ pub(super) struct Troubled {
 
 impl Troubled {
     /// All choices, from the start of the run.
-    pub(super) fn all_choices(&self, fork: &Fork<'_>) -> Vec<Timed> {
+    pub(super) fn all_choices(&self, fork: &Fork<'_>) -> Vec<TimedChoice> {
         fork.made().iter().chain(self.choices.iter().map(|(timed, _)| timed)).cloned().collect()
     }
 }
 
 /// Takes the next step before a goal. `false`: there is none, or the run has reached a limit.
-pub(super) fn step(run: &mut LabRun, choices: &[Timed], goal: Goal) -> bool {
+pub(super) fn step(run: &mut LabRun, choices: &[TimedChoice], goal: Goal) -> bool {
     let is_over = run.world.steps().is_multiple_of(SLICE) && excess(run).is_some();
     !is_over && run.step(choices, goal).is_some()
 }
@@ -71,7 +71,7 @@ impl<'a> Lookout<'a> {
     }
 
     /// Takes a run on until the condition comes true next, and says when.
-    fn next(&mut self, run: &mut LabRun, choices: &[Timed], goal: Goal) -> Option<Moment> {
+    fn next(&mut self, run: &mut LabRun, choices: &[TimedChoice], goal: Goal) -> Option<Moment> {
         let mut roles = Roles::of(run);
         let condition = self.outcome.condition();
         let needs_history = condition.needs_history(self.config.lab());
@@ -102,7 +102,7 @@ impl<'a> Lookout<'a> {
     pub(super) fn follow(
         &self,
         run: &mut LabRun,
-        choices: &[Timed],
+        choices: &[TimedChoice],
         end: Moment,
     ) -> Option<Moment> {
         let goal = Goal::Moment(end);

@@ -2,7 +2,7 @@
 
 use super::{Awaited, Hindrance, Obstacle};
 use crate::lab::machine::AnyStateMachine;
-use crate::lab::{Choice, Event, EventKind, Node, Session, Timed, TraceEvent};
+use crate::lab::{Choice, Event, EventKind, Node, Session, TimedChoice, TraceEvent};
 use crate::raft::message::Message;
 use crate::raft::server::{Ballot, Role, Server};
 use crate::sim::event::{EventId, LossReason};
@@ -197,7 +197,7 @@ impl Past<'_> {
 
     /// Whether a node has stood still at some time since the timer was set, and since which choice.
     fn stopped(&self, node: NodeId, waits: NodeId) -> Option<Obstacle> {
-        let (mut stop, mut ended) = (None::<(Hindrance, &Timed)>, None);
+        let (mut stop, mut ended) = (None::<(Hindrance, &TimedChoice)>, None);
         let mut place = self.session.config().places.of(self.session.names().name(node));
         for timed in self.choices() {
             let (at, choice) = timed;
@@ -248,12 +248,12 @@ impl Past<'_> {
     }
 
     /// The choices that were made so far.
-    fn choices(&self) -> impl Iterator<Item = &Timed> {
+    fn choices(&self) -> impl Iterator<Item = &TimedChoice> {
         self.session.choices().iter().take_while(|(at, _)| *at < self.now)
     }
 
     /// The event in which a choice was made.
-    fn chosen(&self, (at, choice): &Timed) -> Option<Event> {
+    fn chosen(&self, (at, choice): &TimedChoice) -> Option<Event> {
         let is_it = |event: &&Event| {
             event.time_us == at.time_us
                 && matches!(&event.what, EventKind::Chosen(made) if made == choice)

@@ -9,7 +9,7 @@ use std::mem::discriminant;
 use super::{AFTER_VARIANTS, Runner};
 use crate::exercise::{Assignment, Variant};
 use crate::lab::renaming::{named_nodes, with_nodes};
-use crate::lab::{Choice, NodeName, Session, Timed};
+use crate::lab::{Choice, NodeName, Session, TimedChoice};
 use crate::sim::network::MessageId;
 use crate::sim::process::NodeId;
 use crate::sim::run::Goal;
@@ -26,7 +26,7 @@ const MAX_WAITED_STEPS: u64 = 200;
 pub(super) struct Adapter<'a> {
     assignment: &'a Assignment,
     /// The moves, grouped into taps.
-    taps: Vec<Vec<Timed>>,
+    taps: Vec<Vec<TimedChoice>>,
     situations: Vec<Situation>,
 }
 
@@ -39,7 +39,12 @@ struct Situation {
 }
 
 /// Plays an exercise with these moves up to a moment.
-fn played(assignment: &Assignment, moves: &[Timed], to: Moment, runner: &mut Runner) -> Session {
+fn played(
+    assignment: &Assignment,
+    moves: &[TimedChoice],
+    to: Moment,
+    runner: &mut Runner,
+) -> Session {
     let mut session = assignment.open(moves);
     session.go(Goal::Moment(to));
     runner.steps += session.steps();
@@ -87,9 +92,13 @@ fn next_message(session: &mut Session, like: MessageId, kind: &str) -> Option<Me
 
 impl<'a> Adapter<'a> {
     /// Replays the author's run, and records the situation of each move.
-    pub(super) fn new(assignment: &'a Assignment, moves: &[Timed], runner: &mut Runner) -> Self {
+    pub(super) fn new(
+        assignment: &'a Assignment,
+        moves: &[TimedChoice],
+        runner: &mut Runner,
+    ) -> Self {
         let mut session = played(assignment, moves, Moment::START, runner);
-        let situation = |(at, choice): &Timed| {
+        let situation = |(at, choice): &TimedChoice| {
             session.go(Goal::Moment(*at));
             Situation::of(&session, choice)
         };
@@ -99,8 +108,8 @@ impl<'a> Adapter<'a> {
     }
 
     /// Returns the moves with the roles, times and value of `variant`, whose exercise is `own`.
-    pub(super) fn translated(&self, own: &Assignment, variant: &Variant) -> Vec<Timed> {
-        let translate = |timed: &Timed| variant.choice(timed, self.assignment.config());
+    pub(super) fn translated(&self, own: &Assignment, variant: &Variant) -> Vec<TimedChoice> {
+        let translate = |timed: &TimedChoice| variant.choice(timed, self.assignment.config());
         let taps = self.taps.iter().map(|tap| tap.iter().map(translate).collect());
         own.joined(&taps.collect::<Vec<_>>())
     }
@@ -111,7 +120,7 @@ impl<'a> Adapter<'a> {
         own: &Assignment,
         variant: &Variant,
         runner: &mut Runner,
-    ) -> Option<Vec<Timed>> {
+    ) -> Option<Vec<TimedChoice>> {
         // By hand, the taps decide every role and every order, so the seed leaves nothing to adapt.
         if own.is_manual() {
             return None;
@@ -133,14 +142,19 @@ impl<'a> Adapter<'a> {
 
     /// Plays the variant move by move. Each move names the nodes that have the same roles there as
     /// in the author's run, and a message of the same kind.
-    fn followed(&self, own: &Assignment, variant: &Variant, runner: &mut Runner) -> Vec<Timed> {
+    fn followed(
+        &self,
+        own: &Assignment,
+        variant: &Variant,
+        runner: &mut Runner,
+    ) -> Vec<TimedChoice> {
         let names = own.config().names();
         let kind = |node: NodeId| discriminant(&names.name(node));
         // For each node of the translated moves, the node that stands in for it.
         let mut stand_ins: Vec<NodeId> = names.nodes().map(|(node, _)| node).collect();
         // A node that a move has named keeps its stand-in, so that a restart follows its crash.
         let mut fixed: Vec<NodeId> = Vec::new();
-        let mut moves: Vec<Timed> = Vec::new();
+        let mut moves: Vec<TimedChoice> = Vec::new();
         for ((at, choice), situation) in self.translated(own, variant).iter().zip(&self.situations)
         {
             let mut at = moves.last().map_or(*at, |(last, _)| *last.max(at));
@@ -174,7 +188,7 @@ impl<'a> Adapter<'a> {
 }
 
 /// Lists the moves with a node that they name exchanged for another of its kind.
-fn swaps(own: &Assignment, moves: &[Timed]) -> Vec<Vec<Timed>> {
+fn swaps(own: &Assignment, moves: &[TimedChoice]) -> Vec<Vec<TimedChoice>> {
     let names = own.config().names();
     let mut pairs = Vec::new();
     for one in moves.iter().flat_map(|(_, choice)| named_nodes(choice)) {
@@ -197,7 +211,7 @@ fn swaps(own: &Assignment, moves: &[Timed]) -> Vec<Vec<Timed>> {
     pairs.into_iter().take(MAX_SWAPS).map(swapped).collect()
 }
 
-fn shifted(moves: &[Timed], by_ms: i64) -> Vec<Timed> {
+fn shifted(moves: &[TimedChoice], by_ms: i64) -> Vec<TimedChoice> {
     let by_us = by_ms * MILLISECOND_US.cast_signed();
     let shift = |at: &Moment| Moment { time_us: at.time_us.saturating_add_signed(by_us), ..*at };
     moves.iter().map(|(at, choice)| (shift(at), choice.clone())).collect()

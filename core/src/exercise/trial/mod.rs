@@ -18,7 +18,7 @@ use super::recipe::{Count, Recipe};
 use super::{Assignment, Attempt};
 use crate::analysis::futures::Share;
 use crate::analysis::goal::Replay;
-use crate::lab::Timed;
+use crate::lab::TimedChoice;
 use crate::lab::numbered::AnySetting;
 use crate::scenario::exercise::Variation;
 use adapt::Adapter;
@@ -64,7 +64,7 @@ pub struct Report {
     /// The random attempts that pass.
     pub random: Share,
     /// The shortest solution found.
-    pub shortest: Vec<Timed>,
+    pub shortest: Vec<TimedChoice>,
     /// The number and value of a setting that solves the lines `with your setting`.
     pub setting: Option<(u16, u64)>,
     /// Whether the limit on steps cut the variants or the random attempts short.
@@ -85,7 +85,7 @@ pub enum Flaw {
 }
 
 /// A student's exercise, and moves that solve it.
-type Solved = (Assignment, Vec<Timed>);
+type Solved = (Assignment, Vec<TimedChoice>);
 
 /// A judge of attempts that counts its steps.
 struct Runner {
@@ -102,14 +102,14 @@ impl Runner {
     }
 
     /// Tells whether the moves are allowed and reach the goal.
-    fn passes(&mut self, assignment: &Assignment, moves: &[Timed]) -> bool {
+    fn passes(&mut self, assignment: &Assignment, moves: &[TimedChoice]) -> bool {
         let attempt = Attempt { moves: moves.to_vec(), setting: self.setting };
         assignment.check(&attempt).is_ok()
             && assignment.judge_counting(&attempt, &mut self.steps).is_ok_and(|it| it.is_reached())
     }
 
     /// Checks that the moves solve the exercise, and finds a setting if the goal asks for one.
-    fn confirm(&mut self, assignment: &Assignment, moves: &[Timed]) -> Result<(), Flaw> {
+    fn confirm(&mut self, assignment: &Assignment, moves: &[TimedChoice]) -> Result<(), Flaw> {
         let mut attempt = Attempt { moves: moves.to_vec(), setting: None };
         assignment.check(&attempt).map_err(|_| Flaw::NotAllowed)?;
         let mut settings = assignment.settings().into_iter();
@@ -153,7 +153,12 @@ impl Runner {
     }
 
     /// Tells whether the moves that solve `giver` solve `own` when counted in steps or in time.
-    fn passes_as_recipe(&mut self, giver: &Assignment, moves: &[Timed], own: &Assignment) -> bool {
+    fn passes_as_recipe(
+        &mut self,
+        giver: &Assignment,
+        moves: &[TimedChoice],
+        own: &Assignment,
+    ) -> bool {
         // Taps are told without times.
         if own.is_manual() {
             return self.passes(own, &own.joined(&giver.split(moves)));
@@ -167,7 +172,12 @@ impl Runner {
 
     /// Drops moves or taps one by one, as long as the rest passes and `percent` of the steps are
     /// not used.
-    fn shorten(&mut self, assignment: &Assignment, moves: &[Timed], percent: u64) -> Vec<Timed> {
+    fn shorten(
+        &mut self,
+        assignment: &Assignment,
+        moves: &[TimedChoice],
+        percent: u64,
+    ) -> Vec<TimedChoice> {
         let (mut moves, mut taps) = (moves.to_vec(), assignment.split(moves));
         // From the end: a repair often becomes needless before its fault does.
         for index in (0..taps.len()).rev() {
@@ -192,7 +202,7 @@ impl Assignment {
     /// If the moves do not solve the exercise, or it needs none.
     pub fn trial(
         &self,
-        moves: &[Timed],
+        moves: &[TimedChoice],
         max_steps: u64,
         progress: &mut dyn FnMut(u64),
     ) -> Result<Trial, Flaw> {
@@ -229,7 +239,7 @@ impl Assignment {
     /// Returns this exercise with the widest variation that is fair to all students tried.
     fn most_varied(
         &self,
-        moves: &[Timed],
+        moves: &[TimedChoice],
         runner: &mut Runner,
         report: &mut Report,
         progress: &mut dyn FnMut(u64),
@@ -285,7 +295,7 @@ impl Assignment {
     /// Counts the random attempts that pass, and looks among them for a shorter solution.
     fn try_random(
         &self,
-        moves: &[Timed],
+        moves: &[TimedChoice],
         runner: &mut Runner,
         report: &mut Report,
         progress: &mut dyn FnMut(u64),

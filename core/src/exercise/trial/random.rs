@@ -5,7 +5,7 @@ use crate::analysis::goal::MAX_JUDGED_STEPS;
 use crate::exercise::Assignment;
 use crate::lab::config::bounds::check_choice;
 use crate::lab::machine::AnyRequest;
-use crate::lab::{Choice, Session, Timed};
+use crate::lab::{Choice, Session, TimedChoice};
 use crate::raft::participant::Timer;
 use crate::scenario::exercise::{MoveKind, Permission};
 use crate::sim::disk::DiskSpeed;
@@ -70,7 +70,11 @@ fn messages(assignment: &Assignment, runner: &mut Runner) -> Vec<(Moment, Messag
 
 impl<'a> RandomMoves<'a> {
     /// Collects the requests and messages that random moves can name.
-    pub(super) fn new(assignment: &'a Assignment, solution: &[Timed], runner: &mut Runner) -> Self {
+    pub(super) fn new(
+        assignment: &'a Assignment,
+        solution: &[TimedChoice],
+        runner: &mut Runner,
+    ) -> Self {
         let config = assignment.config();
         let made = assignment.start.choices.iter().chain(solution);
         let made = made.filter_map(|(_, choice)| match choice {
@@ -85,7 +89,7 @@ impl<'a> RandomMoves<'a> {
     }
 
     /// Draws the attempt with this number: from one move up to as many as are allowed.
-    pub(super) fn attempt(&self, number: u64) -> Vec<Timed> {
+    pub(super) fn attempt(&self, number: u64) -> Vec<TimedChoice> {
         let allow = &self.assignment.exercise.allow;
         let rng = RandomStream::new(self.assignment.start.seed).stream(number);
         let draws = &mut Draws { rng, count: 0 };
@@ -93,21 +97,21 @@ impl<'a> RandomMoves<'a> {
         if self.assignment.is_manual() {
             return self.taps(count, draws);
         }
-        let mut moves: Vec<Timed> =
+        let mut moves: Vec<TimedChoice> =
             (0..count).filter_map(|_| self.allowed(&self.messages, draws)).collect();
         moves.sort_by_key(|(at, _)| *at);
         moves
     }
 
     /// Draws a move of an allowed kind, which may name one of these messages.
-    fn allowed(&self, messages: &[(Moment, MessageId)], draws: &mut Draws) -> Option<Timed> {
+    fn allowed(&self, messages: &[(Moment, MessageId)], draws: &mut Draws) -> Option<TimedChoice> {
         let permission = draws.pick(&self.assignment.exercise.allow.moves)?;
-        let is_valid = |(_, choice): &Timed| self.is_valid(choice, permission);
+        let is_valid = |(_, choice): &TimedChoice| self.is_valid(choice, permission);
         (0..MAX_DRAWS).filter_map(|_| self.draw(permission, messages, draws)).find(is_valid)
     }
 
     /// Makes up to `count` random taps, and returns their moves.
-    fn taps(&self, count: u64, draws: &mut Draws) -> Vec<Timed> {
+    fn taps(&self, count: u64, draws: &mut Draws) -> Vec<TimedChoice> {
         let mut session = self.assignment.played_by_hand(&[]);
         let before = session.choices().len();
         for _ in 0..count {
@@ -151,7 +155,7 @@ impl<'a> RandomMoves<'a> {
         permission: &Permission,
         messages: &[(Moment, MessageId)],
         draws: &mut Draws,
-    ) -> Option<Timed> {
+    ) -> Option<TimedChoice> {
         let (start, allow) = (&self.assignment.start, &self.assignment.exercise.allow);
         let mut at = Moment::before(draws.between(allow.from_us, start.until_us));
         let nodes = self.assignment.nodes(permission);

@@ -6,7 +6,7 @@ use crate::analysis::condition::{Occasion, Relation};
 use crate::analysis::goal::GoalLine;
 use crate::exercise::Assignment;
 use crate::lab::renaming::named_nodes;
-use crate::lab::{Choice, Timed};
+use crate::lab::{Choice, TimedChoice};
 use crate::scenario::exercise::{MAX_EXERCISE_US, Variation};
 use crate::sim::process::NodeId;
 use crate::sim::time::SECOND_US;
@@ -39,7 +39,7 @@ pub(super) fn none() -> Variation {
 }
 
 /// Lists the variations to try. Each changes something that the exercise has.
-pub(super) fn candidates(assignment: &Assignment, moves: &[Timed]) -> Vec<Variation> {
+pub(super) fn candidates(assignment: &Assignment, moves: &[TimedChoice]) -> Vec<Variation> {
     let (roles, value) = (roles(assignment), value(assignment, moves));
     let (start, from_us) = (&assignment.start, assignment.exercise.allow.from_us);
     // Taps have no times that a delay could change.
@@ -78,7 +78,7 @@ fn roles(assignment: &Assignment) -> Vec<Vec<NodeId>> {
 }
 
 /// Finds a number that a request carries, and that the goal expects as an answer.
-fn value(assignment: &Assignment, moves: &[Timed]) -> Option<u32> {
+fn value(assignment: &Assignment, moves: &[TimedChoice]) -> Option<u32> {
     let is_requested = |answer: &String| {
         assignment.start.choices.iter().chain(moves).any(|(_, choice)| {
             matches!(choice, Choice::Operate { operation, .. }

@@ -19,7 +19,7 @@ use super::trouble::Sequel;
 use crate::check::Check;
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::session::MAX_STEPS;
-use crate::lab::{Choice, LabMonitor, Timed};
+use crate::lab::{Choice, LabMonitor, TimedChoice};
 use crate::raft::ClusterNode;
 use crate::sim::bounds::Bounds;
 use crate::sim::clock::TRUE_RATE_PPM;
@@ -88,7 +88,7 @@ pub(crate) enum Purpose {
 pub(crate) struct Nemesis {
     pub(crate) profile: FaultProfile,
     pub(crate) rng: Rng,
-    choices: Vec<Timed>,
+    choices: Vec<TimedChoice>,
     /// The purposes of the last entries of `choices`: all but those that the run started with.
     purposes: Vec<Purpose>,
     /// The scheduled choices, each with its due time in microseconds.
@@ -122,7 +122,7 @@ impl Nemesis {
     /// Creates a nemesis that continues an existing run.
     pub(super) fn going_on(profile: FaultProfile, rng: Rng, sequel: Sequel<'_>) -> Self {
         let ahead = sequel.ahead.unwrap_or_default();
-        let put_down = |(at, choice): &Timed| (at.time_us, choice.clone(), Purpose::Script);
+        let put_down = |(at, choice): &TimedChoice| (at.time_us, choice.clone(), Purpose::Script);
         Self {
             choices: sequel.made.to_vec(),
             later: ahead.iter().map(put_down).collect(),
@@ -134,12 +134,12 @@ impl Nemesis {
     }
 
     /// Returns all choices of the run.
-    pub(super) fn into_choices(self) -> Vec<Timed> {
+    pub(super) fn into_choices(self) -> Vec<TimedChoice> {
         self.choices
     }
 
     /// Returns the choices that the nemesis made, and those still scheduled when the run ended.
-    pub(super) fn into_new_choices(mut self) -> Vec<(Timed, Purpose)> {
+    pub(super) fn into_new_choices(mut self) -> Vec<(TimedChoice, Purpose)> {
         let made = self.choices.split_off(self.choices.len() - self.purposes.len());
         self.later.retain(|(_, choice, _)| self.profile.config.allows(choice));
         self.later.sort_by_key(|(due_us, ..)| *due_us);
@@ -247,7 +247,7 @@ impl Nemesis {
     }
 
     /// Makes the choices of an earlier run again, each at its moment, unless the run ends first.
-    pub(crate) fn repeat(&mut self, run: &mut Run, choices: &[Timed]) {
+    pub(crate) fn repeat(&mut self, run: &mut Run, choices: &[TimedChoice]) {
         for (moment, choice) in choices {
             let goal = Goal::Moment(*moment);
             while !self.has_ended(run) && run.step(&self.choices, goal).is_some() {}

@@ -5,7 +5,7 @@ use crate::check::linearizability::Verdict;
 use crate::lab::liars::disagreement;
 use crate::lab::linearizability::{BUDGET, Charge, HistoryJudge, Seen};
 use crate::lab::machine::AnyStateMachine;
-use crate::lab::{LabConfig, LabMonitor, Timed};
+use crate::lab::{LabConfig, LabMonitor, TimedChoice};
 use crate::raft::ClusterNode;
 use crate::sim::run::{Goal, Run};
 use crate::sim::time::Moment;
@@ -27,7 +27,7 @@ pub struct Trial {
     /// The seed.
     pub seed: u64,
     /// Every choice.
-    pub choices: Vec<Timed>,
+    pub choices: Vec<TimedChoice>,
     /// The moment at which the run ends.
     pub end: Moment,
 }

@@ -5,7 +5,7 @@ use super::fault::Fault;
 use super::nemesis::{Ending, Nemesis, Purpose, Run};
 use super::profile::FaultProfile;
 use super::rng::Rng;
-use crate::lab::{Choice, LabConfig, Timed};
+use crate::lab::{Choice, LabConfig, TimedChoice};
 use crate::sim::time::LONGEST_RUN_US;
 
 /// The maximum number of profiles drawn to find one that has any of the allowed faults.
@@ -25,10 +25,10 @@ pub struct Trouble {
 pub(crate) struct Sequel<'a> {
     pub(crate) config: &'a LabConfig,
     /// The choices that were made so far.
-    pub(crate) made: &'a [Timed],
+    pub(crate) made: &'a [TimedChoice],
     /// The author's remaining scripted choices. All of them are made, and only the random faults
     /// are healed. With `None`, the script stops here and all faults are healed at the end.
-    pub(crate) ahead: Option<&'a [Timed]>,
+    pub(crate) ahead: Option<&'a [TimedChoice]>,
     /// The failures that end the run early.
     pub(crate) ending: Ending,
     /// A duration that some faults must exceed, in microseconds.
@@ -43,7 +43,7 @@ impl Trouble {
         run: &mut Run,
         sequel: Sequel<'_>,
         seed: u64,
-    ) -> Vec<(Timed, Purpose)> {
+    ) -> Vec<(TimedChoice, Purpose)> {
         let mut rng = Rng::new(seed);
         let mut profile = self.profile(sequel, &mut rng);
         for _ in 1..MAX_PROFILES {

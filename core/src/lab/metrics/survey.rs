@@ -7,7 +7,7 @@ use super::kernel::Kernel;
 use super::{Exact, Meter, Record};
 use crate::lab::cluster::meter::{ClientMeter, ClusterMeter};
 use crate::lab::session::EventReader;
-use crate::lab::{Session, Timed};
+use crate::lab::{Session, TimedChoice};
 
 /// An incremental measurement of a run.
 #[derive(Debug)]
@@ -19,7 +19,7 @@ pub struct Survey {
     /// The [`Session::revision`] at which the survey was last known to be valid.
     revision: u64,
     /// The branch's choices at that revision.
-    choices: Vec<Timed>,
+    choices: Vec<TimedChoice>,
 }
 
 impl Survey {
@@ -77,7 +77,8 @@ impl Survey {
         let (before, now) = (&self.choices, session.choices_of(branch));
         let differs = before.iter().zip(now).position(|(one, other)| one != other);
         let differs = differs.unwrap_or(before.len().min(now.len()));
-        let first = |choices: &[Timed]| choices.get(differs).map(|(moment, _)| moment.time_us);
+        let first =
+            |choices: &[TimedChoice]| choices.get(differs).map(|(moment, _)| moment.time_us);
         first(before).into_iter().chain(first(now)).min().unwrap_or(u64::MAX)
     }
 

@@ -14,7 +14,7 @@ use super::moments::{KeyMoment, key_moments};
 use super::{Challenge, Finding, Part, go};
 use crate::lab::declared::Program;
 use crate::lab::faults::{Drawn, LabRun, Rng, Trial, Violation, directed, shrink};
-use crate::lab::{LabConfig, Session, Timed};
+use crate::lab::{LabConfig, Session, TimedChoice};
 use crate::raft::store::Text;
 use crate::sim::run::Goal;
 
@@ -239,7 +239,7 @@ impl Failure {
         let trial = shrink::shrink_alike(self.trial.clone(), self.violation, is_alike);
         let run = played(&trial);
         // A large run may use up the shrinker's budget. Its choices without effect go even then.
-        let is_ignored = |(at, choice): &Timed| {
+        let is_ignored = |(at, choice): &TimedChoice| {
             run.world.ignored().iter().any(|it| (it.time_us, &it.choice) == (at.time_us, choice))
         };
         let mut lean = trial.clone();

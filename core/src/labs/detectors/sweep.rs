@@ -9,7 +9,7 @@
 
 use std::fmt;
 
-use crate::lab::{Choice, LabConfig, Session, Timed};
+use crate::lab::{Choice, LabConfig, Session, TimedChoice};
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::detectors::protocol::message::Request;
 use crate::labs::detectors::protocol::opinion::Detector;
@@ -107,7 +107,7 @@ pub fn sweep(session: &Session, number: usize) -> Option<(Vec<Dot>, u64)> {
 /// Returns the run's faults so far, repeated to cover `least_us` (at most `MAX_REPEATED` times),
 /// and their total duration. Faults on single messages are left out, because other detectors send
 /// other messages.
-fn faults(session: &Session, least_us: u64) -> (Vec<Timed>, u64) {
+fn faults(session: &Session, least_us: u64) -> (Vec<TimedChoice>, u64) {
     let now = session.moment();
     let befell = session.choices().iter().filter(|(moment, choice)| {
         let is_fault = matches!(
@@ -132,7 +132,7 @@ fn faults(session: &Session, least_us: u64) -> (Vec<Timed>, u64) {
         );
         is_fault && *moment < now
     });
-    let befell: Vec<&Timed> = befell.collect();
+    let befell: Vec<&TimedChoice> = befell.collect();
     // A run that has lasted no time cannot be repeated.
     if befell.is_empty() || now.time_us == 0 {
         return (Vec::new(), least_us);
@@ -173,7 +173,7 @@ fn healed(config: &LabConfig) -> impl Iterator<Item = Choice> {
 
 /// Returns choices that crash and restart the second node repeatedly, each time at a random point
 /// between two heartbeats, and their total duration.
-fn crashes(beat_us: u64) -> (Vec<Timed>, u64) {
+fn crashes(beat_us: u64) -> (Vec<TimedChoice>, u64) {
     let (rng, node) = (RandomStream::new(1), NodeId(1));
     let mut now_us = 0;
     let mut choices = Vec::new();
@@ -190,7 +190,7 @@ fn crashes(beat_us: u64) -> (Vec<Timed>, u64) {
 /// detection times.
 fn record(
     config: &LabConfig,
-    choices: &[Timed],
+    choices: &[TimedChoice],
     until_us: u64,
 ) -> impl Fn(Detector) -> (u64, Vec<u64>) + use<> {
     let mut run = config.begin(1, false);

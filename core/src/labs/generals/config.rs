@@ -4,7 +4,7 @@ use crate::format::{ConfigProblem, Constraint};
 use crate::lab::LabConfig;
 use crate::labs::generals::protocol::rules::{Bug, Setting};
 use crate::registry::AnyConfig;
-use crate::registry::facts::Fact;
+use crate::registry::facts::LinkField;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::LinkSettings;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
@@ -55,13 +55,17 @@ impl GeneralsConfig {
 
     /// Returns the values that differ from the defaults, for a link. Links encode settings and bugs
     /// separately, in the same way for all labs.
-    pub(crate) fn facts(&self, defaults: &Self) -> Vec<Fact> {
-        if self.hour_us == defaults.hour_us { Vec::new() } else { vec![Fact::Hour(self.hour_us)] }
+    pub(crate) fn facts(&self, defaults: &Self) -> Vec<LinkField> {
+        if self.hour_us == defaults.hour_us {
+            Vec::new()
+        } else {
+            vec![LinkField::Hour(self.hour_us)]
+        }
     }
 
     /// Applies a fact from a link. Returns `false` if it does not belong to this lab.
-    pub(crate) const fn set_fact(&mut self, fact: &Fact) -> bool {
-        let Fact::Hour(hour_us) = fact else { return false };
+    pub(crate) const fn set_fact(&mut self, fact: &LinkField) -> bool {
+        let LinkField::Hour(hour_us) = fact else { return false };
         self.hour_us = *hour_us;
         true
     }

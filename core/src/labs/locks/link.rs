@@ -1,34 +1,36 @@
 //! The lock lab's configuration as facts in a shareable link.
 
 use super::LockConfig;
-use crate::registry::facts::Fact;
+use crate::registry::facts::LinkField;
 
 impl LockConfig {
     /// Returns a fact for each field that differs from the defaults.
-    pub(crate) fn facts(&self, defaults: &Self) -> Vec<Fact> {
+    pub(crate) fn facts(&self, defaults: &Self) -> Vec<LinkField> {
         let mut facts = Vec::new();
         if self.resources != defaults.resources {
-            facts.push(Fact::Resources(self.resources.iter().map(ToString::to_string).collect()));
+            facts.push(LinkField::Resources(
+                self.resources.iter().map(ToString::to_string).collect(),
+            ));
         }
         let scripts = self.scripts.iter();
-        facts.extend(scripts.map(|(client, script)| Fact::Script(*client, script.clone())));
+        facts.extend(scripts.map(|(client, script)| LinkField::Script(*client, script.clone())));
         let mut unless = |is_default: bool, fact| facts.extend((!is_default).then_some(fact));
-        unless(self.groups == defaults.groups, Fact::Groups(self.groups));
-        unless(self.collect_us == defaults.collect_us, Fact::CollectEvery(self.collect_us));
-        unless(self.back_off_us == defaults.back_off_us, Fact::BackOff(self.back_off_us));
+        unless(self.groups == defaults.groups, LinkField::Groups(self.groups));
+        unless(self.collect_us == defaults.collect_us, LinkField::CollectEvery(self.collect_us));
+        unless(self.back_off_us == defaults.back_off_us, LinkField::BackOff(self.back_off_us));
         facts
     }
 
     /// Applies `fact`. Returns `false` if it is not about locks.
-    pub(crate) fn set_fact(&mut self, fact: Fact) -> bool {
+    pub(crate) fn set_fact(&mut self, fact: LinkField) -> bool {
         match fact {
-            Fact::Resources(names) => {
+            LinkField::Resources(names) => {
                 self.resources = names.into_iter().map(Into::into).collect();
             }
-            Fact::Script(client, script) => self.scripts.push((client, script)),
-            Fact::Groups(groups) => self.groups = groups,
-            Fact::CollectEvery(every_us) => self.collect_us = every_us,
-            Fact::BackOff(rest_us) => self.back_off_us = rest_us,
+            LinkField::Script(client, script) => self.scripts.push((client, script)),
+            LinkField::Groups(groups) => self.groups = groups,
+            LinkField::CollectEvery(every_us) => self.collect_us = every_us,
+            LinkField::BackOff(rest_us) => self.back_off_us = rest_us,
             _ => return false,
         }
         true

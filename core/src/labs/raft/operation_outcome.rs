@@ -13,7 +13,7 @@ use crate::lab::cluster::members::{MembersView, members_view};
 use crate::lab::machine::{AnyStateMachine, Command};
 use crate::lab::reader::EventReader;
 use crate::lab::view::OperationView;
-use crate::lab::{Choice, Event, EventKind, Names, NodeName, Session, Timed, TraceEvent};
+use crate::lab::{Choice, Event, EventKind, Names, NodeName, Session, TimedChoice, TraceEvent};
 use crate::raft::log::{Index, Log, Term};
 use crate::raft::server::Server;
 use crate::raft::store::{Answer, Operation, Store, Text};
@@ -228,7 +228,7 @@ impl Trace {
     }
 
     /// Records the milestones of one step.
-    fn look(&mut self, events: &[Event], choices: &[Timed]) {
+    fn look(&mut self, events: &[Event], choices: &[TimedChoice]) {
         let time_us = self.reader.moment().time_us;
         for event in events {
             if let EventKind::Noted(note) = &event.what {
@@ -393,7 +393,7 @@ fn servers(
 }
 
 /// Returns the last link cut up to `time_us`, unless a link was healed after it.
-fn parted(choices: &[Timed], time_us: u64) -> Option<Milestone> {
+fn parted(choices: &[TimedChoice], time_us: u64) -> Option<Milestone> {
     let before = choices.iter().take_while(|(moment, _)| moment.time_us <= time_us);
     let last = before.filter(|(_, choice)| {
         use crate::sim::choice::Choice::{AtPlace, Heal, HealAll};

@@ -2,7 +2,7 @@
 
 use super::{Answers, Exercise, HandIn, MoveKind, Permission, Requirement};
 use crate::lab::numbered::AnySetting;
-use crate::registry::facts::ExerciseFact as Fact;
+use crate::registry::facts::ExerciseField as Fact;
 use crate::scenario::link::{short, wording};
 use crate::scenario::{ErrorKind, Scenario};
 

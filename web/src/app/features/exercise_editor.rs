@@ -1,6 +1,6 @@
 //! The exercise editor on the page: it opens and closes here, and its draft becomes the run.
 
-use lockstep_core::lab::{Choice, Lab, LabConfig, Timed};
+use lockstep_core::lab::{Choice, Lab, LabConfig, TimedChoice};
 use lockstep_core::scenario::{Scenario, Wording};
 use lockstep_core::sim::time::Moment;
 
@@ -51,7 +51,7 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 
 /// Opens the editor on the run that is shown. Its choices in `set_up` are no moves, unless they
 /// were made by hand.
-pub(crate) fn begin(model: &mut Model, set_up: &[Timed]) -> Vec<Effect> {
+pub(crate) fn begin(model: &mut Model, set_up: &[TimedChoice]) -> Vec<Effect> {
     let draft = Draft::new(&model.run.session, model.run.until_us, set_up);
     open(model, draft, model.run.session.moment())
 }

@@ -1,6 +1,6 @@
 //! The periods in which servers lie, and their hatched bands behind the lanes.
 
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, Session, TimedChoice};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
@@ -20,7 +20,7 @@ pub(crate) struct Period {
 /// Finds the periods in a branch's choices. It skips the lies that the kernel refuses: any by a
 /// node that is down, and the split of one that is paused. A loss of power counts for the nodes
 /// that are in its place at the cursor.
-pub(crate) fn periods(session: &Session, choices: &[Timed]) -> Vec<Period> {
+pub(crate) fn periods(session: &Session, choices: &[TimedChoice]) -> Vec<Period> {
     let (mut down, mut paused) = (NodeSet::EMPTY, NodeSet::EMPTY);
     let mut periods: Vec<Period> = Vec::new();
     let mut see = |at: &Moment, choice: &Choice| {
@@ -106,7 +106,7 @@ mod tests {
         config.places.put(NodeName::Server(1), Some(CITIES[0]));
         for code in 0..all.len().pow(4) {
             let pick = |place: u32| all[code / all.len().pow(place) % all.len()].clone();
-            let choices: Vec<Timed> = (0..4)
+            let choices: Vec<TimedChoice> = (0..4)
                 .map(|place| (Moment::before(10 * u64::from(place + 1)), pick(place)))
                 .collect();
             let mut session = Session::open(&config, 1, choices.clone());

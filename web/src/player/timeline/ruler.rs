@@ -2,7 +2,7 @@
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::session::CheckReport;
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, TimedChoice};
 use lockstep_core::sim::time::LONGEST_RUN_US;
 
 use crate::player::timeline::Frame;
@@ -106,7 +106,7 @@ impl MarkKind {
 
 /// Returns a branch's marks within the frame: its interventions, and each check's first failure.
 #[must_use]
-pub fn marks(choices: &[Timed], checks: &[CheckReport], frame: &Frame) -> Vec<Mark> {
+pub fn marks(choices: &[TimedChoice], checks: &[CheckReport], frame: &Frame) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();
     let place = |time_us| whole(frame.x(time_us));
     let first = choices.partition_point(|(moment, _)| moment.time_us < frame.from_us);
@@ -193,7 +193,8 @@ mod tests {
             let choice = Choice::Operate { node: NodeId(0), operation: read.into() };
             (Moment::before(time_us), choice)
         };
-        let shared = |choices: &[Timed]| marks(choices, &[], &frame(0, 1_000_000))[0].kind.clone();
+        let shared =
+            |choices: &[TimedChoice]| marks(choices, &[], &frame(0, 1_000_000))[0].kind.clone();
         let both = shared(&[asked(100_000), asked(100_100)]);
         assert_eq!(both, MarkKind::Choices { count: 2, fault: false }, "nobody did harm");
         let mixed = shared(&[at(100_000), asked(100_100)]);

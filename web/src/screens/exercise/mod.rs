@@ -40,7 +40,7 @@ pub(crate) mod words;
 use std::ops::Range;
 
 use lockstep_core::exercise::{Assignment, Attempt, BuiltIn};
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, TimedChoice};
 use lockstep_core::scenario::exercise::{HandIn, MoveKind};
 use lockstep_core::scenario::{InputError, Scenario, Wording};
 use lockstep_core::sim::time::Moment;
@@ -70,9 +70,9 @@ pub struct Solving {
     /// The text of the field for the student number.
     number: String,
     /// The moves, in the order in which the student made them.
-    moves: Vec<Timed>,
+    moves: Vec<TimedChoice>,
     /// The moves as they were before each undo.
-    history: History<Vec<Timed>>,
+    history: History<Vec<TimedChoice>>,
     /// The moves as they are counted: in taps if the exercise is played by hand.
     taps: Vec<Range<usize>>,
     /// The moment at which the next tap is made, if the exercise is played by hand.

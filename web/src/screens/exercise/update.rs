@@ -2,7 +2,7 @@
 
 use lockstep_core::exercise::{plain_number, student_key, variant_key};
 use lockstep_core::lab::machine::AnyRequest;
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, Session, TimedChoice};
 use lockstep_core::scenario::exercise::{HandIn, MAX_REASON_CHARS, MAX_STUDENT_CHARS};
 use lockstep_core::sim::choice::Ignored;
 use lockstep_core::sim::process::NodeId;
@@ -257,7 +257,7 @@ fn tap(solving: &mut Solving, run: &Run, choices: &[Choice]) -> Vec<Request> {
 }
 
 /// Adds moves to the attempt, if the exercise allows them and they have an effect.
-fn add(solving: &mut Solving, moves: Vec<Timed>) -> Vec<Request> {
+fn add(solving: &mut Solving, moves: Vec<TimedChoice>) -> Vec<Request> {
     let (mut attempt, assignment) = (solving.attempt(), &solving.assignment);
     let is_in_time = moves.iter().all(|(at, _)| at.time_us <= assignment.start().until_us);
     attempt.moves.extend_from_slice(&moves);
@@ -275,8 +275,8 @@ fn add(solving: &mut Solving, moves: Vec<Timed>) -> Vec<Request> {
 /// Returns the last of the `added` moves, if the run with `all` moves ignores each of them.
 fn without_effect(
     solving: &Solving,
-    all: &[Timed],
-    added: &[Timed],
+    all: &[TimedChoice],
+    added: &[TimedChoice],
 ) -> Option<Ignored<AnyRequest>> {
     let (assignment, (last, _)) = (&solving.assignment, added.last()?);
     let choices = assignment.replayed(all, None);

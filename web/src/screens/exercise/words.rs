@@ -4,7 +4,7 @@ use lockstep_core::analysis::futures::Outcome;
 use lockstep_core::analysis::goal::{Finding, GoalLine, Replay};
 use lockstep_core::exercise::Assignment;
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Choice, Lab, LabConfig, Names, Timed};
+use lockstep_core::lab::{Choice, Lab, LabConfig, Names, TimedChoice};
 use lockstep_core::scenario::exercise::MoveKind;
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::sim::place::PlaceAction::{CutOff, PowerOff, PowerOn, Reconnect};
@@ -49,7 +49,7 @@ pub(crate) fn move_kind(language: Language, lab: Lab, kind: &MoveKind) -> String
 }
 
 /// Describes a move with its time: "0.490 s: n1 crashes."
-pub(crate) fn a_move(language: Language, names: Names, (at, choice): &Timed) -> String {
+pub(crate) fn a_move(language: Language, names: Names, (at, choice): &TimedChoice) -> String {
     let sentence = match choice {
         Choice::ClockRate { node, rate_ppm } => {
             let (node, rate) = (names.name(*node), language.decimal(&unscaled(*rate_ppm, 6)));

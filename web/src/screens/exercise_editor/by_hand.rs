@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use lockstep_core::exercise::taps;
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, Session, TimedChoice};
 use lockstep_core::scenario::exercise::{MAX_EXERCISE_US, MoveKind};
 use lockstep_core::sim::time::{Moment, SECOND_US};
 
@@ -25,7 +25,7 @@ impl Draft {
     }
 
     /// Returns the choices without that ending.
-    fn played(&self) -> &[Timed] {
+    fn played(&self) -> &[TimedChoice] {
         &self.solved.choices[..self.solved.choices.len() - usize::from(self.goes_on())]
     }
 
@@ -102,7 +102,7 @@ impl Draft {
 
     /// Replaces the choices by these, of which the first `set_up` are no moves. Leaves students
     /// twice the time that the author has taken.
-    fn set_played(&mut self, mut choices: Vec<Timed>, set_up: usize, goes_on: bool) {
+    fn set_played(&mut self, mut choices: Vec<TimedChoice>, set_up: usize, goes_on: bool) {
         let taken_us = choices.last().map_or(0, |(at, _)| at.time_us);
         let end_us = (2 * taken_us).next_multiple_of(SECOND_US);
         let end_us = end_us.clamp(MIN_TAPPING_US, MAX_EXERCISE_US - GOING_ON_US).max(taken_us);

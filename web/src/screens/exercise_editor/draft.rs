@@ -5,7 +5,7 @@ use std::ops::Range;
 use lockstep_core::analysis::goal::GoalLine;
 use lockstep_core::exercise::proposal::{NO_FAILURE, propose_rules};
 use lockstep_core::exercise::{Assignment, Attempt, taps};
-use lockstep_core::lab::{Choice, Session, Timed};
+use lockstep_core::lab::{Choice, Session, TimedChoice};
 use lockstep_core::scenario::exercise::{
     Exercise, MAX_EXERCISE_US, MAX_MOVES, MAX_TAPS, MoveKind, Permission, Requirement,
     limited_nodes,
@@ -53,13 +53,13 @@ impl Draft {
     /// Starts a draft from the current branch of a run. The solution consists of the choices made
     /// by hand, and those that are not in `set_up`.
     #[must_use]
-    pub fn new(session: &Session, until_us: u64, set_up: &[Timed]) -> Self {
+    pub fn new(session: &Session, until_us: u64, set_up: &[TimedChoice]) -> Self {
         let Scenario { config, seed, .. } = Scenario::capture(session, until_us);
         let until_us = until_us.max(session.moment().time_us.next_multiple_of(END_UNIT_US));
         let solved = Scenario { config, seed, until_us, ..Scenario::default() };
         let (exercise, edited) = Default::default();
         let mut draft = Self { solved, exercise, rows: Vec::new(), edited };
-        let is_move = |(at, choice): &Timed| {
+        let is_move = |(at, choice): &TimedChoice| {
             session.has_acted(*at, Moment { taken: at.taken.saturating_add(1), ..*at })
                 || !set_up.iter().any(|it| (it.0.time_us, &it.1) == (at.time_us, choice))
         };
@@ -139,7 +139,7 @@ impl Draft {
     }
 
     /// Lists the choices, each with whether it is a move of the solution.
-    pub(super) fn choices(&self) -> Vec<(Timed, bool)> {
+    pub(super) fn choices(&self) -> Vec<(TimedChoice, bool)> {
         let marked = self.solved.choices.iter().enumerate();
         marked.map(|(index, it)| (it.clone(), self.is_move(index))).collect()
     }
@@ -172,7 +172,7 @@ impl Draft {
     }
 
     /// Replaces the choices. One that no exercise can allow becomes a part of the set-up.
-    pub(super) fn set_choices(&mut self, marked: Vec<(Timed, bool)>) {
+    pub(super) fn set_choices(&mut self, marked: Vec<(TimedChoice, bool)>) {
         let marks: Vec<bool>;
         (self.solved.choices, marks) = marked.into_iter().unzip();
         keep_ascending(&mut self.solved.choices);
@@ -215,7 +215,7 @@ impl Draft {
         self.fit_rules();
     }
 
-    pub(super) fn moves(&self) -> Vec<Timed> {
+    pub(super) fn moves(&self) -> Vec<TimedChoice> {
         Attempt::claimed(&self.solved).moves
     }
 
@@ -339,7 +339,7 @@ impl Draft {
         GoalLine::read(text, &self.solved.config, &self.set_up())
     }
 
-    fn set_up(&self) -> Vec<Timed> {
+    fn set_up(&self) -> Vec<TimedChoice> {
         self.choices().into_iter().filter(|(_, is_move)| !is_move).map(|(it, _)| it).collect()
     }
 

@@ -2,7 +2,7 @@
 
 use lockstep_core::analysis::futures::Share;
 use lockstep_core::exercise::trial::Report;
-use lockstep_core::lab::{Choice, Names, Timed};
+use lockstep_core::lab::{Choice, Names, TimedChoice};
 use lockstep_core::scenario::exercise::Variation;
 use lockstep_core::sim::process::NodeId;
 
@@ -138,7 +138,7 @@ pub(super) fn missing(language: Language, step: Step, max_moves: u8) -> String {
 }
 
 /// Describes the choices of a row. A tap is told without its time.
-pub(super) fn tap(language: Language, draft: &Draft, choices: &[Timed]) -> String {
+pub(super) fn tap(language: Language, draft: &Draft, choices: &[TimedChoice]) -> String {
     let (names, count) = (draft.solved.config.names(), choices.len());
     let operation = choices.iter().rfind(|(_, choice)| matches!(choice, Choice::Operate { .. }));
     match operation.or(choices.first()) {

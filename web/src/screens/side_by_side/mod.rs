@@ -19,7 +19,7 @@ pub(crate) mod view;
 
 use std::rc::Rc;
 
-use lockstep_core::lab::{LabConfig, Timed};
+use lockstep_core::lab::{LabConfig, TimedChoice};
 use lockstep_core::sim::time::Moment;
 
 use crate::shared::geometry::Layout;
@@ -39,7 +39,7 @@ pub struct SideBySide {
 #[derive(Debug)]
 struct Runs {
     /// The choices of the run that is shown.
-    choices: Vec<Timed>,
+    choices: Vec<TimedChoice>,
     /// The metrics of that run.
     metrics: Metrics,
     variants: Vec<Variant>,

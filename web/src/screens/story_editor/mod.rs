@@ -28,7 +28,7 @@ pub(crate) mod words;
 
 use std::rc::Rc;
 
-use lockstep_core::lab::Timed;
+use lockstep_core::lab::TimedChoice;
 use lockstep_core::scenario::show::{Element, Picture};
 use lockstep_core::scenario::{Caption, Scenario, Wording};
 use lockstep_core::sim::time::Moment;
@@ -196,7 +196,7 @@ pub enum Request {
     /// Replace the story's run, and keep the form as it is.
     Replace(Box<Scenario>),
     /// Open the exercise editor. These are the choices from before the author's first fault.
-    MakeExercise(Vec<Timed>),
+    MakeExercise(Vec<TimedChoice>),
 }
 
 impl Author {

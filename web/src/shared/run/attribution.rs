@@ -4,7 +4,7 @@ use std::mem::discriminant;
 
 use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::view::OutcomeView;
-use lockstep_core::lab::{Choice, Names, NodeName, Timed};
+use lockstep_core::lab::{Choice, Names, NodeName, TimedChoice};
 
 use crate::shared::run::Run;
 use crate::shared::words::events::called;
@@ -64,7 +64,7 @@ impl Run {
     }
 
     /// Returns the choices up to the cursor.
-    pub(crate) fn applied(&self) -> &[Timed] {
+    pub(crate) fn applied(&self) -> &[TimedChoice] {
         let choices = self.session.choices();
         &choices[..choices.partition_point(|(at, _)| *at < self.scene.moment)]
     }

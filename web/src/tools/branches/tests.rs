@@ -1,6 +1,6 @@
 //! Tests of branches, notes and comparisons through the whole page.
 
-use lockstep_core::lab::{Choice, Timed};
+use lockstep_core::lab::{Choice, TimedChoice};
 use lockstep_core::raft::setting::Setting;
 use lockstep_core::scenario::{Bookmark, Caption, Scenario};
 use lockstep_core::sim::process::NodeId;
@@ -182,7 +182,7 @@ fn the_same_run_with_one_thing_set_otherwise_is_compared_from_the_beginning() {
     // Switching the setting back replaces the first change instead of adding a second.
     does(&mut model, branches::Action::CompareWith(Setting::BlankEntry.into(), 0));
     assert!(!model.run.session.features().blank_entry);
-    let sets = |(_, choice): &&Timed| matches!(choice, Choice::Set { .. });
+    let sets = |(_, choice): &&TimedChoice| matches!(choice, Choice::Set { .. });
     assert_eq!(model.run.session.choices().iter().filter(sets).count(), 1);
 }
 

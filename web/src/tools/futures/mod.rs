@@ -23,7 +23,7 @@ pub(crate) mod words;
 use lockstep_core::analysis::condition::Condition;
 use lockstep_core::analysis::futures::{Decision, Future, Kind, Outcome, Tally};
 use lockstep_core::lab::faults::{Families, Family};
-use lockstep_core::lab::{Event, Session, Timed};
+use lockstep_core::lab::{Event, Session, TimedChoice};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;
 
@@ -244,7 +244,7 @@ impl Asked {
 fn branch_with<'a>(
     session: &'a Session,
     seed: u64,
-    choices: impl Iterator<Item = &'a Timed> + Clone,
+    choices: impl Iterator<Item = &'a TimedChoice> + Clone,
 ) -> Option<usize> {
     let mut all = [session.current_branch()].into_iter().chain(0..session.branch_names().len());
     all.find(|branch| session.seed() == seed && choices.clone().eq(session.choices_of(*branch)))

@@ -1,7 +1,7 @@
 //! The side panel for futures: the form of a question, which its answer then replaces.
 
 use lockstep_core::analysis::futures::{Found, Kind, Outcome};
-use lockstep_core::lab::Timed;
+use lockstep_core::lab::TimedChoice;
 use yew::prelude::*;
 
 use crate::shared::run::Run;
@@ -109,7 +109,7 @@ fn decided(asked: &Asked, shown: Kind, page: &Page<Action>) -> Html {
 
 /// Draws the interventions that reproduce a found failure.
 fn feared(found: &Found, run: &Run, page: &Page<Action>) -> Html {
-    let needed = |(nth, (at, choice)): (usize, &Timed)| {
+    let needed = |(nth, (at, choice)): (usize, &TimedChoice)| {
         html! {
             <li key={nth}>
                 <span class="when">{ page.language.seconds(at.time_us) }</span>

@@ -4,7 +4,7 @@
 //! the work of a frame does not depend on the run's length.
 
 use lockstep_core::lab::session::EventReader;
-use lockstep_core::lab::{Names, Session, Timed};
+use lockstep_core::lab::{Names, Session, TimedChoice};
 use lockstep_core::scenario::{LogLine, LogText};
 
 use crate::shared::words::Language;
@@ -76,7 +76,7 @@ pub(super) struct Tail {
     reader: Option<EventReader>,
     /// The revision, branch, choices and language under which the rows were read.
     version: Option<(u64, usize)>,
-    choices: Vec<Timed>,
+    choices: Vec<TimedChoice>,
     language: Language,
 }
 

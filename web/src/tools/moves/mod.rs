@@ -17,7 +17,7 @@ pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod words;
 
-use lockstep_core::lab::Timed;
+use lockstep_core::lab::TimedChoice;
 use lockstep_core::lab::session::Move;
 
 use crate::shared::run::Run;
@@ -28,7 +28,7 @@ pub use crate::tools::moves::history::History;
 pub struct Moves {
     history: History<Undone>,
     /// The changes of marks that can be undone, each with the choices of the branch that it made.
-    changes: Vec<(Change, Vec<Timed>)>,
+    changes: Vec<(Change, Vec<TimedChoice>)>,
     /// The session's revision and branch for which `history` and `selected` hold.
     valid: (u64, usize),
     /// The index of the move whose mark is selected.

@@ -18,12 +18,11 @@ pub(crate) mod words;
 use std::any::Any;
 use std::fmt::Debug;
 
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::{Field, Like, Preset};
 use lockstep_core::lab::declared::Program;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::renaming::renamed;
-use lockstep_core::lab::{Lab, Session, Timed};
+use lockstep_core::lab::{Lab, LabConfig, Session, TimedChoice};
 use lockstep_core::labs::raft::advice::{Warning, warnings};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::setting::{Features, Setting};
@@ -359,9 +358,9 @@ impl NewRun {
     }
 
     /// Returns the session's choices that apply under `config`, with their nodes renumbered.
-    pub(crate) fn kept(config: &LabConfig, session: &Session) -> Vec<Timed> {
+    pub(crate) fn kept(config: &LabConfig, session: &Session) -> Vec<TimedChoice> {
         let (from, to) = (session.names(), config.names());
-        let kept = |(moment, choice): &Timed| Some((*moment, renamed(choice, from, to)?));
+        let kept = |(moment, choice): &TimedChoice| Some((*moment, renamed(choice, from, to)?));
         let kept = session.choices().iter().filter_map(kept);
         kept.filter(|(_, choice)| config.allows(choice)).collect()
     }

@@ -1,7 +1,7 @@
 //! The notice that tells a link's receiver which changes its sender made by hand.
 
 use lockstep_core::lab::machine::AnyRequest;
-use lockstep_core::lab::{Choice, Names, Session, Timed};
+use lockstep_core::lab::{Choice, Names, Session, TimedChoice};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::Moment;
 
@@ -12,7 +12,7 @@ const MAX_LISTED: usize = 3;
 
 /// Returns the choices made by hand that lead to the cursor of `scenario`, which `session` has
 /// opened. Later ones are left out, because a story may ask about them.
-pub(crate) fn changes(scenario: &Scenario, session: &Session) -> Vec<Timed> {
+pub(crate) fn changes(scenario: &Scenario, session: &Session) -> Vec<TimedChoice> {
     let Some(cursor) = scenario.cursor else { return Vec::new() };
     let is_by_hand =
         |at: Moment| session.has_acted(at, Moment { taken: at.taken.saturating_add(1), ..at });
@@ -30,7 +30,7 @@ pub(crate) fn changes(scenario: &Scenario, session: &Session) -> Vec<Timed> {
 impl Language {
     /// Describes the sender's changes, with their times.
     #[must_use]
-    pub fn received(self, names: Names, changes: &[Timed]) -> String {
+    pub fn received(self, names: Names, changes: &[TimedChoice]) -> String {
         let mut text = say!(self, "The sender changed this run.");
         for (at, choice) in changes.iter().take(MAX_LISTED) {
             let (time, change) = (self.brief(at.time_us), self.choice(names, choice));

@@ -1,7 +1,7 @@
 //! The values that are in force at the cursor, and the user's changes to them in the form.
 
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Choice, LabConfig, Session, Timed};
+use lockstep_core::lab::{Choice, LabConfig, Session, TimedChoice};
 use lockstep_core::sim::bounds::Bounds;
 
 use crate::tools::new_run::NewRun;
@@ -16,7 +16,7 @@ pub(crate) fn bounds(config: &LabConfig, setting: AnySetting) -> Bounds {
 /// down has not heard of the latest.
 pub(super) fn in_force(session: &Session, setting: AnySetting) -> Option<u64> {
     let (config, now) = (session.config(), session.moment());
-    let set = |(at, choice): &Timed| match *choice {
+    let set = |(at, choice): &TimedChoice| match *choice {
         Choice::Set { setting: number, value } if number == setting.number() && *at < now => {
             Some(value)
         }

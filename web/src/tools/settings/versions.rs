@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Session, Timed};
+use lockstep_core::lab::{Session, TimedChoice};
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::time::Moment;
 
@@ -18,7 +18,7 @@ pub struct Versions {
     /// The change that has led to the open run.
     change: Option<Rc<Change>>,
     /// The choices that the open run had when it was opened, or reopened by Undo or Redo.
-    opened_with: Vec<Timed>,
+    opened_with: Vec<TimedChoice>,
 }
 
 /// A whole run, with its branches and captions.
@@ -37,7 +37,7 @@ struct Change {
     source: Rc<(Version, Session)>,
     pinned: Vec<AnySetting>,
     /// The choices of the resulting run.
-    choices: Vec<Timed>,
+    choices: Vec<TimedChoice>,
 }
 
 impl Versions {

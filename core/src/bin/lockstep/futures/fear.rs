@@ -9,7 +9,7 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use lockstep_core::analysis::futures::{Fear, Found, Future};
-use lockstep_core::lab::Timed;
+use lockstep_core::lab::TimedChoice;
 use lockstep_core::lab::faults::{Families, Family};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::json::write_choice;
@@ -94,8 +94,7 @@ impl Search {
 
 fn found_json(scenario: &Scenario, seed: Option<u64>, Found { future, needed }: Found) -> Value {
     let names = scenario.config.names();
-    let timed =
-        |(at, it): &Timed| json!({ "time_us": at.time_us, "choice": write_choice(it, names) });
+    let timed = |(at, it): &TimedChoice| json!({ "time_us": at.time_us, "choice": write_choice(it, names) });
     json!({
         "type": "found",
         "seed": seed,

@@ -14,7 +14,7 @@ use super::faults::{course_network, scripts};
 use super::{Challenge, Finding, MANIFEST, Parameter};
 use crate::lab::declared::{Config, Program, Request};
 use crate::lab::machine::AnyRequest;
-use crate::lab::{Choice, Lab, LabConfig, Timed};
+use crate::lab::{Choice, Lab, LabConfig, TimedChoice};
 use crate::sim::process::NodeId;
 use crate::sim::time::{MILLISECOND_US, Moment};
 
@@ -111,7 +111,7 @@ impl Part {
     /// Lists the choices of a run without faults: from part B on, three servers are offered some
     /// commands.
     #[must_use]
-    pub fn sample_choices(self) -> Vec<Timed> {
+    pub fn sample_choices(self) -> Vec<TimedChoice> {
         let offers = (0..24).filter(|_| self > Self::A).map(|number: u8| {
             let time_us = (1_500 + 200 * u64::from(number)) * MILLISECOND_US;
             (Moment::before(time_us), start_commands(NodeId(number % 3), 1))

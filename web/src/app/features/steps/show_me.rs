@@ -2,7 +2,7 @@
 
 use std::mem::discriminant;
 
-use lockstep_core::lab::{Choice, LabConfig, Session, Timed};
+use lockstep_core::lab::{Choice, LabConfig, Session, TimedChoice};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Cursor, Scenario};
 
@@ -45,7 +45,7 @@ pub(crate) fn begin(model: &mut Model) -> Option<Vec<Effect>> {
 /// are one move.
 fn lesson(told: &Scenario, config: LabConfig) -> Session {
     let choices = told.choices.clone();
-    let is_joined = |pair: &&[Timed]| {
+    let is_joined = |pair: &&[TimedChoice]| {
         let [(at, one), (next_at, other)] = pair else { return false };
         let is_plural =
             one.message().is_some() || matches!(one, Choice::Cut { .. } | Choice::Heal { .. });

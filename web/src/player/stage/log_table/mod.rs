@@ -15,7 +15,7 @@ mod summary;
 mod tests;
 pub(crate) mod view;
 
-use lockstep_core::lab::{Choice, Lab, LabConfig, Session, Timed};
+use lockstep_core::lab::{Choice, Lab, LabConfig, Session, TimedChoice};
 use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::instruction::Instruction;
@@ -96,7 +96,7 @@ fn is_about_logs(session: &Session) -> bool {
 
 /// Returns whether some servers start outside the cluster, or the branch changes the members.
 fn is_about_members(session: &Session) -> bool {
-    let reconfigures = |(_, choice): &Timed| match *choice {
+    let reconfigures = |(_, choice): &TimedChoice| match *choice {
         Choice::Instruct { instruction, operand, .. } => matches!(
             Instruction::from_numbers(instruction, operand),
             Some(Instruction::Reconfigure { .. })

@@ -1,6 +1,6 @@
 //! The check of each kind of claim, on a replay of the run up to the cursor.
 
-use lockstep_core::lab::{Choice, EventKind, NodeName, Session, Timed};
+use lockstep_core::lab::{Choice, EventKind, NodeName, Session, TimedChoice};
 use lockstep_core::scenario::LogLine;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
@@ -81,7 +81,7 @@ fn repair_all(session: &mut Session, keeps: impl Fn(Fault) -> bool) {
 /// whether it has no answer at the cursor's time, or after a second if that is later.
 fn waits_with(run: &Run, node: NodeId, keeps: impl Fn(Fault) -> bool) -> bool {
     let is_request =
-        |(_, it): &Timed| matches!(it, Choice::Operate { node: own, .. } if *own == node);
+        |(_, it): &TimedChoice| matches!(it, Choice::Operate { node: own, .. } if *own == node);
     let first = run.applied().iter().rposition(is_request).expect("the node has made a request");
     let asked = run.applied()[first].0;
     let mut session = replayed(run, asked);
