@@ -13,7 +13,7 @@ use lockstep_core::raft::log::{Index, Term};
 use lockstep_core::raft::participant::{Stored, Timer};
 use lockstep_core::raft::progress::Progress;
 use lockstep_core::raft::server::{Role, Server, Settings};
-use lockstep_core::raft::setting::{Features, Setting};
+use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::raft::store::{Operation, Store};
 use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
@@ -119,7 +119,7 @@ impl TestServer {
             election_max_us: ELECTION_MAX_US,
             heartbeat_us: HEARTBEAT_US,
             most_entries: MAX_ENTRIES,
-            features: Features::default(),
+            features: SettingValues::default(),
         }
     }
 
@@ -140,7 +140,7 @@ impl TestServer {
             request_timeout_us: 1_000_000,
             retry_us: HEARTBEAT_US,
             load_us: None,
-            features: Features::default(),
+            features: SettingValues::default(),
         };
         Self::new(ClusterNode::Actor(Client::new(settings)), NodeId(5), 1)
     }

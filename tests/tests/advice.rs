@@ -2,13 +2,12 @@
 //! both sides of each line.
 
 use lockstep_core::check::linearizability::Verdict;
-use lockstep_core::lab::LabConfig;
-use lockstep_core::lab::Session;
 use lockstep_core::lab::config::Field;
 use lockstep_core::lab::linearizability::{BUDGET, judge};
 use lockstep_core::lab::view::OutcomeView;
+use lockstep_core::lab::{LabConfig, Session};
 use lockstep_core::labs::raft::advice::{Warning, warnings};
-use lockstep_core::raft::setting::{Features, Reads};
+use lockstep_core::raft::setting::{Reads, SettingValues};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
@@ -162,7 +161,7 @@ fn an_even_number_of_servers_stands_no_more_failures_than_one_less() {
 fn where_clients_give_up_too_soon_they_do_not_learn_what_became_of_their_requests() {
     let unknown = |timeout, retries| {
         let load = [(Field::Load, 60_000), (Field::RequestTimeout, timeout)];
-        let features = Features { retries, sessions: retries, ..Features::default() };
+        let features = SettingValues { retries, sessions: retries, ..SettingValues::default() };
         let config = LabConfig { features, ..with(&load) };
         let mut session = Session::open(&config, 3, Vec::new());
         session.go(Goal::Moment(Moment::after(END_US)));
@@ -245,7 +244,7 @@ fn where_nobody_guards_a_lease_another_leader_may_be_elected_and_reads_are_stale
 #[test]
 fn nothing_is_said_of_a_cluster_with_everything_on() {
     for reads in Reads::ALL {
-        let features = Features { reads, ..Features::full() };
+        let features = SettingValues { reads, ..SettingValues::full() };
         let config = LabConfig { features, load_us: Some(20_000), ..LabConfig::default() };
         assert_eq!(warnings(&config), []);
         assert_eq!(elections(&config), (RUNS, 0), "{reads:?}");

@@ -6,7 +6,7 @@ use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::story;
@@ -65,7 +65,8 @@ fn a_write_stays_committed_behind_a_snapshot_and_through_a_restart_of_all_server
 #[test]
 fn a_caption_of_an_older_run_may_expect_the_answer_of_its_engine() {
     let scenario = case("committed-write-behind-a-snapshot");
-    let (today, older) = (at(&scenario, 2_000), at(&scenario.by_rules(Rules::of(2)), 2_000));
+    let (today, older) =
+        (at(&scenario, 2_000), at(&scenario.by_rules(EngineVersion::of(2)), 2_000));
     assert!(today.confirms("kept c2", "yes") && !today.confirms("kept c2", "no"));
     assert!(older.confirms("kept c2", "yes") && older.confirms("kept c2", "no"));
     assert!(!older.confirms("value k", "nothing"));

@@ -5,7 +5,7 @@ use lockstep_core::lab::Session;
 use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::scenario::{Expectations, Origin, Scenario};
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 
 use crate::progress::{played, verdict};
 use crate::reported_runs::file;
@@ -159,10 +159,11 @@ fn a_hand_in_of_a_released_engine_keeps_its_mark() {
     ] {
         let today = Scenario::from_json(&unapplied_write(fault)).unwrap();
         assert!(!meets(&today, line), "{fault}: {line}");
-        assert!(meets(&today.by_rules(Rules::of(7)), line), "{fault}: {line}");
+        assert!(meets(&today.by_rules(EngineVersion::of(7)), line), "{fault}: {line}");
     }
     // That release has reported this failure.
-    let calm = Scenario::from_json(&unapplied_write("luck: 1")).unwrap().by_rules(Rules::of(7));
+    let calm =
+        Scenario::from_json(&unapplied_write("luck: 1")).unwrap().by_rules(EngineVersion::of(7));
     assert!(!meets(&calm, "never failure") && !meets(&calm, "check all_apply is holds"));
     assert!(meets(&calm, "failure all_apply"));
 }
@@ -214,7 +215,7 @@ fn no_check_of_the_lock_table_holds_once_the_tables_disagree() {
     let verdicts = |until| checks.map(|check| verdict(&played(&file(until)), check));
     assert_eq!(verdicts("190ms"), ["holds"; 3]);
     assert_eq!(verdicts("1s"), ["fails", "not reached", "holds"]);
-    let released = Scenario::from_json(&file("1s")).unwrap().by_rules(Rules::of(7));
+    let released = Scenario::from_json(&file("1s")).unwrap().by_rules(EngineVersion::of(7));
     assert!(meets(&released, "check lock_compatibility is holds"));
 }
 
@@ -320,7 +321,7 @@ fn a_released_hand_in_keeps_the_excuse_of_another_client() {
     let today = Scenario::from_json(&unanswered_acknowledgement(&["pause: 'c2'"])).unwrap();
     let line = "check clients_answered is assumption void";
     assert!(!meets(&today, line));
-    assert!(meets(&today.by_rules(Rules::of(7)), line));
+    assert!(meets(&today.by_rules(EngineVersion::of(7)), line));
 }
 
 #[test]

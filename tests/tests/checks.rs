@@ -10,7 +10,7 @@ use lockstep_core::lab::faults::{Demand, Trial, draw};
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::{Choice, LabConfig, Session, TimedChoice};
 use lockstep_core::raft::bug::Bug;
-use lockstep_core::raft::setting::{Features, Reads, Setting};
+use lockstep_core::raft::setting::{Reads, Setting, SettingValues};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::network::LinkSettings;
@@ -92,7 +92,8 @@ fn read_freshness_catches_a_read_before_anything_is_committed() {
 /// A leader is cut off with one client, and the other client writes where the majority is. What
 /// read freshness says once the first has read.
 fn read_from_a_leader_that_is_cut_off(bugs: Vec<Bug>) -> Verdict {
-    let features = Features { reads: Reads::ReadIndex, blank_entry: true, ..Features::default() };
+    let features =
+        SettingValues { reads: Reads::ReadIndex, blank_entry: true, ..SettingValues::default() };
     let config = LabConfig { features, bugs, clients: 2, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 1);
     let leader = cluster.wait_for_leader();
@@ -149,7 +150,7 @@ fn timeout_follows_network_catches_each_bug_of_tuning() {
 
 #[test]
 fn a_quiet_cluster_holds_all_that_its_switches_let_it_promise() {
-    let features = Features { reads: Reads::Lease, ..Features::full() };
+    let features = SettingValues { reads: Reads::Lease, ..SettingValues::full() };
     let config = LabConfig {
         features,
         clients: 2,
@@ -167,7 +168,7 @@ fn a_quiet_cluster_holds_all_that_its_switches_let_it_promise() {
 
 #[test]
 fn a_switch_that_is_off_voids_the_checks_that_rest_on_it() {
-    let features = Features { reads: Reads::Lease, ..Features::default() };
+    let features = SettingValues { reads: Reads::Lease, ..SettingValues::default() };
     let config = LabConfig { features, ..LabConfig::default() };
     let session = played(&config, Vec::new(), SECOND_US);
     for (check, assumption) in [
@@ -217,7 +218,7 @@ fn what_is_carried_out_twice_without_a_session_is_kept_and_fails_no_check() {
     assert!(!matches!(history, Verdict::Fails(_)), "{history:?}");
     assert!(Scenario::default().is_met_by(&session));
     // With sessions, the same faults do no harm.
-    let sessions = Features { sessions: true, ..Features::default() };
+    let sessions = SettingValues { sessions: true, ..SettingValues::default() };
     let session = played(&LabConfig { features: sessions, ..config }, Vec::new(), 5 * SECOND_US);
     for check in [RaftCheck::SessionExactness, RaftCheck::LinearizableHistory] {
         assert_eq!(verdict(&session, check), Verdict::Holds, "{}", check.name());
@@ -226,7 +227,7 @@ fn what_is_carried_out_twice_without_a_session_is_kept_and_fails_no_check() {
 
 #[test]
 fn a_clock_that_jumps_or_runs_too_fast_voids_what_rests_on_clocks() {
-    let features = Features { reads: Reads::Lease, ..Features::full() };
+    let features = SettingValues { reads: Reads::Lease, ..SettingValues::full() };
     let config = LabConfig { features, ..LabConfig::default() };
     let node = NodeId(1);
     for (strays, choice) in [

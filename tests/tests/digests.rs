@@ -17,7 +17,7 @@ use std::path::PathBuf;
 
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Cursor, ENGINE_VERSION, Scenario};
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::time::Moment;
 
 fn path(name: &str) -> PathBuf {
@@ -25,7 +25,7 @@ fn path(name: &str) -> PathBuf {
 }
 
 /// A line for each branch of a story, by these rules.
-fn lines(story: Story, rules: Rules) -> String {
+fn lines(story: Story, rules: EngineVersion) -> String {
     let mut scenario = story.scenario();
     scenario.config.rules = rules;
     let at = Moment::after(scenario.until_us);
@@ -42,7 +42,8 @@ fn lines(story: Story, rules: Rules) -> String {
 
 #[test]
 fn every_story_takes_the_steps_that_it_took() {
-    let today: String = Story::ALL.into_iter().map(|story| lines(story, Rules::TODAY)).collect();
+    let today: String =
+        Story::ALL.into_iter().map(|story| lines(story, EngineVersion::TODAY)).collect();
     if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {
         std::fs::write(path("stories.txt"), &today).expect("the list is written");
     }
@@ -67,7 +68,7 @@ fn takes_the_pinned_steps(engine: u32) {
     names.dedup();
     let story = |name| named(name).unwrap_or_else(|| panic!("there is no story {name} any more"));
     let first: String =
-        names.into_iter().map(|name| lines(story(name), Rules::of(engine))).collect();
+        names.into_iter().map(|name| lines(story(name), EngineVersion::of(engine))).collect();
     for (pinned, first) in pinned.lines().zip(first.lines()) {
         assert_eq!(pinned, first, "name, branch, steps, digest");
     }

@@ -5,7 +5,7 @@ use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::quorums::Setting;
 use lockstep_core::scenario::Scenario;
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 use lockstep_tests::faults;
@@ -54,7 +54,7 @@ fn case(name: &str) -> Scenario {
 
 /// Plays a scenario by the rules of engine 4.
 fn played_by_old_rules(mut scenario: Scenario) -> Session {
-    scenario.config.rules = Rules::of(4);
+    scenario.config.rules = EngineVersion::of(4);
     played(&scenario)
 }
 

@@ -7,7 +7,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Expectations, Expected, Origin, Scenario};
 use lockstep_core::sim::digest::Digest;
 use lockstep_core::sim::random::mix;
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 use lockstep_tests::sample::is_long_sample;
@@ -45,7 +45,7 @@ fn a_check_that_has_become_void_is_excused_in_expectations_and_captions() {
     assert_eq!(link.untrue(link.end()), []);
 
     // Engine 2 already had the change.
-    let later = link.by_rules(Rules::of(2));
+    let later = link.by_rules(EngineVersion::of(2));
     assert_eq!(mismatches(&later, Origin::Link), [vec!["answered", "no_unexpected"], vec![]]);
     assert_ne!(later.untrue(later.end()), []);
 }
@@ -62,9 +62,9 @@ fn a_check_counts_from_the_release_that_added_it() {
     let today = expecting_nothing("bug-vote-not-persisted");
     let (old, both) = (vec!["election_safety"], vec!["election_safety", "promises_stored"]);
     let excused = [old, vec!["promises_stored"]];
-    assert_eq!(mismatches(&today.clone().by_rules(Rules::FIRST), Origin::Link), excused);
+    assert_eq!(mismatches(&today.clone().by_rules(EngineVersion::FIRST), Origin::Link), excused);
     assert_eq!(mismatches(&today, Origin::File), [both.clone(), vec![]]);
-    for rules in [Rules::of(2), Rules::TODAY] {
+    for rules in [EngineVersion::of(2), EngineVersion::TODAY] {
         let run = today.clone().by_rules(rules);
         assert_eq!(mismatches(&run, Origin::Link), [both.clone(), vec![]]);
     }
@@ -73,7 +73,7 @@ fn a_check_counts_from_the_release_that_added_it() {
 #[test]
 fn a_stricter_check_excuses_no_failure_that_its_release_may_have_reported() {
     // The check became stricter after engine 2, whose release already detected this bug.
-    let run = expecting_nothing("detector-bug-number-kept-once").by_rules(Rules::of(2));
+    let run = expecting_nothing("detector-bug-number-kept-once").by_rules(EngineVersion::of(2));
     assert_eq!(mismatches(&run, Origin::Link), [vec!["number_kept"], vec![]]);
 
     let file = Scenario::from_json(include_str!("../cases/released/released-failure.json"));
@@ -128,13 +128,13 @@ fn a_released_run_may_expect_a_progress_check_to_hold_that_is_now_overdue() {
     let mut run = Scenario::from_json(file).unwrap();
     run.expect = vec![(Check::named("liveness").unwrap(), Expected::Holds)];
     assert_eq!(mismatches(&run, Origin::Link), [vec!["liveness"], vec![]]);
-    run.config.rules = Rules::of(4);
+    run.config.rules = EngineVersion::of(4);
     assert_eq!(mismatches(&run, Origin::Link), [vec![], vec!["liveness"]]);
 }
 
 #[test]
 fn only_a_released_link_may_fail_a_check_that_its_list_of_holding_checks_leaves_out() {
-    let mut run = expecting_nothing("bug-count-when-sent").by_rules(Rules::of(8));
+    let mut run = expecting_nothing("bug-count-when-sent").by_rules(EngineVersion::of(8));
     run.expect = vec![(Check::named("leader_elected").unwrap(), Expected::Holds)];
     let is_real = |origin| mismatches(&run, origin)[0].contains(&"majority_decides");
     assert_eq!([Origin::Link, Origin::File].map(is_real), [false, true]);

@@ -6,7 +6,7 @@ use lockstep_core::check::Work;
 use lockstep_core::lab::Session;
 use lockstep_core::lab::metrics::{Series, Survey};
 use lockstep_core::scenario::{Scenario, ignored_text};
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 
 use crate::progress::{played, verdict};
 
@@ -161,7 +161,10 @@ fn an_extension_uses_the_resource_locked_last_and_cannot_repeat() {
     assert!(
         Scenario::from_json(&repeating).unwrap_err().to_string().contains("not end in `repeat`")
     );
-    assert_eq!(Scenario::from_json(&released(&repeating)).unwrap().config.rules, Rules::of(5));
+    assert_eq!(
+        Scenario::from_json(&released(&repeating)).unwrap().config.rules,
+        EngineVersion::of(5)
+    );
 }
 
 #[test]

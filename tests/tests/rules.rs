@@ -7,7 +7,7 @@ use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::cluster::rules::{Part, section_of};
 use lockstep_core::lab::{Choice, EventKind, LabConfig, Session};
 use lockstep_core::raft::instruction::Instruction;
-use lockstep_core::raft::setting::{Features, Reads};
+use lockstep_core::raft::setting::{Reads, SettingValues};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::node_set::NodeSet;
@@ -39,7 +39,7 @@ fn rules_are_listed_in_the_order_of_their_numbers() {
 
 /// A run with everything on, in which servers join, leave, lag, are cut off and hand over.
 fn beyond_the_basics(reads: Reads) -> Session {
-    let features = Features { reads, snapshot_every: 5, ..Features::full() };
+    let features = SettingValues { reads, snapshot_every: 5, ..SettingValues::full() };
     let network = LinkSettings {
         loss: Probability::from_parts(1 << 28).expect("a chance"),
         ..LinkSettings::default()

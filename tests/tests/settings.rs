@@ -10,7 +10,7 @@ use lockstep_core::labs::detectors::protocol::setting::Setting as DetectorSettin
 use lockstep_core::labs::locks::protocol::setting::Setting as LockSetting;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::bounds::Bounds;
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 
@@ -18,7 +18,7 @@ use lockstep_core::sim::time::{Moment, SECOND_US};
 const SET_US: u64 = 3 * SECOND_US;
 
 /// A run in which a setting is another number until then.
-fn played(scenario: &Scenario, setting: AnySetting, value: u64, rules: Rules) -> Session {
+fn played(scenario: &Scenario, setting: AnySetting, value: u64, rules: EngineVersion) -> Session {
     let mut scenario = scenario.clone();
     scenario.config.rules = rules;
     let usual = scenario.config.setting(setting).expect("it is of this lab");
@@ -41,7 +41,7 @@ fn forgotten(
     text: &str,
     settings: impl Iterator<Item = (AnySetting, Bounds)>,
     expected: &[(&str, &str)],
-    rules: Rules,
+    rules: EngineVersion,
 ) -> Vec<(&'static str, u64, Vec<String>)> {
     let scenario = Scenario::from_json(text).unwrap_or_else(|problem| panic!("{problem}"));
     let (queries, right): (Vec<&str>, Vec<&str>) = expected.iter().copied().unzip();
@@ -75,7 +75,7 @@ const OPINIONS: [(&str, &str); 8] = [
     ("opinion n1 n2 lifeguard", "alive"),
 ];
 
-fn of_detectors(rules: Rules) -> Vec<(&'static str, u64, Vec<String>)> {
+fn of_detectors(rules: EngineVersion) -> Vec<(&'static str, u64, Vec<String>)> {
     let settings = DetectorSetting::ALL.into_iter();
     let settings = settings.map(|one| (AnySetting::Detector(one), one.bounds()));
     forgotten(DETECTORS, settings, &OPINIONS, rules)
@@ -83,8 +83,8 @@ fn of_detectors(rules: Rules) -> Vec<(&'static str, u64, Vec<String>)> {
 
 #[test]
 fn detectors_go_by_what_is_set_now() {
-    assert_eq!(of_detectors(Rules::TODAY), []);
-    let of_old = of_detectors(Rules::FIRST);
+    assert_eq!(of_detectors(EngineVersion::TODAY), []);
+    let of_old = of_detectors(EngineVersion::FIRST);
     let names: Vec<&str> = of_old.iter().map(|(name, ..)| *name).collect();
     assert!(names.contains(&"timeout"), "once the old one ran on: {of_old:?}");
 }
@@ -107,8 +107,8 @@ fn locks_go_by_what_is_set_now() {
     };
     let settings = || LockSetting::ALL.into_iter().map(|one| (AnySetting::Lock(one), bounds(one)));
     let holders = [("holder gate", "c1"), ("holder yard", "c3")];
-    assert_eq!(forgotten(LOCKS, settings(), &holders, Rules::TODAY), []);
-    let of_old = forgotten(LOCKS, settings(), &holders, Rules::FIRST);
+    assert_eq!(forgotten(LOCKS, settings(), &holders, EngineVersion::TODAY), []);
+    let of_old = forgotten(LOCKS, settings(), &holders, EngineVersion::FIRST);
     assert!(of_old.iter().any(|(name, ..)| *name == "lease"), "{of_old:?}");
 }
 
@@ -131,7 +131,7 @@ fn caches_go_by_what_is_set_now() {
         || CacheSetting::ALL.into_iter().map(|one| (AnySetting::Cache(one), one.bounds()));
     // What was modified was written back in time; and who has crashed is given up in time.
     let expected = [("memory x", "5"), ("memory y", "6"), ("memory z", "7"), ("copy n2 z", "7")];
-    assert_eq!(forgotten(CACHE, settings(), &expected, Rules::TODAY), []);
+    assert_eq!(forgotten(CACHE, settings(), &expected, EngineVersion::TODAY), []);
 }
 
 /// c1 has refused a message, and crashes with another; c2 begins a long one. Then n3 is gone, and
@@ -171,8 +171,8 @@ fn queues_go_by_what_is_set_now() {
     };
     let settings =
         || QueueSetting::ALL.into_iter().map(|one| (AnySetting::Broker(one), bounds(one)));
-    assert_eq!(forgotten(QUEUE, settings(), &PARCELS, Rules::TODAY), []);
-    let of_old = forgotten(QUEUE, settings(), &PARCELS, Rules::FIRST);
+    assert_eq!(forgotten(QUEUE, settings(), &PARCELS, EngineVersion::TODAY), []);
+    let of_old = forgotten(QUEUE, settings(), &PARCELS, EngineVersion::FIRST);
     let names: Vec<&str> = of_old.iter().map(|(name, ..)| *name).collect();
     assert!(names.contains(&"visibility") && names.contains(&"extending"), "{of_old:?}");
 }

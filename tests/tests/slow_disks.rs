@@ -4,7 +4,7 @@ use lockstep_core::check::{Check, Verdict};
 use lockstep_core::lab::faults::{Demand, draw};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::{Scenario, event_json};
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 
 const LABS_WITH_DISKS: [Lab; 5] =
@@ -119,7 +119,8 @@ fn an_incarnation_is_on_disk_before_it_is_sent() {
            "choices": [ { "at": "500ms", "pause": "n2" }, { "at": "750ms", "resume": "n2" },
                         { "at": "780ms", "crash": "n2" }, { "at": "1.2s", "restart": "n2" } ]"#,
     );
-    for (rules, heard, expected) in [(Rules::TODAY, false, "holds"), (Rules::of(2), true, "fails")]
+    for (rules, heard, expected) in
+        [(EngineVersion::TODAY, false, "holds"), (EngineVersion::of(2), true, "fails")]
     {
         let run = run.clone().by_rules(rules);
         let session = played(&run);

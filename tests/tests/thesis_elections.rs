@@ -1,13 +1,12 @@
 //! Dissertation §9.6, §6.2, §4.2.3 and §3.10: what keeps elections rare, and how one is asked for.
 //! One test for each sentence that says what a server does.
 
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::view::RoleView;
+use lockstep_core::lab::{Choice, LabConfig};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
-use lockstep_core::raft::setting::{Features, Setting};
+use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::sim::process::NodeId;
 use lockstep_tests::cluster::Cluster;
 use lockstep_tests::messages::{
@@ -20,7 +19,7 @@ use lockstep_tests::thesis::{
 };
 
 /// A cluster of five with these features, and its leader.
-fn five_with(features: Features, seed: u64) -> (Cluster, NodeId) {
+fn five_with(features: SettingValues, seed: u64) -> (Cluster, NodeId) {
     let config = LabConfig { features, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, seed);
     let leader = cluster.wait_for_leader();
@@ -28,7 +27,7 @@ fn five_with(features: Features, seed: u64) -> (Cluster, NodeId) {
 }
 
 /// A follower of a leader is cut off from all others for three seconds, and comes back.
-fn cut_off_and_back(features: Features) -> (Cluster, NodeId, NodeId) {
+fn cut_off_and_back(features: SettingValues) -> (Cluster, NodeId, NodeId) {
     let (mut cluster, leader) = five_with(features, 4);
     let cut_off = if leader == N5 { N4 } else { N5 };
     let others = [N1, N2, N3, N4, N5, C1].into_iter().filter(|node| *node != cut_off).collect();
@@ -160,7 +159,7 @@ fn to_be_asked_changes_nothing() {
 /// §9.6: a server that is cut off gets no majority in its pre-vote, so its term stays.
 #[test]
 fn a_server_that_is_cut_off_does_not_increment_its_term() {
-    let features = Features { pre_vote: true, ..Features::default() };
+    let features = SettingValues { pre_vote: true, ..SettingValues::default() };
     let (cluster, leader, cut_off) = cut_off_and_back(features);
     let server = cluster.server(cut_off);
     assert_eq!(server.current_term, cluster.server(leader).current_term);
@@ -171,7 +170,7 @@ fn a_server_that_is_cut_off_does_not_increment_its_term() {
 /// a follower again, and no term has changed.
 #[test]
 fn a_server_that_rejoins_returns_to_follower_state_in_the_same_term() {
-    let features = Features { pre_vote: true, ..Features::default() };
+    let features = SettingValues { pre_vote: true, ..SettingValues::default() };
     let (mut cluster, leader, cut_off) = cut_off_and_back(features);
     let term = cluster.server(leader).current_term;
     // Before the leader's heartbeat reaches it, it asks once more.
@@ -193,7 +192,7 @@ fn a_server_that_rejoins_returns_to_follower_state_in_the_same_term() {
 /// back, its term deposes the leader and causes a needless election.
 #[test]
 fn without_pre_vote_a_server_that_rejoins_forces_an_election() {
-    let (mut cluster, leader, cut_off) = cut_off_and_back(Features::default());
+    let (mut cluster, leader, cut_off) = cut_off_and_back(SettingValues::default());
     let term = cluster.server(leader).current_term;
     let raised = cluster.server(cut_off).current_term;
     assert!(raised > term + 3, "{raised} after {term}");
@@ -246,7 +245,7 @@ fn a_leader_that_stepped_down_sends_its_clients_away() {
 #[test]
 fn a_leader_that_is_cut_off_leads_no_longer() {
     for check_quorum in [true, false] {
-        let features = Features { check_quorum, ..Features::default() };
+        let features = SettingValues { check_quorum, ..SettingValues::default() };
         let (mut cluster, leader) = five_with(features, 6);
         let others = [N1, N2, N3, N4, N5].into_iter().filter(|node| *node != leader).collect();
         cluster.act(Choice::Partition(vec![others, vec![leader, C1]]));
@@ -423,7 +422,7 @@ fn a_request_of_an_earlier_term_starts_no_election() {
 /// transfer. In a cluster it takes less than an election timeout, with whatever is switched on.
 #[test]
 fn a_transfer_moves_leadership_without_an_election_timeout() {
-    for features in [Features::default(), Features::full()] {
+    for features in [SettingValues::default(), SettingValues::full()] {
         for seed in 0..10 {
             let (mut cluster, leader) = five_with(features, seed);
             let term = cluster.view().situation.term;
@@ -463,7 +462,7 @@ fn a_transfer_that_does_not_complete_is_given_up() {
 /// The same in a cluster: the target is down, and the client is served again by the same leader.
 #[test]
 fn a_cluster_survives_a_transfer_to_a_server_that_is_down() {
-    let (mut cluster, leader) = five_with(Features::default(), 2);
+    let (mut cluster, leader) = five_with(SettingValues::default(), 2);
     let target = if leader == N2 { N3 } else { N2 };
     cluster.act(Choice::Crash(target));
     cluster.instruct(leader, Instruction::Transfer(target));

@@ -1,12 +1,11 @@
 //! Dissertation §4.3: any change of membership at once, by joint consensus. One test for each
 //! sentence that says what a server does.
 
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::{Choice, LabConfig};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
-use lockstep_core::raft::setting::{Features, Setting};
+use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::sim::process::NodeId;
 use lockstep_tests::cluster::Cluster;
 use lockstep_tests::messages::{
@@ -256,9 +255,10 @@ fn a_leader_in_between_must_hear_from_both_majorities() {
 /// One change can swap every server for a new one, and clients are served all the while.
 #[test]
 fn all_servers_are_replaced_at_once() {
-    for (seed, features) in [(1, Features::default()), (2, Features::full()), (3, Features::full())]
+    for (seed, features) in
+        [(1, SettingValues::default()), (2, SettingValues::full()), (3, SettingValues::full())]
     {
-        let features = Features { joint_consensus: true, ..features };
+        let features = SettingValues { joint_consensus: true, ..features };
         let config = LabConfig { servers: 6, voters: 3, features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         cluster.wait("a leader", |cluster| cluster.leaders().len() == 1);
@@ -285,7 +285,7 @@ fn all_servers_are_replaced_at_once() {
 /// only on the new servers, which elect nobody without the old.
 #[test]
 fn the_new_servers_alone_decide_nothing_in_between() {
-    let features = Features { joint_consensus: true, ..Features::default() };
+    let features = SettingValues { joint_consensus: true, ..SettingValues::default() };
     let config = LabConfig { servers: 6, voters: 3, features, ..LabConfig::default() };
     let mut cluster = Cluster::open(&config, 5);
     cluster.wait("a leader", |cluster| cluster.leaders().len() == 1);

@@ -1,14 +1,13 @@
 //! Dissertation §4.1 and §4.2: one server comes or goes at a time. One test for each sentence that
 //! says what a server does.
 
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::view::RoleView;
+use lockstep_core::lab::{Choice, LabConfig};
 use lockstep_core::raft::configuration::Configuration;
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
-use lockstep_core::raft::setting::{Features, Setting};
+use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::sim::process::NodeId;
 use lockstep_tests::cluster::Cluster;
 use lockstep_tests::messages::{
@@ -321,7 +320,7 @@ fn a_change_is_given_up_if_the_new_server_does_not_catch_up() {
 #[test]
 fn a_new_server_that_lags_behind_puts_availability_at_risk_unless_it_catches_up_first() {
     for catch_up in [false, true] {
-        let features = Features { catch_up, ..Features::default() };
+        let features = SettingValues { catch_up, ..SettingValues::default() };
         let config = LabConfig { servers: 4, voters: 3, features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, 4);
         cluster.wait("a leader", |cluster| cluster.leaders().len() == 1);
@@ -430,7 +429,7 @@ fn the_leader_of_two_is_removed() {
 #[test]
 fn a_removed_server_disrupts_the_cluster_unless_servers_stick_to_their_leader() {
     for check_quorum in [false, true] {
-        let features = Features { check_quorum, ..Features::default() };
+        let features = SettingValues { check_quorum, ..SettingValues::default() };
         let config = LabConfig { servers: 4, features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, 3);
         let leader = cluster.wait_for_leader();
@@ -457,8 +456,8 @@ fn a_removed_server_disrupts_the_cluster_unless_servers_stick_to_their_leader() 
 /// served, and those that are left at the end hold everything.
 #[test]
 fn a_cluster_is_moved_to_other_machines_one_by_one() {
-    for (seed, features) in [(1, Features::default()), (2, Features::full())] {
-        let features = Features { joint_consensus: false, ..features };
+    for (seed, features) in [(1, SettingValues::default()), (2, SettingValues::full())] {
+        let features = SettingValues { joint_consensus: false, ..features };
         let config = LabConfig { servers: 5, voters: 2, features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         let steps: [&[NodeId]; 6] =

@@ -1,12 +1,11 @@
 //! Dissertation §10.2: writing to the leader's disk in parallel, batching and pipelining. One test
 //! for each sentence that says what a leader does.
 
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::view::OutcomeView;
+use lockstep_core::lab::{Choice, LabConfig};
 use lockstep_core::raft::log::Index;
 use lockstep_core::raft::participant::Timer;
-use lockstep_core::raft::setting::{Features, Setting};
+use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;
@@ -203,7 +202,7 @@ fn a_late_answer_does_not_make_a_leader_stream_what_it_no_longer_has() {
 #[test]
 fn a_pipeline_is_faster_over_slow_links_and_as_safe() {
     let finish = |pipeline: u64, network: LinkSettings, seed: u64| {
-        let features = Features { pipeline, ..Features::default() };
+        let features = SettingValues { pipeline, ..SettingValues::default() };
         let config =
             LabConfig { clients: 4, most_entries: 1, features, network, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);

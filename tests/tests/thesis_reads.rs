@@ -3,14 +3,13 @@
 
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::check::{Assumption, Verdict};
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::view::OutcomeView;
+use lockstep_core::lab::{Choice, LabConfig};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::leadership::Leading;
 use lockstep_core::raft::message::Reply;
 use lockstep_core::raft::participant::Timer;
-use lockstep_core::raft::setting::{Features, Reads, Setting};
+use lockstep_core::raft::setting::{Reads, Setting, SettingValues};
 use lockstep_core::raft::store::Answer;
 use lockstep_core::sim::process::NodeId;
 use lockstep_tests::cluster::Cluster;
@@ -268,7 +267,8 @@ fn a_reader_that_asked_again_is_turned_away_at_its_latest_try() {
 /// commits a write; the old one does not answer the read.
 #[test]
 fn a_leader_that_is_cut_off_answers_no_read() {
-    let features = Features { reads: Reads::ReadIndex, blank_entry: true, ..Features::default() };
+    let features =
+        SettingValues { reads: Reads::ReadIndex, blank_entry: true, ..SettingValues::default() };
     let config = LabConfig { clients: 2, features, ..LabConfig::default() };
     let (reader, writer) = (NodeId(5), NodeId(6));
     let mut cluster = Cluster::open(&config, 8);
@@ -356,11 +356,11 @@ fn a_leader_that_hands_over_uses_no_lease() {
 /// the lease is valid. This does not count as a failed check.
 #[test]
 fn a_timer_that_runs_out_early_is_a_clock_that_cannot_be_trusted() {
-    let features = Features {
+    let features = SettingValues {
         reads: Reads::Lease,
         check_quorum: true,
         blank_entry: true,
-        ..Features::default()
+        ..SettingValues::default()
     };
     let config = LabConfig { servers: 3, features, ..LabConfig::default() };
     let mut stale = 0;

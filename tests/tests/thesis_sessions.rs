@@ -1,12 +1,11 @@
 //! Dissertation §6.3: a command that arrives twice is carried out once. One test for each sentence
 //! that says what a server or a client does.
 
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::{Choice, LabConfig};
 use lockstep_core::raft::client::{MAX_TRIES, Outcome};
 use lockstep_core::raft::message::Reply;
 use lockstep_core::raft::participant::Timer;
-use lockstep_core::raft::setting::{Features, Setting};
+use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::raft::store::{Answer, Operation};
 use lockstep_core::sim::process::NodeId;
 use lockstep_tests::cluster::Cluster;
@@ -206,7 +205,7 @@ fn a_client_that_does_not_retry_sends_nothing_twice() {
 #[test]
 fn a_command_whose_answer_was_lost_is_executed_once_with_sessions_and_twice_without() {
     for sessions in [false, true] {
-        let features = Features { sessions, retries: true, ..Features::default() };
+        let features = SettingValues { sessions, retries: true, ..SettingValues::default() };
         let config = LabConfig { features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, 9);
         let leader = cluster.wait_for_leader();

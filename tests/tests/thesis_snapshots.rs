@@ -4,12 +4,11 @@
 //! A server takes its snapshot when it is about to apply more, so each log here has one entry more
 //! than is in the snapshot.
 
-use lockstep_core::lab::Choice;
-use lockstep_core::lab::LabConfig;
+use lockstep_core::lab::{Choice, LabConfig};
 use lockstep_core::raft::log::{Index, Term};
 use lockstep_core::raft::message::Reply;
 use lockstep_core::raft::participant::Timer;
-use lockstep_core::raft::setting::{Features, Setting};
+use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::raft::snapshot::Snapshot;
 use lockstep_core::raft::store::{Answer, Operation, Store};
 use lockstep_core::sim::process::NodeId;
@@ -318,7 +317,7 @@ fn a_follower_loads_the_snapshots_configuration() {
 #[test]
 fn a_server_that_was_away_for_long_catches_up_by_a_snapshot() {
     for (seed, pipeline) in [(1, 1), (2, 4), (3, 4)] {
-        let features = Features { snapshot_every: 10, pipeline, ..Features::default() };
+        let features = SettingValues { snapshot_every: 10, pipeline, ..SettingValues::default() };
         let config = LabConfig { features, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         let leader = cluster.wait_for_leader();

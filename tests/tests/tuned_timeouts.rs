@@ -10,7 +10,7 @@ use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::{Choice, LabConfig, Session, TimedChoice};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::raft::server::Role;
-use lockstep_core::raft::setting::{Features, Setting};
+use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment, SECOND_US};
@@ -202,7 +202,7 @@ fn a_lease_read_can_be_stale_and_the_check_names_the_reason() {
 
 /// Crashes the leader of five. Returns the times until a follower suspects it, and until another
 /// server leads.
-fn failover_us(features: Features, seed: u64) -> [u64; 2] {
+fn failover_us(features: SettingValues, seed: u64) -> [u64; 2] {
     // The crash falls anywhere between two heartbeats.
     let crash_us = SECOND_US + seed * 7_919 % HEARTBEAT_US;
     let choices: [TimedChoice; 2] = [
@@ -228,7 +228,7 @@ fn failover_us(features: Features, seed: u64) -> [u64; 2] {
 #[test]
 fn a_crash_is_noticed_in_a_third_of_the_time_and_the_outage_is_a_quarter_shorter() {
     const SEEDS: usize = 1_000;
-    let means_us = |name: &str, features: Features| {
+    let means_us = |name: &str, features: SettingValues| {
         let runs: Vec<_> = (0..SEEDS as u64).map(|seed| failover_us(features, seed)).collect();
         [0, 1].map(|figure| {
             let mut times_us: Vec<u64> = runs.iter().map(|run| run[figure]).collect();
@@ -241,9 +241,11 @@ fn a_crash_is_noticed_in_a_third_of_the_time_and_the_outage_is_a_quarter_shorter
             mean_us
         })
     };
-    let plain = Features::default();
-    let tuned = means_us("tuned", Features { tuned_timeouts: true, ..plain });
-    for (name, features) in [("plain", plain), ("pre-vote", Features { pre_vote: true, ..plain })] {
+    let plain = SettingValues::default();
+    let tuned = means_us("tuned", SettingValues { tuned_timeouts: true, ..plain });
+    for (name, features) in
+        [("plain", plain), ("pre-vote", SettingValues { pre_vote: true, ..plain })]
+    {
         let fixed = means_us(name, features);
         assert!(
             3 * tuned[0] < fixed[0] && 4 * tuned[1] < 3 * fixed[1],

@@ -15,7 +15,7 @@ use super::process::{Context, Kernel, NodeId, Output, OutputOf, Process, TimerKi
 use super::queue::HELD;
 use super::time::LONGEST_RUN_US;
 use super::timers::Setting;
-use super::world::{Flight, Item, Node, Outgoing, Stepped, Surroundings, World};
+use super::world::{Flight, Item, Node, Outgoing, Stepped, World, WorldConfig};
 
 // The tags of step kinds in the digest. Tags are never reused.
 const DELIVER: u64 = 1;
@@ -260,7 +260,7 @@ impl<P: Process> World<P> {
     }
 
     fn begin_sync(&mut self, node: NodeId) {
-        let Surroundings { sync_min_us, sync_max_us, .. } = self.surroundings;
+        let WorldConfig { sync_min_us, sync_max_us, .. } = self.surroundings;
         let Node { disk, sync_luck, .. } = &self.nodes[node.index()];
         let number = disk.running().expect("a sync begins with a write");
         let speed = disk.speed;

@@ -20,7 +20,7 @@ use super::digest::Encode;
 use super::event::EventId;
 use super::liar::Edit;
 use super::random::RandomStream;
-use super::rules::Rules;
+use super::rules::EngineVersion;
 
 /// A node's identifier: its index in the list of nodes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -281,7 +281,7 @@ pub struct Kernel<'a, Message, Timer, Durable, TraceEvent> {
     event: EventId,
     luck: &'a mut NodeLuck,
     outlet: Outlet<'a, Output<Message, Timer, Durable, TraceEvent>>,
-    rules: Rules,
+    rules: EngineVersion,
     narrates: bool,
 }
 
@@ -306,18 +306,18 @@ impl<'a, Message, Timer, Durable, TraceEvent> Kernel<'a, Message, Timer, Durable
         narrates: bool,
     ) -> Self {
         let outlet = Outlet::Kernel(outputs);
-        Self { node, clock, now_us, event, luck, outlet, rules: Rules::TODAY, narrates }
+        Self { node, clock, now_us, event, luck, outlet, rules: EngineVersion::TODAY, narrates }
     }
 
     /// Returns this context with its rules replaced by `rules`.
     #[must_use]
-    pub const fn by(self, rules: Rules) -> Self {
+    pub const fn by(self, rules: EngineVersion) -> Self {
         Self { rules, ..self }
     }
 
     /// Returns the run's rules: those of the engine version that created it.
     #[must_use]
-    pub const fn rules(&self) -> Rules {
+    pub const fn rules(&self) -> EngineVersion {
         self.rules
     }
 

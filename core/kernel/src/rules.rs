@@ -17,7 +17,7 @@ pub const ENGINE_VERSION: u32 = 8;
 
 /// The engine version whose rules a run follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Rules(u32);
+pub struct EngineVersion(u32);
 
 /// A rule that a later engine version replaced.
 pub trait Old: Copy {
@@ -25,7 +25,7 @@ pub trait Old: Copy {
     fn last(self) -> u32;
 }
 
-impl Rules {
+impl EngineVersion {
     /// The rules of the current engine.
     pub const TODAY: Self = Self(ENGINE_VERSION);
     /// The rules of the first released engine.
@@ -51,7 +51,7 @@ impl Rules {
     }
 }
 
-impl Default for Rules {
+impl Default for EngineVersion {
     fn default() -> Self {
         Self::TODAY
     }
@@ -72,7 +72,9 @@ mod tests {
 
     #[test]
     fn an_old_rule_is_for_the_runs_of_its_time() {
-        assert!(Rules::of(1).has(UntilTheSecond) && Rules::of(2).has(UntilTheSecond));
-        assert!(!Rules::of(3).has(UntilTheSecond));
+        assert!(
+            EngineVersion::of(1).has(UntilTheSecond) && EngineVersion::of(2).has(UntilTheSecond)
+        );
+        assert!(!EngineVersion::of(3).has(UntilTheSecond));
     }
 }

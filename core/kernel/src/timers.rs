@@ -11,7 +11,7 @@ use super::event::EventId;
 use super::old::OldRule;
 use super::process::NodeId;
 use super::queue::{Key, NEVER};
-use super::rules::Rules;
+use super::rules::EngineVersion;
 
 const STOPPED: u64 = NEVER.0;
 
@@ -191,7 +191,7 @@ impl Timers {
         node: NodeId,
         clock: &Clock,
         now_us: u64,
-        rules: Rules,
+        rules: EngineVersion,
     ) -> u64 {
         let mut last_us = 0;
         self.change_all(node, |slot| {

@@ -28,7 +28,7 @@ use super::node_set::NodeSet;
 use super::process::{NodeId, NodeLuck, OutputOf, Process, TimerKind};
 use super::queue::{NEVER, Queue};
 use super::random::{Probability, RandomStream};
-use super::rules::Rules;
+use super::rules::EngineVersion;
 use super::shared::SharedList;
 use super::time::Moment;
 use super::timers::{Slot, Timers};
@@ -47,7 +47,7 @@ const LOOPBACK: LinkSettings = LinkSettings {
 /// The default has the seed 0, datagrams with the default [`LinkSettings`], disks that sync in
 /// 1 ms, and the current rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Surroundings {
+pub struct WorldConfig {
     /// The seed from which all randomness derives.
     pub seed: u64,
     /// The transport that carries messages.
@@ -59,10 +59,10 @@ pub struct Surroundings {
     /// The maximum duration of a disk sync, in microseconds.
     pub sync_max_us: u64,
     /// The version of the rules that the processes follow.
-    pub rules: Rules,
+    pub rules: EngineVersion,
 }
 
-impl Default for Surroundings {
+impl Default for WorldConfig {
     /// Returns datagrams on the default network, disks that sync in 1 ms, and the seed 0.
     fn default() -> Self {
         Self {
@@ -71,7 +71,7 @@ impl Default for Surroundings {
             network: LinkSettings::default(),
             sync_min_us: 1_000,
             sync_max_us: 1_000,
-            rules: Rules::TODAY,
+            rules: EngineVersion::TODAY,
         }
     }
 }
@@ -224,7 +224,7 @@ pub struct World<P: Process> {
     pub(super) ordinal: u32,
     pub(super) note_ordinal: u32,
     pub(super) digest: Digest,
-    pub(super) surroundings: Surroundings,
+    pub(super) surroundings: WorldConfig,
     /// The cached result of [`Self::max_sync_us`].
     pub(super) max_sync_us: u64,
     pub(super) nodes: Vec<Node<P>>,
@@ -253,7 +253,7 @@ impl<P: Process> World<P> {
     /// # Panics
     /// If there are more than 64 processes.
     #[must_use]
-    pub fn new(processes: Vec<P>, surroundings: Surroundings, narrates: bool) -> Self {
+    pub fn new(processes: Vec<P>, surroundings: WorldConfig, narrates: bool) -> Self {
         Self::with_geography(processes, surroundings, None, narrates)
     }
 
@@ -265,7 +265,7 @@ impl<P: Process> World<P> {
     #[must_use]
     pub fn with_geography(
         processes: Vec<P>,
-        surroundings: Surroundings,
+        surroundings: WorldConfig,
         geography: Option<Geography>,
         narrates: bool,
     ) -> Self {
@@ -416,7 +416,7 @@ impl<P: Process> World<P> {
 
     /// Returns the world's initial configuration. Link settings may have changed since.
     #[must_use]
-    pub const fn surroundings(&self) -> &Surroundings {
+    pub const fn surroundings(&self) -> &WorldConfig {
         &self.surroundings
     }
 

@@ -34,7 +34,7 @@ use super::message::{Message, Reply};
 use super::note::TraceEvent;
 use super::party::{Activity, Actor, Ended};
 use super::server::ServerContext;
-use super::setting::{Features, Reads, Setting};
+use super::setting::{Reads, Setting, SettingValues};
 use super::state_machine::{Sampled, StateMachine};
 use super::timer::Timer;
 
@@ -58,7 +58,7 @@ pub struct ClientSettings {
     /// Under load, the mean time from one answer to the next operation, in microseconds.
     pub load_us: Option<u64>,
     /// The optional features.
-    pub features: Features,
+    pub features: SettingValues,
 }
 
 /// An operation's outcome, as far as its client knows.

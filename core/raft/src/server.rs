@@ -23,7 +23,7 @@ use super::note::TraceEvent;
 use super::old::OldRule;
 use super::progress::Progress;
 use super::session::Sessions;
-use super::setting::{Features, Setting};
+use super::setting::{Setting, SettingValues};
 use super::snapshot::Snapshot;
 use super::state_machine::{LeaderTask, OWN, StateMachine};
 use super::stored::Stored;
@@ -60,7 +60,7 @@ pub struct Settings {
     /// The maximum number of entries in one message.
     pub most_entries: u32,
     /// The optional features beyond Raft §5.
-    pub features: Features,
+    pub features: SettingValues,
 }
 
 impl Settings {

@@ -5,10 +5,10 @@
 //! cheaply, and executes a retried command once. Each feature is a [`Setting`] that is off by
 //! default, so that a student can compare runs with and without it.
 //!
-//! A setting is a number in [`Features`]: 0 or 1 for a switch, a count for a limit, or the number
-//! of an option, as for reads. A setting applies to all servers and clients, and may change during
-//! a run. If a setting affects how an entry is applied, the proposing leader writes its decision
-//! into the entry, so that all servers agree.
+//! A setting is a number in [`SettingValues`]: 0 or 1 for a switch, a count for a limit, or the
+//! number of an option, as for reads. A setting applies to all servers and clients, and may change
+//! during a run. If a setting affects how an entry is applied, the proposing leader writes its
+//! decision into the entry, so that all servers agree.
 
 use lockstep_kernel::bounds::Bounds;
 use lockstep_kernel::enums::{variant_name, variants};
@@ -155,7 +155,7 @@ impl Reads {
 
 /// The values of all settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Features {
+pub struct SettingValues {
     /// [`Setting::PreVote`].
     pub pre_vote: bool,
     /// [`Setting::CheckQuorum`].
@@ -180,7 +180,7 @@ pub struct Features {
     pub tuned_timeouts: bool,
 }
 
-impl Default for Features {
+impl Default for SettingValues {
     /// Returns the settings of plain Raft (§5). They must never change, because share links omit
     /// default values.
     fn default() -> Self {
@@ -200,7 +200,7 @@ impl Default for Features {
     }
 }
 
-impl Features {
+impl SettingValues {
     /// Returns the dissertation's features all switched on, as in a production cluster.
     #[must_use]
     pub const fn full() -> Self {
@@ -274,6 +274,6 @@ mod tests {
     #[test]
     fn what_is_set_is_what_is_there_and_nothing_else_changes() {
         let numbered = |setting: Setting| (setting.number(), setting.bounds());
-        assert_settable(&Setting::ALL, numbered, Features::get, Features::set);
+        assert_settable(&Setting::ALL, numbered, SettingValues::get, SettingValues::set);
     }
 }

@@ -9,7 +9,7 @@ use crate::lab::machine::AnyStateMachine;
 use crate::lab::numbered::AnySetting;
 use crate::lab::{Choice, Session};
 use crate::raft::server::Server;
-use crate::raft::setting::Features;
+use crate::raft::setting::SettingValues;
 use crate::raft::state_machine::OWN;
 use crate::sim::process::NodeId;
 use crate::sim::time::Moment;
@@ -23,7 +23,7 @@ impl Session {
 
     /// What is switched on in Raft at the cursor; where there is no Raft, what it begins with.
     #[must_use]
-    pub fn features(&self) -> Features {
+    pub fn features(&self) -> SettingValues {
         let server = self.first_server();
         server.map_or(self.config().features, |server| server.settings().features)
     }

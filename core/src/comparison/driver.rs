@@ -17,7 +17,7 @@ use crate::raft::store::Operation;
 use crate::scenario::{Cursor, Scenario};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
-use crate::sim::rules::Rules;
+use crate::sim::rules::EngineVersion;
 use crate::sim::run::{self, Goal};
 use crate::sim::time::{Moment, Window};
 
@@ -113,7 +113,7 @@ fn config(script: &Script, contender: &Contender) -> LabConfig {
         sync_min_us: CONDITIONS.sync_us,
         sync_max_us: CONDITIONS.sync_us,
         request_timeout_us: CONDITIONS.request_timeout_us,
-        rules: Rules::of(script.engine).min(Rules::TODAY),
+        rules: EngineVersion::of(script.engine).min(EngineVersion::TODAY),
         ..LabConfig::usual(contender.lab)
     };
     config.network.delay_min_us = CONDITIONS.delay_us.low;

@@ -5,7 +5,7 @@ use super::{Contender, Fault, Target};
 use crate::lab::{Choice, Names, Node};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
-use crate::sim::rules::Rules;
+use crate::sim::rules::EngineVersion;
 use crate::sim::world::{self, World};
 
 /// The state of a server.
@@ -49,7 +49,11 @@ pub(super) struct Injector {
 }
 
 impl Injector {
-    pub(super) const fn new(contender: &'static Contender, names: Names, rules: Rules) -> Self {
+    pub(super) const fn new(
+        contender: &'static Contender,
+        names: Names,
+        rules: EngineVersion,
+    ) -> Self {
         let (hit_as_leader, impaired) = (NodeSet::EMPTY, NodeSet::EMPTY);
         let slowdowns = Slowdowns::new(rules);
         Self { contender, names, leader: NodeId(0), hit_as_leader, impaired, slowdowns }

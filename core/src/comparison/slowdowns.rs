@@ -5,7 +5,7 @@ use crate::lab::Choice;
 use crate::sim::network::LinkSettings;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
-use crate::sim::rules::{Old, Rules};
+use crate::sim::rules::{EngineVersion, Old};
 
 /// A rule of comparisons that has changed: see [`rules`](crate::sim::rules).
 #[derive(Clone, Copy, Debug)]
@@ -25,13 +25,13 @@ impl Old for OldRule {
 /// The slowdowns since the last heal.
 #[derive(Clone, Debug)]
 pub(super) struct Slowdowns {
-    rules: Rules,
+    rules: EngineVersion,
     /// A server or the two ends of a link, and the delay that it adds in microseconds.
     added_us: Vec<(NodeSet, u64)>,
 }
 
 impl Slowdowns {
-    pub(super) const fn new(rules: Rules) -> Self {
+    pub(super) const fn new(rules: EngineVersion) -> Self {
         Self { rules, added_us: Vec::new() }
     }
 

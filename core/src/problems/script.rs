@@ -12,7 +12,7 @@ use crate::sim::decision::Decision;
 use crate::sim::network::LinkSettings;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, TimerKind};
-use crate::sim::rules::Rules;
+use crate::sim::rules::EngineVersion;
 use crate::sim::run::Goal;
 use crate::sim::time::{MILLISECOND_US, Moment, SECOND_US};
 
@@ -28,7 +28,7 @@ const MAX_ENTRIES: u64 = 16;
 /// Returns a lab's configuration with fixed delays, and with Raft's timers out of reach.
 pub(super) fn config(lab: Lab) -> LabConfig {
     let mut config = LabConfig::usual(lab);
-    config.rules = Rules::of(ENGINE);
+    config.rules = EngineVersion::of(ENGINE);
     config.network = link(DELAY_MS);
     if lab.has_disks() {
         (config.sync_min_us, config.sync_max_us) = (MILLISECOND_US, MILLISECOND_US);

@@ -303,7 +303,7 @@ impl From<AnyRequest> for Wire {
 
 impl AnyRequest {
     /// Tells whether the request extends a transaction by a `repeat` that `rules` refuse.
-    pub(crate) fn repeats_wrongly(&self, rules: crate::sim::rules::Rules) -> bool {
+    pub(crate) fn repeats_wrongly(&self, rules: crate::sim::rules::EngineVersion) -> bool {
         matches!(self, Self::Lock(order) if order.repeats_wrongly(rules))
     }
 }

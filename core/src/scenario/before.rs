@@ -4,7 +4,7 @@
 use super::{Cursor, ErrorKind, InputError, Scenario};
 use crate::format::Constraint;
 use crate::lab::{LabConfig, Session, TimedChoice};
-use crate::sim::rules::Rules;
+use crate::sim::rules::EngineVersion;
 
 /// One branch of a run before a change. It goes by the rules of the scenario that holds it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,13 +31,13 @@ impl Before {
         let is_first = |at| moves.binary_search_by_key(&at, |it| it.at).is_ok();
         let later = by_hand.iter().map(|index| choices[*index].0).filter(|at| !is_first(*at));
         let joined = later.map(|at| Cursor { branch: 0, at }).collect();
-        let config = LabConfig { rules: Rules::TODAY, ..session.config().clone() };
+        let config = LabConfig { rules: EngineVersion::TODAY, ..session.config().clone() };
         Self { config, seed: session.seed(), choices, by_hand, joined }
     }
 
     /// Returns the run as a scenario of its own.
     #[must_use]
-    pub fn scenario(&self, rules: Rules) -> Scenario {
+    pub fn scenario(&self, rules: EngineVersion) -> Scenario {
         let Self { config, seed, choices, by_hand, joined } = self.clone();
         let config = LabConfig { rules, ..config };
         Scenario { config, seed, choices, by_hand, joined, ..Scenario::default() }

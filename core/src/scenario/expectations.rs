@@ -16,7 +16,7 @@ use crate::lab::numbered::AnyBug;
 use crate::lab::session::CheckReport;
 use crate::lab::{Lab, Session};
 use crate::registry::releases::{Change, Failing, RELEASES, Release, planted_bugs};
-use crate::sim::rules::Rules;
+use crate::sim::rules::EngineVersion;
 use crate::sim::run::Goal;
 use crate::sim::time::Moment;
 
@@ -45,7 +45,7 @@ pub struct Expectations {
     releases: &'static [Release],
     origin: Origin,
     lab: Lab,
-    rules: Rules,
+    rules: EngineVersion,
 }
 
 impl Expectations {
@@ -92,8 +92,13 @@ impl Expectations {
     }
 
     /// Finds the oldest release that has the lab and the engine, and for which `fits` is true.
-    fn dated(lab: Lab, rules: Rules, origin: Origin, fits: impl Fn(&Release) -> bool) -> Self {
-        let is_new = origin == Origin::File && rules >= Rules::TODAY;
+    fn dated(
+        lab: Lab,
+        rules: EngineVersion,
+        origin: Origin,
+        fits: impl Fn(&Release) -> bool,
+    ) -> Self {
+        let is_new = origin == Origin::File && rules >= EngineVersion::TODAY;
         let oldest = RELEASES.iter().position(|release| {
             !is_new && release.engine >= rules.engine() && release.has_lab(lab) && fits(release)
         });

@@ -57,7 +57,7 @@ use crate::lab::config::bounds::check_choice;
 use crate::lab::session::{Excess, MAX_STEPS, MAX_UNDER_WAY, usual_name};
 use crate::lab::{Choice, Lab, LabConfig, Session, TimedChoice};
 use crate::sim::history::Record;
-use crate::sim::rules::Rules;
+use crate::sim::rules::EngineVersion;
 use crate::sim::run::Goal;
 use crate::sim::time::{LONGEST_RUN_US, Moment};
 
@@ -241,8 +241,9 @@ impl Expected {
     }
 
     /// Whether a run that goes by these rules says so.
-    fn is_met_by(self, verdict: &Verdict, rules: Rules) -> bool {
-        let is_wide = self == Self::HoldsOrVoid || self == Self::Holds && rules <= Rules::FIRST;
+    fn is_met_by(self, verdict: &Verdict, rules: EngineVersion) -> bool {
+        let is_wide =
+            self == Self::HoldsOrVoid || self == Self::Holds && rules <= EngineVersion::FIRST;
         match verdict {
             Verdict::Holds | Verdict::AssumptionVoid(..) if is_wide => true,
             verdict => self.name() == verdict.name(),
@@ -496,7 +497,7 @@ impl Scenario {
         let joined = |branch| session.joined(branch).map(move |at| Cursor { branch, at });
         let mut config = session.config().clone();
         // A newer engine's run went by the rules of today.
-        config.rules = config.rules.min(Rules::TODAY);
+        config.rules = config.rules.min(EngineVersion::TODAY);
         Self {
             config,
             seed: session.seed(),
@@ -521,7 +522,7 @@ impl Scenario {
 
     /// The same by other rules, if it goes by others. What its digest says is not so there.
     #[must_use]
-    pub fn by_rules(mut self, rules: Rules) -> Self {
+    pub fn by_rules(mut self, rules: EngineVersion) -> Self {
         if self.config.rules != rules {
             self.config.rules = rules;
             self.digest = None;

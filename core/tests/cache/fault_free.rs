@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::cache::protocol::node::NodeSettings;
 use lockstep_core::labs::cache::protocol::placement::Placement;
-use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::protocol::setting::SettingValues;
 use lockstep_core::labs::cache::protocol::table::Interconnect;
 
 use crate::cache::bench::{Bench, SMALL, random_operation, shuffle_delays};
@@ -32,7 +32,7 @@ pub(crate) fn storm(settings: NodeSettings, seed: u64, operations: u64) -> Bench
 fn assert_fault_free(settings: NodeSettings) {
     for seed in 0..12 {
         for capacity in 1..=4 {
-            let features = Features { capacity, ..settings.features };
+            let features = SettingValues { capacity, ..settings.features };
             let settings = NodeSettings { features, ..settings };
             let bench = storm(settings, seed, 400);
             assert!(bench.faults.is_empty(), "{settings:?}, seed {seed}: {:#?}", bench.faults);
@@ -43,7 +43,7 @@ fn assert_fault_free(settings: NodeSettings) {
 fn with(exclusive: bool, answer_invalidations: bool) -> NodeSettings {
     let placement =
         Placement { interconnect: Interconnect::Directory, caches: 4, homes: 2, gap: 0 };
-    let features = Features { exclusive, answer_invalidations, ..Features::default() };
+    let features = SettingValues { exclusive, answer_invalidations, ..SettingValues::default() };
     NodeSettings { placement, lines: 5, features, ..SMALL }
 }
 

@@ -8,7 +8,7 @@ use lockstep_core::labs::cache::protocol::bug::Bug;
 use lockstep_core::labs::cache::protocol::node::{LinkLayer, NodeSettings};
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::placement::Placement;
-use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::protocol::setting::SettingValues;
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::MILLISECOND_US;
@@ -22,7 +22,7 @@ pub(crate) const LAYERS: [LinkLayer; 2] = [LinkLayer::Reliable, LinkLayer::Resum
 
 fn settings(links: LinkLayer, write_back_within_us: u64) -> NodeSettings {
     let placement = Placement { homes: 2, ..SMALL.placement };
-    let features = Features {
+    let features = SettingValues {
         lease_us: 300 * MILLISECOND_US,
         capacity: 2,
         write_back_within_us,

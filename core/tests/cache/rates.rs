@@ -6,7 +6,7 @@ use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::node::{LinkLayer, NodeSettings};
 use lockstep_core::labs::cache::protocol::operation::{Operation, Outcome};
 use lockstep_core::labs::cache::protocol::placement::Placement;
-use lockstep_core::labs::cache::protocol::setting::{Features, Setting};
+use lockstep_core::labs::cache::protocol::setting::{Setting, SettingValues};
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::protocol::workload::{Pattern, Workload};
 use lockstep_core::sim::choice::Choice;
@@ -39,7 +39,7 @@ fn ask(watched: &mut Watched, node: u8, operation: Operation) {
 /// so long.
 fn contended(lease_ms: u64, links: LinkLayer, network: LinkSettings) -> Watched {
     let placement = Placement { caches: 8, homes: 1, ..SMALL.placement };
-    let features = Features { lease_us: lease_ms * MILLISECOND_US, ..SMALL.features };
+    let features = SettingValues { lease_us: lease_ms * MILLISECOND_US, ..SMALL.features };
     let workload =
         Workload { pattern: Pattern::FalseSharing, writes_percent: 100, ..SMALL.workload };
     let (lines, words) = (1, 8);
@@ -74,7 +74,7 @@ fn eight_caches_on_one_line_are_all_answered_though_leases_are_short() {
 
 #[test]
 fn what_another_cache_takes_over_is_written_back_in_time_too() {
-    let features = Features { write_back_within_us: 100 * MILLISECOND_US, ..SMALL.features };
+    let features = SettingValues { write_back_within_us: 100 * MILLISECOND_US, ..SMALL.features };
     let mut watched = Watched::new(NodeSettings { features, lines: 1, ..SMALL }, 1);
     ask(&mut watched, 0, Operation::Write(X, 7));
     watched.run_for(50 * MILLISECOND_US);
@@ -91,7 +91,7 @@ fn what_another_cache_takes_over_is_written_back_in_time_too() {
 
 #[test]
 fn a_bound_that_is_set_later_holds_for_what_is_modified_already() {
-    let features = Features { lease_us: 300 * MILLISECOND_US, ..SMALL.features };
+    let features = SettingValues { lease_us: 300 * MILLISECOND_US, ..SMALL.features };
     let mut watched = Watched::new(NodeSettings { features, lines: 1, ..SMALL }, 1);
     watched.run_for(100 * MILLISECOND_US);
     ask(&mut watched, 0, Operation::Write(X, 7));
@@ -107,7 +107,7 @@ fn a_bound_that_is_set_later_holds_for_what_is_modified_already() {
 
 #[test]
 fn a_bound_under_which_nothing_is_written_is_not_said_to_hold() {
-    let features = Features { write_back_within_us: 100 * MILLISECOND_US, ..SMALL.features };
+    let features = SettingValues { write_back_within_us: 100 * MILLISECOND_US, ..SMALL.features };
     let mut watched = Watched::new(NodeSettings { features, lines: 1, ..SMALL }, 1);
     ask(&mut watched, 0, Operation::Read(X));
     watched.run_for(300 * MILLISECOND_US);
@@ -120,7 +120,7 @@ fn a_bound_under_which_nothing_is_written_is_not_said_to_hold() {
 #[test]
 fn two_caches_that_cannot_hear_each_other_do_not_stop_a_write() {
     for links in LAYERS {
-        let features = Features { lease_us: 300 * MILLISECOND_US, ..SMALL.features };
+        let features = SettingValues { lease_us: 300 * MILLISECOND_US, ..SMALL.features };
         let mut watched = Watched::new(NodeSettings { features, lines: 1, links, ..SMALL }, 1);
         watched.run_for(100 * MILLISECOND_US);
         for reader in [0, 1] {

@@ -7,7 +7,7 @@ use lockstep_core::labs::cache::protocol::bug::Bug;
 use lockstep_core::labs::cache::protocol::node::NodeSettings;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::placement::Placement;
-use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::protocol::setting::SettingValues;
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::process::NodeId;
@@ -54,7 +54,7 @@ fn dies_and_comes_back(watched: &mut Watched, node: NodeId) {
 /// Two caches and a home; the first has written 6 to the last word of the first line.
 fn owned() -> Watched {
     let placement = Placement { caches: 2, homes: 1, ..SMALL.placement };
-    let features = Features { lease_us: 600 * MILLISECOND_US, ..SMALL.features };
+    let features = SettingValues { lease_us: 600 * MILLISECOND_US, ..SMALL.features };
     let mut watched = Watched::new(NodeSettings { placement, features, ..SMALL }, 1);
     for (from, to) in (0..3).flat_map(|from| (0..3).map(move |to| (NodeId(from), NodeId(to)))) {
         takes(&mut watched, from, to, 5);

@@ -6,8 +6,8 @@ use lockstep_core::raft::ClusterNode;
 use lockstep_core::raft::store::Store;
 use lockstep_core::sim::network::{LinkSettings, Transport};
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::rules::Rules;
-use lockstep_core::sim::world::{Surroundings, World};
+use lockstep_core::sim::rules::EngineVersion;
+use lockstep_core::sim::world::{World, WorldConfig};
 use lockstep_core::test_support::check::Findings;
 
 const CHECK: RaftCheck = RaftCheck::SessionExactness;
@@ -17,8 +17,14 @@ fn world() -> World<ClusterNode<Store>> {
     let network = LinkSettings::default();
     let transport = Transport::Datagrams;
     let (sync_min_us, sync_max_us) = (1, 1);
-    let surroundings =
-        Surroundings { seed: 1, transport, network, sync_min_us, sync_max_us, rules: Rules::TODAY };
+    let surroundings = WorldConfig {
+        seed: 1,
+        transport,
+        network,
+        sync_min_us,
+        sync_max_us,
+        rules: EngineVersion::TODAY,
+    };
     World::new(Vec::new(), surroundings, false)
 }
 

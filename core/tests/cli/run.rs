@@ -12,7 +12,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{ENGINE_VERSION, Scenario, log_line};
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 use serde_json::{Value, json};
@@ -298,7 +298,7 @@ fn a_shared_moment_says_whether_it_was_replayed() {
     let digest = shared.digest.map(|digest| digest ^ 1);
     assert_eq!(replay(&Scenario { digest, ..shared.clone() }), json!(["differs", 1]));
     let mut newer = Scenario { digest, ..shared.clone() };
-    newer.config.rules = Rules::of(ENGINE_VERSION + 1);
+    newer.config.rules = EngineVersion::of(ENGINE_VERSION + 1);
     assert_eq!(replay(&newer), json!(["other engine", 1]));
     assert_eq!(replay(&Scenario { digest: None, ..shared }), json!([null, 0]));
 }

@@ -3,12 +3,12 @@
 
 use lockstep_core::labs::cache::checks::exhaustive::{Model, Violation};
 use lockstep_core::labs::cache::protocol::bug::Bug;
-use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::protocol::setting::SettingValues;
 
 use super::{assert_right, found};
 
 fn model(exclusive: bool) -> Model {
-    Model::on_bus(Features { exclusive, ..Features::default() })
+    Model::on_bus(SettingValues { exclusive, ..SettingValues::default() })
 }
 
 #[test]

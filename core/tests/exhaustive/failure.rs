@@ -5,12 +5,12 @@
 
 use lockstep_core::labs::cache::checks::exhaustive::{Model, Violation};
 use lockstep_core::labs::cache::protocol::bug::Bug;
-use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::protocol::setting::SettingValues;
 
 use super::{assert_right, found};
 
 fn model(exclusive: bool) -> Model {
-    let features = Features { exclusive, ..Features::default() };
+    let features = SettingValues { exclusive, ..SettingValues::default() };
     Model { caches: 2, ..Model::with_failures(features, 1) }
 }
 

@@ -2,12 +2,12 @@
 
 use lockstep_core::labs::cache::checks::exhaustive::{Model, Violation};
 use lockstep_core::labs::cache::protocol::bug::Bug;
-use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::protocol::setting::SettingValues;
 
 use super::{assert_right, found};
 
 fn model(exclusive: bool) -> Model {
-    Model::of_two_lines(Features { exclusive, ..Features::default() })
+    Model::of_two_lines(SettingValues { exclusive, ..SettingValues::default() })
 }
 
 #[test]

@@ -14,7 +14,7 @@ use lockstep_core::labs::cache::checks::exhaustive::{Channels, Model, Report, Vi
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::bug::Bug;
 use lockstep_core::labs::cache::protocol::operation::Operation;
-use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::protocol::setting::SettingValues;
 
 /// More states than any of these searches has.
 const PLENTY: u32 = 5_000_000;
@@ -23,7 +23,7 @@ const PLENTY: u32 = 5_000_000;
 const X: Address = Address { line: Line(0), word: 0 };
 
 fn model(exclusive: bool, channels: Channels) -> Model {
-    let features = Features { exclusive, ..Features::default() };
+    let features = SettingValues { exclusive, ..SettingValues::default() };
     Model { channels, ..Model::of(features) }
 }
 

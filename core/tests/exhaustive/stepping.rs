@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use lockstep_core::labs::cache::checks::exhaustive::{Cells, Model, State, explore};
-use lockstep_core::labs::cache::protocol::setting::Features;
+use lockstep_core::labs::cache::protocol::setting::SettingValues;
 
 #[test]
 fn stepping_from_state_to_state_finds_what_the_search_finds() {
-    let features = Features::default();
+    let features = SettingValues::default();
     for model in [Model::of(features), Model::on_bus(features), Model::with_failures(features, 1)] {
         let model = Model { caches: 2, replacements: false, ..model };
         let report = explore(&model, u32::MAX);

@@ -10,7 +10,7 @@ use lockstep_core::labs::locks::protocol::leader_task::{Duties, LeaderTask};
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::note::TraceEvent;
 use lockstep_core::labs::locks::protocol::policy::Policy;
-use lockstep_core::labs::locks::protocol::setting::{Features, Setting};
+use lockstep_core::labs::locks::protocol::setting::{Setting, SettingValues};
 use lockstep_core::labs::locks::protocol::table::LockTable;
 
 /// A table, its leader task, and the current time.
@@ -31,7 +31,7 @@ fn office() -> Office {
 
 fn office_with(bugs: Bugs) -> Office {
     let table = LockTable::new(["a", "b", "c"].map(Into::into).into_iter().collect());
-    let mut leader_task = LeaderTask::new(Features::default(), bugs);
+    let mut leader_task = LeaderTask::new(SettingValues::default(), bugs);
     leader_task.take_office(&table, 0);
     Office { table, leader_task, now_us: 0, requests: [0; 10], index: 0 }
 }

@@ -10,18 +10,18 @@ use lockstep_core::labs::locks::protocol::collector::{Collector, CollectorSettin
 use lockstep_core::labs::locks::protocol::leader_task::LeaderTask;
 use lockstep_core::labs::locks::protocol::party::LockActor;
 use lockstep_core::labs::locks::protocol::payload::Request;
-use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::labs::locks::protocol::setting::SettingValues;
 use lockstep_core::labs::locks::protocol::table::LockTable;
 use lockstep_core::labs::locks::protocol::vault::{Shelf, Vault};
 use lockstep_core::raft::ClusterNode;
 use lockstep_core::raft::server::{Durable, Server, Settings};
-use lockstep_core::raft::setting::Features as RaftFeatures;
+use lockstep_core::raft::setting::SettingValues as RaftFeatures;
 use lockstep_core::raft::state_machine::OWN;
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::network::{LinkSettings, Transport};
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::rules::Rules;
-use lockstep_core::sim::world::{Surroundings, World};
+use lockstep_core::sim::rules::EngineVersion;
+use lockstep_core::sim::world::{World, WorldConfig};
 
 /// How many servers a group has.
 pub(crate) const SERVERS: u8 = 3;
@@ -38,7 +38,7 @@ pub(crate) struct Plan {
     pub(crate) clients: u8,
     pub(crate) resources: &'static [&'static str],
     pub(crate) load_us: Option<u64>,
-    pub(crate) features: Features,
+    pub(crate) features: SettingValues,
     pub(crate) network: LinkSettings,
 }
 
@@ -50,7 +50,7 @@ impl Default for Plan {
             clients: 2,
             resources: &["a", "b", "c"],
             load_us: None,
-            features: Features::default(),
+            features: SettingValues::default(),
             network: LinkSettings::default(),
         }
     }
@@ -133,13 +133,13 @@ impl Plan {
             let collector = CollectorSettings { groups, every_us, request_timeout_us };
             nodes.push(ClusterNode::Actor(LockActor::Collector(Collector::new(collector))));
         }
-        let surroundings = Surroundings {
+        let surroundings = WorldConfig {
             seed: self.seed,
             transport: Transport::Datagrams,
             network: self.network,
             sync_min_us: MS,
             sync_max_us: 2 * MS,
-            rules: Rules::TODAY,
+            rules: EngineVersion::TODAY,
         };
         Bench { world: World::new(nodes, surroundings, false), plan: self }
     }

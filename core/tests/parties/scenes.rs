@@ -5,7 +5,7 @@ use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::policy::Policy;
-use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::labs::locks::protocol::setting::SettingValues;
 use lockstep_core::labs::locks::protocol::vault::Shelf;
 use lockstep_core::sim::choice::Choice;
 
@@ -25,7 +25,7 @@ fn all_idle(bench: &Bench) -> bool {
 #[test]
 fn two_clients_in_opposite_order_both_get_done_under_every_policy() {
     for policy in Policy::ALL {
-        let mut features = Features { policy, ..Features::default() };
+        let mut features = SettingValues { policy, ..SettingValues::default() };
         features.longest_wait_us = 100 * MS;
         let mut bench = led(Plan { features, ..Plan::default() });
         bench.order(0, "lock a x; write; work 20ms; lock b x; write");
@@ -54,7 +54,7 @@ fn who_has_all_to_itself_is_done_without_waiting() {
 /// A client that sleeps past its lease after it has read, while another one writes; and what is in
 /// the vault when both are done.
 fn sleeper(fencing: bool) -> (Bench, Shelf) {
-    let features = Features { fencing, ..Features::default() };
+    let features = SettingValues { fencing, ..SettingValues::default() };
     let mut bench = led(Plan { features, ..Plan::default() });
     bench.order(0, "lock a x; read; work 20ms; write");
     bench.pass_until("it has read", |bench| bench.client(0).doing() == Doing::Working);
@@ -113,7 +113,7 @@ fn locks_of_a_client_that_crashed_go_to_who_waits_once_its_lease_is_over() {
     let begun_us = bench.world.now_us();
     bench.order(1, "lock a x; write");
     bench.pass_until("the other is done", |bench| bench.client(1).tally().ended == 1);
-    let lease_us = Features::default().lease_us;
+    let lease_us = SettingValues::default().lease_us;
     let took_us = bench.world.now_us() - begun_us;
     assert!((lease_us * 6 / 10..lease_us * 13 / 10).contains(&took_us), "{took_us}");
 }

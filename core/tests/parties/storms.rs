@@ -5,7 +5,7 @@ use lockstep_core::labs::locks::protocol::bug::Bug;
 use lockstep_core::labs::locks::protocol::client::Doing;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::policy::Policy;
-use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::labs::locks::protocol::setting::SettingValues;
 use lockstep_core::labs::locks::protocol::vault::Accessed;
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::network::LinkSettings;
@@ -24,7 +24,7 @@ fn one_in(count: u64) -> Probability {
 
 /// A world of busy clients, through a storm and ten quiet seconds after it.
 fn with_faults(seed: u64, policy: Policy, groups: u8, bug: Option<Bug>) -> Bench {
-    let features = Features { policy, longest_wait_us: 300 * MS, ..Features::default() };
+    let features = SettingValues { policy, longest_wait_us: 300 * MS, ..SettingValues::default() };
     let network = LinkSettings {
         delay_min_us: MS,
         loss: one_in(50),

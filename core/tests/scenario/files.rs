@@ -4,7 +4,7 @@ use lockstep_core::lab::{Lab, LabConfig};
 use lockstep_core::scenario::{Answer, Caption, Expected, Question, Scenario, Wording, Words};
 use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::random::Probability;
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 
 fn read(fields: &str) -> Scenario {
     let text = format!(r#"{{ "lockstep": 1, "lab": "raft"{fields} }}"#);
@@ -250,9 +250,9 @@ fn bugs_and_expectations_may_be_named_in_any_order() {
 #[test]
 fn a_file_that_names_no_engine_is_a_persons_or_of_the_first() {
     let written = read("");
-    assert_eq!(written.config.rules, Rules::TODAY);
-    assert_eq!(read(r#", "engine": 1"#).config.rules, Rules::FIRST);
-    assert_eq!(read(r#", "digest": "0123456789abcdef""#).config.rules, Rules::FIRST);
+    assert_eq!(written.config.rules, EngineVersion::TODAY);
+    assert_eq!(read(r#", "engine": 1"#).config.rules, EngineVersion::FIRST);
+    assert_eq!(read(r#", "digest": "0123456789abcdef""#).config.rules, EngineVersion::FIRST);
     // What is written today says it.
     let saved = Scenario { digest: Some(1), ..written };
     assert_eq!(Scenario::from_json(&saved.to_json()), Ok(saved));

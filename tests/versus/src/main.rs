@@ -23,7 +23,7 @@ use std::any::Any;
 use std::io::{self, Write};
 
 use lockstep_core::bench;
-use lockstep_core::raft::setting::Features;
+use lockstep_core::raft::setting::SettingValues;
 use rustix::time::{ClockId, clock_gettime};
 
 /// How many servers each side has.
@@ -67,16 +67,16 @@ const OURS: [Contender; 6] = [
     Contender { name: "all settings, checks on", commit: |commits| ours(commits, full(), true) },
 ];
 
-fn plain() -> Features {
-    Features::default()
+fn plain() -> SettingValues {
+    SettingValues::default()
 }
 
-fn pipeline() -> Features {
-    Features { pipeline: 4, ..Features::default() }
+fn pipeline() -> SettingValues {
+    SettingValues { pipeline: 4, ..SettingValues::default() }
 }
 
-fn full() -> Features {
-    Features::full()
+fn full() -> SettingValues {
+    SettingValues::full()
 }
 
 fn theirs(commits: u64, under_way: u64, tells_commits: bool) -> Done {
@@ -85,7 +85,7 @@ fn theirs(commits: u64, under_way: u64, tells_commits: bool) -> Done {
     (cluster.messages, Box::new(cluster))
 }
 
-fn ours(commits: u64, features: Features, checks: bool) -> Done {
+fn ours(commits: u64, features: SettingValues, checks: bool) -> Done {
     let world = bench::commits(commits, features, checks);
     (world.steps(), Box::new(world))
 }

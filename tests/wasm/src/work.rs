@@ -3,7 +3,7 @@
 use lockstep_core::bench;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::{Demand, draw};
-use lockstep_core::raft::setting::Features;
+use lockstep_core::raft::setting::SettingValues;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
@@ -43,7 +43,7 @@ pub(crate) fn work(what: &str, times: u32) -> Option<Done> {
         "steps" => steps(lab, times),
         "random" => random(lab, times),
         "commits" => {
-            let world = bench::commits(times.into(), Features::default(), true);
+            let world = bench::commits(times.into(), SettingValues::default(), true);
             Some(Done { steps: world.steps(), digest: world.digest().value() })
         }
         "states" => {

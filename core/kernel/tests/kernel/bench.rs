@@ -6,11 +6,11 @@ use lockstep_kernel::monitor::Monitor;
 use lockstep_kernel::network::{LinkSettings, MessageId, Transport};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::random::Probability;
-use lockstep_kernel::rules::Rules;
+use lockstep_kernel::rules::EngineVersion;
 use lockstep_kernel::run::{Goal, Run, TimedChoice};
 use lockstep_kernel::time::Moment;
-pub(crate) use lockstep_kernel::world::Surroundings;
 use lockstep_kernel::world::World;
+pub(crate) use lockstep_kernel::world::WorldConfig;
 
 use crate::ping::{Bell, Ping, Request, Settings, Watch, Word};
 
@@ -27,15 +27,15 @@ pub(crate) type PingChoice = Choice<Request>;
 pub(crate) type PingRun = Run<Ping, Watch>;
 
 /// Surroundings in which everything takes a known time and nothing goes wrong.
-pub(crate) fn steady() -> Surroundings {
+pub(crate) fn steady() -> WorldConfig {
     let network =
         LinkSettings { delay_min_us: DELAY_US, delay_max_us: DELAY_US, ..LinkSettings::default() };
-    let (transport, rules) = (Transport::Datagrams, Rules::TODAY);
-    Surroundings { seed: 1, transport, network, sync_min_us: SYNC_US, sync_max_us: SYNC_US, rules }
+    let (transport, rules) = (Transport::Datagrams, EngineVersion::TODAY);
+    WorldConfig { seed: 1, transport, network, sync_min_us: SYNC_US, sync_max_us: SYNC_US, rules }
 }
 
 /// Surroundings in which everything goes wrong now and then.
-pub(crate) fn rough(seed: u64) -> Surroundings {
+pub(crate) fn rough(seed: u64) -> WorldConfig {
     let network = LinkSettings {
         delay_min_us: 500,
         delay_max_us: 9_000,
@@ -43,8 +43,8 @@ pub(crate) fn rough(seed: u64) -> Surroundings {
         duplicate: one_in(15),
         reorder: one_in(10),
     };
-    let (transport, rules) = (Transport::Datagrams, Rules::TODAY);
-    Surroundings { seed, transport, network, sync_min_us: 100, sync_max_us: 4_000, rules }
+    let (transport, rules) = (Transport::Datagrams, EngineVersion::TODAY);
+    WorldConfig { seed, transport, network, sync_min_us: 100, sync_max_us: 4_000, rules }
 }
 
 pub(crate) fn one_in(parts: u64) -> Probability {
@@ -54,7 +54,7 @@ pub(crate) fn one_in(parts: u64) -> Probability {
 pub(crate) fn world(
     nodes: u8,
     period_us: Option<u64>,
-    surroundings: Surroundings,
+    surroundings: WorldConfig,
     narrates: bool,
 ) -> World<Ping> {
     let settings = Settings { nodes, period_us, obliging: true };

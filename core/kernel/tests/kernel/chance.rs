@@ -9,7 +9,7 @@ use lockstep_kernel::network::{LinkSettings, MessageId};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::random::Probability;
 
-use crate::bench::{A, B, Bench, Surroundings, one_in, rough, world};
+use crate::bench::{A, B, Bench, WorldConfig, one_in, rough, world};
 use crate::ping::{Bell, Ping};
 
 /// How a few thousand messages between two nodes fared.
@@ -103,7 +103,7 @@ fn elsewhere(bench: &Bench) -> (BTreeMap<MessageId, u64>, Vec<(u64, Bell)>) {
 #[test]
 fn losing_a_message_between_two_nodes_leaves_luck_between_two_others_as_it_was() {
     let four = || {
-        let surroundings = Surroundings { network: LinkSettings::default(), ..rough(22) };
+        let surroundings = WorldConfig { network: LinkSettings::default(), ..rough(22) };
         Bench::new(world(4, Some(6_000), surroundings, true))
     };
     let (mut fault_free, mut meddled) = (four(), four());

@@ -3,7 +3,7 @@
 use lockstep_kernel::choice::Choice;
 use lockstep_kernel::disk::DiskSpeed;
 use lockstep_kernel::event::EventKind;
-use lockstep_kernel::world::Surroundings;
+use lockstep_kernel::world::WorldConfig;
 
 use crate::bench::{A, B, Bench, C, DELAY_US, SYNC_US, steady, world};
 use crate::ping::{HASTY, Request, Word};
@@ -161,7 +161,7 @@ fn writes_that_come_during_a_sync_share_the_next_one() {
 
 #[test]
 fn a_write_on_a_disk_that_takes_no_time_is_still_a_step_of_its_own() {
-    let surroundings = Surroundings { sync_min_us: 0, sync_max_us: 0, ..steady() };
+    let surroundings = WorldConfig { sync_min_us: 0, sync_max_us: 0, ..steady() };
     let mut bench = Bench::new(world(2, None, surroundings, true));
     bench.ask(A, Request::Write(1)).ask(A, Request::Ping { to: B, counter: 1 });
     assert_eq!(bench.departures(A), []);

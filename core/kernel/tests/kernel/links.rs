@@ -5,7 +5,7 @@ use lockstep_kernel::event::LossReason;
 use lockstep_kernel::network::LinkSettings;
 use lockstep_kernel::process::NodeId;
 
-use crate::bench::{A, B, Bench, C, DELAY_US, Surroundings, one_in, steady, world};
+use crate::bench::{A, B, Bench, C, DELAY_US, WorldConfig, one_in, steady, world};
 use crate::ping::Word;
 
 const ALL: [NodeId; 3] = [A, B, C];
@@ -47,7 +47,7 @@ fn a_cut_breaks_what_is_on_the_link_there_and_then_and_nothing_else() {
 #[test]
 fn a_cut_also_breaks_there_and_then_what_chance_would_lose_later() {
     let network = LinkSettings { loss: one_in(1), ..steady().network };
-    let mut bench = Bench::new(world(2, None, Surroundings { network, ..steady() }, true));
+    let mut bench = Bench::new(world(2, None, WorldConfig { network, ..steady() }, true));
     bench.ping(A, B, 1);
     bench.before(1_000).choose(Choice::Cut { from: A, to: B, both_ways: false }).through(DELAY_US);
     assert_eq!(bench.losses(), [(1_000, LossReason::Cut)]);
@@ -57,7 +57,7 @@ fn a_cut_also_breaks_there_and_then_what_chance_would_lose_later() {
 fn a_cut_breaks_a_held_message_whatever_chance_had_in_mind() {
     for loss in [one_in(1), one_in(1 << 32)] {
         let network = LinkSettings { loss, ..steady().network };
-        let mut bench = Bench::new(world(2, None, Surroundings { network, ..steady() }, true));
+        let mut bench = Bench::new(world(2, None, WorldConfig { network, ..steady() }, true));
         let message = bench.ping(A, B, 1);
         bench.choose(Choice::Hold(message)).before(70_000);
         bench.choose(Choice::Cut { from: A, to: B, both_ways: false }).through(80_000);

@@ -6,7 +6,7 @@ use lockstep_kernel::network::{LinkSettings, MessageId};
 use lockstep_kernel::run::{Goal, TimedChoice};
 use lockstep_kernel::time::Moment;
 
-use crate::bench::{A, B, Bench, DELAY_US, Surroundings, lively, one_in, steady, straight, world};
+use crate::bench::{A, B, Bench, DELAY_US, WorldConfig, lively, one_in, steady, straight, world};
 use crate::ping::{Request, Word};
 
 /// Pings 1 and 2 leave A at time zero; the first one is named.
@@ -43,7 +43,7 @@ fn a_message_is_delayed_by_name() {
 #[test]
 fn a_delayed_message_that_chance_will_lose_is_lost_later() {
     let network = LinkSettings { loss: one_in(1), ..steady().network };
-    let mut bench = Bench::new(world(2, None, Surroundings { network, ..steady() }, true));
+    let mut bench = Bench::new(world(2, None, WorldConfig { network, ..steady() }, true));
     let message = bench.ping(A, B, 1);
     bench.choose(Choice::Delay { message, by_us: 5_000 }).through(50_000);
     assert_eq!(bench.losses(), [(DELAY_US / 2 + 5_000, LossReason::Chance)]);
@@ -70,7 +70,7 @@ fn a_held_message_that_is_delayed_goes_on_from_now() {
 #[test]
 fn a_held_message_that_chance_would_have_lost_is_lost_when_it_goes_on() {
     let network = LinkSettings { loss: one_in(1), ..steady().network };
-    let mut bench = Bench::new(world(2, None, Surroundings { network, ..steady() }, true));
+    let mut bench = Bench::new(world(2, None, WorldConfig { network, ..steady() }, true));
     let message = bench.ping(A, B, 1);
     bench.choose(Choice::Hold(message)).through(500_000);
     bench.choose(Choice::Delay { message, by_us: 3_000 }).through(600_000);
@@ -148,7 +148,7 @@ fn copies_are_refused_when_their_names_are_used_up() {
 #[test]
 fn a_copy_made_by_chance_keeps_its_name_for_itself() {
     let network = LinkSettings { duplicate: one_in(1), ..steady().network };
-    let mut bench = Bench::new(world(2, None, Surroundings { network, ..steady() }, true));
+    let mut bench = Bench::new(world(2, None, WorldConfig { network, ..steady() }, true));
     let message = bench.ping(A, B, 1);
     bench.choose(Choice::Hold(message)).through(50_000).choose(Choice::Duplicate(message));
     let copies: Vec<_> = bench.world().flights().filter(|flight| flight.id.from == A).collect();

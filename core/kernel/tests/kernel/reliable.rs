@@ -48,7 +48,7 @@ fn nodes() -> impl Iterator<Item = NodeId> + Clone {
 fn run(seed: u64, script: &[TimedChoice<Say>]) -> Run<Relay, Nobody> {
     let processes = nodes().map(|_| Relay::new(NODES)).collect();
     let network = LinkSettings { loss: one_in(6), duplicate: one_in(6), ..rough(seed).network };
-    let surroundings = lockstep_kernel::world::Surroundings { network, ..rough(seed) };
+    let surroundings = lockstep_kernel::world::WorldConfig { network, ..rough(seed) };
     let mut run = Run::new(World::new(processes, surroundings, true), Nobody);
     let goal = Goal::Moment(Moment::before(LAST_US + 2_000_000));
     while run.step(script, goal).is_some() {}

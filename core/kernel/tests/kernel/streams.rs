@@ -7,7 +7,7 @@ use lockstep_kernel::network::{LinkSettings, Transport};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::random::Probability;
 
-use crate::bench::{A, B, Bench, C, DELAY_US, Surroundings, one_in, steady, world};
+use crate::bench::{A, B, Bench, C, DELAY_US, WorldConfig, one_in, steady, world};
 use crate::ping::{GREETING, Word};
 
 /// Timeouts lie between the first and the second, in microseconds, and then double.
@@ -17,7 +17,7 @@ pub(crate) const PATIENCE: u64 = 63;
 
 /// Three quiet nodes on streams, in steady surroundings but for what `change` says.
 pub(crate) fn streams(change: impl Fn(&mut LinkSettings)) -> Bench {
-    let mut surroundings = Surroundings { transport: Transport::Streams, ..steady() };
+    let mut surroundings = WorldConfig { transport: Transport::Streams, ..steady() };
     change(&mut surroundings.network);
     Bench::new(world(3, None, surroundings, true))
 }

@@ -15,7 +15,7 @@ use lockstep_kernel::run::{Goal, Run, TimedChoice};
 use lockstep_kernel::time::Moment;
 use proptest::prelude::*;
 
-use crate::bench::{PingRun, Surroundings, portrait, rough, steady, straight, world};
+use crate::bench::{PingRun, WorldConfig, portrait, rough, steady, straight, world};
 use crate::ping::{ECHOES, Ping, Request, Watch};
 use crate::travel::{LONGEST_US, choices, config, sampled};
 
@@ -23,7 +23,7 @@ const NODES: u8 = 3;
 
 /// A run in which three nodes ping each other every 3 to 6 ms on streams over a rough network.
 fn lively(seed: u64, narrates: bool) -> PingRun {
-    let surroundings = Surroundings { transport: Transport::Streams, ..rough(seed) };
+    let surroundings = WorldConfig { transport: Transport::Streams, ..rough(seed) };
     Run::new(world(NODES, Some(6_000), surroundings, narrates), Watch::default())
 }
 

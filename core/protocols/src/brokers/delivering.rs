@@ -16,7 +16,7 @@
 use std::rc::Rc;
 
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::rules::Rules;
+use lockstep_kernel::rules::EngineVersion;
 
 use super::bug::Bug;
 use super::kernel::Kernel;
@@ -114,7 +114,7 @@ impl Broker {
     /// Returns the next message to deliver and the index of the subscription that gets it. Among
     /// consumers with credit left, the one that holds the fewest messages wins, and ties go
     /// round-robin. No consumer gets a message that it still holds.
-    fn next_delivery(&self, rules: Rules) -> Option<(Id, usize)> {
+    fn next_delivery(&self, rules: EngineVersion) -> Option<(Id, usize)> {
         if rules.has(OldRule::SilentConsumersHaveRoom) {
             return Some((self.queue.next()?, self.least_served()?));
         }
@@ -254,7 +254,12 @@ impl Broker {
     /// Tells whether this delivery is the message's latest and still in flight. It compares the
     /// consumer as well as the delivery number, if the broker knows the consumer. The number alone
     /// is not enough, because a broker that has lost its delivery count reuses numbers.
-    fn is_in_flight(&self, (id, delivery): (Id, u32), consumer: NodeId, rules: Rules) -> bool {
+    fn is_in_flight(
+        &self,
+        (id, delivery): (Id, u32),
+        consumer: NodeId,
+        rules: EngineVersion,
+    ) -> bool {
         let is_theirs = |one: InFlight| {
             one.consumer.is_none_or(|known| known == consumer)
                 || rules.has(OldRule::DeliveriesByNumber)

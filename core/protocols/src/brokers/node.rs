@@ -11,7 +11,7 @@ use super::member::Broker;
 use super::message::{Packet, Request};
 use super::note::TraceEvent;
 use super::producer::{Pace, Producer};
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::{Layout, NodeConfig};
 use super::store::File;
 
@@ -21,7 +21,7 @@ pub struct NodeSettings {
     /// The role of each node.
     pub layout: Layout,
     /// The settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// The planted bugs.
     pub bugs: Bugs,
     /// The minimum and maximum time that a consumer takes to process a message, in microseconds.

@@ -167,7 +167,7 @@ impl Setting {
 
 /// The values of all settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Features {
+pub struct SettingValues {
     /// [`Setting::Visibility`], in microseconds.
     pub visibility_us: u64,
     /// [`Setting::MostDeliveries`].
@@ -212,7 +212,7 @@ pub struct Features {
     pub load_percent: u16,
 }
 
-impl Default for Features {
+impl Default for SettingValues {
     /// Returns the defaults. They must never change, because links to saved runs omit settings that
     /// have these values. Times are a tenth or less of those in production systems, so that a user
     /// does not have to wait long to see a timeout.
@@ -248,7 +248,7 @@ fn narrow<T: TryFrom<u64>>(value: u64) -> T {
     T::try_from(value).ok().expect("the setting's bounds fit the type")
 }
 
-impl Features {
+impl SettingValues {
     /// Returns the value of `setting` as a number.
     #[must_use]
     pub const fn get(&self, setting: Setting) -> u64 {
@@ -317,6 +317,6 @@ mod tests {
     #[test]
     fn a_setting_reads_back_and_changes_no_other() {
         let numbered = |setting: Setting| (setting.number(), setting.bounds());
-        assert_settable(&Setting::ALL, numbered, Features::get, Features::set);
+        assert_settable(&Setting::ALL, numbered, SettingValues::get, SettingValues::set);
     }
 }

@@ -10,7 +10,7 @@ use lockstep_kernel::time::MILLISECOND_US;
 
 use super::bug::{Bug, Bugs};
 use super::ring::Ring;
-use super::setting::{Features, Setting};
+use super::setting::{Setting, SettingValues};
 
 /// The time between two heartbeats of a broker, in microseconds.
 pub const HEARTBEAT_US: u64 = 100 * MILLISECOND_US;
@@ -64,9 +64,9 @@ pub struct NodeConfig {
     /// The role of each node.
     pub layout: Layout,
     /// The settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// The settings from which the node last computed its derived values and timers.
-    pub followed: Features,
+    pub followed: SettingValues,
     /// The planted bugs.
     pub bugs: Bugs,
 }
@@ -93,7 +93,7 @@ impl NodeConfig {
     /// Returns a ring of `members` with the current settings.
     #[must_use]
     pub const fn ring(&self, epoch: u32, members: NodeSet) -> Ring {
-        let Features { placement, points, copies, confirm, .. } = self.features;
+        let SettingValues { placement, points, copies, confirm, .. } = self.features;
         let (fresh, outside) = (NodeSet::EMPTY, NodeSet::EMPTY);
         Ring { epoch, members, fresh, outside, placement, points, copies, confirm }
     }

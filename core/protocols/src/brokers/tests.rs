@@ -7,8 +7,8 @@ use lockstep_kernel::event::EventKind;
 use lockstep_kernel::network::{LinkSettings, Transport};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::random::Probability;
-use lockstep_kernel::rules::Rules;
-use lockstep_kernel::world::{Surroundings, World};
+use lockstep_kernel::rules::EngineVersion;
+use lockstep_kernel::world::{World, WorldConfig};
 
 use super::load::LoadShape;
 use super::message::Request;
@@ -16,7 +16,7 @@ use super::node::{Node, NodeSettings};
 use super::note::TraceEvent;
 use super::producer::{Pace, Producer};
 use super::record::{Draft, State};
-use super::setting::{Features, Setting};
+use super::setting::{Setting, SettingValues};
 use super::setup::Layout;
 
 const SECOND_US: u64 = 1_000_000;
@@ -33,14 +33,20 @@ fn world_over(
 ) -> World<Node> {
     let layout = Layout { brokers: 3, members: 3, consumers: 2, producers: 1, ledger: true };
     let pace = Pace { timeout_us: 100_000, load_us: None, shape: LoadShape::default() };
-    let (features, bugs) = (Features::default(), super::bug::Bugs::default());
+    let (features, bugs) = (SettingValues::default(), super::bug::Bugs::default());
     let mut settings = NodeSettings { layout, features, bugs, work_us: (5_000, 5_000), pace };
     change(&mut settings);
     let (delay_min_us, delay_max_us) = (2_000, 6_000);
     let network = LinkSettings { delay_min_us, delay_max_us, duplicate, ..LinkSettings::default() };
     let (sync_min_us, sync_max_us) = (500, 2_000);
-    let surroundings =
-        Surroundings { seed: 7, transport, network, sync_min_us, sync_max_us, rules: Rules::TODAY };
+    let surroundings = WorldConfig {
+        seed: 7,
+        transport,
+        network,
+        sync_min_us,
+        sync_max_us,
+        rules: EngineVersion::TODAY,
+    };
     World::new(settings.nodes(), surroundings, false)
 }
 

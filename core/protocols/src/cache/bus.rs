@@ -21,7 +21,7 @@ use super::message::{Body, Message, Request, Transaction};
 use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::placement::Placement;
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::NodeConfig;
 
 /// The state of one line in the memory behind the bus.
@@ -64,7 +64,7 @@ pub struct Bus {
 impl Bus {
     /// Creates the bus on `node`, with zeroed memory.
     #[must_use]
-    pub fn new(node: NodeId, placement: Placement, lines: u8, features: Features) -> Self {
+    pub fn new(node: NodeId, placement: Placement, lines: u8, features: SettingValues) -> Self {
         Self {
             setup: NodeConfig::new(node, placement, features),
             lines: vec![BusLine::default(); usize::from(lines)],

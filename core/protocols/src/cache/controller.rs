@@ -35,7 +35,7 @@ use super::operation::Operation;
 use super::outlet::Outlet;
 use super::placement::Placement;
 use super::recency::Recency;
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::NodeConfig;
 use super::state::CacheState;
 use super::table::{CacheAction, CacheCell, broken_cache_cell, cache_cell_or_fallback};
@@ -109,7 +109,7 @@ pub struct CacheController {
 impl CacheController {
     /// Creates the empty cache of `node`, for a memory of `lines` lines.
     #[must_use]
-    pub fn new(node: NodeId, placement: Placement, lines: u8, features: Features) -> Self {
+    pub fn new(node: NodeId, placement: Placement, lines: u8, features: SettingValues) -> Self {
         Self {
             setup: NodeConfig::new(node, placement, features),
             assignment: Assignment::new(placement),

@@ -28,7 +28,7 @@ use super::message::{Body, Message, Request, Transaction};
 use super::note::TraceEvent;
 use super::outlet::Outlet;
 use super::placement::Placement;
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::NodeConfig;
 use super::state::DirectoryState;
 use super::table::{
@@ -88,7 +88,7 @@ struct Trigger<'a> {
 impl Home {
     /// Creates the home on `node`, with zeroed memory.
     #[must_use]
-    pub fn new(node: NodeId, placement: Placement, lines: u8, features: Features) -> Self {
+    pub fn new(node: NodeId, placement: Placement, lines: u8, features: SettingValues) -> Self {
         let own = (0..lines).map(Line).filter(|line| placement.home_of(*line) == node);
         Self {
             setup: NodeConfig::new(node, placement, features),

@@ -21,7 +21,7 @@
 
 use lockstep_kernel::clock::{MAX_DRIFT_PPM, TRUE_RATE_PPM};
 
-use super::setting::Features;
+use super::setting::SettingValues;
 
 /// The maximum number of homes.
 pub const MAX_HOMES: usize = 4;
@@ -31,7 +31,7 @@ const ROUNDING_ERROR_US: u64 = 4;
 
 /// Returns how long a home waits before it gives up on a silent cache, in microseconds.
 #[must_use]
-pub const fn patience_us(features: &Features) -> u64 {
+pub const fn patience_us(features: &SettingValues) -> u64 {
     let fastest_us = features.lease_us * (TRUE_RATE_PPM + MAX_DRIFT_PPM);
     fastest_us.div_ceil(TRUE_RATE_PPM - MAX_DRIFT_PPM) + ROUNDING_ERROR_US
 }
@@ -39,7 +39,7 @@ pub const fn patience_us(features: &Features) -> u64 {
 /// Returns the interval between a cache's renewals, and between a home's lease checks, in
 /// microseconds.
 #[must_use]
-pub const fn renewal_us(features: &Features) -> u64 {
+pub const fn renewal_us(features: &SettingValues) -> u64 {
     let third = features.lease_us / 3;
     if third == 0 { 1 } else { third }
 }
@@ -104,7 +104,7 @@ mod tests {
             };
             let (cache, home) = (running(cache_ppm), running(home_ppm));
             for lease_us in [1_000, 60_000, 100_000, 300_000, 600_000_000] {
-                let features = Features { lease_us, ..Features::default() };
+                let features = SettingValues { lease_us, ..SettingValues::default() };
                 for asked_us in (0..100).map(|index| 777_777 + index) {
                     // Worst case: the request reaches the home with no delay.
                     let over_us = cache.reaches_us(cache.shows_us(asked_us) + lease_us, asked_us);

@@ -31,7 +31,7 @@ use super::home::Home;
 use super::note::TraceEvent;
 use super::operation::Operation;
 use super::placement::Placement;
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::NodeConfig;
 use super::workload::Workload;
 
@@ -47,7 +47,7 @@ pub struct NodeSettings {
     /// The link layer.
     pub links: LinkLayer,
     /// The protocol's settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// The operations that processors generate.
     pub workload: Workload,
 }

@@ -71,7 +71,7 @@ impl Setting {
 
 /// The values of all settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Features {
+pub struct SettingValues {
     /// [`Setting::Exclusive`].
     pub exclusive: bool,
     /// [`Setting::AnswerInvalidations`].
@@ -84,7 +84,7 @@ pub struct Features {
     pub write_back_within_us: u64,
 }
 
-impl Default for Features {
+impl Default for SettingValues {
     /// Returns the defaults. They must never change, because shared URLs omit default values.
     fn default() -> Self {
         Self {
@@ -97,7 +97,7 @@ impl Default for Features {
     }
 }
 
-impl Features {
+impl SettingValues {
     /// Returns the protocol variant that these settings select on `interconnect`.
     #[must_use]
     pub const fn variant(&self, interconnect: Interconnect) -> Variant {
@@ -146,6 +146,6 @@ mod tests {
     #[test]
     fn a_setting_reads_back_and_changes_no_other() {
         let numbered = |setting: Setting| (setting.number(), setting.bounds());
-        assert_settable(&Setting::ALL, numbered, Features::get, Features::set);
+        assert_settable(&Setting::ALL, numbered, SettingValues::get, SettingValues::set);
     }
 }

@@ -5,7 +5,7 @@ use lockstep_kernel::process::NodeId;
 
 use super::bug::{Bug, Bugs};
 use super::placement::Placement;
-use super::setting::{Features, Setting};
+use super::setting::{Setting, SettingValues};
 use super::table::Variant;
 
 /// A controller's identity and settings.
@@ -16,7 +16,7 @@ pub struct NodeConfig {
     /// The roles of all nodes.
     pub placement: Placement,
     /// The settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// The planted bugs.
     pub bugs: Bugs,
     /// The shortest lease duration since the node last checked its leases, in microseconds. Suppose
@@ -28,7 +28,7 @@ pub struct NodeConfig {
 impl NodeConfig {
     /// Creates the setup of `node`, with no planted bugs.
     #[must_use]
-    pub fn new(node: NodeId, placement: Placement, features: Features) -> Self {
+    pub fn new(node: NodeId, placement: Placement, features: SettingValues) -> Self {
         let shortest_lease_us = features.lease_us;
         Self { node, placement, features, bugs: Bugs::default(), shortest_lease_us }
     }

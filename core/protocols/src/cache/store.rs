@@ -37,14 +37,14 @@ use super::assignment::{Assignment, Seat};
 use super::lease::{MAX_HOMES, patience_us, renewal_us};
 use super::note::TraceEvent;
 use super::outlet::Outlet;
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::NodeConfig;
 
 /// The longest interval between a home's lease renewals, and between the store's checks.
 const MAX_PERIOD_US: u64 = 250 * MILLISECOND_US;
 
 /// Returns the interval between a home's lease renewals, and between the store's checks.
-fn period_us(features: &Features) -> u64 {
+fn period_us(features: &SettingValues) -> u64 {
     if features.lease_us == 0 { MAX_PERIOD_US } else { renewal_us(features).min(MAX_PERIOD_US) }
 }
 

@@ -23,7 +23,7 @@
 use super::bug::Bug;
 use super::normal::Tail;
 use super::opinion::Detector;
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::NodeConfig;
 use super::window::Window;
 
@@ -36,7 +36,7 @@ const MIN_DEVIATION_US: u64 = 1_000;
 
 /// Returns the window with which a detector starts, before it has measured any interval.
 #[must_use]
-pub fn first_guess(by: Detector, features: &Features) -> Window {
+pub fn first_guess(by: Detector, features: &SettingValues) -> Window {
     let beat_us = features.beat_us;
     match by {
         // The deviation starts at a quarter of the mean (Akka). The paper leaves this open.
@@ -67,8 +67,8 @@ pub fn learns(by: Detector, interval_us: u64, failed: bool, setup: &NodeConfig) 
 
 /// Returns how long a node may be silent before `by` declares it failed, in microseconds.
 #[must_use]
-pub fn allowed_us(by: Detector, window: &Window, features: &Features) -> u64 {
-    let Features { threshold, floor_us, pause_us, .. } = *features;
+pub fn allowed_us(by: Detector, window: &Window, features: &SettingValues) -> u64 {
+    let SettingValues { threshold, floor_us, pause_us, .. } = *features;
     match by {
         // Intervals are normally distributed (Hayashibara et al.).
         Detector::Phi => {
@@ -106,7 +106,7 @@ impl From<&Window> for Habit {
 /// Returns φ for a silence, in thousandths, or `None` if `by` is not a φ detector. The paper's and
 /// Akka's φ are capped at 16.
 #[must_use]
-pub fn phi(by: Detector, silence_us: u64, habit: Habit, features: &Features) -> Option<u64> {
+pub fn phi(by: Detector, silence_us: u64, habit: Habit, features: &SettingValues) -> Option<u64> {
     let Habit { mean_us, deviation_us } = habit;
     let above = |mean_us: u64, deviation_us: u64| {
         let above_us = silence_us.cast_signed() - mean_us.cast_signed();
@@ -130,10 +130,10 @@ mod tests {
     use lockstep_kernel::time::MILLISECOND_US;
 
     /// Returns the real systems' times, which are ten times the lab's.
-    fn real_features() -> Features {
-        let Features { beat_us, floor_us, pause_us, .. } = Features::default();
+    fn real_features() -> SettingValues {
+        let SettingValues { beat_us, floor_us, pause_us, .. } = SettingValues::default();
         let (beat_us, floor_us, pause_us) = (10 * beat_us, 10 * floor_us, 10 * pause_us);
-        Features { beat_us, floor_us, pause_us, ..Features::default() }
+        SettingValues { beat_us, floor_us, pause_us, ..SettingValues::default() }
     }
 
     #[test]
@@ -160,7 +160,7 @@ mod tests {
 
     #[test]
     fn phi_passes_the_threshold_when_the_silence_was_long_enough() {
-        let features = Features::default();
+        let features = SettingValues::default();
         let mut window = first_guess(Detector::Phi, &features);
         [104_000, 97_000, 108_000].into_iter().for_each(|length_us| window.push(length_us, 10));
         for by in [Detector::Phi, Detector::PhiAkka, Detector::PhiCassandra] {

@@ -14,7 +14,7 @@ use super::note::{Evidence, TraceEvent};
 use super::old::OldRule;
 use super::opinion::{Detector, Detectors, Opinion};
 use super::probing::START_DELAY_STREAM;
-use super::setting::{Features, Sender};
+use super::setting::{Sender, SettingValues};
 use super::setup::NodeConfig;
 use super::watch::{Beat, Watch};
 use super::worker::Worker;
@@ -24,7 +24,7 @@ use super::worker::Worker;
 pub struct Node {
     setup: NodeConfig,
     /// The settings from which the current deadlines and timers were computed.
-    applied_settings: Features,
+    applied_settings: SettingValues,
     /// The generation, a number that increases with every restart. It is the start time on the
     /// node's clock, or the previous generation plus 1 if that is higher.
     life: u64,

@@ -13,7 +13,7 @@ use super::membership::Membership;
 use super::message::Speech;
 use super::note::TraceEvent;
 use super::opinion::Opinion;
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::NodeConfig;
 use super::suspicion::Patience;
 
@@ -66,7 +66,7 @@ impl Membership {
     /// Applies changed settings. Brings deadlines forward where the new settings are shorter, and
     /// recomputes the timeout of each running suspicion.
     pub(super) fn adjust(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
-        let Features { period_us, ping_timeout_us, full_sync_us, .. } = setup.features;
+        let SettingValues { period_us, ping_timeout_us, full_sync_us, .. } = setup.features;
         let now_us = kernel.steady_now_us();
         let periods = u64::from(self.score) + 1;
         self.period_us = self.period_us.min(now_us + period_us * periods);

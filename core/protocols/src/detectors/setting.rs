@@ -145,7 +145,7 @@ impl Setting {
 
 /// The values of all settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Features {
+pub struct SettingValues {
     /// [`Setting::Heartbeats`].
     pub heartbeats: bool,
     /// [`Setting::Swim`].
@@ -186,7 +186,7 @@ pub struct Features {
     pub kept_number: bool,
 }
 
-impl Default for Features {
+impl Default for SettingValues {
     /// Returns the defaults. They must never change, because links to saved runs omit default
     /// values. Times are a tenth of those in Akka, Cassandra and memberlist, to keep runs short
     /// enough to watch.
@@ -220,7 +220,7 @@ fn narrow<T: TryFrom<u64>>(value: u64) -> T {
     T::try_from(value).ok().expect("the setting's bounds fit the type")
 }
 
-impl Features {
+impl SettingValues {
     /// Returns the value of a setting as a number.
     #[must_use]
     pub const fn get(&self, setting: Setting) -> u64 {
@@ -285,6 +285,6 @@ mod tests {
     #[test]
     fn a_setting_reads_back_and_changes_no_other() {
         let numbered = |setting: Setting| (setting.number(), setting.bounds());
-        assert_settable(&Setting::ALL, numbered, Features::get, Features::set);
+        assert_settable(&Setting::ALL, numbered, SettingValues::get, SettingValues::set);
     }
 }

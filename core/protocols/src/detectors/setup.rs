@@ -4,7 +4,7 @@ use lockstep_kernel::numbers::picked;
 use lockstep_kernel::process::NodeId;
 
 use super::bug::{Bug, Bugs};
-use super::setting::{Features, Setting};
+use super::setting::{Setting, SettingValues};
 
 /// A node's identity, with its current settings and planted bugs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -19,7 +19,7 @@ pub struct NodeConfig {
     /// The interval between automatic job requests, in microseconds, or `None` for no load.
     pub load_us: Option<u64>,
     /// The settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// The planted bugs.
     pub bugs: Bugs,
 }

@@ -3,20 +3,20 @@
 use lockstep_kernel::choice::Choice;
 use lockstep_kernel::network::{LinkSettings, Transport};
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::rules::Rules;
-use lockstep_kernel::world::{Surroundings, World};
+use lockstep_kernel::rules::EngineVersion;
+use lockstep_kernel::world::{World, WorldConfig};
 
 use super::bug::Bugs;
 use super::message::Request;
 use super::node::Node;
 use super::opinion::{Detector, Opinion};
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::NodeConfig;
 
 const SECOND_US: u64 = 1_000_000;
 
-fn world(nodes: u8, transport: Transport, change: impl FnOnce(&mut Features)) -> World<Node> {
-    let mut features = Features { lifeguard: true, ..Features::default() };
+fn world(nodes: u8, transport: Transport, change: impl FnOnce(&mut SettingValues)) -> World<Node> {
+    let mut features = SettingValues { lifeguard: true, ..SettingValues::default() };
     change(&mut features);
     let streams = transport == Transport::Streams;
     let node = |node| {
@@ -33,8 +33,14 @@ fn world(nodes: u8, transport: Transport, change: impl FnOnce(&mut Features)) ->
     let network =
         LinkSettings { delay_min_us: 2_000, delay_max_us: 6_000, ..LinkSettings::default() };
     let (sync_min_us, sync_max_us) = (500, 2_000);
-    let surroundings =
-        Surroundings { seed: 7, transport, network, sync_min_us, sync_max_us, rules: Rules::TODAY };
+    let surroundings = WorldConfig {
+        seed: 7,
+        transport,
+        network,
+        sync_min_us,
+        sync_max_us,
+        rules: EngineVersion::TODAY,
+    };
     World::new((0..nodes).map(node).collect(), surroundings, false)
 }
 

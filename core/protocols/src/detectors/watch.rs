@@ -11,7 +11,7 @@ use super::bug::Bug;
 use super::kernel::Kernel;
 use super::note::{Evidence, TraceEvent};
 use super::opinion::{Detector, Detectors};
-use super::setting::Features;
+use super::setting::SettingValues;
 use super::setup::NodeConfig;
 use super::window::Window;
 
@@ -120,7 +120,7 @@ impl Watch {
         let is_first = self.last.is_none_or(|last| last.life != beat.life);
         let interval_us = clock_us.saturating_sub(self.beat_us);
         let floor_us = if setup.has(Bug::FloorIgnored) { 0 } else { setup.features.floor_us };
-        let features = Features { floor_us, ..setup.features };
+        let features = SettingValues { floor_us, ..setup.features };
         for (by, estimate) in Detector::BY_HEARTBEATS.into_iter().zip(&mut self.estimates) {
             if is_first {
                 // New generation: reset the window, as intervals from before a restart may no

@@ -3,8 +3,8 @@
 use lockstep_kernel::choice::Choice;
 use lockstep_kernel::network::{LinkSettings, Transport};
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::rules::Rules;
-use lockstep_kernel::world::{Surroundings, World};
+use lockstep_kernel::rules::EngineVersion;
+use lockstep_kernel::world::{World, WorldConfig};
 
 use super::rules::{Bug, Setting};
 use super::{General, Message};
@@ -14,8 +14,14 @@ const HOUR_US: u64 = 1_000_000;
 fn generals(confirmations: u8) -> World<General> {
     let (sync_min_us, sync_max_us) = (1, 1);
     let (transport, network) = (Transport::Datagrams, LinkSettings::default());
-    let surroundings =
-        Surroundings { seed: 1, transport, network, sync_min_us, sync_max_us, rules: Rules::TODAY };
+    let surroundings = WorldConfig {
+        seed: 1,
+        transport,
+        network,
+        sync_min_us,
+        sync_max_us,
+        rules: EngineVersion::TODAY,
+    };
     World::new(vec![General::new(HOUR_US, confirmations); 2], surroundings, false)
 }
 

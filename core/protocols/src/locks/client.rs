@@ -56,7 +56,7 @@ use super::note::TraceEvent;
 use super::party::{LockContext, Locks, wrap_event};
 use super::payload::Request;
 use super::script::Script;
-use super::setting::{Features, Setting};
+use super::setting::{Setting, SettingValues};
 use super::{Resource, Token};
 use link::{Group, Link};
 use record::Operated;
@@ -92,7 +92,7 @@ pub struct ClientSettings {
     /// generates no transactions.
     pub load_us: Option<u64>,
     /// The lock manager's settings.
-    pub features: Features,
+    pub features: SettingValues,
 }
 
 /// A lock that a client believes that it holds.

@@ -26,7 +26,7 @@ use std::rc::Rc;
 
 use litemap::{Entry, LiteMap};
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::rules::Rules;
+use lockstep_kernel::rules::EngineVersion;
 use lockstep_kernel::shared::SharedList;
 use lockstep_raft::message::Reply;
 use lockstep_raft::timer::Timer;
@@ -277,7 +277,7 @@ impl Collector {
     /// the highest client number is chosen.
     ///
     /// Returns the group in which the victim waits, and its edge.
-    fn victim(&self, cycle: &[(u8, Edge)], rules: Rules) -> (u8, Edge) {
+    fn victim(&self, cycle: &[(u8, Edge)], rules: EngineVersion) -> (u8, Edge) {
         let in_a_row = if rules.has(OldRule::VictimsInTurn) { 1 } else { ABORTS_IN_A_ROW };
         let cost = |(_, edge): &&(u8, Edge)| {
             (self.aborted.get(&edge.from).copied().unwrap_or(0) / in_a_row, Reverse(edge.from))

@@ -32,7 +32,7 @@ use super::note::TraceEvent;
 use super::policy::Policy;
 use super::resolution::{Resolution, Rules, Whose, resolve};
 use super::session::Session;
-use super::setting::{Directives, Features, Setting};
+use super::setting::{Directives, Setting, SettingValues};
 use super::table::LockTable;
 
 /// A map from owners to times, which can also find the earliest time quickly.
@@ -76,7 +76,7 @@ impl Times {
 /// A leader-only task that proposes lease expiries, timeouts and the resolution of deadlocks.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LeaderTask {
-    features: Features,
+    features: SettingValues,
     bugs: Bugs,
     /// Whether this server is the leader.
     in_office: bool,
@@ -118,7 +118,7 @@ pub struct Duties {
 impl LeaderTask {
     /// Creates the leader task of a server that is not the leader.
     #[must_use]
-    pub fn new(features: Features, bugs: Bugs) -> Self {
+    pub fn new(features: SettingValues, bugs: Bugs) -> Self {
         Self {
             features,
             bugs,
@@ -143,7 +143,7 @@ impl LeaderTask {
 
     /// Returns the settings.
     #[must_use]
-    pub const fn features(&self) -> &Features {
+    pub const fn features(&self) -> &SettingValues {
         &self.features
     }
 

@@ -2,7 +2,7 @@
 //! from the leader to the vault, and from the user to a client.
 
 use lockstep_kernel::digest::{Digest, Encode};
-use lockstep_kernel::rules::Rules;
+use lockstep_kernel::rules::EngineVersion;
 use serde::{Deserialize, Serialize};
 
 use super::mode::Mode;
@@ -26,7 +26,7 @@ pub enum Request {
 impl Request {
     /// Tells whether this is an extension that `rules` refuse, because it ends in `repeat`.
     #[must_use]
-    pub fn repeats_wrongly(&self, rules: Rules) -> bool {
+    pub fn repeats_wrongly(&self, rules: EngineVersion) -> bool {
         matches!(self, Self::Extend(steps) if matches!(steps.steps(), [.., Step::Repeat { .. }]))
             && !rules.has(OldRule::ExtensionsRepeat)
     }

@@ -22,7 +22,7 @@ use super::effects::{Effects, Origin};
 use super::graph::{self, Sight};
 use super::mode::Mode;
 use super::policy::{Policy, Victim};
-use super::setting::{Directives, Features};
+use super::setting::{Directives, SettingValues};
 use super::table::LockTable;
 
 /// A deadlock, and the action that breaks it.
@@ -48,7 +48,7 @@ pub struct Rules {
 impl Rules {
     /// Takes the rules from the settings and the planted bugs.
     #[must_use]
-    pub const fn new(features: &Features, bugs: Bugs) -> Self {
+    pub const fn new(features: &SettingValues, bugs: Bugs) -> Self {
         Self { victim: features.victim, overtaking: features.overtaking, bugs }
     }
 

@@ -86,7 +86,7 @@ impl Setting {
 
 /// The values of the lock manager's settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Features {
+pub struct SettingValues {
     /// [`Setting::Policy`].
     pub policy: Policy,
     /// [`Setting::Victim`].
@@ -103,7 +103,7 @@ pub struct Features {
     pub longest_wait_us: u64,
 }
 
-impl Default for Features {
+impl Default for SettingValues {
     /// Returns the defaults. They must never change, because shared URLs of runs omit default
     /// values.
     fn default() -> Self {
@@ -119,7 +119,7 @@ impl Default for Features {
     }
 }
 
-impl Features {
+impl SettingValues {
     /// Returns the value of `setting` as a number.
     #[must_use]
     pub const fn get(&self, setting: Setting) -> u64 {
@@ -173,6 +173,6 @@ mod tests {
     #[test]
     fn what_is_set_is_what_is_there_and_nothing_else_changes() {
         let numbered = |setting: Setting| (setting.number(), setting.bounds());
-        assert_settable(&Setting::ALL, numbered, Features::get, Features::set);
+        assert_settable(&Setting::ALL, numbered, SettingValues::get, SettingValues::set);
     }
 }

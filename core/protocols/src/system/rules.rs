@@ -62,7 +62,7 @@ impl Setting {
 
 /// The values of the shop's settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Features {
+pub struct SettingValues {
     /// Whether the store sells each order only once.
     pub known_orders: bool,
     /// The detector whose reports remove brokers from the ring, if any.
@@ -71,14 +71,14 @@ pub struct Features {
     pub rush: bool,
 }
 
-impl Default for Features {
+impl Default for SettingValues {
     /// Returns the defaults. They must never change, because shared URLs omit default values.
     fn default() -> Self {
         Self { known_orders: true, ring_by: None, rush: false }
     }
 }
 
-impl Features {
+impl SettingValues {
     /// Returns the value of `setting` as a number.
     #[must_use]
     pub fn get(self, setting: Setting) -> u64 {

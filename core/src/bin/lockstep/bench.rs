@@ -11,7 +11,7 @@ use lockstep_core::bench::locks::{PHASES, SIZES, Work};
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::brokers::protocol::ring::Placement;
 use lockstep_core::labs::cache::checks::exhaustive::Report;
-use lockstep_core::raft::setting::Features;
+use lockstep_core::raft::setting::SettingValues;
 use lockstep_core::sim::time::MILLISECOND_US;
 
 use crate::failure::Failure;
@@ -51,7 +51,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
             writeln!(output, "{} steps, digest {:016x}", world.steps(), world.digest().value())?;
         }
         (None, Some(commits)) if lab.is_none_or(|lab| lab == Lab::Raft) => {
-            let world = bench::commits(commits, Features::default(), checks);
+            let world = bench::commits(commits, SettingValues::default(), checks);
             writeln!(output, "{commits} commits, digest {:016x}", world.digest().value())?;
         }
         (None, None) if lab.is_none() && checks => measure()?,

@@ -10,7 +10,7 @@ use clap::Args;
 use lockstep_core::check::{Assumption, Check, Overdue, Work};
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::{ENGINE_VERSION, Expectations, Origin, RunResult, event_json};
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use serde_json::{Value, json};
 
 use self::judgement::Judgement;
@@ -31,7 +31,7 @@ pub(crate) struct Arguments {
     seed: source::Seed,
     /// Use the rules of this engine version.
     #[arg(long, value_name = "N", value_parser = known_engine)]
-    engine: Option<Rules>,
+    engine: Option<EngineVersion>,
     /// Print each event as a line of JSON before the result.
     #[arg(long)]
     events: bool,
@@ -44,10 +44,10 @@ pub(crate) struct Arguments {
 }
 
 /// Parses the value of `--engine`, which must be a version whose rules this program knows.
-fn known_engine(text: &str) -> Result<Rules, Failure> {
+fn known_engine(text: &str) -> Result<EngineVersion, Failure> {
     let engine = text.parse().ok().filter(|engine| (1..=ENGINE_VERSION).contains(engine));
     let wrong = || format!("--engine: must be a version from 1 to {ENGINE_VERSION}");
-    engine.map(Rules::of).ok_or_else(|| Failure::Input(wrong()))
+    engine.map(EngineVersion::of).ok_or_else(|| Failure::Input(wrong()))
 }
 
 pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
@@ -63,7 +63,7 @@ pub(crate) fn run(arguments: Arguments) -> Result<ExitCode, Failure> {
     }
     let session = played(&scenario, end.moment)?;
     let rules = scenario.config.rules;
-    if rules < Rules::TODAY && io::stderr().is_terminal() {
+    if rules < EngineVersion::TODAY && io::stderr().is_terminal() {
         terminal::note(format_args!(
             "made with engine {}, so it runs with that version's rules; use --engine \
              {ENGINE_VERSION} for the current rules",

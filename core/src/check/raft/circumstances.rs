@@ -21,14 +21,14 @@ use super::{Findings, RaftCheck};
 use crate::check::{Assumption, MAX_DRIFT_PPM};
 use crate::raft::ClusterNode;
 use crate::raft::server::{Role, Settings};
-use crate::raft::setting::{Features, Reads};
+use crate::raft::setting::{Reads, SettingValues};
 use crate::raft::state_machine::StateMachine;
 use crate::sim::world::World;
 
 /// The enabled features, and the timing faults so far.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Circumstances {
-    pub features: Features,
+    pub features: SettingValues,
     /// The time at which check quorum was switched on, in microseconds of true time (the
     /// simulator's clock, not a node's).
     guarded_since_us: Option<u64>,

@@ -4,7 +4,7 @@
 //! changing a preset changes no saved run.
 
 use super::LabConfig;
-use crate::raft::setting::{Features, Reads};
+use crate::raft::setting::{Reads, SettingValues};
 use crate::sim::network::Transport;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
 
@@ -38,13 +38,13 @@ impl Like {
         config.network.delay_min_us = MILLISECOND_US / 2;
         config.network.delay_max_us = 5 * MILLISECOND_US;
         config.transport = Transport::Streams;
-        config.features = Features {
+        config.features = SettingValues {
             pre_vote: true,
             check_quorum: true,
             blank_entry: true,
             reads: Reads::ReadIndex,
             pipeline: 8,
-            ..Features::default()
+            ..SettingValues::default()
         };
     }
 }

@@ -25,17 +25,17 @@ use crate::raft::client::ClientSettings;
 use crate::raft::instruction::Instruction;
 use crate::raft::log::{Entry, Log, Proposal, Term};
 use crate::raft::server::{Durable, Server, Settings};
-use crate::raft::setting::{Features, Setting};
+use crate::raft::setting::{Setting, SettingValues};
 use crate::raft::store::Operation;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::{LinkSettings, Transport};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
-use crate::sim::rules::Rules;
+use crate::sim::rules::EngineVersion;
 use crate::sim::run::Run;
 use crate::sim::time::{MILLISECOND_US, SECOND_US};
-use crate::sim::world::{Surroundings, World};
+use crate::sim::world::{World, WorldConfig};
 
 /// The maximum number of clients, unless the lab sets another.
 pub const MAX_CLIENTS: u8 = 4;
@@ -96,12 +96,12 @@ pub struct LabConfig {
     /// The Raft bugs that are planted from the start.
     pub bugs: Vec<Bug>,
     /// Raft's optional features.
-    pub features: Features,
+    pub features: SettingValues,
     /// The number of initial members, counted from the first server; 0 means all. The other servers
     /// run, know the membership, and wait to be added.
     pub voters: u8,
     /// The rules of the engine version that the run was recorded with.
-    pub rules: Rules,
+    pub rules: EngineVersion,
     /// The lab-specific configuration.
     pub own: AnyConfig,
 }
@@ -127,9 +127,9 @@ impl Default for LabConfig {
             load_us: None,
             presets: Vec::new(),
             bugs: Vec::new(),
-            features: Features::default(),
+            features: SettingValues::default(),
             voters: 0,
-            rules: Rules::TODAY,
+            rules: EngineVersion::TODAY,
             own: AnyConfig::Raft,
         }
     }
@@ -249,7 +249,7 @@ impl LabConfig {
         disk: impl Fn(NodeId) -> Durable<AnyStateMachine>,
     ) -> World<ClusterNode<AnyStateMachine>> {
         assert_eq!(self.check(), Ok(()), "a configuration is checked before it runs");
-        let surroundings = Surroundings {
+        let surroundings = WorldConfig {
             seed,
             transport: self.transport,
             network: self.network,

@@ -14,7 +14,7 @@ use super::rng::{Apart, Rng};
 use super::{AnyBug, Demand};
 use crate::lab::LabConfig;
 use crate::lab::numbered::AnySetting;
-use crate::raft::setting::{Features, Reads, Setting};
+use crate::raft::setting::{Reads, Setting, SettingValues};
 use crate::sim::bounds::Bounds;
 use crate::sim::network::LinkSettings;
 use crate::sim::random::Probability;
@@ -357,12 +357,12 @@ pub(crate) fn network_of(rng: &mut Rng, spread_us: Bounds, often: Often) -> Link
     }
 }
 
-fn draw_features(rng: &mut Rng) -> Features {
+fn draw_features(rng: &mut Rng) -> SettingValues {
     // Choose the plain protocol, all features, or a coin flip for each feature.
     match rng.between(0, 5) {
-        0 => Features::default(),
-        1 => Features { snapshot_every: rng.scale(3, 64), ..Features::full() },
-        _ => Features {
+        0 => SettingValues::default(),
+        1 => SettingValues { snapshot_every: rng.scale(3, 64), ..SettingValues::full() },
+        _ => SettingValues {
             pre_vote: rng.once_in(2),
             check_quorum: rng.once_in(2),
             blank_entry: rng.once_in(2),

@@ -9,10 +9,9 @@
 use super::nemesis::Run;
 use super::trial::{Trial, Violation};
 use crate::check::Check;
-use crate::lab::LabConfig;
 use crate::lab::renaming::renamed;
-use crate::lab::{Choice, Names};
-use crate::raft::setting::{Features, Setting};
+use crate::lab::{Choice, LabConfig, Names};
+use crate::raft::setting::{Setting, SettingValues};
 use crate::sim::process::NodeId;
 use crate::sim::random::Probability;
 use crate::sim::time::{MILLISECOND_US, Moment};
@@ -148,7 +147,7 @@ impl Shrinker {
         lab.fault_model().shrink(self);
         if lab.has_raft() {
             for setting in Setting::ALL {
-                let default = Features::default().get(setting);
+                let default = SettingValues::default().get(setting);
                 self.try_with(|config| config.features.set(setting, default));
             }
         }

@@ -9,7 +9,7 @@ use crate::labs::brokers::protocol::node::{Node, NodeSettings};
 use crate::labs::brokers::protocol::producer::Pace;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::brokers::protocol::ring::MAX_BROKERS;
-use crate::labs::brokers::protocol::setting::{Features, Setting};
+use crate::labs::brokers::protocol::setting::{Setting, SettingValues};
 use crate::labs::brokers::protocol::setup::Layout;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
@@ -45,7 +45,7 @@ pub struct BrokerConfig {
     /// The groups and the end of the load, if there is a load.
     pub load: LoadShape,
     /// The settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// Bugs that are planted from the beginning, in order.
     pub bugs: Vec<Bug>,
 }
@@ -62,7 +62,7 @@ impl Default for BrokerConfig {
             ledger: false,
             work_us: (20 * MILLISECOND_US, 60 * MILLISECOND_US),
             load: LoadShape::default(),
-            features: Features::default(),
+            features: SettingValues::default(),
             bugs: Vec::new(),
         }
     }
@@ -178,12 +178,12 @@ impl LabConfig {
             producers: MAX_CLIENTS,
             work_us: (MILLISECOND_US, MILLISECOND_US),
             load: LoadShape { groups: 0, until_us: Some(30 * SECOND_US) },
-            features: Features {
+            features: SettingValues {
                 window: 50,
                 credit: 100,
                 points: 256,
                 service_us: 320,
-                ..Features::default()
+                ..SettingValues::default()
             },
             ..BrokerConfig::default()
         };

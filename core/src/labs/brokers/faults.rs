@@ -16,7 +16,7 @@ use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::note::TraceEvent;
 use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::brokers::protocol::ring::Placement;
-use crate::labs::brokers::protocol::setting::{Features, Setting, Sync};
+use crate::labs::brokers::protocol::setting::{Setting, SettingValues, Sync};
 use crate::raft::ClusterNode;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
@@ -166,7 +166,7 @@ impl FaultModel for BrokerFaults {
 
     /// Tries default settings, no ledger, and all brokers on the ring.
     fn shrink(&self, shrinker: &mut Shrinker) {
-        let defaults = Features::default();
+        let defaults = SettingValues::default();
         let with = |shrinker: &mut Shrinker, change: &dyn Fn(&mut BrokerConfig)| {
             shrinker.try_with(|config| config.brokers_mut().into_iter().for_each(change))
         };
@@ -280,9 +280,9 @@ fn draw(rng: &mut Rng) -> FaultProfile {
     }
 }
 
-fn draw_features(rng: &mut Rng) -> Features {
+fn draw_features(rng: &mut Rng) -> SettingValues {
     let copies = rng.pick(&[1, 2, 2, 2, 3]);
-    Features {
+    SettingValues {
         visibility_us: rng.scale(40, 500) * MILLISECOND_US,
         most_deliveries: u32::try_from(rng.between(0, 6)).unwrap_or(0),
         dedup_us: if rng.once_in(8) { 0 } else { 5_000 * MILLISECOND_US },
@@ -300,7 +300,7 @@ fn draw_features(rng: &mut Rng) -> Features {
         rest_us: rng.scale(1, 100) * MILLISECOND_US,
         watched: !rng.once_in(6),
         effects_once: rng.once_in(2),
-        ..Features::default()
+        ..SettingValues::default()
     }
 }
 

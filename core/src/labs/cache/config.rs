@@ -7,7 +7,7 @@ use crate::labs::cache::protocol::bug::Bug;
 use crate::labs::cache::protocol::node::{LinkLayer, Node, NodeSettings};
 use crate::labs::cache::protocol::operation::Operation;
 use crate::labs::cache::protocol::placement::Placement;
-use crate::labs::cache::protocol::setting::{Features, Setting};
+use crate::labs::cache::protocol::setting::{Setting, SettingValues};
 use crate::labs::cache::protocol::table::Interconnect;
 use crate::labs::cache::protocol::workload::Workload;
 use crate::registry::AnyConfig;
@@ -47,7 +47,7 @@ pub struct CacheConfig {
     /// The operations that processors generate on their own.
     pub workload: Workload,
     /// The protocol's settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// The bugs that are planted from the start, sorted.
     pub bugs: Vec<Bug>,
 }
@@ -64,7 +64,7 @@ impl Default for CacheConfig {
             words: 1,
             reliable: false,
             workload: Workload::default(),
-            features: Features::default(),
+            features: SettingValues::default(),
             bugs: Vec::new(),
         }
     }

@@ -8,7 +8,7 @@
 use strum::VariantArray;
 
 use crate::labs::cache::protocol::bug::Bug;
-use crate::labs::cache::protocol::setting::Features;
+use crate::labs::cache::protocol::setting::SettingValues;
 use crate::sim::enums::variants;
 use crate::sim::time::MILLISECOND_US;
 
@@ -72,10 +72,10 @@ impl Area {
 /// would hide the bug: with leases, a cache repeats an unanswered request, and no invalidation
 /// overtakes the data.
 #[must_use]
-pub fn needs(bug: Bug, leases: bool) -> Features {
+pub fn needs(bug: Bug, leases: bool) -> SettingValues {
     let is_hidden = matches!(bug, Bug::InvalidationIgnored | Bug::ForwardUnanswered);
     let leases = Area::of(bug) == Area::Failures || leases && !is_hidden;
-    Features { lease_us: if leases { LEASE_US } else { 0 }, ..Features::default() }
+    SettingValues { lease_us: if leases { LEASE_US } else { 0 }, ..SettingValues::default() }
 }
 
 /// The bugs that can be found by hand.

@@ -5,7 +5,7 @@ use crate::lab::{LabConfig, Names};
 use crate::labs::detectors::protocol::bug::{Bug, Bugs};
 use crate::labs::detectors::protocol::message::Request;
 use crate::labs::detectors::protocol::node::Node;
-use crate::labs::detectors::protocol::setting::{Features, Setting};
+use crate::labs::detectors::protocol::setting::{Setting, SettingValues};
 use crate::labs::detectors::protocol::setup::NodeConfig;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
@@ -22,7 +22,7 @@ pub struct DetectorConfig {
     /// The number of nodes, from 2 to 9.
     pub nodes: u8,
     /// The initial settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// The bugs that are planted from the start, in order.
     pub bugs: Vec<Bug>,
 }
@@ -30,7 +30,7 @@ pub struct DetectorConfig {
 impl Default for DetectorConfig {
     /// Returns the defaults. They must never change, because links omit default values.
     fn default() -> Self {
-        Self { nodes: 4, features: Features::default(), bugs: Vec::new() }
+        Self { nodes: 4, features: SettingValues::default(), bugs: Vec::new() }
     }
 }
 

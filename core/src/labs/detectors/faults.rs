@@ -12,7 +12,7 @@ use crate::labs::detectors::DetectorConfig;
 use crate::labs::detectors::protocol::bug::Bug;
 use crate::labs::detectors::protocol::message::{Group, Request};
 use crate::labs::detectors::protocol::node::Node;
-use crate::labs::detectors::protocol::setting::{Features, Sender, Setting};
+use crate::labs::detectors::protocol::setting::{Sender, Setting, SettingValues};
 use crate::raft::ClusterNode;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
@@ -129,7 +129,7 @@ impl FaultModel for DetectorsFaults {
 
     /// Shrinks towards the default settings and as few nodes as possible.
     fn shrink(&self, shrinker: &mut Shrinker) {
-        let defaults = Features::default();
+        let defaults = SettingValues::default();
         let with = |shrinker: &mut Shrinker, change: &dyn Fn(&mut DetectorConfig)| {
             shrinker.try_with(|config| config.detectors_mut().into_iter().for_each(change))
         };
@@ -206,11 +206,11 @@ fn draw(rng: &mut Rng) -> FaultProfile {
     }
 }
 
-fn draw_features(rng: &mut Rng) -> Features {
+fn draw_features(rng: &mut Rng) -> SettingValues {
     let period_us = rng.pick(&[40, 60, 100]) * MILLISECOND_US;
     let beat_us = rng.pick(&[40, 100, 200]) * MILLISECOND_US;
     let (heartbeats, swim) = (!rng.once_in(4), !rng.once_in(3));
-    Features {
+    SettingValues {
         heartbeats,
         swim,
         lifeguard: rng.once_in(2) || !swim && !heartbeats,

@@ -13,7 +13,7 @@ use crate::lab::{Choice, LabConfig, Session, TimedChoice};
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::detectors::protocol::message::Request;
 use crate::labs::detectors::protocol::opinion::Detector;
-use crate::labs::detectors::protocol::setting::Features;
+use crate::labs::detectors::protocol::setting::SettingValues;
 use crate::registry::AnyConfig;
 use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::disk::DiskSpeed;
@@ -75,7 +75,7 @@ pub fn sweep(session: &Session, number: usize) -> Option<(Vec<Dot>, u64)> {
     let (threshold, tenths) = *TRIED.get(number)?;
     let set = session.view(u64::MAX).detectors()?.features;
     let nodes = session.config().detectors()?.nodes;
-    let features = Features {
+    let features = SettingValues {
         heartbeats: true,
         swim: false,
         lifeguard: false,

@@ -13,7 +13,7 @@ use crate::labs::detectors::protocol::kernel::Kept;
 use crate::labs::detectors::protocol::message::Group;
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
-use crate::labs::detectors::protocol::setting::Features;
+use crate::labs::detectors::protocol::setting::SettingValues;
 use crate::raft::ClusterNode;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -30,7 +30,7 @@ pub struct DetectorsView {
     pub metrics: Vec<DetectorMetrics>,
     /// The current settings.
     #[serde(skip)]
-    pub features: Features,
+    pub features: SettingValues,
 }
 
 /// A node.

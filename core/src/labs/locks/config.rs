@@ -12,7 +12,7 @@ use crate::labs::locks::protocol::collector::{Collector, CollectorSettings};
 use crate::labs::locks::protocol::leader_task::LeaderTask;
 use crate::labs::locks::protocol::party::LockActor;
 use crate::labs::locks::protocol::script::{Script, is_name};
-use crate::labs::locks::protocol::setting::{Features, Setting};
+use crate::labs::locks::protocol::setting::{Setting, SettingValues};
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::vault::Vault;
 use crate::registry::AnyConfig;
@@ -41,7 +41,7 @@ pub struct LockConfig {
     /// The initial scripts, each with the index of its client, sorted by client.
     pub scripts: Vec<(u8, Script)>,
     /// The lock manager's settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// The bugs that are planted from the start, sorted.
     pub bugs: Vec<Bug>,
     /// The number of clusters that the table is split over: 1 or 2. With two, the first cluster has
@@ -61,7 +61,7 @@ impl Default for LockConfig {
         Self {
             resources: ["orders", "stock", "ledger"].map(Resource::from).to_vec(),
             scripts: Vec::new(),
-            features: Features::default(),
+            features: SettingValues::default(),
             bugs: Vec::new(),
             groups: 1,
             collect_us: 200 * MILLISECOND_US,

@@ -21,7 +21,7 @@ use crate::labs::locks::protocol::note::TraceEvent;
 use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
 use crate::labs::locks::protocol::script::{Script, Step};
-use crate::labs::locks::protocol::setting::{Features, Setting};
+use crate::labs::locks::protocol::setting::{Setting, SettingValues};
 use crate::raft::ClusterNode;
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
@@ -167,7 +167,7 @@ impl FaultModel for LockFaults {
 
     /// Tries the default of each setting, then fewer resources.
     fn shrink(&self, shrinker: &mut Shrinker) {
-        let defaults = Features::default();
+        let defaults = SettingValues::default();
         let with = |shrinker: &mut Shrinker, change: &dyn Fn(&mut LockConfig)| {
             shrinker.try_with(|config| config.locks_mut().into_iter().for_each(change))
         };
@@ -236,10 +236,10 @@ fn draw(profile: &mut FaultProfile, rng: &mut Rng) {
     }
 }
 
-fn draw_features(rng: &mut Rng) -> Features {
+fn draw_features(rng: &mut Rng) -> SettingValues {
     let policy = if rng.once_in(2) { Policy::Detect } else { rng.pick(&Policy::ALL) };
     let often = rng.once_in(3);
-    Features {
+    SettingValues {
         policy,
         victim: rng.pick(&Victim::ALL),
         detect_every_us: if often { rng.scale(8, 256) * MILLISECOND_US } else { 0 },

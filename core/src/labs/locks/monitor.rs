@@ -13,7 +13,7 @@ use crate::labs::locks::checks::{
 };
 use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
-use crate::labs::locks::protocol::setting::Features;
+use crate::labs::locks::protocol::setting::SettingValues;
 use crate::raft::ClusterNode;
 use crate::raft::message::{Message, Reply};
 use crate::raft::participant::Timer;
@@ -305,7 +305,7 @@ fn askers(world: &World<ClusterNode<AnyStateMachine>>) -> Vec<Asker<'_>> {
 /// that reach a majority.
 fn fault_free_period(
     world: &World<ClusterNode<AnyStateMachine>>,
-    features: &Features,
+    features: &SettingValues,
     able: NodeSet,
 ) -> Option<Peace> {
     let lease_us = features.lease_us;

@@ -20,7 +20,7 @@ use crate::lab::{Lab, LabConfig, LabView, Names};
 use crate::labs::locks::checks::{LockCheck, LockMonitor};
 use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::table::LockTable;
-use crate::raft::setting::Features;
+use crate::raft::setting::SettingValues;
 use crate::registry::AnyConfig;
 use crate::sim::network::LinkSettings;
 use crate::sim::process::NodeId;
@@ -45,11 +45,11 @@ impl LabConfig {
     /// cluster, and three clients. It must never change, because links omit default values.
     #[must_use]
     pub fn of_locks() -> Self {
-        let features = Features {
+        let features = SettingValues {
             pre_vote: true,
             check_quorum: true,
             blank_entry: true,
-            ..Features::default()
+            ..SettingValues::default()
         };
         Self {
             servers: 3,

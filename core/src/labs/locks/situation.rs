@@ -17,7 +17,7 @@ use crate::labs::locks::checks::LockMonitor;
 use crate::labs::locks::protocol::Token;
 use crate::labs::locks::protocol::client::transaction::Why;
 use crate::labs::locks::protocol::command::Cause;
-use crate::labs::locks::protocol::setting::Features;
+use crate::labs::locks::protocol::setting::SettingValues;
 use crate::sim::time::MILLISECOND_US;
 
 /// The minimum time for which an abort is reported, in microseconds.
@@ -36,7 +36,7 @@ pub struct LockSituation {
     pub going: Going,
     /// The lock manager's settings.
     #[serde(skip)]
-    pub features: Features,
+    pub features: SettingValues,
 }
 
 /// The most important fact about the lock manager's state.
@@ -116,7 +116,7 @@ pub enum Going {
 /// Summarizes `view` and picks its most important fact.
 pub(super) fn situation(
     view: &LocksView,
-    features: Features,
+    features: SettingValues,
     monitor: &LockMonitor,
     now_us: u64,
 ) -> LockSituation {

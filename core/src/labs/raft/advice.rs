@@ -9,7 +9,7 @@
 use crate::lab::config::fields::Field;
 use crate::lab::{LabConfig, NodeName};
 use crate::raft::client::MAX_TRIES;
-use crate::raft::setting::{Features, Reads, Setting};
+use crate::raft::setting::{Reads, Setting, SettingValues};
 use crate::sim::bounds::Bounds;
 use crate::sim::network::LinkSettings;
 use crate::sim::place::delay_us;
@@ -187,7 +187,7 @@ pub fn warnings(config: &LabConfig) -> Vec<Warning> {
 
 /// Lists the warnings about combinations of features.
 fn of_features(config: &LabConfig) -> impl Iterator<Item = Warning> {
-    let Features { check_quorum, reads, sessions, retries, .. } = config.features;
+    let SettingValues { check_quorum, reads, sessions, retries, .. } = config.features;
     let asked = config.clients > 0 && config.lab().has_store();
     let others = config.servers > 1;
     let found = [

@@ -9,7 +9,7 @@
 use strum::VariantArray;
 
 use crate::raft::bug::Bug;
-use crate::raft::setting::{Features, Reads};
+use crate::raft::setting::{Reads, SettingValues};
 use crate::sim::enums::variants;
 
 /// A part of Raft.
@@ -85,31 +85,33 @@ impl Area {
 /// Returns the features that `bug` needs in order to show. The others keep their defaults, which
 /// some bugs rely on: one membership change at a time, and no no-op entry on election.
 #[must_use]
-pub fn needs(bug: Bug) -> Features {
-    let defaults = Features::default();
+pub fn needs(bug: Bug) -> SettingValues {
+    let defaults = SettingValues::default();
     match bug {
-        Bug::PreVoteRaisesTerm => Features { pre_vote: true, ..defaults },
+        Bug::PreVoteRaisesTerm => SettingValues { pre_vote: true, ..defaults },
         Bug::VoteDespiteLeader | Bug::OneFollowerEnough => {
-            Features { check_quorum: true, ..defaults }
+            SettingValues { check_quorum: true, ..defaults }
         }
         Bug::ReadWithoutQuorum | Bug::ReadBeforeCommit | Bug::OneReadWaits => {
-            Features { reads: Reads::ReadIndex, ..defaults }
+            SettingValues { reads: Reads::ReadIndex, ..defaults }
         }
         Bug::LeaseAfterTransfer => {
-            Features { check_quorum: true, blank_entry: true, reads: Reads::Lease, ..defaults }
+            SettingValues { check_quorum: true, blank_entry: true, reads: Reads::Lease, ..defaults }
         }
         Bug::CountNewMajorityOnly | Bug::JointNotLeft => {
-            Features { joint_consensus: true, ..defaults }
+            SettingValues { joint_consensus: true, ..defaults }
         }
-        Bug::CountLearners | Bug::NewcomerVotesAtOnce => Features { catch_up: true, ..defaults },
+        Bug::CountLearners | Bug::NewcomerVotesAtOnce => {
+            SettingValues { catch_up: true, ..defaults }
+        }
         Bug::SnapshotForgetsSessions => {
-            Features { snapshot_every: 5, sessions: true, retries: true, ..defaults }
+            SettingValues { snapshot_every: 5, sessions: true, retries: true, ..defaults }
         }
         Bug::SnapshotForgetsMembers | Bug::SnapshotDropsLog => {
-            Features { snapshot_every: 5, ..defaults }
+            SettingValues { snapshot_every: 5, ..defaults }
         }
         Bug::OneHeartbeatPerTimeout | Bug::SamplesKept | Bug::LateReplyMistimed => {
-            Features { tuned_timeouts: true, ..defaults }
+            SettingValues { tuned_timeouts: true, ..defaults }
         }
         _ => defaults,
     }

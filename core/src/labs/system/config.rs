@@ -15,7 +15,7 @@ use crate::labs::locks::config::MAX_RESOURCES;
 use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::script::{Errand, Script, Step};
-use crate::labs::system::protocol::rules::{Bug, Features};
+use crate::labs::system::protocol::rules::{Bug, SettingValues};
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::network::Transport;
@@ -63,7 +63,7 @@ pub struct SystemConfig {
     /// The items, indexed like the resources. Those past the last resource keep their defaults.
     pub items: [Item; MAX_RESOURCES],
     /// The shop's settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// The shop's bugs that are planted from the start, sorted.
     pub bugs: Vec<Bug>,
 }
@@ -193,7 +193,7 @@ impl LabConfig {
             queue: BrokerConfig::default(),
             detectors: DetectorConfig::default(),
             items: default_items(),
-            features: Features::default(),
+            features: SettingValues::default(),
             bugs: Vec::new(),
         };
         own.cache.features.lease_us = 1_000 * MILLISECOND_US;

@@ -23,7 +23,7 @@ use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::Victim;
 use crate::labs::locks::protocol::script::Script;
 use crate::labs::system::protocol::note::TraceEvent;
-use crate::labs::system::protocol::rules::{Bug, Features, Setting};
+use crate::labs::system::protocol::rules::{Bug, Setting, SettingValues};
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
 use crate::sim::process::NodeId;
@@ -174,7 +174,7 @@ impl FaultModel for SystemFaults {
 
     fn shrink(&self, shrinker: &mut Shrinker) {
         shrinker.try_with(|config| resize(config, Size { shops: 1, ..own(config).size() }));
-        shrinker.try_with(|config| own_mut(config).features = Features::default());
+        shrinker.try_with(|config| own_mut(config).features = SettingValues::default());
         LAYERS.iter().for_each(|lab| lab.fault_model().shrink(shrinker));
     }
 

@@ -23,7 +23,7 @@ use crate::labs::cache::seated::Seated;
 use crate::labs::detectors::protocol::node::Node as DetectorNode;
 use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::table::LockTable;
-use crate::labs::system::protocol::rules::{Bug, Bugs, Features, Setting};
+use crate::labs::system::protocol::rules::{Bug, Bugs, Setting, SettingValues};
 use crate::raft::message::Message;
 use crate::raft::participant::{Stored, Timer};
 use crate::raft::party::Activity;
@@ -70,7 +70,7 @@ pub(super) struct Layers {
     pub(super) detector: Option<DetectorNode>,
     pub(super) trade: Trade,
     pub(super) customers: Customers,
-    pub(super) features: Features,
+    pub(super) features: SettingValues,
     pub(super) bugs: Bugs,
     /// The last state that each layer has written.
     written: SharedDurable,

@@ -11,8 +11,8 @@
 
 use std::io::{self, Write};
 
-use lockstep_core::labs::cache::protocol::setting::Features;
 use lockstep_core::labs::cache::checks::exhaustive::{Action, Cells, Model, State, explore};
+use lockstep_core::labs::cache::protocol::setting::SettingValues;
 use rustix::time::{ClockId, clock_gettime};
 use stateright::{Checker, Model as _, Property};
 
@@ -77,7 +77,7 @@ fn main() -> io::Result<()> {
     writeln!(output, "three caches, one home, one line, two values; one thread, breadth first\n")?;
     writeln!(output, "{:<36} {:>9} {:>8} {:>10}", "", "states", "seconds", "states/s")?;
     for (name, exclusive) in [("MSI", false), ("MESI", true)] {
-        let model = Model::of(Features { exclusive, ..Features::default() });
+        let model = Model::of(SettingValues { exclusive, ..SettingValues::default() });
         let whole = Model { symmetry: false, ..model.clone() };
         let theirs = Theirs(whole.clone());
         let mut line = |what: &str, states: u64, start: f64| {

@@ -5,7 +5,7 @@ use std::mem::replace;
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
 use lockstep_core::scenario::{ErrorKind, InputError, LONGEST_NAME, Scenario};
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use web_sys::File;
 
 use crate::app::action::Open;
@@ -62,7 +62,7 @@ pub(crate) fn open(model: &mut Model, open: Open) -> Vec<Effect> {
         }
         Open::Story(story) => install(model, &stories::scenario(story), Origin::Gallery(story)),
         Open::TodaysRules => {
-            let scenario = model.scenario().by_rules(Rules::TODAY);
+            let scenario = model.scenario().by_rules(EngineVersion::TODAY);
             install(model, &scenario, model.run.origin)
         }
         Open::Lab(lab) if lab.has_program() => features::code_editor::open(model, ""),
@@ -297,7 +297,7 @@ pub(crate) fn install(model: &mut Model, scenario: &Scenario, origin: Origin) ->
     // The side panel shows a bug hunt's task.
     model.shows_details |= model.per_run.quiz.is_some() && !model.has_sheet();
     // An exercise keeps its engine on purpose, so that a protocol fix does not change its task.
-    let is_older = scenario.config.rules < Rules::TODAY && scenario.exercise.is_none();
+    let is_older = scenario.config.rules < EngineVersion::TODAY && scenario.exercise.is_none();
     model.notice = is_older.then_some(Notice::OlderRules);
     // These dialogs are about the run before.
     if matches!(model.dialog, Some(Dialog::Saved | Dialog::Drafts | Dialog::Film | Dialog::Still)) {
@@ -335,7 +335,7 @@ pub(crate) fn replace_run(model: &mut Model, scenario: &Scenario, origin: Origin
         search: before.search.of_another(&session, &scenario.breakpoints),
         ..PerRun::of(scenario)
     };
-    let same_engine = scenario.config.rules <= Rules::TODAY;
+    let same_engine = scenario.config.rules <= EngineVersion::TODAY;
     let underway = |expected| Replay::Underway { expected, same_engine };
     let mut run = Run {
         // The run shows its beginning while it seeks a distant moment.

@@ -9,7 +9,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{ENGINE_VERSION, MAX_BRANCHES, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::RandomStream;
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 
 use crate::app::action::{Action, Open, Page, Window};
 use crate::app::effect::Effect;
@@ -296,7 +296,7 @@ fn a_link_whose_digest_is_another_is_told_apart() {
     act(&mut model, [Action::Open(Open::Link(scenario.encode()))]);
     settle(&mut model);
     assert!(matches!(model.run.replay, Replay::Differs { .. }), "{:?}", model.run.replay);
-    scenario.config.rules = Rules::of(ENGINE_VERSION + 1);
+    scenario.config.rules = EngineVersion::of(ENGINE_VERSION + 1);
     act(&mut model, [Action::Open(Open::Link(scenario.encode()))]);
     settle(&mut model);
     assert_eq!(model.run.replay, Replay::OtherEngine);
@@ -476,7 +476,7 @@ fn escape_leaves_projector_mode_last() {
 fn a_link_with_a_condition_that_cannot_be_meant_opens_with_a_warning() {
     let file = r#"{ "lockstep": 1, "lab": "raft", "breakpoints": ["role n1 is leder"] }"#;
     let scenario = Scenario::from_json(file).expect("a scenario");
-    for (rules, is_older) in [(Rules::TODAY, false), (Rules::FIRST, true)] {
+    for (rules, is_older) in [(EngineVersion::TODAY, false), (EngineVersion::FIRST, true)] {
         let mut model = page();
         act(&mut model, [Action::Open(Open::Link(scenario.clone().by_rules(rules).encode()))]);
         settle(&mut model);
@@ -494,17 +494,17 @@ fn an_older_run_is_said_to_be_one_and_can_be_seen_by_todays_rules() {
     let mut model = page();
     seek(&mut model, 700_000);
     assert_eq!(model.notice, None);
-    let older = model.scenario().by_rules(Rules::FIRST);
+    let older = model.scenario().by_rules(EngineVersion::FIRST);
     act(&mut model, [Action::Open(Open::Link(older.encode()))]);
     settle(&mut model);
     assert_eq!(model.notice, Some(Notice::OlderRules));
     let moment = model.run.scene.moment;
     // A link from this run keeps the older rules.
-    assert_eq!(model.scenario().config.rules, Rules::FIRST);
+    assert_eq!(model.scenario().config.rules, EngineVersion::FIRST);
     act(&mut model, [Action::Open(Open::TodaysRules)]);
     settle(&mut model);
     assert_eq!((model.notice.clone(), model.run.scene.moment), (None, moment));
-    assert_eq!(model.scenario().config.rules, Rules::TODAY);
+    assert_eq!(model.scenario().config.rules, EngineVersion::TODAY);
 }
 
 #[test]

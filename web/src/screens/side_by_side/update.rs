@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lockstep_core::lab::{LabConfig, Session};
 use lockstep_core::scenario::MAX_BESIDE;
 use lockstep_core::scenario::show::Picture;
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
@@ -32,7 +32,7 @@ pub(crate) fn update(state: &mut SideBySide, action: Action) {
         Action::Close(index) if index < configs.len() => drop(configs.remove(index)),
         Action::Close(_) => {}
     }
-    let stored = |config| LabConfig { rules: Rules::TODAY, ..config };
+    let stored = |config| LabConfig { rules: EngineVersion::TODAY, ..config };
     *state = SideBySide::of(configs.into_iter().map(stored).collect());
 }
 

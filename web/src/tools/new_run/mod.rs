@@ -25,7 +25,7 @@ use lockstep_core::lab::renaming::renamed;
 use lockstep_core::lab::{Lab, LabConfig, Session, TimedChoice};
 use lockstep_core::labs::raft::advice::{Warning, warnings};
 use lockstep_core::raft::bug::Bug;
-use lockstep_core::raft::setting::{Features, Setting};
+use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::process::NodeId;
@@ -293,14 +293,14 @@ impl NewRun {
     }
 
     /// Replaces all of Raft's settings.
-    pub fn set_features(&mut self, features: &Features) {
+    pub fn set_features(&mut self, features: &SettingValues) {
         self.settings = written(features);
     }
 
     /// Parses Raft's settings. Returns `None` if one is invalid.
     #[must_use]
-    pub fn features(&self) -> Option<Features> {
-        let mut features = Features::default();
+    pub fn features(&self) -> Option<SettingValues> {
+        let mut features = SettingValues::default();
         for setting in Setting::ALL {
             features.set(setting, self.setting(setting.into()).ok()?.unsigned_abs());
         }
@@ -374,7 +374,7 @@ impl NewRun {
 }
 
 /// Writes Raft's settings as they would be typed.
-fn written(features: &Features) -> Vec<String> {
+fn written(features: &SettingValues) -> Vec<String> {
     Setting::ALL.into_iter().map(|setting| features.get(setting).to_string()).collect()
 }
 

@@ -50,10 +50,10 @@ fn what_is_wrong_is_said_where_it_is_and_nothing_begins() {
 #[test]
 fn everything_can_be_switched_on_and_spare_servers_left_out() {
     let mut new_run = NewRun::of(&LabConfig::default());
-    new_run.set_features(&Features::full());
+    new_run.set_features(&SettingValues::full());
     new_run.voters = "3".to_owned();
     let config = new_run.config().expect("it is right");
-    assert_eq!((config.features, config.voters), (Features::full(), 3));
+    assert_eq!((config.features, config.voters), (SettingValues::full(), 3));
     assert_eq!(NewRun::of(&config).config(), Some(config));
     new_run.voters = "6".to_owned();
     assert_eq!(new_run.members(), Err(Fault::OutOfBounds(1, 5)));

@@ -1,12 +1,11 @@
 //! Draws the form for a new run.
 
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::config::{Field, Like};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
-use lockstep_core::lab::{Lab, Session};
+use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::labs::raft::planted::Area;
 use lockstep_core::raft::bug::Bug;
-use lockstep_core::raft::setting::Features;
+use lockstep_core::raft::setting::SettingValues;
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::network::Transport;
 use yew::prelude::*;
@@ -353,7 +352,11 @@ impl Parts<'_> {
         let page = self.page;
         let preset = |on: bool| {
             let mut new_run = self.new_run.clone();
-            new_run.set_features(&if on { Features::full() } else { Features::default() });
+            new_run.set_features(&if on {
+                SettingValues::full()
+            } else {
+                SettingValues::default()
+            });
             let change = Action::Change(Box::new(new_run));
             html! {
                 <button

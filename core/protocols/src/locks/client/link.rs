@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::rules::Rules;
+use lockstep_kernel::rules::EngineVersion;
 use lockstep_raft::message::Message;
 
 use super::super::party::{LockContext, Locks};
@@ -186,7 +186,7 @@ impl Link {
     }
 
     /// Switches servers because `from` is not the leader or does not answer.
-    pub(super) fn turn_from(&mut self, from: NodeId, leader: Option<NodeId>, rules: Rules) {
+    pub(super) fn turn_from(&mut self, from: NodeId, leader: Option<NodeId>, rules: EngineVersion) {
         // Calls and renewals share one target. If the target is no longer `from`, another request
         // has already moved it, perhaps to the leader. So keep it, unless the reply names a leader.
         if leader.is_some() || from == self.target() || rules.has(OldRule::ServersPassedOver) {

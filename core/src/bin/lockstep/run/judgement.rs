@@ -6,7 +6,7 @@ use lockstep_core::lab::Session;
 use lockstep_core::scenario::{
     ENGINE_VERSION, Expectations, Mismatches, RunResult, Scenario, Untrue, text, untrue_json,
 };
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::time::Moment;
 use serde_json::json;
 
@@ -56,7 +56,7 @@ impl Judgement {
         let is_whole = end.moment == scenario.end();
         let replay = scenario.digest.filter(|_| is_whole).map(|digest| match digest {
             _ if digest == session.digest() => Replay::Verified,
-            _ if scenario.config.rules > Rules::TODAY => Replay::OtherEngine,
+            _ if scenario.config.rules > EngineVersion::TODAY => Replay::OtherEngine,
             _ => Replay::Differs,
         });
         // A released link is judged on its captions only up to its cursor.

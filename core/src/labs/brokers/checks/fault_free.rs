@@ -14,7 +14,7 @@ use crate::check::{Assumption, MAX_DRIFT_PPM, Overdue};
 use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::record::Id;
 use crate::labs::brokers::protocol::replication::MAX_BATCH;
-use crate::labs::brokers::protocol::setting::Features;
+use crate::labs::brokers::protocol::setting::SettingValues;
 use crate::labs::brokers::protocol::setup::{HEARTBEAT_US, NodeConfig};
 use crate::sim::clock::TRUE_RATE_PPM;
 use crate::sim::connection::Phase;
@@ -174,7 +174,7 @@ impl FaultFree {
         let features = setup.map(|setup| &setup.features);
         self.service_us = setup.map_or(0, longest_service_us);
         let others_us = SECOND_US.max(2 * WRITES * sync_us) + self.service_us;
-        let default_us = |features: &Features| default_span_us(features) + others_us;
+        let default_us = |features: &SettingValues| default_span_us(features) + others_us;
         (self.changed_us, self.sync_us, self.is_behind) = (now_us, sync_us, false);
         self.span_us = features.map_or(0, default_us);
         self.rest_us = features.map_or(0, |features| features.rest_us + features.visibility_us);
@@ -218,7 +218,7 @@ impl FaultFree {
 }
 
 /// Returns the part of a span that the queue's timeouts take.
-pub(super) const fn default_span_us(features: &Features) -> u64 {
+pub(super) const fn default_span_us(features: &SettingValues) -> u64 {
     features.grace_us + 2 * features.visibility_us + features.rest_us
 }
 

@@ -40,7 +40,7 @@ use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::old::OldRule;
 use crate::labs::brokers::protocol::record::{Id, State, Turn};
 use crate::labs::brokers::protocol::ring::{Key, MAX_BROKERS, Placement, Ring, Table};
-use crate::labs::brokers::protocol::setting::{Features, Sync};
+use crate::labs::brokers::protocol::setting::{SettingValues, Sync};
 use crate::labs::brokers::protocol::store::{Entry, File};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::{NodeId, Process};
@@ -132,7 +132,7 @@ struct Lately {
 /// The monitor that runs the queue's checks.
 #[derive(Clone, Debug)]
 pub struct BrokerMonitor {
-    features: Features,
+    features: SettingValues,
     disks: Vec<Disk>,
     watched: Vec<Watched>,
     messages: SharedMap<Id, Message>,
@@ -228,7 +228,7 @@ pub struct BrokerMonitor {
 impl Default for BrokerMonitor {
     fn default() -> Self {
         Self {
-            features: Features::default(),
+            features: SettingValues::default(),
             disks: vec![Disk::default(); MAX_BROKERS],
             watched: Vec::new(),
             messages: SharedMap::default(),

@@ -27,7 +27,7 @@ use crate::lab::faults::{
 };
 use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
-use crate::labs::cache::protocol::setting::{Features, Setting};
+use crate::labs::cache::protocol::setting::{Setting, SettingValues};
 use crate::labs::cache::protocol::state::CacheState;
 use crate::labs::cache::protocol::table::Interconnect;
 use crate::labs::cache::protocol::workload::{Pattern, Workload};
@@ -246,11 +246,11 @@ fn draw_workload(rng: &mut Rng) -> Workload {
     }
 }
 
-fn draw_features(rng: &mut Rng, network: &LinkSettings) -> Features {
+fn draw_features(rng: &mut Rng, network: &LinkSettings) -> SettingValues {
     let leases = rng.once_in(2);
     let lease_ms = draw_lease_ms(rng, network);
     let within_ms = rng.scale(1, 200);
-    Features {
+    SettingValues {
         exclusive: !rng.once_in(3),
         answer_invalidations: rng.once_in(3),
         capacity: if rng.once_in(2) { rng.small(1, 4) } else { rng.small(1, 16) },

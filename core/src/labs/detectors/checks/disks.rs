@@ -7,7 +7,7 @@
 
 use crate::check::Assumption;
 use crate::labs::detectors::protocol::opinion::Detector;
-use crate::labs::detectors::protocol::setting::Features;
+use crate::labs::detectors::protocol::setting::SettingValues;
 
 /// The delays that a message can meet, and the last write that can have caused one.
 #[derive(Clone, Copy, Debug, Default)]
@@ -26,7 +26,7 @@ impl Stalls {
     pub(super) fn excuse_silence(
         self,
         by: Detector,
-        features: &Features,
+        features: &SettingValues,
         since_us: u64,
     ) -> Option<Assumption> {
         let hop_us = self.delay_us + self.write_us;
@@ -41,7 +41,11 @@ impl Stalls {
 
     /// Returns the broken assumption if a write since `since_us` can have made an indirect probe,
     /// which takes four messages, outlast its period.
-    pub(super) fn excuse_detour(self, features: &Features, since_us: u64) -> Option<Assumption> {
+    pub(super) fn excuse_detour(
+        self,
+        features: &SettingValues,
+        since_us: u64,
+    ) -> Option<Assumption> {
         let probe_us = features.ping_timeout_us + 4 * (self.delay_us + self.write_us);
         // A helper gives up after the ping timeout.
         let errand_us = 2 * (self.delay_us + self.write_us);

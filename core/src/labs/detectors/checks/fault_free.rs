@@ -8,7 +8,7 @@
 
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::old::OldRule;
-use crate::labs::detectors::protocol::setting::Features;
+use crate::labs::detectors::protocol::setting::SettingValues;
 use crate::sim::clock::Clock;
 use crate::sim::node_set::NodeSet;
 use crate::sim::old::OldRule::SettingsUnheard;
@@ -48,7 +48,7 @@ pub(super) struct FaultFree {
     /// The possible delays of messages.
     pub(super) stalls: Stalls,
     /// The nodes' settings.
-    features: Option<Features>,
+    features: Option<SettingValues>,
     /// The time until which a timer set under longer intervals may still run, in microseconds.
     slow_until_us: u64,
 }
@@ -103,7 +103,7 @@ impl FaultFree {
         let still = is_quiet && !loses && !held;
         let is_slow = delay_us * 4 > features.period_us;
         let is_fault_free = still && max_cuts == 0 && !is_slow;
-        let Features { period_us, ping_timeout_us, helpers, .. } = features;
+        let SettingValues { period_us, ping_timeout_us, helpers, .. } = features;
         let in_time =
             ping_timeout_us + 5 * delay_us <= period_us && 3 * delay_us <= ping_timeout_us;
         // If no node has more than one cut link, any third node can serve as a helper.
@@ -146,9 +146,9 @@ impl FaultFree {
 
 /// Returns the longest old value of the intervals that were shortened, in microseconds. Under the
 /// old rule `SettingsUnheard`, a running timer keeps its old interval.
-fn shortened_us(last: &Features, now: &Features) -> u64 {
+fn shortened_us(last: &SettingValues, now: &SettingValues) -> u64 {
     // Lifeguard's score makes a period up to eight times as long.
-    let period_us = |features: &Features| {
+    let period_us = |features: &SettingValues| {
         if features.lifeguard { 8 * features.period_us } else { features.period_us }
     };
     let intervals = [
@@ -162,8 +162,8 @@ fn shortened_us(last: &Features, now: &Features) -> u64 {
 }
 
 /// Returns how long a fault-free period must last for all required progress, in microseconds.
-fn span_us(features: &Features, nodes: u64, delay_us: u64) -> u64 {
-    let Features { period_us, full_sync_us, suspicion, beat_us, timeout_us, .. } = *features;
+fn span_us(features: &SettingValues, nodes: u64, delay_us: u64) -> u64 {
+    let SettingValues { period_us, full_sync_us, suspicion, beat_us, timeout_us, .. } = *features;
     // A node that is considered failed learns of it at its next full sync at the latest.
     let told_us = if features.swim || features.lifeguard { (nodes + 1) * full_sync_us } else { 0 };
     let doubts = if features.lifeguard { RECOVERY_PERIODS } else { 0 };

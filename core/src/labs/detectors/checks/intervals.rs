@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 use crate::labs::detectors::protocol::accrual::Habit;
 use crate::labs::detectors::protocol::opinion::Detector;
-use crate::labs::detectors::protocol::setting::Features;
+use crate::labs::detectors::protocol::setting::SettingValues;
 
 /// The standard deviations above the mean, in thousandths, at which φ is 1, 2 and so on up to 16:
 /// for the normal distribution, and below for Akka's approximation.
@@ -38,7 +38,7 @@ pub(super) struct Intervals {
 
 impl Intervals {
     /// Creates the window with which a detector starts.
-    pub(super) fn guessed(by: Detector, features: &Features) -> Self {
+    pub(super) fn guessed(by: Detector, features: &SettingValues) -> Self {
         let beat_us = features.beat_us;
         let guess: &[u64] = match by {
             Detector::Phi | Detector::PhiAkka => &[beat_us - beat_us / 4, beat_us + beat_us / 4],
@@ -51,7 +51,7 @@ impl Intervals {
     }
 
     /// Adds an interval.
-    pub(super) fn learn(&mut self, length_us: u64, features: &Features) {
+    pub(super) fn learn(&mut self, length_us: u64, features: &SettingValues) {
         let length = u32::try_from(length_us).unwrap_or(u32::MAX);
         self.lengths_us.push_back(length);
         self.sum += u64::from(length);
@@ -61,12 +61,12 @@ impl Intervals {
     }
 
     /// Applies changed settings.
-    pub(super) fn adjust(&mut self, by: Detector, features: &Features) {
+    pub(super) fn adjust(&mut self, by: Detector, features: &SettingValues) {
         if self.is_guess { *self = Self::guessed(by, features) } else { self.fit(features) }
     }
 
     /// Drops the intervals that exceed the window size, and recomputes the statistics.
-    fn fit(&mut self, features: &Features) {
+    fn fit(&mut self, features: &SettingValues) {
         let surplus = self.lengths_us.len().saturating_sub(features.window.into());
         for length in self.lengths_us.drain(..surplus) {
             self.sum -= u64::from(length);
@@ -79,7 +79,7 @@ impl Intervals {
     }
 
     /// Returns the longest silence allowed, in microseconds, to within 0.1 %.
-    pub(super) fn allowed_us(&self, by: Detector, features: &Features) -> u64 {
+    pub(super) fn allowed_us(&self, by: Detector, features: &SettingValues) -> u64 {
         let Habit { mean_us, deviation_us } = self.habit;
         let above_us = |table: &[u16; 16], deviation_us: u64| {
             let deviations = u64::from(table[usize::from(features.threshold) - 1]);

@@ -4,7 +4,7 @@ use super::DetectorCheck;
 use crate::labs::detectors::protocol::claim::Rumour;
 use crate::labs::detectors::protocol::message::{Group, Packet, Speech};
 use crate::labs::detectors::protocol::node::Node;
-use crate::labs::detectors::protocol::setting::Features;
+use crate::labs::detectors::protocol::setting::SettingValues;
 use crate::sim::network::MessageId;
 use crate::sim::process::{NodeId, Process};
 use crate::sim::world::World;
@@ -32,14 +32,14 @@ pub(super) struct Said<'a> {
 #[derive(Debug)]
 pub(super) struct Look<'a> {
     pub node: &'a Node,
-    pub features: &'a Features,
+    pub features: &'a SettingValues,
     pub now_us: u64,
     /// The time from which the node could act on deadlines: its last resume or settings change.
     pub able_us: u64,
     /// The message that the node handled in this step.
     pub arrival: Option<&'a Arrival>,
     /// The previous settings, if they changed in this step.
-    pub before: Option<Features>,
+    pub before: Option<SettingValues>,
     /// Whether the node's timers follow its settings. Under an old rule, they ignored a change.
     pub is_timed: bool,
     /// The checks that have failed, each with the node that it is about.

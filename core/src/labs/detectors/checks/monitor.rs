@@ -1,21 +1,20 @@
 //! The monitor: it keeps a record of each node, and runs the checks against it.
 
-use super::DetectorCheck;
 use super::beats::{SeenBeats, Trace};
 use super::conduct::{self, KeptNumbers, Pulse};
 use super::fault_free::FaultFree;
 use super::look::{Arrival, Look};
-use super::news;
 use super::promises::{Broken, broken_promises};
 use super::record::Record;
 use super::words::SeenGroup;
+use super::{DetectorCheck, news};
 use crate::check::findings::Findings;
 use crate::check::{Assumption, Failure, Overdue, Verdict};
 use crate::labs::detectors::protocol::message::{Group, Packet};
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::old::OldRule::GenerationByClock;
 use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
-use crate::labs::detectors::protocol::setting::Features;
+use crate::labs::detectors::protocol::setting::SettingValues;
 use crate::sim::network::MessageId;
 use crate::sim::node_set::NodeSet;
 use crate::sim::old::OldRule::SettingsUnheard;
@@ -30,7 +29,7 @@ const AFTERMATH: u64 = 16;
 #[derive(Clone, Debug)]
 struct Seen {
     /// The settings at the node's last step.
-    features: Features,
+    features: SettingValues,
     /// The time from which the node could act on deadlines, on its steady clock, in microseconds.
     able_us: u64,
     /// Whether the node's timers follow its settings.

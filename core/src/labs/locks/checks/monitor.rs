@@ -27,7 +27,7 @@ use crate::labs::locks::protocol::leader_task::LeaderTask;
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::payload::Payload;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
-use crate::labs::locks::protocol::setting::Features;
+use crate::labs::locks::protocol::setting::SettingValues;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::vault::Vault;
 use crate::labs::locks::protocol::{Owner, Place, Token, payload};
@@ -78,7 +78,7 @@ pub struct Circumstances {
     /// Whether the vault checks tokens.
     pub fencing: bool,
     /// The servers' settings.
-    pub features: Features,
+    pub features: SettingValues,
     /// Whether servers recompute derived values after a settings change. An old rule did not.
     pub follows_settings: bool,
     /// Whether there is a vault.
@@ -358,7 +358,7 @@ impl LockMonitor {
     /// Takes in the circumstances at the start of the run, or after an intervention.
     pub fn survey(&mut self, circumstances: Circumstances, now_us: u64) {
         let before = std::mem::replace(&mut self.circumstances, circumstances).features;
-        let Features { victim, overtaking, .. } = circumstances.features;
+        let SettingValues { victim, overtaking, .. } = circumstances.features;
         let is_first = !std::mem::replace(&mut self.has_begun, true);
         self.victim = Some(victim).filter(|victim| is_first || self.victim == Some(*victim));
         self.may_overtake |= overtaking;

@@ -4,7 +4,7 @@ use lockstep_core::lab::{Choice, Lab, LabConfig};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::sim::rules::Rules;
+use lockstep_core::sim::rules::EngineVersion;
 
 use super::Action::{Play, Show, Start, Tell};
 use super::walk::Walk;
@@ -429,7 +429,7 @@ fn a_released_link_is_compared_with_the_value_that_the_lab_opens_with() {
     tap(sender, &["crash"]);
     let line = set(sender, "protocol", 1);
     let model = &mut visited(
-        &Scenario { before: None, ..sender.scenario() }.by_rules(Rules::of(7)).encode(),
+        &Scenario { before: None, ..sender.scenario() }.by_rules(EngineVersion::of(7)).encode(),
     );
     while model.is_reading {
         frame(model);

@@ -6,7 +6,7 @@ use std::iter::successors;
 use lockstep_core::labs::detectors::checks::Trace;
 use lockstep_core::labs::detectors::protocol::accrual::{Habit, phi};
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
-use lockstep_core::labs::detectors::protocol::setting::Features;
+use lockstep_core::labs::detectors::protocol::setting::SettingValues;
 use lockstep_core::labs::detectors::view::{DetectorsView, NodeView, ThoughtView};
 use yew::prelude::*;
 
@@ -34,12 +34,12 @@ pub(super) fn habit(by: Detector, trace: &Trace) -> Habit {
 }
 
 /// Returns the settings that a node really computes φ with, which a planted bug may change.
-pub(super) const fn features_of(view: &DetectorsView, node: &NodeView) -> Features {
-    Features { floor_us: node.floor_us, ..view.features }
+pub(super) const fn features_of(view: &DetectorsView, node: &NodeView) -> SettingValues {
+    SettingValues { floor_us: node.floor_us, ..view.features }
 }
 
 /// How near a silence is to what a detector allows, in thousandths.
-pub(super) fn share(by: Detector, silence_us: u64, trace: &Trace, features: &Features) -> u64 {
+pub(super) fn share(by: Detector, silence_us: u64, trace: &Trace, features: &SettingValues) -> u64 {
     match phi(by, silence_us, habit(by, trace), features) {
         Some(phi) => phi / u64::from(features.threshold.max(1)),
         None => silence_us * 1_000 / features.timeout_us.max(1),
@@ -54,7 +54,7 @@ pub(super) struct Plot<'a> {
     pub(super) now_us: u64,
     /// The duration that the area's width stands for.
     pub(super) span_us: u64,
-    pub(super) features: &'a Features,
+    pub(super) features: &'a SettingValues,
 }
 
 impl Plot<'_> {
@@ -97,7 +97,7 @@ pub(super) fn chart(
     page: &Page<Action>,
     thought: &ThoughtView,
     now_us: u64,
-    features: &Features,
+    features: &SettingValues,
 ) -> Html {
     // A young run is shown on a larger scale.
     let span_us = now_us.clamp(BEATS * features.beat_us / 3, BEATS * features.beat_us);

@@ -2,7 +2,7 @@
 
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::policy::{Policy, Victim};
-use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::labs::locks::protocol::setting::SettingValues;
 use lockstep_core::labs::locks::view::{LeaseView, LockerView};
 
 use crate::shared::words::number::fraction;
@@ -50,7 +50,7 @@ fn lease(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
     let lease_us = locks.situation.features.lease_us;
     let (text, filled) = match locks.standings[nth].lease? {
         LeaseView::Left(left_us) => {
-            if lease_us == Features::default().lease_us && left_us > lease_us / 2 {
+            if lease_us == SettingValues::default().lease_us && left_us > lease_us / 2 {
                 let client = &locks.clients[nth];
                 (!client.up || client.paused).then_some(())?;
             }
@@ -71,7 +71,7 @@ fn lease(language: Language, locks: &LocksView, nth: usize) -> Option<Badge> {
 
 /// Ranks a transaction by age, from 1 for the oldest, among those whose ages the servers compare.
 pub(super) fn rank(locks: &LocksView, nth: usize) -> Option<usize> {
-    let Features { policy, victim, .. } = locks.situation.features;
+    let SettingValues { policy, victim, .. } = locks.situation.features;
     let age = |nth: usize| {
         let is_compared = matches!(policy, Policy::WaitDie | Policy::WoundWait)
             || policy == Policy::Detect

@@ -1,7 +1,7 @@
 //! The labels of the messages that clients, the store and the collector send and receive.
 
 use lockstep_core::lab::view::{MessageKind, MessageView};
-use lockstep_core::labs::locks::protocol::setting::Features;
+use lockstep_core::labs::locks::protocol::setting::SettingValues;
 use lockstep_core::raft::message::{Message, Reply};
 use lockstep_core::scenario::show::Element;
 
@@ -41,7 +41,7 @@ pub(crate) fn of(shown: &Shown<'_>, message: &MessageView) -> Option<String> {
             let lease_us = own(view).situation.features.lease_us;
             let text = text.strip_suffix(" x").filter(|_| is_shop_story(shown)).unwrap_or(text);
             let words: Vec<_> = text.split(' ').map(|word| resource_name(shown, word)).collect();
-            request(language, &words.join(" "), lease_us != Features::default().lease_us)
+            request(language, &words.join(" "), lease_us != SettingValues::default().lease_us)
         }
         MessageKind::Answer => reply(language, text),
         _ => {

@@ -114,7 +114,7 @@ fn settings() -> ClientSettings {
         retry_us: RETRY_US,
         back_off_us: BACK_OFF_US,
         load_us: None,
-        features: Features::default(),
+        features: SettingValues::default(),
     }
 }
 

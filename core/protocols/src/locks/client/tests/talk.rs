@@ -67,7 +67,7 @@ fn a_session_is_kept_alive_from_the_first_call_on() {
     let mut bench = Bench::new();
     assert_eq!(bench.last.delay_us(Timer::Renewal), None, "there is none yet");
     bench.run("lock a x; work 1s");
-    let third_us = Features::default().lease_us / 3;
+    let third_us = SettingValues::default().lease_us / 3;
     assert_eq!(bench.last.delay_us(Timer::Renewal), Some(third_us));
     bench.grant(7);
     let wanted = bench.time_out(Timer::Renewal).clone();

@@ -6,11 +6,11 @@ use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::brokers::protocol::keeper::Keeper;
 use crate::labs::brokers::protocol::old::OldRule;
 use crate::labs::brokers::protocol::ring::MAX_BROKERS;
-use crate::labs::brokers::protocol::setting::Features;
+use crate::labs::brokers::protocol::setting::SettingValues;
 use crate::labs::brokers::protocol::setup::HEARTBEAT_US;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
-use crate::sim::rules::Rules;
+use crate::sim::rules::EngineVersion;
 
 /// The time that the keeper may take to notice a due change, in microseconds.
 const NOTICED_US: u64 = 2 * HEARTBEAT_US;
@@ -23,7 +23,7 @@ pub(super) struct Keeping {
     /// The incarnation number and the arrival time of each broker's last heartbeat.
     heard: [(u32, Option<u64>); MAX_BROKERS],
     /// The time since which the keeper has run with its current settings, and those settings.
-    able: Option<(u64, Features)>,
+    able: Option<(u64, SettingValues)>,
     /// The shortest grace period so far while `watched` was on.
     grace_us: u64,
     /// The ring's members at the last observation.
@@ -108,7 +108,7 @@ impl Keeping {
 impl BrokerMonitor {
     /// Notices if a keeper that has lost its disk reuses an epoch. It does so if it must change the
     /// ring before any broker with the newest one has reached it.
-    pub(super) fn observe_epoch(&mut self, keeper: &Keeper, rules: Rules) {
+    pub(super) fn observe_epoch(&mut self, keeper: &Keeper, rules: EngineVersion) {
         let (own, Some(newest)) = (keeper.ring(), self.rings.last()) else { return };
         let is_published = own.epoch > keeper.setup().first_ring().epoch;
         if is_published && own.epoch <= newest.ring().epoch && own != newest.ring() {

@@ -74,7 +74,7 @@ use crate::labs::cache::protocol::address::{Address, Line};
 use crate::labs::cache::protocol::bug::Bugs;
 use crate::labs::cache::protocol::event::{CacheEvent, DirectoryEvent};
 use crate::labs::cache::protocol::operation::Operation;
-use crate::labs::cache::protocol::setting::Features;
+use crate::labs::cache::protocol::setting::SettingValues;
 use crate::labs::cache::protocol::state::{CacheState, DirectoryState};
 use crate::labs::cache::protocol::table::Interconnect;
 use crate::sim::time::SECOND_US;
@@ -103,7 +103,7 @@ pub struct Model {
     /// The number of lines in memory: one or two.
     pub lines: u8,
     /// The protocol's settings. Only the presence of leases matters, not their duration.
-    pub features: Features,
+    pub features: SettingValues,
     /// The planted bugs.
     pub bugs: Bugs,
     /// The channels between nodes.
@@ -122,7 +122,7 @@ impl Model {
     /// Returns the model of the directory protocol on streams, with three caches, one line and no
     /// planted bugs.
     #[must_use]
-    pub fn of(features: Features) -> Self {
+    pub fn of(features: SettingValues) -> Self {
         Self {
             interconnect: Interconnect::Directory,
             caches: 3,
@@ -139,23 +139,23 @@ impl Model {
 
     /// Returns the model of [`Self::of`] on a bus.
     #[must_use]
-    pub fn on_bus(features: Features) -> Self {
+    pub fn on_bus(features: SettingValues) -> Self {
         Self { interconnect: Interconnect::Bus, ..Self::of(features) }
     }
 
     /// Returns a model of two lines and two caches that hold one line each. A cache evicts only
     /// when it is full.
     #[must_use]
-    pub fn of_two_lines(features: Features) -> Self {
-        let features = Features { capacity: 1, ..features };
+    pub fn of_two_lines(features: SettingValues) -> Self {
+        let features = SettingValues { capacity: 1, ..features };
         let operations = Self::reads_and_writes(2);
         Self { caches: 2, lines: 2, operations, replacements: false, ..Self::of(features) }
     }
 
     /// Returns a model with leases and up to `failures` failures at any moment.
     #[must_use]
-    pub fn with_failures(features: Features, failures: u8) -> Self {
-        Self { failures, ..Self::of(Features { lease_us: SECOND_US, ..features }) }
+    pub fn with_failures(features: SettingValues, failures: u8) -> Self {
+        Self { failures, ..Self::of(SettingValues { lease_us: SECOND_US, ..features }) }
     }
 
     /// Lists a read, and a write of either value, for each line.
