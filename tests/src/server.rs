@@ -10,7 +10,7 @@ use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::client::{Client, ClientSettings};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::log::{Index, Term};
-use lockstep_core::raft::participant::{Stored, Timer};
+use lockstep_core::raft::participant::{DurableState, Timer};
 use lockstep_core::raft::progress::Progress;
 use lockstep_core::raft::server::{Role, Server, Settings};
 use lockstep_core::raft::setting::{Setting, SettingValues};
@@ -82,9 +82,9 @@ pub struct TestServer {
     /// How much time was let pass, in microseconds. Each step takes one more.
     passed_us: u64,
     /// What a crash would leave.
-    synced: Stored<Store>,
+    synced: DurableState<Store>,
     /// The newest write that has not synced.
-    unsynced: Option<Stored<Store>>,
+    unsynced: Option<DurableState<Store>>,
     /// Messages that wait for it.
     held: Vec<(NodeId, Message)>,
 }
@@ -346,7 +346,7 @@ impl TestServer {
             Output::SetTimer { timer, delay_us, .. } => effects.timers.push((timer, delay_us)),
             Output::CancelTimer(timer) => effects.stopped.push(timer),
             Output::Persist(durable) => {
-                if let Stored::Server(disk) = &durable {
+                if let DurableState::Server(disk) = &durable {
                     effects.persisted.push(disk.clone());
                 }
                 self.unsynced = Some(durable);

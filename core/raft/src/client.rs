@@ -74,7 +74,7 @@ pub enum Outcome<A> {
 
 /// A recorded operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Operated<S: StateMachine> {
+pub struct HistoryEntry<S: StateMachine> {
     /// The client's number for the request.
     pub request: u64,
     /// The command.
@@ -116,7 +116,7 @@ pub struct Client<S: StateMachine> {
     current: Option<Current<S::Command>>,
     /// The queued commands, each with the true time at which it was asked for.
     waiting: VecDeque<(S::Command, u64)>,
-    record: SharedList<Operated<S>>,
+    record: SharedList<HistoryEntry<S>>,
     caller: Option<Box<dyn AnyCaller<S>>>,
 }
 
@@ -199,7 +199,7 @@ impl<S: Sampled> Client<S> {
 
     /// Returns all operations that the client has begun, in order.
     #[must_use]
-    pub const fn record(&self) -> &SharedList<Operated<S>> {
+    pub const fn record(&self) -> &SharedList<HistoryEntry<S>> {
         &self.record
     }
 
@@ -222,7 +222,7 @@ impl<S: Sampled> Client<S> {
         if self.current.is_some()
             && let Some(last) = client.record.pop()
         {
-            client.record.push(Operated { outcome: Outcome::Unknown, ..last });
+            client.record.push(HistoryEntry { outcome: Outcome::Unknown, ..last });
             client.give_up_call();
         }
         client
@@ -259,7 +259,7 @@ impl<S: Sampled> Client<S> {
         self.requests += 1;
         let request = self.requests;
         let command = Rc::new(command);
-        self.record.push(Operated {
+        self.record.push(HistoryEntry {
             request,
             command: Rc::clone(&command),
             invoked_us: context.true_now_us(),
@@ -402,7 +402,7 @@ impl<S: Sampled> Client<S> {
         let last = self.record.pop().expect("what is under way is on record");
         assert!(last.request == request && last.outcome == Outcome::Pending);
         let completed_us = Some(context.true_now_us());
-        self.record.push(Operated { completed_us, outcome, ..last });
+        self.record.push(HistoryEntry { completed_us, outcome, ..last });
         if let Some((command, wanted_us)) = self.waiting.pop_front() {
             self.begin(command, context.true_now_us() - wanted_us, context);
         } else {
@@ -467,7 +467,7 @@ impl<S: Sampled> Actor<S> for Client<S> {
 
     fn ended(&self) -> Option<Ended> {
         let last = self.record.len().checked_sub(1 + usize::from(self.current.is_some()))?;
-        let Operated { invoked_us, completed_us, ref outcome, .. } = *self.record.get(last)?;
+        let HistoryEntry { invoked_us, completed_us, ref outcome, .. } = *self.record.get(last)?;
         let is_answered = matches!(outcome, Outcome::Ok(_));
         Some(Ended { begun_us: invoked_us, ended_us: completed_us?, is_answered })
     }

@@ -12,7 +12,7 @@ use super::note::TraceEvent;
 use super::party::Actor;
 use super::server::{Durable, Server, ServerContext};
 use super::state_machine::StateMachine;
-use super::stored::Stored;
+use super::stored::DurableState;
 use super::timer::Timer;
 
 /// A server and a non-server node on one machine.
@@ -63,9 +63,11 @@ impl<S: StateMachine> Host<S> {
         for output in context.outputs() {
             let Output::Persist(stored) = output else { continue };
             match std::mem::take(stored) {
-                Stored::Server(durable) => self.written.server = durable,
-                Stored::Actor(durable) => self.written.party = Some(durable),
-                Stored::Nothing | Stored::Host(_) => unreachable!("each writes what is its own"),
+                DurableState::Server(durable) => self.written.server = durable,
+                DurableState::Actor(durable) => self.written.party = Some(durable),
+                DurableState::Nothing | DurableState::Host(_) => {
+                    unreachable!("each writes what is its own")
+                }
             }
             *stored = self.durable();
         }
@@ -75,7 +77,7 @@ impl<S: StateMachine> Host<S> {
 impl<S: StateMachine> Process for Host<S> {
     type Message = Message<S>;
     type Timer = Timer;
-    type Durable = Stored<S>;
+    type Durable = DurableState<S>;
     type Operation = S::Request;
     type TraceEvent = TraceEvent<S::TraceEvent>;
 
@@ -118,8 +120,8 @@ impl<S: StateMachine> Process for Host<S> {
     }
 
     #[inline(never)]
-    fn synced(&mut self, stored: &Stored<S>, context: &mut ServerContext<'_, S>) {
-        let Stored::Host(written) = stored else { return };
+    fn synced(&mut self, stored: &DurableState<S>, context: &mut ServerContext<'_, S>) {
+        let DurableState::Host(written) = stored else { return };
         self.server.handle_sync(&written.server, context);
         if let Some(durable) = &written.party {
             self.party.synced(durable, context);
@@ -164,15 +166,15 @@ impl<S: StateMachine> Process for Host<S> {
         self.party.requester(message)
     }
 
-    fn durable(&self) -> Stored<S> {
-        Stored::Host(Box::new(self.written.clone()))
+    fn durable(&self) -> DurableState<S> {
+        DurableState::Host(Box::new(self.written.clone()))
     }
 
     fn is_host(&self) -> bool {
         true
     }
 
-    fn recover(&self, stored: &Stored<S>) -> Self {
+    fn recover(&self, stored: &DurableState<S>) -> Self {
         let server = self.server.recovered(stored.server().cloned().unwrap_or_default());
         let party = match stored.actor() {
             Some(durable) => self.party.recovered_from(durable),

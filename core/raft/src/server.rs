@@ -26,7 +26,7 @@ use super::session::Sessions;
 use super::setting::{Setting, SettingValues};
 use super::snapshot::Snapshot;
 use super::state_machine::{LeaderTask, OWN, StateMachine};
-use super::stored::Stored;
+use super::stored::DurableState;
 use super::timer::Timer;
 use super::tuning::Tuning;
 
@@ -38,7 +38,7 @@ pub type PerServer<T> = [T; MAX_SERVERS];
 
 /// The context that all nodes of a cluster run in, whether or not they are servers.
 pub type ServerContext<'a, S> =
-    Kernel<'a, Message<S>, Timer, Stored<S>, TraceEvent<<S as StateMachine>::TraceEvent>>;
+    Kernel<'a, Message<S>, Timer, DurableState<S>, TraceEvent<<S as StateMachine>::TraceEvent>>;
 
 /// A cluster's settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -486,7 +486,7 @@ impl<S: StateMachine> Server<S> {
             durable.voted_for = None;
         }
         // Rule: persist
-        context.persist(Stored::Server(durable));
+        context.persist(DurableState::Server(durable));
     }
 
     /// Persists the durable state, and sends `message` once that state is on disk (figure 2).
@@ -508,7 +508,7 @@ impl<S: StateMachine> Server<S> {
 impl<S: StateMachine> Process for Server<S> {
     type Message = Message<S>;
     type Timer = Timer;
-    type Durable = Stored<S>;
+    type Durable = DurableState<S>;
     type Operation = S::Request;
     type TraceEvent = TraceEvent<S::TraceEvent>;
 
@@ -563,8 +563,8 @@ impl<S: StateMachine> Process for Server<S> {
         if let Message::Payload(payload) = message { S::is_apart(payload) } else { false }
     }
 
-    fn synced(&mut self, stored: &Stored<S>, context: &mut ServerContext<'_, S>) {
-        if let Stored::Server(durable) = stored {
+    fn synced(&mut self, stored: &DurableState<S>, context: &mut ServerContext<'_, S>) {
+        if let DurableState::Server(durable) = stored {
             self.handle_sync(durable, context);
         }
     }
@@ -609,16 +609,16 @@ impl<S: StateMachine> Process for Server<S> {
         self.handle_decision(decision, operand, context)
     }
 
-    fn durable(&self) -> Stored<S> {
-        Stored::Server(self.durable.clone())
+    fn durable(&self) -> DurableState<S> {
+        DurableState::Server(self.durable.clone())
     }
 
-    fn recover(&self, stored: &Stored<S>) -> Self {
+    fn recover(&self, stored: &DurableState<S>) -> Self {
         match stored {
             // A restart: follow, with the term, vote and log from the disk. The commit index and
             // the state are rebuilt from the log (Raft figure 2).
             // Rule: restart
-            Stored::Server(durable) => self.recovered(durable.clone()),
+            DurableState::Server(durable) => self.recovered(durable.clone()),
             _ => self.recovered(Durable::default()),
         }
     }

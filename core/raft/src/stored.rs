@@ -7,7 +7,7 @@ use super::state_machine::StateMachine;
 
 /// The contents of a node's disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Stored<S: StateMachine> {
+pub enum DurableState<S: StateMachine> {
     /// An empty disk.
     #[default]
     Nothing,
@@ -19,7 +19,7 @@ pub enum Stored<S: StateMachine> {
     Host(Box<Written<S>>),
 }
 
-impl<S: StateMachine> Stored<S> {
+impl<S: StateMachine> DurableState<S> {
     /// Returns the server's durable state, if any.
     #[must_use]
     pub const fn server(&self) -> Option<&Durable<S>> {

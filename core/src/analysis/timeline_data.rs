@@ -15,7 +15,7 @@ use crate::lab::machine::{Answer, AnyStateMachine, Command};
 use crate::lab::reader::EventReader;
 use crate::lab::view::{MessageKind, OutcomeView, message_kind, message_kind_name};
 use crate::lab::{Event, EventKind, Session};
-use crate::raft::client::{Operated, Outcome};
+use crate::raft::client::{HistoryEntry, Outcome};
 use crate::raft::message::Message;
 use crate::raft::store;
 use crate::sim::choice::Choice;
@@ -131,7 +131,7 @@ pub struct Bar {
 }
 
 impl Bar {
-    fn new(client: NodeId, operated: &Operated<AnyStateMachine>) -> Self {
+    fn new(client: NodeId, operated: &HistoryEntry<AnyStateMachine>) -> Self {
         Self {
             client,
             request: operated.request,
@@ -412,7 +412,7 @@ fn entries_of(message: &Message<AnyStateMachine>) -> u32 {
 }
 
 /// How many operations of a record were begun before a time.
-fn begun_before(record: &SharedList<Operated<AnyStateMachine>>, time_us: u64) -> usize {
+fn begun_before(record: &SharedList<HistoryEntry<AnyStateMachine>>, time_us: u64) -> usize {
     let (mut low, mut high) = (0, record.len());
     while low < high {
         let middle = usize::midpoint(low, high);

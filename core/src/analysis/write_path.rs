@@ -10,7 +10,7 @@ use std::cmp::Ordering;
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::view::{MessageKind, message_kind};
 use crate::lab::{Event, EventKind, Names, NodeName, Session, TraceEvent};
-use crate::raft::client::{Operated, Outcome};
+use crate::raft::client::{HistoryEntry, Outcome};
 use crate::raft::store::Operation;
 use crate::sim::enums::variant_name;
 use crate::sim::process::NodeId;
@@ -131,7 +131,11 @@ impl WritePath {
         parts
     }
 
-    fn trace(session: &Session, client: NodeId, write: &Operated<AnyStateMachine>) -> Option<Self> {
+    fn trace(
+        session: &Session,
+        client: NodeId,
+        write: &HistoryEntry<AnyStateMachine>,
+    ) -> Option<Self> {
         let (begun_us, answered_us) = (write.invoked_us, write.completed_us?);
         let steps = |moment| session.steps_before(session.current_branch(), moment);
         let last = steps(Moment::after(answered_us)).min(session.steps());
@@ -158,7 +162,7 @@ impl WritePath {
 }
 
 /// Lists the answered writes of a node, newest first.
-fn writes(session: &Session, node: NodeId) -> impl Iterator<Item = &Operated<AnyStateMachine>> {
+fn writes(session: &Session, node: NodeId) -> impl Iterator<Item = &HistoryEntry<AnyStateMachine>> {
     let client = session.history().run().world.node(node).process.client();
     let record = client.filter(|_| session.config().asks_store()).map(|client| client.record());
     let all = record.into_iter().flat_map(|it| (0..it.len()).rev().filter_map(|nth| it.get(nth)));

@@ -11,7 +11,7 @@ use crate::lab::machine::AnyRequest;
 use crate::lab::replica::Replica;
 use crate::lab::session::excess;
 use crate::lab::{Choice, LabConfig, LabMonitor, Names, Node, TimedChoice};
-use crate::raft::client::{Client, Operated, Outcome};
+use crate::raft::client::{Client, HistoryEntry, Outcome};
 use crate::raft::participant::Timer;
 use crate::raft::store::Operation;
 use crate::scenario::{Cursor, Scenario};
@@ -130,11 +130,12 @@ impl Workload {
     /// Lists the writes that a client has begun.
     fn writes(&self, client: NodeId) -> Vec<Write> {
         let record = self.run.world.node(client).process.client().map(Client::record);
-        let write = |Operated { invoked_us, completed_us, outcome, .. }: &Operated<_>| Write {
-            value: invoked_us / TURN_US,
-            begun_us: *invoked_us,
-            answered_us: completed_us.filter(|_| matches!(outcome, Outcome::Ok(_))),
-        };
+        let write =
+            |HistoryEntry { invoked_us, completed_us, outcome, .. }: &HistoryEntry<_>| Write {
+                value: invoked_us / TURN_US,
+                begun_us: *invoked_us,
+                answered_us: completed_us.filter(|_| matches!(outcome, Outcome::Ok(_))),
+            };
         record.into_iter().flat_map(|record| record.iter_from(0)).map(write).collect()
     }
 

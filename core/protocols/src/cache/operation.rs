@@ -124,7 +124,7 @@ pub enum Outcome {
 
 /// An entry in a processor's record of operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Operated {
+pub struct HistoryEntry {
     /// The operation.
     pub operation: Operation,
     /// The start time, in microseconds of true time.
@@ -139,7 +139,7 @@ pub struct Operated {
     pub hit: bool,
 }
 
-impl Operated {
+impl HistoryEntry {
     /// Returns the time from when the operation was asked for until it completed, if it has.
     #[must_use]
     pub fn took_us(&self) -> Option<u64> {

@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 use lockstep_kernel::shared::SharedList;
 
-use super::operation::{Operated, Operation, Outcome};
+use super::operation::{HistoryEntry, Operation, Outcome};
 
 /// The maximum number of queued operations.
 pub const MAX_WAITING: usize = 1_000;
@@ -19,7 +19,7 @@ pub const MAX_WAITING: usize = 1_000;
 pub struct Processor {
     /// The queued operations, each with the true time at which it was asked for.
     waiting: VecDeque<(Operation, u64)>,
-    record: SharedList<Operated>,
+    record: SharedList<HistoryEntry>,
     /// The number of writes that the workload has generated. It makes each value unique.
     written: u32,
     busy: bool,
@@ -32,7 +32,7 @@ impl Processor {
         let mut record = self.record.clone();
         if self.busy {
             let last = record.pop().expect("the pending operation is recorded");
-            record.push(Operated { outcome: Outcome::Unknown, ..last });
+            record.push(HistoryEntry { outcome: Outcome::Unknown, ..last });
         }
         Self { waiting: VecDeque::new(), record, written: self.written, busy: false }
     }
@@ -44,7 +44,7 @@ impl Processor {
 
     /// Returns the record of all operations begun, in order.
     #[must_use]
-    pub const fn record(&self) -> &SharedList<Operated> {
+    pub const fn record(&self) -> &SharedList<HistoryEntry> {
         &self.record
     }
 
@@ -92,7 +92,7 @@ impl Processor {
         self.busy = true;
         let (held_back_us, completed_us, outcome) =
             (invoked_us - wanted_us, None, Outcome::Pending);
-        self.record.push(Operated {
+        self.record.push(HistoryEntry {
             operation,
             invoked_us,
             held_back_us,
@@ -107,7 +107,7 @@ impl Processor {
         assert!(self.busy, "only a pending operation can finish");
         self.busy = false;
         let last = self.record.pop().expect("the pending operation is recorded");
-        self.record.push(Operated { outcome, completed_us: Some(completed_us), ..last });
+        self.record.push(HistoryEntry { outcome, completed_us: Some(completed_us), ..last });
         last.operation
     }
 }

@@ -59,7 +59,7 @@ use super::script::Script;
 use super::setting::{Setting, SettingValues};
 use super::{Resource, Token};
 use link::{Group, Link};
-use record::Operated;
+use record::HistoryEntry;
 use transaction::{Mishap, Phase, Transaction};
 
 /// The maximum number of scripts that can queue behind the running one.
@@ -202,7 +202,7 @@ pub struct Client {
     accesses: u64,
     last_mishap: Option<Mishap>,
     tally: Tally,
-    record: SharedList<Operated>,
+    record: SharedList<HistoryEntry>,
 }
 
 impl Client {
@@ -290,7 +290,7 @@ impl Client {
 
     /// Returns the operations that the client has sent to a table or the vault, oldest first.
     #[must_use]
-    pub const fn record(&self) -> &SharedList<Operated> {
+    pub const fn record(&self) -> &SharedList<HistoryEntry> {
         &self.record
     }
 

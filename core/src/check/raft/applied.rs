@@ -11,10 +11,9 @@
 
 use litemap::LiteMap;
 
-use super::Findings;
-use super::RaftCheck;
 use super::entries::{Asks, Entries, Stored, place_of};
-use super::seen::Look;
+use super::seen::Observation;
+use super::{Findings, RaftCheck};
 use crate::check::Assumption;
 use crate::raft::log::{Command, Index, Log};
 use crate::raft::state_machine::StateMachine;
@@ -46,11 +45,11 @@ impl Applied {
     /// Checks the entries that a server has applied in this step, and records the new ones.
     pub(super) fn observe<S: StateMachine>(
         &mut self,
-        look: &Look<'_, S>,
+        look: &Observation<'_, S>,
         entries: &Entries,
         findings: &mut Findings,
     ) {
-        let Look { server, before, now, .. } = *look;
+        let Observation { server, before, now, .. } = *look;
         if (now.last_applied, now.effects) == (before.last_applied, before.effects) {
             return;
         }
@@ -99,11 +98,11 @@ impl Applied {
     fn check_same<S: StateMachine>(
         &self,
         last: Index,
-        look: &Look<'_, S>,
+        look: &Observation<'_, S>,
         entries: &Entries,
         findings: &mut Findings,
     ) {
-        let Look { server, before, world, .. } = *look;
+        let Observation { server, before, world, .. } = *look;
         let log = server.log();
         let own = |index| {
             // If the entry was compacted in this very step, take its hash from the record.
@@ -129,8 +128,8 @@ impl Applied {
 
     /// Checks that a server has executed the commands it should have. Skips a server that applied
     /// different entries than those on record, since it fails a check for that already.
-    fn check_effects<S: StateMachine>(&self, look: &Look<'_, S>, findings: &mut Findings) {
-        let Look { server, now, world, .. } = *look;
+    fn check_effects<S: StateMachine>(&self, look: &Observation<'_, S>, findings: &mut Findings) {
+        let Observation { server, now, world, .. } = *look;
         let index = now.last_applied;
         let (effects, is_same) = self.first(index).map_or((0, index == 0), |first| {
             (first.effects, server.log().prefix_hash(index) == Some(first.prefix_hash))
@@ -143,8 +142,8 @@ impl Applied {
 }
 
 /// Checks that a server's state machine equals its snapshot, if it has applied no later entry.
-fn check_snapshot<S: StateMachine>(look: &Look<'_, S>, findings: &mut Findings) {
-    let Look { server, now, world, .. } = *look;
+fn check_snapshot<S: StateMachine>(look: &Observation<'_, S>, findings: &mut Findings) {
+    let Observation { server, now, world, .. } = *look;
     let snapshot = server.snapshot().filter(|snapshot| snapshot.last_index() == now.last_applied);
     if now.up && snapshot.is_some_and(|snapshot| snapshot.machine != *server.machine()) {
         let place = (None, Some(now.last_applied));
@@ -155,7 +154,7 @@ fn check_snapshot<S: StateMachine>(look: &Look<'_, S>, findings: &mut Findings) 
 /// Records that a command was executed twice. This is no violation if the request may have arrived
 /// twice, because only a client session could then have prevented it.
 fn report_duplicate<S: StateMachine>(
-    look: &Look<'_, S>,
+    look: &Observation<'_, S>,
     place: (Option<u64>, Option<Index>),
     may_repeat: bool,
     findings: &mut Findings,

@@ -1,7 +1,7 @@
 //! Checks that membership changes follow the administrator's request (dissertation, chapter 4).
 
 use super::hearing::Hearing;
-use super::seen::Look;
+use super::seen::Observation;
 use super::{Findings, RaftCheck};
 use crate::raft::configuration::Configuration;
 use crate::raft::server::{PerServer, Server};
@@ -43,12 +43,12 @@ impl Changes {
     /// Checks the configuration that a leader has appended after `last`.
     pub(super) fn observe<S: StateMachine>(
         &self,
-        look: &Look<'_, S>,
+        look: &Observation<'_, S>,
         last: &Configuration,
         hearing: &Hearing,
         findings: &mut Findings,
     ) {
-        let Look { server, before, now, world } = *look;
+        let Observation { server, before, now, world } = *look;
         let next = server.configuration();
         let members = (next.voters, next.learners.union(next.learners_next));
         let has_caught_up = |newcomer: NodeId| {

@@ -16,7 +16,7 @@
 //! Election timeouts that are tuned to the network break the same assumption: they may be so short
 //! that followers campaign and vote before the lease expires.
 
-use super::seen::Look;
+use super::seen::Observation;
 use super::{Findings, RaftCheck};
 use crate::check::{Assumption, MAX_DRIFT_PPM};
 use crate::raft::ClusterNode;
@@ -62,8 +62,8 @@ impl Circumstances {
     }
 
     /// Records whether a server has campaigned while it still heard from a leader.
-    pub(super) fn observe<S: StateMachine>(&mut self, look: &Look<'_, S>) {
-        let Look { server, before, now, world } = *look;
+    pub(super) fn observe<S: StateMachine>(&mut self, look: &Observation<'_, S>) {
+        let Observation { server, before, now, world } = *look;
         let campaigns = matches!(server.role(), Role::Candidate { transfer: false, .. });
         if campaigns && now.term > before.term {
             let clock = &world.node(server.id()).clock;

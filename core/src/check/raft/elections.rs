@@ -17,11 +17,10 @@
 
 use litemap::LiteMap;
 
-use super::Findings;
-use super::RaftCheck;
 use super::circumstances::Circumstances;
 use super::hearing::Hearing;
-use super::seen::Look;
+use super::seen::Observation;
+use super::{Findings, RaftCheck};
 use crate::check::Assumption;
 use crate::raft::log::Term;
 use crate::raft::server::Role;
@@ -52,11 +51,11 @@ impl Elections {
     /// Records a server's new vote, and checks its election if it has just won.
     pub(super) fn observe<S: StateMachine>(
         &mut self,
-        look: &Look<'_, S>,
+        look: &Observation<'_, S>,
         (hearing, circumstances): (&Hearing, &Circumstances),
         findings: &mut Findings,
     ) {
-        let Look { server, before, now, world } = *look;
+        let Observation { server, before, now, world } = *look;
         if (now.term, now.voted_for) != (before.term, before.voted_for)
             && now.up
             && let Some(candidate) = now.voted_for
@@ -79,7 +78,7 @@ impl Elections {
     fn observe_vote<S: StateMachine>(
         &mut self,
         (candidate, hears): (NodeId, bool),
-        look: &Look<'_, S>,
+        look: &Observation<'_, S>,
         circumstances: &Circumstances,
     ) {
         let voter = look.server.id();
@@ -98,10 +97,10 @@ impl Elections {
     fn check_elected<S: StateMachine>(
         &mut self,
         term: Term,
-        look: &Look<'_, S>,
+        look: &Observation<'_, S>,
         findings: &mut Findings,
     ) {
-        let Look { server, world, .. } = *look;
+        let Observation { server, world, .. } = *look;
         let Some(votes) = self.votes.get(&(term, server.id())) else { return };
         let Votes { voters, despite, missing, transfer } = *votes;
         let configuration = server.configuration();

@@ -9,7 +9,7 @@
 use litemap::LiteMap;
 
 use super::entries::{Entries, place_of};
-use super::seen::Look;
+use super::seen::Observation;
 use super::{Findings, RaftCheck};
 use crate::raft::ClusterNode;
 use crate::raft::configuration::Configuration;
@@ -101,11 +101,11 @@ impl<C: Command> Figure3<C> {
     /// Checks a server that has changed. Returns whether the committed configuration has changed.
     pub(super) fn observe<S: StateMachine<Command = C>>(
         &mut self,
-        look: &Look<'_, S>,
+        look: &Observation<'_, S>,
         entries: &mut Entries,
         findings: &mut Findings,
     ) -> bool {
-        let Look { server, before, now, world } = *look;
+        let Observation { server, before, now, world } = *look;
         if (now.last_index, now.prefix_hash) != (before.last_index, before.prefix_hash) {
             check_append_only(look, findings);
             check_matching(look, entries, findings);
@@ -202,8 +202,8 @@ impl<C: Command> Figure3<C> {
 }
 
 /// Checks Leader Append-Only: a leader's previous log is a prefix of its current one (Raft §5.3).
-fn check_append_only<S: StateMachine>(look: &Look<'_, S>, findings: &mut Findings) {
-    let Look { server, before, now, world } = *look;
+fn check_append_only<S: StateMachine>(look: &Observation<'_, S>, findings: &mut Findings) {
+    let Observation { server, before, now, world } = *look;
     if now.led.is_none() || now.led != before.led || before.last_index < server.log().base().index {
         return;
     }
@@ -217,7 +217,7 @@ fn check_append_only<S: StateMachine>(look: &Look<'_, S>, findings: &mut Finding
 /// prefix hash covers all earlier entries, so only the log's last known entry is compared. The
 /// entries after it are added to the record.
 fn check_matching<S: StateMachine>(
-    look: &Look<'_, S>,
+    look: &Observation<'_, S>,
     entries: &mut Entries,
     findings: &mut Findings,
 ) {

@@ -5,7 +5,7 @@
 //! with the same index and term, and the checks see only the first twin's state. So the checks here
 //! compare the log hashes of honest servers directly.
 
-use super::seen::Look;
+use super::seen::Observation;
 use super::{Findings, RaftCheck};
 use crate::check::Kind;
 use crate::raft::log::Index;
@@ -41,8 +41,12 @@ pub(super) struct Honest {
 
 impl Honest {
     /// Checks a server that has changed, unless it is a liar.
-    pub(super) fn observe<S: StateMachine>(&mut self, look: &Look<'_, S>, findings: &mut Findings) {
-        let Look { server, before, now, world } = *look;
+    pub(super) fn observe<S: StateMachine>(
+        &mut self,
+        look: &Observation<'_, S>,
+        findings: &mut Findings,
+    ) {
+        let Observation { server, before, now, world } = *look;
         let (log, liars) = (server.log(), world.liars());
         if liars.contains(server.id()) {
             return;
@@ -68,8 +72,8 @@ impl Honest {
 }
 
 /// Compares a server's log with each other log, at the last index that both have (§5.3).
-fn check_matching<S: StateMachine>(look: &Look<'_, S>, findings: &mut Findings) {
-    let Look { server, world, .. } = *look;
+fn check_matching<S: StateMachine>(look: &Observation<'_, S>, findings: &mut Findings) {
+    let Observation { server, world, .. } = *look;
     for other in world.nodes().iter().filter_map(|node| node.process.server()) {
         let (log, other_log) = (server.log(), other.log());
         let index = log.last_index().min(other_log.last_index());

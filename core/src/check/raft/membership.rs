@@ -18,11 +18,10 @@
 //! is exempt from the second condition, because configurations committed in later terms do not
 //! apply to it. If later leaders lack the entry, the Leader Completeness check fails instead.
 
-use super::Findings;
-use super::RaftCheck;
 use super::elections::Elections;
 use super::majority::is_majority_of;
-use super::seen::Look;
+use super::seen::Observation;
+use super::{Findings, RaftCheck};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Index;
 use crate::raft::server::{Role, Server};
@@ -33,12 +32,12 @@ use crate::sim::process::NodeId;
 /// Checks a server's election or commit. `committed` and `known` are the last committed
 /// configuration and index before this step.
 pub(super) fn observe<S: StateMachine>(
-    look: &Look<'_, S>,
+    look: &Observation<'_, S>,
     elections: &Elections,
     (committed, known): (&Configuration, Index),
     findings: &mut Findings,
 ) {
-    let Look { server, before, now, world } = *look;
+    let Observation { server, before, now, world } = *look;
     let decision = if let Some(term) = look.elected() {
         elections.voters(term, server.id()).map(|voters| (*server.configuration(), voters, None))
     } else if now.commit_index > before.commit_index && now.led.is_some() {
@@ -77,12 +76,12 @@ fn meet(one: &Configuration, other: &Configuration) -> bool {
 
 /// Returns the leader's configuration at the start of the step. This excludes a change that the
 /// step's commit has triggered.
-fn configuration_before<S: StateMachine>(look: &Look<'_, S>) -> Configuration {
+fn configuration_before<S: StateMachine>(look: &Observation<'_, S>) -> Configuration {
     *look.server.log().configuration_at(look.before.last_index)
 }
 
 /// Returns the servers whose `matchIndex` has reached the leader's commit index.
-fn copies<S: StateMachine>(look: &Look<'_, S>) -> NodeSet {
+fn copies<S: StateMachine>(look: &Observation<'_, S>) -> NodeSet {
     let Role::Leader { progress } = look.server.role() else { return NodeSet::EMPTY };
     let stores = |place: &u8| progress[usize::from(*place)].match_index >= look.now.commit_index;
     (0..look.server.settings().servers).filter(stores).map(NodeId).collect()

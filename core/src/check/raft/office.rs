@@ -7,7 +7,7 @@
 
 use super::circumstances::Circumstances;
 use super::hearing::{Hearing, Told};
-use super::seen::{Look, Seen};
+use super::seen::{Observation, Seen};
 use super::{Findings, RaftCheck};
 use crate::raft::ClusterNode;
 use crate::raft::log::Index;
@@ -60,8 +60,12 @@ impl Offices {
 
     /// Checks, after an election or a commit, that a leader whose removal is committed has stepped
     /// down (dissertation §4.2.2).
-    pub(super) fn observe<S: StateMachine>(&mut self, look: &Look<'_, S>, findings: &mut Findings) {
-        let Look { server, now, world, .. } = *look;
+    pub(super) fn observe<S: StateMachine>(
+        &mut self,
+        look: &Observation<'_, S>,
+        findings: &mut Findings,
+    ) {
+        let Observation { server, now, world, .. } = *look;
         if look.elected().is_some() {
             self.of[server.id().index()] = Office::default();
         }

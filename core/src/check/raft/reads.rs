@@ -19,7 +19,7 @@
 
 use super::circumstances::Circumstances;
 use super::hearing::Hearing;
-use super::seen::Look;
+use super::seen::Observation;
 use super::{Findings, RaftCheck};
 use crate::check::Assumption;
 use crate::raft::log::Index;
@@ -69,11 +69,11 @@ impl Reads {
     /// Checks the read that a server has answered in this step, if any.
     pub(super) fn observe<S: StateMachine>(
         &self,
-        look: &Look<'_, S>,
+        look: &Observation<'_, S>,
         (hearing, circumstances): (&Hearing, &Circumstances),
         findings: &mut Findings,
     ) {
-        let Look { server, before, now, world } = *look;
+        let Observation { server, before, now, world } = *look;
         let Some(served) = now.served.filter(|_| now.served != before.served) else { return };
         let floor = self.floors.get(served.client.index());
         let Some(floor) = floor.filter(|floor| floor.request == served.request) else { return };

@@ -64,14 +64,14 @@ impl Seen {
 
 /// A server after a step in which it changed.
 #[derive(Debug)]
-pub(super) struct Look<'a, S: StateMachine> {
+pub(super) struct Observation<'a, S: StateMachine> {
     pub server: &'a Server<S>,
     pub before: &'a Seen,
     pub now: &'a Seen,
     pub world: &'a World<ClusterNode<S>>,
 }
 
-impl<S: StateMachine> Look<'_, S> {
+impl<S: StateMachine> Observation<'_, S> {
     /// Returns the term whose leader the server became in this step, if any.
     pub(super) fn elected(&self) -> Option<Term> {
         self.now.led.filter(|_| self.now.led != self.before.led)

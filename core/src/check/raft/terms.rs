@@ -7,7 +7,7 @@
 
 use super::circumstances::Circumstances;
 use super::hearing::{Hearing, Told};
-use super::seen::{Look, Seen};
+use super::seen::{Observation, Seen};
 use super::{Findings, RaftCheck};
 use crate::raft::ClusterNode;
 use crate::raft::log::Term;
@@ -30,12 +30,12 @@ impl Terms {
     /// Checks a server whose term, vote or role has changed. `told` is the message that it handled.
     pub(super) fn observe<S: StateMachine>(
         &mut self,
-        look: &Look<'_, S>,
+        look: &Observation<'_, S>,
         (told, hearing): (Option<Told>, &Hearing),
         circumstances: &Circumstances,
         findings: &mut Findings,
     ) {
-        let Look { server, before, now, world } = *look;
+        let Observation { server, before, now, world } = *look;
         let (nodes, place) = (|| vec![server.id()], (Some(now.term), None));
         // Every running non-leader needs an election timer (Raft §5.2).
         if now.up && now.led.is_none() && world.timer(server.id(), Timer::Election).is_none() {

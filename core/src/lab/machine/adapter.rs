@@ -12,7 +12,7 @@ use crate::check::LaneState;
 use crate::raft::ClusterNode;
 use crate::raft::message::Message;
 use crate::raft::note::TraceEvent;
-use crate::raft::participant::{Stored, Timer};
+use crate::raft::participant::{DurableState, Timer};
 use crate::sim::decision::Decision;
 use crate::sim::liar::Edit;
 use crate::sim::process::{NodeId, Output, OutputOf, Process, TimerKind};
@@ -102,7 +102,7 @@ fn output<G: ProtocolAdapter>(output: OutputOf<G>) -> OutputOf<ClusterNode<AnySt
             Output::SetTimer { timer: shared(timer), delay_us, steady }
         }
         Output::CancelTimer(timer) => Output::CancelTimer(shared(timer)),
-        Output::Persist(durable) => Output::Persist(Stored::Actor(AnyDurable::new(durable))),
+        Output::Persist(durable) => Output::Persist(DurableState::Actor(AnyDurable::new(durable))),
         Output::TraceEvent { note, causes } => {
             Output::TraceEvent { note: TraceEvent::Own(G::wrap_event(note)), causes }
         }

@@ -22,7 +22,7 @@ pub use super::view::messages::{
 };
 use crate::lab::NodeName;
 use crate::lab::machine::AnyStateMachine;
-use crate::raft::client::{Operated, Outcome};
+use crate::raft::client::{HistoryEntry, Outcome};
 use crate::raft::log::Index;
 use crate::raft::store::{Answer, Operation};
 pub use crate::registry::view::AnyView;
@@ -130,7 +130,7 @@ pub enum OutcomeView {
 
 /// Builds the view of an operation from a client's record.
 #[must_use]
-pub fn operation_view(client: NodeName, operated: &Operated<AnyStateMachine>) -> OperationView {
+pub fn operation_view(client: NodeName, operated: &HistoryEntry<AnyStateMachine>) -> OperationView {
     let (outcome, answer) = match &operated.outcome {
         Outcome::Pending => (OutcomeView::Pending, None),
         Outcome::Ok(answer) => (OutcomeView::Ok, Some(answer.of_store().clone())),

@@ -10,11 +10,11 @@ use crate::labs::brokers::protocol::node::Node;
 use crate::labs::brokers::protocol::note::TraceEvent;
 use crate::labs::brokers::protocol::setting::Setting;
 use crate::labs::brokers::protocol::store::File;
-use crate::raft::participant::{Stored, Timer};
+use crate::raft::participant::{DurableState, Timer};
 use crate::sim::numbers::picked;
 
 /// Returns the file on a node's disk, if the node belongs to the queue.
-pub(super) fn file(stored: &Stored<AnyStateMachine>) -> Option<&File> {
+pub(super) fn file(stored: &DurableState<AnyStateMachine>) -> Option<&File> {
     let kept = stored.actor()?;
     kept.get().or_else(|| kept.get::<SharedDurable>()?.iter().flatten().find_map(AnyDurable::get))
 }

@@ -9,7 +9,7 @@ use crate::lab::{Names, NodeName};
 use crate::labs::cache::checks::CacheMonitor;
 use crate::labs::cache::protocol::address::{Line, Word, Words};
 use crate::labs::cache::protocol::node::{CacheNode, time_on_us};
-use crate::labs::cache::protocol::operation::{Operated, Outcome};
+use crate::labs::cache::protocol::operation::{HistoryEntry, Outcome};
 use crate::labs::cache::protocol::state::CacheState;
 use crate::raft::ClusterNode;
 use crate::sim::process::NodeId;
@@ -208,8 +208,8 @@ fn copy_view(
     })
 }
 
-fn operation_view(operated: &Operated) -> OperationView {
-    let Operated { operation, invoked_us, completed_us, outcome, hit, .. } = *operated;
+fn operation_view(operated: &HistoryEntry) -> OperationView {
+    let HistoryEntry { operation, invoked_us, completed_us, outcome, hit, .. } = *operated;
     let value = match outcome {
         Outcome::Read(value) | Outcome::Differed(value) => Some(value),
         Outcome::Pending | Outcome::Done | Outcome::Swapped | Outcome::Unknown => None,

@@ -16,7 +16,7 @@ use crate::lab::machine::AnyStateMachine;
 use crate::lab::{Lab, Names, NodeName, Session};
 use crate::labs::cache::checks::CacheCheck;
 use crate::labs::cache::protocol::home::Home;
-use crate::labs::cache::protocol::operation::{Operated, Operation as Asked, Outcome};
+use crate::labs::cache::protocol::operation::{HistoryEntry, Operation as Asked, Outcome};
 use crate::raft::ClusterNode;
 use crate::raft::store::Text;
 use crate::sim::order::arrange;
@@ -28,7 +28,7 @@ fn history(names: Names, world: &World<ClusterNode<AnyStateMachine>>) -> Vec<Ope
     let of_node = |(node, name): (_, NodeName)| {
         let cache = world.node(node).process.cache_node()?.cache()?;
         let client = Text::from(name.to_string());
-        let observed = |operated: &Operated| observed(&client, operated);
+        let observed = |operated: &HistoryEntry| observed(&client, operated);
         Some(cache.processor().record().iter().filter_map(observed).collect::<Vec<_>>())
     };
     let mut all: Vec<_> = names.nodes().filter_map(of_node).flatten().collect();
@@ -38,7 +38,7 @@ fn history(names: Names, world: &World<ClusterNode<AnyStateMachine>>) -> Vec<Ope
 }
 
 /// Converts a processor's operation to a history entry, if it reads or writes a word.
-fn observed(client: &Text, operated: &Operated) -> Option<Operation<Memory>> {
+fn observed(client: &Text, operated: &HistoryEntry) -> Option<Operation<Memory>> {
     let at = Text::from(operated.operation.address()?.to_string());
     let action = match operated.operation {
         Asked::Read(_) => MemoryAction::Read(at),
@@ -176,7 +176,8 @@ impl Histories for MemoryHistories {
         let caches = seen.world.nodes().iter().filter_map(|it| it.process.cache_node()?.cache());
         let operations = caches.flat_map(|cache| cache.processor().record().iter());
         let accesses = operations.filter(|it| it.operation.address().is_some());
-        let is_done = |it: &Operated| !matches!(it.outcome, Outcome::Pending | Outcome::Unknown);
+        let is_done =
+            |it: &HistoryEntry| !matches!(it.outcome, Outcome::Pending | Outcome::Unknown);
         first_in_vain_us(accesses.map(|it| (it.invoked_us, is_done(it))))
     }
 

@@ -3,7 +3,7 @@
 use super::metrics::Misses;
 use super::monitor::CacheWatch;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
-use crate::labs::cache::protocol::operation::{Operated, Outcome};
+use crate::labs::cache::protocol::operation::{HistoryEntry, Outcome};
 
 static ACCESSES: Metric = Metric::share("cache_accesses", "Reads and writes that were begun.")
     .by("result", &["hit", "miss"]);
@@ -36,7 +36,7 @@ impl Meter for CacheMeter {
             let operations = cache.processor().record();
             let done = self.done.of(nth, operations, |one| one.outcome != Outcome::Pending);
             let accesses = done.filter(|one| one.operation.address().is_some());
-            let times = accesses.filter_map(Operated::took_us);
+            let times = accesses.filter_map(HistoryEntry::took_us);
             times.for_each(|took_us| record.took(&ACCESS, took_us));
         }
         let Some(CacheWatch { tally, .. }) = run.monitor.cache() else { return };

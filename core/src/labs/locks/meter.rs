@@ -4,7 +4,7 @@ use super::metrics::got;
 use crate::lab::machine::AnyTraceEvent;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
 use crate::lab::{Event, EventKind, TraceEvent};
-use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
+use crate::labs::locks::protocol::client::record::{HistoryEntry, Operation, Outcome};
 use crate::labs::locks::protocol::client::{Client, Doing};
 use crate::labs::locks::protocol::command::{Cause, TableRequest};
 use crate::labs::locks::protocol::note::TraceEvent as LockNote;
@@ -82,13 +82,13 @@ impl Meter for LockMeter {
 
 /// Tells whether a client has been asking or queueing for longer than its request timeout.
 fn has_waited_long(client: &Client, now_us: u64) -> bool {
-    let is_old = |it: &Operated| it.invoked_us + client.settings().request_timeout_us < now_us;
+    let is_old = |it: &HistoryEntry| it.invoked_us + client.settings().request_timeout_us < now_us;
     matches!(client.doing(), Doing::Asking | Doing::Waiting)
         && client.record().last().is_some_and(is_old)
 }
 
 /// Returns the duration of an operation that asked for a lock, whatever its outcome.
-fn waited_us(operated: &Operated) -> Option<u64> {
+fn waited_us(operated: &HistoryEntry) -> Option<u64> {
     let Operation::Call {
         ask: TableRequest::Acquire { .. } | TableRequest::Upgrade { .. }, ..
     } = operated.operation

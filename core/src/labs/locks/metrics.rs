@@ -11,7 +11,7 @@ use crate::lab::Names;
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::times::Times;
 use crate::labs::locks::checks::LockMonitor;
-use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
+use crate::labs::locks::protocol::client::record::{HistoryEntry, Operation, Outcome};
 use crate::labs::locks::protocol::command::{Answer, Cause, TableRequest};
 use crate::labs::locks::protocol::journal::Change;
 use crate::raft::ClusterNode;
@@ -46,7 +46,7 @@ pub struct Metrics {
 
 /// Returns how long a granted lock request took, and whether it had to queue. Returns `None` for
 /// any other operation.
-pub(super) fn got(operated: &Operated) -> Option<(u64, bool)> {
+pub(super) fn got(operated: &HistoryEntry) -> Option<(u64, bool)> {
     let Operation::Call {
         ask: TableRequest::Acquire { .. } | TableRequest::Upgrade { .. }, ..
     } = operated.operation

@@ -9,7 +9,7 @@ use crate::lab::monitor::AnyMonitor;
 use crate::lab::view::AnyView;
 use crate::lab::{Choice, LabConfig, LabMonitor, LabView, Names};
 use crate::labs::locks::checks::{
-    Asker, Circumstances, Entry, Leader, LockCheck, LockMonitor, Look, Peace,
+    Asker, Circumstances, Entry, Leader, LockCheck, LockMonitor, Observation, Peace,
 };
 use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::{Policy, Victim};
@@ -215,7 +215,7 @@ fn observe_server(
         let (owner, request) = (entry.proposal.client.map(Into::into), entry.proposal.request);
         Some(Entry { term: entry.term, owner, request, command })
     };
-    locks.observe_server(&Look {
+    locks.observe_server(&Observation {
         server: server.id(),
         up,
         leads: server.is_leader().then(|| server.current_term()),

@@ -7,7 +7,7 @@
 
 use super::view::{lockers, tables};
 use crate::lab::{Names, NodeName, Session};
-use crate::labs::locks::protocol::client::record::{Operated, Operation, Outcome};
+use crate::labs::locks::protocol::client::record::{HistoryEntry, Operation, Outcome};
 use crate::labs::locks::protocol::command::{Answer, Cause, Refusal, TableRequest};
 use crate::labs::locks::protocol::journal::{Change, Happening};
 use crate::labs::locks::protocol::table::LockTable;
@@ -105,7 +105,7 @@ struct LockRequest<'a> {
     owner: Owner,
     resource: &'a str,
     request: u64,
-    operated: &'a Operated,
+    operated: &'a HistoryEntry,
     table: &'a LockTable,
     names: Names,
 }
@@ -113,7 +113,7 @@ struct LockRequest<'a> {
 impl<'a> LockRequest<'a> {
     fn of(
         owner: Owner,
-        operated: &'a Operated,
+        operated: &'a HistoryEntry,
         tables: &[&'a LockTable],
         names: Names,
     ) -> Option<Self> {

@@ -25,7 +25,7 @@ use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::system::protocol::rules::{Bug, Bugs, Setting, SettingValues};
 use crate::raft::message::Message;
-use crate::raft::participant::{Stored, Timer};
+use crate::raft::participant::{DurableState, Timer};
 use crate::raft::party::Activity;
 use crate::sim::event::EventId;
 use crate::sim::numbers::picked;
@@ -190,7 +190,7 @@ impl Layers {
                     let slot = layer.disk_slot().expect("who writes has a place on the disk");
                     self.written[slot] = stored.actor().cloned();
                     self.detector_waits |= layer == Layer::Detector;
-                    *stored = Stored::Actor(AnyDurable::new(self.written.clone()));
+                    *stored = DurableState::Actor(AnyDurable::new(self.written.clone()));
                 }
                 Output::TraceEvent { .. } => {}
             }

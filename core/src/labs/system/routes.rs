@@ -8,7 +8,7 @@ use super::timing::{Stage, Timing, Timings};
 use crate::labs::brokers::protocol::message::Packet;
 use crate::labs::cache::protocol::address::Line;
 use crate::labs::cache::protocol::message::{Body, Message};
-use crate::labs::cache::protocol::operation::{Operated, Operation};
+use crate::labs::cache::protocol::operation::{HistoryEntry, Operation};
 use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::client::transaction::{Phase, Transaction, Why};
 use crate::labs::system::protocol::order::{Order, OrderId};
@@ -80,7 +80,7 @@ impl Trip {
         let route = &mut self.route;
         if let Some(line) = self.line.filter(|_| !route.answered[Stage::Price as usize]) {
             if order.price.is_some() {
-                let is_hit = |read: &Operated| {
+                let is_hit = |read: &HistoryEntry| {
                     let is_of_line =
                         matches!(read.operation, Operation::Read(at) if at.line == line);
                     read.hit && is_of_line && read.invoked_us >= order.began_us

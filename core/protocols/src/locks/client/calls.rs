@@ -12,7 +12,7 @@ use lockstep_raft::timer::Timer;
 
 use super::super::party::{LockContext, Locks};
 use super::link::Link;
-use super::record::{Operated, Operation, Outcome, complete, queued};
+use super::record::{HistoryEntry, Operation, Outcome, complete, queued};
 use super::transaction::{Calling, Ending, Phase, Transaction, Why};
 use super::{Client, Held};
 use crate::locks::Resource;
@@ -47,7 +47,7 @@ impl Client {
         let request = self.links[link].next_request();
         let group = u8::try_from(link).expect("there are fewer groups than nodes");
         let since_us = context.true_now_us();
-        self.record.push(Operated {
+        self.record.push(HistoryEntry {
             operation: Operation::Call { group, session, request, ask: ask.clone() },
             transaction,
             attempt,

@@ -47,7 +47,7 @@ pub enum Outcome {
 
 /// One operation on record.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Operated {
+pub struct HistoryEntry {
     /// The request.
     pub operation: Operation,
     /// The transaction number.
@@ -68,7 +68,7 @@ pub struct Operated {
     pub outcome: Outcome,
 }
 
-impl Operated {
+impl HistoryEntry {
     /// Returns the time from when the operation was wanted until it completed, if it has.
     #[must_use]
     pub fn took_us(&self) -> Option<u64> {
@@ -77,26 +77,26 @@ impl Operated {
 }
 
 /// Records when the client was first told to wait for its last operation.
-pub(super) fn queued(record: &mut SharedList<Operated>, at_us: u64) {
+pub(super) fn queued(record: &mut SharedList<HistoryEntry>, at_us: u64) {
     if record.last().is_some_and(|last| last.queued_us.is_none()) {
         let last = record.pop().expect("there is a last one");
         assert!(last.outcome == Outcome::Pending, "only what is under way waits");
-        record.push(Operated { queued_us: Some(at_us), ..last });
+        record.push(HistoryEntry { queued_us: Some(at_us), ..last });
     }
 }
 
 /// Records the outcome of the last operation.
-pub(super) fn complete(record: &mut SharedList<Operated>, at_us: u64, outcome: Outcome) {
+pub(super) fn complete(record: &mut SharedList<HistoryEntry>, at_us: u64, outcome: Outcome) {
     let last = record.pop().expect("what is under way is on record");
     assert!(last.outcome == Outcome::Pending, "an operation has one outcome");
     assert!(outcome != Outcome::Pending, "which is one");
-    record.push(Operated { completed_us: Some(at_us), outcome, ..last });
+    record.push(HistoryEntry { completed_us: Some(at_us), outcome, ..last });
 }
 
 /// Marks the outcome of the last operation as unknown, if it is pending.
-pub(super) fn forget(record: &mut SharedList<Operated>) {
+pub(super) fn forget(record: &mut SharedList<HistoryEntry>) {
     if record.last().is_some_and(|last| last.outcome == Outcome::Pending) {
         let last = record.pop().expect("there is a last one");
-        record.push(Operated { outcome: Outcome::Unknown, ..last });
+        record.push(HistoryEntry { outcome: Outcome::Unknown, ..last });
     }
 }

@@ -8,7 +8,7 @@ use lockstep_raft::timer::Timer;
 
 use super::super::party::{LockContext, Locks};
 use super::link::Link;
-use super::record::{Operated, Operation, Outcome};
+use super::record::{HistoryEntry, Operation, Outcome};
 use super::transaction::{Accessing, Ending, Phase, Transaction, Why};
 use super::{Client, MAX_UNHEARD, SHORTEST_PAUSE_US};
 use crate::locks::Token;
@@ -208,7 +208,7 @@ impl Client {
         let number = self.accesses;
         let since_us = context.true_now_us();
         let current = self.current.as_ref().expect("an access is part of a transaction");
-        self.record.push(Operated {
+        self.record.push(HistoryEntry {
             operation: Operation::Access { number, access: access.clone() },
             transaction: current.number(),
             attempt: current.attempt(),

@@ -32,7 +32,7 @@ const WRITES: u64 = 8;
 
 /// The findings of one inspection. A finding that recurs at the next one may be a violation.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Look {
+pub(super) struct Observation {
     /// The idle consumers, each with its number of processing attempts so far.
     pub idle: Vec<(NodeId, usize)>,
     /// The free and the misplaced messages.
@@ -49,7 +49,7 @@ pub(super) struct Look {
     pub unsettled: NodeSet,
 }
 
-impl Look {
+impl Observation {
     /// Tells whether the brokers were overloaded at this inspection or at the one `before`.
     pub(super) const fn is_heavy_since(&self, before: &Self) -> bool {
         self.load.is_heavy() || before.load.is_heavy()
@@ -80,7 +80,7 @@ impl Putting {
         (node, id, now): (NodeId, Id, u32),
         members: u32,
         stage: impl FnOnce() -> Stage,
-        before: Option<&Look>,
+        before: Option<&Observation>,
     ) -> Self {
         let is_it = |one: &&Self| (one.node, one.id) == (node, id);
         let before = before.and_then(|look| look.putting.iter().find(is_it));
@@ -152,7 +152,7 @@ pub(super) struct FaultFree {
     /// The longest time for which a free message may still be hidden, in microseconds.
     rest_us: u64,
     /// The findings of the previous inspection, if any.
-    pub before: Option<Look>,
+    pub before: Option<Observation>,
     /// Whether a fault-free period has lasted long enough to be checked.
     pub was_checked: bool,
     /// The reason why the run is not fault-free, if it is not.

@@ -11,7 +11,7 @@
 
 use super::CacheCheck;
 use super::evidence::Seen;
-use super::monitor::{CacheMonitor, Look};
+use super::monitor::{CacheMonitor, Observation};
 use crate::labs::cache::protocol::address::Line;
 use crate::labs::cache::protocol::home::{Home, HomeLine};
 use crate::labs::cache::protocol::lease::Tenancy;
@@ -27,14 +27,14 @@ impl CacheMonitor {
         check: CacheCheck,
         nodes: Vec<NodeId>,
         line: Option<Line>,
-        look: &Look<'_, impl Sized>,
+        look: &Observation<'_, impl Sized>,
     ) {
         let place = (None, line.map(|line| u64::from(line.0)));
         self.findings.fail_unless(self.missing.clocks(), check, nodes, place, look.now);
     }
 
     /// Checks that the cache had a valid lease when it served an operation on `line`.
-    pub(super) fn check_lease(&mut self, look: &Look<'_, CacheNode>, line: Line) {
+    pub(super) fn check_lease(&mut self, look: &Observation<'_, CacheNode>, line: Line) {
         let controller = look.process.controller();
         let home = self.assignment.home_of(line);
         let until_us = controller.lease_until_us(home);
@@ -44,7 +44,7 @@ impl CacheMonitor {
     }
 
     /// Records a cache's new write-back bound, and restarts the time for its unsaved lines.
-    pub(super) fn bound(&mut self, look: &Look<'_, CacheNode>, bound_us: u64) {
+    pub(super) fn bound(&mut self, look: &Observation<'_, CacheNode>, bound_us: u64) {
         self.caches[look.node.index()].bound_us = bound_us;
         for record in &mut self.lines {
             if record.unsaved.is_some_and(|(node, _)| node == look.node) {
@@ -54,7 +54,7 @@ impl CacheMonitor {
     }
 
     /// Checks that no line of the observed cache is modified past its write-back deadline.
-    pub(super) fn observe_deadlines(&mut self, look: &Look<'_, CacheNode>) {
+    pub(super) fn observe_deadlines(&mut self, look: &Observation<'_, CacheNode>) {
         let unsaved = (0..).map(Line).zip(&self.lines).filter_map(|(line, record)| {
             let (node, since_us) = record.unsaved?;
             (node == look.node && look.up).then_some((since_us, line))
@@ -71,7 +71,7 @@ impl CacheMonitor {
     }
 
     /// Records the sessions that a home has ended, and the losses that it has reported.
-    pub(super) fn observe_losses(&mut self, look: &Look<'_, Home>) {
+    pub(super) fn observe_losses(&mut self, look: &Observation<'_, Home>) {
         let place = self.placement.place_of_home(look.node);
         let tenancies = look.process.tenancies();
         let mut before = std::mem::take(&mut self.homes[place].tenancies);
@@ -117,7 +117,7 @@ impl CacheMonitor {
     }
 
     /// Checks that the lease of `cache` had expired when the home gave up on it.
-    fn check_given_up(&mut self, look: &Look<'_, Home>, cache: NodeId, session: u32) {
+    fn check_given_up(&mut self, look: &Observation<'_, Home>, cache: NodeId, session: u32) {
         let lasts = (look.lease)(cache, look.node).is_some_and(|number| number == session);
         if lasts {
             self.fail_timed(CacheCheck::LeaseRespected, vec![look.node, cache], None, look);
@@ -126,7 +126,7 @@ impl CacheMonitor {
 
     /// Fails `LossReported`: the line reverted to older contents after the home gave up on a cache,
     /// and the home reported no loss.
-    pub(super) fn lost(&mut self, look: &Look<'_, Home>, line: Line) {
+    pub(super) fn lost(&mut self, look: &Observation<'_, Home>, line: Line) {
         let record = &mut self.lines[line.index()];
         let writer = record.writer;
         let words = look.process.line(line).words;

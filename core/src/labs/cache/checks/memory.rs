@@ -2,7 +2,7 @@
 
 use super::CacheCheck;
 use super::evidence::Seen;
-use super::monitor::{CacheMonitor, Look};
+use super::monitor::{CacheMonitor, Observation};
 use crate::labs::cache::protocol::address::Line;
 use crate::labs::cache::protocol::bus::Bus;
 use crate::labs::cache::protocol::home::Home;
@@ -24,7 +24,7 @@ fn lines(mut mask: u64, count: usize) -> impl Iterator<Item = Line> {
 
 impl CacheMonitor {
     /// Checks a home after one of its steps.
-    pub fn observe_home(&mut self, look: &Look<'_, Home>) {
+    pub fn observe_home(&mut self, look: &Observation<'_, Home>) {
         self.unexpected(look, look.process.unexpected());
         if self.store.is_some() && *look.process.assignment() != self.assignment {
             self.observe_takeovers(look);
@@ -40,7 +40,7 @@ impl CacheMonitor {
     }
 
     /// Checks the bus after one of its steps.
-    pub fn observe_bus(&mut self, look: &Look<'_, Bus>) {
+    pub fn observe_bus(&mut self, look: &Observation<'_, Bus>) {
         self.unexpected(look, look.process.unexpected());
         for line in lines(look.touched, self.lines.len()) {
             let there = look.process.line(line);
@@ -56,14 +56,14 @@ impl CacheMonitor {
     }
 
     /// Fails `NoUnexpected` if the count of unexpected messages at a home or the bus has risen.
-    fn unexpected<N>(&mut self, look: &Look<'_, N>, count: u32) {
+    fn unexpected<N>(&mut self, look: &Observation<'_, N>, count: u32) {
         let place = self.placement.place_of_home(look.node);
         if std::mem::replace(&mut self.homes[place].unexpected, count) < count {
             self.fail(CacheCheck::NoUnexpected, vec![look.node], (None, None), look.now);
         }
     }
 
-    fn stale_memory<N>(&mut self, look: &Look<'_, N>, line: Line) {
+    fn stale_memory<N>(&mut self, look: &Observation<'_, N>, line: Line) {
         let record = &self.lines[line.index()];
         let writer = record.writer;
         let evidence = record.differs((Seen::Memory, look.node), line, &record.memory);
@@ -72,7 +72,7 @@ impl CacheMonitor {
     }
 
     /// Records a home's entry for `line`, and checks its memory against the latest write.
-    fn compare_memory(&mut self, look: &Look<'_, Home>, line: Line) {
+    fn compare_memory(&mut self, look: &Observation<'_, Home>, line: Line) {
         let home = look.process.line(line);
         let record = &mut self.lines[line.index()];
         (record.directory, record.owner, record.sharers) = (home.state, home.owner, home.sharers);
@@ -112,7 +112,7 @@ impl CacheMonitor {
 
     /// Checks that the directory or the bus agrees with the caches, unless `line` is in a
     /// transaction.
-    pub(super) fn agree<N>(&mut self, look: &Look<'_, N>, line: Line) {
+    pub(super) fn agree<N>(&mut self, look: &Observation<'_, N>, line: Line) {
         let record = &self.lines[line.index()];
         if !record.unstable.is_empty() || record.busy || !record.directory.is_stable() {
             return;

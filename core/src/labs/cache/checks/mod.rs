@@ -28,7 +28,7 @@ use strum::VariantArray;
 
 pub use circumstances::Circumstances;
 pub use evidence::{Evidence, Seen};
-pub use monitor::{CacheMonitor, Look};
+pub use monitor::{CacheMonitor, Observation};
 pub use progress::BOUND;
 
 use crate::check::Kind;

@@ -16,7 +16,7 @@ use crate::check::{Assumption, Failure, Now, Overdue, Verdict, Work};
 use crate::labs::cache::protocol::address::{Address, Line, Word, Words};
 use crate::labs::cache::protocol::assignment::Assignment;
 use crate::labs::cache::protocol::node::{CacheNode, LinkLayer, Node, time_on_us};
-use crate::labs::cache::protocol::operation::{Operated, Operation, Outcome};
+use crate::labs::cache::protocol::operation::{HistoryEntry, Operation, Outcome};
 use crate::labs::cache::protocol::placement::Placement;
 use crate::labs::cache::protocol::state::CacheState;
 use crate::labs::cache::protocol::table::Interconnect;
@@ -30,7 +30,7 @@ const MAX_PATIENCE_US: u64 = 10 * crate::sim::time::SECOND_US;
 
 /// A node after a step, as the checks see it.
 #[derive(Clone, Copy)]
-pub struct Look<'a, N> {
+pub struct Observation<'a, N> {
     /// The node's ID.
     pub node: NodeId,
     /// The node's process.
@@ -53,11 +53,11 @@ pub struct Look<'a, N> {
     pub state: &'a dyn Fn(NodeId, Line) -> CacheState,
 }
 
-impl<'a, N> Look<'a, N> {
+impl<'a, N> Observation<'a, N> {
     /// Returns this view with `process` in place of its process.
-    fn at<M>(&self, process: &'a M) -> Look<'a, M> {
+    fn at<M>(&self, process: &'a M) -> Observation<'a, M> {
         let Self { node, up, touched, clock_us, now, uses, lease, state, .. } = *self;
-        Look { node, process, up, touched, clock_us, now, uses, lease, state }
+        Observation { node, process, up, touched, clock_us, now, uses, lease, state }
     }
 }
 
@@ -307,7 +307,7 @@ impl CacheMonitor {
             cache.map_or(CacheState::I, |cache| cache.controller().line(line).state)
         };
         let (uses, lease, state) = (&uses, &lease, &state);
-        let look = Look { node, process, up, touched, clock_us, now, uses, lease, state };
+        let look = Observation { node, process, up, touched, clock_us, now, uses, lease, state };
         match process {
             Node::Cache(cache) => self.observe_cache(&look.at(cache)),
             Node::Home(_) => {
@@ -366,7 +366,7 @@ impl CacheMonitor {
     }
 
     /// Checks a cache after one of its steps.
-    pub fn observe_cache(&mut self, look: &Look<'_, CacheNode>) {
+    pub fn observe_cache(&mut self, look: &Observation<'_, CacheNode>) {
         let place = look.node.index();
         self.finish(look);
         let controller = look.process.controller();
@@ -400,7 +400,7 @@ impl CacheMonitor {
     }
 
     /// Checks the operations that the processor has completed since the last call.
-    fn finish(&mut self, look: &Look<'_, CacheNode>) {
+    fn finish(&mut self, look: &Observation<'_, CacheNode>) {
         let place = look.node.index();
         let record = look.process.processor().record();
         let count = record.len();
@@ -429,7 +429,7 @@ impl CacheMonitor {
     /// false if it completed at once.
     fn check_given_back(
         &mut self,
-        look: &Look<'_, CacheNode>,
+        look: &Observation<'_, CacheNode>,
         operation: Operation,
         has_waited: bool,
     ) {
@@ -459,7 +459,7 @@ impl CacheMonitor {
     }
 
     /// Checks a completed operation, and records its write. Skips unknown outcomes.
-    fn account(&mut self, look: &Look<'_, CacheNode>, operated: &Operated) {
+    fn account(&mut self, look: &Observation<'_, CacheNode>, operated: &HistoryEntry) {
         if operated.outcome == Outcome::Unknown {
             return;
         }
@@ -485,7 +485,7 @@ impl CacheMonitor {
         }
     }
 
-    fn read(&mut self, look: &Look<'_, CacheNode>, address: Address, value: Word) {
+    fn read(&mut self, look: &Observation<'_, CacheNode>, address: Address, value: Word) {
         let Address { line, word } = address;
         let record = &mut self.lines[line.index()];
         record.recalls(|words| words.get(word) == value);
@@ -502,7 +502,7 @@ impl CacheMonitor {
         }
     }
 
-    fn write(&mut self, look: &Look<'_, CacheNode>, address: Address, value: Word) {
+    fn write(&mut self, look: &Observation<'_, CacheNode>, address: Address, value: Word) {
         let record = &mut self.lines[address.line.index()];
         record.is_written(look.node, address.word, value);
         record.is_unsaved(look.node, look.clock_us);
@@ -517,7 +517,7 @@ impl CacheMonitor {
 
     /// Records a cache's copy of `line`, and checks it against the other copies and the latest
     /// write.
-    fn compare(&mut self, look: &Look<'_, CacheNode>, line: Line) {
+    fn compare(&mut self, look: &Observation<'_, CacheNode>, line: Line) {
         let copy = look.process.controller().line(line);
         let state = if look.up { copy.state } else { CacheState::I };
         let record = &mut self.lines[line.index()];
@@ -571,7 +571,12 @@ impl CacheMonitor {
     }
 
     /// Fails `SingleWriter` for `nodes`, which had conflicting access to `line` at the same time.
-    fn fail_single_writer(&mut self, look: &Look<'_, CacheNode>, line: Line, nodes: Vec<NodeId>) {
+    fn fail_single_writer(
+        &mut self,
+        look: &Observation<'_, CacheNode>,
+        line: Line,
+        nodes: Vec<NodeId>,
+    ) {
         let evidence = Evidence::States(states(look.state, line, &nodes));
         self.fail(CacheCheck::SingleWriter, nodes, (Some(line), Some(evidence)), look.now);
     }

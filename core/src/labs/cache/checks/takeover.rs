@@ -3,7 +3,7 @@
 //! The new home must start with the contents that the caches saw last, or report a loss. From then
 //! on the line is judged by the new home alone.
 
-use super::monitor::{CacheMonitor, Look};
+use super::monitor::{CacheMonitor, Observation};
 use crate::labs::cache::protocol::address::{Line, Words};
 use crate::labs::cache::protocol::home::Home;
 use crate::sim::process::{NodeId, Process};
@@ -25,7 +25,7 @@ impl CacheMonitor {
     }
 
     /// Tells whether the observed home is the current one of `line`, and has its directory entry.
-    pub(super) fn is_home_of(&self, look: &Look<'_, Home>, line: Line) -> bool {
+    pub(super) fn is_home_of(&self, look: &Observation<'_, Home>, line: Line) -> bool {
         self.home_of(line) == look.node && look.process.serves(line)
     }
 
@@ -39,7 +39,7 @@ impl CacheMonitor {
     }
 
     /// Records the shards that the observed home has taken over in this step.
-    pub(super) fn observe_takeovers(&mut self, look: &Look<'_, Home>) {
+    pub(super) fn observe_takeovers(&mut self, look: &Observation<'_, Home>) {
         let before = self.assignment;
         for (line, record) in (0..).map(Line).zip(&mut self.lines) {
             let shard = before.shard_of(line);

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::DetectorCheck;
 use super::intervals::Intervals;
-use super::look::{Arrival, Look};
+use super::look::{Arrival, Observation};
 use crate::labs::detectors::protocol::accrual::Habit;
 use crate::labs::detectors::protocol::message::Packet;
 use crate::labs::detectors::protocol::opinion::{Detector, Detectors};
@@ -50,7 +50,7 @@ pub(super) struct SeenBeats {
 
 impl SeenBeats {
     /// Creates an empty record of `about`.
-    pub(super) fn new(about: NodeId, look: &Look<'_>) -> Self {
+    pub(super) fn new(about: NodeId, look: &Observation<'_>) -> Self {
         let mut new = Self {
             about,
             last: None,
@@ -71,7 +71,7 @@ impl SeenBeats {
     }
 
     /// Returns the silence that each detector should allow.
-    fn allowed_us(&self, look: &Look<'_>) -> impl Iterator<Item = (Detector, u64)> {
+    fn allowed_us(&self, look: &Observation<'_>) -> impl Iterator<Item = (Detector, u64)> {
         let (all, features) =
             (Detector::BY_HEARTBEATS.into_iter().zip(&self.intervals), look.features);
         all.map(move |(by, intervals)| (by, intervals.allowed_us(by, features)))
@@ -81,7 +81,7 @@ impl SeenBeats {
         self.alive_us + allowed_us + allowed_us / PRECISION
     }
 
-    fn set_due(&mut self, look: &Look<'_>) {
+    fn set_due(&mut self, look: &Observation<'_>) {
         let open = self.allowed_us(look).filter(|(by, _)| !self.failed.contains(*by));
         let due_us = open.map(|(_, allowed_us)| self.latest_us(allowed_us)).min();
         self.due_us = due_us.filter(|_| look.features.heartbeats).unwrap_or(u64::MAX);
@@ -91,7 +91,7 @@ impl SeenBeats {
     /// be read. `knows_lives` is true if the sender's generations are sure to increase.
     pub(super) fn look(
         &mut self,
-        look: &mut Look<'_>,
+        look: &mut Observation<'_>,
         has_waiting: impl Fn() -> bool,
         knows_lives: bool,
     ) {
@@ -124,7 +124,12 @@ impl SeenBeats {
     }
 
     /// Checks the detectors whose opinion changed without a sign of life.
-    fn check_change(&self, failed: Detectors, look: &mut Look<'_>, has_waiting: impl Fn() -> bool) {
+    fn check_change(
+        &self,
+        failed: Detectors,
+        look: &mut Observation<'_>,
+        has_waiting: impl Fn() -> bool,
+    ) {
         let (new, about) = (failed.minus(self.failed), self.about);
         look.fail_if(!self.failed.minus(failed).is_empty(), DetectorCheck::NewerRevives, about);
         let (mut is_early, mut has_slept) = (false, false);
@@ -138,7 +143,7 @@ impl SeenBeats {
     }
 
     /// Handles an arrived message, and tells whether it is a sign of life.
-    fn hear(&mut self, arrival: &Arrival, look: &mut Look<'_>, knows_lives: bool) -> bool {
+    fn hear(&mut self, arrival: &Arrival, look: &mut Observation<'_>, knows_lives: bool) -> bool {
         let Packet::Heartbeat { life, number, .. } = arrival.packet else {
             return look.features.any_traffic;
         };
@@ -159,7 +164,7 @@ impl SeenBeats {
 
     /// Adds the interval that has just ended to each window whose rule accepts it, and compares
     /// with the node's windows. `is_first` marks the first heartbeat of a generation.
-    fn learn(&mut self, is_first: bool, look: &mut Look<'_>) {
+    fn learn(&mut self, is_first: bool, look: &mut Observation<'_>) {
         let (features, interval_us) = (look.features, look.now_us - self.came_us);
         for (by, intervals) in Detector::BY_HEARTBEATS.into_iter().zip(&mut self.intervals) {
             let learns = match by {

@@ -1,7 +1,7 @@
 //! Checks of a monitored node: it sends its heartbeats, and uses a new incarnation after a restart.
 
 use super::DetectorCheck;
-use super::look::{Arrival, Look};
+use super::look::{Arrival, Observation};
 use crate::labs::detectors::protocol::message::{Group, Packet};
 use crate::labs::detectors::protocol::setting::Sender;
 
@@ -15,8 +15,8 @@ pub(super) struct Pulse {
 }
 
 impl Pulse {
-    pub(super) fn look(&mut self, look: &mut Look<'_>) {
-        let Look { node, features, now_us, .. } = *look;
+    pub(super) fn look(&mut self, look: &mut Observation<'_>) {
+        let Observation { node, features, now_us, .. } = *look;
         let is_stuck = features.sent_by == Sender::Worker && node.worker().is_stuck();
         let owes = features.heartbeats && !is_stuck;
         let has_sent = std::mem::replace(&mut self.beats, node.beats()) < node.beats();
@@ -29,7 +29,7 @@ impl Pulse {
 }
 
 /// Checks that an arrived heartbeat used a separate connection if and only if that is configured.
-pub(super) fn look_at_connection(look: &mut Look<'_>) {
+pub(super) fn look_at_connection(look: &mut Observation<'_>) {
     if let Some(Arrival { id, packet: Packet::Heartbeat { apart, .. } }) = look.arrival {
         look.fail_if(*apart != look.features.own_connection, DetectorCheck::BeatsRegular, id.from);
     }
@@ -51,7 +51,7 @@ pub(super) struct KeptNumbers {
 impl KeptNumbers {
     /// Checks the incarnations of a node that has just started. `destroyed` is the number of times
     /// that its disk was destroyed.
-    pub(super) fn start(&mut self, look: &mut Look<'_>, destroyed: u32) {
+    pub(super) fn start(&mut self, look: &mut Observation<'_>, destroyed: u32) {
         self.unkept = [None; 2];
         let has_disk = std::mem::replace(&mut self.destroyed, destroyed) == destroyed;
         for (group, kept) in Group::ALL.into_iter().zip(std::mem::take(&mut self.incarnations)) {
@@ -66,7 +66,7 @@ impl KeptNumbers {
     /// disk. `has_sent` tells whether an incarnation of a group left the node in this step.
     pub(super) fn look(
         &mut self,
-        look: &Look<'_>,
+        look: &Observation<'_>,
         is_written: bool,
         has_sent: impl Fn(Group, u32) -> bool,
     ) {

@@ -30,7 +30,7 @@ pub(super) struct Said<'a> {
 
 /// A running node after one of its steps. Times are on its steady clock, in microseconds.
 #[derive(Debug)]
-pub(super) struct Look<'a> {
+pub(super) struct Observation<'a> {
     pub node: &'a Node,
     pub features: &'a SettingValues,
     pub now_us: u64,
@@ -46,7 +46,7 @@ pub(super) struct Look<'a> {
     pub complaints: Vec<(DetectorCheck, NodeId)>,
 }
 
-impl<'a> Look<'a> {
+impl<'a> Observation<'a> {
     /// Creates the input for a step without a message.
     pub(super) fn at<P: Process>(node: &'a Node, world: &World<P>) -> Self {
         let now_us = world.node(node.setup().node).clock.steady_us(world.now_us());

@@ -3,7 +3,7 @@
 use super::beats::{SeenBeats, Trace};
 use super::conduct::{self, KeptNumbers, Pulse};
 use super::fault_free::FaultFree;
-use super::look::{Arrival, Look};
+use super::look::{Arrival, Observation};
 use super::promises::{Broken, broken_promises};
 use super::record::Record;
 use super::words::SeenGroup;
@@ -205,7 +205,7 @@ impl DetectorMonitor {
             *seen = None;
             return;
         }
-        let mut look = Look { arrival: arrival.as_ref(), ..Look::at(node, world) };
+        let mut look = Observation { arrival: arrival.as_ref(), ..Observation::at(node, world) };
         let seen = seen.get_or_insert_with(|| {
             kept.start(&mut look, seat.disk.destroyed());
             Seen::new(&look)
@@ -306,7 +306,7 @@ impl DetectorMonitor {
 
 impl Seen {
     /// Creates the record of a node that has just started.
-    fn new(look: &Look<'_>) -> Self {
+    fn new(look: &Observation<'_>) -> Self {
         let all = (0..look.node.setup().nodes).map(NodeId);
         Self {
             features: *look.features,
@@ -323,7 +323,12 @@ impl Seen {
 
     /// Tracks pauses and settings changes, and copies them into `look`. Returns `false` if the node
     /// is paused.
-    fn follow<P: Process>(&mut self, look: &mut Look<'_>, meddled: bool, world: &World<P>) -> bool {
+    fn follow<P: Process>(
+        &mut self,
+        look: &mut Observation<'_>,
+        meddled: bool,
+        world: &World<P>,
+    ) -> bool {
         let is_paused = world.node(look.node.setup().node).paused;
         let was_paused = std::mem::replace(&mut self.is_paused, is_paused);
         if is_paused {
@@ -346,7 +351,7 @@ impl Seen {
     /// Checks heartbeats and connections.
     fn look_at_silences<P: Process>(
         &mut self,
-        look: &mut Look<'_>,
+        look: &mut Observation<'_>,
         meddled: bool,
         world: &World<P>,
     ) {

@@ -1,7 +1,7 @@
 //! Checks that a member gossips each new update with its next message (SWIM §4.1).
 
 use super::DetectorCheck;
-use super::look::Look;
+use super::look::Observation;
 use crate::labs::detectors::protocol::claim::Rumour;
 use crate::labs::detectors::protocol::membership::Membership;
 use crate::labs::detectors::protocol::message::{Group, Packet, Speech};
@@ -14,7 +14,7 @@ const FULL: usize = 6;
 /// Checks the messages that a member sent in a step, each given with its receiver. `news` holds the
 /// nodes about which it had an update to gossip. Returns those whose update is still pending.
 pub(super) fn look<'a>(
-    look: &mut Look<'_>,
+    look: &mut Observation<'_>,
     (of, member): (Group, &Membership),
     news: NodeSet,
     sent: impl Iterator<Item = (NodeId, &'a Packet)>,

@@ -1,7 +1,7 @@
 //! Checks the outcome of each probe (SWIM §3.1), and its effect on Lifeguard's score.
 
 use super::DetectorCheck;
-use super::look::{Look, Said};
+use super::look::{Observation, Said};
 use crate::labs::detectors::protocol::membership::{MAX_SCORE, Membership};
 use crate::labs::detectors::protocol::message::Speech;
 use crate::sim::process::NodeId;
@@ -38,7 +38,7 @@ impl SeenProbes {
     /// Returns the target of a probe that ended without an ack, which the member must now accuse.
     pub(super) fn look(
         &mut self,
-        look: &mut Look<'_>,
+        look: &mut Observation<'_>,
         group: &Membership,
         (said, accused): (Option<Said<'_>>, u8),
     ) -> Option<NodeId> {
@@ -80,7 +80,7 @@ impl SeenProbes {
     /// probe, and falls with each answered probe (Lifeguard §IV.A).
     fn check_score(
         &mut self,
-        look: &mut Look<'_>,
+        look: &mut Observation<'_>,
         group: &Membership,
         ended: Option<Probing>,
         accused: u8,
@@ -105,7 +105,7 @@ impl SeenProbes {
 
 impl Probing {
     /// Records an ack or nack, and a settings change.
-    fn follow(&mut self, look: &Look<'_>, said: Option<Said<'_>>) {
+    fn follow(&mut self, look: &Observation<'_>, said: Option<Said<'_>>) {
         match said.map(|said| said.speech) {
             Some(Speech::Ack(number)) if number == self.number => self.is_answered = true,
             Some(Speech::Nack(number)) if number == self.number => {

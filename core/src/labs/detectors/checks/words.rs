@@ -4,7 +4,7 @@
 //! This module computes them independently and compares.
 
 use super::DetectorCheck;
-use super::look::{Look, Said};
+use super::look::{Observation, Said};
 use super::probes::SeenProbes;
 use crate::labs::detectors::protocol::claim::{Claim, Rumour};
 use crate::labs::detectors::protocol::membership::Membership;
@@ -50,7 +50,7 @@ pub(super) struct SeenGroup {
 
 impl SeenGroup {
     /// Creates the record of a member that has just started.
-    pub(super) fn new(group: Group, look: &Look<'_>) -> Self {
+    pub(super) fn new(group: Group, look: &Observation<'_>) -> Self {
         let known = Known {
             claim: Claim::alive(0),
             since_us: 0,
@@ -79,7 +79,7 @@ impl SeenGroup {
     /// which the member's opinion has changed.
     pub(super) fn look(
         &mut self,
-        look: &mut Look<'_>,
+        look: &mut Observation<'_>,
         used: &[u32],
         reachable: &impl Fn() -> NodeSet,
     ) -> NodeSet {
@@ -141,7 +141,7 @@ impl SeenGroup {
     /// Returns the number of accusations that it had to refute.
     fn check_refutation(
         &mut self,
-        look: &mut Look<'_>,
+        look: &mut Observation<'_>,
         member: &Membership,
         said: Option<Said<'_>>,
     ) -> u8 {
@@ -161,7 +161,7 @@ impl SeenGroup {
     }
 
     /// Applies the claims of a message. Returns the nodes whose expected claim has changed.
-    fn hear(&mut self, said: Said<'_>, look: &Look<'_>) -> NodeSet {
+    fn hear(&mut self, said: Said<'_>, look: &Observation<'_>) -> NodeSet {
         let own_word =
             Rumour { about: said.by, claim: Claim::alive(said.incarnation), from: said.by };
         let mut changed = NodeSet::EMPTY;
@@ -186,7 +186,7 @@ impl SeenGroup {
     /// Checks an opinion that changed without a message, or that follows an unanswered probe.
     fn check_conclusion(
         &mut self,
-        look: &mut Look<'_>,
+        look: &mut Observation<'_>,
         (about, claim): (NodeId, Claim),
         is_unanswered: bool,
         reachable: &impl Fn() -> NodeSet,
@@ -217,7 +217,7 @@ impl SeenGroup {
 
     /// Checks that the member asked the configured number of helpers, as far as enough members are
     /// alive (SWIM §3.1).
-    fn check_helpers(&self, look: &mut Look<'_>, member: &Membership) {
+    fn check_helpers(&self, look: &mut Observation<'_>, member: &Membership) {
         let Some(probe) = member.probe().filter(|probe| probe.helpers > 0) else { return };
         let can_help = |other: &NodeId| {
             *other != probe.target && self.known[other.index()].claim.opinion == Opinion::Alive
@@ -228,7 +228,7 @@ impl SeenGroup {
     }
 
     /// Checks that no suspicion timer is shorter than the rule says, even if it never expires.
-    fn check_deadlines(&self, look: &mut Look<'_>, member: &Membership) {
+    fn check_deadlines(&self, look: &mut Observation<'_>, member: &Membership) {
         let suspects = (0..)
             .map(NodeId)
             .zip(&self.known)
@@ -241,7 +241,7 @@ impl SeenGroup {
     }
 
     /// Reports each node that has stayed suspect or failed for longer than the rule says.
-    fn check_overdue(&self, look: &mut Look<'_>) {
+    fn check_overdue(&self, look: &mut Observation<'_>) {
         for (about, known) in (0..).map(NodeId).zip(&self.known) {
             let is_suspect = known.claim.opinion == Opinion::Suspect;
             let check = if is_suspect {
@@ -255,7 +255,7 @@ impl SeenGroup {
 
     /// Checks the round-robin order when a probe begins. The longest gap is from the first place in
     /// one round to the last place in the next (SWIM §4.3).
-    fn check_turns(&mut self, look: &mut Look<'_>, member: &Membership) {
+    fn check_turns(&mut self, look: &mut Observation<'_>, member: &Membership) {
         let longest = 2 * (u32::from(look.node.setup().nodes) - 1);
         for about in look.node.setup().others() {
             let known = &mut self.known[about.index()];
@@ -272,7 +272,7 @@ impl SeenGroup {
     }
 
     /// Accepts a claim as the expected opinion.
-    fn believe(&mut self, Rumour { about, claim, from }: Rumour, look: &Look<'_>) {
+    fn believe(&mut self, Rumour { about, claim, from }: Rumour, look: &Observation<'_>) {
         let known = &mut self.known[about.index()];
         // A failed node is not probed, so its wait for a probe starts when it returns.
         if known.claim.opinion >= Opinion::Failed {
@@ -284,7 +284,7 @@ impl SeenGroup {
 
     /// Computes how many additional accusers to wait for. Only Lifeguard waits, and only if there
     /// are enough members besides the suspect and its first accuser.
-    fn begin_wait(&mut self, about: NodeId, look: &Look<'_>) {
+    fn begin_wait(&mut self, about: NodeId, look: &Observation<'_>) {
         let listed = self.known.iter().filter(|known| known.claim.opinion != Opinion::Forgotten);
         let wanted = look.features.suspicion.saturating_sub(2);
         let is_shared = self.group == Group::Lifeguard && listed.count() >= usize::from(wanted) + 2;
@@ -293,7 +293,7 @@ impl SeenGroup {
     }
 
     /// Counts `from` as an accuser if `about` is a suspect.
-    fn count_accuser(&mut self, about: NodeId, from: NodeId, look: &Look<'_>) {
+    fn count_accuser(&mut self, about: NodeId, from: NodeId, look: &Observation<'_>) {
         let known = &mut self.known[about.index()];
         if known.claim.opinion == Opinion::Suspect && known.accusers.len() <= known.wanted {
             known.accusers = known.accusers.with(from);
@@ -303,7 +303,7 @@ impl SeenGroup {
 }
 
 impl Known {
-    fn set_due(&mut self, look: &Look<'_>) {
+    fn set_due(&mut self, look: &Observation<'_>) {
         let features = look.features;
         let least_us = u64::from(features.suspicion) * features.period_us;
         let lasts_us = match self.claim.opinion {

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use litemap::LiteMap;
 
 use super::audit::Growth;
-use super::monitor::Look;
+use super::monitor::Observation;
 use super::shadow::Shadow;
 use super::{Findings, LockCheck};
 use crate::check::Assumption;
@@ -172,7 +172,7 @@ impl Deadlocks {
     /// Counts a leader's rounds after its step. `applies` is true if the step applied an entry.
     pub(super) fn observe(
         &mut self,
-        look: &Look<'_>,
+        look: &Observation<'_>,
         applies: bool,
         missing: Option<Assumption>,
         findings: &mut Findings,

@@ -23,7 +23,7 @@ use std::fmt;
 use super::monitor::{Move, Moved};
 use crate::check::linearizability::{Model, Operation};
 use crate::labs::locks::protocol::client::record;
-use crate::labs::locks::protocol::client::record::{Operated, Outcome};
+use crate::labs::locks::protocol::client::record::{HistoryEntry, Outcome};
 use crate::labs::locks::protocol::command::{Answer, Refusal, TableRequest};
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::{Owner, Resource, Token};
@@ -211,7 +211,7 @@ impl Known<'_> {
 /// Builds the history from the clients' records, as far as the tables' histories are known.
 #[must_use]
 pub fn history<'a>(
-    clients: impl Iterator<Item = (Owner, &'a SharedList<Operated>)>,
+    clients: impl Iterator<Item = (Owner, &'a SharedList<HistoryEntry>)>,
     tables: &[Known<'_>],
 ) -> Vec<Operation<FencedLock>> {
     let mut history = Vec::new();
@@ -272,7 +272,7 @@ struct Client<'a> {
 type Seen = (u64, Option<(u64, Reply)>);
 
 impl Client<'_> {
-    fn enter(&mut self, operated: &Operated) {
+    fn enter(&mut self, operated: &HistoryEntry) {
         let record::Operation::Call { group, request, ref ask, .. } = operated.operation else {
             return;
         };

@@ -36,7 +36,7 @@ use strum::VariantArray;
 pub use audit::MAX_OVERTAKEN;
 pub use cycles::{Broken, ROUNDS};
 pub use fault_free::{Asker, Leader, Peace};
-pub use monitor::{Circumstances, Entry, LockMonitor, Look, Move, Moved};
+pub use monitor::{Circumstances, Entry, LockMonitor, Move, Moved, Observation};
 
 use crate::check::Kind;
 use crate::sim::enums::{variant_name, variants};

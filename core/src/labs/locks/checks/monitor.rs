@@ -51,7 +51,7 @@ pub struct Entry<'a> {
 }
 
 /// A server after a step, as the checks see it.
-pub struct Look<'a> {
+pub struct Observation<'a> {
     /// The server's node.
     pub server: NodeId,
     /// Whether the server is running.
@@ -181,7 +181,7 @@ impl Group {
     }
 
     /// Tells whether the new lines of a server's journal match the record, where both have them.
-    fn agrees(&self, look: &Look<'_>, seen: Seen) -> bool {
+    fn agrees(&self, look: &Observation<'_>, seen: Seen) -> bool {
         let journal = look.table.journal();
         let common = journal.len().min(self.journal.len());
         let same = |place: &usize| journal.get(*place) == self.journal.get(*place);
@@ -492,7 +492,7 @@ impl LockMonitor {
     }
 
     /// Checks a server after its step.
-    pub fn observe_server(&mut self, look: &Look<'_>) {
+    pub fn observe_server(&mut self, look: &Observation<'_>) {
         let place = look.server.index();
         assert!(place < MAX_SERVERS);
         let mut all = self.groups.iter();
@@ -541,7 +541,7 @@ impl LockMonitor {
     }
 
     /// Compares a server with the record, and extends the record if the server is ahead.
-    fn compare(&mut self, at: usize, look: &Look<'_>, seen: Seen) {
+    fn compare(&mut self, at: usize, look: &Observation<'_>, seen: Seen) {
         let group = &self.groups[at];
         let mut agrees = group.agrees(look, seen);
         if agrees && look.applied > group.applied {
@@ -561,7 +561,7 @@ impl LockMonitor {
     }
 
     /// Audits the entries that this server is the first to apply.
-    fn audit(&mut self, at: usize, look: &Look<'_>) {
+    fn audit(&mut self, at: usize, look: &Observation<'_>) {
         let setting = Setting {
             server: look.server,
             now: look.now,

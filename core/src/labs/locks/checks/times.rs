@@ -5,7 +5,7 @@
 //! same leader has had the full time, and has no unapplied entry that could still end it.
 
 use super::audit::Audit;
-use super::monitor::{Circumstances, Look};
+use super::monitor::{Circumstances, Observation};
 use super::shadow::Shadow;
 use super::{Findings, LockCheck};
 use crate::check::Assumption;
@@ -109,7 +109,7 @@ impl Shadow {
     /// the current table and settings since `office_us`.
     pub(super) fn check_overdue(
         &self,
-        look: &Look<'_>,
+        look: &Observation<'_>,
         office_us: u64,
         (circumstances, stray): (&Circumstances, Option<Assumption>),
         findings: &mut Findings,

@@ -1,7 +1,7 @@
 //! The time for which each client has been without an answer, or without the lock that it wants.
 
 use crate::check::Work;
-use crate::labs::locks::protocol::client::record::{Operated, Outcome};
+use crate::labs::locks::protocol::client::record::{HistoryEntry, Outcome};
 use crate::labs::locks::protocol::client::{Client, Doing};
 use crate::sim::process::NodeId;
 
@@ -49,7 +49,7 @@ impl Waits {
                 wait.silent_us.get_or_insert(now_us);
                 let last = client.and_then(|client| client.record().last());
                 let is_open =
-                    |it: &&Operated| it.outcome == Outcome::Pending && it.queued_us.is_none();
+                    |it: &&HistoryEntry| it.outcome == Outcome::Pending && it.queued_us.is_none();
                 wait.asked_us = last.filter(is_open).map(|it| it.invoked_us);
             }
             // The client will try the same transaction again.

@@ -20,7 +20,7 @@ use super::{Check, cluster};
 use crate::check::WrongResult;
 use crate::lab::declared::{Assumption, Checker, Config, Names, Observed, ObservedNode, Report};
 use crate::lab::machine::AnyStateMachine;
-use crate::raft::client::{self, Operated};
+use crate::raft::client::{self, HistoryEntry};
 use crate::raft::store::{self, Text};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
@@ -153,7 +153,12 @@ impl Checks {
         }
     }
 
-    fn begin(&mut self, client: NodeId, coordinator: NodeId, operated: &Operated<AnyStateMachine>) {
+    fn begin(
+        &mut self,
+        client: NodeId,
+        coordinator: NodeId,
+        operated: &HistoryEntry<AnyStateMachine>,
+    ) {
         let request = RequestId { client, number: operated.request };
         let key = operated.command.operation().key().clone();
         let value = match operated.command.operation() {

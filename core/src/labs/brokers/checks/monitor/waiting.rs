@@ -6,7 +6,9 @@ use crate::check::outage::MAX_WAIT_US;
 use crate::check::{Assumption, Now, Overdue, Work};
 use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::brokers::checks::backlog::Free;
-use crate::labs::brokers::checks::fault_free::{Look, Putting, default_span_us, is_connected};
+use crate::labs::brokers::checks::fault_free::{
+    Observation, Putting, default_span_us, is_connected,
+};
 use crate::labs::brokers::checks::message::Message;
 use crate::labs::brokers::checks::overload::{Brokers, Load, Stage, brokers_up, is_being_copied};
 use crate::labs::brokers::protocol::member::Broker;
@@ -168,8 +170,8 @@ impl BrokerMonitor {
         brokers: &Brokers<'_>,
         world: &World<P>,
         of: impl Fn(&P) -> Option<&Node>,
-    ) -> (Look, SharedSet<Id>) {
-        let (mut look, mut held) = (Look::default(), SharedSet::default());
+    ) -> (Observation, SharedSet<Id>) {
+        let (mut look, mut held) = (Observation::default(), SharedSet::default());
         for (node, seat) in (0..).map(NodeId).zip(world.nodes()) {
             let Some(one) = of(&seat.process).filter(|_| seat.up) else { continue };
             // The producer asks only the members of the ring that it knows, which may all be down.
@@ -207,7 +209,7 @@ impl BrokerMonitor {
     }
 
     /// Checks that no message was passed over between two inspections.
-    fn check_deliveries(&mut self, before: &Look, look: &Look, now: Now) {
+    fn check_deliveries(&mut self, before: &Observation, look: &Observation, now: Now) {
         // Overload can delay a message's copy to its owner, or the end of that owner's handover.
         let is_heavy = look.is_heavy_since(before);
         let was_due =
@@ -220,7 +222,12 @@ impl BrokerMonitor {
     }
 
     /// Checks that no put or acknowledgement stayed unanswered between two inspections.
-    fn check_answers<P: Process>(&mut self, before: &Look, look: &Look, world: &World<P>) {
+    fn check_answers<P: Process>(
+        &mut self,
+        before: &Observation,
+        look: &Observation,
+        world: &World<P>,
+    ) {
         // After a ring change, any message may have been among the copies of a handover.
         let is_heavy = look.is_heavy_since(before);
         let is_excused = |was_queued: bool| is_heavy && (was_queued || before.has_new_ring);
@@ -240,7 +247,13 @@ impl BrokerMonitor {
 
     /// Checks that no message stayed misplaced between two inspections, except in a backlog of
     /// copies that moves. If that goes on for long, the check stops holding.
-    fn check_places(&mut self, before: &Look, look: &Look, brokers: &Brokers<'_>, now: Now) {
+    fn check_places(
+        &mut self,
+        before: &Observation,
+        look: &Observation,
+        brokers: &Brokers<'_>,
+        now: Now,
+    ) {
         let moves = look.is_heavy_since(before)
             && (before.load.is_saturated
                 || look.load.is_saturated
