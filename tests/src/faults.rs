@@ -2,7 +2,9 @@
 
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::faults::shrink::shrink;
-use lockstep_core::lab::faults::{Coverage, Demand, Drawn, MAX_SEEDS, Trial, Violation, draw};
+use lockstep_core::lab::faults::{
+    Coverage, MAX_SEEDS, RandomOptions, RandomRun, Trial, Violation, draw,
+};
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Lab, Session};
@@ -14,7 +16,7 @@ use crate::sample::{self, is_long_sample};
 /// Returns a run with the random faults of `seed`, played to its end.
 #[must_use]
 pub fn stormy(seed: u64) -> Session {
-    played(draw(seed, Demand::default()).trial)
+    played(draw(seed, RandomOptions::default()).trial)
 }
 
 /// A trial, played to its end.
@@ -27,7 +29,7 @@ pub fn played(trial: Trial) -> Session {
 
 /// Describes the run's violation, if any: its seed, the check, and a link to the shrunk run.
 #[must_use]
-pub fn detected(seed: u64, demand: Demand, drawn: &Drawn) -> Option<String> {
+pub fn detected(seed: u64, demand: RandomOptions, drawn: &RandomRun) -> Option<String> {
     let violation = drawn.violation()?;
     let shrunk = shrink(drawn.trial.clone(), violation);
     let link = Scenario::of_trial(&shrunk).encode();
@@ -42,7 +44,7 @@ pub struct Suite {
     /// The number of runs without a bug, under `--all`.
     pub sound_runs: u64,
     /// The test of whether a run exercised the protocol, and the percentage that must be exceeded.
-    pub eventful: (fn(&Drawn) -> bool, u64),
+    pub eventful: (fn(&RandomRun) -> bool, u64),
     /// The number of runs with `--wild`, under `--all`.
     pub wild_runs: u64,
     /// The percentage of wild runs with a broken assumption that must be exceeded.
@@ -78,8 +80,8 @@ impl Suite {
         }
     }
 
-    const fn demand(&self, wild: bool) -> Demand {
-        Demand { lab: self.lab, wild, bug: None }
+    const fn demand(&self, wild: bool) -> RandomOptions {
+        RandomOptions { lab: self.lab, wild, bug: None }
     }
 
     fn bugs(&self) -> impl Iterator<Item = AnyBug> {
@@ -87,7 +89,7 @@ impl Suite {
     }
 
     /// Asserts that no check fails in `runs` runs, and returns how many of them `counts` accepts.
-    fn count_sound(&self, runs: u64, wild: bool, counts: impl Fn(&Drawn) -> bool) -> u64 {
+    fn count_sound(&self, runs: u64, wild: bool, counts: impl Fn(&RandomRun) -> bool) -> u64 {
         let count = |seed| {
             let drawn = draw(seed, self.demand(wild));
             assert_eq!(detected(seed, self.demand(wild), &drawn), None);
@@ -117,7 +119,8 @@ impl Suite {
     #[expect(clippy::print_stdout, reason = "the counts are for people to read")]
     pub fn assert_bugs_detected(&self) {
         let is_missed = |bug: &AnyBug| {
-            let violation = |seed| Some((seed + 1, draw(seed, Demand::of(*bug)).violation()?));
+            let violation =
+                |seed| Some((seed + 1, draw(seed, RandomOptions::of(*bug)).violation()?));
             let Some((seeds, violation)) = (0..self.bug_seeds).find_map(violation) else {
                 return true;
             };
@@ -152,7 +155,7 @@ impl Suite {
         let runs = sample::runs(40);
         for seed in 0..runs {
             let bug = self.bugs().next().filter(|_| seed >= runs / 2);
-            comes_again(seed, Demand { bug, ..self.demand(seed % 3 == 0) });
+            comes_again(seed, RandomOptions { bug, ..self.demand(seed % 3 == 0) });
         }
     }
 
@@ -160,7 +163,7 @@ impl Suite {
     pub fn assert_shrinks(&self) {
         let named = self.shrunk.map(|(bug, _)| AnyBug::named(bug).expect("the bug exists"));
         let bug = named.or_else(|| self.bugs().next()).expect("the lab has a bug");
-        let check = shrinks(Demand::of(bug), self.bug_seeds).check.name();
+        let check = shrinks(RandomOptions::of(bug), self.bug_seeds).check.name();
         assert_eq!(check, self.shrunk.and_then(|(_, check)| check).unwrap_or(check));
     }
 
@@ -186,7 +189,7 @@ impl Suite {
 ///
 /// # Panics
 /// If it does not.
-pub fn comes_again(seed: u64, demand: Demand) {
+pub fn comes_again(seed: u64, demand: RandomOptions) {
     let (one, other) = (draw(seed, demand), draw(seed, demand));
     assert_eq!(one.trial, other.trial, "seed {seed}");
     let digest = one.run.world.digest().value();
@@ -207,7 +210,7 @@ pub fn comes_again(seed: u64, demand: Demand) {
 /// # Panics
 /// If it does not, or if no run fails.
 #[expect(clippy::must_use_candidate, reason = "that it returns is what is tested")]
-pub fn shrinks(demand: Demand, most_seeds: u64) -> Violation {
+pub fn shrinks(demand: RandomOptions, most_seeds: u64) -> Violation {
     let found = (0..most_seeds).map(|seed| draw(seed, demand));
     // A run with very few choices may have nothing to spare.
     let found = found.filter(|drawn| drawn.trial.choices.len() > 3);

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
@@ -281,7 +281,7 @@ mod long {
     fn in_random_runs_every_acknowledged_write_is_kept_by_some_server() {
         let mut acknowledged = 0;
         for seed in 0..sample::runs(60) {
-            let drawn = draw(seed, Demand::default());
+            let drawn = draw(seed, RandomOptions::default());
             let mut session = Scenario::of_trial(&drawn.trial).open();
             for step in (100..drawn.run.world.steps()).step_by(100) {
                 session.go(Goal::Steps(step));

@@ -2,7 +2,7 @@
 
 use lockstep_core::analysis::goal::{GoalLine, evaluate};
 use lockstep_core::lab::Session;
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::scenario::{Expectations, Origin, Scenario};
 use lockstep_core::sim::rules::EngineVersion;
@@ -337,7 +337,7 @@ fn no_check_fails_while_the_followers_that_a_commit_needs_catch_up() {
         assert!(!has_failed(&played(file)), "{file}");
     }
     assert_eq!(verdict(&played(&all_up), "requests_answered"), "holds");
-    assert_eq!(draw(990_001_721, Demand::default()).violation(), None);
+    assert_eq!(draw(990_001_721, RandomOptions::default()).violation(), None);
 
     // Once they have caught up, a request is due again.
     let planted = "\"bugs\": ['waits_for_all'], load: { every: '100ms' }, \"servers\"";

@@ -3,7 +3,7 @@
 use lockstep_core::analysis::futures::{Kind, Odds, Outcome};
 use lockstep_core::check::{Assumption, Check, Verdict};
 use lockstep_core::exercise::{Attempt, Breach, BuiltIn};
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::Scenario;
@@ -81,7 +81,7 @@ fn two_rounds_of_a_duel_take_13_taps() {
 #[test]
 fn in_every_lab_nothing_happens_until_the_run_is_switched_back() {
     for lab in Lab::ALL.into_iter().filter(|lab| *lab != Lab::Example) {
-        let trial = draw(1, Demand { lab, ..Demand::default() }).trial;
+        let trial = draw(1, RandomOptions { lab, ..RandomOptions::default() }).trial;
         let mut session = Session::open(&trial.config, trial.seed, trial.choices);
         session.go(Goal::Steps(5));
         session.make_move(&[Choice::Manual(true)]);
@@ -192,7 +192,11 @@ fn an_overdue_timer_of_a_detector_takes_one_tap() {
 #[test]
 fn a_late_timer_raises_no_alarm_about_a_sync_a_write_back_or_a_heartbeat() {
     for (lab, seed) in [(Lab::Brokers, 7), (Lab::Cache, 487), (Lab::Detectors, 607)] {
-        assert_eq!(draw(seed, Demand { lab, ..Demand::default() }).violation(), None, "{lab:?}");
+        assert_eq!(
+            draw(seed, RandomOptions { lab, ..RandomOptions::default() }).violation(),
+            None,
+            "{lab:?}"
+        );
     }
 }
 
@@ -237,7 +241,8 @@ mod long {
     fn random_runs_are_led_by_hand_without_a_false_alarm() {
         let wanted = if is_long_sample() { 200 } else { 1 };
         for lab in Lab::ALL {
-            let runs = (0..8_000).map(|seed| draw(seed, Demand { lab, ..Demand::default() }));
+            let runs = (0..8_000)
+                .map(|seed| draw(seed, RandomOptions { lab, ..RandomOptions::default() }));
             let is_led = |choice: &Choice| *choice == Choice::Manual(true);
             let led = runs.filter(|it| it.trial.choices.iter().any(|(_, choice)| is_led(choice)));
             let led: Vec<_> = led.take(wanted).collect();

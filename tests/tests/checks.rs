@@ -6,7 +6,7 @@
 
 use lockstep_core::check::raft::{BOUND, RaftCheck};
 use lockstep_core::check::{Assumption, Verdict};
-use lockstep_core::lab::faults::{Demand, Trial, draw};
+use lockstep_core::lab::faults::{RandomOptions, Trial, draw};
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::{Choice, LabConfig, Session, TimedChoice};
 use lockstep_core::raft::bug::Bug;
@@ -53,7 +53,7 @@ fn replayed(trial: Trial) -> Session {
 
 /// Finds a random run in which `check` detects `bug`, then replays it without the bug.
 fn catches(check: RaftCheck, bug: Bug) {
-    let demand = Demand::of(bug.into());
+    let demand = RandomOptions::of(bug.into());
     let found = (0..MAX_SEEDS)
         .map(|seed| draw(seed, demand))
         .find(|drawn| drawn.run.monitor.failures().any(|(failed, _)| failed == check));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lockstep_core::check::Check;
 use lockstep_core::lab::declared::{Manifest, Subject, Topic};
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::NOTHING;
@@ -181,7 +181,7 @@ mod long {
                 {
                     break;
                 }
-                let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
+                let trial = draw(seed, RandomOptions { lab, ..RandomOptions::default() }).trial;
                 let scenario = Scenario::of_trial(&trial);
                 answered.extend(answered_words(manifest, &played(&scenario)));
                 assert_eq!(Scenario::from_json(&scenario.to_json()), Ok(scenario), "seed {seed}");

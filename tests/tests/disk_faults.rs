@@ -1,7 +1,7 @@
 //! One disk that slows down or hangs raises no false alarm in any lab, and hides no later failure.
 
 use lockstep_core::check::{Assumption, Check, Verdict};
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::{Choice, Lab, LabConfig, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::MoveKind;
@@ -87,7 +87,7 @@ mod long {
     fn random_runs_hang_a_disk_now_and_then() {
         let hangs = |choice: &Choice| matches!(choice, Choice::Disk { speed: DiskSpeed::Hung, .. });
         for lab in labs() {
-            let demand = Demand { lab, ..Demand::default() };
+            let demand = RandomOptions { lab, ..RandomOptions::default() };
             let has_one = |seed| draw(seed, demand).trial.choices.iter().any(|(_, it)| hangs(it));
             assert!((0..200).any(has_one), "{lab:?}");
         }

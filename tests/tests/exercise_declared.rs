@@ -1,7 +1,7 @@
 //! Exercises and "Find the planted bug" in declared labs.
 
 use lockstep_core::exercise::Assignment;
-use lockstep_core::lab::faults::{Demand, MAX_SEEDS, draw};
+use lockstep_core::lab::faults::{MAX_SEEDS, RandomOptions, draw};
 use lockstep_core::lab::renaming::renamed;
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names};
 use lockstep_core::scenario::Scenario;
@@ -84,7 +84,7 @@ mod long {
                     if missing.is_empty() {
                         break;
                     }
-                    let drawn = draw(seed, Demand::of(bug));
+                    let drawn = draw(seed, RandomOptions::of(bug));
                     if drawn.violation().is_some() {
                         missing.retain(|own| *own != mode(&drawn.trial.config));
                     }

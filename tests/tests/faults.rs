@@ -5,7 +5,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::shrink::shrink;
-use lockstep_core::lab::faults::{Demand, Drawn, MAX_SEEDS, USUAL_STEPS, draw};
+use lockstep_core::lab::faults::{MAX_SEEDS, RandomOptions, RandomRun, USUAL_STEPS, draw};
 use lockstep_core::labs::brokers::protocol::node::Node;
 use lockstep_core::labs::cache::protocol::operation::Outcome;
 use lockstep_core::labs::detectors::checks::DetectorCheck;
@@ -116,13 +116,13 @@ suites! {
     declared: Lab::with_protocol().filter(|lab| lab.manifest().is_some()).map(Suite::of);
 }
 
-fn grants_locks(drawn: &Drawn) -> bool {
+fn grants_locks(drawn: &RandomRun) -> bool {
     let locks = drawn.run.monitor.locks().expect("it is the lock lab");
     locks.moves().any(|(moves, _)| moves.len() > 1)
 }
 
 /// Counts the operations that the caches have answered.
-fn answered(drawn: &Drawn) -> usize {
+fn answered(drawn: &RandomRun) -> usize {
     let nodes = drawn.run.world.nodes().iter();
     let caches = nodes.filter_map(|node| node.process.cache_node()?.cache());
     let is_answered = |outcome| !matches!(outcome, Outcome::Pending | Outcome::Unknown);
@@ -134,12 +134,12 @@ fn answered(drawn: &Drawn) -> usize {
 }
 
 /// Counts how often a consumer has processed a message.
-fn worked(drawn: &Drawn) -> u64 {
+fn worked(drawn: &RandomRun) -> u64 {
     let nodes = drawn.run.world.nodes().iter();
     nodes.filter_map(|node| Some(node.process.own::<Node>()?.consumer()?.works())).sum()
 }
 
-fn has_fault_free_period(drawn: &Drawn) -> bool {
+fn has_fault_free_period(drawn: &RandomRun) -> bool {
     drawn.run.monitor.verdict(DetectorCheck::LivingTrusted.into()).name() == "holds"
 }
 
@@ -155,7 +155,7 @@ fn runs_that_once_failed_a_check_stay_fixed() {
 #[test]
 fn a_shrunk_run_of_raft_has_no_choice_to_spare() {
     for bug in [Bug::VoteTwice, Bug::LeaderDropsEntries, Bug::NoConsistencyCheck] {
-        let demand = Demand::of(bug.into());
+        let demand = RandomOptions::of(bug.into());
         let (trial, violation) = (0..MAX_SEEDS)
             .find_map(|seed| {
                 let drawn = draw(seed, demand);
@@ -178,14 +178,14 @@ fn a_shrunk_run_of_raft_has_no_choice_to_spare() {
 
 #[test]
 fn a_run_in_which_nothing_can_happen_any_more_comes_to_its_end() {
-    let demand = Demand { wild: true, lab: Lab::Cache, bug: None };
+    let demand = RandomOptions { wild: true, lab: Lab::Cache, bug: None };
     let drawn = draw(924_743_807_526, demand);
     assert_eq!(drawn.run.world.under_way(), 0, "the seed has lost what it was chosen for");
 }
 
 #[test]
 fn nothing_is_put_down_for_after_the_longest_run() {
-    let drawn = draw(707_614_455_956, Demand { wild: true, lab: Lab::Cache, bug: None });
+    let drawn = draw(707_614_455_956, RandomOptions { wild: true, lab: Lab::Cache, bug: None });
     assert!(drawn.trial.end.time_us > LONGEST_RUN_US * 9 / 10, "{:?}", drawn.trial.end);
 }
 
@@ -194,7 +194,8 @@ mod long {
 
     #[test]
     fn a_run_of_raft_takes_about_the_default_number_of_steps() {
-        let steps: u64 = (0..400).map(|seed| draw(seed, Demand::default()).run.world.steps()).sum();
+        let steps: u64 =
+            (0..400).map(|seed| draw(seed, RandomOptions::default()).run.world.steps()).sum();
         let expected = USUAL_STEPS * 9 / 10..=USUAL_STEPS * 11 / 10;
         assert!(expected.contains(&(steps / 400)), "{} steps a run", steps / 400);
     }

@@ -3,7 +3,7 @@
 use lockstep_core::analysis::timeline_data::TimelineData;
 use lockstep_core::analysis::why::Inquiry;
 use lockstep_core::lab::faults::shrink::shrink_disagreement;
-use lockstep_core::lab::faults::{Demand, Drawn, draw, draw_with_liars};
+use lockstep_core::lab::faults::{RandomOptions, RandomRun, draw, draw_with_liars};
 use lockstep_core::lab::metrics::{Survey, text};
 use lockstep_core::lab::{Choice, EventKind, Lab, Session};
 use lockstep_core::scenario::export::{Export, Format};
@@ -17,16 +17,22 @@ const LABS: [Lab; 2] = [Lab::Raft, Lab::Paxos];
 /// The number of runs of each lab that are read in every way, in a long sample.
 const RUNS: usize = 3;
 
-fn drawn(lab: Lab, seed: u64, max_liars: u8) -> Drawn {
-    draw_with_liars(seed, Demand { lab, wild: seed % 2 == 1, bug: None }, Some(max_liars))
+fn drawn(lab: Lab, seed: u64, max_liars: u8) -> RandomRun {
+    draw_with_liars(seed, RandomOptions { lab, wild: seed % 2 == 1, bug: None }, Some(max_liars))
 }
 
 #[test]
 fn no_server_lies_unless_liars_are_asked_for_and_the_lab_has_them() {
     for (lab, seed) in LABS.into_iter().flat_map(|lab| (0..10).map(move |seed| (lab, seed))) {
-        assert!(draw(seed, Demand { lab, ..Demand::default() }).run.world.liars().is_empty());
+        assert!(
+            draw(seed, RandomOptions { lab, ..RandomOptions::default() })
+                .run
+                .world
+                .liars()
+                .is_empty()
+        );
     }
-    let locks = Demand { lab: Lab::Locks, ..Demand::default() };
+    let locks = RandomOptions { lab: Lab::Locks, ..RandomOptions::default() };
     assert_eq!(draw_with_liars(1, locks, Some(2)).trial, draw(1, locks).trial);
 }
 

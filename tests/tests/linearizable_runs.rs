@@ -6,7 +6,7 @@ use lockstep_core::check::Check;
 use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::lab::config::Preset;
-use lockstep_core::lab::faults::{Demand, Trial, draw};
+use lockstep_core::lab::faults::{RandomOptions, Trial, draw};
 use lockstep_core::lab::linearizability::{BUDGET, HistoryJudge, judge};
 use lockstep_core::lab::view::{OperationView, OutcomeView};
 use lockstep_core::lab::{Choice, LabConfig, Session};
@@ -27,7 +27,7 @@ const PLANTED_RUNS: u64 = 400;
 
 /// Plays a run with `bug` until one second after another check detects the bug.
 fn ran(seed: u64, bug: Bug) -> Session {
-    let trial = draw(seed, Demand::of(bug.into())).trial;
+    let trial = draw(seed, RandomOptions::of(bug.into())).trial;
     let end = Moment::after(trial.end.time_us + SECOND_US);
     played(Trial { end, ..trial })
 }

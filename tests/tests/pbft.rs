@@ -1,6 +1,6 @@
 //! The PBFT lab against results from outside, and the rules that no check covers.
 
-use lockstep_core::lab::faults::{Demand, draw, draw_with_liars};
+use lockstep_core::lab::faults::{RandomOptions, draw, draw_with_liars};
 use lockstep_core::lab::view::message_kind_name;
 use lockstep_core::lab::{Event, EventKind, Lab, Session, TraceEvent};
 use lockstep_core::labs::pbft::picture::{Board, Stage, Tag};
@@ -159,7 +159,11 @@ fn a_disagreement_names_both_honest_replicas() {
 #[test]
 fn two_liars_among_four_cause_a_disagreement_within_1000_random_runs() {
     let disagrees = |seed| {
-        let drawn = draw_with_liars(seed, Demand { lab: Lab::Pbft, ..Demand::default() }, Some(2));
+        let drawn = draw_with_liars(
+            seed,
+            RandomOptions { lab: Lab::Pbft, ..RandomOptions::default() },
+            Some(2),
+        );
         assert_eq!(drawn.violation(), None, "seed {seed}");
         drawn.trial.config.servers == 4 && drawn.disagreement().is_some()
     };
@@ -304,7 +308,8 @@ mod long {
     fn a_shortened_journal_restores_the_same_state_as_the_whole_one() {
         let mut shortened = 0;
         for seed in 0..sample::runs(150) {
-            let trial = draw(seed, Demand { lab: Lab::Pbft, ..Demand::default() }).trial;
+            let trial =
+                draw(seed, RandomOptions { lab: Lab::Pbft, ..RandomOptions::default() }).trial;
             let mut run = trial.config.begin(seed, false);
             let mut wholes = vec![Journal::default(); trial.config.servers.into()];
             while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {

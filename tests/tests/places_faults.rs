@@ -4,7 +4,7 @@
 
 use lockstep_core::analysis::condition::scope::Scope;
 use lockstep_core::analysis::futures::Fear;
-use lockstep_core::lab::faults::{Demand, Families, Family, Trial, draw};
+use lockstep_core::lab::faults::{Families, Family, RandomOptions, Trial, draw};
 use lockstep_core::lab::{Choice, Lab, LabConfig, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::history::keep_ascending;
@@ -47,7 +47,7 @@ fn assert_sound(trial: Trial) {
 /// Replays a lab's random runs with places, in which nodes also move and places are cut off.
 fn random_runs(lab: Lab) {
     for seed in 0..seeds() {
-        let mut trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
+        let mut trial = draw(seed, RandomOptions { lab, ..RandomOptions::default() }).trial;
         trial.config = placed(&trial.config, seed);
         let (names, places) = (trial.config.names(), trial.config.places.clone());
         for (at, choice) in trial.choices.iter_mut().filter(|_| seed % 2 == 1) {
@@ -87,7 +87,7 @@ fn default_runs(lab: Lab) {
 /// Checks that a change of power does what the crashes or restarts of the place's nodes do.
 fn power(lab: Lab) {
     for seed in 0..seeds().div_ceil(4) {
-        let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
+        let trial = draw(seed, RandomOptions { lab, ..RandomOptions::default() }).trial;
         let config = placed(&trial.config, seed);
         let Some(&(_, place)) = config.places.nodes.first() else { continue };
         let mut whole = trial.choices.clone();

@@ -2,7 +2,7 @@
 //! protocol is judged during the faults that it tolerates.
 
 use lockstep_core::check::{Check, Kind, Verdict};
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::gallery::Story;
@@ -317,7 +317,8 @@ mod long {
     fn verdicts_agree_with_the_records_of_the_stores_clients() {
         for lab in [Lab::Raft, Lab::Paxos, Lab::Pbft, Lab::Quorums] {
             let mut stuck_runs = 0;
-            let trials = (0..).map(|seed| draw(seed, Demand { lab, wild: false, bug: None }).trial);
+            let trials =
+                (0..).map(|seed| draw(seed, RandomOptions { lab, wild: false, bug: None }).trial);
             for (index, mut trial) in (0..30).zip(trials.filter(|it| it.config.asks_store())) {
                 // A short sample goes on until a run is stuck.
                 if index >= sample::runs(30) && stuck_runs > 0 {
@@ -358,7 +359,7 @@ mod long {
                 if seed >= sample::runs(20) && stuck_runs > 0 {
                     break;
                 }
-                let mut trial = draw(seed, Demand { lab, wild: false, bug: None }).trial;
+                let mut trial = draw(seed, RandomOptions { lab, wild: false, bug: None }).trial;
                 // All requests of a random run, and the first half of its faults. Then one node is
                 // cut off for good.
                 let later = trial.choices.split_off(trial.choices.len() / 2).into_iter();

@@ -1,7 +1,7 @@
 //! The quorums lab in the simulator: its yardsticks, its promises, and the rules that no check
 //! covers. The yardsticks that need no simulator are in `quorums_yardsticks`.
 
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::quorums::Setting;
 use lockstep_core::scenario::Scenario;
@@ -427,7 +427,8 @@ mod long {
     #[test]
     fn at_least_half_of_the_random_runs_promise_linearizability() {
         let is_promised = |seed: &u64| {
-            let trial = draw(*seed, Demand { lab: Lab::Quorums, ..Demand::default() }).trial;
+            let trial =
+                draw(*seed, RandomOptions { lab: Lab::Quorums, ..RandomOptions::default() }).trial;
             faults::played(trial).history_excuse().is_none()
         };
         let promised = (0..200).filter(is_promised).count();

@@ -1,7 +1,7 @@
 //! The whole system after its faults have ended, and the rare faults of random runs.
 
 use lockstep_core::check::{Assumption, Check};
-use lockstep_core::lab::faults::{Demand, Outcome, draw};
+use lockstep_core::lab::faults::{Outcome, RandomOptions, draw};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::system::checks::ShopCheck;
 use lockstep_core::scenario::Scenario;
@@ -67,7 +67,7 @@ mod long {
 
     #[test]
     fn most_random_runs_end_with_an_order_that_ships() {
-        let demand = Demand { lab: Lab::System, ..Demand::default() };
+        let demand = RandomOptions { lab: Lab::System, ..RandomOptions::default() };
         let shipped = (Check::Shop(ShopCheck::ShopRecovers), Outcome::Holds);
         let judged =
             (0..40).filter(|seed| draw(*seed, demand).outcomes().contains(&shipped)).count();
@@ -76,8 +76,11 @@ mod long {
 
     #[test]
     fn random_runs_extend_transactions_lose_any_disk_and_outlast_a_deadline_with_loss() {
-        let trials =
-            |lab| (0..1_000).map(move |seed| draw(seed, Demand { lab, ..Demand::default() }).trial);
+        let trials = |lab| {
+            (0..1_000).map(move |seed| {
+                draw(seed, RandomOptions { lab, ..RandomOptions::default() }).trial
+            })
+        };
         for (lab, choice) in [
             (Lab::Locks, r#""extend": "read""#),
             (Lab::System, r#""extend": "ask price"#),
@@ -89,7 +92,7 @@ mod long {
             );
         }
         let is_late_by_loss = |seed| {
-            let run = draw(seed, Demand { lab: Lab::Cache, ..Demand::default() }).run;
+            let run = draw(seed, RandomOptions { lab: Lab::Cache, ..RandomOptions::default() }).run;
             let verdict = run.monitor.verdict(Check::named("answered").unwrap());
             verdict.assumption() == Some(Assumption::NetworkLossy) && verdict.failure().is_some()
         };

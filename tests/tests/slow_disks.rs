@@ -1,7 +1,7 @@
 //! Slow disks raise no false alarm in any lab, and a void verdict names its true cause.
 
 use lockstep_core::check::{Check, Verdict};
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::{Scenario, event_json};
 use lockstep_core::sim::rules::EngineVersion;
@@ -180,7 +180,7 @@ mod long {
     #[test]
     fn random_runs_have_slow_disks_now_and_then() {
         for lab in LABS_WITH_DISKS {
-            let demand = Demand { lab, ..Demand::default() };
+            let demand = RandomOptions { lab, ..RandomOptions::default() };
             let is_slow = |seed| draw(seed, demand).trial.config.sync_max_us > 200_000;
             assert!((0..200).any(is_slow), "{lab:?}");
         }

@@ -5,7 +5,7 @@
 
 use lockstep_core::check::Check;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::faults::{Demand, MAX_SEEDS, draw};
+use lockstep_core::lab::faults::{MAX_SEEDS, RandomOptions, draw};
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::labs::system::checks::ShopCheck;
 use lockstep_core::labs::system::protocol::rules::Bug;
@@ -13,12 +13,13 @@ use lockstep_core::scenario::Scenario;
 use lockstep_tests::faults::{comes_again, detected, played, shrinks, stays_fixed};
 use lockstep_tests::sample;
 
-const SOUND: Demand = Demand { lab: Lab::System, wild: false, bug: None };
+const SOUND: RandomOptions = RandomOptions { lab: Lab::System, wild: false, bug: None };
 
 /// Returns the first check that detects `bug` in this lab.
 fn detecting(bug: AnyBug) -> Option<Check> {
-    (0..MAX_SEEDS)
-        .find_map(|seed| Some(draw(seed, Demand { bug: Some(bug), ..SOUND }).violation()?.check))
+    (0..MAX_SEEDS).find_map(|seed| {
+        Some(draw(seed, RandomOptions { bug: Some(bug), ..SOUND }).violation()?.check)
+    })
 }
 
 #[test]
@@ -49,13 +50,13 @@ fn fixed_runs_stay_fixed() {
 
 #[test]
 fn a_removed_server_does_not_keep_a_shop_from_finding_the_leader() {
-    let demand = Demand { lab: Lab::System, ..Demand::default() };
+    let demand = RandomOptions { lab: Lab::System, ..RandomOptions::default() };
     assert_eq!(draw(54_001_588, demand).violation(), None);
 }
 
 #[test]
 fn a_random_extension_does_not_sell_one_item_up_to_the_stock_of_another() {
-    let demand = Demand { lab: Lab::System, ..Demand::default() };
+    let demand = RandomOptions { lab: Lab::System, ..RandomOptions::default() };
     for seed in [53_001_211, 53_009_423, 53_011_704] {
         assert_eq!(draw(seed, demand).violation(), None, "seed {seed}");
     }
@@ -67,7 +68,7 @@ mod long {
     #[test]
     fn no_check_fails_without_a_bug() {
         for seed in 0..sample::runs(120) {
-            let demand = Demand { wild: seed % 3 == 0, ..SOUND };
+            let demand = RandomOptions { wild: seed % 3 == 0, ..SOUND };
             assert_eq!(detected(seed, demand, &draw(seed, demand)), None);
         }
     }
@@ -85,13 +86,13 @@ mod long {
 
     #[test]
     fn a_shrunk_run_is_smaller_and_fails_the_same_check() {
-        shrinks(Demand::of(Bug::OldPrice.into()), MAX_SEEDS);
+        shrinks(RandomOptions::of(Bug::OldPrice.into()), MAX_SEEDS);
     }
 
     #[test]
     fn no_planted_bugs_together_make_an_assertion_fail() {
         for seed in 0..sample::runs(24) {
-            let mut trial = draw(seed, Demand { wild: true, ..SOUND }).trial;
+            let mut trial = draw(seed, RandomOptions { wild: true, ..SOUND }).trial;
             let bugs = (seed..).zip(AnyBug::all().filter(|bug| bug.is_of(Lab::System)));
             for (_, bug) in bugs.filter(|(place, _)| place % (5 + seed) == 0) {
                 trial.config.plant(bug).expect("it is of this lab");

@@ -2,7 +2,7 @@
 //! shop's checks.
 
 use lockstep_core::check::{Check, Verdict};
-use lockstep_core::lab::faults::{Demand, draw_with_rush};
+use lockstep_core::lab::faults::{RandomOptions, draw_with_rush};
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::metrics::{Record, Series, Survey};
 use lockstep_core::lab::{Lab, LabConfig, Session};
@@ -19,7 +19,7 @@ use lockstep_tests::sample::is_long_sample;
 const RUSH: &str = include_str!("../../docs/examples/rush.json");
 /// The part of that rush that is measured. Both ends are boundaries of the metrics' buckets.
 const MEASURED_US: (u64, u64) = (1 << 20, 4 << 20);
-const SOUND: Demand = Demand { lab: Lab::System, wild: false, bug: None };
+const SOUND: RandomOptions = RandomOptions { lab: Lab::System, wild: false, bug: None };
 
 fn scenario(text: &str) -> Scenario {
     Scenario::from_json(text).expect("a scenario")
@@ -105,7 +105,7 @@ fn random_faults_in_a_rush_expose_the_bugs_that_need_one() {
         (Bug::SendNotAwaited, ShopCheck::SoldIsShipped),
         (Bug::HomeNeverMoves, ShopCheck::ShippedInTime),
     ] {
-        let violation = |seed| draw_with_rush(seed, Demand::of(bug.into())).violation();
+        let violation = |seed| draw_with_rush(seed, RandomOptions::of(bug.into())).violation();
         assert_eq!((0..100).find_map(violation).map(|it| it.check), Some(check.into()), "{bug:?}");
     }
 }
@@ -150,7 +150,7 @@ mod long {
     #[test]
     fn no_check_fails_in_a_rush_under_random_faults() {
         for seed in 0..12 {
-            let demand = Demand { wild: seed % 3 == 0, ..SOUND };
+            let demand = RandomOptions { wild: seed % 3 == 0, ..SOUND };
             let drawn = draw_with_rush(seed, demand);
             assert!(drawn.trial.config.system().is_some_and(|system| system.features.rush));
             assert_eq!(detected(seed, demand, &drawn), None);

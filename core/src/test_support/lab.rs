@@ -1,6 +1,6 @@
 //! Private parts of sessions and of fault injection.
 
-use crate::lab::faults::{Demand, FaultProfile};
+use crate::lab::faults::{FaultProfile, RandomOptions};
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::reader::EventReader;
 use crate::lab::view::EntryView;
@@ -18,7 +18,7 @@ pub fn branches(lab: Lab) -> &'static [&'static str] {
 }
 
 /// Returns the configuration of a random run, without playing it.
-pub fn drawn_config(seed: u64, demand: Demand) -> LabConfig {
+pub fn drawn_config(seed: u64, demand: RandomOptions) -> LabConfig {
     FaultProfile::draw(&mut Rng::new(seed), demand).config
 }
 

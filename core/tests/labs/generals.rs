@@ -1,14 +1,14 @@
 //! Random fault injection detects a general who breaks the rule, and blames no other.
 
 use lockstep_core::check::Check;
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::labs::generals::checks::GeneralsCheck;
 use lockstep_core::labs::generals::protocol::rules::Bug;
 
 #[test]
 fn an_unconfirmed_attack_is_detected() {
     let violations = (0..200).filter_map(|seed| {
-        let drawn = draw(seed, Demand::of(Bug::AttackUnconfirmed.into()));
+        let drawn = draw(seed, RandomOptions::of(Bug::AttackUnconfirmed.into()));
         drawn.violation().map(|violation| violation.check)
     });
     let violations: Vec<Check> = violations.collect();

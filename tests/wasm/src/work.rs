@@ -2,7 +2,7 @@
 
 use lockstep_core::bench;
 use lockstep_core::lab::Lab;
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::raft::setting::SettingValues;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
@@ -70,7 +70,7 @@ fn steps(lab: &str, steps: u32) -> Option<Done> {
 }
 
 fn random(lab: &str, runs: u32) -> Option<Done> {
-    let demand = Demand { lab: Lab::named(lab)?, ..Demand::default() };
+    let demand = RandomOptions { lab: Lab::named(lab)?, ..RandomOptions::default() };
     let mut all = Done { steps: 0, digest: 0 };
     for seed in 0..runs.into() {
         let drawn = draw(seed, demand);

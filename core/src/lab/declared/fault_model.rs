@@ -7,8 +7,8 @@
 use super::config::own;
 use super::{Config, Manifest, Number, Request};
 use crate::lab::faults::{
-    Aim, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker,
-    network_of,
+    Aim, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, RandomOptions, Rng,
+    Shrinker, network_of,
 };
 use crate::lab::machine::AnyRequest;
 use crate::lab::parts::Schema;
@@ -112,7 +112,7 @@ impl Manifest {
 }
 
 impl FaultModel for Manifest {
-    fn draw(&self, rng: &mut Rng, demand: Demand) -> Option<FaultProfile> {
+    fn draw(&self, rng: &mut Rng, demand: RandomOptions) -> Option<FaultProfile> {
         let mut config = self.usual();
         let only_crashes = rng.once_in(3);
         if !only_crashes {

@@ -68,7 +68,7 @@ impl Lab {
 
 /// The options for generating a random run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Demand {
+pub struct RandomOptions {
     /// The lab to run.
     pub lab: Lab,
     /// Whether faults and settings may violate the assumptions of checks.
@@ -77,7 +77,7 @@ pub struct Demand {
     pub bug: Option<AnyBug>,
 }
 
-impl Demand {
+impl RandomOptions {
     /// Returns the options for sound fault injection that is likely to expose `bug` in its lab.
     #[must_use]
     pub const fn of(bug: AnyBug) -> Self {
@@ -87,7 +87,7 @@ impl Demand {
 
 /// A generated run that has reached its end.
 #[derive(Clone, Debug)]
-pub struct Drawn {
+pub struct RandomRun {
     /// The inputs that reproduce the run.
     pub trial: Trial,
     /// The run's final state.
@@ -96,14 +96,14 @@ pub struct Drawn {
 
 /// Generates the run for `seed`. The run ends early if a check fails.
 #[must_use]
-pub fn draw(seed: u64, demand: Demand) -> Drawn {
+pub fn draw(seed: u64, demand: RandomOptions) -> RandomRun {
     draw_with_liars(seed, demand, None)
 }
 
 /// Generates the run for `seed`, in which up to `max_liars` servers lie. With `None`, the lab
 /// decides. A lab whose servers [cannot lie](Lab::can_lie) ignores the number.
 #[must_use]
-pub fn draw_with_liars(seed: u64, demand: Demand, max_liars: Option<u8>) -> Drawn {
+pub fn draw_with_liars(seed: u64, demand: RandomOptions, max_liars: Option<u8>) -> RandomRun {
     let mut rng = Rng::new(seed);
     let mut profile = FaultProfile::draw(&mut rng, demand);
     if let Some(max) = max_liars.filter(|_| demand.lab.can_lie()) {
@@ -114,7 +114,7 @@ pub fn draw_with_liars(seed: u64, demand: Demand, max_liars: Option<u8>) -> Draw
 
 /// Generates the run for `seed` with the rush on. A lab without a rush runs as under [`draw`].
 #[must_use]
-pub fn draw_with_rush(seed: u64, demand: Demand) -> Drawn {
+pub fn draw_with_rush(seed: u64, demand: RandomOptions) -> RandomRun {
     let mut rng = Rng::new(seed);
     let mut profile = FaultProfile::draw(&mut rng, demand);
     demand.lab.fault_model().add_rush(&mut profile, &mut rng.apart(Apart::Rush));
@@ -122,7 +122,7 @@ pub fn draw_with_rush(seed: u64, demand: Demand) -> Drawn {
 }
 
 /// Plays a run under the faults of `profile`.
-fn play(seed: u64, profile: FaultProfile, rng: Rng) -> Drawn {
+fn play(seed: u64, profile: FaultProfile, rng: Rng) -> RandomRun {
     let config = profile.config.clone();
     let mut run = config.begin(seed, false);
     let mut nemesis = Nemesis::new(profile, rng);
@@ -132,10 +132,10 @@ fn play(seed: u64, profile: FaultProfile, rng: Rng) -> Drawn {
     }
     let choices = nemesis.into_choices();
     let end = run.world.moment();
-    Drawn { trial: Trial { config, seed, choices, end }, run }
+    RandomRun { trial: Trial { config, seed, choices, end }, run }
 }
 
-impl Drawn {
+impl RandomRun {
     /// Returns the run's first violation, if any.
     #[must_use]
     pub fn violation(&self) -> Option<Violation> {

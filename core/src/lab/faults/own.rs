@@ -5,7 +5,7 @@ use super::nemesis::{Nemesis, Run};
 use super::profile::FaultProfile;
 use super::rng::Rng;
 use super::shrink::Shrinker;
-use super::{AnyBug, Demand, Family};
+use super::{AnyBug, Family, RandomOptions};
 use crate::lab::LabConfig;
 use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::raft::ClusterNode;
@@ -14,7 +14,7 @@ use crate::sim::process::NodeId;
 /// A lab's additions to the fault injection that all labs share.
 pub(crate) trait FaultModel: Sync {
     /// Draws the whole fault profile, for a lab without a Raft cluster. Other labs return `None`.
-    fn draw(&self, _: &mut Rng, _: Demand) -> Option<FaultProfile> {
+    fn draw(&self, _: &mut Rng, _: RandomOptions) -> Option<FaultProfile> {
         None
     }
 

@@ -11,7 +11,7 @@
 use super::bias::lean;
 use super::fault::Fault;
 use super::rng::{Apart, Rng};
-use super::{AnyBug, Demand};
+use super::{AnyBug, RandomOptions};
 use crate::lab::LabConfig;
 use crate::lab::numbered::AnySetting;
 use crate::raft::setting::{Reads, Setting, SettingValues};
@@ -77,14 +77,14 @@ pub(crate) struct Aim {
 const FAULT_FREE_TIMEOUTS: u64 = 2;
 
 impl FaultProfile {
-    pub(crate) fn draw(rng: &mut Rng, demand: Demand) -> Self {
+    pub(crate) fn draw(rng: &mut Rng, demand: RandomOptions) -> Self {
         // A profile that exposes a planted bug may also expose an unknown one.
         let mut apart = rng.apart(Apart::NearBug);
         let near = demand.bug.or_else(|| {
             let bugs: Vec<AnyBug> = AnyBug::all().filter(|bug| bug.lab() == demand.lab).collect();
             (!bugs.is_empty() && apart.once_in(8)).then(|| apart.pick(&bugs))
         });
-        let mut profile = Self::draw_near(rng, Demand { bug: near, ..demand });
+        let mut profile = Self::draw_near(rng, RandomOptions { bug: near, ..demand });
         profile.aim.ambushes = rng.apart(Apart::Ambush).once_in(2);
         if profile.aim.ambushes && profile.aim.spares_requests {
             profile.weights[Fault::Duplicate.place()] = rng.apart(Apart::Double).scale(1, 64);
@@ -127,7 +127,7 @@ impl FaultProfile {
     }
 
     /// Draws a profile that is biased towards exposing `demand.bug`, without planting the bug.
-    pub(crate) fn draw_near(rng: &mut Rng, demand: Demand) -> Self {
+    pub(crate) fn draw_near(rng: &mut Rng, demand: RandomOptions) -> Self {
         let own = demand.lab.fault_model();
         if let Some(profile) = own.draw(rng, demand) {
             return profile;
@@ -206,7 +206,7 @@ impl FaultProfile {
 
     /// Draws a profile for the user's configuration, which it leaves unchanged.
     pub(crate) fn around(config: &LabConfig, wild: bool, rng: &mut Rng) -> Self {
-        let mut profile = Self::draw(rng, Demand { lab: config.lab(), wild, bug: None });
+        let mut profile = Self::draw(rng, RandomOptions { lab: config.lab(), wild, bug: None });
         profile.config = config.clone();
         (profile.settable, profile.own_settable) = (Vec::new(), Vec::new());
         if std::mem::take(&mut profile.aim).spares_requests {

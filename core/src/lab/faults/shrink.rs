@@ -35,7 +35,7 @@ pub(crate) fn shrink_alike(
     shrink_for(trial, Sought::Alike(violation.check, Box::new(is_alike)), violation.moment)
 }
 
-/// Shrinks a run with a [disagreement](super::Drawn::disagreement), and ends it there.
+/// Shrinks a run with a [disagreement](super::RandomRun::disagreement), and ends it there.
 #[must_use]
 pub fn shrink_disagreement(trial: Trial, disagreement: Violation) -> Trial {
     shrink_for(trial, Sought::Disagreement, disagreement.moment)

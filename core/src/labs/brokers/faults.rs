@@ -4,8 +4,8 @@
 
 use super::BrokerConfig;
 use crate::lab::faults::{
-    Aim, Apart, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng,
-    Shrinker, network_of,
+    Aim, Apart, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, RandomOptions,
+    Rng, Shrinker, network_of,
 };
 use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -118,7 +118,7 @@ pub(crate) struct BrokerFaults;
 pub(crate) static FAULT_MODEL: BrokerFaults = BrokerFaults;
 
 impl FaultModel for BrokerFaults {
-    fn draw(&self, rng: &mut Rng, demand: Demand) -> Option<FaultProfile> {
+    fn draw(&self, rng: &mut Rng, demand: RandomOptions) -> Option<FaultProfile> {
         let mut profile = draw(rng);
         draw_window(&mut profile, &mut rng.apart(Apart::Window));
         draw_service_time(&mut profile, &mut rng.apart(Apart::ServiceTime));

@@ -13,7 +13,7 @@ use super::faults::{Faults, checks, draw_config};
 use super::moments::{KeyMoment, key_moments};
 use super::{Challenge, Finding, Part, go};
 use crate::lab::declared::Program;
-use crate::lab::faults::{Drawn, LabRun, Rng, Trial, Violation, directed, shrink};
+use crate::lab::faults::{LabRun, RandomRun, Rng, Trial, Violation, directed, shrink};
 use crate::lab::{LabConfig, Session, TimedChoice};
 use crate::raft::store::Text;
 use crate::sim::run::Goal;
@@ -113,7 +113,7 @@ pub fn attempt_part(program: &Program, seed: u64) -> Attempt {
 
 /// Generates the random run of a seed, for the challenge, part and program of `config`. It is cut
 /// off if `is_enough` holds while faults are injected.
-fn draw(config: LabConfig, seed: u64, is_enough: impl Fn(&LabRun) -> bool) -> (Drawn, Answers) {
+fn draw(config: LabConfig, seed: u64, is_enough: impl Fn(&LabRun) -> bool) -> (RandomRun, Answers) {
     let (mut rng, mut answers) = (Rng::new(seed), Answers::default());
     let challenge = Challenge::of(&config).expect("the run is one of this lab");
     let config = draw_config(config, &mut rng);
@@ -149,7 +149,7 @@ pub fn attempt_again(earlier: &Trial, program: &Program) -> Option<Attempt> {
     })))
 }
 
-fn concluded(drawn: Drawn) -> Attempt {
+fn concluded(drawn: RandomRun) -> Attempt {
     let (faults, world) = (drawn.trial.choices.len(), &drawn.run.world);
     let (steps, digest) = (world.steps(), world.digest().value());
     let failure = drawn.violation().map(|it| Failure::new(drawn.trial, it, &drawn.run));

@@ -2,8 +2,8 @@
 //! workers get stuck.
 
 use crate::lab::faults::{
-    Aim, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker,
-    network_of,
+    Aim, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, RandomOptions, Rng,
+    Shrinker, network_of,
 };
 use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -80,7 +80,7 @@ pub(crate) struct DetectorsFaults;
 pub(crate) static FAULT_MODEL: DetectorsFaults = DetectorsFaults;
 
 impl FaultModel for DetectorsFaults {
-    fn draw(&self, rng: &mut Rng, demand: Demand) -> Option<FaultProfile> {
+    fn draw(&self, rng: &mut Rng, demand: RandomOptions) -> Option<FaultProfile> {
         let mut profile = draw(rng);
         if let Some(AnyBug::Detector(bug)) = demand.bug {
             lean(bug, &mut profile, rng);

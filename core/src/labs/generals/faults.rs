@@ -6,7 +6,8 @@
 use super::GeneralsConfig;
 use crate::lab::LabConfig;
 use crate::lab::faults::{
-    Aim, Demand, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker, network_of,
+    Aim, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, RandomOptions, Rng, Shrinker,
+    network_of,
 };
 use crate::lab::machine::AnyTraceEvent;
 use crate::labs::generals::protocol::rules::Setting;
@@ -42,7 +43,7 @@ pub(crate) struct GeneralsFaults;
 pub(crate) static FAULT_MODEL: GeneralsFaults = GeneralsFaults;
 
 impl FaultModel for GeneralsFaults {
-    fn draw(&self, rng: &mut Rng, _: Demand) -> Option<FaultProfile> {
+    fn draw(&self, rng: &mut Rng, _: RandomOptions) -> Option<FaultProfile> {
         let Bounds { low, high } = Setting::Confirmations.bounds();
         let network =
             network_of(rng, Bounds::new(1, 100 * MILLISECOND_US), Often { times: 2, loss: 500 });

@@ -9,7 +9,7 @@ use super::conditions::{MAX_SERVICE_US, MIN_PERCENT, deadline_us, timeouts};
 use super::config::{MAX_LINES, Size, SystemConfig, own, own_mut};
 use crate::check::MAX_DRIFT_PPM;
 use crate::lab::faults::{
-    Apart, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Rng, Shrinker,
+    Apart, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, RandomOptions, Rng, Shrinker,
 };
 use crate::lab::machine::{AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -74,7 +74,7 @@ fn layer_of(fault: u8) -> Option<&'static dyn FaultModel> {
 }
 
 impl FaultModel for SystemFaults {
-    fn draw(&self, rng: &mut Rng, demand: Demand) -> Option<FaultProfile> {
+    fn draw(&self, rng: &mut Rng, demand: RandomOptions) -> Option<FaultProfile> {
         let mut profile = draw(rng, demand);
         add_shop(&mut profile, rng, demand);
         let by_default = rng.apart(Apart::DefaultSettings).once_in(8);
@@ -208,7 +208,7 @@ fn resize(config: &mut LabConfig, size: Size) {
 }
 
 /// Draws a fault profile for each layer and merges them into one.
-fn draw(rng: &mut Rng, demand: Demand) -> FaultProfile {
+fn draw(rng: &mut Rng, demand: RandomOptions) -> FaultProfile {
     // Bugs of Raft and of the shop are searched for with the lock lab's fault profile.
     let leading = match demand.bug {
         Some(bug) => LAYERS.iter().position(|lab| *lab == bug.lab()).unwrap_or(0),
@@ -217,7 +217,7 @@ fn draw(rng: &mut Rng, demand: Demand) -> FaultProfile {
     let of_layer = |&lab: &Lab| {
         FaultProfile::draw_near(
             rng,
-            Demand { lab, bug: demand.bug.filter(|bug| bug.is_of(lab)), ..demand },
+            RandomOptions { lab, bug: demand.bug.filter(|bug| bug.is_of(lab)), ..demand },
         )
     };
     let layers: Vec<FaultProfile> = LAYERS.iter().map(of_layer).collect();
@@ -276,7 +276,7 @@ fn config_of(layers: &[FaultProfile], leading: usize, rng: &mut Rng) -> LabConfi
 }
 
 /// Draws the shop's stock, settings and fault weights.
-fn add_shop(profile: &mut FaultProfile, rng: &mut Rng, demand: Demand) {
+fn add_shop(profile: &mut FaultProfile, rng: &mut Rng, demand: RandomOptions) {
     let own = own_mut(&mut profile.config);
     for item in &mut own.items[..own.locks.resources.len()] {
         item.pieces = rng.pick(&[2, 10, 100, 1_000]);

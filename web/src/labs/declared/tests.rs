@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lockstep_core::lab::declared::{Fields, Number};
-use lockstep_core::lab::faults::{Demand, draw};
+use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::machine::AnyTraceEvent as LabNote;
 use lockstep_core::lab::{EventKind, Lab, TraceEvent};
 use lockstep_core::scenario::gallery::Story;
@@ -106,7 +106,8 @@ fn only_a_running_timer_can_be_fired() {
 fn a_configuration_comes_back_from_its_form_and_a_wrong_number_starts_nothing() {
     for lab in Lab::manifests().map(|manifest| manifest.lab) {
         for seed in 0..20 {
-            let mut config = draw(seed, Demand { lab, ..Demand::default() }).trial.config;
+            let mut config =
+                draw(seed, RandomOptions { lab, ..RandomOptions::default() }).trial.config;
             config.network = lockstep_core::lab::LabConfig::usual(lab).network;
             let mut new_run = NewRun::of(&config);
             assert_eq!(new_run.config(), Some(config), "{lab:?}, seed {seed}");
@@ -122,7 +123,7 @@ fn names_in_runs(lab: Lab) -> BTreeSet<&'static str> {
     let mut names = BTreeSet::new();
     let of = |fields: &Fields| fields.iter().map(|(name, _)| name).collect::<Vec<_>>();
     for seed in 0..sample::runs(50) {
-        let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
+        let trial = draw(seed, RandomOptions { lab, ..RandomOptions::default() }).trial;
         let mut run = trial.config.begin(seed, true);
         while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
         for event in run.world.take_events() {
@@ -191,7 +192,7 @@ fn every_rule_has_words_and_code_and_fires_only_where_it_is_listed() {
             {
                 break;
             }
-            let trial = draw(seed, Demand { lab, ..Demand::default() }).trial;
+            let trial = draw(seed, RandomOptions { lab, ..RandomOptions::default() }).trial;
             let mut run = trial.config.begin(seed, true);
             while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
             let config = trial.config.declared().expect("the lab is a declared one");

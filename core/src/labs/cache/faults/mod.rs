@@ -22,8 +22,8 @@ use super::CacheConfig;
 use crate::check::MAX_DRIFT_PPM;
 use crate::lab::LabConfig;
 use crate::lab::faults::{
-    Aim, Demand, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, Rng, Shrinker,
-    USUAL_STEPS, network_of,
+    Aim, Family, Fault, FaultModel, FaultProfile, LabRun, Nemesis, Often, RandomOptions, Rng,
+    Shrinker, USUAL_STEPS, network_of,
 };
 use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
@@ -89,7 +89,7 @@ pub(crate) struct CacheFaults;
 pub(crate) static FAULT_MODEL: CacheFaults = CacheFaults;
 
 impl FaultModel for CacheFaults {
-    fn draw(&self, rng: &mut Rng, demand: Demand) -> Option<FaultProfile> {
+    fn draw(&self, rng: &mut Rng, demand: RandomOptions) -> Option<FaultProfile> {
         Some(draw(rng, demand))
     }
 
@@ -167,7 +167,7 @@ impl FaultModel for CacheFaults {
 }
 
 /// Draws a fault profile for the cache lab.
-fn draw(rng: &mut Rng, demand: Demand) -> FaultProfile {
+fn draw(rng: &mut Rng, demand: RandomOptions) -> FaultProfile {
     let config = draw_config(rng, demand.wild);
     let longest_us = config.network.delay_max_us;
     let shortest_us = config.network.delay_min_us.max(1);

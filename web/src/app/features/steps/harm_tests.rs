@@ -150,7 +150,7 @@ fn a_lost_message_stays_in_mid_flight_when_the_rule_is_restored() {
 mod long {
     use std::collections::BTreeSet;
 
-    use lockstep_core::lab::faults::{Demand, draw};
+    use lockstep_core::lab::faults::{RandomOptions, draw};
     use lockstep_tests::faults::played;
     use lockstep_tests::sample;
 
@@ -169,7 +169,7 @@ mod long {
         let seeds = if sample::is_long_sample() { 60 } else { 3 };
         let (open, mut untold) = (paused(Lab::Raft).run, BTreeSet::new());
         for bug in Lab::with_protocol().flat_map(Quiz::breakable) {
-            let runs = (0..seeds).map(|seed| draw(seed, Demand::of(bug)));
+            let runs = (0..seeds).map(|seed| draw(seed, RandomOptions::of(bug)));
             for drawn in runs.filter(|it| it.violation().is_some()) {
                 let run = open.with_session(played(drawn.trial), open.window.form);
                 untold.extend(

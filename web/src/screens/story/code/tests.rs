@@ -4,7 +4,7 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lockstep_core::lab::cluster::Rule as RaftRule;
-use lockstep_core::lab::faults::{Demand, Trial, draw};
+use lockstep_core::lab::faults::{RandomOptions, Trial, draw};
 use lockstep_core::lab::{Event, Lab, Session};
 use lockstep_core::scenario::gallery::{ShortLink, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
@@ -147,7 +147,7 @@ fn random_firing(key: &str) -> Option<String> {
     let lab = Lab::ALL.into_iter().find(|lab| key.split('/').next() == Some(lab.name()))?;
     let firing = |seed| {
         let Trial { config, seed, mut choices, end } =
-            draw(seed, Demand { lab, wild: false, bug: None }).trial;
+            draw(seed, RandomOptions { lab, wild: false, bug: None }).trial;
         let mut session = Session::open(&config, seed, choices.clone());
         session.go(Goal::Moment(end));
         let events = session.events(1, session.steps().min(3_000));
