@@ -16,7 +16,7 @@ use lockstep_core::labs::cache::protocol::event::{CacheEvent, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
 use lockstep_core::labs::cache::protocol::operation::Outcome;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
-use lockstep_core::labs::cache::situation::{CacheSituation, Going};
+use lockstep_core::labs::cache::situation::{CacheSituation, Status};
 use lockstep_core::labs::cache::view::LineView;
 use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Cursor, Scenario};
@@ -329,20 +329,20 @@ fn losses_are_said_to_be_bounded_only_where_a_bound_is_set() {
 fn the_headline_tells_whom_a_home_waits_for_and_then_what_may_be_lost() {
     let going = |time_ms| cache(&at(story!("cache-owner-crash"), 0, time_ms)).situation.going;
     let line = || "x".to_owned();
-    let waiting = Going::WaitingOut { node: n(1), home: NodeName::Home(1), line: line() };
+    let waiting = Status::WaitingOut { node: n(1), home: NodeName::Home(1), line: line() };
     assert_eq!((going(122), going(200)), (waiting.clone(), waiting));
-    assert_eq!(going(300), Going::Lost { line: line(), node: n(1), kept: false });
+    assert_eq!(going(300), Status::Lost { line: line(), node: n(1), kept: false });
 }
 
 #[test]
 fn the_headline_tells_who_waits_and_what_is_on_its_way_before_it_says_that_nothing_is() {
     let going = |story, time_ms| cache(&at(story, 0, time_ms)).situation.going;
-    let waits = Going::Pending { node: n(2), operation: "read x".to_owned() };
+    let waits = Status::Pending { node: n(2), operation: "read x".to_owned() };
     assert_eq!(going(story!("cache-partitioned-sharer"), 350), waits);
     let (line, from, to) = ("x".to_owned(), NodeName::Home(1), n(2));
-    let travels = Going::Travelling { says: "Inv", line, from, to };
+    let travels = Status::Travelling { says: "Inv", line, from, to };
     assert_eq!(going(Story::of_bug(Bug::InvalidationsNotAwaited), 100), travels);
-    assert_eq!(going(story!("cache-partitioned-sharer"), 590), Going::Quiet);
+    assert_eq!(going(story!("cache-partitioned-sharer"), 590), Status::Quiet);
 }
 
 #[test]
@@ -350,16 +350,16 @@ fn where_a_rule_is_broken_the_headline_tells_what_happened_and_not_the_rule() {
     let situation = |bug, time_ms| cache(&at(Story::of_bug(bug), 0, time_ms)).situation;
     let x = || "x".to_owned();
     let handing =
-        |to_write, keeps| Going::Handing { from: n(1), to: n(2), line: x(), to_write, keeps };
+        |to_write, keeps| Status::Handing { from: n(1), to: n(2), line: x(), to_write, keeps };
     assert_eq!(situation(Bug::OwnerKeepsExclusive, 52).going, handing(false, Some("M")));
     assert_eq!(situation(Bug::OwnerNotChanged, 52).going, handing(true, None));
     // The owner is asked, and says nothing.
-    let forgotten = Going::Fetching { node: n(2), line: x(), to_write: true, message: None };
+    let forgotten = Status::Fetching { node: n(2), line: x(), to_write: true, message: None };
     assert_eq!(situation(Bug::ForwardUnanswered, 49).going, forgotten);
     // Whoever was given up too early has its copy still.
-    let lost = Going::Lost { line: x(), node: n(1), kept: true };
+    let lost = Status::Lost { line: x(), node: n(1), kept: true };
     assert_eq!(situation(Bug::ReclaimTooEarly, 40).going, lost);
-    let acks = Going::Invalidating { writer: n(1), line: x(), left: 1, readers: Vec::new() };
+    let acks = Status::Invalidating { writer: n(1), line: x(), left: 1, readers: Vec::new() };
     assert_eq!(situation(Bug::AckSentHome, 90).going, acks);
     let copies = |bug, time_ms| {
         let CacheSituation { modified, kept, outdated, .. } = situation(bug, time_ms);

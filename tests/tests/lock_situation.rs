@@ -8,7 +8,7 @@ use lockstep_core::lab::Session;
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::bug::Bug;
 use lockstep_core::labs::locks::protocol::command::Cause;
-use lockstep_core::labs::locks::situation::Going;
+use lockstep_core::labs::locks::situation::Status;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
@@ -32,7 +32,7 @@ fn at(session: &mut Session, time_ms: u64) -> LocksView {
 }
 
 /// What is said one after another, step by step, up to a time.
-fn told(session: &mut Session, until_ms: u64) -> Vec<Going> {
+fn told(session: &mut Session, until_ms: u64) -> Vec<Status> {
     let mut told = Vec::new();
     while session.moment().time_us < until_ms * 1_000 {
         session.go(Goal::Steps(session.steps() + 1));
@@ -51,31 +51,31 @@ const OPPOSITE: &str = r#"{"servers":3,"clients":2,"scripts":{
 #[test]
 fn before_anybody_leads_nobody_is_granted_anything() {
     let mut session = open(OPPOSITE, "[]");
-    assert_eq!(at(&mut session, 10).situation.going, Going::Undecided { table: 0 });
+    assert_eq!(at(&mut session, 10).situation.going, Status::Undecided { table: 0 });
 }
 
 #[test]
 fn a_deadlock_is_told_then_who_is_to_give_way_then_that_it_was_aborted() {
     let told = told(&mut open(OPPOSITE, "[]"), 700);
-    let circle = |going: &Going| match going {
-        Going::Deadlock { victim: None, soft: false, cycle, .. } => cycle.len() == 2,
+    let circle = |going: &Status| match going {
+        Status::Deadlock { victim: None, soft: false, cycle, .. } => cycle.len() == 2,
         _ => false,
     };
-    let condemned = Going::Deadlock {
+    let condemned = Status::Deadlock {
         cycle: vec![Client(1), Client(2)],
         victim: Some(Client(2)),
         soft: false,
         by_rule: true,
         unattended: None,
     };
-    let aborted = Going::Aborted {
+    let aborted = Status::Aborted {
         client: Client(2),
         cause: Cause::Deadlock,
         phantom: false,
         claimed: false,
         keeps: None,
     };
-    let place = |what: &dyn Fn(&Going) -> bool| told.iter().position(what);
+    let place = |what: &dyn Fn(&Status) -> bool| told.iter().position(what);
     let (chosen, over) = (place(&|one| *one == condemned), place(&|one| *one == aborted));
     assert!(chosen.is_some() && chosen < over, "{told:?}");
     assert!(place(&circle).is_none_or(|place| Some(place) < chosen), "{told:?}");
@@ -88,7 +88,7 @@ fn one_who_waits_is_said_to_wait_for_who_holds() {
     let view = at(&mut open(config, "[]"), 600);
     let (client, resource) = (Client(2), "orders".to_owned());
     let holders = vec![Client(1)];
-    assert_eq!(view.situation.going, Going::Waiting { client, resource, holders });
+    assert_eq!(view.situation.going, Status::Waiting { client, resource, holders });
     assert_eq!((view.situation.held, view.situation.waiting), (1, 1));
 }
 
@@ -99,17 +99,17 @@ fn who_slept_past_its_lease_believes_in_what_is_gone_and_without_fencing_an_upda
         "c2":"work 420ms; lock orders x; write; work 900ms"}}"#;
     let choices = r#"[{"at":"400ms","pause":"c1"},{"at":"1500ms","resume":"c1"}]"#;
     let mut session = open(config, choices);
-    let asleep = Going::Asleep { client: Client(1), resource: "orders".to_owned() };
+    let asleep = Status::Asleep { client: Client(1), resource: "orders".to_owned() };
     assert_eq!(at(&mut session, 500).situation.going, asleep);
     let view = at(&mut session, 1_400);
-    let Going::Stale { client: Client(1), ref resource, token, .. } = view.situation.going else {
+    let Status::Stale { client: Client(1), ref resource, token, .. } = view.situation.going else {
         panic!("{:?}", view.situation)
     };
     assert_eq!(resource, "orders");
     let held = &view.resources[0].holders[0];
     assert!(held.client == Client(2) && held.token > token && held.believed, "{held:?}");
     let view = at(&mut session, 4_000);
-    assert_eq!((view.situation.lost, view.situation.going), (1, Going::LostUpdates));
+    assert_eq!((view.situation.lost, view.situation.going), (1, Status::LostUpdates));
 }
 
 /// What is told of somebody who was aborted, in the story of a broken rule: whether there was no
@@ -119,7 +119,7 @@ fn aborted(bug: Bug) -> Vec<(NodeName, bool, bool, Option<String>)> {
     let mut session = story.scenario().open();
     let told = told(&mut session, 500).into_iter();
     let abort = |going| match going {
-        Going::Aborted { client, phantom, claimed, keeps, .. } => {
+        Status::Aborted { client, phantom, claimed, keeps, .. } => {
             Some((client, phantom, claimed, keeps))
         }
         _ => None,
@@ -137,8 +137,8 @@ fn a_victim_that_keeps_its_locks_is_said_to() {
 fn who_only_waits_for_a_deadlock_is_not_said_to_be_the_one_of_its_rule() {
     let story = Story::of_bug(Bug::WrongVictim);
     let told = told(&mut story.scenario().open(), 400);
-    let bystander = |going: &Going| match going {
-        Going::Deadlock { victim, by_rule, .. } => *victim == Some(Client(3)) && !by_rule,
+    let bystander = |going: &Status| match going {
+        Status::Deadlock { victim, by_rule, .. } => *victim == Some(Client(3)) && !by_rule,
         _ => false,
     };
     assert!(told.iter().any(bystander), "{told:?}");
@@ -149,7 +149,7 @@ fn a_reader_does_not_wait_for_a_reader_though_nobody_wakes_it() {
     let story = Story::of_bug(Bug::WakeOnlyOne);
     let view = at(&mut story.scenario().open(), 300);
     let (client, resource) = (Client(3), "stock".to_owned());
-    assert_eq!(view.situation.going, Going::Waiting { client, resource, holders: Vec::new() });
+    assert_eq!(view.situation.going, Status::Waiting { client, resource, holders: Vec::new() });
 }
 
 /// Each table is on three servers of its own, and each client locks something of both.
@@ -162,8 +162,8 @@ const APART: &str = r#"{"servers":6,"clients":2,"groups":2,"resources":["orders"
 fn a_deadlock_over_two_tables_is_no_phantom() {
     let choices = r#"[{"at":"20ms","timeout":"n1"},{"at":"20ms","timeout":"n4"}]"#;
     let told = told(&mut open(APART, choices), 900);
-    let is_it = |going: &Going| match going {
-        Going::Aborted { phantom, claimed, .. } => Some((*phantom, *claimed)),
+    let is_it = |going: &Status| match going {
+        Status::Aborted { phantom, claimed, .. } => Some((*phantom, *claimed)),
         _ => None,
     };
     let aborted: BTreeSet<_> = told.iter().filter_map(is_it).collect();
@@ -175,6 +175,6 @@ fn it_is_told_that_nobody_looks_for_a_deadlock_over_two_tables_without_the_colle
     let choices = r#"[{"at":"20ms","timeout":"n1"},{"at":"20ms","timeout":"n4"},
         {"at":"50ms","crash":"collector"}]"#;
     let going = at(&mut open(APART, choices), 3_000).situation.going;
-    let Going::Deadlock { victim: None, unattended, .. } = going else { panic!("{going:?}") };
+    let Status::Deadlock { victim: None, unattended, .. } = going else { panic!("{going:?}") };
     assert_eq!(unattended, Some(Assumption::CollectorGone));
 }

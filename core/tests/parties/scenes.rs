@@ -1,7 +1,7 @@
 //! Scenes of a few clients that have something to do.
 
 use lockstep_core::labs::locks::protocol::bug::Bug;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::policy::Policy;
@@ -19,7 +19,7 @@ fn led(plan: Plan) -> Bench {
 }
 
 fn all_idle(bench: &Bench) -> bool {
-    bench.clients().all(|client| client.doing() == Doing::Idle)
+    bench.clients().all(|client| client.doing() == ClientStatus::Idle)
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn sleeper(fencing: bool) -> (Bench, Shelf) {
     let features = SettingValues { fencing, ..SettingValues::default() };
     let mut bench = led(Plan { features, ..Plan::default() });
     bench.order(0, "lock a x; read; work 20ms; write");
-    bench.pass_until("it has read", |bench| bench.client(0).doing() == Doing::Working);
+    bench.pass_until("it has read", |bench| bench.client(0).doing() == ClientStatus::Working);
     let sleeper = bench.plan().client(0);
     bench.do_this(&Choice::Pause(sleeper));
     bench.order(1, "lock a x; write");
@@ -94,7 +94,7 @@ fn nobody_who_waits_is_forgotten_when_the_leader_crashes() {
         bench.order(client, "lock a x; write");
     }
     bench.pass_until("three wait", |bench| {
-        bench.clients().filter(|client| client.doing() == Doing::Waiting).count() == 3
+        bench.clients().filter(|client| client.doing() == ClientStatus::Waiting).count() == 3
     });
     let leader = bench.leader(0).expect("somebody leads").id();
     bench.do_this(&Choice::Crash(leader));
@@ -127,7 +127,7 @@ fn a_client_that_comes_back_ends_what_it_had_before() {
     bench.do_this(&Choice::Crash(node));
     bench.do_this(&Choice::Restart(node));
     bench.order(1, "lock a x; write");
-    bench.pass_until("the other waits", |bench| bench.client(1).doing() == Doing::Waiting);
+    bench.pass_until("the other waits", |bench| bench.client(1).doing() == ClientStatus::Waiting);
     let begun_us = bench.world.now_us();
     bench.order(0, "lock b x");
     bench.pass_until("the other is done", |bench| bench.client(1).tally().ended == 1);
@@ -140,12 +140,12 @@ fn who_is_told_to_stop_while_it_waits_is_in_nobodys_way() {
     bench.order(0, "lock a s; work 3s");
     bench.pass_until("it holds", |bench| bench.client(0).holds().count() == 1);
     bench.order(1, "lock a x; repeat");
-    bench.pass_until("it waits", |bench| bench.client(1).doing() == Doing::Waiting);
+    bench.pass_until("it waits", |bench| bench.client(1).doing() == ClientStatus::Waiting);
     bench.order(2, "lock a s; read");
-    bench.pass_until("so does a reader", |bench| bench.client(2).doing() == Doing::Waiting);
+    bench.pass_until("so does a reader", |bench| bench.client(2).doing() == ClientStatus::Waiting);
     bench.stop(1);
     bench.pass_until("the reader is done", |bench| bench.client(2).tally().ended == 1);
-    assert_eq!(bench.client(1).doing(), Doing::Idle);
+    assert_eq!(bench.client(1).doing(), ClientStatus::Idle);
     assert_eq!(bench.client(0).holds().next().map(|(_, held)| held.mode), Some(Mode::Shared));
 }
 
@@ -194,11 +194,13 @@ fn a_vault_that_forgets_reads_takes_a_write_of_who_has_slept() {
             bench.plant(Bug::VaultForgetsReads);
         }
         bench.order(0, "lock a x; read; work 20ms; write");
-        bench.pass_until("it has read", |bench| bench.client(0).doing() == Doing::Working);
+        bench.pass_until("it has read", |bench| bench.client(0).doing() == ClientStatus::Working);
         let sleeper = bench.plan().client(0);
         bench.do_this(&Choice::Pause(sleeper));
         bench.order(1, "lock a s; read; work 1s");
-        bench.pass_until("the other has read", |bench| bench.client(1).doing() == Doing::Working);
+        bench.pass_until("the other has read", |bench| {
+            bench.client(1).doing() == ClientStatus::Working
+        });
         bench.do_this(&Choice::Resume(sleeper));
         bench.pass(SECOND / 2);
         bench.shelf("a").writes

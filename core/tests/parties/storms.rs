@@ -2,7 +2,7 @@
 //! loses an update, and everybody gets on.
 
 use lockstep_core::labs::locks::protocol::bug::Bug;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::policy::Policy;
 use lockstep_core::labs::locks::protocol::setting::SettingValues;
@@ -79,7 +79,7 @@ fn disorder(bench: &Bench) -> Option<(Accessed, Accessed)> {
 
 /// What a client is doing that ends nothing for a long time: it has been left behind, with a wait
 /// that nobody remembers.
-fn left_behind(bench: &mut Bench) -> Option<Doing> {
+fn left_behind(bench: &mut Bench) -> Option<ClientStatus> {
     let before: Vec<u64> = bench.clients().map(|client| client.tally().ended).collect();
     // Timeouts favour nobody: about one run in 25 has a client that is unlucky for 11 to 15 s.
     let is_by_luck = bench.plan().features.policy == Policy::TimeOut;
@@ -124,7 +124,7 @@ fn over_two_tables_no_update_is_lost_and_all_get_on() {
 #[test]
 fn where_a_release_wakes_nobody_somebody_is_left_behind() {
     let mut bench = with_faults(1, Policy::Detect, 1, Some(Bug::LostWakeUp));
-    assert_eq!(left_behind(&mut bench), Some(Doing::Waiting));
+    assert_eq!(left_behind(&mut bench), Some(ClientStatus::Waiting));
 }
 
 #[test]

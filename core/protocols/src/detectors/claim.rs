@@ -13,7 +13,7 @@
 use lockstep_kernel::digest::{Digest, Encode};
 use lockstep_kernel::process::NodeId;
 
-use super::opinion::Opinion;
+use super::opinion::MemberState;
 
 /// A claim about a node's state. The greater of two claims wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -21,14 +21,14 @@ pub struct Claim {
     /// The node's incarnation number.
     pub incarnation: u32,
     /// The claimed state.
-    pub opinion: Opinion,
+    pub opinion: MemberState,
 }
 
 impl Claim {
     /// Returns the claim that a node is alive in `incarnation`.
     #[must_use]
     pub const fn alive(incarnation: u32) -> Self {
-        Self { incarnation, opinion: Opinion::Alive }
+        Self { incarnation, opinion: MemberState::Alive }
     }
 }
 

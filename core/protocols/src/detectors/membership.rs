@@ -23,7 +23,7 @@ use super::kernel::Kernel;
 use super::message::{Group, Packet, Speech};
 use super::note::{Evidence, TraceEvent};
 use super::old::OldRule;
-use super::opinion::Opinion;
+use super::opinion::MemberState;
 use super::probing::{IndirectProbe, Probe};
 use super::setup::NodeConfig;
 use super::suspicion::{Patience, Suspicion};
@@ -141,7 +141,7 @@ impl Membership {
 
     /// Returns the number of members that are not forgotten, including this node.
     pub(super) fn size(&self, setup: &NodeConfig) -> u64 {
-        let listed = |node: &NodeId| self.member(*node).claim.opinion != Opinion::Forgotten;
+        let listed = |node: &NodeId| self.member(*node).claim.opinion != MemberState::Forgotten;
         setup.others().filter(listed).count() as u64 + 1
     }
 
@@ -221,8 +221,9 @@ impl Membership {
         let claim = self.member(to).claim;
         let own_word = spoken.map(Claim::alive);
         // Buddy system: tell a suspect of the suspicion, so that it can refute early (Lifeguard).
-        let warns = self.is_lifeguard() && claim.opinion == Opinion::Suspect;
-        let tells = own_word.is_some_and(|own| claim > own && claim.opinion != Opinion::Forgotten);
+        let warns = self.is_lifeguard() && claim.opinion == MemberState::Suspect;
+        let tells =
+            own_word.is_some_and(|own| claim > own && claim.opinion != MemberState::Forgotten);
         let told = Rumour { about: to, claim, from: setup.node };
         let mut rumours = self.take_piggyback(to, setup);
         if (tells || warns) && !rumours.iter().any(|rumour| rumour.about == to) {
@@ -246,11 +247,11 @@ impl Membership {
             // A suspicion names a node that has raised it. Only independent suspicions count, so
             // passing one on makes no accuser (Lifeguard).
             let suspicion =
-                suspicion.filter(|_| names_accusers && claim.opinion == Opinion::Suspect);
+                suspicion.filter(|_| names_accusers && claim.opinion == MemberState::Suspect);
             let accuser = suspicion.and_then(|suspicion| suspicion.accusers.iter().next());
             Rumour { about, claim, from: accuser.unwrap_or(told_by) }
         });
-        let listed = known.filter(|rumour| rumour.claim.opinion != Opinion::Forgotten);
+        let listed = known.filter(|rumour| rumour.claim.opinion != MemberState::Forgotten);
         self.send(to, listed.collect(), Speech::Sync(answers), setup, kernel);
     }
 
@@ -264,7 +265,7 @@ impl Membership {
     ) {
         // Keep every rumour, unless a planted bug hides from the receiver what is said about it.
         rumours.retain(|rumour| {
-            let of_restart = rumour.claim.opinion == Opinion::Alive;
+            let of_restart = rumour.claim.opinion == MemberState::Alive;
             let bug = if of_restart { Bug::RestartUnheard } else { Bug::SilentToFailed };
             rumour.about != to || !setup.has(bug)
         });
@@ -287,21 +288,22 @@ impl Membership {
         }
         let member = &mut self.members[about.index()];
         let before = member.claim;
-        if before.opinion == Opinion::Forgotten {
+        if before.opinion == MemberState::Forgotten {
             // Forgotten member: only the node itself can announce its return. Any other sender may
             // just have missed the failure.
             let may_return = sender == about || setup.has(Bug::HearsayRevives);
-            if claim.opinion != Opinion::Alive || !may_return {
+            if claim.opinion != MemberState::Alive || !may_return {
                 return;
             }
         } else {
-            let objects = claim.opinion == Opinion::Alive && before.opinion != Opinion::Alive;
+            let objects =
+                claim.opinion == MemberState::Alive && before.opinion != MemberState::Alive;
             if objects && setup.has(Bug::DeafToRefutation) {
                 return;
             }
 
             // The same suspicion again: it may come from a new accuser (Lifeguard).
-            if claim == before && claim.opinion == Opinion::Suspect {
+            if claim == before && claim.opinion == MemberState::Suspect {
                 return self.count_accuser(rumour, setup, kernel);
             }
             let ties = objects && claim.incarnation == before.incarnation;
@@ -313,7 +315,7 @@ impl Membership {
         self.accept_claim(rumour, sender, setup, kernel);
         let size = self.size(setup);
         // New suspicion: start its timeout (SWIM §4.2).
-        if claim.opinion == Opinion::Suspect {
+        if claim.opinion == MemberState::Suspect {
             let (since_us, patience) =
                 (kernel.steady_now_us(), Patience::of(setup, self.is_lifeguard(), size));
             let until_us = since_us + patience.lasts_us(0);
@@ -322,7 +324,7 @@ impl Membership {
                 Some(Suspicion { since_us, until_us, accusers, further: 0, patience });
         }
         // Gossip every accepted claim (SWIM §4.1).
-        if claim.opinion != Opinion::Alive || !setup.has(Bug::GoodNewsKept) {
+        if claim.opinion != MemberState::Alive || !setup.has(Bug::GoodNewsKept) {
             self.queue_rumour(rumour);
         }
     }
@@ -339,25 +341,26 @@ impl Membership {
         let (by, now_us) = (self.group.detector(), kernel.steady_now_us());
         let member = &mut self.members[about.index()];
         let before = member.claim.opinion;
-        let runs_on = claim.opinion == Opinion::Alive && setup.has(Bug::SuspicionRunsOn);
+        let runs_on = claim.opinion == MemberState::Alive && setup.has(Bug::SuspicionRunsOn);
         let suspicion = member.suspicion.take_if(|_| !runs_on);
         (member.claim, member.told_by, member.since_us) = (claim, sender, now_us);
         match (before, claim.opinion) {
-            (Opinion::Alive, Opinion::Alive) | (Opinion::Suspect, Opinion::Suspect) => {}
-            (_, Opinion::Suspect) => kernel.trace(|| TraceEvent::Suspected(about, by, from)),
-            (Opinion::Failed, Opinion::Failed) | (_, Opinion::Forgotten) => {}
-            (_, Opinion::Failed) => kernel.trace(|| {
+            (MemberState::Alive, MemberState::Alive)
+            | (MemberState::Suspect, MemberState::Suspect) => {}
+            (_, MemberState::Suspect) => kernel.trace(|| TraceEvent::Suspected(about, by, from)),
+            (MemberState::Failed, MemberState::Failed) | (_, MemberState::Forgotten) => {}
+            (_, MemberState::Failed) => kernel.trace(|| {
                 let waited = suspicion.filter(|_| sender == setup.node);
                 let evidence = waited.map_or(Evidence::Told(sender), |suspicion| {
                     Evidence::NoObjection(now_us - suspicion.since_us)
                 });
                 TraceEvent::Failed(about, by, evidence)
             }),
-            (before, Opinion::Alive) => kernel.trace(|| {
+            (before, MemberState::Alive) => kernel.trace(|| {
                 let own = Evidence::OwnWord(claim.incarnation);
                 let evidence = if from == about { own } else { Evidence::Told(sender) };
                 match before {
-                    Opinion::Suspect => TraceEvent::Cleared(about, by, evidence),
+                    MemberState::Suspect => TraceEvent::Cleared(about, by, evidence),
                     _ => TraceEvent::Recovered(about, by, evidence),
                 }
             }),
@@ -389,7 +392,7 @@ impl Membership {
     /// is from before the restart, and the node raises its own above it.
     fn handle_own_claim(&mut self, claim: Claim, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let Claim { incarnation, opinion } = claim;
-        let is_accused = opinion != Opinion::Alive && incarnation >= self.incarnation;
+        let is_accused = opinion != MemberState::Alive && incarnation >= self.incarnation;
         // The claim is out of date, or agrees with ours: there is nothing to refute.
         if !is_accused && incarnation <= self.incarnation {
             return;

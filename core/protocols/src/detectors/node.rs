@@ -12,7 +12,7 @@ use super::membership::Membership;
 use super::message::{Group, Packet, Request, Speech};
 use super::note::{Evidence, TraceEvent};
 use super::old::OldRule;
-use super::opinion::{Detector, Detectors, Opinion};
+use super::opinion::{Detector, Detectors, MemberState};
 use super::probing::START_DELAY_STREAM;
 use super::setting::{Sender, SettingValues};
 use super::setup::NodeConfig;
@@ -131,7 +131,8 @@ impl Node {
         let heartbeats = features.heartbeats.then(|| self.watch(about).failed_by());
         let mut failed = heartbeats.unwrap_or_default();
         failed.mark(Detector::Connection, self.setup.streams && !self.is_connected(about));
-        let has_failed = |group| self.group(group).member(about).claim.opinion >= Opinion::Failed;
+        let has_failed =
+            |group| self.group(group).member(about).claim.opinion >= MemberState::Failed;
         failed.mark(Detector::Swim, features.swim && has_failed(Group::Swim));
         failed.mark(Detector::Lifeguard, features.lifeguard && has_failed(Group::Lifeguard));
         failed
@@ -139,11 +140,11 @@ impl Node {
 
     /// Returns a detector's opinion of `about`, or `None` if the detector is disabled.
     #[must_use]
-    pub fn opinion(&self, about: NodeId, by: Detector) -> Option<Opinion> {
+    pub fn opinion(&self, about: NodeId, by: Detector) -> Option<MemberState> {
         if !self.runs(by) {
             return None;
         }
-        let failed = |failed| if failed { Opinion::Failed } else { Opinion::Alive };
+        let failed = |failed| if failed { MemberState::Failed } else { MemberState::Alive };
         Some(match by {
             Detector::Connection => failed(!self.is_connected(about)),
             Detector::Swim => self.group(Group::Swim).member(about).claim.opinion,

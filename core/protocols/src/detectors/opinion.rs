@@ -77,7 +77,7 @@ impl Detectors {
 
 /// One node's opinion of another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Opinion {
+pub enum MemberState {
     /// The node is alive.
     Alive,
     /// The node may have failed, and still has time to refute that.
@@ -88,7 +88,7 @@ pub enum Opinion {
     Forgotten,
 }
 
-impl Opinion {
+impl MemberState {
     /// Tells whether the opinion is anything other than `Alive`.
     #[must_use]
     pub const fn is_bad(self) -> bool {
@@ -121,13 +121,16 @@ pub struct Votes {
 impl Votes {
     /// Counts the opinion of detector `by`, or of all detectors if `by` is `None`. The connection
     /// is the weakest evidence, so it counts only if `by` names it.
-    pub fn of(opinions: impl Iterator<Item = (Detector, Opinion)>, by: Option<Detector>) -> Self {
+    pub fn of(
+        opinions: impl Iterator<Item = (Detector, MemberState)>,
+        by: Option<Detector>,
+    ) -> Self {
         let mut votes = Self::default();
         for (one, opinion) in opinions {
             if by.map_or(one != Detector::Connection, |by| by == one) {
                 votes.all += 1;
                 votes.bad += usize::from(opinion.is_bad());
-                votes.gone += usize::from(opinion >= Opinion::Failed);
+                votes.gone += usize::from(opinion >= MemberState::Failed);
             }
         }
         votes

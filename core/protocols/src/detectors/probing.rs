@@ -12,7 +12,7 @@ use super::kernel::Kernel;
 use super::membership::Membership;
 use super::message::Speech;
 use super::note::TraceEvent;
-use super::opinion::Opinion;
+use super::opinion::MemberState;
 use super::setting::SettingValues;
 use super::setup::NodeConfig;
 use super::suspicion::Patience;
@@ -103,7 +103,7 @@ impl Membership {
         for node in setup.others() {
             let member = self.member(node);
             member.suspicion.iter().for_each(|suspicion| or(suspicion.until_us));
-            if member.claim.opinion == Opinion::Failed && setup.features.forget_us > 0 {
+            if member.claim.opinion == MemberState::Failed && setup.features.forget_us > 0 {
                 or(member.since_us + setup.features.forget_us);
             }
         }
@@ -137,12 +137,17 @@ impl Membership {
             // has been failed for `forget_us` is forgotten (memberlist).
             if member.suspicion.is_some_and(|suspicion| suspicion.until_us <= now_us) {
                 // Rule: confirm_failure
-                self.declare(about, Claim { incarnation, opinion: Opinion::Failed }, setup, kernel);
-            } else if opinion == Opinion::Failed
+                self.declare(
+                    about,
+                    Claim { incarnation, opinion: MemberState::Failed },
+                    setup,
+                    kernel,
+                );
+            } else if opinion == MemberState::Failed
                 && forget_us > 0
                 && member.since_us + forget_us <= now_us
             {
-                member.claim = Claim { incarnation: 0, opinion: Opinion::Forgotten };
+                member.claim = Claim { incarnation: 0, opinion: MemberState::Forgotten };
                 self.drop_rumour(about);
                 let by = self.group.detector();
                 kernel.trace(|| TraceEvent::Forgotten(about, by));
@@ -199,13 +204,13 @@ impl Membership {
         // Neither the target nor a helper has sent an ack in this period.
         let Claim { incarnation, opinion } = self.member(probe.target).claim;
         // The target is already failed or forgotten.
-        if !matches!(opinion, Opinion::Alive | Opinion::Suspect) {
+        if !matches!(opinion, MemberState::Alive | MemberState::Suspect) {
             return;
         }
         let may_object = setup.features.suspicion > 0;
         // No ping of this period was answered: suspect the target (SWIM §4.2). If suspicion is
         // disabled, declare it failed (SWIM §3.1).
-        let opinion = if may_object { Opinion::Suspect } else { Opinion::Failed };
+        let opinion = if may_object { MemberState::Suspect } else { MemberState::Failed };
         let mut claim = Claim { incarnation, opinion };
         if setup.has(Bug::RaisedByOthers) {
             claim.incarnation += 1;
@@ -233,7 +238,10 @@ impl Membership {
     /// (SWIM §4.3).
     fn next_target(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) -> Option<NodeId> {
         let is_probed = |node: &NodeId| {
-            matches!(self.members[node.index()].claim.opinion, Opinion::Alive | Opinion::Suspect)
+            matches!(
+                self.members[node.index()].claim.opinion,
+                MemberState::Alive | MemberState::Suspect
+            )
         };
         self.round.retain(is_probed);
         if self.round.is_empty() || setup.has(Bug::RandomTarget) {
@@ -245,8 +253,9 @@ impl Membership {
     /// Sends a ping-req to randomly chosen live members (SWIM §3.1).
     fn ask_helpers(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
         let Some(Probe { target, number, .. }) = self.probe else { return };
-        let can_help =
-            |node: &NodeId| *node != target && self.member(*node).claim.opinion == Opinion::Alive;
+        let can_help = |node: &NodeId| {
+            *node != target && self.member(*node).claim.opinion == MemberState::Alive
+        };
         let mut helpers =
             shuffled(setup.others().filter(can_help).collect(), HELPERS_STREAM, kernel);
         helpers.truncate(setup.features.helpers.into());

@@ -9,7 +9,7 @@ use lockstep_kernel::world::{World, WorldConfig};
 use super::bug::Bugs;
 use super::message::Request;
 use super::node::Node;
-use super::opinion::{Detector, Opinion};
+use super::opinion::{Detector, MemberState};
 use super::setting::SettingValues;
 use super::setup::NodeConfig;
 
@@ -52,12 +52,12 @@ fn run(world: &mut World<Node>, until_us: u64) {
 }
 
 /// Returns one detector's opinion of `about` at each other running node.
-fn opinions(world: &World<Node>, about: NodeId, by: Detector) -> Vec<Opinion> {
+fn opinions(world: &World<Node>, about: NodeId, by: Detector) -> Vec<MemberState> {
     let others = world.nodes().iter().filter(|node| node.up && node.process.setup().node != about);
     others.filter_map(|node| node.process.opinion(about, by)).collect()
 }
 
-fn all_are(world: &World<Node>, about: NodeId, opinion: Opinion) {
+fn all_are(world: &World<Node>, about: NodeId, opinion: MemberState) {
     for by in Detector::ALL {
         let opinions = opinions(world, about, by);
         assert!(opinions.iter().all(|one| *one == opinion), "{by:?}: {opinions:?}");
@@ -68,16 +68,18 @@ fn all_are(world: &World<Node>, about: NodeId, opinion: Opinion) {
 fn without_faults_all_nodes_are_alive_and_every_detector_finds_a_crash() {
     let mut world = world(5, Transport::Streams, |_| {});
     run(&mut world, 5 * SECOND_US);
-    (0..5).for_each(|node| all_are(&world, NodeId(node), Opinion::Alive));
+    (0..5).for_each(|node| all_are(&world, NodeId(node), MemberState::Alive));
     world.apply(&Choice::Crash(NodeId(2)));
     run(&mut world, 8 * SECOND_US);
-    all_are(&world, NodeId(2), Opinion::Failed);
-    [0, 1, 3, 4].into_iter().for_each(|node| all_are(&world, NodeId(node), Opinion::Alive));
+    all_are(&world, NodeId(2), MemberState::Failed);
+    [0, 1, 3, 4].into_iter().for_each(|node| all_are(&world, NodeId(node), MemberState::Alive));
     run(&mut world, 12 * SECOND_US);
-    assert!(opinions(&world, NodeId(2), Detector::Swim).iter().all(|it| *it == Opinion::Forgotten));
+    assert!(
+        opinions(&world, NodeId(2), Detector::Swim).iter().all(|it| *it == MemberState::Forgotten)
+    );
     world.apply(&Choice::Restart(NodeId(2)));
     run(&mut world, 20 * SECOND_US);
-    (0..5).for_each(|node| all_are(&world, NodeId(node), Opinion::Alive));
+    (0..5).for_each(|node| all_are(&world, NodeId(node), MemberState::Alive));
 }
 
 #[test]
@@ -88,10 +90,10 @@ fn a_partitioned_node_is_declared_failed_and_then_recovers() {
     world.apply(&Choice::Partition(groups));
     run(&mut world, 12 * SECOND_US);
     for by in [Detector::Timeout, Detector::Phi, Detector::PhiAkka, Detector::PhiCassandra] {
-        assert_eq!(opinions(&world, NodeId(3), by), [Opinion::Failed; 3]);
+        assert_eq!(opinions(&world, NodeId(3), by), [MemberState::Failed; 3]);
         assert_eq!(
             opinions(&world, NodeId(0), by)[2],
-            Opinion::Failed,
+            MemberState::Failed,
             "the partitioned node declares the others failed too"
         );
     }
@@ -99,7 +101,7 @@ fn a_partitioned_node_is_declared_failed_and_then_recovers() {
     run(&mut world, 25 * SECOND_US);
     for by in [Detector::Timeout, Detector::PhiAkka, Detector::Swim, Detector::Lifeguard] {
         for node in 0..4 {
-            assert_eq!(opinions(&world, NodeId(node), by), [Opinion::Alive; 3], "{by:?}");
+            assert_eq!(opinions(&world, NodeId(node), by), [MemberState::Alive; 3], "{by:?}");
         }
     }
 }
@@ -115,7 +117,7 @@ fn indirect_probes_bypass_one_bad_link() {
         while world.now_us() < 10 * SECOND_US {
             world.step();
             let of = |node: &Node| node.opinion(to, Detector::Swim);
-            suspected |= of(&world.node(from).process) != Some(Opinion::Alive);
+            suspected |= of(&world.node(from).process) != Some(MemberState::Alive);
         }
         assert_eq!(suspected, helpers == 0);
     }
@@ -129,7 +131,7 @@ fn heartbeats_continue_while_the_worker_is_stalled() {
     world.apply(&Choice::Operate { node: stuck, operation: Request::Work(false) });
     world.apply(&Choice::Operate { node: NodeId(0), operation: Request::Ask(stuck) });
     run(&mut world, 5 * SECOND_US);
-    all_are(&world, stuck, Opinion::Alive);
+    all_are(&world, stuck, MemberState::Alive);
     assert_eq!(world.node(NodeId(0)).process.worker().asked(), (1, 0));
     world.apply(&Choice::Operate { node: stuck, operation: Request::Work(true) });
     run(&mut world, 6 * SECOND_US);

@@ -135,7 +135,7 @@ pub struct Question {
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
-pub enum Doing {
+pub enum ClientStatus {
     /// The client runs no script, or its open transaction has no step left.
     Idle,
     /// The client waits for a table's answer.
@@ -156,7 +156,7 @@ pub enum Doing {
     Resting,
 }
 
-impl Doing {
+impl ClientStatus {
     /// Returns the name used in results.
     #[must_use]
     pub const fn name(self) -> &'static str {
@@ -332,18 +332,20 @@ impl Client {
 
     /// Returns the current activity.
     #[must_use]
-    pub fn doing(&self) -> Doing {
-        let Some(current) = &self.current else { return Doing::Idle };
+    pub fn doing(&self) -> ClientStatus {
+        let Some(current) = &self.current else { return ClientStatus::Idle };
         match current.phase() {
-            Phase::Calling(_) if current.ending().is_some() => Doing::LettingGo,
-            Phase::Calling(calling) if calling.ahead.is_some() => Doing::Waiting,
-            Phase::Calling(_) => Doing::Asking,
-            Phase::Accessing(accessing) if accessing.access.writes.is_some() => Doing::Writing,
-            Phase::Accessing(_) => Doing::Reading,
-            Phase::Working if current.is_idle() => Doing::Idle,
-            Phase::Working => Doing::Working,
-            Phase::BackingOff => Doing::BackingOff,
-            Phase::Resting => Doing::Resting,
+            Phase::Calling(_) if current.ending().is_some() => ClientStatus::LettingGo,
+            Phase::Calling(calling) if calling.ahead.is_some() => ClientStatus::Waiting,
+            Phase::Calling(_) => ClientStatus::Asking,
+            Phase::Accessing(accessing) if accessing.access.writes.is_some() => {
+                ClientStatus::Writing
+            }
+            Phase::Accessing(_) => ClientStatus::Reading,
+            Phase::Working if current.is_idle() => ClientStatus::Idle,
+            Phase::Working => ClientStatus::Working,
+            Phase::BackingOff => ClientStatus::BackingOff,
+            Phase::Resting => ClientStatus::Resting,
         }
     }
 
@@ -351,16 +353,16 @@ impl Client {
     #[must_use]
     pub fn activity(&self) -> Activity {
         match self.doing() {
-            Doing::Waiting => Activity::Waiting,
-            Doing::BackingOff => Activity::BackingOff,
+            ClientStatus::Waiting => Activity::Waiting,
+            ClientStatus::BackingOff => Activity::BackingOff,
             _ if !self.holds.is_empty() => Activity::Holding,
-            Doing::Idle
-            | Doing::Asking
-            | Doing::Reading
-            | Doing::Writing
-            | Doing::Working
-            | Doing::LettingGo
-            | Doing::Resting => Activity::Idle,
+            ClientStatus::Idle
+            | ClientStatus::Asking
+            | ClientStatus::Reading
+            | ClientStatus::Writing
+            | ClientStatus::Working
+            | ClientStatus::LettingGo
+            | ClientStatus::Resting => Activity::Idle,
         }
     }
 

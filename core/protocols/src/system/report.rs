@@ -15,7 +15,7 @@ use lockstep_kernel::node_set::NodeSet;
 
 use super::rules::{Bug, Bugs};
 use crate::detectors::node::Node;
-use crate::detectors::opinion::{Detector, Opinion};
+use crate::detectors::opinion::{Detector, MemberState};
 
 /// The interval at which an unchanged report is resent in case it was lost, in microseconds.
 const REPEAT_US: u64 = 500_000;
@@ -53,7 +53,7 @@ impl Reporter {
         let failed = detectors
             .setup()
             .others()
-            .filter(|about| detectors.opinion(*about, by) >= Some(Opinion::Failed));
+            .filter(|about| detectors.opinion(*about, by) >= Some(MemberState::Failed));
         let report = Report { term, failed: failed.collect() };
         if self
             .last

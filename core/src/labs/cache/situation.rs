@@ -22,7 +22,7 @@ const FRESH_US: u64 = 500 * MILLISECOND_US;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct CacheSituation {
     /// The most important fact.
-    pub going: Going,
+    pub going: Status,
     /// The number of lines that are stale in memory.
     pub modified: u64,
     /// Whether each of those lines has its latest value in some running cache.
@@ -34,7 +34,7 @@ pub struct CacheSituation {
 /// The most important fact about the caches' state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case", tag = "kind")]
-pub enum Going {
+pub enum Status {
     /// A home gave up on a node that may have written a line, so those writes may be lost.
     Lost {
         /// The line.
@@ -142,20 +142,20 @@ fn copies(view: &CacheView) -> impl Iterator<Item = (NodeName, &CopyView)> {
 }
 
 /// Reports the first processor with a pending operation.
-fn pending(view: &CacheView) -> Option<Going> {
+fn pending(view: &CacheView) -> Option<Status> {
     view.caches.iter().filter(|cache| cache.up).find_map(|cache| {
         let operation = cache.operation.as_ref()?.operation.clone();
-        Some(Going::Pending { node: cache.name, operation })
+        Some(Status::Pending { node: cache.name, operation })
     })
 }
 
 /// Reports the first coherence message in flight.
-fn travelling(messages: &[Travelling<'_>]) -> Option<Going> {
+fn travelling(messages: &[Travelling<'_>]) -> Option<Status> {
     let Travelling { from, to, about, .. } = *messages.first()?;
-    Some(Going::Travelling { says: about.says, line: about.name.clone(), from, to })
+    Some(Status::Travelling { says: about.says, line: about.name.clone(), from, to })
 }
 
-fn going(view: &CacheView, messages: &[Travelling<'_>]) -> Option<Going> {
+fn going(view: &CacheView, messages: &[Travelling<'_>]) -> Option<Status> {
     use CacheState::{EI_A, II_A, IM_A, IM_AD, MI_A, SI_A, SM_A, SM_AD};
     let mut losses = view.homes.iter().flat_map(|home| &home.losses);
     let fresh = |time_us: u64| view.time_us < time_us + FRESH_US;
@@ -164,7 +164,7 @@ fn going(view: &CacheView, messages: &[Travelling<'_>]) -> Option<Going> {
             node == lost.node && copy.name == lost.line && copy.status.may_read()
         };
         let kept = copies(view).any(is_it);
-        return Some(Going::Lost { line: lost.line.clone(), node: lost.node, kept });
+        return Some(Status::Lost { line: lost.line.clone(), node: lost.node, kept });
     }
     if let Some(waiting) = waited_out(view) {
         return Some(waiting);
@@ -175,14 +175,14 @@ fn going(view: &CacheView, messages: &[Travelling<'_>]) -> Option<Going> {
         let others = copies(view).filter(|(node, _)| *node != writer);
         let others = others.filter(|(_, held)| held.line == copy.line && held.status.may_read());
         let readers = others.map(|(node, _)| node).collect();
-        return Some(Going::Invalidating { writer, line: copy.name.clone(), left, readers });
+        return Some(Status::Invalidating { writer, line: copy.name.clone(), left, readers });
     }
     if let Some((node, copy)) = find(CacheState::awaits_data) {
         let to_write = matches!(copy.status, IM_AD | SM_AD);
         return Some(awaited(view, messages, (node, copy), to_write));
     }
     let (node, copy) = find(|state| matches!(state, MI_A | EI_A | SI_A | II_A))?;
-    Some(Going::GivingUp { node, line: copy.name.clone() })
+    Some(Status::GivingUp { node, line: copy.name.clone() })
 }
 
 /// Reports the progress of a node's request for a line.
@@ -191,7 +191,7 @@ fn awaited(
     messages: &[Travelling<'_>],
     (node, copy): (NodeName, &CopyView),
     to_write: bool,
-) -> Going {
+) -> Status {
     let line = copy.name.clone();
     let is_own = |message: &&Travelling<'_>| {
         message.about.requester == node && message.about.line == copy.line
@@ -206,15 +206,15 @@ fn awaited(
     if let Some(cache) = from_cache {
         let kept = cache.copies.iter().find(|held| held.line == copy.line);
         let keeps = kept.filter(|held| !held.words.is_empty()).map(|held| held.state);
-        return Going::Handing { from: cache.name, to: node, line, to_write, keeps };
+        return Status::Handing { from: cache.name, to: node, line, to_write, keeps };
     }
     let message = last.map(|message| (message.about.says, message.from, message.to));
-    Going::Fetching { node, line, to_write, message }
+    Status::Fetching { node, line, to_write, message }
 }
 
 /// Reports a node that is down or has no lease left, although the directory lists it as a line's
 /// owner or expects data from it. The home will give up on it by the home's own clock.
-fn waited_out(view: &CacheView) -> Option<Going> {
+fn waited_out(view: &CacheView) -> Option<Status> {
     let gone = |owner: NodeName, home: NodeName| {
         let mut caches = view.caches.iter().filter(|cache| cache.name == owner);
         caches.any(|cache| {
@@ -227,7 +227,7 @@ fn waited_out(view: &CacheView) -> Option<Going> {
         let senders = line.sharers.iter().filter(|_| line.awaits_data);
         let mut needed = line.owner.iter().chain(senders);
         let node = *needed.find(|node| gone(**node, home))?;
-        Some(Going::WaitingOut { node, home, line: line.name.clone() })
+        Some(Status::WaitingOut { node, home, line: line.name.clone() })
     };
     view.lines.iter().filter(|_| view.variant.leases).find_map(of_line)
 }

@@ -6,7 +6,7 @@ use crate::lab::{Choice, Event, EventKind};
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::note::TraceEvent as DetectorNote;
-use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
+use crate::labs::detectors::protocol::opinion::{Detector, MemberState};
 use crate::raft::note::TraceEvent;
 use crate::sim::process::NodeId;
 
@@ -83,7 +83,7 @@ impl Meter for DetectorMeter {
         for (place, by) in Detector::ALL.into_iter().enumerate() {
             let failed = |node: &Node| {
                 let others = node.setup().others();
-                others.filter(|about| node.opinion(*about, by) >= Some(Opinion::Failed)).count()
+                others.filter(|about| node.opinion(*about, by) >= Some(MemberState::Failed)).count()
             };
             record.set(&FAILED, place, nodes().map(failed).sum::<usize>() as u64);
             let mistakes = monitor.map_or(0, |monitor| monitor.record(by).0);

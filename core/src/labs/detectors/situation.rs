@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::view::{DetectorsView, NodeView};
 use crate::lab::NodeName;
-use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
+use crate::labs::detectors::protocol::opinion::{Detector, MemberState};
 
 /// The most important fact about the current state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -54,7 +54,8 @@ fn accusers(view: &DetectorsView, about: NodeName, gone: bool) -> (Vec<NodeName>
     for node in view.nodes.iter().filter(|node| node.up && !node.paused) {
         let thoughts = node.thinks.iter().filter(|thought| thought.about == about);
         for one in thoughts.flat_map(|thought| &thought.opinions) {
-            let counts = if gone { one.opinion >= Opinion::Failed } else { one.opinion.is_bad() };
+            let counts =
+                if gone { one.opinion >= MemberState::Failed } else { one.opinion.is_bad() };
             if counts {
                 nodes.push(node.name);
                 detectors.push(one.by);

@@ -12,7 +12,7 @@ use crate::labs::detectors::protocol::bug::Bug;
 use crate::labs::detectors::protocol::kernel::Kept;
 use crate::labs::detectors::protocol::message::Group;
 use crate::labs::detectors::protocol::node::Node;
-use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
+use crate::labs::detectors::protocol::opinion::{Detector, MemberState};
 use crate::labs::detectors::protocol::setting::SettingValues;
 use crate::raft::ClusterNode;
 use crate::sim::node_set::NodeSet;
@@ -116,7 +116,7 @@ pub struct OpinionView {
     pub by: Detector,
     /// The opinion.
     #[serde(serialize_with = "opinion")]
-    pub opinion: Opinion,
+    pub opinion: MemberState,
     /// φ in thousandths, for a φ detector.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub phi: Option<u64>,
@@ -139,7 +139,7 @@ fn detector<S: Serializer>(detector: &Detector, serializer: S) -> Result<S::Ok, 
     serializer.serialize_str(detector.name())
 }
 
-fn opinion<S: Serializer>(opinion: &Opinion, serializer: S) -> Result<S::Ok, S::Error> {
+fn opinion<S: Serializer>(opinion: &MemberState, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(opinion.name())
 }
 

@@ -7,7 +7,7 @@ use super::view::LabNode;
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::{Names, NodeName};
 use crate::labs::locks::protocol::client::transaction::{Mishap, Phase, Transaction, Why};
-use crate::labs::locks::protocol::client::{Client, Doing};
+use crate::labs::locks::protocol::client::{Client, ClientStatus};
 use crate::labs::locks::protocol::table::LockTable;
 use crate::labs::locks::protocol::{Owner, Token};
 use crate::raft::server::Server;
@@ -26,7 +26,7 @@ pub struct LockerView {
     /// Whether the client is paused.
     pub paused: bool,
     /// The client's current activity.
-    pub doing: Doing,
+    pub doing: ClientStatus,
     /// The steps of its script, as text. Empty if the client is idle.
     pub script: Vec<String>,
     /// The index of the current step.

@@ -5,7 +5,7 @@ use crate::lab::machine::AnyTraceEvent;
 use crate::lab::metrics::{Ended, Meter, Metric, Record, Run};
 use crate::lab::{Event, EventKind, TraceEvent};
 use crate::labs::locks::protocol::client::record::{HistoryEntry, Operation, Outcome};
-use crate::labs::locks::protocol::client::{Client, Doing};
+use crate::labs::locks::protocol::client::{Client, ClientStatus};
 use crate::labs::locks::protocol::command::{Cause, TableRequest};
 use crate::labs::locks::protocol::note::TraceEvent as LockNote;
 
@@ -83,7 +83,7 @@ impl Meter for LockMeter {
 /// Tells whether a client has been asking or queueing for longer than its request timeout.
 fn has_waited_long(client: &Client, now_us: u64) -> bool {
     let is_old = |it: &HistoryEntry| it.invoked_us + client.settings().request_timeout_us < now_us;
-    matches!(client.doing(), Doing::Asking | Doing::Waiting)
+    matches!(client.doing(), ClientStatus::Asking | ClientStatus::Waiting)
         && client.record().last().is_some_and(is_old)
 }
 

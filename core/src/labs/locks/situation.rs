@@ -33,7 +33,7 @@ pub struct LockSituation {
     /// The number of lost writes in the vault.
     pub lost: u64,
     /// The most important fact.
-    pub going: Going,
+    pub going: Status,
     /// The lock manager's settings.
     #[serde(skip)]
     pub features: SettingValues,
@@ -42,7 +42,7 @@ pub struct LockSituation {
 /// The most important fact about the lock manager's state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case", tag = "kind")]
-pub enum Going {
+pub enum Status {
     /// A cluster has no leader that can commit, so it grants no locks.
     Undecided {
         /// The index of the cluster's table.
@@ -125,10 +125,10 @@ pub(super) fn situation(
     let waiting = view.resources.iter().map(|resource| count(resource.queue.len())).sum();
     let lost = view.vault.shelves.iter().map(|shelf| shelf.lost).sum();
     let rest = || match (held, waiting) {
-        (_, 2..) => Going::Queueing,
-        _ if lost > 0 => Going::LostUpdates,
-        (1.., _) => Going::Held,
-        _ => Going::Idle,
+        (_, 2..) => Status::Queueing,
+        _ if lost > 0 => Status::LostUpdates,
+        (1.., _) => Status::Held,
+        _ => Status::Idle,
     };
     let going = undecided(view)
         .or_else(|| deadlock(view, monitor))
@@ -147,12 +147,12 @@ pub const fn is_undecided(raft: &Situation) -> bool {
         || matches!(raft.remark, Remark::NoMajority { .. } | Remark::MinorityLeader { .. })
 }
 
-fn undecided(view: &LocksView) -> Option<Going> {
+fn undecided(view: &LocksView) -> Option<Status> {
     let table = view.tables.iter().position(|table| is_undecided(&table.raft))?;
-    Some(Going::Undecided { table: u8::try_from(table).unwrap_or(u8::MAX) })
+    Some(Status::Undecided { table: u8::try_from(table).unwrap_or(u8::MAX) })
 }
 
-fn deadlock(view: &LocksView, monitor: &LockMonitor) -> Option<Going> {
+fn deadlock(view: &LocksView, monitor: &LockMonitor) -> Option<Status> {
     if view.cycle.is_empty() {
         return None;
     }
@@ -161,7 +161,7 @@ fn deadlock(view: &LocksView, monitor: &LockMonitor) -> Option<Going> {
     let by_rule = condemned.is_some_and(|(name, claimed)| !claimed && view.cycle.contains(&name));
     let mut lit = view.edges.iter().filter(|edge| edge.on_cycle);
     let soft = lit.any(|edge| edge.soft);
-    Some(Going::Deadlock {
+    Some(Status::Deadlock {
         cycle: view.cycle.clone(),
         victim: condemned.map(|(name, _)| name),
         soft,
@@ -184,7 +184,7 @@ fn is_fresh(client: &LockerView, victim: &VictimView, now_us: u64) -> bool {
     client.up && (same && !client.script.is_empty() || just_told && !client.is_open)
 }
 
-fn aborted(view: &LocksView, now_us: u64) -> Option<Going> {
+fn aborted(view: &LocksView, now_us: u64) -> Option<Status> {
     let victims = view.tables.iter().filter_map(|table| {
         let victim = table.victim.as_ref()?;
         let client = view.clients.iter().find(|client| client.name == victim.client)?;
@@ -201,7 +201,7 @@ fn aborted(view: &LocksView, now_us: u64) -> Option<Going> {
     let is_over = view.clients.iter().any(|client| attempt(client) == aborted);
     let holds = |one: &&ResourceView| one.holders.iter().any(|one| one.client == victim.client);
     let keeps = view.resources.iter().find(holds).filter(|_| is_over);
-    Some(Going::Aborted {
+    Some(Status::Aborted {
         client: victim.client,
         cause: victim.cause,
         phantom,
@@ -210,7 +210,7 @@ fn aborted(view: &LocksView, now_us: u64) -> Option<Going> {
     })
 }
 
-fn stale(view: &LocksView) -> Option<Going> {
+fn stale(view: &LocksView) -> Option<Status> {
     view.clients.iter().filter(|client| client.up).find_map(|client| {
         // A client that holds the resource under another token will soon learn that token.
         let holds = |resource: &str| {
@@ -222,23 +222,23 @@ fn stale(view: &LocksView) -> Option<Going> {
         let (resource, token) = (held.resource.clone(), held.token);
         let shelf = view.vault.shelves.iter().find(|shelf| shelf.resource == resource);
         let seen = shelf.map_or(0, |shelf| shelf.seen);
-        Some(Going::Stale { client: client.name, resource, token, seen })
+        Some(Status::Stale { client: client.name, resource, token, seen })
     })
 }
 
-fn asleep(view: &LocksView) -> Option<Going> {
+fn asleep(view: &LocksView) -> Option<Status> {
     view.clients.iter().filter(|client| client.up && client.paused).find_map(|client| {
         let resource = client.holds.first()?.resource.clone();
-        Some(Going::Asleep { client: client.name, resource })
+        Some(Status::Asleep { client: client.name, resource })
     })
 }
 
-fn waiting_alone(view: &LocksView) -> Option<Going> {
+fn waiting_alone(view: &LocksView) -> Option<Status> {
     let mut waits = view.resources.iter().filter(|resource| !resource.queue.is_empty());
     let (resource, None) = (waits.next()?, waits.next()) else { return None };
     let [waiter] = &resource.queue[..] else { return None };
     let others = resource.holders.iter().filter(|holder| holder.client != waiter.client);
     let against = others.filter(|holder| [holder.mode, waiter.mode] != ["s", "s"]);
     let holders = against.map(|holder| holder.client).collect();
-    Some(Going::Waiting { client: waiter.client, resource: resource.name.clone(), holders })
+    Some(Status::Waiting { client: waiter.client, resource: resource.name.clone(), holders })
 }

@@ -3,7 +3,7 @@
 use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, LabView};
 use lockstep_core::labs::detectors::protocol::message::Request;
-use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
 use lockstep_core::labs::detectors::protocol::setting::Sender;
 use lockstep_core::sim::process::NodeId;
 
@@ -67,7 +67,8 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let (observer, verdict) =
         (other.name, opinions.iter().find(|it| it.by != Detector::Connection)?);
     let earlier = own(moved.before).thought(other.node, node).map_or(&[][..], |it| &it.opinions);
-    let had_failed = earlier.iter().any(|it| it.by == verdict.by && it.opinion >= Opinion::Failed);
+    let had_failed =
+        earlier.iter().any(|it| it.by == verdict.by && it.opinion >= MemberState::Failed);
     let beats_need_worker = view.features.heartbeats && view.features.sent_by == Sender::Worker;
     let truth = if !watched.up {
         Some(say!(language, "That is right: {node} is down."))
@@ -84,15 +85,15 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     };
     let after_fault = |belief: String| sentences([&fault, &belief]);
     Some(match truth {
-        Some(truth) if verdict.opinion >= Opinion::Failed && had_failed => {
+        Some(truth) if verdict.opinion >= MemberState::Failed && had_failed => {
             let belief = say!(language, "{observer} still takes {node} for failed.");
             Answer::result(sentences([after_fault(belief), truth]))
         }
-        Some(truth) if verdict.opinion >= Opinion::Failed => {
+        Some(truth) if verdict.opinion >= MemberState::Failed => {
             let belief = say!(language, "{observer} hears nothing, and declares {node} failed.");
             Answer::result(sentences([belief, truth]))
         }
-        Some(_) if opinions.iter().any(|it| it.opinion >= Opinion::Failed) => Answer::pending(
+        Some(_) if opinions.iter().any(|it| it.opinion >= MemberState::Failed) => Answer::pending(
             after_fault(say!(language, "{observer}'s detectors disagree on {node}.")),
         ),
         Some(_) => Answer::pending(after_fault(say!(

@@ -6,7 +6,7 @@ use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::protocol::script::MAX_STEPS;
-use lockstep_core::labs::locks::situation::Going;
+use lockstep_core::labs::locks::situation::Status;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::RandomStream;
@@ -108,7 +108,7 @@ fn four_taps_stop_at_the_deadlock_and_abort_lets_the_protocol_break_it() {
         assert_eq!(holders(&model), ["c1", "c1"]);
         assert_eq!(button(&model, "c1 stock").label(Language::ENGLISH, "stock"), "Release stock");
         tap(&mut model, &["c3 ledger"]);
-        assert_eq!(view(&model).situation.going, Going::Held, "the abort is old news");
+        assert_eq!(view(&model).situation.going, Status::Held, "the abort is old news");
         tap(&mut model, &["c2 stock", "c1 stock"]);
         assert_eq!(holders(&model), ["c1", "c2"]);
         assert_eq!(button(&model, "c2 stock").state, Claim::Held, "c2 has been told");

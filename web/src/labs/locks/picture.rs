@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lockstep_core::lab::{Lab, NodeName};
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::view::LockerView;
 use lockstep_core::scenario::show::Picture;
 
@@ -54,7 +54,7 @@ fn are_workers_idle(run: &Run, cast: Cast) -> bool {
     let is_idle = |it: &LockerView| {
         let links = [&view.cuts, &view.clogged, &view.broken, &view.opening];
         let is_linked = links.into_iter().flatten().all(|to| it.name != to.0 && it.name != to.1);
-        it.up && !it.paused && it.doing == Doing::Idle && it.ended == 0 && is_linked
+        it.up && !it.paused && it.doing == ClientStatus::Idle && it.ended == 0 && is_linked
     };
     cast.workers > 0 && own(view).clients.iter().take(cast.workers.into()).all(is_idle)
 }

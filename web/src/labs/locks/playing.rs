@@ -4,9 +4,9 @@
 use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::{Choice, Event, EventKind, NodeName, Session, TraceEvent};
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::note::TraceEvent as LockNote;
-use lockstep_core::labs::locks::situation::{Going, is_undecided};
+use lockstep_core::labs::locks::situation::{Status, is_undecided};
 use lockstep_core::labs::locks::view::{LockerView, TableView};
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::scenario::Scenario;
@@ -29,7 +29,7 @@ const LATEST_START_US: u64 = 2_000_000;
 /// Returns the client that the protocol aborts to break the shown cycle, and whether the setting
 /// `victim` selects it. Returns `None` without a cycle, and if no victim is known or needed.
 pub(super) fn victim(view: &LocksView) -> Option<(NodeName, bool)> {
-    let Going::Deadlock { victim, by_rule, .. } = view.situation.going else { return None };
+    let Status::Deadlock { victim, by_rule, .. } = view.situation.going else { return None };
     victim.map(|victim| (victim, by_rule)).or(view.next_victim.map(|victim| (victim, true)))
 }
 
@@ -37,10 +37,17 @@ pub(super) fn victim(view: &LocksView) -> Option<(NodeName, bool)> {
 /// is about to break is no place to rest, and neither is a wait whose end is on its way.
 pub(super) fn is_under_way(view: &LocksView, node: NodeId) -> bool {
     let Some(client) = view.clients.iter().find(|client| client.node == node) else { return false };
-    let is_busy =
-        matches!(client.doing, Doing::Asking | Doing::Reading | Doing::Writing | Doing::LettingGo);
+    let is_busy = matches!(
+        client.doing,
+        ClientStatus::Asking
+            | ClientStatus::Reading
+            | ClientStatus::Writing
+            | ClientStatus::LettingGo
+    );
     let is_woken = |other: &LockerView| {
-        is_running(other) && other.doing == Doing::Waiting && queue_of(view, other.name).is_none()
+        is_running(other)
+            && other.doing == ClientStatus::Waiting
+            && queue_of(view, other.name).is_none()
     };
     let is_deadlocked = |(victim, _)| victim == client.name || view.cycle.contains(&client.name);
     is_running(client) && is_busy
@@ -67,8 +74,8 @@ pub(super) fn is_head_urgent(run: &Run) -> bool {
         client.is_open && !events.is_empty() && events.iter().all(is_bare)
     };
     match view.situation.going {
-        Going::Deadlock { .. } => true,
-        Going::Aborted { client, .. } => {
+        Status::Deadlock { .. } => true,
+        Status::Aborted { client, .. } => {
             view.clients.iter().any(|it| it.name == client && it.script.is_empty())
         }
         _ => !run.scene.view.manual && view.clients.iter().any(is_answered),

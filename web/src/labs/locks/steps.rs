@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::protocol::script::{MAX_STEPS, Script, Step};
@@ -37,7 +37,7 @@ pub(super) const fn is_running(client: &LockerView) -> bool {
 
 /// Tells whether a client can take another step. One that waits, or whose script is full, cannot.
 pub(super) fn can_extend(view: &LocksView, client: &LockerView) -> bool {
-    let is_busy = matches!(client.doing, Doing::Waiting | Doing::LettingGo);
+    let is_busy = matches!(client.doing, ClientStatus::Waiting | ClientStatus::LettingGo);
     let has_room = client.script.len() < MAX_STEPS;
     is_running(client) && has_room && !is_busy && queue_of(view, client.name).is_none()
 }

@@ -2,7 +2,7 @@
 //! and buttons.
 
 use lockstep_core::lab::Choice;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload;
 use lockstep_core::labs::locks::view::LockerView;
@@ -98,7 +98,7 @@ pub(crate) fn typed_order(run: &Run, form: &ScriptForm) -> Option<payload::Reque
 /// Returns a client's view, if it has an open transaction that is not ending.
 pub(crate) fn open_transaction(run: &Run, client: NodeId) -> Option<&LockerView> {
     let mut lockers = run.scene.view.locks()?.clients.iter();
-    lockers.find(|it| it.node == client && it.is_open && it.doing != Doing::LettingGo)
+    lockers.find(|it| it.node == client && it.is_open && it.doing != ClientStatus::LettingGo)
 }
 
 /// Returns whether a client is running a script.

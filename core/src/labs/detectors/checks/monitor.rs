@@ -13,7 +13,7 @@ use crate::check::{Assumption, Failure, Overdue, Verdict};
 use crate::labs::detectors::protocol::message::{Group, Packet};
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::old::OldRule::GenerationByClock;
-use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
+use crate::labs::detectors::protocol::opinion::{Detector, MemberState};
 use crate::labs::detectors::protocol::setting::SettingValues;
 use crate::sim::network::MessageId;
 use crate::sim::node_set::NodeSet;
@@ -258,7 +258,7 @@ impl DetectorMonitor {
                 news = news::look(&mut look, (group, member), news, sent());
             }
             let is_listed =
-                |about: &NodeId| member.member(*about).claim.opinion != Opinion::Forgotten;
+                |about: &NodeId| member.member(*about).claim.opinion != MemberState::Forgotten;
             seen.news = news.union(changed.iter().filter(is_listed).collect());
         }
         for (check, about) in look.complaints {

@@ -5,7 +5,7 @@ use super::fault_free::FaultFree;
 use crate::check::Assumption;
 use crate::labs::detectors::protocol::message::Group;
 use crate::labs::detectors::protocol::node::Node;
-use crate::labs::detectors::protocol::opinion::{Detector, Opinion};
+use crate::labs::detectors::protocol::opinion::{Detector, MemberState};
 use crate::labs::detectors::protocol::setting::Sender;
 use crate::sim::process::{NodeId, Process};
 use crate::sim::world::World;
@@ -41,16 +41,16 @@ pub(super) fn broken_promises<P: Process>(
             };
             for by in Detector::ALL {
                 let Some(opinion) = node.opinion(about, by) else { continue };
-                if up && opinion != Opinion::Alive {
+                if up && opinion != MemberState::Alive {
                     note(DetectorCheck::LivingTrusted, promise_to_trust(by, other, fault_free));
-                } else if !up && !matches!(opinion, Opinion::Failed | Opinion::Forgotten) {
+                } else if !up && !matches!(opinion, MemberState::Failed | MemberState::Forgotten) {
                     note(DetectorCheck::DownFound, promise_to_find(by, node, about, world));
                 }
             }
             for group in Group::ALL.into_iter().filter(|group| up && node.runs(group.detector())) {
                 let known = node.group(group).member(about).claim;
                 let incarnation = other.group(group).incarnation();
-                if known.opinion == Opinion::Forgotten || known.incarnation != incarnation {
+                if known.opinion == MemberState::Forgotten || known.incarnation != incarnation {
                     let promise = promise_to_trust(group.detector(), node, fault_free);
                     note(DetectorCheck::OneView, promise);
                 }

@@ -10,7 +10,7 @@ use crate::labs::detectors::protocol::claim::{Claim, Rumour};
 use crate::labs::detectors::protocol::membership::Membership;
 use crate::labs::detectors::protocol::message::Group;
 use crate::labs::detectors::protocol::normal::log2;
-use crate::labs::detectors::protocol::opinion::Opinion;
+use crate::labs::detectors::protocol::opinion::MemberState;
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
@@ -103,7 +103,7 @@ impl SeenGroup {
             }
             look.fail_if(claim.incarnation > used[about.index()], DetectorCheck::OwnNumber, about);
             if said.is_some() {
-                let is_forgotten = expected.opinion.max(claim.opinion) == Opinion::Forgotten;
+                let is_forgotten = expected.opinion.max(claim.opinion) == MemberState::Forgotten;
                 let check = if is_forgotten {
                     DetectorCheck::StaysForgotten
                 } else {
@@ -152,7 +152,7 @@ impl SeenGroup {
             said.iter().flat_map(|said| said.rumours).filter(|it| it.about == own)
         {
             if *claim > Claim::alive(least) {
-                accused += u8::from(claim.opinion != Opinion::Alive);
+                accused += u8::from(claim.opinion != MemberState::Alive);
                 least = claim.incarnation + 1;
             }
         }
@@ -170,7 +170,7 @@ impl SeenGroup {
             let before = self.known[about.index()].claim;
             let is_news = match before.opinion {
                 _ if about == look.node.setup().node => continue,
-                Opinion::Forgotten => about == said.by && claim.opinion == Opinion::Alive,
+                MemberState::Forgotten => about == said.by && claim.opinion == MemberState::Alive,
                 _ => claim > before,
             };
             if is_news {
@@ -194,20 +194,20 @@ impl SeenGroup {
         let known = self.known[about.index()];
         let may_object = look.features.suspicion > 0;
         let (is_wrong, check) = match (known.claim.opinion, claim.opinion) {
-            (Opinion::Alive, Opinion::Alive) => (is_unanswered, DetectorCheck::ProbeCounts),
-            (Opinion::Alive, _) if !is_unanswered => (true, DetectorCheck::AccusedForCause),
-            (Opinion::Alive, opinion) => {
+            (MemberState::Alive, MemberState::Alive) => (is_unanswered, DetectorCheck::ProbeCounts),
+            (MemberState::Alive, _) if !is_unanswered => (true, DetectorCheck::AccusedForCause),
+            (MemberState::Alive, opinion) => {
                 look.fail_if(reachable().contains(about), DetectorCheck::DetourFound, about);
-                ((opinion == Opinion::Suspect) != may_object, DetectorCheck::TimeToObject)
+                ((opinion == MemberState::Suspect) != may_object, DetectorCheck::TimeToObject)
             }
-            (Opinion::Suspect, Opinion::Suspect) => {
+            (MemberState::Suspect, MemberState::Suspect) => {
                 self.count_accuser(about, look.node.setup().node, look);
                 (!is_unanswered, DetectorCheck::AccusedForCause)
             }
-            (Opinion::Suspect, Opinion::Failed) => {
+            (MemberState::Suspect, MemberState::Failed) => {
                 (look.is_early(known.due_us), DetectorCheck::TimeToObject)
             }
-            (Opinion::Failed, Opinion::Forgotten) => {
+            (MemberState::Failed, MemberState::Forgotten) => {
                 (look.is_early(known.due_us), DetectorCheck::StaysForgotten)
             }
             _ => (claim != known.claim, DetectorCheck::GreatestCounts),
@@ -220,7 +220,7 @@ impl SeenGroup {
     fn check_helpers(&self, look: &mut Observation<'_>, member: &Membership) {
         let Some(probe) = member.probe().filter(|probe| probe.helpers > 0) else { return };
         let can_help = |other: &NodeId| {
-            *other != probe.target && self.known[other.index()].claim.opinion == Opinion::Alive
+            *other != probe.target && self.known[other.index()].claim.opinion == MemberState::Alive
         };
         let able = look.node.setup().others().filter(can_help).count();
         let is_other = usize::from(probe.helpers) != able.min(look.features.helpers.into());
@@ -232,7 +232,7 @@ impl SeenGroup {
         let suspects = (0..)
             .map(NodeId)
             .zip(&self.known)
-            .filter(|(_, known)| known.claim.opinion == Opinion::Suspect);
+            .filter(|(_, known)| known.claim.opinion == MemberState::Suspect);
         for (about, known) in suspects {
             let suspicion = member.member(about).suspicion;
             let is_short = suspicion.is_some_and(|it| look.is_short(it.until_us, known.due_us));
@@ -243,7 +243,7 @@ impl SeenGroup {
     /// Reports each node that has stayed suspect or failed for longer than the rule says.
     fn check_overdue(&self, look: &mut Observation<'_>) {
         for (about, known) in (0..).map(NodeId).zip(&self.known) {
-            let is_suspect = known.claim.opinion == Opinion::Suspect;
+            let is_suspect = known.claim.opinion == MemberState::Suspect;
             let check = if is_suspect {
                 DetectorCheck::TimeToObject
             } else {
@@ -260,7 +260,7 @@ impl SeenGroup {
         for about in look.node.setup().others() {
             let known = &mut self.known[about.index()];
             let is_probed = member.probe().is_some_and(|probe| probe.target == about);
-            if is_probed || known.claim.opinion >= Opinion::Failed {
+            if is_probed || known.claim.opinion >= MemberState::Failed {
                 known.probed = self.probes.count;
             }
             look.fail_if(
@@ -275,7 +275,7 @@ impl SeenGroup {
     fn believe(&mut self, Rumour { about, claim, from }: Rumour, look: &Observation<'_>) {
         let known = &mut self.known[about.index()];
         // A failed node is not probed, so its wait for a probe starts when it returns.
-        if known.claim.opinion >= Opinion::Failed {
+        if known.claim.opinion >= MemberState::Failed {
             known.probed = self.probes.count;
         }
         (known.claim, known.since_us, known.accusers) = (claim, look.now_us, NodeSet::of(from));
@@ -285,7 +285,8 @@ impl SeenGroup {
     /// Computes how many additional accusers to wait for. Only Lifeguard waits, and only if there
     /// are enough members besides the suspect and its first accuser.
     fn begin_wait(&mut self, about: NodeId, look: &Observation<'_>) {
-        let listed = self.known.iter().filter(|known| known.claim.opinion != Opinion::Forgotten);
+        let listed =
+            self.known.iter().filter(|known| known.claim.opinion != MemberState::Forgotten);
         let wanted = look.features.suspicion.saturating_sub(2);
         let is_shared = self.group == Group::Lifeguard && listed.count() >= usize::from(wanted) + 2;
         self.known[about.index()].wanted = if is_shared { wanted.into() } else { 0 };
@@ -295,7 +296,7 @@ impl SeenGroup {
     /// Counts `from` as an accuser if `about` is a suspect.
     fn count_accuser(&mut self, about: NodeId, from: NodeId, look: &Observation<'_>) {
         let known = &mut self.known[about.index()];
-        if known.claim.opinion == Opinion::Suspect && known.accusers.len() <= known.wanted {
+        if known.claim.opinion == MemberState::Suspect && known.accusers.len() <= known.wanted {
             known.accusers = known.accusers.with(from);
             known.set_due(look);
         }
@@ -309,13 +310,13 @@ impl Known {
         let lasts_us = match self.claim.opinion {
             // The timeout falls from its maximum to its minimum with the logarithm of the number of
             // accusers.
-            Opinion::Suspect if self.accusers.len() <= self.wanted => {
+            MemberState::Suspect if self.accusers.len() <= self.wanted => {
                 let (part, whole) =
                     (log2(self.accusers.len().into()), log2(u64::from(self.wanted) + 1));
                 MAX_FACTOR * least_us - (MAX_FACTOR - 1) * least_us * part / whole
             }
-            Opinion::Suspect => least_us,
-            Opinion::Failed if features.forget_us > 0 => features.forget_us,
+            MemberState::Suspect => least_us,
+            MemberState::Failed if features.forget_us > 0 => features.forget_us,
             _ => u64::MAX,
         };
         self.due_us = self.since_us.saturating_add(lasts_us).max(look.now_us);

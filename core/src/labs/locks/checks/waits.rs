@@ -2,7 +2,7 @@
 
 use crate::check::Work;
 use crate::labs::locks::protocol::client::record::{HistoryEntry, Outcome};
-use crate::labs::locks::protocol::client::{Client, Doing};
+use crate::labs::locks::protocol::client::{Client, ClientStatus};
 use crate::sim::process::NodeId;
 
 /// The wait of each client, by node.
@@ -41,11 +41,16 @@ impl Waits {
             (wait.furthest, wait.held_up_us) = (reached.unwrap_or_default(), None);
         }
         let doing = client.map(Client::doing);
-        if matches!(doing, Some(Doing::Waiting | Doing::BackingOff)) {
+        if matches!(doing, Some(ClientStatus::Waiting | ClientStatus::BackingOff)) {
             wait.held_up_us.get_or_insert(now_us);
         }
         match doing {
-            Some(Doing::Asking | Doing::LettingGo | Doing::Reading | Doing::Writing) => {
+            Some(
+                ClientStatus::Asking
+                | ClientStatus::LettingGo
+                | ClientStatus::Reading
+                | ClientStatus::Writing,
+            ) => {
                 wait.silent_us.get_or_insert(now_us);
                 let last = client.and_then(|client| client.record().last());
                 let is_open =
@@ -53,8 +58,10 @@ impl Waits {
                 wait.asked_us = last.filter(is_open).map(|it| it.invoked_us);
             }
             // The client will try the same transaction again.
-            Some(Doing::BackingOff) => wait.asked_us = None,
-            Some(Doing::Waiting | Doing::Working) => (wait.silent_us, wait.asked_us) = (None, None),
+            Some(ClientStatus::BackingOff) => wait.asked_us = None,
+            Some(ClientStatus::Waiting | ClientStatus::Working) => {
+                (wait.silent_us, wait.asked_us) = (None, None)
+            }
             _ => *wait = Wait::default(),
         }
     }

@@ -8,7 +8,7 @@ use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
-use lockstep_core::labs::cache::situation::Going;
+use lockstep_core::labs::cache::situation::Status;
 use lockstep_core::labs::cache::view::CacheNodeView;
 use lockstep_core::sim::process::NodeId;
 
@@ -41,7 +41,7 @@ impl Language {
         if let Some(line) = account.evicted.map(Line) {
             remarks.push(say!(self, "To make room, {node} evicts {line}."));
         }
-        if !matches!(view.situation.going, Going::Quiet | Going::Travelling { .. }) {
+        if !matches!(view.situation.going, Status::Quiet | Status::Travelling { .. }) {
             remarks.push(stop(self.cache_headline(view)));
         } else if remarks.is_empty() || view.situation.outdated.is_some() {
             remarks.push(self.memory_behind(view));

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::cache::CacheView;
-use lockstep_core::labs::cache::situation::{CacheSituation, Going};
+use lockstep_core::labs::cache::situation::{CacheSituation, Status};
 
 use crate::labs::cache::coherence::state_named;
 use crate::labs::cache::transitions::stable;
@@ -13,31 +13,31 @@ impl Language {
     #[must_use]
     pub fn cache_headline(self, view: &CacheView) -> String {
         match &view.situation.going {
-            Going::Lost { line, node, .. } => say!(self, "{line} may have been lost with {node}"),
-            Going::WaitingOut { node, home, .. } => {
+            Status::Lost { line, node, .. } => say!(self, "{line} may have been lost with {node}"),
+            Status::WaitingOut { node, home, .. } => {
                 say!(self, "{home} is still waiting for {node}")
             }
-            Going::Invalidating { writer, line, left, .. } => {
+            Status::Invalidating { writer, line, left, .. } => {
                 say!(self, "{writer} needs {left} more Inv-Ack to write {line}")
             }
-            Going::Handing { from, to, line, .. } => {
+            Status::Handing { from, to, line, .. } => {
                 say!(self, "{line} moves from {from} to {to}")
             }
-            Going::Fetching { node, line, .. } => {
+            Status::Fetching { node, line, .. } => {
                 say!(self, "{node} waits for {line}")
             }
-            Going::GivingUp { node, line } => {
+            Status::GivingUp { node, line } => {
                 say!(self, "{node} releases {line}")
             }
-            Going::Pending { node, operation } => {
+            Status::Pending { node, operation } => {
                 say!(self, "{node} waits: {operation}")
             }
             // Translators: {says} is the name of a message, such as GetM.
-            Going::Travelling { says, line, from, to } => {
+            Status::Travelling { says, line, from, to } => {
                 let says = shown_name(says, view.variant.bus);
                 say!(self, "{says} {line} is in flight from {from} to {to}")
             }
-            Going::Quiet => tr!(self, "Nothing in progress").to_owned(),
+            Status::Quiet => tr!(self, "Nothing in progress").to_owned(),
         }
     }
 
@@ -45,26 +45,26 @@ impl Language {
     #[must_use]
     pub fn cache_remark(self, view: &CacheView) -> String {
         match &view.situation.going {
-            Going::Lost { node, kept: true, .. } => {
+            Status::Lost { node, kept: true, .. } => {
                 say!(self, "But {node} is up and still has its copy.")
             }
-            Going::Lost { .. } => {
+            Status::Lost { .. } => {
                 tr!(self, "That node was the owner, and memory has only what it wrote back.")
                     .to_owned()
             }
-            Going::WaitingOut { node, line, .. } => say!(
+            Status::WaitingOut { node, line, .. } => say!(
                 self,
                 "The directory says {node} has {line}, but {node} is down or its lease has \
                  expired.",
             ),
-            Going::Invalidating { readers, .. } if readers.is_empty() => {
+            Status::Invalidating { readers, .. } if readers.is_empty() => {
                 tr!(self, "No other cache has a copy now.").to_owned()
             }
-            Going::Invalidating { readers, .. } => {
+            Status::Invalidating { readers, .. } => {
                 let readers = self.list(readers);
                 say!(self, "The old value can still be read from copies in {readers}.")
             }
-            Going::Handing { from, to, to_write, keeps, .. } => {
+            Status::Handing { from, to, to_write, keeps, .. } => {
                 let asked = self.asked(view, *to, *to_write);
                 match keeps.map(|state| stable(state_named(state)).name()) {
                     // Translators: {asked} is a clause such as "n1 asked to read (GetS)".
@@ -75,7 +75,7 @@ impl Language {
                     None => say!(self, "{asked}: {from} sends the data and drops its copy."),
                 }
             }
-            Going::Fetching { node, to_write, message, .. } => {
+            Status::Fetching { node, to_write, message, .. } => {
                 let asked = self.asked(view, *node, *to_write);
                 let named = |(says, from, to)| (shown_name(says, view.variant.bus), from, to);
                 match message.map(named) {
@@ -87,16 +87,18 @@ impl Language {
                     None => say!(self, "{asked}: no message is in flight for it."),
                 }
             }
-            Going::GivingUp { .. } if view.variant.bus => {
+            Status::GivingUp { .. } if view.variant.bus => {
                 tr!(self, "The bus has not acknowledged it yet.").to_owned()
             }
-            Going::GivingUp { .. } => tr!(self, "The home has not acknowledged it yet.").to_owned(),
-            Going::Pending { .. } => tr!(
+            Status::GivingUp { .. } => {
+                tr!(self, "The home has not acknowledged it yet.").to_owned()
+            }
+            Status::Pending { .. } => tr!(
                 self,
                 "Its processor is waiting, but its cache has not requested the line yet.",
             )
             .to_owned(),
-            Going::Travelling { .. } | Going::Quiet => self.memory_behind(view),
+            Status::Travelling { .. } | Status::Quiet => self.memory_behind(view),
         }
     }
 

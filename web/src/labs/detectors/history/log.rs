@@ -6,7 +6,7 @@ use lockstep_core::lab::{Event, EventKind, Session};
 use lockstep_core::labs::detectors::protocol::claim::Claim;
 use lockstep_core::labs::detectors::protocol::message::{Group, Packet, Speech};
 use lockstep_core::labs::detectors::protocol::note::TraceEvent;
-use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
 use lockstep_core::raft::message::Message;
 use lockstep_core::raft::note::TraceEvent as AnyNote;
 use lockstep_core::sim::event::EventId;
@@ -72,10 +72,10 @@ pub(crate) struct Change {
     pub(crate) at: Stamp,
     /// `None` stands for all detectors, when the observer starts.
     pub(crate) by: Option<Detector>,
-    pub(crate) opinion: Opinion,
+    pub(crate) opinion: MemberState,
     /// The opinion that the event implies for the time before it, if that is certain. The chart
     /// uses it where the log has no earlier change.
-    pub(crate) before: Option<Opinion>,
+    pub(crate) before: Option<MemberState>,
 }
 
 /// The log of one branch. It may reach beyond the cursor.
@@ -152,7 +152,7 @@ impl Log {
         let cause = event.causes.first().copied();
         match &event.what {
             EventKind::Started if event.node == self.key.pair.0 => {
-                let opinion = Opinion::Alive;
+                let opinion = MemberState::Alive;
                 self.changes.push(Change { at, by: None, opinion, before: None });
             }
             EventKind::Sent { id, due_us, message } => {
@@ -249,10 +249,10 @@ impl Log {
         let opinion = match note {
             TraceEvent::Objected(..) if node == watched => None,
             _ if note.about() != Some(watched) => return,
-            TraceEvent::Failed(..) => Some(Opinion::Failed),
-            TraceEvent::Recovered(..) | TraceEvent::Cleared(..) => Some(Opinion::Alive),
-            TraceEvent::Suspected(..) => Some(Opinion::Suspect),
-            TraceEvent::Forgotten(..) => Some(Opinion::Forgotten),
+            TraceEvent::Failed(..) => Some(MemberState::Failed),
+            TraceEvent::Recovered(..) | TraceEvent::Cleared(..) => Some(MemberState::Alive),
+            TraceEvent::Suspected(..) => Some(MemberState::Suspect),
+            TraceEvent::Forgotten(..) => Some(MemberState::Forgotten),
             _ => return,
         };
         if let Some(opinion) = opinion.filter(|_| node == observer) {
@@ -271,14 +271,14 @@ impl Log {
 }
 
 /// Returns the opinion that a trace event replaces, if only one is possible.
-fn opinion_before(note: &TraceEvent) -> Option<Opinion> {
+fn opinion_before(note: &TraceEvent) -> Option<MemberState> {
     // Gossip can replace any opinion. The other detectors have only two.
     let gossips = matches!(note.detector(), Some(Detector::Swim | Detector::Lifeguard));
     match note {
-        TraceEvent::Cleared(..) => Some(Opinion::Suspect),
-        TraceEvent::Forgotten(..) => Some(Opinion::Failed),
-        TraceEvent::Recovered(..) => (!gossips).then_some(Opinion::Failed),
-        TraceEvent::Failed(..) => (!gossips).then_some(Opinion::Alive),
+        TraceEvent::Cleared(..) => Some(MemberState::Suspect),
+        TraceEvent::Forgotten(..) => Some(MemberState::Failed),
+        TraceEvent::Recovered(..) => (!gossips).then_some(MemberState::Failed),
+        TraceEvent::Failed(..) => (!gossips).then_some(MemberState::Alive),
         _ => None,
     }
 }
@@ -287,13 +287,13 @@ fn opinion_before(note: &TraceEvent) -> Option<Opinion> {
 mod tests {
     use lockstep_core::labs::detectors::protocol::note::Evidence;
 
-    use super::{Detector, NodeId, Opinion, TraceEvent, opinion_before};
+    use super::{Detector, MemberState, NodeId, TraceEvent, opinion_before};
 
     #[test]
     fn a_node_that_gossip_revives_may_have_been_failed_or_forgotten() {
         let revived =
             |by, evidence| opinion_before(&TraceEvent::Recovered(NodeId(1), by, evidence));
         assert_eq!(revived(Detector::Swim, Evidence::OwnWord(1)), None);
-        assert_eq!(revived(Detector::Connection, Evidence::Connection), Some(Opinion::Failed));
+        assert_eq!(revived(Detector::Connection, Evidence::Connection), Some(MemberState::Failed));
     }
 }

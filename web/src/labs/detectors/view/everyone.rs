@@ -1,7 +1,7 @@
 //! The grid of opinions: a row for each observer, and a column below each node.
 
 use lockstep_core::labs::detectors::protocol::message::Group;
-use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
 use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
 use yew::classes;
 
@@ -159,11 +159,11 @@ fn pair_name(observer: &NodeView, about: &NodeView) -> String {
 
 /// Returns the worst opinion of some detectors, their joint trust and, if they differ, how many of
 /// how many hold that opinion.
-fn summary(thought: &ThoughtView, by: &[Detector]) -> (Opinion, Trust, Option<(usize, usize)>) {
+fn summary(thought: &ThoughtView, by: &[Detector]) -> (MemberState, Trust, Option<(usize, usize)>) {
     let opinions = || thought.opinions.iter().filter(|one| by.contains(&one.by));
-    let worst = opinions().map(|one| one.opinion).max().unwrap_or(Opinion::Alive);
+    let worst = opinions().map(|one| one.opinion).max().unwrap_or(MemberState::Alive);
     let holders = || opinions().filter(|one| one.opinion == worst);
-    let is_split = worst.is_bad() && opinions().any(|one| one.opinion < Opinion::Failed);
+    let is_split = worst.is_bad() && opinions().any(|one| one.opinion < MemberState::Failed);
     let trust = if is_split { Trust::Some } else { Trust::of_opinion(worst) };
     let counts = (holders().count(), opinions().count());
     (worst, trust, Some(counts).filter(|(some, all)| some != all))

@@ -27,7 +27,7 @@ pub(crate) mod tradeoff;
 mod truth;
 mod verdicts;
 
-use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion, Votes};
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState, Votes};
 use lockstep_core::labs::detectors::view::ThoughtView;
 use yew::prelude::*;
 
@@ -70,11 +70,11 @@ impl Trust {
         (trust, bad, all)
     }
 
-    const fn of_opinion(opinion: Opinion) -> Self {
+    const fn of_opinion(opinion: MemberState) -> Self {
         match opinion {
-            Opinion::Alive => Self::Whole,
-            Opinion::Suspect => Self::Some,
-            Opinion::Failed | Opinion::Forgotten => Self::None,
+            MemberState::Alive => Self::Whole,
+            MemberState::Suspect => Self::Some,
+            MemberState::Failed | MemberState::Forgotten => Self::None,
         }
     }
 
@@ -108,8 +108,8 @@ const fn class(by: Detector) -> &'static str {
 }
 
 /// Returns the classes that colour an opinion.
-fn opinion_classes(opinion: Opinion) -> Classes {
-    let is_forgotten = opinion == Opinion::Forgotten;
+fn opinion_classes(opinion: MemberState) -> Classes {
+    let is_forgotten = opinion == MemberState::Forgotten;
     classes!(Trust::of_opinion(opinion).class(), is_forgotten.then_some("forgotten"))
 }
 

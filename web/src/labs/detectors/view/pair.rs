@@ -1,7 +1,7 @@
 //! The chart of a pair: its window of time, and the parts that heartbeats and probes share.
 
 use lockstep_core::labs::detectors::DetectorsView;
-use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
 use lockstep_core::labs::detectors::view::{NodeView, ThoughtView};
 use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::time::Moment;
@@ -52,7 +52,7 @@ pub(super) struct Pair<'a> {
 pub(super) struct Span {
     pub(super) from_us: u64,
     pub(super) to_us: u64,
-    pub(super) opinion: Opinion,
+    pub(super) opinion: MemberState,
 }
 
 /// Draws the chart and the verdicts. Their labels keep off the `titles`.

@@ -1,7 +1,7 @@
 //! The verdict of each detector on the watched node, with the numbers behind it.
 
 use lockstep_core::labs::detectors::protocol::accrual::phi;
-use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
 use lockstep_core::labs::detectors::view::{OpinionView, ThoughtView};
 use lockstep_core::scenario::show::Element;
 use yew::classes;
@@ -151,7 +151,7 @@ fn details(
         (.., number) => number.map(|number| language.on_record(number)),
     };
     let since_us = pair.spans(by).last().map_or(0, |span| span.from_us);
-    let is_wrong = opinion.opinion >= Opinion::Failed && pair.watched.up;
+    let is_wrong = opinion.opinion >= MemberState::Failed && pair.watched.up;
     let mut lines = Vec::new();
     if is_wrong {
         // A verdict that was right before a restart is no false positive.

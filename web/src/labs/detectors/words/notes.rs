@@ -4,7 +4,7 @@ use lockstep_core::lab::{Names, NodeName};
 use lockstep_core::labs::detectors::protocol::membership::MAX_SCORE;
 use lockstep_core::labs::detectors::protocol::message::Request;
 use lockstep_core::labs::detectors::protocol::note::{Evidence, TraceEvent};
-use lockstep_core::labs::detectors::protocol::opinion::{Detector, Opinion};
+use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
 
 use crate::shared::words::{Language, say, tr};
 
@@ -130,12 +130,12 @@ impl Language {
     }
 
     /// Names a node's opinion of another node.
-    pub(in crate::labs::detectors) fn detector_opinion(self, opinion: Opinion) -> &'static str {
+    pub(in crate::labs::detectors) fn detector_opinion(self, opinion: MemberState) -> &'static str {
         match opinion {
-            Opinion::Alive => tr!(self, "alive"),
-            Opinion::Suspect => tr!(self, "suspect"),
-            Opinion::Failed => tr!(self, "failed"),
-            Opinion::Forgotten => tr!(self, "forgotten"),
+            MemberState::Alive => tr!(self, "alive"),
+            MemberState::Suspect => tr!(self, "suspect"),
+            MemberState::Failed => tr!(self, "failed"),
+            MemberState::Forgotten => tr!(self, "forgotten"),
         }
     }
 

@@ -14,7 +14,7 @@ use lockstep_core::lab::{Choice, NodeName};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::command::Cause;
-use lockstep_core::labs::locks::situation::Going;
+use lockstep_core::labs::locks::situation::Status;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 use lockstep_core::sim::process::NodeId;
 
@@ -67,7 +67,7 @@ impl Change<'_> {
     /// Tells a deadlock, and how to go on.
     fn deadlock(self) -> Option<Answer> {
         let Self { language, before, now, .. } = self;
-        let Going::Deadlock { cycle, victim, unattended, .. } = &now.situation.going else {
+        let Status::Deadlock { cycle, victim, unattended, .. } = &now.situation.going else {
             return None;
         };
         let upgrades = now.resources.iter().flat_map(|it| &it.queue).filter(|it| it.upgrade);

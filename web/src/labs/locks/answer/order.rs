@@ -1,7 +1,7 @@
 //! The result of a client's order: a grant, a wait, a release, or the end of a script.
 
 use lockstep_core::lab::NodeName;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::protocol::script::Step;
@@ -28,19 +28,18 @@ impl Change<'_> {
                 let text = say!(language, "{client} repeats its script until you stop it.");
                 return Some(Answer::result(text));
             }
-            (Doing::Waiting, _) if let Some(lock) = queue => self.wait(client, lock),
-            (Doing::Idle, _) if let Some(why) = self.mishap(locker) => {
+            (ClientStatus::Waiting, _) if let Some(lock) = queue => self.wait(client, lock),
+            (ClientStatus::Idle, _) if let Some(why) = self.mishap(locker) => {
                 let why = language.mishap(why);
                 // Translators: {why} is a phrase such as "nothing to upgrade".
                 say!(language, "{client}’s request fails: {why}.")
             }
-            (Doing::Idle, [Step::Release { .. } | Step::ReleaseAll]) => self.release(client),
-            (Doing::Idle, [Step::Lock { resource, .. } | Step::Upgrade { resource, .. }])
-                if locker.is_open =>
-            {
-                self.grant(client, resource)?
-            }
-            (Doing::Idle | Doing::Working, _) => self.progress(locker),
+            (ClientStatus::Idle, [Step::Release { .. } | Step::ReleaseAll]) => self.release(client),
+            (
+                ClientStatus::Idle,
+                [Step::Lock { resource, .. } | Step::Upgrade { resource, .. }],
+            ) if locker.is_open => self.grant(client, resource)?,
+            (ClientStatus::Idle | ClientStatus::Working, _) => self.progress(locker),
             _ => {
                 let asks = || Answer::pending(language.order_in_words(client, order));
                 return Some(self.obstacle(locker).unwrap_or_else(asks));
@@ -56,7 +55,7 @@ impl Change<'_> {
             let fault = self.moved.obstacle_among(node, matters)?;
             Some(Answer::result(text).claiming(Claim::Blames(node, fault)))
         };
-        if matches!(locker.doing, Doing::Reading | Doing::Writing) {
+        if matches!(locker.doing, ClientStatus::Reading | ClientStatus::Writing) {
             let store = self.moved.session.names().id(NodeName::Vault)?;
             let text = say!(language, "{client} waits, because the store does not answer.");
             return blame(text, &|it| it.concerns(store));
@@ -143,8 +142,10 @@ impl Change<'_> {
         let (language, client) = (self.language, locker.name);
         let resources = language.listed(&held(self.now, client));
         match (locker.doing, resources.is_empty()) {
-            (Doing::Working, true) => say!(language, "{client} works, and holds no lock."),
-            (Doing::Working, false) => say!(language, "{client} holds {resources} while it works."),
+            (ClientStatus::Working, true) => say!(language, "{client} works, and holds no lock."),
+            (ClientStatus::Working, false) => {
+                say!(language, "{client} holds {resources} while it works.")
+            }
             (_, true) => {
                 say!(language, "{client} has finished its script, which releases its locks.")
             }

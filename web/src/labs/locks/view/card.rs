@@ -1,7 +1,7 @@
 //! A client's card: its activity, the locks that it believes it holds, and its current step.
 
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::view::{BeliefView, LockerView, MishapView};
 use lockstep_core::scenario::show::Element;
@@ -30,7 +30,7 @@ pub(super) fn card(drawing: &Drawing<'_>, nth: usize, room: Area, buttons: Optio
     let (font, mut drawn) = (Font::PLAIN.start(), Vec::new());
     let remarks = remarks(drawing, nth, buttons.is_some(), width);
     // Without the graph, the table alone says who waits.
-    let only_waits = client.doing == Doing::Waiting && client.up && !client.paused;
+    let only_waits = client.doing == ClientStatus::Waiting && client.up && !client.paused;
     if only_waits && remarks.is_empty() && !drawing.shown.run.draws(Element::Graph) {
         return Item::default();
     }
@@ -81,11 +81,11 @@ fn remarks(drawing: &Drawing<'_>, nth: usize, has_buttons: bool, width: f64) -> 
         .filter(|attempt| badge.as_ref().is_none_or(|badge| badge.text != *attempt));
     remarks.extend(badge.map(|badge| (badge.class, badge.text, badge.filled)));
     let has_failed = mishap(client).is_some();
-    if is_shop && !has_failed && client.doing != Doing::Idle {
+    if is_shop && !has_failed && client.doing != ClientStatus::Idle {
         remarks.extend(wish(drawing.shown, client).map(|text| ("step", text, 0.0)));
     } else if has_failed
         || !has_buttons && run.draws(Element::Scripts)
-        || client.doing == Doing::Idle
+        || client.doing == ClientStatus::Idle
     {
         let class = if has_failed { "step bad" } else { "step" };
         let room = if has_buttons { width } else { 1.7 * width };
@@ -100,7 +100,10 @@ fn remarks(drawing: &Drawing<'_>, nth: usize, has_buttons: bool, width: f64) -> 
 /// Says what a client has read in this attempt, until it writes.
 fn last_read(language: Language, locks: &LocksView, client: &LockerView) -> Option<String> {
     let mut done = client.script.iter().take(usize::try_from(client.step).ok()?);
-    let is_over = matches!(client.doing, Doing::BackingOff | Doing::Resting | Doing::LettingGo);
+    let is_over = matches!(
+        client.doing,
+        ClientStatus::BackingOff | ClientStatus::Resting | ClientStatus::LettingGo
+    );
     if is_over || !done.any(|step| step.starts_with("read")) {
         return None;
     }
@@ -132,14 +135,17 @@ fn wish(shown: &Shown<'_>, client: &LockerView) -> Option<String> {
 
 /// Returns the failure that ended the client's latest attempt, once that attempt is ending.
 fn mishap(client: &LockerView) -> Option<&MishapView> {
-    let ends = matches!(client.doing, Doing::BackingOff | Doing::LettingGo | Doing::Idle);
+    let ends = matches!(
+        client.doing,
+        ClientStatus::BackingOff | ClientStatus::LettingGo | ClientStatus::Idle
+    );
     client.mishap.as_ref().filter(|mishap| client.up && ends && !mishap.superseded)
 }
 
 /// Returns the arguments of the `lock` step that follows the client's current work, if one does.
 pub(crate) fn next_lock(client: &LockerView) -> Option<&str> {
     let next = client.script.get(usize::try_from(client.step).ok()? + 1)?;
-    next.strip_prefix("lock ").filter(|_| client.doing == Doing::Working)
+    next.strip_prefix("lock ").filter(|_| client.doing == ClientStatus::Working)
 }
 
 /// Describes the client's current step, or how its work ended, if possible within the width `room`.
@@ -149,7 +155,7 @@ pub(crate) fn step(language: Language, client: &LockerView, room: f64) -> String
     if let Some(mishap) = mishap(client) {
         return format!("✕ {}", language.mishap(mishap.why));
     }
-    if client.up && client.doing == Doing::Idle && ended > 0 {
+    if client.up && client.doing == ClientStatus::Idle && ended > 0 {
         let done = match ended {
             1 => say!(language, "✓ done"),
             _ => say!(language, "✓ {ended} done"),
@@ -165,7 +171,8 @@ pub(crate) fn step(language: Language, client: &LockerView, room: f64) -> String
         next_lock(client).map(|lock| say!(language, "▸ next: lock {lock}"));
     let step = usize::try_from(client.step).ok().and_then(|place| client.script.get(place));
     // A `write` step begins by reading the old value.
-    let is_before_write = client.doing == Doing::Reading && step.is_some_and(|it| it == "write");
+    let is_before_write =
+        client.doing == ClientStatus::Reading && step.is_some_and(|it| it == "write");
     // Translators: "read" and "write" are keywords of scripts.
     let read = is_before_write.then(|| say!(language, "▸ read, then write"));
     write.or(next).or(read).filter(fits).unwrap_or_else(|| {

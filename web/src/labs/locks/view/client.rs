@@ -1,8 +1,8 @@
 //! A client's disc in the wait-for graph.
 
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::labs::locks::protocol::client::Doing;
-use lockstep_core::labs::locks::situation::Going;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
+use lockstep_core::labs::locks::situation::Status;
 use lockstep_core::labs::locks::view::{LockerView, VictimView};
 
 use crate::labs::locks::playing;
@@ -44,8 +44,8 @@ fn is_victim(locks: &LocksView, client: &LockerView) -> bool {
     let attempt = (client.name, client.transaction, client.attempt);
     let is_over = |it: &VictimView| (it.client, it.transaction, it.attempt) == attempt;
     match &locks.situation.going {
-        Going::Deadlock { .. } => playing::victim(locks).is_some_and(|(it, _)| it == client.name),
-        Going::Aborted { .. } => {
+        Status::Deadlock { .. } => playing::victim(locks).is_some_and(|(it, _)| it == client.name),
+        Status::Aborted { .. } => {
             locks.tables.iter().filter_map(|table| table.victim.as_ref()).any(is_over)
         }
         _ => false,
@@ -57,9 +57,13 @@ pub(super) const fn state(client: &LockerView) -> &'static str {
     match client.doing {
         _ if !client.up => "down",
         _ if client.paused => "paused",
-        Doing::Waiting => "waiting",
-        Doing::BackingOff => "backing-off",
-        Doing::Idle | Doing::Resting => "idle",
-        Doing::Asking | Doing::Reading | Doing::Writing | Doing::Working | Doing::LettingGo => "",
+        ClientStatus::Waiting => "waiting",
+        ClientStatus::BackingOff => "backing-off",
+        ClientStatus::Idle | ClientStatus::Resting => "idle",
+        ClientStatus::Asking
+        | ClientStatus::Reading
+        | ClientStatus::Writing
+        | ClientStatus::Working
+        | ClientStatus::LettingGo => "",
     }
 }

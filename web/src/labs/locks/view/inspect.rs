@@ -4,7 +4,7 @@ use lockstep_core::check::LaneState;
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::operation_outcome::Turn;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::view::{
     BeliefView, CollectorView, EdgeView, LockerView, ResourceView, ShelfView, VaultView,
 };
@@ -62,8 +62,8 @@ fn of_client(
         client.up,
         client.paused,
         match client.doing {
-            Doing::Waiting => LaneState::Waiting,
-            Doing::BackingOff => LaneState::BackingOff,
+            ClientStatus::Waiting => LaneState::Waiting,
+            ClientStatus::BackingOff => LaneState::BackingOff,
             _ if !client.holds.is_empty() => LaneState::Holding,
             _ => LaneState::Client,
         },
@@ -127,7 +127,10 @@ fn of_client(
 /// Its script, with the step that it is at.
 fn script(page: &Page<Action>, client: &LockerView) -> Html {
     let at = usize::try_from(client.step).unwrap_or(usize::MAX);
-    let ends = matches!(client.doing, Doing::LettingGo | Doing::BackingOff | Doing::Resting);
+    let ends = matches!(
+        client.doing,
+        ClientStatus::LettingGo | ClientStatus::BackingOff | ClientStatus::Resting
+    );
     let step = |(nth, step): (usize, &String)| {
         let class = match nth.cmp(&at) {
             std::cmp::Ordering::Less => "passed",

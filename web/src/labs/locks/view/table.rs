@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 use lockstep_core::scenario::show::Element;
 use yew::classes;
@@ -55,7 +55,7 @@ pub(crate) fn doubt(
     match (&client.waits, client.doing) {
         _ if !client.up => tr!(language, "down"),
         (Some(wait), _) if wait.resource == resource => tr!(language, "not told"),
-        (None, Doing::LettingGo | Doing::Asking) => tr!(language, "releasing"),
+        (None, ClientStatus::LettingGo | ClientStatus::Asking) => tr!(language, "releasing"),
         _ => tr!(language, "unaware"),
     }
 }

@@ -3,12 +3,12 @@
 use lockstep_core::check::Assumption;
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::command::{Cause, Refusal};
 use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::protocol::policy::Victim;
-use lockstep_core::labs::locks::situation::{Going, LockSituation};
+use lockstep_core::labs::locks::situation::{LockSituation, Status};
 
 use crate::shared::words::{Language, plural, say, tr};
 
@@ -17,44 +17,44 @@ impl Language {
     pub fn lock_headline(self, view: &LocksView) -> String {
         let LockSituation { held, waiting, lost, going, .. } = &view.situation;
         match going {
-            Going::Undecided { .. } if view.tables.len() > 1 => {
+            Status::Undecided { .. } if view.tables.len() > 1 => {
                 tr!(self, "One group has no leader with a majority").to_owned()
             }
-            Going::Undecided { .. } => {
+            Status::Undecided { .. } => {
                 tr!(self, "No leader with a majority: no new locks").to_owned()
             }
-            Going::Deadlock { cycle, .. } => self.deadlock_headline(cycle),
-            Going::Aborted { client, phantom: true, claimed: true, .. } => {
+            Status::Deadlock { cycle, .. } => self.deadlock_headline(cycle),
+            Status::Aborted { client, phantom: true, claimed: true, .. } => {
                 say!(self, "Phantom deadlock: {client} aborted")
             }
-            Going::Aborted { client, phantom: true, .. } => {
+            Status::Aborted { client, phantom: true, .. } => {
                 say!(self, "{client} aborted, but not deadlocked")
             }
-            Going::Aborted { client, cause, .. } => self.aborted_headline(*client, *cause),
-            Going::Stale { client, .. } => say!(self, "{client} relies on a lock it has lost"),
-            Going::Asleep { client, resource } => {
+            Status::Aborted { client, cause, .. } => self.aborted_headline(*client, *cause),
+            Status::Stale { client, .. } => say!(self, "{client} relies on a lock it has lost"),
+            Status::Asleep { client, resource } => {
                 say!(self, "{client} is paused and holds {resource}")
             }
-            Going::Waiting { client, resource, holders } => match holders.as_slice() {
+            Status::Waiting { client, resource, holders } => match holders.as_slice() {
                 [holder] => say!(self, "{client} waits for {holder}: {resource}"),
                 [] => say!(self, "{client} waits for {resource}, but nothing blocks it"),
                 _ => say!(self, "{client} waits for {resource}"),
             },
-            Going::Queueing => {
+            Status::Queueing => {
                 let held = self.locks_held(*held);
                 // Translators: {held} is a phrase such as "2 locks held".
                 say!(self, "{held}, {waiting} waiting")
             }
-            Going::LostUpdates => self.updates_lost(*lost),
-            Going::Held | Going::Idle if let Some((client, resource)) = only_request(view) => {
+            Status::LostUpdates => self.updates_lost(*lost),
+            Status::Held | Status::Idle if let Some((client, resource)) = only_request(view) => {
                 say!(self, "{client} asks for {resource}")
             }
-            Going::Held => {
+            Status::Held => {
                 let held = self.locks_held(*held);
                 // Translators: {held} is a phrase such as "2 locks held".
                 say!(self, "{held}, none waiting")
             }
-            Going::Idle => tr!(self, "No locks held, no clients waiting").to_owned(),
+            Status::Idle => tr!(self, "No locks held, no clients waiting").to_owned(),
         }
     }
 
@@ -90,50 +90,51 @@ impl Language {
     pub fn lock_remark(self, view: &LocksView) -> String {
         let LockSituation { going, features, .. } = &view.situation;
         match going {
-            Going::Undecided { table } => {
+            Status::Undecided { table } => {
                 let table = view.tables.get(usize::from(*table));
                 table.map_or_else(String::new, |table| self.remark(&table.raft))
             }
-            Going::Deadlock { victim, soft, by_rule, unattended, .. } => match (victim, unattended)
-            {
-                (Some(victim), _) => {
-                    let victim = self.yielder(*victim, features.victim, *by_rule);
-                    // Translators: {victim} is "c2" or "c2, the youngest,".
-                    say!(self, "{victim} will be aborted once the decision is committed.")
+            Status::Deadlock { victim, soft, by_rule, unattended, .. } => {
+                match (victim, unattended) {
+                    (Some(victim), _) => {
+                        let victim = self.yielder(*victim, features.victim, *by_rule);
+                        // Translators: {victim} is "c2" or "c2, the youngest,".
+                        say!(self, "{victim} will be aborted once the decision is committed.")
+                    }
+                    (None, Some(Assumption::NoDetection)) => {
+                        tr!(self, "Detection is off, so only a timeout can end it.").to_owned()
+                    }
+                    (None, Some(missing)) => self.assumption(*missing).to_owned(),
+                    (None, None) if let Some(victim) = view.next_victim => {
+                        let victim = self.yielder(victim, features.victim, true);
+                        // Translators: {victim} is "c2" or "c2, the youngest,".
+                        say!(self, "{victim} will be aborted once the leader finds the cycle.")
+                    }
+                    (None, None) if *soft => {
+                        tr!(self, "One of them is blocked only by queue order.").to_owned()
+                    }
+                    (None, None) => String::new(),
                 }
-                (None, Some(Assumption::NoDetection)) => {
-                    tr!(self, "Detection is off, so only a timeout can end it.").to_owned()
-                }
-                (None, Some(missing)) => self.assumption(*missing).to_owned(),
-                (None, None) if let Some(victim) = view.next_victim => {
-                    let victim = self.yielder(victim, features.victim, true);
-                    // Translators: {victim} is "c2" or "c2, the youngest,".
-                    say!(self, "{victim} will be aborted once the leader finds the cycle.")
-                }
-                (None, None) if *soft => {
-                    tr!(self, "One of them is blocked only by queue order.").to_owned()
-                }
-                (None, None) => String::new(),
-            },
-            Going::Aborted { client, keeps: Some(resource), .. } => {
+            }
+            Status::Aborted { client, keeps: Some(resource), .. } => {
                 say!(self, "{client} still holds {resource}, so no other client can get it.")
             }
-            Going::Aborted { client, cause, phantom, claimed, .. } => {
+            Status::Aborted { client, cause, phantom, claimed, .. } => {
                 let by_rule = !phantom && !claimed;
                 let victim = self.yielder(*client, features.victim, by_rule);
                 self.aborted_remark(&victim, *cause, *phantom && *claimed)
             }
-            Going::Stale { resource, token, seen, .. } if view.vault.fencing => say!(
+            Status::Stale { resource, token, seen, .. } if view.vault.fencing => say!(
                 self,
                 "Its token #{token} for {resource} is stale. The highest token the store has seen \
                  is #{seen}.",
             ),
-            Going::Stale { resource, token, .. } => say!(
+            Status::Stale { resource, token, .. } => say!(
                 self,
                 "Its token #{token} for {resource} is stale, but with fencing off the store will \
                  accept its writes.",
             ),
-            Going::Asleep { .. } => {
+            Status::Asleep { .. } => {
                 let lease = self.duration(features.lease_us);
                 // Translators: {lease} is a duration.
                 say!(
@@ -141,10 +142,10 @@ impl Language {
                     "It cannot renew its {lease} lease, and will not notice if the lease expires.",
                 )
             }
-            Going::LostUpdates => {
+            Status::LostUpdates => {
                 tr!(self, "Clients overwrote values that they had not read.").to_owned()
             }
-            Going::Waiting { .. } | Going::Queueing | Going::Held | Going::Idle => {
+            Status::Waiting { .. } | Status::Queueing | Status::Held | Status::Idle => {
                 let raft = view.tables.first().map(|table| &table.raft);
                 raft.map_or_else(String::new, |raft| {
                     let sentence = self.headline(raft);
@@ -224,29 +225,29 @@ impl Language {
 
     /// Names a client's activity in a word.
     #[must_use]
-    pub fn doing(self, doing: Doing) -> &'static str {
+    pub fn doing(self, doing: ClientStatus) -> &'static str {
         match doing {
-            Doing::Idle => tr!(self, "idle", context = "what a lock client is doing"),
-            Doing::Asking => {
+            ClientStatus::Idle => tr!(self, "idle", context = "what a lock client is doing"),
+            ClientStatus::Asking => {
                 tr!(self, "asks", context = "what a lock client is doing")
             }
-            Doing::Waiting => {
+            ClientStatus::Waiting => {
                 tr!(self, "waits", context = "what a lock client is doing")
             }
-            Doing::Reading => {
+            ClientStatus::Reading => {
                 tr!(self, "reads", context = "what a lock client is doing")
             }
-            Doing::Writing => {
+            ClientStatus::Writing => {
                 tr!(self, "writes", context = "what a lock client is doing")
             }
-            Doing::Working => {
+            ClientStatus::Working => {
                 tr!(self, "works", context = "what a lock client is doing")
             }
-            Doing::LettingGo => {
+            ClientStatus::LettingGo => {
                 tr!(self, "releases", context = "what a lock client is doing")
             }
-            Doing::BackingOff => tr!(self, "backs off"),
-            Doing::Resting => {
+            ClientStatus::BackingOff => tr!(self, "backs off"),
+            ClientStatus::Resting => {
                 tr!(self, "rests", context = "what a lock client is doing")
             }
         }
@@ -338,7 +339,8 @@ impl Language {
 
 /// Returns the only client whose request for a lock is on its way, and the resource.
 fn only_request(view: &LocksView) -> Option<(NodeName, &str)> {
-    let asking = view.clients.iter().filter(|client| client.up && client.doing == Doing::Asking);
+    let asking =
+        view.clients.iter().filter(|client| client.up && client.doing == ClientStatus::Asking);
     let mut requests = asking.filter_map(|it| Some((it.name, &*it.waits.as_ref()?.resource)));
     requests.next().filter(|_| requests.next().is_none())
 }

@@ -1,7 +1,7 @@
 //! A machine: its cards, its Raft server, and the heartbeats that it hears.
 
 use lockstep_core::lab::view::{RoleView, ServerView};
-use lockstep_core::labs::detectors::protocol::opinion::Opinion;
+use lockstep_core::labs::detectors::protocol::opinion::MemberState;
 use lockstep_core::labs::detectors::view::ThoughtView;
 use lockstep_core::scenario::show::Element;
 
@@ -166,5 +166,5 @@ impl Picture<'_> {
 /// Counts the detectors that have declared a machine failed.
 fn failures(thought: &ThoughtView) -> usize {
     let opinions = thought.opinions.iter();
-    opinions.filter(|it| it.opinion.is_bad() && it.opinion != Opinion::Suspect).count()
+    opinions.filter(|it| it.opinion.is_bad() && it.opinion != MemberState::Suspect).count()
 }

@@ -33,7 +33,7 @@ fn a_client_that_gets_no_lock_abandons_the_transaction() {
         let expected = Mishap { transaction: 1, attempt: 1, place: 1, why, ..mishap };
         assert_eq!(mishap, expected, "{step}");
         assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::GaveUp { transaction: 1 }]);
-        assert_eq!(bench.client().doing(), Doing::Idle);
+        assert_eq!(bench.client().doing(), ClientStatus::Idle);
     }
 }
 
@@ -58,7 +58,7 @@ fn an_aborted_transaction_is_tried_again_as_another_attempt() {
     assert_eq!(wanted.calls(), [], "its locks are gone already");
     let delay_us = wanted.delay_us(Timer::Work).expect("a pause");
     assert_eq!(wanted.notes, [TraceEvent::BackedOff { transaction: 1, delay_us }]);
-    assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), Doing::BackingOff));
+    assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), ClientStatus::BackingOff));
     assert_eq!(bench.client().activity(), Activity::BackingOff);
     assert_eq!(bench.why(), Some(Why::Aborted(Some(Cause::Deadlock))));
     let wanted = bench.time_out(Timer::Work);
@@ -83,12 +83,12 @@ fn pauses_between_attempts_double_up_to_a_bound() {
 fn a_client_that_works_is_told_that_it_was_wounded() {
     let mut bench = Bench::holding(7, "lock a x; work 1s");
     assert!(bench.abort().stopped.contains(&Timer::Work), "it does not work on");
-    assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), Doing::BackingOff));
+    assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), ClientStatus::BackingOff));
     let again = bench.answer(N0, 1, aborted(1, 1)).clone();
     assert_eq!((again.sent.len(), again.timers.len()), (0, 0), "it was told before");
     bench.time_out(Timer::Work);
     assert_eq!(bench.answer(N0, 1, aborted(1, 1)).timers, [], "that was another attempt");
-    assert_eq!(bench.client().doing(), Doing::Asking);
+    assert_eq!(bench.client().doing(), ClientStatus::Asking);
 }
 
 #[test]
@@ -98,7 +98,7 @@ fn an_access_to_the_vault_is_not_waited_for_after_an_abort() {
     assert!(bench.abort().stopped.contains(&Timer::RequestTimeout));
     assert_eq!(bench.client().record().last().map(|last| &last.outcome), Some(&Outcome::Unknown));
     assert_eq!(bench.give_verdict_on(number, Verdict::Read { value: 0 }).sent, []);
-    assert_eq!(bench.client().doing(), Doing::BackingOff);
+    assert_eq!(bench.client().doing(), ClientStatus::BackingOff);
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn what_is_done_is_done_whatever_became_of_the_locks() {
         assert_eq!(bench.last.ask(), TableRequest::ReleaseAll);
         let wanted = bench.reply(answer);
         assert_eq!(wanted.notes.last(), Some(&TraceEvent::Ended { transaction: 1 }));
-        assert_eq!(bench.client().doing(), Doing::Idle);
+        assert_eq!(bench.client().doing(), ClientStatus::Idle);
     }
 }
 
@@ -157,7 +157,7 @@ fn a_script_that_repeats_goes_on_with_new_transactions_however_they_end() {
             bench.grant(5);
         }
         assert_eq!(bench.reply(RELEASED).delay_us(Timer::Work), Some(50_000));
-        assert_eq!(bench.client().doing(), Doing::Resting);
+        assert_eq!(bench.client().doing(), ClientStatus::Resting);
         let began = TraceEvent::Began { transaction: transaction + 1, attempt: 1 };
         assert_eq!(bench.time_out(Timer::Work).notes, [began]);
     }
@@ -179,11 +179,11 @@ fn a_stopped_client_releases_its_locks_and_does_not_repeat() {
             (&wanted.notes[..], wanted.timers.len()),
             (&[TraceEvent::GaveUp { transaction: 1 }][..], 0)
         );
-        assert_eq!(bench.client().doing(), Doing::Idle);
+        assert_eq!(bench.client().doing(), ClientStatus::Idle);
     }
     let mut bench = Bench::new();
     assert!(bench.order(Request::Stop), "there is nothing to give up");
-    assert_eq!((bench.last.sent.len(), bench.client().doing()), (0, Doing::Idle));
+    assert_eq!((bench.last.sent.len(), bench.client().doing()), (0, ClientStatus::Idle));
 }
 
 #[test]
@@ -196,7 +196,7 @@ fn a_client_stopped_in_a_pause_has_nothing_to_release() {
     bench.reply(RELEASED);
     bench.order(Request::Stop);
     assert_eq!(bench.last.stopped, [Timer::Work]);
-    assert_eq!((bench.last.notes.len(), bench.client().doing()), (0, Doing::Idle));
+    assert_eq!((bench.last.notes.len(), bench.client().doing()), (0, ClientStatus::Idle));
 }
 
 #[test]
@@ -206,7 +206,7 @@ fn a_client_stopped_while_releasing_does_not_retry() {
     let (to, request, ..) = bench.last.calls().pop().expect("it lets go");
     bench.order(Request::Stop);
     assert_eq!(bench.answer(to, request, RELEASED).notes, [TraceEvent::GaveUp { transaction: 1 }]);
-    assert_eq!(bench.client().doing(), Doing::Idle);
+    assert_eq!(bench.client().doing(), ClientStatus::Idle);
 }
 
 #[test]

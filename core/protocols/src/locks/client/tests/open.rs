@@ -24,7 +24,7 @@ impl Bench {
 #[test]
 fn an_open_transaction_idles_until_it_has_released_its_last_lock() {
     let mut bench = Bench::open();
-    assert_eq!((bench.last.sent.len(), bench.client().doing()), (0, Doing::Idle));
+    assert_eq!((bench.last.sent.len(), bench.client().doing()), (0, ClientStatus::Idle));
     assert!(bench.extend("lock b s"));
     bench.grant(2);
     assert_eq!(bench.held(), [("a", 1, Mode::Exclusive), ("b", 2, Mode::Shared)]);

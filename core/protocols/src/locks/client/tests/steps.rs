@@ -16,23 +16,23 @@ fn a_script_is_worked_through_step_by_step() {
     assert_eq!((call.session, call.transaction, call.attempt), (1, 1, 1));
     assert_eq!(call.ask, acquire("a", Mode::Exclusive, Patience::Endless));
     assert_eq!(bench.last.notes, [TraceEvent::Began { transaction: 1, attempt: 1 }]);
-    assert_eq!(bench.client().doing(), Doing::Asking);
+    assert_eq!(bench.client().doing(), ClientStatus::Asking);
 
     let wanted = bench.grant(7);
     assert_eq!(wanted.delay_us(Timer::Work), Some(5_000));
     assert_eq!(wanted.notes, [TraceEvent::Holds { resource: "a".into(), token: 7 }]);
     assert!(wanted.stopped.contains(&Timer::RequestTimeout));
     assert_eq!(bench.held(), [("a", 7, Mode::Exclusive)]);
-    assert_eq!(bench.client().doing(), Doing::Working);
+    assert_eq!(bench.client().doing(), ClientStatus::Working);
 
     assert_eq!(bench.time_out(Timer::Work).ask(), TableRequest::Release { resource: "a".into() });
     assert_eq!(bench.held(), [], "it does not wait to be answered before it stops to believe");
     let ask = bench.reply(RELEASED).ask();
     assert_eq!(ask, acquire("b", Mode::Shared, Patience::Endless));
     assert_eq!(bench.grant(8).ask(), TableRequest::ReleaseAll, "at the end all is let go of");
-    assert_eq!(bench.client().doing(), Doing::LettingGo);
+    assert_eq!(bench.client().doing(), ClientStatus::LettingGo);
     assert_eq!(bench.reply(RELEASED).notes, [TraceEvent::Ended { transaction: 1 }]);
-    assert_eq!(bench.client().doing(), Doing::Idle);
+    assert_eq!(bench.client().doing(), ClientStatus::Idle);
     assert_eq!(bench.client().tally(), Tally { ended: 1, ..Tally::default() });
 }
 
@@ -76,9 +76,9 @@ fn a_write_reads_first_and_adds_one_to_what_it_found() {
         sale: None,
     };
     assert_eq!(bench.last.access(), (1, access(None)));
-    assert_eq!(bench.client().doing(), Doing::Reading);
+    assert_eq!(bench.client().doing(), ClientStatus::Reading);
     assert_eq!(bench.give_verdict(Verdict::Read { value: 4 }).access(), (2, access(Some(5))));
-    assert_eq!(bench.client().doing(), Doing::Writing);
+    assert_eq!(bench.client().doing(), ClientStatus::Writing);
     let again = bench.give_verdict(Verdict::Wrote).access();
     assert_eq!(again, (3, access(Some(6))), "what it has written it knows");
     assert_eq!(bench.give_verdict(Verdict::Wrote).ask(), TableRequest::ReleaseAll);

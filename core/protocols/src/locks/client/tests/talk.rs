@@ -40,7 +40,7 @@ fn a_waiting_client_polls_the_same_server() {
     let awaited = bench.client().awaits().expect("it waits");
     assert_eq!((&**awaited.resource, awaited.mode, awaited.ahead), ("a", Mode::Shared, Some(2)));
     assert_eq!((bench.client().doing(), bench.client().activity()), {
-        (Doing::Waiting, Activity::Waiting)
+        (ClientStatus::Waiting, Activity::Waiting)
     });
     let calls = bench.time_out(Timer::RequestTimeout).calls();
     assert_eq!((calls[0].0, calls[0].1), (N0, 1), "it was heard of: nobody else is asked");
@@ -107,7 +107,7 @@ fn a_renewal_can_reveal_that_the_session_has_ended() {
     bench.time_out(Timer::Renewal);
     let wanted = bench.reply(Answer::Refused(Refusal::SessionOver));
     assert_eq!(wanted.notes[0], TraceEvent::LostSession);
-    assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), Doing::BackingOff));
+    assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), ClientStatus::BackingOff));
     let wanted = bench.time_out(Timer::Renewal);
     assert_eq!((wanted.sent.len(), wanted.timers.len()), (0, 0), "there is no session");
     assert!(bench.time_out(Timer::Work).delay_us(Timer::Renewal).is_some(), "now there is");
@@ -140,7 +140,7 @@ fn a_crash_takes_what_a_client_knows_and_its_numbers_go_on() {
     let mut bench = Bench::holding(7, "lock a x; work 1s");
     bench.run("lock b x");
     bench.crash();
-    assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), Doing::Idle));
+    assert_eq!((bench.held(), bench.client().doing()), (Vec::new(), ClientStatus::Idle));
     assert_eq!(bench.client().waiting().count(), 0);
     assert_eq!(bench.answer(N0, 1, aborted(1, 1)).timers, [], "it knows nothing of that");
     bench.run("lock c x; read");

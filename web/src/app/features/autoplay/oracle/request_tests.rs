@@ -7,7 +7,7 @@ use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::commit::picture::Scene;
 use lockstep_core::labs::commit::protocol::{Answer, Outcome};
-use lockstep_core::labs::locks::protocol::client::Doing;
+use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::paxos::State;
 use lockstep_core::labs::paxos::picture::Board;
 use lockstep_core::sim::process::NodeId;
@@ -46,7 +46,11 @@ pub(super) fn waits(view: &LabView, node: NodeId) -> bool {
                 || own.consumers.iter().any(|it| it.node == node && it.unconfirmed.is_some())
         }
         Some(AnyView::Locks(own)) => own.clients.iter().any(|it| {
-            it.node == node && !matches!(it.doing, Doing::Idle | Doing::Working | Doing::Waiting)
+            it.node == node
+                && !matches!(
+                    it.doing,
+                    ClientStatus::Idle | ClientStatus::Working | ClientStatus::Waiting
+                )
         }),
         _ => view.clients.iter().any(|it| {
             let is_done = it.last.as_ref().is_some_and(|last| last.outcome == OutcomeView::Ok);
