@@ -17,7 +17,9 @@ use lockstep_core::raft::setting::{Setting, SettingValues};
 use lockstep_core::raft::store::{Operation, Store};
 use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
-use lockstep_core::sim::process::{Context, Kernel, NodeId, NodeLuck, Output, OutputOf, Process};
+use lockstep_core::sim::process::{
+    Context, NodeId, NodeLuck, Output, OutputOf, Process, RawContext,
+};
 use lockstep_core::sim::random::RandomStream;
 
 use crate::messages::{Disk, Message, N1, disk, granted};
@@ -328,7 +330,7 @@ impl TestServer {
         let now_us = self.steps + self.passed_us;
         let clock = Clock::default();
         let mut context =
-            Kernel::new(self.node, (&clock, now_us), event, &mut self.luck, &mut outputs, true);
+            RawContext::new(self.node, (&clock, now_us), event, &mut self.luck, &mut outputs, true);
         handle(&mut self.participant, &mut context);
         let mut effects = Effects::default();
         for output in outputs {

@@ -15,7 +15,7 @@ use lockstep_core::labs::commit::{State, Timer};
 use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::node_set::NodeSet;
-use lockstep_core::sim::process::{Context, Kernel, NodeId, NodeLuck, Output, Process};
+use lockstep_core::sim::process::{Context, NodeId, NodeLuck, Output, Process, RawContext};
 use lockstep_core::sim::random::RandomStream;
 use lockstep_tests::sample::is_long_sample;
 
@@ -71,7 +71,7 @@ impl System {
         let (clock, mut luck) = (Clock::default(), NodeLuck::new(RandomStream::new(1)));
         let (node, mut outputs) = (Rc::make_mut(&mut next.nodes[id.index()]), Vec::new());
         let event = EventId::new(0, 0);
-        handle(node, &mut Kernel::new(id, (&clock, 0), event, &mut luck, &mut outputs, false));
+        handle(node, &mut RawContext::new(id, (&clock, 0), event, &mut luck, &mut outputs, false));
         if let Role::Participant(_) = node.role {
             let state = State::ALL.into_iter().find(|state| state.row() == node.state());
             next.variables.rm_state[id.index()] = state.expect("the state is in the table");

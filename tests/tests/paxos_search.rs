@@ -14,7 +14,7 @@ use lockstep_core::labs::paxos::protocol::{
 use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::node_set::NodeSet;
-use lockstep_core::sim::process::{Kernel, NodeId, NodeLuck, Output, Process};
+use lockstep_core::sim::process::{NodeId, NodeLuck, Output, Process, RawContext};
 use lockstep_core::sim::random::RandomStream;
 
 const MAX_BALLOTS: usize = 3;
@@ -197,7 +197,7 @@ impl Model {
         let (clock, mut luck, mut outputs) =
             (Clock::default(), NodeLuck::new(RandomStream::new(1)), Vec::new());
         let mut context =
-            Kernel::new(id, (&clock, 0), EventId::default(), &mut luck, &mut outputs, false);
+            RawContext::new(id, (&clock, 0), EventId::default(), &mut luck, &mut outputs, false);
         server.receive(PROPOSER, message, &mut context);
 
         let reply = outputs.iter().find_map(|output| match output {

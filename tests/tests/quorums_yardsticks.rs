@@ -16,7 +16,7 @@ use lockstep_core::raft::store::{self, Answer};
 use lockstep_core::sim::clock::Clock;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::node_set::NodeSet;
-use lockstep_core::sim::process::{Kernel, NodeId, NodeLuck, Output, Process};
+use lockstep_core::sim::process::{NodeId, NodeLuck, Output, Process, RawContext};
 use lockstep_core::sim::random::RandomStream;
 
 /// A message with its sender and its receiver.
@@ -44,7 +44,7 @@ fn deliver(servers: &mut [Server], (from, to, message): Flight) -> Vec<Flight> {
     let (clock, mut luck, mut outputs) =
         (Clock::default(), NodeLuck::new(RandomStream::new(1)), Vec::new());
     let mut context =
-        Kernel::new(to, (&clock, 0), EventId::default(), &mut luck, &mut outputs, false);
+        RawContext::new(to, (&clock, 0), EventId::default(), &mut luck, &mut outputs, false);
     servers[to.index()].receive(from, message, &mut context);
     let sent = |output| match output {
         Output::Send { to: receiver, message, .. } => Some((to, receiver, message)),

@@ -47,7 +47,8 @@
 //! [`Operation`](linearizability::Operation) for each request, however often it retries. It sets
 //! `called` at the first attempt, and `returned` and `answer` when the answer arrives. Both stay
 //! `None` if the client gives up, crashes or is still waiting at the end. The times come from
-//! [`true_now_us`](lockstep_kernel::process::Kernel::true_now_us), as a node's clock may be wrong.
+//! [`true_now_us`](lockstep_kernel::process::RawContext::true_now_us), as a node's clock may be
+//! wrong.
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

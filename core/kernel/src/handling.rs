@@ -11,7 +11,7 @@ use super::digest::Encode;
 use super::disk::DiskSpeed;
 use super::event::{EventId, EventKind, LossReason};
 use super::network::{DeliveryPlan, MessageId};
-use super::process::{Context, Kernel, NodeId, Output, OutputOf, Process, TimerKind};
+use super::process::{Context, NodeId, Output, OutputOf, Process, RawContext, TimerKind};
 use super::queue::HELD;
 use super::time::LONGEST_RUN_US;
 use super::timers::Setting;
@@ -147,7 +147,7 @@ impl<P: Process> World<P> {
         let Node { process, disk, clock, luck, .. } = &mut self.nodes[node.index()];
         let (now, outputs) = ((&*clock, self.now_us), &mut self.outputs);
         let mut context =
-            Kernel::new(node, now, event, luck, outputs, narrates).by(self.surroundings.rules);
+            RawContext::new(node, now, event, luck, outputs, narrates).by(self.surroundings.rules);
         handle(process, disk.synced(), &mut context);
         if !self.outputs.is_empty() {
             if self.node(node).lies() {

@@ -20,7 +20,7 @@ use super::enums::{variant_name, variants};
 use super::event::{EventId, EventKind};
 use super::network::MessageId;
 use super::node_set::NodeSet;
-use super::process::{Context, Kernel, NodeId, Output, OutputOf, Process, TimerKind};
+use super::process::{Context, NodeId, Output, OutputOf, Process, RawContext, TimerKind};
 use super::shared_map::SharedSet;
 use super::timers::Setting;
 use super::world::{Node, World};
@@ -247,7 +247,8 @@ impl<P: Process> World<P> {
         let Some(twin) = &mut lie.twin else { return };
         let (clock, mut outputs) = (*clock, Vec::new());
         let mut context =
-            Kernel::new(node, (&clock, self.now_us), event, luck, &mut outputs, narrates).by(rules);
+            RawContext::new(node, (&clock, self.now_us), event, luck, &mut outputs, narrates)
+                .by(rules);
         context.draw_as(TWIN_LAYER);
         handle(&mut twin.process, &mut context);
         context.draw_as(0);

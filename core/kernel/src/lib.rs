@@ -96,7 +96,7 @@
 //! ```
 //!
 //! A client gets its requests through [`Choice::Operate`](choice::Choice::Operate). If it records
-//! each request and answer with [`true_now_us`](process::Kernel::true_now_us), the crate
+//! each request and answer with [`true_now_us`](process::RawContext::true_now_us), the crate
 //! `lockstep-histories` can check those records for linearizability. Record a request once, at its
 //! first attempt, however often it is retried. If no answer arrives, keep the record and leave its
 //! `returned` and `answer` as `None`. If clients can crash, copy the records out of the world after

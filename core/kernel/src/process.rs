@@ -274,7 +274,7 @@ impl<Output> Outlet<'_, Output> {
 ///
 /// It is generic over the types that the process exchanges with the kernel, not over the process,
 /// so that a component of a process can use it without importing the whole process.
-pub struct Kernel<'a, Message, Timer, Durable, TraceEvent> {
+pub struct RawContext<'a, Message, Timer, Durable, TraceEvent> {
     node: NodeId,
     clock: &'a Clock,
     now_us: u64,
@@ -286,7 +286,7 @@ pub struct Kernel<'a, Message, Timer, Durable, TraceEvent> {
 }
 
 /// The context type of process `P`.
-pub type Context<'a, P> = Kernel<
+pub type Context<'a, P> = RawContext<
     'a,
     <P as Process>::Message,
     <P as Process>::Timer,
@@ -294,7 +294,7 @@ pub type Context<'a, P> = Kernel<
     <P as Process>::TraceEvent,
 >;
 
-impl<'a, Message, Timer, Durable, TraceEvent> Kernel<'a, Message, Timer, Durable, TraceEvent> {
+impl<'a, Message, Timer, Durable, TraceEvent> RawContext<'a, Message, Timer, Durable, TraceEvent> {
     /// Creates the context in which `node`, whose clock is `clock`, handles `event` at true time
     /// `now_us`, in microseconds. Trace events are kept only if `narrates` is true.
     pub const fn new(
@@ -415,10 +415,10 @@ impl<'a, Message, Timer, Durable, TraceEvent> Kernel<'a, Message, Timer, Durable
     pub fn nested<M, T, D, N, R>(
         &mut self,
         translate: impl Fn(Output<M, T, D, N>) -> Output<Message, Timer, Durable, TraceEvent>,
-        run: impl FnOnce(&mut Kernel<'_, M, T, D, N>) -> R,
+        run: impl FnOnce(&mut RawContext<'_, M, T, D, N>) -> R,
     ) -> R {
         let outlet = &mut self.outlet;
-        run(&mut Kernel {
+        run(&mut RawContext {
             node: self.node,
             clock: self.clock,
             now_us: self.now_us,

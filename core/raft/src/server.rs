@@ -11,7 +11,7 @@ use lockstep_kernel::decision::Decision;
 use lockstep_kernel::event::EventId;
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::numbers::picked;
-use lockstep_kernel::process::{Kernel, NodeId, Process};
+use lockstep_kernel::process::{NodeId, Process, RawContext};
 
 use super::bug::{Bug, Bugs};
 use super::configuration::Configuration;
@@ -38,7 +38,7 @@ pub type PerServer<T> = [T; MAX_SERVERS];
 
 /// The context that all nodes of a cluster run in, whether or not they are servers.
 pub type ServerContext<'a, S> =
-    Kernel<'a, Message<S>, Timer, DurableState<S>, TraceEvent<<S as StateMachine>::TraceEvent>>;
+    RawContext<'a, Message<S>, Timer, DurableState<S>, TraceEvent<<S as StateMachine>::TraceEvent>>;
 
 /// A cluster's settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

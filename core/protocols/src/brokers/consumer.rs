@@ -22,7 +22,7 @@ use lockstep_kernel::process::NodeId;
 use lockstep_kernel::shared::SharedList;
 
 use super::bug::Bug;
-use super::kernel::{Kernel, Timer, set_timer, steady_us};
+use super::kernel::{RawContext, Timer, set_timer, steady_us};
 use super::message::Packet;
 use super::note::TraceEvent;
 use super::old::OldRule;
@@ -236,20 +236,20 @@ impl Consumer {
         &self.runs
     }
 
-    pub(super) fn start(&mut self, kernel: &mut Kernel<'_>) {
+    pub(super) fn start(&mut self, kernel: &mut RawContext<'_>) {
         set_timer(kernel, Timer::Renewal, RENEWAL_US);
         self.subscribe_to_all(kernel);
     }
 
     /// Subscribes at every broker, unless the consumer has left.
-    fn subscribe_to_all(&self, kernel: &mut Kernel<'_>) {
+    fn subscribe_to_all(&self, kernel: &mut RawContext<'_>) {
         if self.is_subscribed {
             let brokers = self.setup.layout.brokers();
             brokers.for_each(|broker| self.subscribe(broker, kernel));
         }
     }
 
-    fn subscribe(&self, broker: NodeId, kernel: &mut Kernel<'_>) {
+    fn subscribe(&self, broker: NodeId, kernel: &mut RawContext<'_>) {
         let is_told = Self::reports_held_messages(kernel);
         let own = self.prefetched.iter().filter(|held| is_told && held.from == broker);
         let has = own.map(|held| (held.id, held.delivery)).collect();
@@ -268,7 +268,7 @@ impl Consumer {
 
     /// Asks `broker` for one message, in place of any earlier request. Returns `false` unless the
     /// consumer is manual, subscribed and without a message.
-    pub(super) fn take(&mut self, broker: NodeId, kernel: &mut Kernel<'_>) -> bool {
+    pub(super) fn take(&mut self, broker: NodeId, kernel: &mut RawContext<'_>) -> bool {
         let is_free = self.is_manual() && self.is_subscribed && self.prefetched.is_empty();
         if !is_free || broker.0 >= self.setup.layout.brokers {
             return false;
@@ -282,14 +282,14 @@ impl Consumer {
     }
 
     /// Withdraws the credit that a manual consumer has given, if any.
-    fn stop_asking(&mut self, kernel: &mut Kernel<'_>) {
+    fn stop_asking(&mut self, kernel: &mut RawContext<'_>) {
         if let Some(broker) = self.asked.take() {
             self.subscribe(broker, kernel);
         }
     }
 
     /// Finishes the current message. Returns `false` unless the consumer is manual and has one.
-    pub(super) fn ack(&mut self, kernel: &mut Kernel<'_>) -> bool {
+    pub(super) fn ack(&mut self, kernel: &mut RawContext<'_>) -> bool {
         let has_message = self.is_manual() && self.run.is_some();
         if has_message {
             self.finish(kernel);
@@ -298,19 +298,19 @@ impl Consumer {
     }
 
     /// Tells whether subscriptions list the messages that the consumer holds.
-    fn reports_held_messages(kernel: &Kernel<'_>) -> bool {
+    fn reports_held_messages(kernel: &RawContext<'_>) -> bool {
         !kernel.rules().has(OldRule::PocketsUntold)
     }
 
     /// Subscribes again when a connection opens: the broker may have restarted and lost the
     /// subscription.
-    pub(super) fn connected(&self, peer: NodeId, kernel: &mut Kernel<'_>) {
+    pub(super) fn connected(&self, peer: NodeId, kernel: &mut RawContext<'_>) {
         if self.is_subscribed && peer.0 < self.setup.layout.brokers {
             self.subscribe(peer, kernel);
         }
     }
 
-    pub(super) fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut Kernel<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut RawContext<'_>) {
         match packet {
             Packet::Deliver { id, content, delivery, visible_us, life } => {
                 self.delivering = self.delivering.with(from);
@@ -378,7 +378,7 @@ impl Consumer {
     }
 
     /// Records a broker's reply to an acknowledgement, and stops repeating that acknowledgement.
-    fn ack_answered(&mut self, id: Id, too_late: bool, kernel: &mut Kernel<'_>) {
+    fn ack_answered(&mut self, id: Id, too_late: bool, kernel: &mut RawContext<'_>) {
         let Some(index) = self.pending_acks.iter().position(|done| done.held.id == id) else {
             return;
         };
@@ -391,7 +391,7 @@ impl Consumer {
     }
 
     /// Starts processing the next message, if the consumer is idle.
-    fn start_processing(&mut self, kernel: &mut Kernel<'_>) {
+    fn start_processing(&mut self, kernel: &mut RawContext<'_>) {
         let Some(held) = self.prefetched.front().filter(|_| self.run.is_none()) else { return };
         self.schedule_work(kernel);
         let (id, content) = (held.id, Rc::clone(&held.content));
@@ -410,7 +410,7 @@ impl Consumer {
     }
 
     /// Sets the timer that ends the processing of the first message. A manual consumer has none.
-    pub(super) fn schedule_work(&self, kernel: &mut Kernel<'_>) {
+    pub(super) fn schedule_work(&self, kernel: &mut RawContext<'_>) {
         let Some(held) = self.prefetched.front().filter(|_| !self.is_manual()) else {
             return kernel.cancel_timer(Timer::Work);
         };
@@ -419,7 +419,7 @@ impl Consumer {
         set_timer(kernel, Timer::Work, held.content.draft.work_us.unwrap_or(default_us));
     }
 
-    pub(super) fn timeout(&mut self, timer: Timer, kernel: &mut Kernel<'_>) {
+    pub(super) fn timeout(&mut self, timer: Timer, kernel: &mut RawContext<'_>) {
         match timer {
             Timer::Work => self.finish(kernel),
             Timer::Retry => self.send_acks(kernel),
@@ -451,7 +451,7 @@ impl Consumer {
     /// Sets the timer for extending the visibility timeouts of all held messages, unless it is
     /// already set. It fires after a third of the visibility timeout, which leaves time for a
     /// second request if the first is lost.
-    fn extend_later(&mut self, kernel: &mut Kernel<'_>) {
+    fn extend_later(&mut self, kernel: &mut RawContext<'_>) {
         if !self.setup.features.extending || self.prefetched.is_empty() {
             return;
         }
@@ -465,7 +465,7 @@ impl Consumer {
     }
 
     /// Ends the processing of the current message, and starts on the next.
-    fn finish(&mut self, kernel: &mut Kernel<'_>) {
+    fn finish(&mut self, kernel: &mut RawContext<'_>) {
         let (Some(run), Some(held)) = (self.run.take(), self.prefetched.pop_front()) else {
             return;
         };
@@ -511,7 +511,7 @@ impl Consumer {
 
     /// Sends the acknowledgements that are new or due for a retry. If the ledger has not recorded a
     /// message's effect yet, sends the effect instead.
-    fn send_acks(&mut self, kernel: &mut Kernel<'_>) {
+    fn send_acks(&mut self, kernel: &mut RawContext<'_>) {
         let (layout, confirmed) = (self.setup.layout, self.setup.features.confirmed_acks);
         let (now_us, awaits) = (steady_us(kernel), !kernel.rules().has(OldRule::AnswersNotAwaited));
         let is_due = |done: &&mut PendingAck| {
@@ -550,7 +550,11 @@ impl Consumer {
     }
 
     /// Leaves and gives back the held messages, or rejoins. Returns `false` if nothing changes.
-    pub(super) fn set_subscribed(&mut self, is_subscribed: bool, kernel: &mut Kernel<'_>) -> bool {
+    pub(super) fn set_subscribed(
+        &mut self,
+        is_subscribed: bool,
+        kernel: &mut RawContext<'_>,
+    ) -> bool {
         if self.is_subscribed == is_subscribed {
             return false;
         }

@@ -19,7 +19,7 @@ use lockstep_kernel::process::NodeId;
 use lockstep_kernel::rules::EngineVersion;
 
 use super::bug::Bug;
-use super::kernel::Kernel;
+use super::kernel::RawContext;
 use super::member::{Broker, Subscription};
 use super::message::Packet;
 use super::note::TraceEvent;
@@ -36,7 +36,7 @@ impl Broker {
         &mut self,
         consumer: NodeId,
         (credit, life, has): (u32, u32, &[(Id, u32)]),
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let known = self.subscriptions.iter().find(|one| one.consumer == consumer);
         // Earlier incarnation: drop the request.
@@ -76,7 +76,7 @@ impl Broker {
 
     /// Removes the subscription of a consumer that has left or restarted, and requeues its messages
     /// at once.
-    pub(super) fn unsubscribe(&mut self, consumer: NodeId, kernel: &mut Kernel<'_>) {
+    pub(super) fn unsubscribe(&mut self, consumer: NodeId, kernel: &mut RawContext<'_>) {
         self.subscriptions.retain(|one| one.consumer != consumer);
         let held: Vec<Id> = self.queue.held_by(consumer).collect();
         for id in held {
@@ -91,7 +91,7 @@ impl Broker {
     }
 
     /// Delivers messages as long as one is ready and a consumer has credit.
-    pub(super) fn deliver(&mut self, kernel: &mut Kernel<'_>) {
+    pub(super) fn deliver(&mut self, kernel: &mut RawContext<'_>) {
         while self.is_active
             && let Some((id, index)) = self.next_delivery(kernel.rules())
         {
@@ -147,7 +147,7 @@ impl Broker {
         (consumer, life): (NodeId, u32),
         id: Id,
         record: &Record,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let delivery = record.deliveries + 1;
         let entry = Entry::Delivered(id, delivery);
@@ -186,7 +186,7 @@ impl Broker {
     }
 
     /// Requeues the messages whose visibility timeout or requeue delay has expired.
-    pub(super) fn expire(&mut self, kernel: &mut Kernel<'_>) {
+    pub(super) fn expire(&mut self, kernel: &mut RawContext<'_>) {
         while let Some(id) = self.queue.expired(self.now_us(kernel)) {
             // Another broker owns the message now: leave the redelivery to it.
             let own = self.store.get(id).filter(|record| self.owns(record));
@@ -222,7 +222,7 @@ impl Broker {
     }
 
     /// Puts a message back into the queue, or makes it a dead letter.
-    fn requeue(&mut self, id: Id, kernel: &mut Kernel<'_>) {
+    fn requeue(&mut self, id: Id, kernel: &mut RawContext<'_>) {
         let Some(record) = self.store.get(id).cloned() else { return };
         // Delivery limit reached: the message becomes a dead letter (as in RabbitMQ).
         if self.is_exhausted(&record) {
@@ -274,7 +274,7 @@ impl Broker {
         from: NodeId,
         (id, delivery, key): (Id, u32, Key),
         by: NodeId,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         self.release_credit(by, id, delivery);
         if !self.is_active {
@@ -328,7 +328,7 @@ impl Broker {
         }
     }
 
-    fn finish(&mut self, id: Id, kernel: &mut Kernel<'_>) {
+    fn finish(&mut self, id: Id, kernel: &mut RawContext<'_>) {
         self.trace(kernel, TraceEvent::Done(id));
         self.set_state(id, State::Done);
     }
@@ -339,7 +339,7 @@ impl Broker {
         &mut self,
         from: NodeId,
         (id, delivery): (Id, u32),
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         self.release_credit(from, id, delivery);
         // Stale rejection: the message may be with another consumer by now, so leave it alone.
@@ -360,7 +360,7 @@ impl Broker {
         &mut self,
         consumer: NodeId,
         (id, delivery): (Id, u32),
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         // The delivery has ended: it cannot be extended.
         if !self.is_in_flight((id, delivery), consumer, kernel.rules()) {

@@ -19,7 +19,7 @@ use lockstep_kernel::process::NodeId;
 use lockstep_kernel::shared_map::{SharedMap, SharedSet};
 
 use super::bug::Bug;
-use super::kernel::Kernel;
+use super::kernel::RawContext;
 use super::member::Broker;
 use super::message::Packet;
 use super::note::TraceEvent;
@@ -55,7 +55,7 @@ impl Broker {
     /// `is_answer` is true if the keeper sent the ring after hearing from this broker's current
     /// incarnation. Such a ring cannot date from before the broker's last restart or long pause. An
     /// inactive broker accepts no other ring.
-    pub(super) fn adopt(&mut self, ring: Ring, is_answer: bool, kernel: &mut Kernel<'_>) {
+    pub(super) fn adopt(&mut self, ring: Ring, is_answer: bool, kernel: &mut RawContext<'_>) {
         let own = self.setup.node;
         let before = Rc::clone(&self.table);
         let is_old = ring.epoch <= before.ring().epoch && self.store.ring.is_some();
@@ -185,7 +185,7 @@ impl Broker {
         &mut self,
         id: Id,
         hidden_for_us: u64,
-        kernel: &Kernel<'_>,
+        kernel: &RawContext<'_>,
     ) {
         let now_us = self.now_us(kernel);
         let until_us = if kernel.rules().has(OldRule::NewsBeginsAnew) {
@@ -251,7 +251,7 @@ impl Broker {
     }
 
     /// Records that `from` has finished its handover to this broker.
-    pub(super) fn receive_given(&mut self, from: NodeId, epoch: u32, kernel: &mut Kernel<'_>) {
+    pub(super) fn receive_given(&mut self, from: NodeId, epoch: u32, kernel: &mut RawContext<'_>) {
         if epoch == self.table.ring().epoch && self.is_active {
             self.received_from = self.received_from.with(from);
             self.settle(kernel);
@@ -267,7 +267,7 @@ impl Broker {
     }
 
     /// Asks for `Given` from the brokers that have not sent it yet.
-    pub(super) fn send_missing(&mut self, kernel: &mut Kernel<'_>) {
+    pub(super) fn send_missing(&mut self, kernel: &mut RawContext<'_>) {
         self.settle(kernel);
         if self.is_active && !self.is_settled {
             let epoch = self.table.ring().epoch;
@@ -278,7 +278,7 @@ impl Broker {
     }
 
     /// Becomes settled once all other brokers have finished their handover to this one.
-    fn settle(&mut self, kernel: &mut Kernel<'_>) {
+    fn settle(&mut self, kernel: &mut RawContext<'_>) {
         let is_over = self.is_settled || !self.is_active;
         if is_over || !self.holders().minus(self.received_from).without(self.setup.node).is_empty()
         {

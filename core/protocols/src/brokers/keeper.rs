@@ -16,7 +16,7 @@ use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::process::NodeId;
 
 use super::bug::Bug;
-use super::kernel::{Kernel, Timer, set_timer, steady_us};
+use super::kernel::{RawContext, Timer, set_timer, steady_us};
 use super::message::Packet;
 use super::note::TraceEvent;
 use super::old::OldRule;
@@ -106,13 +106,13 @@ impl Keeper {
         self.missing
     }
 
-    pub(super) fn start(&mut self, kernel: &mut Kernel<'_>) {
+    pub(super) fn start(&mut self, kernel: &mut RawContext<'_>) {
         let now_us = steady_us(kernel);
         self.known.iter_mut().for_each(|known| known.heard_us = now_us);
         set_timer(kernel, Timer::Heartbeat, HEARTBEAT_US);
     }
 
-    pub(super) fn receive(&mut self, from: NodeId, packet: &Packet, kernel: &mut Kernel<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, packet: &Packet, kernel: &mut RawContext<'_>) {
         let Packet::Heartbeat { epoch, life, load, asks } = *packet else { return };
         let Some(known) = self.known.get_mut(from.index()) else { return };
         // Earlier incarnation: drop the heartbeat.
@@ -158,7 +158,7 @@ impl Keeper {
             || is_first_report && epoch == self.ring.epoch && !self.file.is_empty()
     }
 
-    pub(super) fn timeout(&mut self, kernel: &mut Kernel<'_>) {
+    pub(super) fn timeout(&mut self, kernel: &mut RawContext<'_>) {
         set_timer(kernel, Timer::Heartbeat, HEARTBEAT_US);
         let now_us = steady_us(kernel);
         // Add three heartbeat intervals to the grace period, because even a healthy broker is
@@ -187,7 +187,7 @@ impl Keeper {
         &mut self,
         node: NodeId,
         is_in: bool,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) -> bool {
         if node.0 >= self.setup.layout.brokers || self.excluded.contains(node) != is_in {
             return false;
@@ -225,7 +225,7 @@ impl Keeper {
     }
 
     /// Makes the ring of the next epoch, persists it, and sends it to the brokers and producers.
-    fn publish_ring(&mut self, kernel: &mut Kernel<'_>) {
+    fn publish_ring(&mut self, kernel: &mut RawContext<'_>) {
         let (members, outside) = self.next_membership();
         let ring = self.setup.ring(self.ring.epoch + 1, members);
         self.ring = Ring { fresh: self.recovering, outside, ..ring };
@@ -242,7 +242,7 @@ impl Keeper {
         }
     }
 
-    fn send_ring(&self, to: NodeId, kernel: &mut Kernel<'_>) {
+    fn send_ring(&self, to: NodeId, kernel: &mut RawContext<'_>) {
         let brokers = usize::from(self.setup.layout.brokers);
         let loads: Rc<[u32]> = self.known[..brokers].iter().map(|known| known.load).collect();
         let life = self.known[to.index()].life;

@@ -8,7 +8,7 @@ use super::old::OldRule;
 use super::store::File;
 
 /// The context in which a node handles one event.
-pub type Kernel<'a> = process::Kernel<'a, Packet, Timer, File, TraceEvent>;
+pub type RawContext<'a> = process::RawContext<'a, Packet, Timer, File, TraceEvent>;
 
 /// The timers of all nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -51,12 +51,12 @@ impl TimerKind for Timer {
 /// Returns the time on the node's steady clock, in microseconds. Nodes measure durations with it
 /// because it never jumps. A saved run that follows the old rule (see `uses_wall_clock`) gets the
 /// wall clock's time instead.
-pub(super) fn steady_us(kernel: &Kernel<'_>) -> u64 {
+pub(super) fn steady_us(kernel: &RawContext<'_>) -> u64 {
     if uses_wall_clock(kernel) { kernel.now_us() } else { kernel.steady_now_us() }
 }
 
 /// Sets a timer on the clock that `steady_us` reads.
-pub(super) fn set_timer(kernel: &mut Kernel<'_>, timer: Timer, delay_us: u64) {
+pub(super) fn set_timer(kernel: &mut RawContext<'_>, timer: Timer, delay_us: u64) {
     if uses_wall_clock(kernel) {
         kernel.set_timer(timer, delay_us);
     } else {
@@ -66,6 +66,6 @@ pub(super) fn set_timer(kernel: &mut Kernel<'_>, timer: Timer, delay_us: u64) {
 
 /// Tells whether durations are measured on the node's wall clock, which may jump. This is an *old
 /// rule*: replaced behaviour that is kept so that saved runs replay unchanged.
-pub(super) fn uses_wall_clock(kernel: &Kernel<'_>) -> bool {
+pub(super) fn uses_wall_clock(kernel: &RawContext<'_>) -> bool {
     kernel.rules().has(OldRule::JumpsFollowed)
 }

@@ -9,7 +9,7 @@ use lockstep_kernel::process::NodeId;
 use lockstep_kernel::shared_map::SharedMap;
 
 use super::bug::Bug;
-use super::kernel::Kernel;
+use super::kernel::RawContext;
 use super::message::Packet;
 use super::note::TraceEvent;
 use super::record::Id;
@@ -53,7 +53,7 @@ impl Ledger {
         self.effects.get(&id).copied().unwrap_or(0)
     }
 
-    pub(super) fn receive(&mut self, from: NodeId, packet: &Packet, kernel: &mut Kernel<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, packet: &Packet, kernel: &mut RawContext<'_>) {
         let Packet::Book { id, .. } = *packet else { return };
         let before = self.effects(id);
         // With `effects_once`, a repeated effect is confirmed but not recorded again.

@@ -1,7 +1,7 @@
 //! The load: messages that a producer generates without being asked. It stands for the application
 //! that uses the queue, so it is no part of the protocol and may read the simulator's own clock.
 
-use super::kernel::Kernel;
+use super::kernel::RawContext;
 
 /// The indexes of the producer's random streams: for the delays between generated messages, and for
 /// their groups.
@@ -34,13 +34,13 @@ impl LoadShape {
     }
 
     /// Draws the delay before the next message, in microseconds, unless the load ends first.
-    pub(super) fn draw_delay_us(self, mean_us: u64, kernel: &mut Kernel<'_>) -> Option<u64> {
+    pub(super) fn draw_delay_us(self, mean_us: u64, kernel: &mut RawContext<'_>) -> Option<u64> {
         let delay_us = kernel.random_between(DELAY_STREAM, mean_us / 2, mean_us + mean_us / 2);
         self.lasts_at(kernel.true_now_us() + delay_us).then_some(delay_us.max(1))
     }
 
     /// Draws the group of the next message, if it has one.
-    pub(super) fn draw_group(self, kernel: &mut Kernel<'_>) -> Option<String> {
+    pub(super) fn draw_group(self, kernel: &mut RawContext<'_>) -> Option<String> {
         let groups = u64::from(self.groups);
         let drawn = kernel.random_between(GROUP_STREAM, 0, (2 * groups).checked_sub(1)?);
         let name = usize::try_from(drawn).ok().and_then(|index| GROUP_NAMES.get(index));

@@ -25,7 +25,7 @@ use lockstep_kernel::shared::SharedList;
 use lockstep_kernel::shared_map::{SharedMap, SharedSet};
 
 use super::bug::Bug;
-use super::kernel::{Kernel, Timer, set_timer, steady_us, uses_wall_clock};
+use super::kernel::{RawContext, Timer, set_timer, steady_us, uses_wall_clock};
 use super::message::Packet;
 use super::note::TraceEvent;
 use super::old::OldRule;
@@ -298,7 +298,7 @@ impl Broker {
     /// Returns the time on the broker's clock, in microseconds. This is the wall-clock time at the
     /// last start, plus the time that has passed on the steady clock since. A jump of the wall
     /// clock therefore changes no duration.
-    pub(super) fn now_us(&self, kernel: &Kernel<'_>) -> u64 {
+    pub(super) fn now_us(&self, kernel: &RawContext<'_>) -> u64 {
         if uses_wall_clock(kernel) {
             return kernel.now_us();
         }
@@ -354,14 +354,14 @@ impl Broker {
         (id, delivery): (Id, u32),
         consumer: NodeId,
         is_new: bool,
-        kernel: &Kernel<'_>,
+        kernel: &RawContext<'_>,
     ) {
         let now_us = steady_us(kernel);
         let until_us = now_us + self.setup.features.visibility_us;
         self.promises.push(Promise { id, consumer, delivery, is_new, now_us, until_us });
     }
 
-    pub(super) fn start(&mut self, kernel: &mut Kernel<'_>) {
+    pub(super) fn start(&mut self, kernel: &mut RawContext<'_>) {
         (self.began_us, self.began_steady_us) = (kernel.now_us(), kernel.steady_now_us());
         if !uses_wall_clock(kernel) {
             // The wall clock may have been set back while the broker was down. So start no earlier
@@ -393,19 +393,19 @@ impl Broker {
 
     /// Returns the value that the setting `sync` had before the crash. The user may have changed
     /// the setting while the broker was down.
-    fn synced_before(&self, kernel: &Kernel<'_>) -> Sync {
+    fn synced_before(&self, kernel: &RawContext<'_>) -> Sync {
         let is_old = kernel.rules().has(OldRule::PresentSyncCounts);
         if is_old { self.setup.features.sync } else { self.setup.followed.sync }
     }
 
     /// Tells whether a returning broker becomes active at once, with its old ring.
-    fn trusts_old_ring(&self, kernel: &Kernel<'_>) -> bool {
+    fn trusts_old_ring(&self, kernel: &RawContext<'_>) -> bool {
         self.setup.has(Bug::OldRingTrusted) || kernel.rules().has(OldRule::OldRingTrusted)
     }
 
     /// Detects a pause so long that the keeper may have removed this broker from the ring. The
     /// broker then becomes inactive and asks the keeper for the ring, as it does after a crash.
-    fn detect_long_pause(&mut self, kernel: &Kernel<'_>) {
+    fn detect_long_pause(&mut self, kernel: &RawContext<'_>) {
         let silent_us = self.now_us(kernel).saturating_sub(self.heartbeat_us);
         let patience_us = self.setup.features.grace_us + 2 * HEARTBEAT_US;
         if silent_us > patience_us && self.is_active && !self.trusts_old_ring(kernel) {
@@ -417,7 +417,7 @@ impl Broker {
     }
 
     /// Resumes the replication and the deliveries that were unfinished at the crash.
-    fn restore(&mut self, kernel: &mut Kernel<'_>) {
+    fn restore(&mut self, kernel: &mut RawContext<'_>) {
         let until_us = self.now_us(kernel) + self.setup.features.visibility_us;
         let until_us = if self.setup.has(Bug::TimersLost) { u64::MAX } else { until_us };
         let mut unreplicated = Vec::new();
@@ -439,7 +439,7 @@ impl Broker {
         self.rebuild_queue();
     }
 
-    pub(super) fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut Kernel<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut RawContext<'_>) {
         self.detect_long_pause(kernel);
         if self.work_us(&packet) > 0 {
             self.await_service(from, packet, kernel);
@@ -450,7 +450,7 @@ impl Broker {
     }
 
     /// Handles a packet that needs no service, or has had it.
-    pub(super) fn handle(&mut self, from: NodeId, packet: Packet, kernel: &mut Kernel<'_>) {
+    pub(super) fn handle(&mut self, from: NodeId, packet: Packet, kernel: &mut RawContext<'_>) {
         match packet {
             Packet::Put { content, attempt, passing } => {
                 // A put that a full broker has passed on also reports that broker's load.
@@ -520,7 +520,7 @@ impl Broker {
 
     /// Repeats an inactive broker's request for the ring when the connection to the keeper opens,
     /// because any request sent while the connection was down is lost.
-    pub(super) fn connected(&mut self, peer: NodeId, kernel: &mut Kernel<'_>) {
+    pub(super) fn connected(&mut self, peer: NodeId, kernel: &mut RawContext<'_>) {
         let asks = !self.is_active && !kernel.rules().has(OldRule::OldRingTrusted);
         if asks && peer == self.setup.layout.keeper() {
             self.send_heartbeat();
@@ -535,7 +535,7 @@ impl Broker {
         lost.for_each(|one| one.credit = 0);
     }
 
-    pub(super) fn timeout(&mut self, timer: Timer, kernel: &mut Kernel<'_>) {
+    pub(super) fn timeout(&mut self, timer: Timer, kernel: &mut RawContext<'_>) {
         self.detect_long_pause(kernel);
         match timer {
             Timer::Heartbeat => {
@@ -575,7 +575,7 @@ impl Broker {
         self.send(self.setup.layout.keeper(), beat);
     }
 
-    fn save(&mut self, kernel: &mut Kernel<'_>) {
+    fn save(&mut self, kernel: &mut RawContext<'_>) {
         if std::mem::take(&mut self.unsaved) {
             // Put the messages and their states on disk. Later packets wait until they are there.
             // Rule: persist
@@ -584,7 +584,7 @@ impl Broker {
     }
 
     /// Ends the handling of an event: delivers, copies, saves, and sends the packets.
-    fn after_event(&mut self, kernel: &mut Kernel<'_>) {
+    fn after_event(&mut self, kernel: &mut RawContext<'_>) {
         self.deliver(kernel);
         self.send_copies(kernel);
         self.send_given();
@@ -617,7 +617,7 @@ impl Broker {
 
     /// Sends unconfirmed copies. At most one batch to each broker is unanswered at a time, so
     /// messages that arrive meanwhile share the next batch.
-    fn send_copies(&mut self, kernel: &mut Kernel<'_>) {
+    fn send_copies(&mut self, kernel: &mut RawContext<'_>) {
         if self.replication.is_complete() {
             return;
         }
@@ -634,7 +634,7 @@ impl Broker {
         }
     }
 
-    pub(super) fn trace(&self, kernel: &mut Kernel<'_>, note: TraceEvent) {
+    pub(super) fn trace(&self, kernel: &mut RawContext<'_>, note: TraceEvent) {
         kernel.trace(|| note);
     }
 }

@@ -5,7 +5,7 @@ use lockstep_kernel::process::{NodeId, Process};
 use super::bug::Bugs;
 use super::consumer::Consumer;
 use super::keeper::Keeper;
-use super::kernel::{Kernel, Timer};
+use super::kernel::{RawContext, Timer};
 use super::ledger::Ledger;
 use super::member::Broker;
 use super::message::{Packet, Request};
@@ -129,7 +129,7 @@ impl Process for Node {
     type Operation = Request;
     type TraceEvent = TraceEvent;
 
-    fn start(&mut self, kernel: &mut Kernel<'_>) {
+    fn start(&mut self, kernel: &mut RawContext<'_>) {
         match self {
             Self::Broker(broker) => broker.start(kernel),
             Self::Consumer(consumer) => consumer.start(kernel),
@@ -141,7 +141,7 @@ impl Process for Node {
         setup.followed = setup.features;
     }
 
-    fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut Kernel<'_>) {
+    fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut RawContext<'_>) {
         match self {
             Self::Broker(broker) => broker.receive(from, packet, kernel),
             Self::Consumer(consumer) => consumer.receive(from, packet, kernel),
@@ -151,7 +151,7 @@ impl Process for Node {
         }
     }
 
-    fn timeout(&mut self, timer: Timer, kernel: &mut Kernel<'_>) {
+    fn timeout(&mut self, timer: Timer, kernel: &mut RawContext<'_>) {
         match self {
             Self::Broker(broker) => broker.timeout(timer, kernel),
             Self::Consumer(consumer) => consumer.timeout(timer, kernel),
@@ -161,7 +161,7 @@ impl Process for Node {
         }
     }
 
-    fn connected(&mut self, peer: NodeId, kernel: &mut Kernel<'_>) {
+    fn connected(&mut self, peer: NodeId, kernel: &mut RawContext<'_>) {
         match self {
             Self::Broker(broker) => broker.connected(peer, kernel),
             Self::Consumer(consumer) => consumer.connected(peer, kernel),
@@ -169,13 +169,13 @@ impl Process for Node {
         }
     }
 
-    fn disconnected(&mut self, peer: NodeId, _: &mut Kernel<'_>) {
+    fn disconnected(&mut self, peer: NodeId, _: &mut RawContext<'_>) {
         if let Self::Broker(broker) = self {
             broker.disconnected(peer);
         }
     }
 
-    fn operate(&mut self, order: Request, kernel: &mut Kernel<'_>) -> bool {
+    fn operate(&mut self, order: Request, kernel: &mut RawContext<'_>) -> bool {
         match (self, order) {
             (Self::Producer(producer), Request::Put(draft, times)) => {
                 producer.enqueue(&draft, times, kernel)
@@ -208,7 +208,7 @@ impl Process for Node {
         }
     }
 
-    fn adjust(&mut self, _slept: bool, kernel: &mut Kernel<'_>) {
+    fn adjust(&mut self, _slept: bool, kernel: &mut RawContext<'_>) {
         let setup = self.setup_mut();
         let before = std::mem::replace(&mut setup.followed, setup.features);
         if before != setup.features {

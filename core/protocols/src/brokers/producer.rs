@@ -20,7 +20,7 @@ use lockstep_kernel::shared::SharedList;
 use lockstep_kernel::time::SECOND_US;
 
 use super::bug::Bug;
-use super::kernel::{Kernel, Timer, set_timer, steady_us};
+use super::kernel::{RawContext, Timer, set_timer, steady_us};
 use super::load::LoadShape;
 use super::message::{Attempt, Packet, Passing};
 use super::note::TraceEvent;
@@ -223,12 +223,12 @@ impl Producer {
         self.pace
     }
 
-    pub(super) fn start(&mut self, kernel: &mut Kernel<'_>) {
+    pub(super) fn start(&mut self, kernel: &mut RawContext<'_>) {
         self.schedule_load(kernel);
     }
 
     /// Sets the timer for the next generated message, if there is one.
-    fn schedule_load(&self, kernel: &mut Kernel<'_>) {
+    fn schedule_load(&self, kernel: &mut RawContext<'_>) {
         let (load_us, shape) = (self.load_us(), self.pace.shape);
         if let Some(delay_us) = load_us.and_then(|mean_us| shape.draw_delay_us(mean_us, kernel)) {
             set_timer(kernel, Timer::Load, delay_us);
@@ -236,7 +236,7 @@ impl Producer {
     }
 
     /// Generates a message of the load.
-    fn generate(&mut self, kernel: &mut Kernel<'_>) {
+    fn generate(&mut self, kernel: &mut RawContext<'_>) {
         let (group, now_us) = (self.pace.shape.draw_group(kernel), kernel.true_now_us());
         if self.waiting.len() < MAX_GENERATED {
             let body = format!("job {}", self.puts.len() + self.waiting.len() + 1);
@@ -253,7 +253,12 @@ impl Producer {
     }
 
     /// Queues `times` puts of `draft`. Returns `false` if too many messages would be waiting.
-    pub(super) fn enqueue(&mut self, draft: &Draft, times: u16, kernel: &mut Kernel<'_>) -> bool {
+    pub(super) fn enqueue(
+        &mut self,
+        draft: &Draft,
+        times: u16,
+        kernel: &mut RawContext<'_>,
+    ) -> bool {
         if self.waiting.len() + usize::from(times) > MAX_WAITING {
             return false;
         }
@@ -277,7 +282,7 @@ impl Producer {
     }
 
     /// Puts messages, in order, as long as there is room for them.
-    fn fill_window(&mut self, kernel: &mut Kernel<'_>) {
+    fn fill_window(&mut self, kernel: &mut RawContext<'_>) {
         while self.has_room()
             && let Some((draft, wanted_us)) = self.waiting.pop_front()
         {
@@ -296,12 +301,12 @@ impl Producer {
     }
 
     /// Sends the put in a slot of the window to its owner.
-    fn send(&mut self, slot: usize, kernel: &mut Kernel<'_>) {
+    fn send(&mut self, slot: usize, kernel: &mut RawContext<'_>) {
         self.attempt(slot, &[self.window[slot].owner(&self.table)], kernel);
     }
 
     /// Repeats the put that the timer was set for, and all others that are due.
-    fn retry_due(&mut self, kernel: &mut Kernel<'_>) {
+    fn retry_due(&mut self, kernel: &mut RawContext<'_>) {
         let Some(first_us) = self.next_retry_us() else { return };
         let due_us = first_us.max(steady_us(kernel));
         for slot in 0..self.window.len() {
@@ -312,7 +317,7 @@ impl Producer {
     }
 
     /// Repeats a put that was not answered in time.
-    fn retry(&mut self, slot: usize, kernel: &mut Kernel<'_>) {
+    fn retry(&mut self, slot: usize, kernel: &mut RawContext<'_>) {
         let (number, owner) = (self.window[slot].attempts, self.window[slot].owner(&self.table));
         let members = self.table.ring().members;
         let in_turn = |among: NodeSet, turn: u32| {
@@ -332,7 +337,7 @@ impl Producer {
     }
 
     /// Sends the put in a slot of the window to `brokers`, and schedules its next attempt.
-    fn attempt(&mut self, slot: usize, brokers: &[NodeId], kernel: &mut Kernel<'_>) {
+    fn attempt(&mut self, slot: usize, brokers: &[NodeId], kernel: &mut RawContext<'_>) {
         let put = &mut self.window[slot];
         let attempt = Attempt { number: put.attempts, epoch: self.table.ring().epoch };
         for broker in brokers {
@@ -346,7 +351,7 @@ impl Producer {
         self.retry_after(slot, self.pace.timeout_us << attempt.number.min(max_doublings), kernel);
     }
 
-    fn retry_after(&mut self, slot: usize, delay_us: u64, kernel: &mut Kernel<'_>) {
+    fn retry_after(&mut self, slot: usize, delay_us: u64, kernel: &mut RawContext<'_>) {
         self.window[slot].retry_us = steady_us(kernel) + delay_us;
         self.set_retry_timer(kernel);
     }
@@ -356,7 +361,7 @@ impl Producer {
     }
 
     /// Sets the one timer that all puts in flight share, for the earliest of their retries.
-    fn set_retry_timer(&self, kernel: &mut Kernel<'_>) {
+    fn set_retry_timer(&self, kernel: &mut RawContext<'_>) {
         match self.next_retry_us().map(|at_us| at_us.saturating_sub(steady_us(kernel))) {
             Some(delay_us) => set_timer(kernel, Timer::RequestTimeout, delay_us),
             None => kernel.cancel_timer(Timer::RequestTimeout),
@@ -368,7 +373,7 @@ impl Producer {
         self.window.iter().position(|put| put.content.number == number)
     }
 
-    pub(super) fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut Kernel<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut RawContext<'_>) {
         let before = Rc::clone(&self.table);
         match packet {
             // The put is stored, which frees its slot for the next message.
@@ -403,7 +408,12 @@ impl Producer {
     }
 
     /// Resends the `refused` put, and those that had another owner under the table `before`.
-    fn resend_moved(&mut self, before: &Table, refused: Option<usize>, kernel: &mut Kernel<'_>) {
+    fn resend_moved(
+        &mut self,
+        before: &Table,
+        refused: Option<usize>,
+        kernel: &mut RawContext<'_>,
+    ) {
         for slot in 0..self.window.len() {
             let put = &self.window[slot];
             if refused == Some(slot) || put.owner(before) != put.owner(&self.table) {
@@ -421,7 +431,7 @@ impl Producer {
         is_newer
     }
 
-    pub(super) fn timeout(&mut self, timer: Timer, kernel: &mut Kernel<'_>) {
+    pub(super) fn timeout(&mut self, timer: Timer, kernel: &mut RawContext<'_>) {
         match timer {
             Timer::RequestTimeout => self.retry_due(kernel),
             Timer::Retry => self.fill_window(kernel),

@@ -5,14 +5,14 @@
 //! announce a change sets a timer with no delay, and sends when that timer fires.
 
 use super::consumer::Consumer;
-use super::kernel::{Kernel, Timer, set_timer};
+use super::kernel::{RawContext, Timer, set_timer};
 use super::member::Broker;
 use super::node::Node;
 use super::setting::SettingValues;
 
 impl Node {
     /// Recomputes derived values and timers after the settings have changed from `before`.
-    pub(super) fn apply_settings(&mut self, before: &SettingValues, kernel: &mut Kernel<'_>) {
+    pub(super) fn apply_settings(&mut self, before: &SettingValues, kernel: &mut RawContext<'_>) {
         match self {
             Self::Broker(broker) => broker.apply_settings(before, kernel),
             Self::Consumer(consumer) => consumer.apply_settings(before, kernel),
@@ -32,7 +32,7 @@ const fn increase_us(before_us: u64, now_us: u64) -> i64 {
 }
 
 impl Broker {
-    fn apply_settings(&mut self, before: &SettingValues, kernel: &mut Kernel<'_>) {
+    fn apply_settings(&mut self, before: &SettingValues, kernel: &mut RawContext<'_>) {
         let features = self.setup().features;
         let visible_us = increase_us(before.visibility_us, features.visibility_us);
         self.queue.shift_hidden(visible_us, increase_us(before.rest_us, features.rest_us));
@@ -58,7 +58,7 @@ impl Broker {
 }
 
 impl Consumer {
-    fn apply_settings(&mut self, before: &SettingValues, kernel: &mut Kernel<'_>) {
+    fn apply_settings(&mut self, before: &SettingValues, kernel: &mut RawContext<'_>) {
         let features = self.setup().features;
         let visible_us = increase_us(before.visibility_us, features.visibility_us);
         for held in &mut self.prefetched {

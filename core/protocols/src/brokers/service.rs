@@ -14,7 +14,7 @@ use std::collections::VecDeque;
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::shared::SharedList;
 
-use super::kernel::{Kernel, Timer, set_timer};
+use super::kernel::{RawContext, Timer, set_timer};
 use super::member::Broker;
 use super::message::{Packet, Replica};
 use super::record::{Id, Record, State};
@@ -101,7 +101,12 @@ impl Broker {
     }
 
     /// Puts a packet that needs work into the inbox.
-    pub(super) fn await_service(&mut self, from: NodeId, packet: Packet, kernel: &mut Kernel<'_>) {
+    pub(super) fn await_service(
+        &mut self,
+        from: NodeId,
+        packet: Packet,
+        kernel: &mut RawContext<'_>,
+    ) {
         let is_copy = matches!(packet, Packet::Copy { .. });
         let Inbox { copies, puts, .. } = &mut self.inbox;
         if is_copy { copies } else { puts }.push_back((from, packet));
@@ -111,7 +116,7 @@ impl Broker {
     }
 
     /// Handles the packet whose service has ended, and goes on with the next.
-    pub(super) fn end_service(&mut self, kernel: &mut Kernel<'_>) {
+    pub(super) fn end_service(&mut self, kernel: &mut RawContext<'_>) {
         if let Some((from, packet)) = self.inbox.serving.take() {
             self.handle(from, packet, kernel);
             self.serve_next(kernel);
@@ -119,14 +124,14 @@ impl Broker {
     }
 
     /// Starts the current service again, after the service time has changed.
-    pub(super) fn restart_service(&self, kernel: &mut Kernel<'_>) {
+    pub(super) fn restart_service(&self, kernel: &mut RawContext<'_>) {
         if let Some((_, packet)) = &self.inbox.serving {
             set_timer(kernel, Timer::Work, self.work_us(packet));
         }
     }
 
     /// Begins to serve the next packet that still needs work, or becomes idle.
-    fn serve_next(&mut self, kernel: &mut Kernel<'_>) {
+    fn serve_next(&mut self, kernel: &mut RawContext<'_>) {
         let now_us = kernel.true_now_us();
         // Copies go first: they complete puts on which other brokers have already spent their time.
         while let Some((from, packet)) =

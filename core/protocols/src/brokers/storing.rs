@@ -16,7 +16,7 @@ use lockstep_kernel::process::NodeId;
 use lockstep_kernel::shared_map::SharedSet;
 
 use super::bug::Bug;
-use super::kernel::Kernel;
+use super::kernel::RawContext;
 use super::member::Broker;
 use super::message::{Attempt, Packet, Passing, Replica};
 use super::note::TraceEvent;
@@ -36,7 +36,7 @@ impl Broker {
         content: &Rc<Content>,
         attempt: Attempt,
         Passing { shift, copy, .. }: Passing,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let Content { producer, number, key, ref draft } = **content;
         // Inactive: this broker is back from a restart or a long pause, so its ring may be
@@ -235,7 +235,7 @@ impl Broker {
     }
 
     /// Selects the next batch of messages that `to` has not confirmed.
-    fn next_batch(&self, to: NodeId, kernel: &Kernel<'_>) -> Vec<Id> {
+    fn next_batch(&self, to: NodeId, kernel: &RawContext<'_>) -> Vec<Id> {
         let missing = || self.replication.missing_for(to);
         if missing().nth(MAX_BATCH).is_none() || kernel.rules().has(OldRule::HandoverGoesFirst) {
             return missing().take(MAX_BATCH).collect();
@@ -256,7 +256,7 @@ impl Broker {
 
     /// Sends `to` the next batch of messages that it has not confirmed. Returns `false` if there
     /// are none.
-    pub(super) fn send_batch(&mut self, to: NodeId, kernel: &Kernel<'_>) -> bool {
+    pub(super) fn send_batch(&mut self, to: NodeId, kernel: &RawContext<'_>) -> bool {
         let now_us = self.now_us(kernel);
         let replica = |id: Id| {
             let record = self.store.get(id)?.clone();
@@ -292,7 +292,7 @@ impl Broker {
         from: NodeId,
         number: u32,
         replicas: &[Replica],
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         if !self.is_active {
             return;
@@ -306,7 +306,7 @@ impl Broker {
         self.send(from, Packet::Copied { epoch, number, held: held.into() });
     }
 
-    fn store_copy(&mut self, from: NodeId, replica: &Replica, kernel: &mut Kernel<'_>) {
+    fn store_copy(&mut self, from: NodeId, replica: &Replica, kernel: &mut RawContext<'_>) {
         let Replica { id, ref record, is_in_flight, hidden_for_us } = *replica;
         let known = self.store.get(id).map(|known| (known.state, known.deliveries));
         // Keep the higher delivery count, so that the delivery limit includes the sender's
@@ -345,7 +345,7 @@ impl Broker {
 
     /// Keeps the earlier of two turns (positions in the order of delivery) of one message. Two
     /// brokers can accept the same put if one has an outdated ring, and each then assigns a turn.
-    fn keep_earlier_turn(&mut self, id: Id, other: &Record, kernel: &Kernel<'_>) {
+    fn keep_earlier_turn(&mut self, id: Id, other: &Record, kernel: &RawContext<'_>) {
         let Some(known) = self.store.get(id).cloned() else { return };
         let is_free = known.state == State::Waiting && self.queue.in_flight(id).is_none();
         if !is_free || other.turn >= known.turn || other.shift != known.shift {
@@ -386,7 +386,7 @@ impl Broker {
         &mut self,
         from: NodeId,
         (epoch, held): (u32, &[(Id, State)]),
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         // A confirmation under an older ring does not count: the message may have to be copied
         // again under the new one.

@@ -6,7 +6,7 @@ use super::message::{Group, Packet};
 use super::note::TraceEvent;
 
 /// The context in which a node handles one event.
-pub type Kernel<'a> = process::Kernel<'a, Packet, Timer, Kept, TraceEvent>;
+pub type RawContext<'a> = process::RawContext<'a, Packet, Timer, Kept, TraceEvent>;
 
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

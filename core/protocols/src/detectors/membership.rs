@@ -19,8 +19,8 @@ use lockstep_kernel::process::NodeId;
 use super::bug::Bug;
 use super::claim::{Claim, Rumour};
 use super::gossip::QueuedRumour;
-use super::kernel::Kernel;
-use super::message::{Group, Packet, Speech};
+use super::kernel::RawContext;
+use super::message::{Group, Packet, SwimMessage};
 use super::note::{Evidence, TraceEvent};
 use super::old::OldRule;
 use super::opinion::MemberState;
@@ -158,7 +158,7 @@ impl Membership {
         from: NodeId,
         (incarnation, rumours): (u32, &[Rumour]),
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         self.handle_rumour(
             Rumour { about: from, claim: Claim::alive(incarnation), from },
@@ -175,28 +175,34 @@ impl Membership {
     pub(super) fn reply(
         &mut self,
         from: NodeId,
-        (incarnation, speech): (u32, Speech),
+        (incarnation, speech): (u32, SwimMessage),
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         match speech {
             // Ping: reply with an ack (SWIM §3.1).
-            Speech::Ping(number) => {
-                self.send_with_gossip(from, Speech::Ack(number), Some(incarnation), setup, kernel);
+            SwimMessage::Ping(number) => {
+                self.send_with_gossip(
+                    from,
+                    SwimMessage::Ack(number),
+                    Some(incarnation),
+                    setup,
+                    kernel,
+                );
             }
             // Ack: complete our own probe, or relay the ack as a helper (SWIM §3.1).
-            Speech::Ack(number) => self.handle_ack(number, setup, kernel),
-            Speech::Nack(number) if setup.has(Bug::NackIsAck) => {
+            SwimMessage::Ack(number) => self.handle_ack(number, setup, kernel),
+            SwimMessage::Nack(number) if setup.has(Bug::NackIsAck) => {
                 self.handle_ack(number, setup, kernel)
             }
             // Nack: the helper is reachable but has no ack from the target (Lifeguard).
-            Speech::Nack(number) => self.handle_nack(number),
+            SwimMessage::Nack(number) => self.handle_nack(number),
             // Ping-req: probe the target on the sender's behalf (SWIM §3.1).
-            Speech::PingRequest(number, target) => {
+            SwimMessage::PingRequest(number, target) => {
                 self.handle_ping_request((from, number), target, setup, kernel);
             }
             // Full sync: send our list back if the sender asks for it (memberlist's push/pull).
-            Speech::Sync(answers) => {
+            SwimMessage::Sync(answers) => {
                 if answers {
                     self.send_full_sync(from, false, setup, kernel);
                 }
@@ -213,10 +219,10 @@ impl Membership {
     pub(super) fn send_with_gossip(
         &mut self,
         to: NodeId,
-        speech: Speech,
+        speech: SwimMessage,
         spoken: Option<u32>,
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let claim = self.member(to).claim;
         let own_word = spoken.map(Claim::alive);
@@ -239,7 +245,7 @@ impl Membership {
         to: NodeId,
         answers: bool,
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let names_accusers = !kernel.rules().has(OldRule::RelayerAccuses);
         let known = setup.others().map(|about| {
@@ -252,16 +258,16 @@ impl Membership {
             Rumour { about, claim, from: accuser.unwrap_or(told_by) }
         });
         let listed = known.filter(|rumour| rumour.claim.opinion != MemberState::Forgotten);
-        self.send(to, listed.collect(), Speech::Sync(answers), setup, kernel);
+        self.send(to, listed.collect(), SwimMessage::Sync(answers), setup, kernel);
     }
 
     fn send(
         &self,
         to: NodeId,
         mut rumours: Vec<Rumour>,
-        speech: Speech,
+        speech: SwimMessage,
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         // Keep every rumour, unless a planted bug hides from the receiver what is said about it.
         rumours.retain(|rumour| {
@@ -280,7 +286,7 @@ impl Membership {
         rumour: Rumour,
         sender: NodeId,
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let Rumour { about, claim, from } = rumour;
         if about == setup.node {
@@ -335,7 +341,7 @@ impl Membership {
         rumour: Rumour,
         sender: NodeId,
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let Rumour { about, claim, from } = rumour;
         let (by, now_us) = (self.group.detector(), kernel.steady_now_us());
@@ -369,7 +375,7 @@ impl Membership {
 
     /// Handles another accusation of a suspect. Each new accuser shortens the suspicion
     /// (Lifeguard).
-    fn count_accuser(&mut self, rumour: Rumour, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    fn count_accuser(&mut self, rumour: Rumour, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         let Rumour { about, from, .. } = rumour;
         let Some(suspicion) = &mut self.members[about.index()].suspicion else { return };
         let is_known = suspicion.accusers.contains(from);
@@ -390,7 +396,7 @@ impl Membership {
     ///
     /// A restarted node may also hear that it is alive at a higher number than its own. That number
     /// is from before the restart, and the node raises its own above it.
-    fn handle_own_claim(&mut self, claim: Claim, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    fn handle_own_claim(&mut self, claim: Claim, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         let Claim { incarnation, opinion } = claim;
         let is_accused = opinion != MemberState::Alive && incarnation >= self.incarnation;
         // The claim is out of date, or agrees with ours: there is nothing to refute.
@@ -417,7 +423,7 @@ impl Membership {
     }
 
     /// Adds `by` to the local health score, within 0 and `MAX_SCORE`. Does nothing in plain SWIM.
-    pub(super) fn adjust_health_score(&mut self, by: i8, kernel: &mut Kernel<'_>) {
+    pub(super) fn adjust_health_score(&mut self, by: i8, kernel: &mut RawContext<'_>) {
         let score = self.score.saturating_add_signed(by).min(MAX_SCORE);
         if self.is_lifeguard() && score != self.score {
             self.score = score;

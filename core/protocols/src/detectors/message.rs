@@ -35,7 +35,7 @@ impl Group {
 
 /// The kind of a SWIM or Lifeguard message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Speech {
+pub enum SwimMessage {
     /// A ping, with its sequence number.
     Ping(u32),
     /// An ack of the ping with this number, from the target or relayed by a helper.
@@ -76,7 +76,7 @@ pub enum Packet {
         /// The piggybacked membership updates.
         rumours: Rc<[Rumour]>,
         /// The kind of message.
-        speech: Speech,
+        speech: SwimMessage,
     },
 }
 
@@ -89,11 +89,11 @@ impl Packet {
             Self::Job(_) => "job",
             Self::Done(_) => "done",
             Self::Member { speech, .. } => match speech {
-                Speech::Ping(_) => "ping",
-                Speech::Ack(_) => "ack",
-                Speech::PingRequest(..) => "ping-req",
-                Speech::Nack(_) => "nack",
-                Speech::Sync(_) => "sync",
+                SwimMessage::Ping(_) => "ping",
+                SwimMessage::Ack(_) => "ack",
+                SwimMessage::PingRequest(..) => "ping-req",
+                SwimMessage::Nack(_) => "nack",
+                SwimMessage::Sync(_) => "sync",
             },
         }
     }
@@ -124,11 +124,11 @@ impl Encode for Packet {
             Self::Member { group, incarnation, rumours, speech } => {
                 digest.word(4 << 56 | (*group as u64) << 32 | u64::from(*incarnation));
                 let (kind, number, more) = match *speech {
-                    Speech::Ping(number) => (1, number, 0),
-                    Speech::Ack(number) => (2, number, 0),
-                    Speech::PingRequest(number, node) => (3, number, u64::from(node.0)),
-                    Speech::Nack(number) => (4, number, 0),
-                    Speech::Sync(answers) => (5, 0, u64::from(answers)),
+                    SwimMessage::Ping(number) => (1, number, 0),
+                    SwimMessage::Ack(number) => (2, number, 0),
+                    SwimMessage::PingRequest(number, node) => (3, number, u64::from(node.0)),
+                    SwimMessage::Nack(number) => (4, number, 0),
+                    SwimMessage::Sync(answers) => (5, 0, u64::from(answers)),
                 };
                 digest.word(kind << 48 | more << 32 | u64::from(number));
                 digest.word(rumours.len() as u64);

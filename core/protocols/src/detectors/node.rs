@@ -7,9 +7,9 @@ use lockstep_kernel::process::{NodeId, Process};
 
 use super::bug::Bug;
 use super::claim::Rumour;
-use super::kernel::{Kept, Kernel, Timer};
+use super::kernel::{Kept, RawContext, Timer};
 use super::membership::Membership;
-use super::message::{Group, Packet, Request, Speech};
+use super::message::{Group, Packet, Request, SwimMessage};
 use super::note::{Evidence, TraceEvent};
 use super::old::OldRule;
 use super::opinion::{Detector, Detectors, MemberState};
@@ -157,7 +157,7 @@ impl Node {
     }
 
     /// Handles the heartbeat timer: sends a heartbeat to every other node.
-    fn send_heartbeats(&mut self, kernel: &mut Kernel<'_>) {
+    fn send_heartbeats(&mut self, kernel: &mut RawContext<'_>) {
         let NodeConfig { features, .. } = self.setup;
         self.set_heartbeat_timer(features.beat_us, kernel);
         let by_worker = features.sent_by == Sender::Worker && !self.setup.has(Bug::BeatsWhileStuck);
@@ -185,13 +185,13 @@ impl Node {
         self.begin_groups(kernel);
     }
 
-    fn set_heartbeat_timer(&mut self, delay_us: u64, kernel: &mut Kernel<'_>) {
+    fn set_heartbeat_timer(&mut self, delay_us: u64, kernel: &mut RawContext<'_>) {
         self.beat_us = kernel.steady_now_us() + delay_us;
         kernel.set_steady_timer(Timer::Beat, delay_us);
     }
 
     /// Starts each group that is enabled but not yet running.
-    fn begin_groups(&mut self, kernel: &mut Kernel<'_>) {
+    fn begin_groups(&mut self, kernel: &mut RawContext<'_>) {
         for group in Group::ALL {
             if self.runs(group.detector()) && !self.group(group).runs() {
                 self.groups[group as usize].begin(&self.setup, kernel);
@@ -200,7 +200,7 @@ impl Node {
     }
 
     /// Sets `Timer::Watch` to the earliest deadline, unless it already expires by then.
-    fn arm_watches(&mut self, kernel: &mut Kernel<'_>) {
+    fn arm_watches(&mut self, kernel: &mut RawContext<'_>) {
         let dues = self.setup.others().filter_map(|node| self.watch(node).due_us(&self.setup));
         let Some(due_us) = dues.min().filter(|_| self.setup.features.heartbeats) else { return };
         if self.watch_us.is_none_or(|watch_us| due_us < watch_us) {
@@ -212,7 +212,7 @@ impl Node {
 
     /// Tells whether `timer` fired late because this node was paused. If so, sets the timer again
     /// with no delay, so that the node reads its waiting messages before it blames anyone.
-    fn fired_late(&self, due_us: Option<u64>, timer: Timer, kernel: &mut Kernel<'_>) -> bool {
+    fn fired_late(&self, due_us: Option<u64>, timer: Timer, kernel: &mut RawContext<'_>) -> bool {
         let late = due_us.is_some_and(|due_us| kernel.steady_now_us() > due_us);
         let waits = late && !self.setup.has(Bug::BlamesOthers);
         if waits {
@@ -222,7 +222,7 @@ impl Node {
     }
 
     /// Handles `Timer::Watch`: checks the heartbeat deadlines of every other node.
-    fn check_deadlines(&mut self, kernel: &mut Kernel<'_>) {
+    fn check_deadlines(&mut self, kernel: &mut RawContext<'_>) {
         let due_us = self.watch_us.take();
         if self.fired_late(due_us, Timer::Watch, kernel) {
             self.watch_us = Some(kernel.steady_now_us());
@@ -237,7 +237,7 @@ impl Node {
     }
 
     /// Handles a group's timer.
-    fn tick(&mut self, group: Group, kernel: &mut Kernel<'_>) {
+    fn tick(&mut self, group: Group, kernel: &mut RawContext<'_>) {
         let due_us = self.groups[group as usize].due_us;
         if self.fired_late(due_us, group.timer(), kernel) {
             self.groups[group as usize].due_us = Some(kernel.steady_now_us());
@@ -256,8 +256,8 @@ impl Node {
         &mut self,
         group: Group,
         from: NodeId,
-        (incarnation, rumours, speech): (u32, &[Rumour], Speech),
-        kernel: &mut Kernel<'_>,
+        (incarnation, rumours, speech): (u32, &[Rumour], SwimMessage),
+        kernel: &mut RawContext<'_>,
     ) {
         let before = self.group(group).incarnation();
         self.groups[group as usize].apply_gossip(from, (incarnation, rumours), &self.setup, kernel);
@@ -279,7 +279,7 @@ impl Node {
 
     /// Writes the generation, and each group's incarnation for the next restart, to disk. Does
     /// nothing unless `kept_number` is set.
-    fn persist(&self, kernel: &mut Kernel<'_>) {
+    fn persist(&self, kernel: &mut RawContext<'_>) {
         if self.setup.features.kept_number {
             let incarnations = Group::ALL.map(|group| self.group(group).incarnation() + 1);
             kernel.persist(Kept { life: self.life, incarnations });
@@ -287,7 +287,7 @@ impl Node {
     }
 
     /// Sets the timer for the next automatic job request, if a load is configured.
-    fn set_load(&self, kernel: &mut Kernel<'_>) {
+    fn set_load(&self, kernel: &mut RawContext<'_>) {
         let Some(load_us) = self.setup.load_us else { return };
         if kernel.rules().has(OldRule::LoadByClock) {
             kernel.set_timer(Timer::Load, load_us);
@@ -297,13 +297,13 @@ impl Node {
     }
 
     /// Sends a job request to `to`.
-    fn request_job(&mut self, to: NodeId, kernel: &mut Kernel<'_>) {
+    fn request_job(&mut self, to: NodeId, kernel: &mut RawContext<'_>) {
         let number = self.worker.next_request();
         kernel.send_without_sync(to, Packet::Job(number));
     }
 
     /// Records the state of the connection to `peer`, and traces a change.
-    fn set_connected(&mut self, peer: NodeId, connected: bool, kernel: &mut Kernel<'_>) {
+    fn set_connected(&mut self, peer: NodeId, connected: bool, kernel: &mut RawContext<'_>) {
         let before = std::mem::replace(&mut self.connected[peer.index()], connected);
         if before != connected {
             let (by, evidence) = (Detector::Connection, Evidence::Connection);
@@ -322,7 +322,7 @@ impl Process for Node {
     type Operation = Request;
     type TraceEvent = TraceEvent;
 
-    fn start(&mut self, kernel: &mut Kernel<'_>) {
+    fn start(&mut self, kernel: &mut RawContext<'_>) {
         // Settings may have changed while the node was down.
         self.applied_settings = self.setup.features;
         let shown = kernel.now_us() + 1;
@@ -346,7 +346,7 @@ impl Process for Node {
         self.set_load(kernel);
     }
 
-    fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut Kernel<'_>) {
+    fn receive(&mut self, from: NodeId, packet: Packet, kernel: &mut RawContext<'_>) {
         let Self { setup, watches, .. } = self;
         let watch = &mut watches[from.index()];
         match &packet {
@@ -382,7 +382,7 @@ impl Process for Node {
         }
     }
 
-    fn timeout(&mut self, timer: Timer, kernel: &mut Kernel<'_>) {
+    fn timeout(&mut self, timer: Timer, kernel: &mut RawContext<'_>) {
         match timer {
             Timer::Beat => self.send_heartbeats(kernel),
             Timer::Watch => self.check_deadlines(kernel),
@@ -398,11 +398,11 @@ impl Process for Node {
         }
     }
 
-    fn connected(&mut self, peer: NodeId, kernel: &mut Kernel<'_>) {
+    fn connected(&mut self, peer: NodeId, kernel: &mut RawContext<'_>) {
         self.set_connected(peer, true, kernel);
     }
 
-    fn disconnected(&mut self, peer: NodeId, kernel: &mut Kernel<'_>) {
+    fn disconnected(&mut self, peer: NodeId, kernel: &mut RawContext<'_>) {
         self.set_connected(peer, false, kernel);
     }
 
@@ -410,7 +410,7 @@ impl Process for Node {
         packet.is_apart()
     }
 
-    fn operate(&mut self, order: Request, kernel: &mut Kernel<'_>) -> bool {
+    fn operate(&mut self, order: Request, kernel: &mut RawContext<'_>) -> bool {
         match order {
             Request::Work(works) if works != self.worker.is_stuck() => return false,
             Request::Work(works) => {
@@ -436,7 +436,7 @@ impl Process for Node {
     }
 
     /// Recomputes the deadlines and timers after a settings change.
-    fn adjust(&mut self, _: bool, kernel: &mut Kernel<'_>) {
+    fn adjust(&mut self, _: bool, kernel: &mut RawContext<'_>) {
         let (setup, now_us) = (self.setup, kernel.steady_now_us());
         let before = std::mem::replace(&mut self.applied_settings, setup.features);
         for watch in &mut self.watches {

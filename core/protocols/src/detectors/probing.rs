@@ -8,9 +8,9 @@ use lockstep_kernel::process::NodeId;
 
 use super::bug::Bug;
 use super::claim::{Claim, Rumour};
-use super::kernel::Kernel;
+use super::kernel::RawContext;
 use super::membership::Membership;
-use super::message::Speech;
+use super::message::SwimMessage;
 use super::note::TraceEvent;
 use super::opinion::MemberState;
 use super::setting::SettingValues;
@@ -54,7 +54,7 @@ pub(super) struct IndirectProbe {
 
 impl Membership {
     /// Starts the protocol. Random delays keep nodes that start together from probing together.
-    pub(super) fn begin(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    pub(super) fn begin(&mut self, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         let now_us = kernel.steady_now_us();
         let mut soon = |max_us: u64| now_us + kernel.random_between(START_DELAY_STREAM, 0, max_us);
         self.period_us = soon(setup.features.period_us);
@@ -65,7 +65,7 @@ impl Membership {
 
     /// Applies changed settings. Brings deadlines forward where the new settings are shorter, and
     /// recomputes the timeout of each running suspicion.
-    pub(super) fn adjust(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    pub(super) fn adjust(&mut self, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         let SettingValues { period_us, ping_timeout_us, full_sync_us, .. } = setup.features;
         let now_us = kernel.steady_now_us();
         let periods = u64::from(self.score) + 1;
@@ -111,7 +111,7 @@ impl Membership {
     }
 
     /// Sets the protocol's timer to the earliest deadline.
-    pub(super) fn arm(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    pub(super) fn arm(&mut self, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         let next_us = self.next_us(setup);
         if self.due_us != Some(next_us) {
             self.due_us = Some(next_us);
@@ -121,7 +121,7 @@ impl Membership {
     }
 
     /// Handles the protocol's timer: acts on every deadline that has passed.
-    pub(super) fn tick(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    pub(super) fn tick(&mut self, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         let now_us = kernel.steady_now_us();
         self.due_us = None;
         self.expire_indirect_probes(now_us, setup, kernel);
@@ -169,14 +169,14 @@ impl Membership {
         about: NodeId,
         claim: Claim,
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let from = setup.node;
         self.handle_rumour(Rumour { about, claim, from }, from, setup, kernel);
     }
 
     /// Starts a full sync with the next node in turn, even if that node is considered failed.
-    fn sync(&mut self, now_us: u64, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    fn sync(&mut self, now_us: u64, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         let every_us = setup.features.full_sync_us;
         self.sync_us = (every_us > 0).then_some(now_us + every_us);
         if every_us > 0
@@ -188,7 +188,7 @@ impl Membership {
     }
 
     /// Ends the protocol period. If the probe got no ack, accuses its target.
-    fn end_period(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    fn end_period(&mut self, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         let Some(probe) = self.probe.take() else { return };
         // Successful probe: lower the local health score (Lifeguard).
         if probe.answered {
@@ -220,7 +220,7 @@ impl Membership {
     }
 
     /// Starts a protocol period and pings the next target (SWIM §3.1).
-    fn begin_period(&mut self, now_us: u64, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    fn begin_period(&mut self, now_us: u64, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         // A node in poor health lengthens its period, giving the target more time (Lifeguard).
         let lasts_us = setup.features.period_us * (u64::from(self.score) + 1);
         self.period_us = now_us + lasts_us;
@@ -230,13 +230,13 @@ impl Membership {
         let (number, ping_request_us) = (self.pings, now_us + setup.features.ping_timeout_us);
         self.probe =
             Some(Probe { target, number, answered: false, helpers: 0, nacks: 0, ping_request_us });
-        self.send_with_gossip(target, Speech::Ping(number), None, setup, kernel);
+        self.send_with_gossip(target, SwimMessage::Ping(number), None, setup, kernel);
     }
 
     /// Returns the next probe target. Each round probes every member once, in a new random order.
     /// Unlike a random choice in each period, this bounds the time between two probes of a member
     /// (SWIM §4.3).
-    fn next_target(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) -> Option<NodeId> {
+    fn next_target(&mut self, setup: &NodeConfig, kernel: &mut RawContext<'_>) -> Option<NodeId> {
         let is_probed = |node: &NodeId| {
             matches!(
                 self.members[node.index()].claim.opinion,
@@ -251,7 +251,7 @@ impl Membership {
     }
 
     /// Sends a ping-req to randomly chosen live members (SWIM §3.1).
-    fn ask_helpers(&mut self, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    fn ask_helpers(&mut self, setup: &NodeConfig, kernel: &mut RawContext<'_>) {
         let Some(Probe { target, number, .. }) = self.probe else { return };
         let can_help = |node: &NodeId| {
             *node != target && self.member(*node).claim.opinion == MemberState::Alive
@@ -272,7 +272,13 @@ impl Membership {
         // it may be at fault (SWIM §3.1).
         for helper in helpers {
             // Rule: ask_helpers
-            self.send_with_gossip(helper, Speech::PingRequest(number, target), None, setup, kernel);
+            self.send_with_gossip(
+                helper,
+                SwimMessage::PingRequest(number, target),
+                None,
+                setup,
+                kernel,
+            );
         }
     }
 
@@ -282,17 +288,22 @@ impl Membership {
         (by, request_number): (NodeId, u32),
         target: NodeId,
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         self.pings += 1;
         let number = self.pings;
         let until_us = kernel.steady_now_us() + setup.features.ping_timeout_us;
         self.indirect_probes.push(IndirectProbe { by, request_number, number, until_us });
-        self.send_with_gossip(target, Speech::Ping(number), None, setup, kernel);
+        self.send_with_gossip(target, SwimMessage::Ping(number), None, setup, kernel);
     }
 
     /// Ends the indirect probes that this node runs as a helper and that have timed out.
-    fn expire_indirect_probes(&mut self, now_us: u64, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    fn expire_indirect_probes(
+        &mut self,
+        now_us: u64,
+        setup: &NodeConfig,
+        kernel: &mut RawContext<'_>,
+    ) {
         let is_over = |indirect_probe: &IndirectProbe| indirect_probe.until_us <= now_us;
         let over: Vec<IndirectProbe> =
             self.indirect_probes.iter().copied().filter(is_over).collect();
@@ -300,13 +311,18 @@ impl Membership {
         for IndirectProbe { by, request_number, .. } in over {
             // The target has not answered the helper in time: send a nack (Lifeguard).
             if self.is_lifeguard() {
-                self.send_with_gossip(by, Speech::Nack(request_number), None, setup, kernel);
+                self.send_with_gossip(by, SwimMessage::Nack(request_number), None, setup, kernel);
             }
         }
     }
 
     /// Handles an ack, for this node's own probe or for one that it runs as a helper.
-    pub(super) fn handle_ack(&mut self, number: u32, setup: &NodeConfig, kernel: &mut Kernel<'_>) {
+    pub(super) fn handle_ack(
+        &mut self,
+        number: u32,
+        setup: &NodeConfig,
+        kernel: &mut RawContext<'_>,
+    ) {
         if let Some(probe) = self.probe.as_mut().filter(|probe| probe.number == number) {
             probe.answered = true;
         }
@@ -319,7 +335,7 @@ impl Membership {
         };
         // Relay the ack to the node that sent the ping-req (SWIM §3.1).
         if !setup.has(Bug::HelperKeepsAck) {
-            self.send_with_gossip(by, Speech::Ack(request_number), None, setup, kernel);
+            self.send_with_gossip(by, SwimMessage::Ack(request_number), None, setup, kernel);
         }
     }
 
@@ -332,7 +348,7 @@ impl Membership {
 }
 
 /// Returns `nodes` in random order (Fisher–Yates shuffle).
-fn shuffled(mut nodes: Vec<NodeId>, purpose: usize, kernel: &mut Kernel<'_>) -> Vec<NodeId> {
+fn shuffled(mut nodes: Vec<NodeId>, purpose: usize, kernel: &mut RawContext<'_>) -> Vec<NodeId> {
     for last in (1..nodes.len()).rev() {
         let drawn = kernel.random_between(purpose, 0, last as u64);
         nodes.swap(last, usize::try_from(drawn).unwrap_or(last));

@@ -8,7 +8,7 @@ use lockstep_kernel::process::NodeId;
 
 use super::accrual::{Habit, allowed_us, first_guess, learns};
 use super::bug::Bug;
-use super::kernel::Kernel;
+use super::kernel::RawContext;
 use super::note::{Evidence, TraceEvent};
 use super::opinion::{Detector, Detectors};
 use super::setting::SettingValues;
@@ -109,7 +109,7 @@ impl Watch {
         &mut self,
         (from, beat): (NodeId, Beat),
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         // Duplicated or reordered heartbeat: drop it, as it is no new sign of life.
         if self.last.is_some_and(|last| beat <= last) && !setup.has(Bug::LateBeatRevives) {
@@ -145,7 +145,7 @@ impl Watch {
         &mut self,
         from: NodeId,
         evidence: Evidence,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let now_us = kernel.steady_now_us();
         let silent_us = now_us - self.alive_us;
@@ -192,7 +192,7 @@ impl Watch {
         &mut self,
         about: NodeId,
         setup: &NodeConfig,
-        kernel: &mut Kernel<'_>,
+        kernel: &mut RawContext<'_>,
     ) {
         let now_us = kernel.steady_now_us();
         if self.due_us(setup).is_none_or(|due_us| due_us > now_us) {

@@ -135,12 +135,12 @@ pub enum Step {
         below: u64,
     },
     /// Waits for the till on the client's node to run an errand.
-    Ask(Errand),
+    Ask(ShopCall),
 }
 
 /// A script's request to the till (the checkout) on its node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Errand {
+pub enum ShopCall {
     /// Looks up the price of an item.
     Price(Resource),
     /// Sends the queue message that tells a worker to ship the order.
@@ -212,8 +212,8 @@ impl fmt::Display for Step {
             Self::Sell { resource: Some(item), below } => {
                 write!(formatter, "write {item} below {below}")
             }
-            Self::Ask(Errand::Price(item)) => write!(formatter, "ask price {item}"),
-            Self::Ask(Errand::Send) => formatter.write_str("ask send"),
+            Self::Ask(ShopCall::Price(item)) => write!(formatter, "ask price {item}"),
+            Self::Ask(ShopCall::Send) => formatter.write_str("ask send"),
             Self::Work { time_us } => write!(formatter, "work {}", Spelled(*time_us)),
             Self::Repeat { after_us } => {
                 formatter.write_str("repeat")?;

@@ -21,7 +21,7 @@ use crate::cache::processor;
 use crate::cache::processor::Processor;
 use crate::locks::client::Client;
 use crate::locks::client::transaction::{Phase, Why};
-use crate::locks::script::{Errand, Step};
+use crate::locks::script::{ShopCall, Step};
 
 /// The components that share a node with the till.
 #[derive(Clone, Copy, Debug)]
@@ -143,18 +143,18 @@ impl Till {
             self.progress = Progress::New;
         }
         match errand {
-            Errand::Send => self.send(producer, bugs, now_us),
-            Errand::Price(item) if self.progress != Progress::Done => {
+            ShopCall::Send => self.send(producer, bugs, now_us),
+            ShopCall::Price(item) if self.progress != Progress::Done => {
                 let mut lines = (0..).map(Line).zip(client.settings().resources.iter());
                 let (line, _) = lines.find(|(_, name)| *name == item)?;
                 self.price(line, processor, bugs)
             }
             // Planted bug: put the message before the sale.
-            Errand::Price(_) if bugs.has(Bug::SentFirst) && self.sent_early.is_none() => {
+            ShopCall::Price(_) if bugs.has(Bug::SentFirst) && self.sent_early.is_none() => {
                 self.sent_early = Some(next_put(producer)?);
                 Some(Wish::Put(self.open.as_ref()?.message()))
             }
-            Errand::Price(_) => Some(Wish::GoOn),
+            ShopCall::Price(_) => Some(Wish::GoOn),
         }
     }
 

@@ -4,7 +4,7 @@ use crate::format::text::duration;
 use crate::lab::Names;
 use crate::lab::about::Field;
 use crate::labs::detectors::protocol::claim::Rumour;
-use crate::labs::detectors::protocol::message::{Packet, Speech};
+use crate::labs::detectors::protocol::message::{Packet, SwimMessage};
 use crate::labs::detectors::protocol::note::{Evidence, TraceEvent};
 
 /// Returns the fields of the evidence for a conclusion.
@@ -62,7 +62,7 @@ pub fn packet_fields(packet: &Packet, names: Names) -> Vec<Field> {
         Packet::Job(number) | Packet::Done(number) => vec![("number", number.to_string())],
         Packet::Member { group, incarnation, rumours, speech } => {
             let about = match speech {
-                Speech::PingRequest(_, node) => Some(("about", names.name(*node).to_string())),
+                SwimMessage::PingRequest(_, node) => Some(("about", names.name(*node).to_string())),
                 _ => None,
             };
             let said: Vec<String> = rumours.iter().map(|one| rumour_text(one, names)).collect();

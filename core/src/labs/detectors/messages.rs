@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::lab::view::kind::MessageKind;
 use crate::lab::{Names, NodeName};
 use crate::labs::detectors::protocol::claim::Claim;
-use crate::labs::detectors::protocol::message::{Group, Packet, Speech};
+use crate::labs::detectors::protocol::message::{Group, Packet, SwimMessage};
 
 /// Returns the kind of a message.
 pub(crate) const fn packet_kind(packet: &Packet) -> MessageKind {
@@ -14,10 +14,10 @@ pub(crate) const fn packet_kind(packet: &Packet) -> MessageKind {
         Packet::Job(_) => MessageKind::Request,
         Packet::Done(_) => MessageKind::Answer,
         Packet::Member { speech, .. } => match speech {
-            Speech::Ping(_) => MessageKind::Ping,
-            Speech::Ack(_) | Speech::Nack(_) => MessageKind::PingAck,
-            Speech::PingRequest(..) => MessageKind::PingRequest,
-            Speech::Sync(_) => MessageKind::FullSync,
+            SwimMessage::Ping(_) => MessageKind::Ping,
+            SwimMessage::Ack(_) | SwimMessage::Nack(_) => MessageKind::PingAck,
+            SwimMessage::PingRequest(..) => MessageKind::PingRequest,
+            SwimMessage::Sync(_) => MessageKind::FullSync,
         },
     }
 }

@@ -14,7 +14,7 @@ use crate::labs::locks::LockConfig;
 use crate::labs::locks::config::MAX_RESOURCES;
 use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::mode::Mode;
-use crate::labs::locks::protocol::script::{Errand, Script, Step};
+use crate::labs::locks::protocol::script::{Script, ShopCall, Step};
 use crate::labs::system::protocol::rules::{Bug, SettingValues};
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
@@ -117,9 +117,9 @@ impl SystemConfig {
         self.goods().map(|(name, item)| {
             let steps = vec![
                 Step::Lock { resource: name.clone(), mode: Mode::Exclusive, within_us: None },
-                Step::Ask(Errand::Price(name.clone())),
+                Step::Ask(ShopCall::Price(name.clone())),
                 Step::Sell { resource: None, below: item.pieces.into() },
-                Step::Ask(Errand::Send),
+                Step::Ask(ShopCall::Send),
             ];
             Script::new(steps).expect("resources have plain names")
         })
@@ -129,7 +129,7 @@ impl SystemConfig {
     #[must_use]
     pub fn knows(&self, script: &Script) -> bool {
         script.steps().iter().all(|step| match step {
-            Step::Ask(Errand::Price(item)) => self.locks.resources.contains(item),
+            Step::Ask(ShopCall::Price(item)) => self.locks.resources.contains(item),
             _ => true,
         })
     }

@@ -5,7 +5,7 @@ use strum::VariantArray;
 use crate::labs::brokers::protocol::consumer::Consumer;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::client::transaction::{Ending, Phase, Transaction};
-use crate::labs::locks::protocol::script::{Errand, Step};
+use crate::labs::locks::protocol::script::{ShopCall, Step};
 use crate::labs::system::protocol::order::{End, OrderId};
 use crate::labs::system::protocol::post::Post;
 use crate::labs::system::protocol::till::Till;
@@ -40,8 +40,8 @@ impl Stage {
             (None, _) => {}
         }
         Some(match transaction.step()? {
-            Step::Ask(Errand::Price(_)) => Self::Price,
-            Step::Ask(Errand::Send) => Self::Queue,
+            Step::Ask(ShopCall::Price(_)) => Self::Price,
+            Step::Ask(ShopCall::Send) => Self::Queue,
             Step::Sell { .. } | Step::Write { .. } | Step::Read { .. } | Step::Work { .. } => {
                 Self::Sale
             }

@@ -2,7 +2,7 @@
 
 use lockstep_kernel::clock::Clock;
 use lockstep_kernel::event::EventId;
-use lockstep_kernel::process::{Kernel, NodeLuck, Output};
+use lockstep_kernel::process::{NodeLuck, Output, RawContext};
 use lockstep_kernel::random::RandomStream;
 use lockstep_raft::message::Message;
 use lockstep_raft::server::ServerContext;
@@ -55,7 +55,7 @@ impl Bench {
         let event = EventId::new(self.steps, 0);
         let clock = Clock::default();
         let mut context =
-            Kernel::new(NodeId(9), (&clock, now_us), event, &mut self.rng, &mut outputs, true);
+            RawContext::new(NodeId(9), (&clock, now_us), event, &mut self.rng, &mut outputs, true);
         handle(&mut self.collector, &mut context);
         let mut sent = Vec::new();
         for output in outputs {

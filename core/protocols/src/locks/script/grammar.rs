@@ -8,7 +8,7 @@ use lockstep_kernel::time::{MILLISECOND_US, SECOND_US};
 
 use super::super::mode::Mode;
 use super::super::{Resource, Token};
-use super::{Errand, LONGEST_TIME_US, MAX_STEPS, Script, Step, is_name};
+use super::{LONGEST_TIME_US, MAX_STEPS, Script, ShopCall, Step, is_name};
 
 /// The input that the parser expected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -270,8 +270,8 @@ impl<'a> Words<'a> {
                 }
             },
             "ask" => match self.need(Expected::Errand)? {
-                Word { text: "price", .. } => Step::Ask(Errand::Price(self.resource()?)),
-                Word { text: "send", .. } => Step::Ask(Errand::Send),
+                Word { text: "price", .. } => Step::Ask(ShopCall::Price(self.resource()?)),
+                Word { text: "send", .. } => Step::Ask(ShopCall::Send),
                 word => return Err(word.wrong(Problem::Expected(Expected::Errand))),
             },
             "read" => {
@@ -344,8 +344,8 @@ fn check_last(steps: &[Step]) -> Result<(), Problem> {
         Step::Try { resource, .. } | Step::Downgrade { resource } | Step::Release { resource } => {
             (Some(resource), None)
         }
-        Step::ReleaseAll | Step::Ask(Errand::Send) => (None, None),
-        Step::Ask(Errand::Price(resource)) => (Some(resource), None),
+        Step::ReleaseAll | Step::Ask(ShopCall::Send) => (None, None),
+        Step::Ask(ShopCall::Price(resource)) => (Some(resource), None),
         Step::Sell { .. } if before.iter().any(|step| matches!(step, Step::Sell { .. })) => {
             return Err(Problem::SecondSale);
         }

@@ -2,7 +2,7 @@
 
 use super::DetectorCheck;
 use crate::labs::detectors::protocol::claim::Rumour;
-use crate::labs::detectors::protocol::message::{Group, Packet, Speech};
+use crate::labs::detectors::protocol::message::{Group, Packet, SwimMessage};
 use crate::labs::detectors::protocol::node::Node;
 use crate::labs::detectors::protocol::setting::SettingValues;
 use crate::sim::network::MessageId;
@@ -25,7 +25,7 @@ pub(super) struct Said<'a> {
     pub by: NodeId,
     pub incarnation: u32,
     pub rumours: &'a [Rumour],
-    pub speech: Speech,
+    pub speech: SwimMessage,
 }
 
 /// A running node after one of its steps. Times are on its steady clock, in microseconds.

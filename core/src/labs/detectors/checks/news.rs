@@ -4,7 +4,7 @@ use super::DetectorCheck;
 use super::look::Observation;
 use crate::labs::detectors::protocol::claim::Rumour;
 use crate::labs::detectors::protocol::membership::Membership;
-use crate::labs::detectors::protocol::message::{Group, Packet, Speech};
+use crate::labs::detectors::protocol::message::{Group, Packet, SwimMessage};
 use crate::sim::node_set::NodeSet;
 use crate::sim::process::NodeId;
 
@@ -22,7 +22,7 @@ pub(super) fn look<'a>(
     let (mut told, mut owed) = (NodeSet::EMPTY, NodeSet::EMPTY);
     for (to, packet) in sent {
         let Packet::Member { group, rumours, speech, .. } = packet else { continue };
-        if *group != of || matches!(speech, Speech::Sync(_)) {
+        if *group != of || matches!(speech, SwimMessage::Sync(_)) {
             continue;
         }
         let is_newest = |rumour: &&Rumour| rumour.claim == member.member(rumour.about).claim;

@@ -3,7 +3,7 @@
 use super::DetectorCheck;
 use super::look::{Observation, Said};
 use crate::labs::detectors::protocol::membership::{MAX_SCORE, Membership};
-use crate::labs::detectors::protocol::message::Speech;
+use crate::labs::detectors::protocol::message::SwimMessage;
 use crate::sim::process::NodeId;
 
 /// A running probe, and the replies received for it.
@@ -107,8 +107,8 @@ impl Probing {
     /// Records an ack or nack, and a settings change.
     fn follow(&mut self, look: &Observation<'_>, said: Option<Said<'_>>) {
         match said.map(|said| said.speech) {
-            Some(Speech::Ack(number)) if number == self.number => self.is_answered = true,
-            Some(Speech::Nack(number)) if number == self.number => {
+            Some(SwimMessage::Ack(number)) if number == self.number => self.is_answered = true,
+            Some(SwimMessage::Nack(number)) if number == self.number => {
                 self.nacks = (self.nacks + 1).min(self.helpers);
             }
             _ => {}

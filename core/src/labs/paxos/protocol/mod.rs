@@ -31,11 +31,11 @@ use crate::raft::exchange::Exchange;
 use crate::raft::store::Store;
 use crate::sim::node_set::NodeSet;
 use crate::sim::planted::Planted;
-use crate::sim::process::{Kernel, NodeId, Process};
+use crate::sim::process::{NodeId, Process, RawContext};
 use crate::sim::shared_map::SharedMap;
 use synod::{Ballot, Vote};
 
-type Context<'a> = Kernel<'a, Message, Timer, Disk, Event>;
+type Context<'a> = RawContext<'a, Message, Timer, Disk, Event>;
 
 /// The number of acceptors that each phase needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

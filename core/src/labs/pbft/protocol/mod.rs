@@ -37,9 +37,9 @@ pub use statement::{
 use super::{Bug, Setting, Timer};
 use crate::sim::node_set::NodeSet;
 use crate::sim::planted::Planted;
-use crate::sim::process::{Kernel, NodeId, Process};
+use crate::sim::process::{NodeId, Process, RawContext};
 
-type Context<'a> = Kernel<'a, Message, Timer, Journal, Event>;
+type Context<'a> = RawContext<'a, Message, Timer, Journal, Event>;
 
 /// A replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

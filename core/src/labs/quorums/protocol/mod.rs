@@ -33,12 +33,12 @@ pub use object::{Object, RequestId, Sibling, Vector, Version, Versions, Writer};
 use super::{Bug, Setting, Timer};
 use crate::sim::numbers::picked;
 use crate::sim::planted::Planted;
-use crate::sim::process::{Kernel, NodeId, Process};
+use crate::sim::process::{NodeId, Process, RawContext};
 use crate::sim::time::MILLISECOND_US;
 use hints::Unconfirmed;
 use repair::OpenRead;
 
-type Context<'a> = Kernel<'a, Message, Timer, Disk, Event>;
+type Context<'a> = RawContext<'a, Message, Timer, Disk, Event>;
 
 /// The purpose of the random numbers that name rounds and incarnations.
 const NAMES_LUCK: usize = 0;

@@ -20,7 +20,7 @@ use crate::labs::cache::protocol::processor::Processor;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::client::transaction::Transaction;
 use crate::labs::locks::protocol::mode::Mode;
-use crate::labs::locks::protocol::script::{Errand, Script, Step};
+use crate::labs::locks::protocol::script::{Script, ShopCall, Step};
 use crate::labs::system::excuses::is_dead_letter;
 use crate::labs::system::protocol::order::OrderId;
 use crate::sim::node_set::NodeSet;
@@ -126,9 +126,9 @@ fn is_plain(script: &Script) -> bool {
         script.steps(),
         [
             Step::Lock { resource, mode: Mode::Exclusive, within_us: None },
-            Step::Ask(Errand::Price(_)),
+            Step::Ask(ShopCall::Price(_)),
             Step::Sell { .. },
-            Step::Ask(Errand::Send),
+            Step::Ask(ShopCall::Send),
         ] if script.item() == Some(resource)
     )
 }

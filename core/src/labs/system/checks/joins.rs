@@ -6,7 +6,7 @@
 use super::{ShopCheck, ShopMonitor};
 use crate::check::Now;
 use crate::labs::locks::protocol::client::transaction::Phase;
-use crate::labs::locks::protocol::script::{Errand, Step};
+use crate::labs::locks::protocol::script::{ShopCall, Step};
 use crate::labs::system::protocol::report::Report;
 use crate::labs::system::protocol::till::Neighbours;
 use crate::sim::node_set::NodeSet;
@@ -29,8 +29,8 @@ impl ShopMonitor {
         let Neighbours { client, processor, producer } = neighbours;
         let working = client.current().filter(|current| *current.phase() == Phase::Working);
         let is_stuck = match working.and_then(|current| current.step()) {
-            Some(Step::Ask(Errand::Price(_))) => !processor.is_busy(),
-            Some(Step::Ask(Errand::Send)) => producer.pending().is_none(),
+            Some(Step::Ask(ShopCall::Price(_))) => !processor.is_busy(),
+            Some(Step::Ask(ShopCall::Send)) => producer.pending().is_none(),
             _ => false,
         };
         if is_stuck {

@@ -4,7 +4,7 @@ use lockstep_core::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use lockstep_core::lab::reader::EventReader;
 use lockstep_core::lab::{Event, EventKind, Session};
 use lockstep_core::labs::detectors::protocol::claim::Claim;
-use lockstep_core::labs::detectors::protocol::message::{Group, Packet, Speech};
+use lockstep_core::labs::detectors::protocol::message::{Group, Packet, SwimMessage};
 use lockstep_core::labs::detectors::protocol::note::TraceEvent;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
 use lockstep_core::raft::message::Message;
@@ -214,12 +214,12 @@ impl Log {
                 let own = (id.from == watched).then_some(Claim::alive(*incarnation));
                 claim = own.or(told.map(|rumour| rumour.claim));
                 is_probe = match *speech {
-                    Speech::Ping(number) if (id.from, id.to) == self.key.pair => {
+                    SwimMessage::Ping(number) if (id.from, id.to) == self.key.pair => {
                         self.probe = Some(number);
                         true
                     }
-                    Speech::PingRequest(_, target) => (id.from, target) == self.key.pair,
-                    Speech::Ack(number) | Speech::Nack(number) if id.to == observer => {
+                    SwimMessage::PingRequest(_, target) => (id.from, target) == self.key.pair,
+                    SwimMessage::Ack(number) | SwimMessage::Nack(number) if id.to == observer => {
                         id.from == watched || self.probe == Some(number)
                     }
                     // A helper's ping, or the ack of that ping.

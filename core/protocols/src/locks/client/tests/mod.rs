@@ -8,7 +8,7 @@ mod talk;
 
 use lockstep_kernel::clock::Clock;
 use lockstep_kernel::event::EventId;
-use lockstep_kernel::process::{Kernel, NodeLuck, Output};
+use lockstep_kernel::process::{NodeLuck, Output, RawContext};
 use lockstep_kernel::random::RandomStream;
 use lockstep_raft::message::{Message, Reply};
 use lockstep_raft::note::TraceEvent as RaftNote;
@@ -159,7 +159,7 @@ impl Bench {
         let event = EventId::new(self.steps, 0);
         let clock = Clock::default();
         let mut context =
-            Kernel::new(CLIENT, (&clock, now_us), event, &mut self.rng, &mut outputs, true);
+            RawContext::new(CLIENT, (&clock, now_us), event, &mut self.rng, &mut outputs, true);
         handle(&mut self.party, &mut context);
         let mut wanted = Wanted::default();
         for output in outputs {
