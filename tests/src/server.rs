@@ -120,7 +120,7 @@ impl TestServer {
             election_min_us: ELECTION_MIN_US,
             election_max_us: ELECTION_MAX_US,
             heartbeat_us: HEARTBEAT_US,
-            most_entries: MAX_ENTRIES,
+            max_entries: MAX_ENTRIES,
             features: SettingValues::default(),
         }
     }

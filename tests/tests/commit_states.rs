@@ -44,7 +44,7 @@ struct System {
 
 impl System {
     fn new(servers: u8) -> Self {
-        let config = LabConfig { servers, ..LabConfig::usual(Lab::Commit) };
+        let config = LabConfig { servers, ..LabConfig::default_of(Lab::Commit) };
         let (names, own) = (config.names(), config.declared().expect("the lab is declared"));
         let (id, client, payer) = (TransactionId(1), NodeId(servers), NodeId(0));
         let payees = NodeSet::first(servers).without(payer);

@@ -69,7 +69,7 @@ fn every_lab_has_a_story_and_every_bug_has_one_that_fails_a_check() {
 fn a_node_reports_each_setting_as_it_was_set() {
     for manifest in Lab::manifests() {
         for setting in manifest.all_settings() {
-            let config = LabConfig::usual(manifest.lab);
+            let config = LabConfig::default_of(manifest.lab);
             let bounds = manifest.narrowed(setting.name(), &config).unwrap_or(setting.bounds());
             let mut session = Session::open(&config, 1, Vec::new());
             for value in [bounds.high, bounds.low] {

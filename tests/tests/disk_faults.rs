@@ -72,7 +72,7 @@ fn checks_apply_again_once_the_disk_has_recovered_or_its_server_is_down() {
 fn only_a_lab_with_disks_allows_the_choice_and_the_move() {
     let choice = Choice::Disk { node: NodeId(0), speed: DiskSpeed::Hung };
     for lab in Lab::ALL {
-        let config = LabConfig::usual(lab);
+        let config = LabConfig::default_of(lab);
         let has_disks = !matches!(lab, Lab::Cache | Lab::Generals);
         assert_eq!(config.allows(&choice), has_disks, "{lab:?}");
         assert_eq!(MoveKind::all(&config).contains(&MoveKind::named("disk")), has_disks);

@@ -75,7 +75,7 @@ fn a_message_between_places_takes_half_the_round_trip_and_up_to_a_tenth_more() {
 fn in_every_lab_even_the_first_messages_travel_the_distance() {
     let mut at_start = 0;
     for lab in Lab::ALL {
-        let config = dealt(&LabConfig::usual(lab), &CITIES);
+        let config = dealt(&LabConfig::default_of(lab), &CITIES);
         let scenario = Scenario { config, ..Scenario::default() };
         assert_eq!(Scenario::from_json(&scenario.to_json()).as_ref(), Ok(&scenario));
         assert_eq!(Scenario::decode(&scenario.encode()).as_ref(), Ok(&scenario));

@@ -70,7 +70,7 @@ fn random_runs(lab: Lab) {
 /// Injects random faults into a lab's default run with places.
 fn default_runs(lab: Lab) {
     for seed in 0..seeds().div_ceil(4) {
-        let config = placed(&LabConfig::usual(lab), seed);
+        let config = placed(&LabConfig::default_of(lab), seed);
         let loaded = LabConfig { load_us: Some(100_000), ..config.clone() };
         let config = if loaded.check().is_ok() { loaded } else { config };
         let mut session = Session::open(&config, seed, Vec::new());

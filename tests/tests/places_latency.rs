@@ -124,7 +124,7 @@ fn leader_costs_are_measured_in_each_protocol_whatever_its_timeouts() {
 #[test]
 fn a_lab_without_the_store_has_no_writes_to_measure() {
     for lab in [Lab::Locks, Lab::Cache, Lab::System] {
-        let config = dealt(&LabConfig::usual(lab), &CITIES);
+        let config = dealt(&LabConfig::default_of(lab), &CITIES);
         assert_eq!(leader_costs(&config, 1, CLIENT), []);
         assert_eq!(WritePath::latest(&Session::open(&config, 1, Vec::new()), None), None);
     }

@@ -51,9 +51,9 @@ fn a_shop_that_stays_stuck_after_its_faults_fails_under_any_settings() {
 
 #[test]
 fn retries_that_outgrow_the_leaders_log_excuse_an_order_that_waits_for_its_lock() {
-    let config = |most_entries| {
+    let config = |max_entries| {
         format!(
-            "machines: 2, shops: 3, load: {{ every: '8ms' }}, most_entries: {most_entries},
+            "machines: 2, shops: 3, load: {{ every: '8ms' }}, most_entries: {max_entries},
             disk: {{ sync: ['11ms', '22ms'] }}, request_timeout: '53ms', heartbeat: '20ms',
             network: {{ delay: ['1ms', '2ms'] }}, features: {{ lease: 263, cache_lease: 0 }}"
         )

@@ -1,9 +1,8 @@
 //! Conditions that cannot be meant are refused with what is possible, and all others are accepted.
 
 use lockstep_core::analysis::condition::{Condition, Fact, Occasion, Relation};
-use lockstep_core::lab::Lab;
-use lockstep_core::lab::LabConfig;
 use lockstep_core::lab::query::topics;
+use lockstep_core::lab::{Lab, LabConfig};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
@@ -13,7 +12,7 @@ use lockstep_tests::sample;
 use crate::answers::case;
 
 fn default_run(lab: Lab) -> Scenario {
-    Scenario { config: LabConfig::usual(lab), ..Scenario::default() }
+    Scenario { config: LabConfig::default_of(lab), ..Scenario::default() }
 }
 
 #[test]

@@ -204,7 +204,7 @@ fn a_pipeline_is_faster_over_slow_links_and_as_safe() {
     let finish = |pipeline: u64, network: LinkSettings, seed: u64| {
         let features = SettingValues { pipeline, ..SettingValues::default() };
         let config =
-            LabConfig { clients: 4, most_entries: 1, features, network, ..LabConfig::default() };
+            LabConfig { clients: 4, max_entries: 1, features, network, ..LabConfig::default() };
         let mut cluster = Cluster::open(&config, seed);
         let leader = cluster.wait_for_leader();
         let began_us = cluster.now_us();

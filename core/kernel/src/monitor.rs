@@ -38,7 +38,7 @@ pub trait Monitor<P: Process>: Clone + Debug {
     /// Observes an input before the step that handles the message or applies the choice. This lets
     /// a check know what a node received without asking the node. The world's time is already that
     /// of the step.
-    fn foresee(&mut self, _coming: &Coming<'_, P>, _world: &World<P>) {}
+    fn before_step(&mut self, _coming: &Coming<'_, P>, _world: &World<P>) {}
 
     /// Observes the world after every step.
     fn observe(&mut self, stepped: Stepped, world: &World<P>);

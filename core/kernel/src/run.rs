@@ -97,7 +97,7 @@ impl<P: Process, M: Monitor<P>> Run<P, M> {
         let stepped = if let Some(next) = next {
             self.world.approach(next);
             if let Some(flight) = self.world.arriving(next) {
-                self.monitor.foresee(&Coming::Message(flight), &self.world);
+                self.monitor.before_step(&Coming::Message(flight), &self.world);
             }
             self.world.take(next)
         } else {
@@ -114,10 +114,10 @@ impl<P: Process, M: Monitor<P>> Run<P, M> {
     /// Applies a choice. The monitor sees each crash or restart in a place as a choice of its own.
     #[inline(never)]
     fn choose(&mut self, choice: &Choice<P::Operation>) -> Stepped {
-        self.monitor.foresee(&Coming::Choice(choice), &self.world);
+        self.monitor.before_step(&Coming::Choice(choice), &self.world);
         let stepped = self.world.begin_choice(choice);
         while let Some(part) = self.world.next_part(choice) {
-            self.monitor.foresee(&Coming::Choice(&part), &self.world);
+            self.monitor.before_step(&Coming::Choice(&part), &self.world);
             let stepped = self.world.apply_part(&part);
             self.monitor.observe(stepped, &self.world);
         }

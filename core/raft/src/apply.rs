@@ -87,7 +87,7 @@ impl<S: StateMachine> Server<S> {
     fn counted_index(&self, progress: &PerServer<Progress>, member: NodeId) -> Index {
         let peer = &progress[member.index()];
         if self.bugs.has(Bug::CountWhenSent) && member != self.id {
-            return peer.sent_index(self.settings.most_entries).min(self.log().last_index());
+            return peer.sent_index(self.settings.max_entries).min(self.log().last_index());
         }
         peer.match_index
     }

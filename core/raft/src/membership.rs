@@ -179,7 +179,7 @@ impl<S: StateMachine> Server<S> {
         let is_near = |server: &lockstep_kernel::process::NodeId| {
             let peer = &progress[server.index()];
             peer.match_index > 0
-                && peer.match_index + u64::from(self.settings.most_entries) >= last_index
+                && peer.match_index + u64::from(self.settings.max_entries) >= last_index
         };
         let newcomers = target.voters.minus(now.voters);
         let settled = self.log().configuration_index() <= self.commit_index && !now.is_joint();

@@ -93,10 +93,10 @@ impl Progress {
     }
 
     /// Returns the last index sent, acknowledged or not. While probing, an unanswered batch is
-    /// assumed to hold `most_entries` entries.
+    /// assumed to hold `max_entries` entries.
     #[must_use]
-    pub fn sent_index(&self, most_entries: u32) -> Index {
-        let under_way = if self.awaiting { most_entries.into() } else { 0 };
+    pub fn sent_index(&self, max_entries: u32) -> Index {
+        let under_way = if self.awaiting { max_entries.into() } else { 0 };
         self.match_index.max(self.next_index - 1 + under_way)
     }
 

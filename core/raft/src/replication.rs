@@ -177,7 +177,7 @@ impl<S: StateMachine> Server<S> {
             peer.awaiting = true;
             return self.send_snapshot(server, context);
         }
-        let entries = self.durable.log.entries_from(peer.next_index, self.settings.most_entries);
+        let entries = self.durable.log.entries_from(peer.next_index, self.settings.max_entries);
         peer.awaiting = !entries.is_empty();
         let previous_index = peer.next_index - 1;
         let message = self.entries_message(previous_index, entries);
@@ -214,7 +214,7 @@ impl<S: StateMachine> Server<S> {
             if !sends && !owed {
                 return;
             }
-            let max_entries = if sends { self.settings.most_entries } else { 0 };
+            let max_entries = if sends { self.settings.max_entries } else { 0 };
             let entries = self.durable.log.entries_from(peer.next_index, max_entries);
             if sends {
                 peer.next_index += entries.len() as Index;

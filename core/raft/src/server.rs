@@ -58,7 +58,7 @@ pub struct Settings {
     /// microseconds.
     pub heartbeat_us: u64,
     /// The maximum number of entries in one message.
-    pub most_entries: u32,
+    pub max_entries: u32,
     /// The optional features beyond Raft §5.
     pub features: SettingValues,
 }

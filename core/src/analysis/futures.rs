@@ -86,7 +86,7 @@ impl<'a> Odds<'a> {
     /// What is counted for a curve of this kind.
     #[must_use]
     pub fn new(session: &'a Session, outcome: &'a Outcome, kind: Kind) -> Self {
-        let trouble = Trouble { steps: FRAGILE_STEPS, families: outcome.usual_faults() };
+        let trouble = Trouble { steps: FRAGILE_STEPS, families: outcome.default_faults() };
         let goes_on = kind == Kind::Luck;
         Self { session, outcome, goes_on, trouble: (!goes_on).then_some(trouble) }
     }

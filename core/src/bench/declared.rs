@@ -11,7 +11,7 @@ use crate::sim::world::World;
 
 /// Returns a lab's configuration. Clients of the key-value store are as busy as in Raft's workload.
 pub(super) fn config(manifest: &Manifest) -> LabConfig {
-    let mut config = manifest.lab.schema().usual();
+    let mut config = manifest.lab.schema().default_config();
     (manifest.workload)(&mut config);
     manifest.clamp(&mut config);
     if config.asks_store() {

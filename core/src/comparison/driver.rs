@@ -114,7 +114,7 @@ fn config(script: &Script, contender: &Contender) -> LabConfig {
         sync_max_us: CONDITIONS.sync_us,
         request_timeout_us: CONDITIONS.request_timeout_us,
         rules: EngineVersion::of(script.engine).min(EngineVersion::TODAY),
-        ..LabConfig::usual(contender.lab)
+        ..LabConfig::default_of(contender.lab)
     };
     config.network.delay_min_us = CONDITIONS.delay_us.low;
     config.network.delay_max_us = CONDITIONS.delay_us.high;

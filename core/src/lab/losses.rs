@@ -99,7 +99,7 @@ impl Losses {
     }
 
     /// Records the kind of an intervention that is about to be made.
-    pub(super) const fn foresee(&mut self, choice: &Choice) {
+    pub(super) const fn before_step(&mut self, choice: &Choice) {
         self.is_pausing = matches!(choice, Choice::Pause(_) | Choice::Resume(_));
     }
 

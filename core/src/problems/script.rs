@@ -27,7 +27,7 @@ const MAX_ENTRIES: u64 = 16;
 
 /// Returns a lab's configuration with fixed delays, and with Raft's timers out of reach.
 pub(super) fn config(lab: Lab) -> LabConfig {
-    let mut config = LabConfig::usual(lab);
+    let mut config = LabConfig::default_of(lab);
     config.rules = EngineVersion::of(ENGINE);
     config.network = link(DELAY_MS);
     if lab.has_disks() {

@@ -54,7 +54,7 @@ use crate::analysis::condition::Condition;
 use crate::check::{Check, Verdict};
 use crate::format::Constraint;
 use crate::lab::config::bounds::check_choice;
-use crate::lab::session::{Excess, MAX_STEPS, MAX_UNDER_WAY, usual_name};
+use crate::lab::session::{Excess, MAX_STEPS, MAX_UNDER_WAY, default_name};
 use crate::lab::{Choice, Lab, LabConfig, Session, TimedChoice};
 use crate::sim::history::Record;
 use crate::sim::rules::EngineVersion;
@@ -149,7 +149,7 @@ pub struct Branch {
     pub parent: usize,
     /// Where it grows.
     pub at: Moment,
-    /// What it is called; [`usual_name`] if nobody named it.
+    /// What it is called; [`default_name`] if nobody named it.
     pub name: String,
     /// Its own choices.
     pub choices: Vec<TimedChoice>,
@@ -258,7 +258,7 @@ impl Default for Scenario {
             config: LabConfig::default(),
             seed: 1,
             until_us: 5_000_000,
-            first: usual_name(0),
+            first: default_name(0),
             choices: Vec::new(),
             by_hand: Vec::new(),
             joined: Vec::new(),

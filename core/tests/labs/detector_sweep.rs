@@ -23,7 +23,7 @@ fn swept(config: &LabConfig, choices: Vec<TimedChoice>, seconds: u64, first: usi
 
 #[test]
 fn a_fault_at_the_very_start_does_not_count_before_time_has_passed() {
-    let config = LabConfig::usual(Lab::Detectors);
+    let config = LabConfig::default_of(Lab::Detectors);
     let first = |choices| {
         let mut session = Session::open(&config, 1, choices);
         session.go(Goal::Moment(Moment::after(0)));
@@ -37,7 +37,7 @@ mod long {
 
     #[test]
     fn a_longer_timeout_detects_later_with_fewer_false_positives() {
-        let mut config = LabConfig::usual(Lab::Detectors);
+        let mut config = LabConfig::default_of(Lab::Detectors);
         config.transport = Transport::Datagrams;
         config.network.loss = Probability::from_parts(1 << 28).expect("6 %");
         let all = swept(&config, Vec::new(), 0, 0);
@@ -54,7 +54,7 @@ mod long {
 
     #[test]
     fn a_sweep_repeats_the_pauses_of_the_run() {
-        let config = LabConfig::usual(Lab::Detectors);
+        let config = LabConfig::default_of(Lab::Detectors);
         let at = |time_ms: u64, choice| (Moment::after(time_ms * 1_000), choice);
         let (pause, resume) = (Choice::Pause(NodeId(1)), Choice::Resume(NodeId(1)));
         let choices = vec![at(10_000, pause), at(11_000, resume)];

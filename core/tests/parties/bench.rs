@@ -93,7 +93,7 @@ impl Plan {
             election_min_us: 150 * MS,
             election_max_us: 300 * MS,
             heartbeat_us: 50 * MS,
-            most_entries: 64,
+            max_entries: 64,
             features: RaftFeatures::default(),
         };
         let leader_task = LeaderTask::new(self.features, Bugs::default());

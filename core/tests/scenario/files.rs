@@ -304,7 +304,7 @@ fn up_to_two_other_configurations_survive_links_and_files() {
         ))
     };
     let scenario = file(r#"{ "bus": true }, {}"#).expect("two configurations");
-    assert_eq!(scenario.beside[1], LabConfig::usual(Lab::Cache));
+    assert_eq!(scenario.beside[1], LabConfig::default_of(Lab::Cache));
     assert_ne!(scenario.beside[0], scenario.beside[1]);
     assert_eq!(Scenario::decode(&scenario.encode()).as_ref(), Ok(&scenario));
     assert_eq!(Scenario::from_json(&scenario.to_json()).as_ref(), Ok(&scenario));

@@ -251,7 +251,7 @@ fn noise_and_trade_offs_are_not_better() {
 #[test]
 fn every_lab_with_raft_is_measured_and_others_are_refused() {
     for lab in Lab::ALL {
-        let scenario = Scenario { config: LabConfig::usual(lab), ..Scenario::default() };
+        let scenario = Scenario { config: LabConfig::default_of(lab), ..Scenario::default() };
         if lab.has_raft() {
             assert!(measure(&scenario, 0..1).outage_us.is_some(), "{lab:?}");
         } else {

@@ -247,7 +247,7 @@ impl Broker {
 
     /// Tells whether a message has reached the delivery limit.
     const fn is_exhausted(&self, record: &Record) -> bool {
-        let limit = self.setup.features.most_deliveries;
+        let limit = self.setup.features.max_deliveries;
         limit > 0 && record.deliveries >= limit
     }
 

@@ -171,7 +171,7 @@ pub struct SettingValues {
     /// [`Setting::Visibility`], in microseconds.
     pub visibility_us: u64,
     /// [`Setting::MostDeliveries`].
-    pub most_deliveries: u32,
+    pub max_deliveries: u32,
     /// [`Setting::DedupWindow`], in microseconds.
     pub dedup_us: u64,
     /// [`Setting::Sync`].
@@ -219,7 +219,7 @@ impl Default for SettingValues {
     fn default() -> Self {
         Self {
             visibility_us: 500 * MILLISECOND_US,
-            most_deliveries: 5,
+            max_deliveries: 5,
             dedup_us: 5_000 * MILLISECOND_US,
             sync: Sync::Always,
             late_acks: true,
@@ -254,7 +254,7 @@ impl SettingValues {
     pub const fn get(&self, setting: Setting) -> u64 {
         match setting {
             Setting::Visibility => self.visibility_us / MILLISECOND_US,
-            Setting::MostDeliveries => self.most_deliveries as u64,
+            Setting::MostDeliveries => self.max_deliveries as u64,
             Setting::DedupWindow => self.dedup_us / MILLISECOND_US,
             Setting::Sync => self.sync as u64,
             Setting::LateAcks => self.late_acks as u64,
@@ -285,7 +285,7 @@ impl SettingValues {
         let value = setting.bounds().clamp(value);
         match setting {
             Setting::Visibility => self.visibility_us = value * MILLISECOND_US,
-            Setting::MostDeliveries => self.most_deliveries = narrow(value),
+            Setting::MostDeliveries => self.max_deliveries = narrow(value),
             Setting::DedupWindow => self.dedup_us = value * MILLISECOND_US,
             Setting::Sync => self.sync = Sync::ALL[narrow::<usize>(value)],
             Setting::LateAcks => self.late_acks = value != 0,

@@ -81,7 +81,7 @@ impl Outcome {
     /// lost disks, and a new request would change what a fact is about. Slow disks are left out so
     /// that a search keeps its results.
     #[must_use]
-    pub fn usual_faults(&self) -> Families {
+    pub fn default_faults(&self) -> Families {
         let is_usual = |family: &Family| match family {
             Family::Disks | Family::SlowDisks => false,
             Family::Requests => matches!(self, Self::Fails(_)),

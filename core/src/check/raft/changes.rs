@@ -28,7 +28,7 @@ pub(super) struct Changes {
 impl Changes {
     /// Records a request that `server` is about to handle, unless the server will refuse it because
     /// it is still waiting for new servers to catch up.
-    pub(super) fn foresee<S: StateMachine>(
+    pub(super) fn before_step<S: StateMachine>(
         &mut self,
         server: &Server<S>,
         voters: NodeSet,
@@ -53,7 +53,7 @@ impl Changes {
         let members = (next.voters, next.learners.union(next.learners_next));
         let has_caught_up = |newcomer: NodeId| {
             let heard = hearing.heard(server.id(), newcomer);
-            let max_entries = u64::from(server.settings().most_entries);
+            let max_entries = u64::from(server.settings().max_entries);
             newcomer == server.id()
                 || heard.followed == now.term && heard.matched + max_entries >= before.last_index
         };

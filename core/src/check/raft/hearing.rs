@@ -141,7 +141,7 @@ impl Hearing {
     }
 
     /// Records and classifies a message that `server` is about to handle.
-    pub(super) fn foresee<S: StateMachine>(
+    pub(super) fn before_step<S: StateMachine>(
         &mut self,
         server: &Server<S>,
         flight: &Flight<Message<S>>,
@@ -202,7 +202,7 @@ impl Hearing {
             }
             Message::TimeoutNow { term } if term >= current => return Told::TakeOver(from, term),
             Message::TimedHeartbeat { .. } | Message::Echo { .. } => {
-                return self.foresee_timed(server, flight, world);
+                return self.before_timed(server, flight, world);
             }
             _ => {}
         }
@@ -211,7 +211,7 @@ impl Hearing {
 
     /// Records a timed heartbeat or an echo that a server is about to handle.
     #[cold]
-    fn foresee_timed<S: StateMachine>(
+    fn before_timed<S: StateMachine>(
         &mut self,
         server: &Server<S>,
         flight: &Flight<Message<S>>,

@@ -530,10 +530,10 @@ pub(super) fn catching_up_us<S: StateMachine>(
     leader: &Server<S>,
     index: Index,
 ) -> u64 {
-    let Settings { most_entries, heartbeat_us, election_max_us, .. } = *leader.settings();
+    let Settings { max_entries, heartbeat_us, election_max_us, .. } = *leader.settings();
     let servers = members.iter().filter_map(|member| world.node(member).process.server());
     let known = servers.map(Server::commit_index).min().unwrap_or(index);
-    let batches = index.saturating_sub(known).div_ceil(u64::from(most_entries.max(1)));
+    let batches = index.saturating_sub(known).div_ceil(u64::from(max_entries.max(1)));
     let links = members.iter().map(|member| world.link(leader.id(), member).settings.delay_max_us);
     let back = members.iter().map(|member| world.link(member, leader.id()).settings.delay_max_us);
     let delay_us = links.chain(back).max().unwrap_or(0);

@@ -48,7 +48,7 @@ impl Offices {
     }
 
     /// Records that `server` is about to be told to transfer leadership.
-    pub(super) fn foresee_transfer<S: StateMachine>(&mut self, server: &Server<S>) {
+    pub(super) fn before_transfer<S: StateMachine>(&mut self, server: &Server<S>) {
         // Keep the first index: the `TimeoutNow` of an earlier transfer may still be in flight.
         self.of[server.id().index()].handed.get_or_insert(server.log().last_index());
     }

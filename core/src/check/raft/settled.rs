@@ -391,7 +391,7 @@ impl Settled {
         world: &World<ClusterNode<S>>,
     ) -> bool {
         let now_us = world.now_us();
-        let Settings { most_entries, election_max_us, .. } = *leader.settings();
+        let Settings { max_entries, election_max_us, .. } = *leader.settings();
         let Some(target) = leader.leading().target else {
             let (voters, near_us) = self.coming.take().unwrap_or_default();
             let was_near = near_us.is_some_and(|since_us| now_us > since_us + 2 * election_max_us);
@@ -401,7 +401,7 @@ impl Settled {
         let is_near = |newcomer: NodeId| {
             let node = world.node(newcomer);
             let server = node.process.server().filter(|_| node.up && !node.paused);
-            server.is_some_and(|one| one.log().last_index() + u64::from(most_entries) > last_index)
+            server.is_some_and(|one| one.log().last_index() + u64::from(max_entries) > last_index)
         };
         let newcomers = target.voters.minus(leader.configuration().voters);
         let near_us = newcomers.iter().all(is_near).then_some(now_us);

@@ -107,7 +107,7 @@ impl Commits {
     }
 
     /// Saves the committed entry after an index, if there is one: it is about to be lost.
-    fn foresee_loss(&mut self, kept: Index, world: &World<Node>) {
+    fn before_loss(&mut self, kept: Index, world: &World<Node>) {
         let index = kept + 1;
         let has_it = |log: &&Log<Command>| {
             log.prefix_hash(index).is_some_and(|prefix_hash| self.is_committed(index, prefix_hash))
@@ -124,7 +124,7 @@ impl Commits {
     }
 
     /// Saves the state machine of a node that is about to crash, if it is the most advanced.
-    pub(crate) fn foresee_crash(&mut self, node: NodeId, world: &World<Node>) {
+    pub(crate) fn before_crash(&mut self, node: NodeId, world: &World<Node>) {
         let Some(server) = self.server(node, world) else { return };
         let applied = server.last_applied();
         let is_ahead = applied > self.wiped.as_ref().map_or(0, |wiped| wiped.0);
@@ -149,7 +149,7 @@ impl Commits {
         let lost_disk = || self.servers.iter().any(|it| world.node(it).disk.destroyed() > 0);
         if is_leader && !before.is_leader && (server.current_term() > self.term || lost_disk()) {
             let kept = self.common_prefix(log, Index::MAX);
-            self.foresee_loss(kept, world);
+            self.before_loss(kept, world);
             self.truncate(kept);
         }
         // An entry is lost, too, once no server stores it.

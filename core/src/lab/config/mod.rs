@@ -74,7 +74,7 @@ pub struct LabConfig {
     /// The time between heartbeats, in microseconds.
     pub heartbeat_us: u64,
     /// The maximum number of entries per message: 1 to 100.
-    pub most_entries: u32,
+    pub max_entries: u32,
     /// The transport for messages.
     pub transport: Transport,
     /// The settings of every link.
@@ -116,7 +116,7 @@ impl Default for LabConfig {
             election_min_us: 150 * MILLISECOND_US,
             election_max_us: 300 * MILLISECOND_US,
             heartbeat_us: 50 * MILLISECOND_US,
-            most_entries: 16,
+            max_entries: 16,
             transport: Transport::Datagrams,
             network: LinkSettings::default(),
             places: Places::default(),
@@ -187,7 +187,7 @@ impl LabConfig {
             return field.check(value);
         }
         // The maximum number of clients depends on the lab.
-        let most = u64::from(self.lab().schema().most_clients());
+        let most = u64::from(self.lab().schema().max_clients());
         let problem = ConfigProblem { field: field.name(), must: Constraint::LieBetween(0, most) };
         if value <= most { Ok(()) } else { Err(problem) }
     }
@@ -298,7 +298,7 @@ impl LabConfig {
             election_min_us: self.election_min_us,
             election_max_us: self.election_max_us,
             heartbeat_us: self.heartbeat_us,
-            most_entries: self.most_entries,
+            max_entries: self.max_entries,
             features: self.features,
         };
         let mut server =

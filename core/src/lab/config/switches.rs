@@ -7,8 +7,8 @@ use crate::lab::{Choice, Lab, LabConfig};
 impl LabConfig {
     /// Returns a lab's default configuration.
     #[must_use]
-    pub fn usual(lab: Lab) -> Self {
-        lab.schema().usual()
+    pub fn default_of(lab: Lab) -> Self {
+        lab.schema().default_config()
     }
 
     /// Tells whether this lab has the operation, bug, setting, instruction, decision, lie or place

@@ -190,7 +190,7 @@ impl Schema for Manifest {
         Some(self)
     }
 
-    fn usual(&self) -> LabConfig {
+    fn default_config(&self) -> LabConfig {
         let defaults = |rows: &[Number]| rows.iter().map(|row| row.default).collect();
         let (parameters, settings) = (defaults(self.parameters), defaults(self.settings));
         let own = Config { lab: self.lab, parameters, settings, bugs: Vec::new(), program: None };
@@ -236,7 +236,7 @@ impl Schema for Manifest {
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
         within("servers", config.servers.into(), self.servers.bounds())?;
         within("clients", config.clients.into(), self.clients.bounds())?;
-        config.check_unused(&self.usual(), |plain| {
+        config.check_unused(&self.default_config(), |plain| {
             (plain.servers, plain.clients) = (config.servers, config.clients);
             if self.has_disks {
                 (plain.sync_min_us, plain.sync_max_us) = (config.sync_min_us, config.sync_max_us);

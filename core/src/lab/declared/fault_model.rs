@@ -113,7 +113,7 @@ impl Manifest {
 
 impl FaultModel for Manifest {
     fn draw(&self, rng: &mut Rng, demand: RandomOptions) -> Option<FaultProfile> {
-        let mut config = self.usual();
+        let mut config = self.default_config();
         let only_crashes = rng.once_in(3);
         if !only_crashes {
             let often = Often { times: 2, loss: 500 };
@@ -225,7 +225,7 @@ impl FaultModel for Manifest {
     fn shrink(&self, shrinker: &mut Shrinker) {
         while shrinker.try_with(|config| config.clients = config.clients.saturating_sub(1)) {}
         while shrinker.try_with(|config| config.servers -= 1) {}
-        let default = self.usual();
+        let default = self.default_config();
         shrinker.try_with(|config| config.load_us = None);
         let mut try_own = |change: &dyn Fn(&mut Config)| {
             shrinker.try_with(|config| config.declared_mut().into_iter().for_each(change))

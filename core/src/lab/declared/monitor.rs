@@ -106,10 +106,10 @@ impl<P: Protocol> Monitor<P> {
 }
 
 impl<P: Protocol> AnyMonitor for Monitor<P> {
-    fn foresee(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
+    fn before_step(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
         match coming {
             Coming::Choice(choice) => {
-                self.timing.foresee(choice, world.now_us());
+                self.timing.before_step(choice, world.now_us());
                 if let Choice::Operate { node, operation } = choice
                     && world.node(*node).up
                     && !world.node(*node).paused

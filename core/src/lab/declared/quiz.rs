@@ -15,7 +15,7 @@ impl Manifest {
     /// Returns a configuration with `bug`, one of this lab's, planted. Faults can expose it there.
     #[must_use]
     pub fn quiz_config(&self, bug: AnyBug, seed: u64) -> LabConfig {
-        let mut config = self.usual();
+        let mut config = self.default_config();
         let (index, is_decoy) = (bug.number() - self.lab.first(), seed.is_multiple_of(2));
         config.servers = (self.quiz_servers)(index, is_decoy).unwrap_or(config.servers);
         if let Some(own) = config.declared_mut() {

@@ -61,7 +61,7 @@ impl Timing {
     }
 
     /// Records an intervention that is about to be made.
-    pub(super) fn foresee(&mut self, choice: &Choice, now_us: u64) {
+    pub(super) fn before_step(&mut self, choice: &Choice, now_us: u64) {
         self.is_surveyed = false;
         if !matches!(choice, Choice::Operate { .. } | Choice::Reseed(_)) {
             self.changed_us = now_us;

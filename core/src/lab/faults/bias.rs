@@ -120,7 +120,7 @@ fn lean_to_logs(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
             config.features.pipeline = 1;
             config.voters = 0;
             config.clients = 3;
-            config.most_entries = 1;
+            config.max_entries = 1;
             config.load_us = Some(rng.scale(1, 4) * MILLISECOND_US);
             config.request_timeout_us = rng.scale(16, 64) * MILLISECOND_US;
             profile.keep(Setting::BlankEntry);

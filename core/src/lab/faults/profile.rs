@@ -313,7 +313,7 @@ fn draw_config(rng: &mut Rng) -> LabConfig {
         election_min_us,
         election_max_us,
         heartbeat_us: election_min_us / rng.between(3, 8),
-        most_entries: rng.pick(&[1, 2, 16]),
+        max_entries: rng.pick(&[1, 2, 16]),
         network: draw_network(rng, election_min_us),
         sync_min_us,
         sync_max_us: sync_min_us + sync_span_us,

@@ -231,13 +231,13 @@ const PLAINER: [fn(&mut LabConfig); 10] = [
     |config| config.network.loss = Probability::NEVER,
     |config| config.network.duplicate = Probability::NEVER,
     |config| config.network.reorder = Probability::NEVER,
-    |config| config.network = LabConfig::usual(config.lab()).network,
+    |config| config.network = LabConfig::default_of(config.lab()).network,
     |config| {
         let default = LabConfig::default();
         (config.sync_min_us, config.sync_max_us) = (default.sync_min_us, default.sync_max_us);
     },
     |config| config.load_us = None,
-    |config| config.most_entries = LabConfig::default().most_entries,
+    |config| config.max_entries = LabConfig::default().max_entries,
     |config| config.voters = 0,
     |config| config.retry_us = LabConfig::default().retry_us,
     |config| config.request_timeout_us = LabConfig::default().request_timeout_us,

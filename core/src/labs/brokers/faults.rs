@@ -284,7 +284,7 @@ fn draw_features(rng: &mut Rng) -> SettingValues {
     let copies = rng.pick(&[1, 2, 2, 2, 3]);
     SettingValues {
         visibility_us: rng.scale(40, 500) * MILLISECOND_US,
-        most_deliveries: u32::try_from(rng.between(0, 6)).unwrap_or(0),
+        max_deliveries: u32::try_from(rng.between(0, 6)).unwrap_or(0),
         dedup_us: if rng.once_in(8) { 0 } else { 5_000 * MILLISECOND_US },
         sync: if rng.once_in(8) { rng.pick(&Sync::ALL) } else { Sync::Always },
         late_acks: rng.once_in(2),
@@ -361,7 +361,7 @@ fn bias(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
         Bug::NeverReclaimed | Bug::TimersLost | Bug::ExtensionIgnored | Bug::NextAfterTimeout => {
             own.features.visibility_us = 40 * MILLISECOND_US;
             own.features.extending = bug == Bug::ExtensionIgnored;
-            own.features.most_deliveries = 0;
+            own.features.max_deliveries = 0;
             own.work_us = (10 * MILLISECOND_US, 60 * MILLISECOND_US);
             profile.favour(&[Fault::Own(CRASH), Fault::Crash]);
         }
@@ -374,7 +374,7 @@ fn bias(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
             profile.favour(&[Fault::Lose, Fault::Crash]);
         }
         Bug::CountInMemory => {
-            own.features.most_deliveries = 2;
+            own.features.max_deliveries = 2;
             own.features.visibility_us = 40 * MILLISECOND_US;
             own.work_us = (10 * MILLISECOND_US, 60 * MILLISECOND_US);
             profile.favour(&[Fault::Crash]);

@@ -30,7 +30,7 @@ impl LabView {
 }
 
 impl AnyMonitor for BrokerMonitor {
-    fn foresee(
+    fn before_step(
         &mut self,
         coming: &Coming<'_, ClusterNode<AnyStateMachine>>,
         world: &World<ClusterNode<AnyStateMachine>>,
@@ -40,7 +40,7 @@ impl AnyMonitor for BrokerMonitor {
             && let Some(node) = world.node(flight.id.to).process.own::<Node>()
         {
             let now_us = world.node(flight.id.to).clock.steady_us(world.now_us());
-            Self::foresee(self, (node, now_us), flight.id.from, packet);
+            Self::before_step(self, (node, now_us), flight.id.from, packet);
         }
     }
 

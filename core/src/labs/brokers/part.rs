@@ -42,7 +42,7 @@ impl Schema for BrokerSetup {
         Lab::Brokers
     }
 
-    fn usual(&self) -> LabConfig {
+    fn default_config(&self) -> LabConfig {
         LabConfig::of_brokers()
     }
 
@@ -55,7 +55,7 @@ impl Schema for BrokerSetup {
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
-        config.check_unused(&self.usual(), |plain| {
+        config.check_unused(&self.default_config(), |plain| {
             (plain.sync_min_us, plain.sync_max_us) = (config.sync_min_us, config.sync_max_us);
             (plain.request_timeout_us, plain.load_us) = (config.request_timeout_us, config.load_us);
         })?;

@@ -64,7 +64,7 @@ impl Schema for CacheSetup {
         Lab::Cache
     }
 
-    fn usual(&self) -> LabConfig {
+    fn default_config(&self) -> LabConfig {
         LabConfig::of_cache()
     }
 
@@ -73,7 +73,7 @@ impl Schema for CacheSetup {
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
-        config.check_unused(&self.usual(), |_| {})?;
+        config.check_unused(&self.default_config(), |_| {})?;
         own(config).check()
     }
 

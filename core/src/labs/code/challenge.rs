@@ -144,7 +144,7 @@ impl Challenge {
     /// [program is](Program::check).
     #[must_use]
     pub fn config(self, program: Program) -> LabConfig {
-        let mut config = LabConfig::usual(Lab::Code);
+        let mut config = LabConfig::default_of(Lab::Code);
         if let Some(own) = config.declared_mut() {
             own.parameters[usize::from(Parameter::Challenge)] = self as u64;
             own.program = Some(program);

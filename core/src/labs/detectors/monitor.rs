@@ -32,7 +32,7 @@ const fn packet(message: &Message<AnyStateMachine>) -> Option<&Packet> {
 }
 
 impl AnyMonitor for DetectorMonitor {
-    fn foresee(
+    fn before_step(
         &mut self,
         coming: &Coming<'_, ClusterNode<AnyStateMachine>>,
         _: &World<ClusterNode<AnyStateMachine>>,
@@ -40,10 +40,10 @@ impl AnyMonitor for DetectorMonitor {
         match coming {
             Coming::Message(flight) => {
                 if let Some(packet) = packet(&flight.message) {
-                    self.foresee_message(flight.id, packet);
+                    self.before_message(flight.id, packet);
                 }
             }
-            Coming::Choice(Choice::Set { .. }) => self.foresee_setting(),
+            Coming::Choice(Choice::Set { .. }) => self.before_setting(),
             Coming::Choice(_) => {}
         }
     }

@@ -45,7 +45,7 @@ impl Schema for DetectorsSetup {
         Lab::Detectors
     }
 
-    fn usual(&self) -> LabConfig {
+    fn default_config(&self) -> LabConfig {
         LabConfig::of_detectors()
     }
 
@@ -58,7 +58,7 @@ impl Schema for DetectorsSetup {
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
-        config.check_unused(&self.usual(), |plain| {
+        config.check_unused(&self.default_config(), |plain| {
             (plain.sync_min_us, plain.sync_max_us) = (config.sync_min_us, config.sync_max_us);
             plain.load_us = config.load_us;
         })?;

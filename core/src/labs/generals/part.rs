@@ -47,7 +47,7 @@ impl Schema for GeneralsSetup {
         Lab::Generals
     }
 
-    fn usual(&self) -> LabConfig {
+    fn default_config(&self) -> LabConfig {
         LabConfig::of_generals()
     }
 
@@ -60,7 +60,7 @@ impl Schema for GeneralsSetup {
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {
-        config.check_unused(&self.usual(), |_| {})?;
+        config.check_unused(&self.default_config(), |_| {})?;
         own(config).check()
     }
 

@@ -47,7 +47,7 @@ impl LabView {
 }
 
 impl AnyMonitor for LockMonitor {
-    fn foresee(
+    fn before_step(
         &mut self,
         coming: &Coming<'_, ClusterNode<AnyStateMachine>>,
         world: &World<ClusterNode<AnyStateMachine>>,
@@ -62,7 +62,7 @@ impl AnyMonitor for LockMonitor {
                 } => {
                     if let Some(client) = client(flight.id.to) {
                         self.waits.on_answer(flight.id.to);
-                        self.foresee_answer(
+                        self.before_answer(
                             (flight.id.to, client),
                             flight.id.from,
                             (*request, answer),
@@ -71,7 +71,7 @@ impl AnyMonitor for LockMonitor {
                 }
                 Message::Payload(Payload::Lock(payload)) => {
                     self.waits.on_answer(flight.id.to);
-                    self.foresee_payload(
+                    self.before_payload(
                         (flight.id, flight.sent_by().step()),
                         payload,
                         world.into(),
@@ -84,7 +84,7 @@ impl AnyMonitor for LockMonitor {
                 operation: AnyRequest::Lock(Request::Stop),
             }) => {
                 if let Some(client) = client(*node) {
-                    self.foresee_stop(*node, client);
+                    self.before_stop(*node, client);
                 }
             }
             Coming::Choice(_) => {}

@@ -76,7 +76,7 @@ impl Schema for LocksSetup {
         Lab::Locks
     }
 
-    fn usual(&self) -> LabConfig {
+    fn default_config(&self) -> LabConfig {
         LabConfig::of_locks()
     }
 
@@ -86,7 +86,7 @@ impl Schema for LocksSetup {
         Names { servers, clients, vault: true, collector, ..Names::default() }
     }
 
-    fn most_clients(&self) -> u8 {
+    fn max_clients(&self) -> u8 {
         MAX_LOCKERS
     }
 

@@ -52,7 +52,7 @@ impl Milestones {
     /// Records the milestones that the step of server `id` has reached.
     pub(super) fn observe(&mut self, now_us: u64, id: NodeId, server: &Server, ledger: &Ledger) {
         let here = |is_reached: bool| is_reached.then_some((now_us, id));
-        if self.chosen.is_none() && ledger.most_values > 0 {
+        if self.chosen.is_none() && ledger.max_values > 0 {
             self.chosen = here(true);
             let first = ledger.chosen(1).first();
             self.voters = first.map_or(NodeSet::EMPTY, |vote| ledger.voters(1, vote.ballot));

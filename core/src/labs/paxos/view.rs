@@ -176,7 +176,7 @@ impl Protocol for Server {
         };
         facts
             .with("leader", leader(world).map(|ballot| ballot.server))
-            .with("chosen_values", checks.ledger.most_values as u64)
+            .with("chosen_values", checks.ledger.max_values as u64)
             .with("ballots", checks.ballots_begun)
     }
 

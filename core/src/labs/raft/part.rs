@@ -29,7 +29,7 @@ impl Schema for RaftSetup {
         Lab::Raft
     }
 
-    fn usual(&self) -> LabConfig {
+    fn default_config(&self) -> LabConfig {
         LabConfig::default()
     }
 

@@ -135,7 +135,7 @@ impl Evidence<'_> {
             && servers().any(|it| it.may_campaign() && is_removed(world, it.id()));
         // Each retry of a client is a new entry. Once a request waits in the log for longer than
         // its timeout, the retries can outgrow what the leader commits, for good.
-        let usual = u64::from(config.most_entries) + world.nodes().len() as u64;
+        let usual = u64::from(config.max_entries) + world.nodes().len() as u64;
         let is_overloaded = latest.commit_us > late.halfway_us
             && servers().any(|it| {
                 let is_current = it.is_leader() && it.current_term() == latest.term;

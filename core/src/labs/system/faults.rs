@@ -371,7 +371,7 @@ fn bias_towards(bug: Bug, profile: &mut FaultProfile, rng: &mut Rng) {
             CRASH_POST
         }
         Bug::SendNotAwaited => {
-            (own.queue.features.sync, own.queue.features.most_deliveries) = (Sync::Always, 0);
+            (own.queue.features.sync, own.queue.features.max_deliveries) = (Sync::Always, 0);
             profile.fault_free = true;
             CRASH_SHOP
         }

@@ -74,7 +74,7 @@ impl SystemMonitor {
             None => shop.lacks(ShopCheck::ShippedInTime, Assumption::SettingsChanged),
         }
         let first_ring = Layers::new(config, NodeId(0)).queue.setup().first_ring();
-        first_ring.outside.iter().for_each(|broker| shop.foresee_removal(broker));
+        first_ring.outside.iter().for_each(|broker| shop.before_removal(broker));
         Self {
             locks: LockMonitor::of(config.clusters()),
             cache,
@@ -126,12 +126,12 @@ impl SystemMonitor {
     }
 
     /// Shows the shop's monitor the choice or the report that is about to be handled.
-    fn foresee_for_shop(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
+    fn before_step_of_shop(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
         match coming {
             Coming::Choice(choice) => {
                 if let Some(promises) = &mut self.promises {
                     self.is_request = Some(is_request(choice));
-                    if let Some(reason) = promises.foresee(choice, world) {
+                    if let Some(reason) = promises.before_step(choice, world) {
                         self.shop.exempt_open_orders(reason);
                     }
                 } else if let Some(assumption) = taken_by(choice) {
@@ -142,29 +142,29 @@ impl SystemMonitor {
                     ..
                 } = choice
                 {
-                    self.shop.foresee_removal(*broker);
+                    self.shop.before_removal(*broker);
                 }
             }
             Coming::Message(flight) => {
                 if let Message::Payload(Payload::Shop(report)) = flight.message
                     && layers(world, flight.id.to).features.ring_by.is_some()
                 {
-                    self.shop.foresee_report(report);
+                    self.shop.before_report(report);
                 }
             }
         }
     }
 
     /// Shows the routes a message that is about to be handled.
-    fn foresee_for_routes(&mut self, coming: &Coming<'_, Node>) {
+    fn before_step_of_routes(&mut self, coming: &Coming<'_, Node>) {
         let (Some(routes), Coming::Message(flight)) = (&mut self.routes, coming) else { return };
         let (from, to) = (flight.id.from, flight.id.to);
         match &flight.message {
-            Message::Answer { request, .. } => routes.foresee_answer(from, to, *request),
-            Message::Payload(Payload::Broker(packet)) => routes.foresee_packet(from, to, packet),
+            Message::Answer { request, .. } => routes.before_answer(from, to, *request),
+            Message::Payload(Payload::Broker(packet)) => routes.before_packet(from, to, packet),
             Message::Payload(payload) => {
                 if let Some(message) = payload.cache_packet().and_then(|packet| packet.message()) {
-                    routes.foresee_coherence(from, to, message);
+                    routes.before_coherence(from, to, message);
                 }
             }
             _ => {}
@@ -228,13 +228,13 @@ impl SystemMonitor {
 }
 
 impl AnyMonitor for SystemMonitor {
-    fn foresee(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
-        AnyMonitor::foresee(&mut self.locks, coming, world);
-        AnyMonitor::foresee(&mut self.queue, coming, world);
-        AnyMonitor::foresee(&mut self.detectors, coming, world);
-        self.foresee_for_shop(coming, world);
+    fn before_step(&mut self, coming: &Coming<'_, Node>, world: &World<Node>) {
+        AnyMonitor::before_step(&mut self.locks, coming, world);
+        AnyMonitor::before_step(&mut self.queue, coming, world);
+        AnyMonitor::before_step(&mut self.detectors, coming, world);
+        self.before_step_of_shop(coming, world);
         if self.routes.is_some() {
-            self.foresee_for_routes(coming);
+            self.before_step_of_routes(coming);
         }
     }
 

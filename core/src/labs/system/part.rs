@@ -55,7 +55,7 @@ impl Schema for SystemSetup {
         Lab::System
     }
 
-    fn usual(&self) -> LabConfig {
+    fn default_config(&self) -> LabConfig {
         LabConfig::of_system()
     }
 
@@ -63,8 +63,8 @@ impl Schema for SystemSetup {
         own(config).names()
     }
 
-    fn most_clients(&self) -> u8 {
-        Lab::Locks.schema().most_clients()
+    fn max_clients(&self) -> u8 {
+        Lab::Locks.schema().max_clients()
     }
 
     fn check(&self, config: &LabConfig) -> Result<(), ConfigProblem> {

@@ -61,7 +61,11 @@ impl Promises {
 
     /// Records a choice that is about to be made. Returns the reason why it may keep the open
     /// orders from ever shipping, if it may.
-    pub(super) fn foresee(&mut self, choice: &Choice, world: &World<Node>) -> Option<Assumption> {
+    pub(super) fn before_step(
+        &mut self,
+        choice: &Choice,
+        world: &World<Node>,
+    ) -> Option<Assumption> {
         let now_us = world.now_us();
         match choice {
             Choice::Set { setting, value } => {

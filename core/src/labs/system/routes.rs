@@ -183,7 +183,7 @@ impl Routes {
     }
 
     /// Records that a server answers a lock request of `shop`.
-    pub(super) fn foresee_answer(&mut self, server: NodeId, shop: NodeId, request: u64) {
+    pub(super) fn before_answer(&mut self, server: NodeId, shop: NodeId, request: u64) {
         if let Some(Trip { route, .. }) = self.running_at(shop)
             && (route.lock_request, route.node(Stage::Lock)) == (Some(request), Some(server))
         {
@@ -192,7 +192,7 @@ impl Routes {
     }
 
     /// Records the node that sends a shop the price of its order.
-    pub(super) fn foresee_coherence(&mut self, from: NodeId, shop: NodeId, message: &Message) {
+    pub(super) fn before_coherence(&mut self, from: NodeId, shop: NodeId, message: &Message) {
         if let Message::Coherence { line, what, .. } = message
             && let Body::Data { .. } | Body::ExclusiveData { .. } | Body::RecoveredData { .. } =
                 what
@@ -206,7 +206,7 @@ impl Routes {
     }
 
     /// Records the deliveries of an order's message, and its parcels.
-    pub(super) fn foresee_packet(&mut self, from: NodeId, to: NodeId, packet: &Packet) {
+    pub(super) fn before_packet(&mut self, from: NodeId, to: NodeId, packet: &Packet) {
         let (Packet::Deliver { content, .. } | Packet::Book { content, .. }) = packet else {
             return;
         };

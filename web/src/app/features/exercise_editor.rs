@@ -58,7 +58,7 @@ pub(crate) fn begin(model: &mut Model, set_up: &[TimedChoice]) -> Vec<Effect> {
 
 /// Opens the editor on an empty run of a lab. Its first story shows the lab's scale of time.
 pub(crate) fn begin_in(model: &mut Model, lab: Lab) -> Vec<Effect> {
-    let empty = Scenario { config: LabConfig::usual(lab), ..Scenario::default() };
+    let empty = Scenario { config: LabConfig::default_of(lab), ..Scenario::default() };
     let until_us = empty.until_us.min(first_run(lab).0.until_us);
     open(model, draft_of(&Scenario { until_us, ..empty }), Moment::START)
 }

@@ -117,8 +117,8 @@ impl LabForm for BrokersForm {
     }
 
     /// Adds a load, so that there is something to see.
-    fn usual(&self) -> LabConfig {
-        LabConfig { load_us: Some(100 * MILLISECOND_US), ..LabConfig::usual(Lab::Brokers) }
+    fn default_config(&self) -> LabConfig {
+        LabConfig { load_us: Some(100 * MILLISECOND_US), ..LabConfig::default_of(Lab::Brokers) }
     }
 
     fn table(&self) -> &'static [Row] {

@@ -22,7 +22,7 @@ const LOAD_STEP: u64 = 25;
 
 /// Returns the configuration that the lab opens with.
 pub(super) fn first_config() -> Option<LabConfig> {
-    let mut config = LabConfig::usual(Lab::Brokers);
+    let mut config = LabConfig::default_of(Lab::Brokers);
     let queue = config.brokers_mut()?;
     // The third broker is left for the user to add.
     queue.members = 2;

@@ -191,7 +191,7 @@ fn the_load_test_comes_back_from_its_form_with_its_service_time() {
 
 #[test]
 fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
-    let mut config = form(Lab::Brokers).usual();
+    let mut config = form(Lab::Brokers).default_config();
     if let Some(queue) = config.brokers_mut() {
         (queue.brokers, queue.members, queue.consumers, queue.ledger) = (5, 2, 3, true);
         queue.work_us = (10_000, 300_000);

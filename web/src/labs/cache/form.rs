@@ -139,7 +139,7 @@ impl LabQuiz for CachesForm {
     /// Uses few caches and lines and no workload, because under load most of these bugs show at
     /// once.
     fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig {
-        let AnyBug::Cache(bug) = bug else { return self.usual() };
+        let AnyBug::Cache(bug) = bug else { return self.default_config() };
         let cache = CacheConfig {
             caches: 3,
             lines: 2,
@@ -147,13 +147,13 @@ impl LabQuiz for CachesForm {
             bugs: vec![bug],
             ..CacheConfig::default()
         };
-        LabConfig { own: AnyConfig::Cache(cache), ..LabConfig::usual(Lab::Cache) }
+        LabConfig { own: AnyConfig::Cache(cache), ..LabConfig::default_of(Lab::Cache) }
     }
 }
 
 impl LabForm for CachesForm {
-    fn usual(&self) -> LabConfig {
-        let mut config = LabConfig::usual(Lab::Cache);
+    fn default_config(&self) -> LabConfig {
+        let mut config = LabConfig::default_of(Lab::Cache);
         if let Some(cache) = config.cache_mut() {
             cache.workload.pattern = Pattern::ReadMostly;
         }
@@ -299,7 +299,7 @@ mod tests {
 
     fn form_of(cache: &CacheConfig) -> NewRun {
         let own = AnyConfig::Cache(cache.clone());
-        NewRun::of(&LabConfig { own, ..LabConfig::usual(Lab::Cache) })
+        NewRun::of(&LabConfig { own, ..LabConfig::default_of(Lab::Cache) })
     }
 
     fn with_pattern(form: &NewRun, pattern: Pattern) -> NewRun {

@@ -50,7 +50,7 @@ fn fill(config: &mut LabConfig, values: &[u64]) -> Option<()> {
 /// Returns a configuration with the typed numbers. An invalid number counts as its default.
 fn typed_config(lab: Lab, typed: &[String]) -> LabConfig {
     let value = |(row, text): (Number, &String)| parse(&row, text).unwrap_or(row.default);
-    let mut config = LabConfig::usual(lab);
+    let mut config = LabConfig::default_of(lab);
     fill(&mut config, &numbers(lab).zip(typed).map(value).collect::<Vec<_>>());
     config
 }
@@ -68,7 +68,7 @@ fn narrowed(lab: Lab, typed: &[String]) -> Vec<Number> {
 /// Returns a form with a preset's parameters and settings. Those that the preset does not name get
 /// their defaults, and everything else stays as it was typed.
 pub(in crate::labs) fn like(new_run: &NewRun, preset: &Preset) -> NewRun {
-    let mut config = LabConfig::usual(new_run.lab);
+    let mut config = LabConfig::default_of(new_run.lab);
     config.declared_mut().into_iter().for_each(preset.apply);
     let preset = NewRun::of(&config);
     let mut like = new_run.clone();
@@ -77,8 +77,8 @@ pub(in crate::labs) fn like(new_run: &NewRun, preset: &Preset) -> NewRun {
 }
 
 impl LabForm for DeclaredUi {
-    fn usual(&self) -> LabConfig {
-        LabConfig::usual(self.lab)
+    fn default_config(&self) -> LabConfig {
+        LabConfig::default_of(self.lab)
     }
 
     fn has_disks(&self) -> bool {

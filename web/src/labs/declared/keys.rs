@@ -81,7 +81,7 @@ pub(crate) fn call(
 /// Returns a lab's default configuration with equal delays, in which messages move in rounds.
 pub(crate) fn config_in_rounds(lab: Lab) -> LabConfig {
     const DELAY_US: u64 = 20 * MILLISECOND_US;
-    let mut config = LabConfig::usual(lab);
+    let mut config = LabConfig::default_of(lab);
     (config.network.delay_min_us, config.network.delay_max_us) = (DELAY_US, DELAY_US);
     (config.sync_min_us, config.sync_max_us) = (MILLISECOND_US, MILLISECOND_US);
     config

@@ -108,7 +108,7 @@ fn a_configuration_comes_back_from_its_form_and_a_wrong_number_starts_nothing() 
         for seed in 0..20 {
             let mut config =
                 draw(seed, RandomOptions { lab, ..RandomOptions::default() }).trial.config;
-            config.network = lockstep_core::lab::LabConfig::usual(lab).network;
+            config.network = lockstep_core::lab::LabConfig::default_of(lab).network;
             let mut new_run = NewRun::of(&config);
             assert_eq!(new_run.config(), Some(config), "{lab:?}, seed {seed}");
             "10".clone_into(&mut new_run.own_texts_mut()[0]);

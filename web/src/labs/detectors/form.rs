@@ -58,8 +58,8 @@ impl LabForm for DetectorsForm {
         true
     }
 
-    fn usual(&self) -> LabConfig {
-        LabConfig::usual(Lab::Detectors)
+    fn default_config(&self) -> LabConfig {
+        LabConfig::default_of(Lab::Detectors)
     }
 
     fn table(&self) -> &'static [Row] {

@@ -316,7 +316,7 @@ mod tests {
 
     #[test]
     fn no_two_parts_overlap_and_none_leaves_the_stage() {
-        let session = Session::open(&LabConfig::usual(Lab::Detectors), 1, Vec::new());
+        let session = Session::open(&LabConfig::default_of(Lab::Detectors), 1, Vec::new());
         let all = &Detector::ALL[1..];
         let pictures = [(false, all), (true, all), (true, &all[..1]), (true, &all[4..])];
         for (nodes, (is_pair, by)) in (2..=9).flat_map(|nodes| pictures.map(|it| (nodes, it))) {

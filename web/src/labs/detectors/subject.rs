@@ -3,7 +3,7 @@
 //! In the laboratory the user chooses. A story chooses through the queries in its questions and
 //! expectations: `opinion n1 n2 phi` shows that pair, and `accusers n2 swim` shows everyone.
 
-use lockstep_core::lab::session::usual_name;
+use lockstep_core::lab::session::default_name;
 use lockstep_core::lab::{Names, Session};
 use lockstep_core::labs::detectors::protocol::bug::Bug;
 use lockstep_core::labs::detectors::protocol::message::Group;
@@ -85,7 +85,7 @@ impl Subject {
         self.choose_detectors(run);
         // A figure keeps its layout, so the branches that its reader makes get no rows.
         let names = run.session.branch_names();
-        let has_row = |it: &usize| !run.window.is_figure() || names[*it] != usual_name(*it);
+        let has_row = |it: &usize| !run.window.is_figure() || names[*it] != default_name(*it);
         let count = (0..names.len().min(run.scene.branches.len())).filter(has_row).count();
         self.branches = u8::try_from(count).unwrap_or(u8::MAX).clamp(1, MAX_ROWS);
         let is_slow = self.by.contains(&Detector::PhiCassandra) || run.until_us > LONG_RUN_US;

@@ -93,7 +93,7 @@ fn a_sweep_grows_while_it_is_wanted() {
 
 #[test]
 fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
-    let mut config = form(Lab::Detectors).usual();
+    let mut config = form(Lab::Detectors).default_config();
     config.detectors_mut().into_iter().for_each(|own| own.nodes = 7);
     let new_run = NewRun::of(&config);
     assert_eq!(new_run.config(), Some(config));

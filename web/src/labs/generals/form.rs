@@ -34,8 +34,8 @@ impl LabQuiz for GeneralsForm {
 }
 
 impl LabForm for GeneralsForm {
-    fn usual(&self) -> LabConfig {
-        LabConfig::usual(Lab::Generals)
+    fn default_config(&self) -> LabConfig {
+        LabConfig::default_of(Lab::Generals)
     }
 
     fn table(&self) -> &'static [Row] {

@@ -73,7 +73,7 @@ fn the_hour_can_be_made_to_come_early_and_only_once() {
 
 #[test]
 fn a_configuration_comes_back_from_its_form_and_a_wrong_hour_begins_nothing() {
-    let mut config = form(Lab::Generals).usual();
+    let mut config = form(Lab::Generals).default_config();
     if let Some(generals) = config.generals_mut() {
         (generals.hour_us, generals.confirmations) = (1_500_000, 5);
     }

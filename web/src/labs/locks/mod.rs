@@ -28,9 +28,8 @@ mod verbs;
 pub(crate) mod view;
 pub mod words;
 
-use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::{MessageView, ServerView};
-use lockstep_core::lab::{Event, Lab, LabConfig, NodeName, Session};
+use lockstep_core::lab::{Event, Lab, LabConfig, LabView, NodeName, Session};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::show::Picture;
@@ -231,7 +230,7 @@ impl LabPage for LocksPage {
     }
 
     fn first_config(&self) -> Option<LabConfig> {
-        Some(LabConfig { clients: 4, ..LabConfig::usual(Lab::Locks) })
+        Some(LabConfig { clients: 4, ..LabConfig::default_of(Lab::Locks) })
     }
 
     fn start(&self, scenario: &Scenario) -> Option<Moment> {

@@ -143,7 +143,7 @@ fn a_policy_is_changed_from_now_on_or_from_the_beginning_on() {
 #[test]
 fn playing_stops_where_a_deadlock_is_found() {
     let mut model = page();
-    let scenario = Scenario { config: form(Lab::Locks).usual(), ..Scenario::default() };
+    let scenario = Scenario { config: form(Lab::Locks).default_config(), ..Scenario::default() };
     act(&mut model, [Action::Open(Open::Link(scenario.encode()))]);
     let deadlock = Landmark::Own(AnyLandmark::Lock(LockLandmark::Deadlock));
     act(&mut model, [Action::Search(search::Action::Breakpoint(deadlock.into()))]);

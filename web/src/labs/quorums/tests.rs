@@ -104,7 +104,7 @@ fn cards_lie_apart_and_inside_the_picture() {
 
 #[test]
 fn the_form_limits_a_quorum_to_the_replicas() {
-    let mut new_run = NewRun::of(&LabConfig::usual(Lab::Quorums));
+    let mut new_run = NewRun::of(&LabConfig::default_of(Lab::Quorums));
     new_run.own_settings[usize::from(Setting::WriteAcks)].1 = "5".to_owned();
     let config = new_run.config().expect("the form is valid");
     assert_eq!(config.declared().unwrap().settings[usize::from(Setting::WriteAcks)], 3);

@@ -320,7 +320,7 @@ impl LabQuiz for RaftForm {
     /// Returns a loaded cluster with the features that the bug needs, and a disk that is slow
     /// enough to crash during a write.
     fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig {
-        let AnyBug::Raft(bug) = bug else { return self.usual() };
+        let AnyBug::Raft(bug) = bug else { return self.default_config() };
         let mut features = needs(bug);
         // The features are visible, so one that only this bug enabled would give it away.
         features.joint_consensus |= bug != Bug::TwoChangesAtOnce && seed.is_multiple_of(2);
@@ -337,7 +337,7 @@ impl LabQuiz for RaftForm {
 }
 
 impl LabForm for RaftForm {
-    fn usual(&self) -> LabConfig {
+    fn default_config(&self) -> LabConfig {
         LabConfig::default()
     }
 }

@@ -55,7 +55,7 @@ fn too_many(new_run: &NewRun, count: i64, others: i64) -> Option<Fault> {
 
 /// Returns the form of a rush that meets all three targets. Keeps the seed.
 pub(super) fn with_rush(new_run: &NewRun) -> NewRun {
-    let mut config = LabConfig::usual(Lab::System);
+    let mut config = LabConfig::default_of(Lab::System);
     config.resize_system(Size { machines: 3, workers: 2, shops: 2 });
     config.equip_for_rush();
     config.set(Setting::Rush.into(), 1);
@@ -69,7 +69,7 @@ impl LabQuiz for SystemForm {
 
     /// Uses the same shop for every bug. Packing takes so long that orders are delivered twice.
     fn to_find(&self, bug: AnyBug, _: u64) -> LabConfig {
-        let mut config = LabConfig::usual(Lab::System);
+        let mut config = LabConfig::default_of(Lab::System);
         if let (Some(own), Ok(order)) = (config.system_mut(), SLOW_ORDER.parse()) {
             own.locks.scripts = vec![(own.size().workers, order)];
             own.queue.work_us = (700_000, 700_000);
@@ -80,8 +80,8 @@ impl LabQuiz for SystemForm {
 }
 
 impl LabForm for SystemForm {
-    fn usual(&self) -> LabConfig {
-        LabConfig { load_us: Some(500_000), ..LabConfig::usual(Lab::System) }
+    fn default_config(&self) -> LabConfig {
+        LabConfig { load_us: Some(500_000), ..LabConfig::default_of(Lab::System) }
     }
 
     fn table(&self) -> &'static [Row] {

@@ -289,7 +289,7 @@ fn an_equals_sign_joins_only_a_key_and_its_value() {
     let typed = |lab, text: &str| {
         let permission = Permission { kind: MoveKind::Request("put".into()), nodes: Vec::new() };
         let form = MoveForm::new(&permission, &BuiltIn::named(NAME).unwrap().assignment());
-        let (config, form) = (LabConfig::usual(lab), MoveForm { text: text.into(), ..form });
+        let (config, form) = (LabConfig::default_of(lab), MoveForm { text: text.into(), ..form });
         let mut nodes = config.names().nodes();
         match nodes.find_map(|it| MoveForm { picked: vec![it.0], ..form.clone() }.choice(&config)) {
             Some(Choice::Operate { operation, .. }) => operation.typed().1,
@@ -315,7 +315,7 @@ fn check_shows_the_deadlock_and_not_the_end() {
 
 #[test]
 fn a_goal_about_participants_in_doubt_is_a_sentence() {
-    let config = LabConfig::usual(Lab::Commit);
+    let config = LabConfig::default_of(Lab::Commit);
     let sentence = |text| {
         let line = GoalLine::read(text, &config, &[]).unwrap();
         words::condition(Language::ENGLISH, &config, &line)

@@ -1,6 +1,6 @@
 //! The buttons below a story's picture: other branches, and the actions for a selected message.
 
-use lockstep_core::lab::session::usual_name;
+use lockstep_core::lab::session::default_name;
 use yew::prelude::*;
 
 use crate::player::interventions::Command;
@@ -8,8 +8,7 @@ use crate::screens::story::strip::branch_name;
 use crate::screens::story::{Action, Telling};
 use crate::shared::run;
 use crate::shared::run::{Run, Selection};
-use crate::shared::ui::Page;
-use crate::shared::ui::sending;
+use crate::shared::ui::{Page, sending};
 use crate::shared::words::tr;
 
 /// Draws the button that heals all links, if any is cut.
@@ -57,7 +56,7 @@ pub(crate) fn others(telling: &Telling, run: &Run, page: &Page<Action>) -> Vec<H
     let is_told = |branch: &usize| {
         // A reader's branch gets the first usual name that is free.
         let is_named =
-            (0..=*branch).all(|it| run.session.branch_names()[*branch] != usual_name(it));
+            (0..=*branch).all(|it| run.session.branch_names()[*branch] != default_name(it));
         let speaks = || run.captions.iter().any(|caption| caption.branch == *branch);
         is_named || *branch > 0 && speaks()
     };

@@ -34,7 +34,7 @@ pub(crate) fn update(
         Action::Write(true) => return begin(author, run, language),
         Action::Write(false) => author.close(),
         Action::New => {
-            let config = LabConfig::usual(run.scene.lab);
+            let config = LabConfig::default_of(run.scene.lab);
             return vec![Request::Open(Box::new(Scenario { config, ..Scenario::default() }))];
         }
         Action::MakeExercise => {

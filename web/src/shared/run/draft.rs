@@ -1,6 +1,6 @@
 //! The runs in which the user has written, and which are therefore kept as drafts.
 
-use lockstep_core::lab::session::usual_name;
+use lockstep_core::lab::session::default_name;
 use lockstep_core::scenario::Scenario;
 
 use crate::shared::run::Origin;
@@ -26,7 +26,7 @@ impl DraftKind {
             return is_authors_exercise(run).then_some(Self::Exercise);
         }
         // The page itself gives a future its title, and names its branch.
-        let has_title = !run.title.is_empty() && run.first == usual_name(0);
+        let has_title = !run.title.is_empty() && run.first == default_name(0);
         let has_notes = !run.captions.is_empty() || !run.bookmarks.is_empty();
         (origin == Origin::Own && (has_title || has_notes)).then_some(Self::Story)
     }

@@ -183,7 +183,7 @@ impl Form {
     /// Returns the allowed faults: the user's choice, or else the outcome's defaults.
     #[must_use]
     pub fn allowed(&self) -> Families {
-        self.families.unwrap_or_else(|| self.outcome().usual_faults())
+        self.families.unwrap_or_else(|| self.outcome().default_faults())
     }
 }
 

@@ -115,7 +115,7 @@ fn the_lines_follow_the_selected_node_and_give_way_to_the_details() {
 #[test]
 fn a_move_in_a_long_run_reads_no_earlier_step_again() {
     let mut model = page();
-    model.run.session = Session::open(&LabConfig::usual(Lab::Raft), 1, Vec::new());
+    model.run.session = Session::open(&LabConfig::default_of(Lab::Raft), 1, Vec::new());
     model.run.session.go(Goal::Steps(3 * SLICE_STEPS));
     let mut tail = Tail::default();
     while tail.lags(&model.run.session) {

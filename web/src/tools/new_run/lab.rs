@@ -65,11 +65,11 @@ pub(crate) const fn shorter_and_longer(time: u64) -> [u64; 2] {
 /// [`read`](Self::read) instead.
 pub trait LabForm: Sync {
     /// Returns the configuration that a new run starts from.
-    fn usual(&self) -> LabConfig;
+    fn default_config(&self) -> LabConfig;
 
     /// Returns that configuration with one of the lab's bugs planted.
     fn usual_with(&self, bug: AnyBug) -> LabConfig {
-        let mut config = self.usual();
+        let mut config = self.default_config();
         config.plant(bug).expect("it is a bug of this lab");
         config
     }

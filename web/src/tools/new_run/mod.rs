@@ -123,7 +123,7 @@ impl NewRun {
     /// defaults.
     #[must_use]
     pub fn of_lab(lab: Lab, shown: &LabConfig) -> Self {
-        if shown.lab() == lab { Self::of(shown) } else { Self::of(&form(lab).usual()) }
+        if shown.lab() == lab { Self::of(shown) } else { Self::of(&form(lab).default_config()) }
     }
 
     /// Tells whether a number applies to this lab. Without Raft, only those of the network, the
@@ -163,7 +163,7 @@ impl NewRun {
     /// Returns the lab's default form, with the same seed.
     #[must_use]
     pub fn defaults(&self) -> Self {
-        let mut usual = Self::of(&form(self.lab).usual());
+        let mut usual = Self::of(&form(self.lab).default_config());
         // A program keeps the challenge and the nodes that it is written for.
         if self.program.is_some() {
             usual.own_texts_mut().clone_from_slice(self.own_texts());
@@ -310,7 +310,7 @@ impl NewRun {
     /// Returns the configuration without its places, or `None` while something is wrong with it.
     fn config_without_places(&self) -> Option<LabConfig> {
         let (lab, bugs, transport) = (self.lab, self.bugs.clone(), self.transport);
-        let mut config = LabConfig { bugs, transport, ..LabConfig::usual(lab) };
+        let mut config = LabConfig { bugs, transport, ..LabConfig::default_of(lab) };
         for field in Field::ALL.into_iter().filter(|field| self.has(*field)) {
             if let Some(value) = self.value(field).ok()? {
                 field.set(&mut config, value.unsigned_abs());

@@ -100,7 +100,7 @@ fn a_lock_lab_comes_back_from_its_form_and_has_room_for_eight_clients() {
 
 #[test]
 fn a_cache_lab_comes_back_from_its_form_and_has_only_the_network_s_numbers() {
-    let config = form(Lab::Cache).usual();
+    let config = form(Lab::Cache).default_config();
     let mut new_run = NewRun::of(&config);
     assert_eq!((new_run.config(), new_run.lab), (Some(config), Lab::Cache));
     set(&mut new_run, Field::Servers, "x");
@@ -135,7 +135,7 @@ fn two_groups_need_servers_that_can_be_dealt_out() {
 fn another_lab_begins_as_it_usually_is_and_keeps_what_both_have() {
     let session = story!("old-term-entry").scenario().open();
     let mut new_run = NewRun::of_lab(Lab::Locks, session.config());
-    assert_eq!(new_run.config(), Some(form(Lab::Locks).usual()));
+    assert_eq!(new_run.config(), Some(form(Lab::Locks).default_config()));
     set(&mut new_run, Field::Servers, "5");
     let config = new_run.config().expect("it is right");
     let choices = NewRun::kept(&config, &session);
@@ -157,7 +157,7 @@ fn rendered(new_run: NewRun) -> Rendered {
 #[test]
 fn every_row_of_a_table_is_drawn_once_and_its_fault_marks_its_section() {
     for lab in Lab::ALL.into_iter().filter(|lab| !form(*lab).table().is_empty()) {
-        let usual = NewRun::of(&form(lab).usual());
+        let usual = NewRun::of(&form(lab).default_config());
         // These choices show the rows that are hidden by default.
         let new_run = match lab {
             Lab::Locks => usual.with("groups", "2"),
@@ -186,7 +186,7 @@ fn a_hidden_collector_interval_does_not_block_the_run() {
 
 #[test]
 fn a_section_draws_its_rows_in_the_order_in_which_it_names_them() {
-    let page = rendered(NewRun::of(&LabConfig::usual(Lab::Cache)));
+    let page = rendered(NewRun::of(&LabConfig::default_of(Lab::Cache)));
     let labels = page.texts(".number-row .name");
     let first = labels.iter().position(|label| label == "Caches").expect("it is drawn");
     assert_eq!(

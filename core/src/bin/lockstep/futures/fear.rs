@@ -52,7 +52,7 @@ impl Search {
         let Self { after_us, steps, output, .. } = *self;
         let scenario = read(&self.run)?;
         let outcome = outcome(&scenario, self.of.as_deref())?;
-        let families = self.families.unwrap_or_else(|| outcome.usual_faults());
+        let families = self.families.unwrap_or_else(|| outcome.default_faults());
         let from = Moment::before(after_us);
         let end = scenario.end().max(Moment::after(scenario.until_us.max(after_us)));
         let session = played(&scenario, end)?;

@@ -390,13 +390,13 @@ impl BrokerMonitor {
 
     /// Observes a packet just before `node` handles it. `now_us` is the time on the node's steady
     /// clock.
-    pub fn foresee(&mut self, (node, now_us): (&Node, u64), from: NodeId, packet: &Packet) {
+    pub fn before_step(&mut self, (node, now_us): (&Node, u64), from: NodeId, packet: &Packet) {
         match (node, packet) {
-            (Node::Broker(broker), _) => self.foresee_answer((broker, now_us), from, packet),
+            (Node::Broker(broker), _) => self.before_answer((broker, now_us), from, packet),
             (Node::Keeper(_), Packet::Heartbeat { life, .. }) => {
-                self.keeping.foresee_heartbeat(from, *life, now_us)
+                self.keeping.before_heartbeat(from, *life, now_us)
             }
-            (Node::Ledger(ledger), Packet::Book { id, .. }) => self.foresee_booking(ledger, *id),
+            (Node::Ledger(ledger), Packet::Book { id, .. }) => self.before_booking(ledger, *id),
             _ => {}
         }
     }
@@ -471,7 +471,7 @@ impl BrokerMonitor {
             self.was_ordered |= features.ordered;
             self.was_unordered |= !features.ordered;
             self.window_us = self.window_us.min(features.dedup_us);
-            let limit = features.most_deliveries;
+            let limit = features.max_deliveries;
             let limit = if limit == 0 { u32::MAX } else { limit };
             self.max_deliveries = self.max_deliveries.max(limit);
             self.fewest_deliveries = self.fewest_deliveries.min(limit);

@@ -86,7 +86,11 @@ fn percent(percent: u64) -> Probability {
 
 /// Returns the good network of a Raft in Go. The course's reliable network has no delay.
 pub(super) fn course_network() -> LinkSettings {
-    LinkSettings { delay_min_us: MS, delay_max_us: 3 * MS, ..LabConfig::usual(Lab::Code).network }
+    LinkSettings {
+        delay_min_us: MS,
+        delay_max_us: 3 * MS,
+        ..LabConfig::default_of(Lab::Code).network
+    }
 }
 
 /// Draws the network and the numbers of a random run of `config`.
@@ -170,7 +174,7 @@ impl<'a> Faults<'a> {
         let (slowness, good_network) = if config.declared().is_some_and(go::is_course) {
             (go::COURSE_SLOWNESS, course_network())
         } else {
-            (1, LabConfig::usual(Lab::Code).network)
+            (1, LabConfig::default_of(Lab::Code).network)
         };
         let part = Part::of(config);
         Self {

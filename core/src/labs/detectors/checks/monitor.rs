@@ -137,13 +137,13 @@ impl DetectorMonitor {
     }
 
     /// Records that the next step changes a setting.
-    pub fn foresee_setting(&mut self) {
+    pub fn before_setting(&mut self) {
         self.was_set = true;
         self.seen.iter_mut().flatten().for_each(|seen| seen.has_new_setting = true);
     }
 
     /// Records the message that the next step handles.
-    pub fn foresee_message(&mut self, id: MessageId, packet: &Packet) {
+    pub fn before_message(&mut self, id: MessageId, packet: &Packet) {
         self.arrival = Some(Arrival { id, packet: packet.clone() });
     }
 

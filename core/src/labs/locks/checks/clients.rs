@@ -44,7 +44,7 @@ impl Clients {
     }
 
     /// Observes a server's answer just before the client receives it.
-    pub(super) fn foresee_answer(
+    pub(super) fn before_answer(
         &mut self,
         (node, client): (NodeId, &Client),
         from: NodeId,
@@ -85,7 +85,7 @@ impl Clients {
     }
 
     /// Observes an order to stop just before the client receives it.
-    pub(super) fn foresee_stop(&mut self, node: NodeId, client: &Client) {
+    pub(super) fn before_stop(&mut self, node: NodeId, client: &Client) {
         self.told(node).stopped =
             client.current().map(|current| (current.number(), current.attempt()));
     }

@@ -430,34 +430,34 @@ impl LockMonitor {
     }
 
     /// Observes a server's answer just before the client receives it.
-    pub fn foresee_answer(
+    pub fn before_answer(
         &mut self,
         client: (NodeId, &Client),
         from: NodeId,
         answer: (u64, &Answer),
     ) {
-        self.clients.foresee_answer(client, from, answer);
+        self.clients.before_answer(client, from, answer);
     }
 
     /// Observes an order to stop just before the client receives it.
-    pub fn foresee_stop(&mut self, node: NodeId, client: &Client) {
-        self.clients.foresee_stop(node, client);
+    pub fn before_stop(&mut self, node: NodeId, client: &Client) {
+        self.clients.before_stop(node, client);
     }
 
     /// Observes a message to or from the vault, sent in `sent_step`, just before its delivery.
-    pub fn foresee_payload(
+    pub fn before_payload(
         &mut self,
         (id, sent_step): (MessageId, u64),
         payload: &Payload,
         now: Now,
     ) {
         match payload {
-            Payload::Issued { resource, token } => self.guard.foresee_token(resource, *token),
+            Payload::Issued { resource, token } => self.guard.before_token(resource, *token),
             Payload::Access { access, .. } => {
-                self.guard.foresee_access(id.from, access, now.step + 1)
+                self.guard.before_access(id.from, access, now.step + 1)
             }
             Payload::Judged { verdict: payload::Verdict::Unheard { .. }, .. } => {
-                self.guard.foresee_unheard(id.to, sent_step, now, &mut self.findings);
+                self.guard.before_unheard(id.to, sent_step, now, &mut self.findings);
             }
             Payload::Judged { .. } => {}
         }

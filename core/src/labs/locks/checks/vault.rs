@@ -84,21 +84,21 @@ pub(super) struct Guard {
 
 impl Guard {
     /// Observes the report of a token just before the vault receives it.
-    pub(super) fn foresee_token(&mut self, resource: &Resource, token: Token) {
+    pub(super) fn before_token(&mut self, resource: &Resource, token: Token) {
         let shelf = self.shelves.entry(resource.clone()).or_default();
         shelf.told = shelf.told.max(token);
         self.owed.retain(|(other, owed, ..)| other != resource || *owed > token);
     }
 
     /// Observes a client's access just before the vault receives it in `step`.
-    pub(super) fn foresee_access(&mut self, client: NodeId, access: &Access, step: u64) {
+    pub(super) fn before_access(&mut self, client: NodeId, access: &Access, step: u64) {
         if self.shelves.get(&access.resource).is_none_or(|shelf| shelf.told < access.token) {
             self.early.insert(client, step);
         }
     }
 
     /// Checks an `Unheard` verdict that was sent in `step`: the token must have been unreported.
-    pub(super) fn foresee_unheard(
+    pub(super) fn before_unheard(
         &self,
         client: NodeId,
         step: u64,

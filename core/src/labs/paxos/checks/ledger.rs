@@ -55,7 +55,7 @@ pub struct Ledger {
     /// The different values chosen in each slot, each with the first ballot that chose it.
     chosen: SharedMap<Slot, Vec<Vote<Command>>>,
     /// The greatest number of different values that are chosen in one slot.
-    pub most_values: usize,
+    pub max_values: usize,
 }
 
 impl Ledger {
@@ -189,7 +189,7 @@ impl Ledger {
 
     fn choose(&mut self, slot: Slot, vote: &Vote<Command>) {
         let values = [self.chosen(slot), std::slice::from_ref(vote)].concat();
-        self.most_values = self.most_values.max(values.len());
+        self.max_values = self.max_values.max(values.len());
         self.chosen.insert(slot, values);
     }
 }

@@ -369,7 +369,7 @@ impl Checker<Server> for Checks {
         }
         self.is_told = false;
         // Quorums that need not intersect excuse a second value, and the answers that follow it.
-        let is_forked = self.ledger.most_values > 1 && !self.cluster.quorums_intersect();
+        let is_forked = self.ledger.max_values > 1 && !self.cluster.quorums_intersect();
         // These checks would blame honest servers for relying on votes that the ledger has missed.
         let needs_all_votes = [
             Check::ProposalSafe,

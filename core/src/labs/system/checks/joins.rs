@@ -39,12 +39,12 @@ impl ShopMonitor {
     }
 
     /// Records that an operator is about to remove `broker` from the ring.
-    pub fn foresee_removal(&mut self, broker: NodeId) {
+    pub fn before_removal(&mut self, broker: NodeId) {
         self.removals.by_hand = self.removals.by_hand.with(broker);
     }
 
     /// Records a report that the store is about to handle while the ring follows reports.
-    pub fn foresee_report(&mut self, report: Report) {
+    pub fn before_report(&mut self, report: Report) {
         if report.term >= self.removals.term {
             (self.removals.term, self.removals.reported) = (report.term, Some(report.failed));
         }

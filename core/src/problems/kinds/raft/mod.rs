@@ -84,7 +84,7 @@ fn write(script: &mut Script, leader: NodeId) {
 /// more than `max_length` entries, and no message more than `max_sent`.
 fn history(rng: &mut Rng, terms: u8, max_length: u8, max_sent: u32) -> Option<Script> {
     let mut config = config(Lab::Raft);
-    (config.most_entries, config.request_timeout_us) = (max_sent, 60 * MILLISECOND_US);
+    (config.max_entries, config.request_timeout_us) = (max_sent, 60 * MILLISECOND_US);
     let mut script = Script::new(&config);
     for term in 1..=terms {
         let leader = elect_any(&mut script, rng)?;

@@ -69,7 +69,7 @@ fn the_present_uncovers_the_expiry_and_then_the_refusal() {
 fn a_run_with_fewer_clients_can_stand_beside_it() {
     let mut model = story_at("lock-paused-client", 1_004);
     assert!(is_shown(&model.run));
-    let config = LabConfig { clients: 1, ..LabConfig::usual(Lab::Locks) };
+    let config = LabConfig { clients: 1, ..LabConfig::default_of(Lab::Locks) };
     act(&mut model, [Action::SideBySide(Add(Box::new(config)))]);
     assert_eq!(count(&model, "svg.stage"), 2);
     settle(&mut model);

@@ -200,7 +200,7 @@ impl NewRun {
     /// other way round. They would make a hop within a place as slow as one to the next city.
     /// Delays that the user has typed into this form stay.
     fn switch_delays(&mut self, to_local: bool, distant_us: Option<[u64; 2]>) {
-        let network = form(self.lab).usual().network;
+        let network = form(self.lab).default_config().network;
         let default_us = distant_us.unwrap_or([network.delay_min_us, network.delay_max_us]);
         let default_us = default_us.map(u64::cast_signed);
         let (from_us, to_us) =

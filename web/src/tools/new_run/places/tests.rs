@@ -9,7 +9,7 @@ const fn place(name: &str) -> Place {
 }
 
 fn with_regions(lab: Lab, regions: &[&str]) -> NewRun {
-    let mut new_run = NewRun::of(&form(lab).usual());
+    let mut new_run = NewRun::of(&form(lab).default_config());
     new_run.change_places(|form| regions.iter().for_each(|name| form.toggle(place(name))));
     new_run
 }
@@ -50,7 +50,7 @@ fn default_delays_become_local_ones_while_there_are_regions() {
 #[test]
 fn in_every_lab_a_story_s_long_delays_become_local_ones_and_come_back() {
     for lab in Lab::ALL {
-        let mut config = form(lab).usual();
+        let mut config = form(lab).default_config();
         (config.network.delay_min_us, config.network.delay_max_us) = (40_000, 40_000);
         let mut new_run = NewRun::of(&config);
         for expected_us in [500, 40_000] {

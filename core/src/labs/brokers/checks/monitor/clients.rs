@@ -127,7 +127,7 @@ impl BrokerMonitor {
     }
 
     /// Records the expected number of effects just before the ledger handles a request.
-    pub(super) fn foresee_booking(&mut self, ledger: &Ledger, id: Id) {
+    pub(super) fn before_booking(&mut self, ledger: &Ledger, id: Id) {
         let booked = self.booked.get_or_insert_default();
         let is_known = booked.contains(&id) && self.features.effects_once;
         booked.insert(id);

@@ -47,7 +47,7 @@ impl Default for Keeping {
 impl Keeping {
     /// Records a heartbeat that the keeper is about to handle, unless it is from an earlier
     /// incarnation.
-    pub(super) fn foresee_heartbeat(&mut self, broker: NodeId, life: u32, now_us: u64) {
+    pub(super) fn before_heartbeat(&mut self, broker: NodeId, life: u32, now_us: u64) {
         if let Some(heard) = self.heard.get_mut(broker.index()).filter(|heard| life >= heard.0) {
             *heard = (life, Some(now_us));
         }

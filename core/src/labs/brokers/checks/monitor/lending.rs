@@ -88,7 +88,7 @@ impl Lender {
 impl BrokerMonitor {
     /// Records the expected effect of a packet that a broker is about to handle. `now_us` is the
     /// time on its steady clock.
-    pub(super) fn foresee_answer(
+    pub(super) fn before_answer(
         &mut self,
         (broker, now_us): (&Broker, u64),
         from: NodeId,
