@@ -24,7 +24,7 @@ pub trait Locks:
     StateMachine<
         Command = Command,
         Answer = Answer,
-        Ask = Request,
+        Request = Request,
         Payload = Payload,
         TraceEvent = TraceEvent,
     >
@@ -35,7 +35,7 @@ impl<S> Locks for S where
     S: StateMachine<
             Command = Command,
             Answer = Answer,
-            Ask = Request,
+            Request = Request,
             Payload = Payload,
             TraceEvent = TraceEvent,
         >

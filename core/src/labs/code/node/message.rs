@@ -59,7 +59,7 @@ impl Message {
 
     /// Returns the message inside one of the kernel.
     pub(in crate::labs::code) fn within(packet: &Packet<AnyStateMachine>) -> Option<&Self> {
-        let Packet::Parcel(Payload::Declared(packet)) = packet else { return None };
+        let Packet::Payload(Payload::Declared(packet)) = packet else { return None };
         packet.get::<Node>()
     }
 
