@@ -11,7 +11,7 @@ const ROUNDS = 3;
 const SLICE_MS = 4;
 const stories = [
   "labs/locks/stories/lock-near-miss",
-  "labs/brokers/stories/queue-twice-by-chance",
+  "labs/queue/stories/queue-twice-by-chance",
   "labs/detectors/stories/detector-unlucky-heartbeats",
   "labs/raft/stories/write-just-too-late",
   "labs/raft/stories/write-in-the-minority",

@@ -137,7 +137,7 @@ test("a shared run asks for all its files before the viewer has come", () =>
     const input = JSON.stringify({ lockstep: 1, lab: "system", until: "10ms" });
     const link = execFileSync(site.cli, ["link", "-"], { input, encoding: "utf8" });
     const asked = (chunk) => page.waitForRequest(new RegExp(`_split_${chunk}`));
-    const chunks = ["laboratory", "locks", "cache", "brokers", "detectors", "system"];
+    const chunks = ["laboratory", "locks", "cache", "queue", "detectors", "system"];
     const release = await hold(page, /_split_viewer/);
     await Promise.all([...chunks.map(asked), page.goto(`${site.url}#${link.trim().split("#").at(-1)}`)]);
     release();

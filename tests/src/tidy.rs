@@ -119,9 +119,9 @@ pub const LABS: [&[&str]; 6] = [
     &["system", "shop"],
 ];
 
-/// The folders of the declared labs. Shared code has no variants of theirs to name, and "commit" is
-/// also a word of Raft.
-pub const DECLARED_LABS: &[&str] = &["paxos", "commit", "pbft", "code", "quorums"];
+/// The other labs' folders. Shared code has no variants of the declared labs to name, and "queue"
+/// and "commit" are also common words.
+pub const OTHER_FOLDERS: &[&str] = &["queue", "paxos", "commit", "pbft", "code", "quorums"];
 
 /// The registries: the only files and folders outside the labs' own that name labs.
 /// `docs/adding-a-lab.md` says what to write into each.
@@ -411,7 +411,7 @@ pub fn may_name_labs(place: &str) -> bool {
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '.']))
     };
     let stem = place.rsplit('/').next().unwrap_or(place).trim_end_matches(".rs");
-    LABS.into_iter().chain([DECLARED_LABS]).any(is_own)
+    LABS.into_iter().chain([OTHER_FOLDERS]).any(is_own)
         || REGISTRIES.iter().any(is_register)
         || stem.ends_with("tests")
         || place.starts_with("core/src/test_support/")
@@ -552,7 +552,7 @@ mod tests {
     #[test]
     fn the_protocols_of_the_crate_import_only_what_they_stand_on() {
         let check = |place, text| lines(&imports_between_protocols(place, text));
-        let text = "use crate::cache::home;\nuse crate::brokers::ring;\nuse lockstep_raft::log;\n";
+        let text = "use crate::cache::home;\nuse crate::queue::ring;\nuse lockstep_raft::log;\n";
         assert_eq!(check("cache/node.rs", text), [2, 3]);
         assert_eq!(check("locks/table.rs", text), [1, 2]);
         assert_eq!(check("system/till.rs", text), [3]);

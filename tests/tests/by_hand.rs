@@ -191,7 +191,7 @@ fn an_overdue_timer_of_a_detector_takes_one_tap() {
 
 #[test]
 fn a_late_timer_raises_no_alarm_about_a_sync_a_write_back_or_a_heartbeat() {
-    for (lab, seed) in [(Lab::Brokers, 7), (Lab::Cache, 487), (Lab::Detectors, 607)] {
+    for (lab, seed) in [(Lab::Queue, 7), (Lab::Cache, 487), (Lab::Detectors, 607)] {
         assert_eq!(
             draw(seed, RandomOptions { lab, ..RandomOptions::default() }).violation(),
             None,

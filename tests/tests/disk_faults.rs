@@ -29,7 +29,7 @@ fn verdict(session: &Session, name: &str) -> Verdict {
 #[test]
 fn no_check_fails_in_any_lab_while_a_disk_is_faulty_or_after_it_recovers() {
     for lab in labs() {
-        let has_load = matches!(lab, Lab::Raft | Lab::Brokers | Lab::System);
+        let has_load = matches!(lab, Lab::Raft | Lab::Queue | Lab::System);
         let config = if has_load { "config: { load: { every: '300ms' } }," } else { "" };
         for sync in ["400ms", "hung"] {
             let choices = format!(

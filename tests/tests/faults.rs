@@ -6,9 +6,9 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::shrink::shrink;
 use lockstep_core::lab::faults::{MAX_SEEDS, RandomOptions, RandomRun, USUAL_STEPS, draw};
-use lockstep_core::labs::brokers::protocol::node::Node;
 use lockstep_core::labs::cache::protocol::operation::Outcome;
 use lockstep_core::labs::detectors::checks::DetectorCheck;
+use lockstep_core::labs::queue::protocol::node::Node;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::time::LONGEST_RUN_US;
@@ -103,7 +103,7 @@ suites! {
         eventful: (|drawn| worked(drawn) > 10, 50),
         void_percent: Some(5),
         shrunk: Some(("give_and_forget", None)),
-        ..Suite::of(Lab::Brokers)
+        ..Suite::of(Lab::Queue)
     }];
     detectors: [Suite {
         sound_runs: 600,

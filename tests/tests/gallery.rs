@@ -350,7 +350,7 @@ fn the_story_of_each_bug_is_named_after_it() {
 #[test]
 fn the_page_has_the_stories_that_their_files_tell() {
     for lab in Lab::with_protocol() {
-        let folder = if lab == Lab::Brokers { "brokers" } else { lab.name() };
+        let folder = lab.name();
         let path = format!("../core/src/labs/{folder}/stories/payloads.bin");
         let (path, built) =
             (Path::new(env!("CARGO_MANIFEST_DIR")).join(path), gallery::payloads::build(lab));

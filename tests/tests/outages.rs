@@ -79,7 +79,7 @@ const SUBJECTS: [Subject; 11] = [
         missing: None,
     },
     Subject {
-        lab: Lab::Brokers,
+        lab: Lab::Queue,
         config: "",
         servers: &["n1", "n2", "n3", "keeper"],
         first: "client: 'p1', put: 'a'",

@@ -352,7 +352,7 @@ mod long {
 
     #[test]
     fn verdicts_agree_with_the_records_of_the_other_labs_clients() {
-        for lab in [Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Commit] {
+        for lab in [Lab::Locks, Lab::Cache, Lab::Queue, Lab::Commit] {
             let mut stuck_runs = 0;
             for seed in 0..20 {
                 // A short sample goes on until a run is stuck.

@@ -5,10 +5,10 @@ use lockstep_core::check::Verdict;
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::metrics::{Record, Series, Survey};
 use lockstep_core::lab::{LabConfig, Session};
-use lockstep_core::labs::brokers::bottleneck::Bottleneck;
-use lockstep_core::labs::brokers::protocol::record::{Content, Draft};
-use lockstep_core::labs::brokers::protocol::ring::Table;
-use lockstep_core::labs::brokers::protocol::setup::NodeConfig;
+use lockstep_core::labs::queue::bottleneck::Bottleneck;
+use lockstep_core::labs::queue::protocol::record::{Content, Draft};
+use lockstep_core::labs::queue::protocol::ring::Table;
+use lockstep_core::labs::queue::protocol::setup::NodeConfig;
 use lockstep_core::scenario::{LogLine, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
@@ -56,7 +56,7 @@ fn logged<const N: usize>(session: &Session, phrases: [(&str, &str); N]) -> [Vec
 
 /// Counts the messages that consumers have logged as processed, by their owners on the first ring.
 fn processed_by_owner(session: &Session) -> [u64; BROKERS] {
-    let queue = session.config().brokers().expect("a queue");
+    let queue = session.config().queue().expect("a queue");
     let (layout, features) = (queue.layout(), queue.features);
     let bugs = Default::default();
     let setup = NodeConfig { node: NodeId(0), layout, features, followed: features, bugs };
@@ -94,7 +94,7 @@ fn the_short_name_of_the_window_stays_with_the_detectors_in_the_whole_system() {
         let config = format!(r#"{{ "features": {{ "{name}": 8 }} }}"#);
         let text = format!(r#"{{ "lockstep": 1, "lab": "{lab}", "config": {config} }}"#);
         let config = Scenario::from_json(&text).expect("a scenario").config;
-        assert_eq!(config.brokers().map(|queue| queue.features.window), Some(window), "{text}");
+        assert_eq!(config.queue().map(|queue| queue.features.window), Some(window), "{text}");
     }
 }
 
@@ -154,7 +154,7 @@ mod long {
     fn saturated_brokers_reach_the_limit_that_their_service_time_gives() {
         let [three, five] = [3, 5].map(|members| {
             let mut scenario = Scenario::from_json(LOAD_TEST).expect("a scenario");
-            let queue = scenario.config.brokers_mut().expect("a queue");
+            let queue = scenario.config.queue_mut().expect("a queue");
             (queue.members, queue.work_us, queue.features.load_percent) =
                 (members, (500, 500), 250);
             let (layout, features) = (queue.layout(), queue.features);

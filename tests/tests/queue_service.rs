@@ -2,8 +2,8 @@
 //! view names.
 
 use lockstep_core::lab::Session;
-use lockstep_core::labs::brokers::bottleneck::Bottleneck;
-use lockstep_core::labs::brokers::rates::Rates;
+use lockstep_core::labs::queue::bottleneck::Bottleneck;
+use lockstep_core::labs::queue::rates::Rates;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 

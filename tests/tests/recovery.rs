@@ -84,7 +84,7 @@ mod long {
         for (lab, choice) in [
             (Lab::Locks, r#""extend": "read""#),
             (Lab::System, r#""extend": "ask price"#),
-            (Lab::Brokers, r#""destroy_disk": "keeper""#),
+            (Lab::Queue, r#""destroy_disk": "keeper""#),
         ] {
             assert!(
                 trials(lab).any(|it| Scenario::of_trial(&it).to_json().contains(choice)),

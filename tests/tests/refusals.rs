@@ -17,7 +17,7 @@ fn default_run(lab: Lab) -> Scenario {
 
 #[test]
 fn what_cannot_be_meant_is_refused_with_what_is_possible() {
-    use Lab::{Brokers, Cache, Detectors, Generals, Locks, Paxos, Raft, System};
+    use Lab::{Cache, Detectors, Generals, Locks, Paxos, Queue, Raft, System};
     for (lab, text, said) in [
         // Names.
         (Raft, "value k is 1", r#"unknown name "k"; possible: x, y, z"#),
@@ -28,8 +28,8 @@ fn what_cannot_be_meant_is_refused_with_what_is_possible() {
         (Raft, "check linearizable_history is fails", r#""failure linearizable_history"?"#),
         (Locks, "holder stok is c1", r#"did you mean "stock"?"#),
         (Cache, "state n1 xx is I", "possible: x, y"),
-        (Brokers, "state m1 is done", "possible: p1-1, p1-2"),
-        (Brokers, "state c1-1 is done", "p1-1"),
+        (Queue, "state m1 is done", "possible: p1-1, p1-2"),
+        (Queue, "state c1-1 is done", "p1-1"),
         (Detectors, "trusted n2 akka is yes", "phi_akka"),
         (Detectors, "incarnation n2 timeout is 1", "possible: swim, lifeguard"),
         (Detectors, "opinion n1 n1 swim is alive", "must name two different nodes"),
@@ -71,7 +71,7 @@ fn what_cannot_be_meant_is_refused_with_what_is_possible() {
         (Raft, "locks deadlock", "never happens in this lab; possible: leader, commit"),
         (Raft, "role_change c1", "possible: role_change, role_change n1"),
         (Raft, "failure sold_once", "possible: failure, failure election_safety"),
-        (Brokers, "leadr", "possible: fault"),
+        (Queue, "leadr", "possible: fault"),
         // Text after the end.
         (Raft, "leader is n1 for 2 seconds", "possible: leader is n1, leader is n1 for 2s"),
         (Raft, "committed at least 5 for 2 seconds", r#"ends before "for 2 seconds""#),
@@ -96,7 +96,7 @@ fn what_can_be_meant_is_accepted() {
         (Lab::Raft, "check linearizable_history is fails"),
         (Lab::Locks, "queue stock is c2 c1"),
         (Lab::Cache, "state n1 x is IM_AD"),
-        (Lab::Brokers, "state p1-500.1 is nothing"),
+        (Lab::Queue, "state p1-500.1 is nothing"),
         (Lab::System, "locks deadlock 2 times"),
         (Lab::System, "holder c1-1 is nothing"),
         (Lab::System, "condition store is cut off"),

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use lockstep_core::lab::{Lab, Session};
-use lockstep_core::labs::brokers::checks::BrokerMonitor;
+use lockstep_core::labs::queue::checks::QueueMonitor;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{RunResult, Scenario, result_json};
 use lockstep_core::sim::run::Goal;
@@ -62,7 +62,7 @@ fn the_checks_of_a_queue_do_not_read_its_backlog_again_at_each_look() {
                     "config": { "consumers": 0, "load": { "every": "50ms" } } }"#;
     let mut run = Scenario::from_json(text).expect("it reads").config.begin(1, false);
     while run.step(&[], Goal::Moment(Moment::after(120 * SECOND_US))).is_some() {}
-    let monitor = run.monitor.own_as::<BrokerMonitor>().expect("a queue is watched");
+    let monitor = run.monitor.own_as::<QueueMonitor>().expect("a queue is watched");
     let (waiting, reviews) = (monitor.waiting(), monitor.reviews());
     assert!(waiting > 1_500, "{waiting} messages wait");
     // Reading the whole backlog at each of about 40 looks would review each message 20 times.
@@ -75,7 +75,7 @@ fn the_checks_of_a_queue_read_its_backlog_once_after_a_crash() {
     let Scenario { config, seed, choices, .. } = Scenario::from_json(&file).expect("it reads");
     let mut run = config.begin(seed, false);
     while run.step(&choices, Goal::Moment(Moment::after(3 * SECOND_US))).is_some() {}
-    let monitor = run.monitor.own_as::<BrokerMonitor>().expect("a queue is watched");
+    let monitor = run.monitor.own_as::<QueueMonitor>().expect("a queue is watched");
     let (waiting, reviews) = (monitor.waiting(), monitor.reviews());
     assert!(waiting > 4_000 && reviews < 3 * waiting, "{reviews} reviews of {waiting}");
 }

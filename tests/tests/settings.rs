@@ -4,10 +4,10 @@
 
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Session};
-use lockstep_core::labs::brokers::protocol::setting::Setting as QueueSetting;
 use lockstep_core::labs::cache::protocol::setting::Setting as CacheSetting;
 use lockstep_core::labs::detectors::protocol::setting::Setting as DetectorSetting;
 use lockstep_core::labs::locks::protocol::setting::Setting as LockSetting;
+use lockstep_core::labs::queue::protocol::setting::Setting as QueueSetting;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::bounds::Bounds;
 use lockstep_core::sim::rules::EngineVersion;
@@ -170,7 +170,7 @@ fn queues_go_by_what_is_set_now() {
         _ => one.bounds(),
     };
     let settings =
-        || QueueSetting::ALL.into_iter().map(|one| (AnySetting::Broker(one), bounds(one)));
+        || QueueSetting::ALL.into_iter().map(|one| (AnySetting::Queue(one), bounds(one)));
     assert_eq!(forgotten(QUEUE, settings(), &PARCELS, EngineVersion::TODAY), []);
     let of_old = forgotten(QUEUE, settings(), &PARCELS, EngineVersion::FIRST);
     let names: Vec<&str> = of_old.iter().map(|(name, ..)| *name).collect();

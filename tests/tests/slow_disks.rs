@@ -7,8 +7,7 @@ use lockstep_core::scenario::{Scenario, event_json};
 use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 
-const LABS_WITH_DISKS: [Lab; 5] =
-    [Lab::Raft, Lab::Locks, Lab::Brokers, Lab::Detectors, Lab::System];
+const LABS_WITH_DISKS: [Lab; 5] = [Lab::Raft, Lab::Locks, Lab::Queue, Lab::Detectors, Lab::System];
 
 /// Reads a scenario of a lab from the rest of its fields.
 fn scenario(lab: &str, until: &str, rest: &str) -> Scenario {

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use lockstep_tests::tidy::{
-    BROWSER_CRATES, DECLARED_LABS, FORBIDDEN_IN_CORE, Finding, LABS, REGISTRIES,
+    BROWSER_CRATES, FORBIDDEN_IN_CORE, Finding, LABS, OTHER_FOLDERS, REGISTRIES,
     imports_between_protocols, imports_upwards, left_behind, may_name_labs, missing_opening,
     names_of_labs, page_imports_upwards, protocol_imports, unit_tests, wide_lines, words,
 };
@@ -164,7 +164,7 @@ fn every_lab_is_looked_for() {
     for entry in fs::read_dir(root.join("web/src/labs")).expect("the labs' pages are there") {
         let entry = entry.expect("it can be read");
         let name = entry.file_name().to_string_lossy().into_owned();
-        let is_known = LABS.into_iter().chain([DECLARED_LABS]).any(|lab| lab.contains(&&*name));
+        let is_known = LABS.into_iter().chain([OTHER_FOLDERS]).any(|lab| lab.contains(&&*name));
         assert!(
             is_known
                 || ["declared", "raft", "register", "switch"].contains(&&*name)

@@ -186,7 +186,7 @@ const SUBJECTS: [Subject; 9] = [
         ],
     },
     Subject {
-        lab: Lab::Brokers,
+        lab: Lab::Queue,
         config: "producers: 2, request_timeout: '1s', features: { put_window: 10, service_time:
                  '10ms', visibility: 200, grace: 200, credit: 3 },",
         loads: [
@@ -436,7 +436,7 @@ fn each_progress_check_of_a_lab_with_a_load_has_a_case() {
 
 #[test]
 fn the_heaviest_load_of_the_queue_saturates_a_broker() {
-    let queue = SUBJECTS.iter().find(|subject| subject.lab == Lab::Brokers).unwrap();
+    let queue = SUBJECTS.iter().find(|subject| subject.lab == Lab::Queue).unwrap();
     let is_saturated = |load| {
         let config = queue.config;
         let file = format!(

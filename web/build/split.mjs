@@ -140,7 +140,7 @@ try {
   }
   const filesOf = (...chunks) => JSON.stringify(ownFilesOf(chunks));
   parted += `const OF_LINK = ${filesOf("outline", "viewer")};\n`;
-  parted += `const OF_TOUR = ${filesOf("viewer", "locks", "cache", "brokers", "detectors", "system")};\n`;
+  parted += `const OF_TOUR = ${filesOf("viewer", "locks", "cache", "queue", "detectors", "system")};\n`;
   // Hosts compress what is called so.
   writeFileSync(join(staged, `${stem}_pack.wasm`), Buffer.concat([Buffer.from(`${JSON.stringify(index)}\n`), ...packed]));
   writeFileSync(join(staged, loader), shortLoader(parted + readFileSync(new URL("../runtime/parts.js", import.meta.url))));

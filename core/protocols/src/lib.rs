@@ -36,9 +36,9 @@
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 
-pub mod brokers;
 pub mod cache;
 pub mod detectors;
 pub mod generals;
 pub mod locks;
+pub mod queue;
 pub mod system;

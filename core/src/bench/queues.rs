@@ -4,11 +4,11 @@
 use super::{take_steps, unwatched};
 use crate::lab::machine::AnyStateMachine;
 use crate::lab::{LabConfig, LabMonitor};
-use crate::labs::brokers::BrokerConfig;
-use crate::labs::brokers::protocol::message::Request;
-use crate::labs::brokers::protocol::node::Node;
-use crate::labs::brokers::protocol::record::Draft;
-use crate::labs::brokers::protocol::ring::{Key, Placement, Ring, Table, hash};
+use crate::labs::queue::QueueConfig;
+use crate::labs::queue::protocol::message::Request;
+use crate::labs::queue::protocol::node::Node;
+use crate::labs::queue::protocol::record::Draft;
+use crate::labs::queue::protocol::ring::{Key, Placement, Ring, Table, hash};
 use crate::raft::ClusterNode;
 use crate::registry::AnyConfig;
 use crate::sim::choice::Choice;
@@ -35,14 +35,14 @@ const SLICE: u64 = 1_000;
 /// The configuration of the workload: five brokers, four producers and four consumers.
 #[must_use]
 pub fn config() -> LabConfig {
-    let own = BrokerConfig {
+    let own = QueueConfig {
         brokers: 5,
         consumers: 4,
         producers: 4,
         work_us: (1_000, 5_000),
-        ..BrokerConfig::default()
+        ..QueueConfig::default()
     };
-    let own = AnyConfig::Brokers(own);
+    let own = AnyConfig::Queue(own);
     LabConfig { own, load_us: Some(5_000), ..LabConfig::of_brokers() }
 }
 

@@ -5,11 +5,11 @@ use super::numbering::of_all_protocols;
 use crate::check::Kind;
 use crate::check::raft::RaftCheck;
 use crate::lab::declared::Property;
-use crate::labs::brokers::checks::BrokerCheck;
 use crate::labs::cache::checks::{self as cache, CacheCheck};
 use crate::labs::detectors::checks::DetectorCheck;
 use crate::labs::generals::checks::GeneralsCheck;
 use crate::labs::locks::checks::LockCheck;
+use crate::labs::queue::checks::QueueCheck;
 use crate::labs::system::checks::ShopCheck;
 use crate::sim::numbers::place;
 
@@ -27,7 +27,7 @@ impl First {
     /// The two generals.
     pub const GENERALS: u16 = Lab::Generals.first();
     /// The queue.
-    pub const BROKER: u16 = Lab::Brokers.first();
+    pub const QUEUE: u16 = Lab::Queue.first();
     /// Failure detectors.
     pub const DETECTOR: u16 = Lab::Detectors.first();
     /// The shop.
@@ -46,7 +46,7 @@ of_all_protocols! {
         /// A check of the two generals.
         Generals(GeneralsCheck) in First::GENERALS,
         /// A check of the queue.
-        Broker(BrokerCheck) in First::BROKER,
+        Queue(QueueCheck) in First::QUEUE,
         /// A check of the failure detectors.
         Detector(DetectorCheck) in First::DETECTOR,
         /// A check of the shop, across all layers.
@@ -63,7 +63,7 @@ impl Check {
             Self::Lock(check) => check.kind(),
             Self::Cache(check) => check.kind(),
             Self::Generals(check) => check.kind(),
-            Self::Broker(check) => check.kind(),
+            Self::Queue(check) => check.kind(),
             Self::Detector(check) => check.kind(),
             Self::Shop(check) => check.kind(),
             Self::Declared(check) => check.row.kind,
@@ -76,7 +76,7 @@ const FIRST_CHECKS: [(u16, usize); 5] = [
     (First::RAFT, 14),
     (First::LOCK, 13),
     (First::CACHE, 9),
-    (First::BROKER, 13),
+    (First::QUEUE, 13),
     (First::DETECTOR, 13),
 ];
 

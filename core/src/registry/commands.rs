@@ -6,11 +6,11 @@ use serde::{Deserialize, Serialize, Serializer};
 
 use super::Lab;
 use crate::lab::declared::Request;
-use crate::labs::brokers::protocol as broker;
 use crate::labs::cache::protocol as cache;
 use crate::labs::detectors::protocol as detector;
 use crate::labs::locks::protocol as lock;
 use crate::labs::locks::protocol::table::LockTable;
+use crate::labs::queue::protocol as broker;
 use crate::raft::state_machine::StateMachine;
 use crate::raft::store::{self, Operation, Store, Text};
 use crate::sim::digest::{Digest, Encode};
@@ -154,7 +154,7 @@ pub enum AnyRequest {
     /// An operation of a processor.
     Cache(cache::operation::Operation),
     /// A request to a node of the queue.
-    Broker(broker::message::Request),
+    Queue(broker::message::Request),
     /// A request to a node with failure detectors.
     Detector(detector::message::Request),
     /// A request to a node of a declared lab.
@@ -166,7 +166,7 @@ pub enum AnyRequest {
 impl AnyRequest {
     /// Says in English what a node needs to take the request, if its lab says so.
     pub(crate) const fn requirement(&self) -> Option<&'static str> {
-        if let Self::Broker(order) = self { Some(order.requirement()) } else { None }
+        if let Self::Queue(order) = self { Some(order.requirement()) } else { None }
     }
 
     /// Returns the lab that the request belongs to.
@@ -176,7 +176,7 @@ impl AnyRequest {
             Self::Store(_) | Self::Connect(_) => Lab::Raft,
             Self::Lock(_) => Lab::Locks,
             Self::Cache(_) => Lab::Cache,
-            Self::Broker(_) => Lab::Brokers,
+            Self::Queue(_) => Lab::Queue,
             Self::Detector(_) => Lab::Detectors,
             Self::Declared(request) => request.lab(),
         }
@@ -203,7 +203,7 @@ impl From<cache::operation::Operation> for AnyRequest {
 
 impl From<broker::message::Request> for AnyRequest {
     fn from(order: broker::message::Request) -> Self {
-        Self::Broker(order)
+        Self::Queue(order)
     }
 }
 
@@ -223,7 +223,7 @@ impl fmt::Display for AnyRequest {
                 write!(formatter, "extend {steps}")
             }
             Self::Cache(operation) => write!(formatter, "{operation}"),
-            Self::Broker(order) => write!(formatter, "{order}"),
+            Self::Queue(order) => write!(formatter, "{order}"),
             Self::Detector(order) => write!(formatter, "{order}"),
             Self::Declared(request) => write!(formatter, "{request}"),
             Self::Connect(server) => write!(formatter, "connect n{}", u64::from(server.0) + 1),
@@ -237,7 +237,7 @@ impl Encode for AnyRequest {
             Self::Store(operation) => operation.encode(digest),
             Self::Lock(order) => order.encode(digest),
             Self::Cache(operation) => operation.encode(digest),
-            Self::Broker(order) => order.encode(digest),
+            Self::Queue(order) => order.encode(digest),
             Self::Detector(order) => order.encode(digest),
             Self::Declared(request) => request.encode(digest),
             // The tag follows those of the store's operations.
@@ -256,7 +256,7 @@ enum Wire {
     CompareAndSet(Text, Text, Text),
     Lock(lock::payload::Request),
     Cache(cache::operation::Operation),
-    Broker(broker::message::Request),
+    Queue(broker::message::Request),
     Detector(detector::message::Request),
     Add(Text, u32),
     Declared(Request),
@@ -272,7 +272,7 @@ impl From<Wire> for AnyRequest {
             Wire::CompareAndSet(key, old, new) => Operation::CompareAndSet(key, old, new).into(),
             Wire::Lock(order) => order.into(),
             Wire::Cache(operation) => operation.into(),
-            Wire::Broker(order) => order.into(),
+            Wire::Queue(order) => order.into(),
             Wire::Detector(order) => order.into(),
             Wire::Add(key, amount) => Operation::Add(key, amount).into(),
             Wire::Declared(request) => Self::Declared(request),
@@ -293,7 +293,7 @@ impl From<AnyRequest> for Wire {
             AnyRequest::Store(Operation::Add(key, amount)) => Self::Add(key, amount),
             AnyRequest::Lock(order) => Self::Lock(order),
             AnyRequest::Cache(operation) => Self::Cache(operation),
-            AnyRequest::Broker(order) => Self::Broker(order),
+            AnyRequest::Queue(order) => Self::Queue(order),
             AnyRequest::Detector(order) => Self::Detector(order),
             AnyRequest::Declared(request) => Self::Declared(request),
             AnyRequest::Connect(server) => Self::Connect(server),

@@ -6,11 +6,11 @@
 
 use super::Lab;
 use crate::lab::{LabConfig, declared};
-use crate::labs::brokers::BrokerConfig;
 use crate::labs::cache::CacheConfig;
 use crate::labs::detectors::DetectorConfig;
 use crate::labs::generals::GeneralsConfig;
 use crate::labs::locks::LockConfig;
+use crate::labs::queue::QueueConfig;
 use crate::labs::system::SystemConfig;
 
 /// The lab-specific part of a configuration.
@@ -27,7 +27,7 @@ pub enum AnyConfig {
     /// The two generals lab, also without servers or clients.
     Generals(GeneralsConfig),
     /// The queue lab, also without servers or clients.
-    Brokers(BrokerConfig),
+    Queue(QueueConfig),
     /// The failure detector lab, also without servers or clients.
     Detectors(DetectorConfig),
     /// The whole system: the configurations of its layers and of the shop.
@@ -45,7 +45,7 @@ impl LabConfig {
             AnyConfig::Locks(_) => Lab::Locks,
             AnyConfig::Cache(_) => Lab::Cache,
             AnyConfig::Generals(_) => Lab::Generals,
-            AnyConfig::Brokers(_) => Lab::Brokers,
+            AnyConfig::Queue(_) => Lab::Queue,
             AnyConfig::Detectors(_) => Lab::Detectors,
             AnyConfig::System(_) => Lab::System,
             AnyConfig::Declared(declared::Config { lab, .. }) => lab,

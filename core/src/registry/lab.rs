@@ -69,7 +69,7 @@ impl Lab {
     /// Tells whether some of the lab's nodes write to disk.
     #[must_use]
     pub fn has_disks(self) -> bool {
-        matches!(self, Self::Brokers | Self::Detectors)
+        matches!(self, Self::Queue | Self::Detectors)
             || self.has_raft()
             || self.manifest().is_some_and(|manifest| manifest.has_disks)
     }
@@ -105,7 +105,7 @@ impl Lab {
     #[must_use]
     pub const fn layers(self) -> &'static [Self] {
         match self {
-            Self::System => &[Self::Locks, Self::Cache, Self::Brokers, Self::Detectors],
+            Self::System => &[Self::Locks, Self::Cache, Self::Queue, Self::Detectors],
             _ => &[],
         }
     }

@@ -3,7 +3,7 @@
 use super::messages::AnyTraceEvent;
 use crate::lab::Names;
 use crate::lab::about::Field;
-use crate::labs::{brokers, cache, detectors, locks, system};
+use crate::labs::{cache, detectors, locks, queue, system};
 
 impl AnyTraceEvent {
     /// Returns the fields in results, apart from the name.
@@ -12,7 +12,7 @@ impl AnyTraceEvent {
             Self::Lock(note) => locks::fields::note_fields(note, names),
             Self::Cache(note) => cache::fields::note_fields(note, names),
             Self::Generals(_) => Vec::new(),
-            Self::Broker(note) => brokers::fields::note_fields(note, names),
+            Self::Queue(note) => queue::fields::note_fields(note, names),
             Self::Detector(note) => detectors::fields::note_fields(note, names),
             Self::Shop(note) => system::log::fields(*note),
             Self::Declared(event) => event.fields.texts(names),
@@ -22,7 +22,7 @@ impl AnyTraceEvent {
     /// Returns the fields of a log line, which names things as the lab's picture does.
     pub(crate) fn log_fields(&self, names: Names) -> Vec<Field> {
         match self {
-            Self::Broker(note) => brokers::log::fields(note, names),
+            Self::Queue(note) => queue::log::fields(note, names),
             _ => self.fields(names),
         }
     }
@@ -33,7 +33,7 @@ impl AnyTraceEvent {
         match self {
             Self::Lock(note) => locks::log::phrase(note),
             Self::Cache(note) => cache::log::phrase(note),
-            Self::Broker(note) => brokers::log::phrase(note),
+            Self::Queue(note) => queue::log::phrase(note),
             Self::Detector(note) => detectors::log::phrase(note),
             Self::Shop(note) => Some(system::log::phrase(*note)),
             Self::Generals(_) | Self::Declared(_) => None,

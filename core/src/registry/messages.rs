@@ -8,7 +8,6 @@ use serde::Serialize;
 use super::Lab;
 use crate::lab::declared::{DeclaredEvent, Fields, Packet};
 use crate::lab::view::kind::MessageKind;
-use crate::labs::brokers::{messages as of_brokers, protocol as broker};
 use crate::labs::cache::messages::{CoherenceView, packet_kind};
 use crate::labs::cache::protocol as cache;
 use crate::labs::cache::seated::Seated;
@@ -16,6 +15,7 @@ use crate::labs::detectors::{messages as of_detectors, protocol as detector};
 use crate::labs::generals::{message_kind, protocol as generals};
 use crate::labs::locks::fields::payload_kind;
 use crate::labs::locks::protocol as lock;
+use crate::labs::queue::{messages as of_brokers, protocol as broker};
 use crate::labs::system::protocol as shop;
 use crate::raft::state_machine::NamedEvent;
 use crate::sim::digest::{Digest, Encode};
@@ -30,7 +30,7 @@ pub enum Payload {
     /// A message of the two generals.
     Generals(generals::Message),
     /// A message of the queue.
-    Broker(broker::message::Packet),
+    Queue(broker::message::Packet),
     /// A message between nodes with failure detectors.
     Detector(detector::message::Packet),
     /// A cache message from or to a home that is co-located with a cache.
@@ -50,7 +50,7 @@ impl Payload {
             Self::Cache(_) | Self::Seated(_) => Lab::Cache,
             Self::Declared(packet) => packet.lab,
             Self::Generals(_) => Lab::Generals,
-            Self::Broker(_) => Lab::Brokers,
+            Self::Queue(_) => Lab::Queue,
             Self::Detector(_) => Lab::Detectors,
             Self::Shop(_) => Lab::System,
         }
@@ -63,7 +63,7 @@ impl Payload {
             Self::Lock(payload) => payload_kind(payload),
             Self::Cache(packet) => packet_kind(packet),
             Self::Generals(message) => message_kind(*message),
-            Self::Broker(packet) => of_brokers::packet_kind(packet),
+            Self::Queue(packet) => of_brokers::packet_kind(packet),
             Self::Detector(packet) => of_detectors::packet_kind(packet),
             Self::Seated(seated) => packet_kind(&seated.packet),
             Self::Shop(_) => MessageKind::Request,
@@ -88,7 +88,7 @@ impl Encode for Payload {
             Self::Lock(payload) => payload.encode(digest),
             Self::Cache(packet) => packet.encode(digest),
             Self::Generals(message) => message.encode(digest),
-            Self::Broker(packet) => packet.encode(digest),
+            Self::Queue(packet) => packet.encode(digest),
             Self::Detector(packet) => packet.encode(digest),
             Self::Seated(seated) => seated.encode(digest),
             Self::Shop(report) => report.encode(digest),
@@ -123,7 +123,7 @@ pub enum AnyTraceEvent {
     /// The two generals.
     Generals(generals::TraceEvent),
     /// The queue.
-    Broker(broker::note::TraceEvent),
+    Queue(broker::note::TraceEvent),
     /// A node with failure detectors.
     Detector(detector::note::TraceEvent),
     /// The shop.
@@ -141,7 +141,7 @@ impl AnyTraceEvent {
             Self::Cache(_) => Lab::Cache,
             Self::Declared(event) => event.lab,
             Self::Generals(_) => Lab::Generals,
-            Self::Broker(_) => Lab::Brokers,
+            Self::Queue(_) => Lab::Queue,
             Self::Detector(_) => Lab::Detectors,
             Self::Shop(_) => Lab::System,
         }
@@ -154,7 +154,7 @@ impl NamedEvent for AnyTraceEvent {
             Self::Lock(note) => note.name(),
             Self::Cache(note) => note.name(),
             Self::Generals(note) => note.name(),
-            Self::Broker(note) => note.name(),
+            Self::Queue(note) => note.name(),
             Self::Detector(note) => note.name(),
             Self::Shop(note) => note.name(),
             Self::Declared(event) => event.name,

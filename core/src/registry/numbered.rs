@@ -1,11 +1,11 @@
 //! The bugs and settings of all protocols, each with a unique number and name.
 
 use crate::check::{Check, First};
-use crate::labs::brokers::protocol as broker;
 use crate::labs::cache::protocol as cache;
 use crate::labs::detectors::protocol as detector;
 use crate::labs::generals::protocol as generals;
 use crate::labs::locks::protocol as lock;
+use crate::labs::queue::protocol as broker;
 use crate::labs::system::protocol as shop;
 use crate::raft;
 use crate::registry::numbering::of_all_protocols;
@@ -26,7 +26,7 @@ of_all_protocols! {
         /// A bug of the two generals.
         Generals(generals::rules::Bug) in First::GENERALS,
         /// A bug of the queue.
-        Broker(broker::bug::Bug) in First::BROKER,
+        Queue(broker::bug::Bug) in First::QUEUE,
         /// A bug of the failure detectors.
         Detector(detector::bug::Bug) in First::DETECTOR,
         /// A bug of the shop.
@@ -46,7 +46,7 @@ of_all_protocols! {
         /// A setting of the two generals.
         Generals(generals::rules::Setting) in First::GENERALS,
         /// A setting of the queue.
-        Broker(broker::setting::Setting) in First::BROKER,
+        Queue(broker::setting::Setting) in First::QUEUE,
         /// A setting of the failure detectors.
         Detector(detector::setting::Setting) in First::DETECTOR,
         /// A setting of the shop.
@@ -66,7 +66,7 @@ macro_rules! of_labs {
                     Self::Lock(_) => Lab::Locks,
                     Self::Cache(_) => Lab::Cache,
                     Self::Generals(_) => Lab::Generals,
-                    Self::Broker(_) => Lab::Brokers,
+                    Self::Queue(_) => Lab::Queue,
                     Self::Detector(_) => Lab::Detectors,
                     Self::Shop(_) => Lab::System,
                     Self::Declared(one) => one.lab,
@@ -111,7 +111,7 @@ impl AnySetting {
     /// all labs, because the whole system has the settings of several.
     pub(crate) fn with_short_name(name: &str, lab: Lab) -> Option<Self> {
         match (lab, name) {
-            (Lab::Brokers, "window") => Some(Self::Broker(broker::setting::Setting::Window)),
+            (Lab::Queue, "window") => Some(Self::Queue(broker::setting::Setting::Window)),
             _ => None,
         }
     }
@@ -124,7 +124,7 @@ impl AnySetting {
             Self::Lock(setting) => setting.bounds(),
             Self::Cache(setting) => setting.bounds(),
             Self::Generals(setting) => setting.bounds(),
-            Self::Broker(setting) => setting.bounds(),
+            Self::Queue(setting) => setting.bounds(),
             Self::Detector(setting) => setting.bounds(),
             Self::Shop(setting) => setting.bounds(),
             Self::Declared(setting) => setting.row.bounds,
@@ -138,7 +138,7 @@ impl AnySetting {
             Self::Raft(_) | Self::Generals(_) | Self::Shop(_) => false,
             Self::Lock(setting) => setting.is_time(),
             Self::Cache(setting) => setting.is_time(),
-            Self::Broker(setting) => setting.is_time(),
+            Self::Queue(setting) => setting.is_time(),
             Self::Detector(setting) => setting.is_time(),
             Self::Declared(setting) => setting.row.is_time,
         }
@@ -147,7 +147,7 @@ impl AnySetting {
     /// Tells whether the setting is a duration, in microseconds.
     #[must_use]
     pub const fn is_fine_time(self) -> bool {
-        matches!(self, Self::Broker(setting) if setting.is_fine_time())
+        matches!(self, Self::Queue(setting) if setting.is_fine_time())
     }
 
     /// Returns the names of the setting's values in numeric order; empty if they have no names.
@@ -156,7 +156,7 @@ impl AnySetting {
         match self {
             Self::Raft(setting) => setting.options(),
             Self::Lock(setting) => setting.options(),
-            Self::Broker(setting) => setting.options(),
+            Self::Queue(setting) => setting.options(),
             Self::Detector(setting) => setting.options(),
             Self::Shop(setting) => setting.options(),
             Self::Declared(setting) => setting.row.options.to_vec(),
@@ -182,7 +182,7 @@ impl AnySetting {
         let of_raft = Self::all().filter(move |setting| {
             setting.lab() != lab && setting.is_of(lab) && (lab.has_store() || !is_of_store(setting))
         });
-        let load = Self::Broker(broker::setting::Setting::LoadPercent);
+        let load = Self::Queue(broker::setting::Setting::LoadPercent);
         own.chain(of_raft.filter(move |setting| *setting != load))
     }
 }

@@ -135,7 +135,7 @@ impl Lab {
             }
             Self::Locks => &[Servers, Leases, Tokens, Graph, Scripts, Store, Times, Switches],
             Self::Cache => &[StateDiagram, States, Hits, Awaited, Unused, Key, Switches],
-            Self::Brokers => &[Timers, Keeper, Readings, Key, Switches],
+            Self::Queue => &[Timers, Keeper, Readings, Key, Switches],
             Self::Detectors => &[Times, Readings, Switches],
             Self::System => {
                 &[Terms, Timers, Followers, Heartbeats, Logs, Leases, States, Times, Key]

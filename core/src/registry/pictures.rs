@@ -158,7 +158,7 @@ impl Lab {
                 Picture::Schedule,
             ],
             Self::Cache => &[Picture::States, Picture::AllStates, Picture::Cards, Picture::Words],
-            Self::Brokers => &[Picture::Lines, Picture::Ring],
+            Self::Queue => &[Picture::Lines, Picture::Ring],
             Self::Detectors => &[Picture::Pair, Picture::Everyone],
             _ => &[],
         }

@@ -17,10 +17,10 @@ use crate::check::raft::RaftCheck;
 use crate::check::{Assumption, Check, First};
 use crate::lab::faults::LabRun;
 use crate::lab::{Choice, LabConfig, TimedChoice};
-use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::CacheCheck;
 use crate::labs::detectors::checks::{DetectorCheck, DetectorMonitor};
 use crate::labs::locks::checks::{LockCheck, LockMonitor};
+use crate::labs::queue::checks::{QueueCheck, QueueMonitor};
 use crate::labs::system::checks::ShopCheck;
 use crate::labs::system::conditions::has_default_settings;
 use crate::sim::node_set::NodeSet;
@@ -114,7 +114,7 @@ impl Gap {
     /// Tells whether a run is in this gap.
     fn covers(self, failing: Failing<'_>) -> bool {
         let Failing { config, run: LabRun { world, monitor, .. }, bugs, .. } = failing;
-        let queue = monitor.own_as::<BrokerMonitor>();
+        let queue = monitor.own_as::<QueueMonitor>();
         match self {
             StoppedServer => {
                 let servers = NodeSet::first(config.servers).iter();
@@ -134,7 +134,7 @@ impl Gap {
                     || monitor.locks().is_some_and(LockMonitor::was_overloaded)
             }
             StoppedBroker => {
-                let brokers = NodeSet::first(config.brokers().map_or(0, |queue| queue.brokers));
+                let brokers = NodeSet::first(config.queue().map_or(0, |queue| queue.brokers));
                 brokers.iter().any(|id| !world.node(id).up)
             }
             DeadLetter => queue.is_some_and(|queue| queue.totals().dead > 0),
@@ -204,7 +204,7 @@ pub(crate) static RELEASES: [Release; 9] = [
             (First::LOCK, 18, 21),
             (First::CACHE, 9, 19),
             (First::GENERALS, 1, 1),
-            (First::BROKER, 14, 25),
+            (First::QUEUE, 14, 25),
             (First::DETECTOR, 13, 16),
         ],
         changed: &[
@@ -221,13 +221,13 @@ pub(crate) static RELEASES: [Release; 9] = [
             (Check::Raft(RaftCheck::Liveness), Relaxed, None),
             (Check::Raft(RaftCheck::LeaderStays), Relaxed, None),
             (Check::Lock(LockCheck::DeadFreed), Relaxed, None),
-            (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
-            (Check::Broker(BrokerCheck::OneHolder), Relaxed, None),
-            (Check::Broker(BrokerCheck::InPlace), Relaxed, None),
-            (Check::Broker(BrokerCheck::LoadBounded), Relaxed, None),
-            (Check::Broker(BrokerCheck::ClientsAnswered), Relaxed, None),
-            (Check::Broker(BrokerCheck::PutOnce), VoidMoreOften, None),
-            (Check::Broker(BrokerCheck::DeliveriesLimited), VoidMoreOften, None),
+            (Check::Queue(QueueCheck::DeliveredAgain), Relaxed, None),
+            (Check::Queue(QueueCheck::OneHolder), Relaxed, None),
+            (Check::Queue(QueueCheck::InPlace), Relaxed, None),
+            (Check::Queue(QueueCheck::LoadBounded), Relaxed, None),
+            (Check::Queue(QueueCheck::ClientsAnswered), Relaxed, None),
+            (Check::Queue(QueueCheck::PutOnce), VoidMoreOften, None),
+            (Check::Queue(QueueCheck::DeliveriesLimited), VoidMoreOften, None),
             (Check::Detector(DetectorCheck::DownFound), Relaxed, None),
             (Check::Detector(DetectorCheck::LivingTrusted), Relaxed, None),
             (Check::Detector(DetectorCheck::OneView), Relaxed, None),
@@ -242,9 +242,9 @@ pub(crate) static RELEASES: [Release; 9] = [
             (Check::Lock(LockCheck::LeaseRespected), Stricter, None),
             (Check::Lock(LockCheck::ClientsAgree), Stricter, None),
             (Check::Lock(LockCheck::DeadFreed), Stricter, None),
-            (Check::Broker(BrokerCheck::DoneByWork), Stricter, None),
-            (Check::Broker(BrokerCheck::OneHolder), Stricter, None),
-            (Check::Broker(BrokerCheck::DeliveriesLimited), Stricter, None),
+            (Check::Queue(QueueCheck::DoneByWork), Stricter, None),
+            (Check::Queue(QueueCheck::OneHolder), Stricter, None),
+            (Check::Queue(QueueCheck::DeliveriesLimited), Stricter, None),
             (
                 Check::Detector(DetectorCheck::GreatestCounts),
                 Widened(Bug("deaf_to_refutation")),
@@ -269,7 +269,7 @@ pub(crate) static RELEASES: [Release; 9] = [
             (First::LOCK, 24, 27),
             (First::CACHE, 12, 22),
             (First::GENERALS, 1, 1),
-            (First::BROKER, 21, 32),
+            (First::QUEUE, 21, 32),
             (First::DETECTOR, 21, 24),
             (First::SHOP, 6, 6),
         ],
@@ -280,9 +280,9 @@ pub(crate) static RELEASES: [Release; 9] = [
             (Check::Detector(DetectorCheck::OneView), Relaxed, None),
             (Check::Detector(DetectorCheck::DetourFound), Relaxed, None),
             // The check missed deliveries that were made before the message was on disk.
-            (Check::Broker(BrokerCheck::DeliveriesLimited), Relaxed, None),
+            (Check::Queue(QueueCheck::DeliveriesLimited), Relaxed, None),
             // The check used the later turn of a put that two owners had accepted.
-            (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
+            (Check::Queue(QueueCheck::DeliveredAgain), Relaxed, None),
             // The check also counts an incarnation that was sent and never written.
             (Check::Detector(DetectorCheck::NumberKept), Widened(NoBug), None),
         ],
@@ -316,7 +316,7 @@ pub(crate) static RELEASES: [Release; 9] = [
             (First::LOCK, 24, 27),
             (First::CACHE, 12, 22),
             (First::GENERALS, 1, 1),
-            (First::BROKER, 21, 32),
+            (First::QUEUE, 21, 32),
             (First::DETECTOR, 21, 25),
             (First::SHOP, 10, 11),
             (Lab::Paxos.first(), 8, 11),
@@ -353,7 +353,7 @@ pub(crate) static RELEASES: [Release; 9] = [
             (First::LOCK, 24, 27),
             (First::CACHE, 12, 22),
             (First::GENERALS, 1, 1),
-            (First::BROKER, 21, 32),
+            (First::QUEUE, 21, 32),
             (First::DETECTOR, 21, 25),
             (First::SHOP, 10, 11),
             (Lab::Paxos.first(), 9, 12),
@@ -384,7 +384,7 @@ pub(crate) static RELEASES: [Release; 9] = [
             (First::LOCK, 24, 27),
             (First::CACHE, 12, 22),
             (First::GENERALS, 1, 1),
-            (First::BROKER, 21, 32),
+            (First::QUEUE, 21, 32),
             (First::DETECTOR, 21, 25),
             (First::SHOP, 10, 11),
             (Lab::Paxos.first(), 9, 12),
@@ -395,7 +395,7 @@ pub(crate) static RELEASES: [Release; 9] = [
         ],
         changed: &[
             // False alarms were removed: after the loss of the keeper's disk, and under heavy loss.
-            (Check::Broker(BrokerCheck::OneRing), VoidBy(Assumption::DisksDestroyed), None),
+            (Check::Queue(QueueCheck::OneRing), VoidBy(Assumption::DisksDestroyed), None),
             (Check::Cache(CacheCheck::Answered), VoidBy(Assumption::NetworkLossy), None),
             (Check::Cache(CacheCheck::DeadGivenUp), VoidBy(Assumption::NetworkLossy), None),
             // The assumptions also cover the voters that a pending change adds.
@@ -429,7 +429,7 @@ pub(crate) static RELEASES: [Release; 9] = [
             (First::LOCK, 24, 27),
             (First::CACHE, 12, 22),
             (First::GENERALS, 1, 1),
-            (First::BROKER, 21, 33),
+            (First::QUEUE, 21, 33),
             (First::DETECTOR, 21, 25),
             (First::SHOP, 11, 11),
             (Lab::Paxos.first(), 9, 12),
@@ -443,13 +443,13 @@ pub(crate) static RELEASES: [Release; 9] = [
             (Check::Shop(ShopCheck::ShopRecovers), Stricter, None),
             (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
             // A false alarm was removed: a broker's disk had a record that its memory had replaced.
-            (Check::Broker(BrokerCheck::StaysDone), VoidMoreOften, None),
+            (Check::Queue(QueueCheck::StaysDone), VoidMoreOften, None),
             // Others: a message in flight, or with two turns, counted as passed over.
-            (Check::Broker(BrokerCheck::DeliveredAgain), Relaxed, None),
+            (Check::Queue(QueueCheck::DeliveredAgain), Relaxed, None),
             // Another: a broker's crash cancelled the count of a second broker's deliveries.
-            (Check::Broker(BrokerCheck::DeliveriesLimited), Relaxed, None),
+            (Check::Queue(QueueCheck::DeliveriesLimited), Relaxed, None),
             // Another: brokers that copied steadily fell behind a flood of retries.
-            (Check::Broker(BrokerCheck::InPlace), Relaxed, None),
+            (Check::Queue(QueueCheck::InPlace), Relaxed, None),
         ],
         changed_declared: &[],
         has_more_overdue: false,
@@ -464,7 +464,7 @@ pub(crate) static RELEASES: [Release; 9] = [
             (First::LOCK, 24, 27),
             (First::CACHE, 12, 22),
             (First::GENERALS, 1, 1),
-            (First::BROKER, 21, 33),
+            (First::QUEUE, 21, 33),
             (First::DETECTOR, 21, 25),
             (First::SHOP, 11, 11),
             (Lab::Paxos.first(), 9, 12),
@@ -475,14 +475,14 @@ pub(crate) static RELEASES: [Release; 9] = [
         ],
         changed: &[
             // They go on under overload, which excuses only the work that waits behind it.
-            (Check::Broker(BrokerCheck::DeliveredAgain), Widened(Overload), None),
-            (Check::Broker(BrokerCheck::InPlace), Widened(Overload), None),
-            (Check::Broker(BrokerCheck::ClientsAnswered), Widened(Overload), None),
+            (Check::Queue(QueueCheck::DeliveredAgain), Widened(Overload), None),
+            (Check::Queue(QueueCheck::InPlace), Widened(Overload), None),
+            (Check::Queue(QueueCheck::ClientsAnswered), Widened(Overload), None),
             (Check::Lock(LockCheck::ClientsAgree), Widened(Overload), None),
             (Check::Lock(LockCheck::DeadFreed), Widened(Overload), None),
             (Check::Lock(LockCheck::DeadlockBroken), Widened(Overload), None),
             // It goes on while a broker that is off the ring is down.
-            (Check::Broker(BrokerCheck::DeliveredAgain), Widened(StoppedBroker), None),
+            (Check::Queue(QueueCheck::DeliveredAgain), Widened(StoppedBroker), None),
             // They apply again once the clocks have recovered.
             (Check::Raft(RaftCheck::Liveness), Widened(StrayedClock), None),
             (Check::Raft(RaftCheck::MajoritySuffices), Widened(StrayedClock), None),
@@ -557,7 +557,7 @@ pub(crate) static RELEASES: [Release; 9] = [
             (First::LOCK, 24, 27),
             (First::CACHE, 12, 22),
             (First::GENERALS, 1, 1),
-            (First::BROKER, 21, 33),
+            (First::QUEUE, 21, 33),
             (First::DETECTOR, 21, 25),
             (First::SHOP, 11, 11),
             (Lab::Paxos.first(), 9, 13),

@@ -6,11 +6,11 @@ use super::Lab;
 use super::commands::AnyRequest;
 use crate::lab::declared::Request;
 use crate::lab::{LabConfig, NodeName};
-use crate::labs::brokers::protocol::message::Request as QueueOrder;
-use crate::labs::brokers::protocol::record::Draft;
 use crate::labs::cache::protocol::operation::Operation as Access;
 use crate::labs::locks::protocol::payload::Request as LockOrder;
 use crate::labs::locks::protocol::script::Script;
+use crate::labs::queue::protocol::message::Request as QueueOrder;
+use crate::labs::queue::protocol::record::Draft;
 use crate::raft::setting::Reads;
 use crate::raft::store::Operation;
 use crate::sim::process::NodeId;
@@ -49,10 +49,10 @@ impl LabConfig {
                 &[("run", "lock orders x; work 100ms"), ("stop", ""), ("extend", "lock orders x")]
             }
             Lab::System => &[("run", "lock book x; ask price book; write below 10; ask send")],
-            Lab::Brokers if self.brokers().is_some_and(|it| it.features.manual_consumers) => {
+            Lab::Queue if self.queue().is_some_and(|it| it.features.manual_consumers) => {
                 &[("put", "job"), ("leave", ""), ("join", ""), ("take", "n1"), ("ack", "")]
             }
-            Lab::Brokers => &[("put", "job"), ("leave", ""), ("join", "")],
+            Lab::Queue => &[("put", "job"), ("leave", ""), ("join", "")],
             _ => &[],
         };
         let manifest = self.lab().manifest().filter(|_| !self.asks_store());
@@ -97,13 +97,13 @@ impl AnyRequest {
             (Lab::Locks, "extend", _) => {
                 LockOrder::Extend(Script::extension(arguments).ok()?).into()
             }
-            (Lab::Brokers, "put", [_, ..]) => {
+            (Lab::Queue, "put", [_, ..]) => {
                 QueueOrder::Put(Draft { body: words.join(" "), ..Draft::default() }, 1).into()
             }
-            (Lab::Brokers, "leave", []) => QueueOrder::Leave.into(),
-            (Lab::Brokers, "join", []) => QueueOrder::Join.into(),
-            (Lab::Brokers, "take", [name]) => QueueOrder::Take(server(name)?).into(),
-            (Lab::Brokers, "ack", []) => QueueOrder::Ack.into(),
+            (Lab::Queue, "leave", []) => QueueOrder::Leave.into(),
+            (Lab::Queue, "join", []) => QueueOrder::Join.into(),
+            (Lab::Queue, "take", [name]) => QueueOrder::Take(server(name)?).into(),
+            (Lab::Queue, "ack", []) => QueueOrder::Ack.into(),
             _ => {
                 let mut requests = lab.manifest()?.requests.iter().enumerate();
                 let (kind, row) = requests.find(|(_, row)| row.name == verb)?;

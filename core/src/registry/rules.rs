@@ -4,7 +4,7 @@
 use super::Lab;
 use super::messages::AnyTraceEvent;
 use crate::lab::declared::Rule;
-use crate::labs::{brokers, cache, detectors, locks, system};
+use crate::labs::{cache, detectors, locks, queue, system};
 use crate::sim::process::NodeId;
 
 impl Lab {
@@ -14,7 +14,7 @@ impl Lab {
         match self {
             Self::Locks => locks::rules::Rule::ROWS,
             Self::Cache => cache::rules::Rule::ROWS,
-            Self::Brokers => brokers::rules::Rule::ROWS,
+            Self::Queue => queue::rules::Rule::ROWS,
             Self::Detectors => detectors::rules::Rule::ROWS,
             Self::System => system::rules::Rule::ROWS,
             _ => &[],
@@ -30,7 +30,7 @@ impl AnyTraceEvent {
             Self::Lock(note) => Some(locks::rules::of(note)?.row()),
             Self::Cache(note) => Some(cache::rules::of(note)?.row()),
             Self::Generals(_) => None,
-            Self::Broker(note) => Some(brokers::rules::of(note)?.row()),
+            Self::Queue(note) => Some(queue::rules::of(note)?.row()),
             Self::Detector(note) => Some(detectors::rules::of(note, node)?.row()),
             Self::Shop(note) => Some(system::rules::of(*note)?.row()),
             Self::Declared(event) => event.rule,

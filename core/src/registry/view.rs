@@ -5,11 +5,11 @@
 use serde::Serialize;
 
 use crate::lab::{NodeName, declared};
-use crate::labs::brokers::QueueView;
 use crate::labs::cache::CacheView;
 use crate::labs::detectors::DetectorsView;
 use crate::labs::generals::GeneralView;
 use crate::labs::locks::LocksView;
+use crate::labs::queue::QueueView;
 use crate::labs::system::SystemView;
 use crate::sim::process::NodeId;
 

@@ -1,7 +1,7 @@
 //! The queue's benchmarks: rebalancing, and working off a backlog.
 
 use lockstep_core::bench::queues::{moved, work_off};
-use lockstep_core::labs::brokers::protocol::ring::Placement;
+use lockstep_core::labs::queue::protocol::ring::Placement;
 
 #[test]
 fn a_fifth_of_the_messages_moves_to_a_fifth_broker_and_four_fifths_with_modulo() {

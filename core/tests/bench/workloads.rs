@@ -10,7 +10,7 @@ fn revisions_are_compared_by_the_same_workloads() {
         (Lab::Raft, include_str!("../../../tests/wasm/workloads/raft.json")),
         (Lab::Locks, include_str!("../../../tests/wasm/workloads/locks.json")),
         (Lab::Cache, include_str!("../../../tests/wasm/workloads/cache.json")),
-        (Lab::Brokers, include_str!("../../../tests/wasm/workloads/queue.json")),
+        (Lab::Queue, include_str!("../../../tests/wasm/workloads/queue.json")),
         (Lab::Detectors, include_str!("../../../tests/wasm/workloads/detectors.json")),
     ] {
         let scenario = Scenario::from_json(text).expect("it is a scenario file");

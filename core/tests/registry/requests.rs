@@ -7,8 +7,8 @@ use lockstep_core::registry::requests::RequestForm;
 
 #[test]
 fn every_example_is_a_request_of_its_lab_and_is_written_as_it_was_typed() {
-    let mut manual = LabConfig::default_of(Lab::Brokers);
-    manual.brokers_mut().expect("it has a queue").features.manual_consumers = true;
+    let mut manual = LabConfig::default_of(Lab::Queue);
+    manual.queue_mut().expect("it has a queue").features.manual_consumers = true;
     for config in Lab::ALL.into_iter().map(LabConfig::default_of).chain([manual]) {
         let lab = config.lab();
         for RequestForm { verb, example } in config.request_forms() {

@@ -40,8 +40,7 @@ export const protocols = (root) => {
   return [RAFT, ...folders].flatMap((folder) => {
     const places = folder === RAFT ? ["core/raft/src", "core/src/raft"] : [`${LABS}/${folder}/protocol`, `core/protocols/src/${folder}`];
     const files = places.flatMap((place) => filesIn(root, place, ".rs"));
-    // A lab's name may differ from that of its folder.
-    return files.length > 0 ? [{ lab: JSON.parse(filesIn(root, `${LABS}/${folder}/stories`, ".json")[0].text).lab, files }] : [];
+    return files.length > 0 ? [{ lab: folder, files }] : [];
   });
 };
 

@@ -166,11 +166,11 @@ mod tests {
             let message = Message { english: english.into(), homes, ..Message::default() };
             part_of(&message, Some(b"\0ShareNext\0"), &labs)
         };
-        let (queue, locks) = ("web/src/labs/brokers/words/mod.rs", "web/src/labs/locks/said.rs");
+        let (queue, locks) = ("web/src/labs/queue/words/mod.rs", "web/src/labs/locks/said.rs");
         let marking = "web/src/screens/marking/words/mod.rs";
         assert_eq!(part("Next", &[marking]), FIRST);
         assert_eq!(part("Put", &[queue, marking]), "queue");
-        assert_eq!(part("Put", &["core/src/labs/brokers/stories/a.json"]), "queue");
+        assert_eq!(part("Put", &["core/src/labs/queue/stories/a.json"]), "queue");
         assert_eq!(part("Put", &[queue, locks]), VIEWER);
         assert_eq!(part("Put", &["web/src/shared/words/notes.rs"]), VIEWER);
         assert_eq!(part("Put", &[marking, "core/src/labs/raft/exercises/a.json"]), REST);

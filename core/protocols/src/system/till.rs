@@ -13,8 +13,6 @@ use lockstep_kernel::shared::SharedList;
 use super::note::TraceEvent;
 use super::order::{End, Order, OrderId};
 use super::rules::{Bug, Bugs};
-use crate::brokers::producer;
-use crate::brokers::producer::Producer;
 use crate::cache::address::{Line, Word};
 use crate::cache::operation::Outcome;
 use crate::cache::processor;
@@ -22,6 +20,8 @@ use crate::cache::processor::Processor;
 use crate::locks::client::Client;
 use crate::locks::client::transaction::{Phase, Why};
 use crate::locks::script::{ShopCall, Step};
+use crate::queue::producer;
+use crate::queue::producer::Producer;
 
 /// The components that share a node with the till.
 #[derive(Clone, Copy, Debug)]

@@ -9,8 +9,8 @@ use lockstep_core::bench;
 use lockstep_core::bench::elections::{ELECTIONS, PUBLISHED, Published, times_us};
 use lockstep_core::bench::locks::{PHASES, SIZES, Work};
 use lockstep_core::lab::Lab;
-use lockstep_core::labs::brokers::protocol::ring::Placement;
 use lockstep_core::labs::cache::checks::exhaustive::Report;
+use lockstep_core::labs::queue::protocol::ring::Placement;
 use lockstep_core::raft::setting::SettingValues;
 use lockstep_core::sim::time::MILLISECOND_US;
 

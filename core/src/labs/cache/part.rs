@@ -25,17 +25,17 @@ use crate::sim::time::MILLISECOND_US;
 
 /// The cache lab's part.
 #[derive(Debug)]
-pub struct CachePart;
+pub struct CacheRuntime;
 
 /// The instance of this lab's part.
-pub static RUNTIME: CachePart = CachePart;
+pub static RUNTIME: CacheRuntime = CacheRuntime;
 
 /// The cache lab's setup.
 #[derive(Debug)]
-pub struct CacheSetup;
+pub struct CacheSchema;
 
 /// The instance of this lab's setup.
-pub static SCHEMA: CacheSetup = CacheSetup;
+pub static SCHEMA: CacheSchema = CacheSchema;
 
 impl LabConfig {
     /// Returns the default cache lab: nearby nodes, and a network that keeps the messages between
@@ -59,7 +59,7 @@ pub(super) fn own(config: &LabConfig) -> &CacheConfig {
     config.cache().expect("it is a cache lab")
 }
 
-impl Schema for CacheSetup {
+impl Schema for CacheSchema {
     fn lab(&self) -> Lab {
         Lab::Cache
     }
@@ -102,7 +102,7 @@ impl Schema for CacheSetup {
     settings_and_bugs!(Cache, cache, cache_mut);
 }
 
-impl Runtime for CachePart {
+impl Runtime for CacheRuntime {
     fn lab(&self) -> Lab {
         Lab::Cache
     }

@@ -22,17 +22,17 @@ use crate::sim::process::Process;
 
 /// This lab's [`Schema`], which describes and validates its configurations.
 #[derive(Debug)]
-pub struct GeneralsSetup;
+pub struct GeneralsSchema;
 
 /// The instance of this lab's setup.
-pub static SCHEMA: GeneralsSetup = GeneralsSetup;
+pub static SCHEMA: GeneralsSchema = GeneralsSchema;
 
 /// This lab's [`Runtime`], which builds its nodes and answers queries.
 #[derive(Debug)]
-pub struct GeneralsPart;
+pub struct GeneralsRuntime;
 
 /// The instance of this lab's part.
-pub static RUNTIME: GeneralsPart = GeneralsPart;
+pub static RUNTIME: GeneralsRuntime = GeneralsRuntime;
 
 /// This lab's only query: whether a general attacks.
 static ATTACKS: Topic =
@@ -42,7 +42,7 @@ fn own(config: &LabConfig) -> &GeneralsConfig {
     config.generals().expect("it is a lab of generals")
 }
 
-impl Schema for GeneralsSetup {
+impl Schema for GeneralsSchema {
     fn lab(&self) -> Lab {
         Lab::Generals
     }
@@ -92,7 +92,7 @@ impl Schema for GeneralsSetup {
     }
 }
 
-impl Runtime for GeneralsPart {
+impl Runtime for GeneralsRuntime {
     fn lab(&self) -> Lab {
         Lab::Generals
     }

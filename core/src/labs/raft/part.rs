@@ -12,19 +12,19 @@ use crate::raft::client::Client;
 
 /// The Raft lab's part.
 #[derive(Debug)]
-pub struct RaftPart;
+pub struct RaftRuntime;
 
 /// The instance of this lab's part.
-pub static RUNTIME: RaftPart = RaftPart;
+pub static RUNTIME: RaftRuntime = RaftRuntime;
 
 /// The Raft lab's setup.
 #[derive(Debug)]
-pub struct RaftSetup;
+pub struct RaftSchema;
 
 /// The instance of this lab's setup.
-pub static SCHEMA: RaftSetup = RaftSetup;
+pub static SCHEMA: RaftSchema = RaftSchema;
 
-impl Schema for RaftSetup {
+impl Schema for RaftSchema {
     fn lab(&self) -> Lab {
         Lab::Raft
     }
@@ -49,7 +49,7 @@ impl Schema for RaftSetup {
     }
 }
 
-impl Runtime for RaftPart {
+impl Runtime for RaftRuntime {
     fn lab(&self) -> Lab {
         Lab::Raft
     }

@@ -6,9 +6,9 @@ use super::config::{Size, own};
 use super::monitor::{SystemMonitor, layers};
 use crate::lab::Choice;
 use crate::lab::faults::{LabRun, Nemesis};
-use crate::labs::brokers::protocol::message::Request as QueueOrder;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::payload::Request;
+use crate::labs::queue::protocol::message::Request as QueueOrder;
 use crate::sim::process::NodeId;
 
 /// Heals all faults, ends other work, and waits for an order of the item with the most stock.

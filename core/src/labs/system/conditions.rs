@@ -118,7 +118,7 @@ pub(super) fn taken_by(choice: &Choice) -> Option<Assumption> {
             Some(Assumption::DisksSlow)
         }
         Choice::Operate {
-            operation: AnyRequest::Broker(_) | AnyRequest::Lock(Request::Stop),
+            operation: AnyRequest::Queue(_) | AnyRequest::Lock(Request::Stop),
             ..
         } => Some(Assumption::OtherWork),
         _ => None,

@@ -2,7 +2,6 @@
 
 use crate::lab::config::{ConfigProblem, Constraint};
 use crate::lab::{LabConfig, Names};
-use crate::labs::brokers::BrokerConfig;
 use crate::labs::cache::CacheConfig;
 use crate::labs::cache::config::{CACHES, MAX_HOMES};
 use crate::labs::cache::protocol::address::Words;
@@ -15,6 +14,7 @@ use crate::labs::locks::config::MAX_RESOURCES;
 use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::script::{Script, ShopCall, Step};
+use crate::labs::queue::QueueConfig;
 use crate::labs::system::protocol::rules::{Bug, SettingValues};
 use crate::registry::AnyConfig;
 use crate::sim::bounds::Bounds;
@@ -57,7 +57,7 @@ pub struct SystemConfig {
     /// The cache.
     pub cache: CacheConfig,
     /// The queue.
-    pub queue: BrokerConfig,
+    pub queue: QueueConfig,
     /// The failure detectors.
     pub detectors: DetectorConfig,
     /// The items, indexed like the resources. Those past the last resource keep their defaults.
@@ -190,7 +190,7 @@ impl LabConfig {
         let mut own = SystemConfig {
             locks: LockConfig { resources, ..LockConfig::default() },
             cache: CacheConfig { lines: 3, ..CacheConfig::default() },
-            queue: BrokerConfig::default(),
+            queue: QueueConfig::default(),
             detectors: DetectorConfig::default(),
             items: default_items(),
             features: SettingValues::default(),

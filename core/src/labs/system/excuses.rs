@@ -9,8 +9,8 @@ use super::monitor::layers;
 use crate::check::outage::{all_nodes, first_broken};
 use crate::check::{Assumption, Verdict};
 use crate::lab::{LabConfig, Node};
-use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
+use crate::labs::queue::checks::{QueueCheck, QueueMonitor};
 use crate::labs::system::protocol::order::OrderId;
 use crate::raft::log::{Index, Term};
 use crate::sim::process::NodeId;
@@ -92,7 +92,7 @@ pub(super) struct Evidence<'a> {
     /// The settings in force.
     pub(super) config: &'a LabConfig,
     pub(super) world: &'a World<Node>,
-    pub(super) queue: &'a BrokerMonitor,
+    pub(super) queue: &'a QueueMonitor,
     pub(super) cache: &'a CacheMonitor,
     pub(super) latest: Latest,
 }
@@ -119,7 +119,7 @@ impl Evidence<'_> {
         // If late acknowledgements do not count, work that outlasts its timeout is never done.
         let repeats =
             !own(config).queue.features.late_acks && queue.duplicated_us() > Some(late.halfway_us);
-        queue.verdict(BrokerCheck::OneRing).assumption().or(first_broken(&[
+        queue.verdict(QueueCheck::OneRing).assumption().or(first_broken(&[
             (late.is_sent && has_other_work, Assumption::OtherWork),
             (is_dead_letter(late.order, queue), Assumption::DeadLetter),
             (late.is_sent && repeats, Assumption::TimeoutsTight),
@@ -149,7 +149,7 @@ impl Evidence<'_> {
 }
 
 /// Tells whether the message of an order has become a dead letter.
-pub(super) fn is_dead_letter(order: OrderId, queue: &BrokerMonitor) -> bool {
+pub(super) fn is_dead_letter(order: OrderId, queue: &QueueMonitor) -> bool {
     let mut dead = queue.dead_letters().filter_map(|id| queue.message(id));
     dead.any(|message| OrderId::of_message(&message.content.draft.body) == Some(order))
 }

@@ -14,7 +14,6 @@ use crate::lab::faults::{
 use crate::lab::machine::{AnyTraceEvent, Payload};
 use crate::lab::numbered::{AnyBug, AnySetting};
 use crate::lab::{Choice, Lab, LabConfig, Node};
-use crate::labs::brokers::protocol::setting::Sync;
 use crate::labs::cache::protocol::address::{Address, Line};
 use crate::labs::cache::protocol::note::TraceEvent as CacheNote;
 use crate::labs::cache::protocol::operation::Operation;
@@ -22,6 +21,7 @@ use crate::labs::detectors::protocol::opinion::Detector;
 use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::policy::Victim;
 use crate::labs::locks::protocol::script::Script;
+use crate::labs::queue::protocol::setting::Sync;
 use crate::labs::system::protocol::note::TraceEvent;
 use crate::labs::system::protocol::rules::{Bug, Setting, SettingValues};
 use crate::registry::AnyConfig;
@@ -106,8 +106,7 @@ impl FaultModel for SystemFaults {
             own.cache.features.lease_us = 1_000 * MILLISECOND_US;
         }
         own.queue.features.effects_once = true;
-        let once =
-            AnySetting::Broker(crate::labs::brokers::protocol::setting::Setting::EffectsOnce);
+        let once = AnySetting::Queue(crate::labs::queue::protocol::setting::Setting::EffectsOnce);
         profile.own_settable.retain(|(setting, _)| *setting != once);
     }
 
@@ -256,7 +255,7 @@ fn config_of(layers: &[FaultProfile], leading: usize, rng: &mut Rng) -> LabConfi
         match layer.config.own.clone() {
             AnyConfig::Locks(locks) => own.locks = locks,
             AnyConfig::Cache(cache) => own.cache = cache,
-            AnyConfig::Brokers(queue) => own.queue = queue,
+            AnyConfig::Queue(queue) => own.queue = queue,
             AnyConfig::Detectors(detectors) => own.detectors = detectors,
             _ => unreachable!("there is no other layer"),
         }

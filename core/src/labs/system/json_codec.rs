@@ -38,7 +38,7 @@ const DERIVED: [&str; 11] = [
 const VERBS: [(Lab, &[&str]); 4] = [
     (Lab::Locks, &["run", "stop", "extend"]),
     (Lab::Cache, &["read", "write", "cas", "own", "evict", "flush", "invalidate"]),
-    (Lab::Brokers, &["put", "leave", "join", "add", "remove", "take", "ack"]),
+    (Lab::Queue, &["put", "leave", "join", "add", "remove", "take", "ack"]),
     (Lab::Detectors, &["work", "ask"]),
 ];
 

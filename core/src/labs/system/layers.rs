@@ -17,12 +17,12 @@ use crate::lab::machine::{
     AnyDurable, AnyRequest, AnyStateMachine, Context, ErasedActor, Payload, SharedDurable,
 };
 use crate::lab::{LabConfig, Names};
-use crate::labs::brokers::protocol::node::Node as QueueNode;
 use crate::labs::cache::protocol::node::Node as CacheNode;
 use crate::labs::cache::seated::Seated;
 use crate::labs::detectors::protocol::node::Node as DetectorNode;
 use crate::labs::locks::protocol::payload::Request;
 use crate::labs::locks::protocol::table::LockTable;
+use crate::labs::queue::protocol::node::Node as QueueNode;
 use crate::labs::system::protocol::rules::{Bug, Bugs, Setting, SettingValues};
 use crate::raft::message::Message;
 use crate::raft::participant::{DurableState, Timer};
@@ -214,7 +214,7 @@ impl Layers {
         let layer = match ask {
             AnyRequest::Store(_) | AnyRequest::Lock(_) => Layer::Locks,
             AnyRequest::Cache(_) => Layer::Cache,
-            AnyRequest::Broker(_) => Layer::Queue,
+            AnyRequest::Queue(_) => Layer::Queue,
             AnyRequest::Detector(_) => Layer::Detector,
             AnyRequest::Declared(_) | AnyRequest::Connect(_) => return false,
         };
@@ -341,7 +341,7 @@ impl ErasedActor for Layers {
                     Message::Payload(Payload::Cache(packet)),
                 )
             }
-            Message::Payload(Payload::Broker(ref packet)) => {
+            Message::Payload(Payload::Queue(ref packet)) => {
                 self.ship(packet, context);
                 (Layer::Queue, from, message)
             }

@@ -16,12 +16,12 @@ use crate::lab::machine::{AnyRequest, Payload};
 use crate::lab::monitor::AnyMonitor;
 use crate::lab::view::AnyView;
 use crate::lab::{Choice, LabConfig, LabView, Names, Node, NodeName};
-use crate::labs::brokers::checks::BrokerMonitor;
-use crate::labs::brokers::protocol::message::Request as QueueOrder;
-use crate::labs::brokers::protocol::setting::Sync;
 use crate::labs::cache::CacheWatch;
 use crate::labs::detectors::checks::DetectorMonitor;
 use crate::labs::locks::checks::LockMonitor;
+use crate::labs::queue::checks::QueueMonitor;
+use crate::labs::queue::protocol::message::Request as QueueOrder;
+use crate::labs::queue::protocol::setting::Sync;
 use crate::labs::system::checks::{ShopCheck, ShopMonitor};
 use crate::labs::system::protocol::old::OldRule;
 use crate::labs::system::protocol::order::OrderId;
@@ -35,7 +35,7 @@ use crate::sim::world::{Stepped, World};
 pub(super) struct SystemMonitor {
     locks: LockMonitor,
     cache: CacheWatch,
-    queue: BrokerMonitor,
+    queue: QueueMonitor,
     detectors: DetectorMonitor,
     pub(super) shop: ShopMonitor,
     /// `None` under [`OldRule::DeadlinesEndForGood`].
@@ -78,7 +78,7 @@ impl SystemMonitor {
         Self {
             locks: LockMonitor::of(config.clusters()),
             cache,
-            queue: BrokerMonitor::default(),
+            queue: QueueMonitor::default(),
             detectors: DetectorMonitor::default(),
             shop,
             promises,
@@ -138,7 +138,7 @@ impl SystemMonitor {
                     self.shop.lacks(ShopCheck::ShippedInTime, assumption);
                 }
                 if let Choice::Operate {
-                    operation: AnyRequest::Broker(QueueOrder::Remove(broker)),
+                    operation: AnyRequest::Queue(QueueOrder::Remove(broker)),
                     ..
                 } = choice
                 {
@@ -161,7 +161,7 @@ impl SystemMonitor {
         let (from, to) = (flight.id.from, flight.id.to);
         match &flight.message {
             Message::Answer { request, .. } => routes.before_answer(from, to, *request),
-            Message::Payload(Payload::Broker(packet)) => routes.before_packet(from, to, packet),
+            Message::Payload(Payload::Queue(packet)) => routes.before_packet(from, to, packet),
             Message::Payload(payload) => {
                 if let Some(message) = payload.cache_packet().and_then(|packet| packet.message()) {
                     routes.before_coherence(from, to, message);
@@ -291,7 +291,7 @@ impl AnyMonitor for SystemMonitor {
         let mut verdict = match check {
             Check::Lock(check) => self.locks.verdict(check),
             Check::Cache(check) => self.cache.checks.verdict(check),
-            Check::Broker(check) => self.queue.verdict(check),
+            Check::Queue(check) => self.queue.verdict(check),
             Check::Detector(check) => self.detectors.verdict(check),
             Check::Shop(check) => self.shop.verdict(check),
             Check::Raft(_) | Check::Generals(_) | Check::Declared(_) => Verdict::NotReached,

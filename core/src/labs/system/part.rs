@@ -33,24 +33,24 @@ use crate::sim::process::NodeId;
 
 /// This lab's [`Runtime`], which builds its nodes and answers queries.
 #[derive(Debug)]
-pub struct SystemPart;
+pub struct SystemRuntime;
 
 /// The instance of this lab's part.
-pub static RUNTIME: SystemPart = SystemPart;
+pub static RUNTIME: SystemRuntime = SystemRuntime;
 
 /// This lab's [`Schema`], which describes and validates its configurations.
 #[derive(Debug)]
-pub struct SystemSetup;
+pub struct SystemSchema;
 
 /// The instance of this lab's setup.
-pub static SCHEMA: SystemSetup = SystemSetup;
+pub static SCHEMA: SystemSchema = SystemSchema;
 
 /// Returns the setup of `lab`, if it is a layer.
 fn layer(lab: Lab) -> Option<&'static dyn Schema> {
     LAYERS.contains(&lab).then(|| lab.schema())
 }
 
-impl Schema for SystemSetup {
+impl Schema for SystemSchema {
     fn lab(&self) -> Lab {
         Lab::System
     }
@@ -141,7 +141,7 @@ fn actor(config: &LabConfig, node: NodeId) -> AnyActor {
     AnyActor::Own(Box::new(Layers::new(config, node)))
 }
 
-impl Runtime for SystemPart {
+impl Runtime for SystemRuntime {
     fn lab(&self) -> Lab {
         Lab::System
     }

@@ -11,8 +11,8 @@ use crate::check::outage::{all_nodes, any_fault, first_broken};
 use crate::lab::machine::AnyRequest;
 use crate::lab::numbered::AnySetting;
 use crate::lab::{Choice, LabConfig, Node};
-use crate::labs::brokers::checks::longest_service_us;
 use crate::labs::locks::protocol::payload::Request;
+use crate::labs::queue::checks::longest_service_us;
 use crate::labs::system::protocol::rules::Setting;
 use crate::sim::disk::DiskSpeed;
 use crate::sim::network::LinkSettings;
@@ -92,7 +92,7 @@ impl Promises {
                 operation: AnyRequest::Lock(Request::Stop | Request::Extend(_)),
                 ..
             } => Some(Assumption::OtherWork),
-            Choice::Operate { operation: AnyRequest::Broker(_), .. } => {
+            Choice::Operate { operation: AnyRequest::Queue(_), .. } => {
                 Some(*self.lost.get_or_insert(Assumption::OtherWork))
             }
             Choice::Instruct { .. } => Some(*self.lost.get_or_insert(Assumption::SettingsChanged)),

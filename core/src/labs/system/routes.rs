@@ -5,12 +5,12 @@
 
 use super::route::{Route, Setback};
 use super::timing::{Stage, Timing, Timings};
-use crate::labs::brokers::protocol::message::Packet;
 use crate::labs::cache::protocol::address::Line;
 use crate::labs::cache::protocol::message::{Body, Message};
 use crate::labs::cache::protocol::operation::{HistoryEntry, Operation};
 use crate::labs::locks::protocol::Resource;
 use crate::labs::locks::protocol::client::transaction::{Phase, Transaction, Why};
+use crate::labs::queue::protocol::message::Packet;
 use crate::labs::system::protocol::order::{Order, OrderId};
 use crate::labs::system::protocol::till::Neighbours;
 use crate::sim::process::NodeId;

@@ -2,10 +2,10 @@
 
 use strum::VariantArray;
 
-use crate::labs::brokers::protocol::consumer::Consumer;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::client::transaction::{Ending, Phase, Transaction};
 use crate::labs::locks::protocol::script::{ShopCall, Step};
+use crate::labs::queue::protocol::consumer::Consumer;
 use crate::labs::system::protocol::order::{End, OrderId};
 use crate::labs::system::protocol::post::Post;
 use crate::labs::system::protocol::till::Till;

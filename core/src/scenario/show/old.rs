@@ -3,7 +3,7 @@
 //! The released page recognised a story by the times of its steps and by words in its English.
 //! **These rules are frozen**: a new or changed story names its pictures in its file.
 
-use crate::lab::Lab::{self, Brokers, Cache, Detectors, Locks, Raft, System};
+use crate::lab::Lab::{self, Cache, Detectors, Locks, Queue, Raft, System};
 use crate::lab::LabConfig;
 use crate::scenario::show::{Detail, MAX_ASKED_ENTRIES, Picture, Show};
 use crate::scenario::{Caption, Question, Scenario};
@@ -61,13 +61,13 @@ const LAYERS: [&[(u16, Lab)]; 12] = [
     // Tour 6A
     &[(690, Locks), (760, Locks), (1_500, Locks), (2_740, Locks), (3_200, Locks)],
     // Tour 6B
-    &[(620, Brokers), (1_500, Brokers), (1_750, Brokers), (4_000, Brokers), (1_500, Brokers)],
+    &[(620, Queue), (1_500, Queue), (1_750, Queue), (4_000, Queue), (1_500, Queue)],
     // Tour 6C
     &[(500, Cache), (560, Cache), (600, Cache), (800, Cache), (900, Cache)],
     // Tour 8
     &[(500, System), (4_000, Cache), (4_605, System), (7_070, System)],
     // post_forgets
-    &[(1_350, Brokers), (1_500, System), (2_200, System)],
+    &[(1_350, Queue), (1_500, System), (2_200, System)],
     // old_price
     &[(750, Cache), (900, Cache), (1_300, Cache)],
     // home_never_moves
@@ -111,7 +111,7 @@ fn released(config: &LabConfig, steps: &[Caption], index: usize) -> Show {
         Raft => raft(steps, index),
         Locks => locks(config, steps, index),
         Cache => cache(steps),
-        Brokers => brokers(config, steps, index).unwrap_or_default(),
+        Queue => brokers(config, steps, index).unwrap_or_default(),
         System => system(config, steps, index),
         _ => Show::default(),
     }

@@ -160,7 +160,7 @@ fn a_new_note_gets_the_layer_that_the_laboratory_showed() {
     let mut author = page();
     does(&mut author, Action::Open(Open::Lab(Lab::System)));
     seek(&mut author, 333_000);
-    does(&mut author, of_lab(labs::Action::System(Sight::Alone(Lab::Brokers))));
+    does(&mut author, of_lab(labs::Action::System(Sight::Alone(Lab::Queue))));
     for edit in [
         Edit::Write(true),
         Edit::Picture(Some(Picture::Ring)),
@@ -168,7 +168,7 @@ fn a_new_note_gets_the_layer_that_the_laboratory_showed() {
     ] {
         does(&mut author, Action::Author(edit));
     }
-    let ring = Show { layer: Some(Lab::Brokers), picture: Some(Picture::Ring), ..Show::default() };
+    let ring = Show { layer: Some(Lab::Queue), picture: Some(Picture::Ring), ..Show::default() };
     assert!(choices(&mut visited(&shared(&mut author))).contains(&ring));
 }
 

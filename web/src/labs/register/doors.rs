@@ -19,12 +19,9 @@ impl Family {
 
     const fn of(lab: Lab) -> Self {
         match lab {
-            Lab::Locks
-            | Lab::Cache
-            | Lab::Brokers
-            | Lab::Detectors
-            | Lab::System
-            | Lab::Quorums => Self::Systems,
+            Lab::Locks | Lab::Cache | Lab::Queue | Lab::Detectors | Lab::System | Lab::Quorums => {
+                Self::Systems
+            }
             _ => Self::Agreement,
         }
     }
@@ -80,7 +77,7 @@ pub(crate) fn subject(lab: Lab, language: Language) -> [&'static str; 2] {
         Lab::Cache => {
             [tr!(language, "Stale copies"), tr!(language, "How do cached copies stay up to date?")]
         }
-        Lab::Brokers => {
+        Lab::Queue => {
             [tr!(language, "Duplicates"), tr!(language, "Why is a message processed twice?")]
         }
         Lab::Detectors => {
@@ -148,7 +145,7 @@ pub(crate) fn emblem(lab: Lab) -> Html {
                 "M11 15V6l3.5 6L18 6v9M37 6h-6v9h6m-6-4.5h5M18 25h-6v4.5h5V34h-6M33.5 25v9",
             ),
         ],
-        Lab::Brokers => &[
+        Lab::Queue => &[
             ("green", "M1 10h9v20H1zM12 10h9v20h-9zM23 10h9v20h-9z"),
             ("drawn", "M35 20h11m-5-5 5 5-5 5"),
         ],

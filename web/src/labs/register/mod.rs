@@ -16,13 +16,13 @@ use lockstep_core::scenario::show::Picture;
 use crate::labs::LabPage;
 #[cfg(test)]
 use crate::labs::PAGES;
-use crate::labs::brokers::update::Deal;
 use crate::labs::cache::coherence::Look;
 use crate::labs::cache::form::AccessForm;
 use crate::labs::declared::{RequestForm, Sentences};
 use crate::labs::detectors::update::Regard;
 use crate::labs::locks::update::Ordered;
 use crate::labs::plan::Plan;
+use crate::labs::queue::update::Deal;
 use crate::labs::side_panel::SidePanel;
 use crate::labs::sweep::SweepAction;
 use crate::labs::system::update::Sight;
@@ -198,7 +198,7 @@ impl Language {
             Lab::Locks => tr!(self, "Locks"),
             Lab::Cache => tr!(self, "Cache"),
             Lab::Generals => tr!(self, "Generals"),
-            Lab::Brokers => tr!(self, "Queue"),
+            Lab::Queue => tr!(self, "Queue"),
             Lab::Detectors => tr!(self, "Detectors"),
             Lab::System => tr!(self, "System"),
             #[allow(unreachable_patterns, reason = "there may be no declared lab")]
@@ -212,7 +212,7 @@ impl Language {
     pub fn layer(self, layer: usize) -> Option<&'static str> {
         match layer {
             0 => None,
-            1 => Some(self.lab(Lab::Brokers)),
+            1 => Some(self.lab(Lab::Queue)),
             2 => Some(self.lab(Lab::Cache)),
             3 => Some(tr!(self, "Home", context = "the node that owns a cache line")),
             _ => Some(self.lab(Lab::Detectors)),
@@ -229,7 +229,7 @@ impl Language {
             Lab::Locks => tr!(self, "Locks on Raft"),
             Lab::Cache => tr!(self, "A coherent cache"),
             Lab::Generals => tr!(self, "The two generals"),
-            Lab::Brokers => tr!(self, "A message queue"),
+            Lab::Queue => tr!(self, "A message queue"),
             Lab::Detectors => tr!(self, "Failure detectors"),
             Lab::System => tr!(self, "The whole system"),
             #[allow(unreachable_patterns, reason = "there may be no declared lab")]

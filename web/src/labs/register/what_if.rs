@@ -68,7 +68,7 @@ pub(crate) fn variables(lab: Lab) -> Vec<Variable> {
             named("exclusive", text!("Protocol"), All, "cache-silent-upgrade"),
             named("cache_lease", text!("Leases"), Switch(500), "cache-partitioned-sharer"),
         ],
-        Lab::Brokers => vec![
+        Lab::Queue => vec![
             named("copies", text!("Copies"), These(&[1, 2, 3]), "queue-owner-down"),
             named("sync", text!("Write to disk"), All, "queue-acknowledged-gone"),
         ],

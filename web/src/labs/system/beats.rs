@@ -21,8 +21,8 @@ pub(super) fn follows(hop: &Hop) -> Followed {
         (Lab::Locks, MessageKind::Request) if is_of_shop && acquires(hop) => Stage::Lock,
         (Lab::Cache, MessageKind::LineRequest) => Stage::Price,
         (Lab::Locks, MessageKind::Access) if is_of_shop => Stage::Sale,
-        (Lab::Brokers, MessageKind::Request) if is_of_shop => Stage::Queue,
-        (Lab::Brokers, MessageKind::Delivery) => Stage::Worker,
+        (Lab::Queue, MessageKind::Request) if is_of_shop => Stage::Queue,
+        (Lab::Queue, MessageKind::Delivery) => Stage::Worker,
         _ => return Followed::Not,
     };
     Followed::InLayer(stage as u8)

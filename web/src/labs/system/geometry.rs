@@ -4,7 +4,7 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, Names, NodeName, Session};
 use lockstep_core::labs::system::timing::Stage;
 
-use crate::labs::brokers::ring;
+use crate::labs::queue::ring;
 use crate::labs::system::layers;
 use crate::labs::system::plan::Plan;
 use crate::shared::geometry::{Area, Form, Lane, Layout, Point, Room, STAGES};
@@ -71,7 +71,7 @@ pub(super) fn alone(
     let (room, stage) = (Room { size_px, ..room }, STAGES.of(lab));
     let layout = match lab {
         Lab::Raft => Layout::of_raft_layer(names.servers, room, told),
-        Lab::Brokers if !shown.is_some_and(ring::is_shown) => Layout::of_queue(
+        Lab::Queue if !shown.is_some_and(ring::is_shown) => Layout::of_queue(
             Names { clients: names.clients - names.producers, ..names },
             room,
             told,
@@ -107,7 +107,7 @@ pub(super) fn way(layout: &Layout, message: &MessageView) -> Option<Lane> {
         (Some(_), Lab::Raft) if message.entries > 0 => plan.station(Stage::Lock, node),
         (Some(machine), Lab::Raft | Lab::Detectors) => machine.ring.centre(),
         (_, Lab::Cache) => plan.station(Stage::Price, node),
-        (_, Lab::Brokers) => plan.station(Stage::Queue, node),
+        (_, Lab::Queue) => plan.station(Stage::Queue, node),
         _ => plan.station(Stage::Lock, node),
     };
     let nodes = [message.id.from.index(), message.id.to.index()];

@@ -3,7 +3,7 @@
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::view::kind::MessageKind;
 use lockstep_core::lab::{Lab, LabView, NodeName};
-use lockstep_core::labs::brokers::QueueView;
+use lockstep_core::labs::queue::QueueView;
 use lockstep_core::labs::system::lanes;
 use lockstep_core::registry::messages::AnyMessageView;
 
@@ -12,14 +12,13 @@ use crate::shared::geometry::{Layout, STAGES};
 use crate::shared::ui::kinds::{Group, look};
 
 /// The layers, from the lowest.
-pub(super) const LAYERS: [Lab; 5] =
-    [Lab::Raft, Lab::Locks, Lab::Cache, Lab::Brokers, Lab::Detectors];
+pub(super) const LAYERS: [Lab; 5] = [Lab::Raft, Lab::Locks, Lab::Cache, Lab::Queue, Lab::Detectors];
 
 /// Returns the layer that a message belongs to.
 pub(super) const fn of(message: &MessageView) -> Lab {
     match (&message.own, message.from, message.to) {
         (Some(AnyMessageView::Coherence(_)), ..) => Lab::Cache,
-        (Some(AnyMessageView::Packet(_)), ..) => Lab::Brokers,
+        (Some(AnyMessageView::Packet(_)), ..) => Lab::Queue,
         (Some(AnyMessageView::Speech(_)), ..) => Lab::Detectors,
         // Leases, and messages to the cache's store, belong to no transaction.
         _ if matches!(
@@ -57,7 +56,7 @@ pub(super) fn is_of_order(message: &MessageView) -> bool {
 pub(super) const fn aspect(layout: &Layout, line: u8) -> u8 {
     match layout.lab {
         Lab::Cache => lanes::LINES + line,
-        Lab::Brokers => lanes::QUEUE,
+        Lab::Queue => lanes::QUEUE,
         Lab::Detectors => lanes::DETECTORS + line,
         _ => lanes::RAFT,
     }

@@ -205,9 +205,9 @@ fn a_layer_that_the_reader_opens_in_a_story_stays_until_the_next_step() {
     for address in ["tour=1", "demo&step=5"] {
         let mut model = page();
         act(&mut model, [Action::Open(Open::Visit(None, address.to_owned()))]);
-        act(&mut model, [of_lab(crate::labs::Action::System(Sight::Alone(Lab::Brokers)))]);
+        act(&mut model, [of_lab(crate::labs::Action::System(Sight::Alone(Lab::Queue)))]);
         settle(&mut model);
-        assert_eq!(model.run.scene.layout.lab, Lab::Brokers, "{address}");
+        assert_eq!(model.run.scene.layout.lab, Lab::Queue, "{address}");
         act(&mut model, [Action::Story(story::Action::Next)]);
         settle(&mut model);
         assert_eq!(model.run.scene.layout.lab, Lab::System, "{address}");

@@ -66,7 +66,7 @@ fn one_order_is_followed_through_locks_cache_and_queue() {
             }
         }
     }
-    assert!([Lab::Locks, Lab::Cache, Lab::Brokers].iter().all(|lab| seen.contains(lab)));
+    assert!([Lab::Locks, Lab::Cache, Lab::Queue].iter().all(|lab| seen.contains(lab)));
     assert!(!seen.contains(&Lab::Detectors));
 }
 
@@ -95,7 +95,7 @@ fn only_a_shop_takes_an_order_and_only_for_what_is_sold() {
 #[test]
 fn a_configuration_comes_back_from_its_form_and_scripts_stay_with_their_shop() {
     let mut config = Quiz::scenario(Lab::System, 0).config;
-    config.plant(AnyBug::all().find(|bug| bug.lab() == Lab::Brokers).unwrap()).unwrap();
+    config.plant(AnyBug::all().find(|bug| bug.lab() == Lab::Queue).unwrap()).unwrap();
     let mut new_run = NewRun::of(&config);
     assert_eq!(new_run.config(), Some(config));
     new_run.conceal_bugs();

@@ -50,7 +50,7 @@ pub(super) fn deed(run: &Run, command: Command) -> Option<Result<Deed, Reason>> 
     match (command, lab) {
         (Command::Operate, _) if lab.has_raft() => Some(give_script(run)),
         (Command::Operate, _) => page(lab).deed(run, command),
-        (Command::TimeOut, Lab::Brokers) => Some(time_out(run, 1)),
+        (Command::TimeOut, Lab::Queue) => Some(time_out(run, 1)),
         (Command::TimeOut, Lab::Cache) => Some(time_out(run, 2)),
         (Command::TimeOut, Lab::Detectors) => Some(time_out(run, 4)),
         _ => None,

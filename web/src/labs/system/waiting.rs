@@ -1,7 +1,7 @@
 //! Finds out why an order has not left its stage.
 
 use lockstep_core::lab::{LabView, NodeName};
-use lockstep_core::labs::brokers::view::MessageState;
+use lockstep_core::labs::queue::view::MessageState;
 use lockstep_core::labs::system::SystemView;
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::labs::system::view::OrderView;

@@ -298,7 +298,7 @@ fn an_equals_sign_joins_only_a_key_and_its_value() {
     };
     let texts = ["x=7", "x = 7", "x =7", "x 7", "x a=b", "x ="];
     assert_eq!(texts.map(|it| typed(Lab::Raft, it)), ["x 7", "x 7", "x 7", "x 7", "x a=b", "x ="]);
-    assert_eq!(typed(Lab::Brokers, "x = 7"), "x = 7");
+    assert_eq!(typed(Lab::Queue, "x = 7"), "x = 7");
 }
 
 #[test]

@@ -10,8 +10,7 @@ use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, settle};
 use crate::app::view::rendered::Rendered;
 use crate::player::interventions::Command;
-use crate::screens::story;
-use crate::screens::tour;
+use crate::screens::{story, tour};
 use crate::shared::geometry::Form;
 use crate::shared::run::{Origin, Selection};
 use crate::shared::words::Language;
@@ -110,7 +109,7 @@ fn each_part_shows_the_layer_that_it_is_about() {
         ("4", Lab::Detectors),
         ("5", Lab::System),
         ("6a", Lab::Locks),
-        ("6b", Lab::Brokers),
+        ("6b", Lab::Queue),
         ("6c", Lab::Cache),
     ] {
         let mut model = at_end_of(&format!("tour={part}"));
@@ -129,7 +128,7 @@ fn a_reader_who_crashes_a_machine_is_told_of_the_scripted_power_cut() {
     settle(&mut model);
     let said = crate::app::view::said(&model, Language::ENGLISH);
     assert!(said.starts_with("You crashed n3. The story crashes n1 and n2"), "{said}");
-    assert_eq!(model.run.scene.layout.lab, Lab::Brokers);
+    assert_eq!(model.run.scene.layout.lab, Lab::Queue);
 }
 
 #[test]

@@ -15,12 +15,12 @@
 use super::{ShopCheck, ShopMonitor};
 use crate::check::outage::hung;
 use crate::check::{Assumption, Now};
-use crate::labs::brokers::checks::BrokerMonitor;
 use crate::labs::cache::protocol::processor::Processor;
 use crate::labs::locks::protocol::client::Client;
 use crate::labs::locks::protocol::client::transaction::Transaction;
 use crate::labs::locks::protocol::mode::Mode;
 use crate::labs::locks::protocol::script::{Script, ShopCall, Step};
+use crate::labs::queue::checks::QueueMonitor;
 use crate::labs::system::excuses::is_dead_letter;
 use crate::labs::system::protocol::order::OrderId;
 use crate::sim::node_set::NodeSet;
@@ -216,7 +216,7 @@ impl ShopMonitor {
     }
 
     /// Fails the check for each order whose deadline has passed.
-    pub fn observe_deadlines(&mut self, queue: &BrokerMonitor, now: Now) {
+    pub fn observe_deadlines(&mut self, queue: &QueueMonitor, now: Now) {
         let now_us = now.moment.time_us;
         if now_us <= self.deadlines.next_us {
             return;
@@ -240,7 +240,7 @@ impl ShopMonitor {
     }
 
     /// Returns the reason for which the queue cannot deliver the message of `order`, if any.
-    fn excuse(&self, order: OrderId, queue: &BrokerMonitor) -> Option<Assumption> {
+    fn excuse(&self, order: OrderId, queue: &QueueMonitor) -> Option<Assumption> {
         let mut messages = queue.undone().map(|(_, message)| message);
         let message =
             messages.find(|it| OrderId::of_message(&it.content.draft.body) == Some(order));

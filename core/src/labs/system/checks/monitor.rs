@@ -9,12 +9,12 @@ use super::recovery::Recovery;
 use crate::check::findings::Findings;
 use crate::check::outage::{MAX_WAIT_US, Outage};
 use crate::check::{Assumption, Failure, Now, Overdue, Verdict, Work};
-use crate::labs::brokers::checks::{BrokerCheck, BrokerMonitor};
 use crate::labs::cache::checks::{CacheCheck, CacheMonitor};
 use crate::labs::cache::protocol::address::{Line, Word};
 use crate::labs::cache::protocol::processor::Processor;
 use crate::labs::locks::protocol::payload;
 use crate::labs::locks::protocol::vault::Vault;
+use crate::labs::queue::checks::{QueueCheck, QueueMonitor};
 use crate::labs::system::excuses::is_dead_letter;
 use crate::labs::system::protocol::order::OrderId;
 use crate::labs::system::protocol::post::Post;
@@ -211,7 +211,7 @@ impl ShopMonitor {
     /// Follows the queue's fault-free periods, and checks each span when it ends.
     pub fn observe_fault_free<'a>(
         &mut self,
-        queue: &BrokerMonitor,
+        queue: &QueueMonitor,
         till: impl Fn(NodeId) -> &'a Till,
         now: Now,
     ) {
@@ -229,7 +229,7 @@ impl ShopMonitor {
     /// those of the running shops.
     pub(crate) fn overdue<'a>(
         &self,
-        queue: &BrokerMonitor,
+        queue: &QueueMonitor,
         tills: impl Iterator<Item = (NodeId, &'a Till)>,
         now_us: u64,
     ) -> Option<Overdue> {
@@ -253,7 +253,7 @@ impl ShopMonitor {
     /// order that waits in the queue is left to the queue's checks: it may be behind many others.
     fn check_fault_free<'a>(
         &mut self,
-        queue: &BrokerMonitor,
+        queue: &QueueMonitor,
         till: impl Fn(NodeId) -> &'a Till,
         now: Now,
     ) {
@@ -261,7 +261,7 @@ impl ShopMonitor {
         let waiting = queued_orders(queue);
         let check = ShopCheck::SoldIsShipped;
         let of_queue =
-            self.missing[check as usize].or_else(|| queue.verdict(BrokerCheck::Kept).assumption());
+            self.missing[check as usize].or_else(|| queue.verdict(QueueCheck::Kept).assumption());
         for (id, sold_us) in self.owed.clone().iter() {
             if *sold_us > self.fault_free_since_us || waiting.contains(&Some(*id)) {
                 continue;
@@ -282,7 +282,7 @@ impl ShopMonitor {
 }
 
 /// Lists the orders whose message is stored in the queue, and not done.
-fn queued_orders(queue: &BrokerMonitor) -> SharedSet<Option<OrderId>> {
+fn queued_orders(queue: &QueueMonitor) -> SharedSet<Option<OrderId>> {
     let mut orders = SharedSet::default();
     for (_, message) in queue.undone().filter(|(_, message)| !message.disks.is_empty()) {
         orders.insert(OrderId::of_message(&message.content.draft.body));

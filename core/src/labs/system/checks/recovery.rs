@@ -6,7 +6,7 @@
 
 use super::{Promise, ShopCheck, ShopMonitor};
 use crate::check::{Assumption, Now, Verdict, Void};
-use crate::labs::brokers::checks::BrokerMonitor;
+use crate::labs::queue::checks::QueueMonitor;
 use crate::labs::system::protocol::order::{End, Order, OrderId};
 use crate::sim::process::NodeId;
 
@@ -118,7 +118,7 @@ impl ShopMonitor {
     /// Fails the check if an order's deadline has passed, unless it has an `excuse`.
     pub(crate) fn observe_recovery(
         &mut self,
-        queue: &BrokerMonitor,
+        queue: &QueueMonitor,
         excuse: impl FnOnce(LateOrder) -> Option<Assumption>,
         now: Now,
     ) {

@@ -318,7 +318,7 @@ fn a_clients_fault_and_a_timeout_have_a_result() {
     play(model, Action::Interventions(Call(call)));
     assert_says(&headline(model), "c1 gets no answer, and gives up. c1 cannot reach n");
 
-    let model = &mut opened(Lab::Brokers);
+    let model = &mut opened(Lab::Queue);
     idle(model, 1_000_000);
     assert_says(
         &make(model, Choice::Fire { node: N1, timer: Timer::Heartbeat.number() }),
@@ -474,7 +474,7 @@ fn a_replica_that_resumes_becomes_the_awaited_primary() {
 
 #[test]
 fn a_fault_is_answered_by_the_role_of_its_node() {
-    let model = &mut opened(Lab::Brokers);
+    let model = &mut opened(Lab::Queue);
     press(model, "send");
     assert_says(&cut_off(model, "keeper"), "hears no broker, and takes them all for failed");
 

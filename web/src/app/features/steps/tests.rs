@@ -231,7 +231,7 @@ fn a_move_after_a_pause_keeps_its_distance() {
 
 #[test]
 fn the_first_step_that_differs_is_played() {
-    let model = &mut paused(Lab::Brokers);
+    let model = &mut paused(Lab::Queue);
     tap(model, &["send"]);
     make(model, Make(vec![Choice::Crash(NodeId(0))]));
     tap(model, &["take"]);

@@ -8,8 +8,8 @@ mod tests;
 
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Lab, LabConfig};
-use lockstep_core::labs::brokers::protocol::setting::Setting;
-use lockstep_core::labs::brokers::rates::BUSY_RATE;
+use lockstep_core::labs::queue::protocol::setting::Setting;
+use lockstep_core::labs::queue::rates::BUSY_RATE;
 use lockstep_core::sim::time::SECOND_US;
 
 use crate::shared::run::Run;
@@ -135,7 +135,7 @@ pub(crate) fn figures(run: &Run) -> &'static [Figure] {
         Lab::Locks => LOCKS,
         Lab::Cache => CACHE,
         Lab::Generals => GENERALS,
-        Lab::Brokers => of_queue(run),
+        Lab::Queue => of_queue(run),
         Lab::Detectors => DETECTORS,
         Lab::System => SYSTEM,
         Lab::Paxos => PAXOS,
@@ -152,11 +152,11 @@ pub(crate) fn figures(run: &Run) -> &'static [Figure] {
 /// if the load is enough to meet them. The user may lower it, or spread it over more brokers.
 fn of_queue(run: &Run) -> &'static [Figure] {
     let config = run.session.config();
-    let (Some(queue), Some(view)) = (config.brokers(), run.scene.view.queue()) else {
+    let (Some(queue), Some(view)) = (config.queue(), run.scene.view.queue()) else {
         return BROKERS;
     };
     let (offered, members) = (config.queue_load_rate(), u64::from(queue.layout().members));
-    let percent = run.session.setting(AnySetting::Broker(Setting::LoadPercent)).unwrap_or(100);
+    let percent = run.session.setting(AnySetting::Queue(Setting::LoadPercent)).unwrap_or(100);
     let millionths = view.ring.shares.iter().map(|(_, share)| *share).min().unwrap_or(0);
     match offered {
         ..BUSY_RATE => BROKERS,
@@ -177,7 +177,7 @@ fn title(language: Language, lab: Lab, metric: &str) -> &'static str {
         "shop" => tr!(language, "Orders", context = "group of metrics"),
         "lock" | "transaction" => language.lab(Lab::Locks),
         "cache" => language.lab(Lab::Cache),
-        "queue" => language.lab(Lab::Brokers),
+        "queue" => language.lab(Lab::Queue),
         "detector" => language.lab(Lab::Detectors),
         _ if lab.has_raft() => language.lab(Lab::Raft),
         _ => language.lab(lab),

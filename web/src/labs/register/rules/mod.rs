@@ -1,10 +1,10 @@
 //! The typed labs' rules in words, and the planted bugs that break rules. Both load with the lazy
 //! UI.
 
-use lockstep_core::labs::brokers::rules::Rule as Queue;
 use lockstep_core::labs::cache::rules::Rule as Cache;
 use lockstep_core::labs::detectors::rules::Rule as Detectors;
 use lockstep_core::labs::locks::rules::Rule as Locks;
+use lockstep_core::labs::queue::rules::Rule as Queue;
 use lockstep_core::labs::system::rules::Rule as Shop;
 use lockstep_core::scenario::gallery::Story;
 

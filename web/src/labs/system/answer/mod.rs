@@ -29,7 +29,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
                 trade::price(language, moved, *node, address.line.0, *price)
             }
             AnyRequest::Cache(Operation::Read(_)) => page(Lab::Cache).answer(language, moved),
-            AnyRequest::Broker(_) => page(Lab::Brokers).answer(language, moved),
+            AnyRequest::Queue(_) => page(Lab::Queue).answer(language, moved),
             _ => None,
         },
         Choice::Set { setting, value } if *setting == RUSH.number() => {

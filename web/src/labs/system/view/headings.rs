@@ -77,7 +77,7 @@ impl Picture<'_> {
             Stage::Sale => {
                 (None, tr!(language, "Sale", context = "heading"), tr!(language, "database"))
             }
-            Stage::Queue => (Some(Lab::Brokers), tr!(language, "Queue", context = "heading"), ""),
+            Stage::Queue => (Some(Lab::Queue), tr!(language, "Queue", context = "heading"), ""),
             Stage::Worker => (None, tr!(language, "Worker", context = "heading"), ""),
         };
         let time_us =

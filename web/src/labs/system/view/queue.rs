@@ -1,9 +1,9 @@
 //! A machine's queue: its envelopes, and the copies that it keeps for other brokers.
 
-use lockstep_core::labs::brokers::contents::{StoredMessage, Wait};
-use lockstep_core::labs::brokers::protocol::record::State;
+use lockstep_core::labs::queue::contents::{StoredMessage, Wait};
+use lockstep_core::labs::queue::protocol::record::State;
 
-use crate::labs::brokers::view::shapes::{Look, drain, envelope};
+use crate::labs::queue::view::shapes::{Look, drain, envelope};
 use crate::labs::system::plan::Shape;
 use crate::labs::system::view::picture::Picture;
 use crate::labs::system::view::shelves::{COUNT, MAX_SHOWN, fitting};

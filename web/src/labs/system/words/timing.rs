@@ -159,7 +159,7 @@ impl Language {
                 }
                 say!(self, "prices: {lines}")
             }
-            Lab::Brokers => {
+            Lab::Queue => {
                 let shipped = system.shop.shipped;
                 say!(self, "parcels shipped: {shipped}")
             }

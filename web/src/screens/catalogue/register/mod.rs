@@ -64,7 +64,7 @@ pub(super) static SHELVES: &[Shelf] = &[
         protocols: &["MESI", "MSI"],
     },
     Shelf {
-        lab: Lab::Brokers,
+        lab: Lab::Queue,
         topics: &[&DUPLICATES, &LOST_MESSAGES, &POISON, &HASHING, &THROUGHPUT],
         protocols: &["consistent hashing"],
     },

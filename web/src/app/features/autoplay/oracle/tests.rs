@@ -114,7 +114,7 @@ mod long {
                 Lab::Cache,
                 &[24, 69, 192, 4116, 4120, 10_002, 10_003, 10_210, 11_088, 11_094, 12_064],
             ),
-            (Lab::Brokers, &[4192, 4221, 11_026]),
+            (Lab::Queue, &[4192, 4221, 11_026]),
         ];
         for (lab, seeds) in walks {
             seeds.iter().for_each(|seed| walk::in_lab(lab, *seed, &mut tally));
