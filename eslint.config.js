@@ -60,7 +60,7 @@ export default defineConfig([
   { files: ["tests/browser/*.mjs", "web/build/{stories,chapters}/*.mjs"], languageOptions: { globals: globals.browser } },
   // A node's program is parsed as a module, because it is strict and may await at its top level.
   {
-    files: ["core/src/labs/code/starters/*.js", "tests/challenges/*/*.js"],
+    files: ["core/labs/code/starters/*.js", "tests/challenges/*/*.js"],
     languageOptions: { globals: nodeGlobals },
   },
   // The prelude runs in the bare engine, which has only the language's own globals.

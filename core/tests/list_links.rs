@@ -2,8 +2,8 @@
 
 use lockstep_core::format::{ErrorKind, InputError};
 use lockstep_core::list::{Item, LINK_PREFIX, List, MAX_ITEMS, MAX_NAME_CHARS, Target};
-use lockstep_core::test_support::list::{Kind, MARKER, VERSION, pack};
-use lockstep_core::test_support::scenario::written;
+use lockstep_course::test_support::{Kind, MARKER, VERSION, pack};
+use lockstep_scenario::test_support::written;
 
 fn decode(code: &str) -> Result<List, InputError> {
     List::read(&format!("{LINK_PREFIX}{code}")).expect("it is a link to a list")

@@ -1,5 +1,5 @@
 //! All tests of the core's library, and those of the command line. They use the public interface,
-//! and reach private items through `lockstep_core::test_support`.
+//! and reach private items through `lockstep_framework::test_support`.
 //!
 //! They are one program, because each program links the whole core and instantiates the kernel
 //! again. `cargo test --test core locks::` runs those of one folder.

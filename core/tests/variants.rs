@@ -3,7 +3,7 @@
 use lockstep_core::exercise::student_key;
 use lockstep_core::lab::LabConfig;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::test_support::exercise::{replace_words, sentence, variant, with_value};
+use lockstep_course::test_support::{replace_words, sentence, variant, with_value};
 
 #[test]
 fn punctuation_case_and_leading_zeros_do_not_change_a_student() {

@@ -52,7 +52,7 @@ async function ask() {
 
 process.stdout.write(`${"medians, in ms".padEnd(30)}    jump     all   frame\n`);
 for (const story of stories) {
-  const text = await readFile(new URL(`../../core/src/${story}.json`, import.meta.url), "utf8");
+  const text = await readFile(new URL(`../../core/${story}.json`, import.meta.url), "utf8");
   const rounds = [];
   while (rounds.length < ROUNDS) {
     const page = await browser.newPage({ serviceWorkers: "block" });

@@ -12,7 +12,7 @@ const phone = { width: 390, height: 664, hasTouch: true };
 
 async function openFile(page, path, told) {
   await open(page, { told });
-  const text = await readFile(new URL(`../../core/src/${path}.json`, import.meta.url), "utf8");
+  const text = await readFile(new URL(`../../core/${path}.json`, import.meta.url), "utf8");
   await page.evaluate((text) => globalThis.lockstep.open(text), text);
   await waitFor(page, () => globalThis.lockstep.state().origin === "file" && !globalThis.lockstep.state().travelling);
 }

@@ -11,9 +11,9 @@ import { commandLine, open, withPage } from "./harness.mjs";
 import { sampleOf } from "./sample.mjs";
 
 // The example lab is compiled only for the Rust tests, and a comparison's stories are not scenarios.
-const core = fileURLToPath(new URL("../../core/src/", import.meta.url));
+const core = fileURLToPath(new URL("../../core/labs/", import.meta.url));
 const files = await readdir(core, { recursive: true });
-const stories = files.filter((name) => /stories[/\\][^/\\]+\.json$/.test(name) && !/example|^comparison/.test(name));
+const stories = files.filter((name) => /stories[/\\][^/\\]+\.json$/.test(name) && !/example/.test(name));
 
 // The clients' history is judged apart from the checks, and the page takes its time for it.
 function verdicts(checks) {

@@ -9,7 +9,7 @@ import { STORY_FOLDERS } from "./story-folders.mjs";
 
 const visitor = { fresh: true };
 const LAZY_UI = /_split_lazy_ui/;
-const DEADLOCK = "core/src/labs/locks/stories/lock-opposite-order.json";
+const DEADLOCK = "core/labs/locks/stories/lock-opposite-order.json";
 
 const sentence = (page) => page.locator(".sentence").innerText();
 

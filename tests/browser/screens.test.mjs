@@ -19,7 +19,7 @@ const sideways = [
 const box = (page, part) => page.locator(part).first().boundingBox();
 
 async function openFile(page, path) {
-  const text = await readFile(new URL(`../../core/src/${path}.json`, import.meta.url), "utf8");
+  const text = await readFile(new URL(`../../core/${path}.json`, import.meta.url), "utf8");
   await page.evaluate((text) => globalThis.lockstep.open(text), text);
   await waitFor(page, () => globalThis.lockstep.state().origin === "file");
   await settled(page);
@@ -145,7 +145,7 @@ for (const [form, window] of variants([["phone", phone]], [["laptop", laptop]]))
 test("on a phone no answer is to be scrolled to, though there are nine servers @quick", () =>
   withPage({ ...phone, fresh: true }, async (page) => {
     await open(page, { told: true });
-    const story = JSON.parse(await readFile(new URL("../../core/src/labs/raft/stories/first-election.json", import.meta.url), "utf8"));
+    const story = JSON.parse(await readFile(new URL("../../core/labs/raft/stories/first-election.json", import.meta.url), "utf8"));
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify({ ...story, config: { ...story.config, servers: 9 } }));
     await page.locator(".foot .button", { hasText: "n9" }).waitFor();
     assert.ok(await areInSight(page, ".foot .button"));
@@ -168,7 +168,7 @@ test("with large text a phone's picture scrolls or is whole, and whoever is in i
     await page.getByRole("button", { name: "Whole picture" }).click();
     await page.getByRole("button", { name: "Larger" }).waitFor();
     assert.ok((await box(page, ".stage")).width <= phone.width);
-    const story = JSON.parse(await readFile(new URL("../../core/src/labs/raft/stories/first-election.json", import.meta.url), "utf8"));
+    const story = JSON.parse(await readFile(new URL("../../core/labs/raft/stories/first-election.json", import.meta.url), "utf8"));
     story.choices[0].say.question = { en: "Who will lead?" };
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(story));
     await page.locator(".question .button", { hasText: "n5" }).click();

@@ -10,7 +10,7 @@ import { variants } from "./sample.mjs";
 const projector = { width: 1280, height: 720 };
 const phone = { width: 390, height: 664, hasTouch: true };
 
-const minorityLeader = new URL("../../core/src/labs/raft/stories/minority-leader.json", import.meta.url);
+const minorityLeader = new URL("../../core/labs/raft/stories/minority-leader.json", import.meta.url);
 
 const next = (page) => page.locator(".next");
 const sentence = (page) => page.locator(".sentence").innerText();
@@ -99,7 +99,7 @@ test("in projector mode, a long question stays within its strip", () =>
 test("on a projector, a failed check is the caption and its planted bug is named", () =>
   withPage({ width: 1280, height: 720 }, async (page) => {
     await open(page);
-    const file = new URL("../../core/src/labs/paxos/stories/paxos-bug-first-vote-adopted.json", import.meta.url);
+    const file = new URL("../../core/labs/paxos/stories/paxos-bug-first-vote-adopted.json", import.meta.url);
     const story = JSON.parse(await readFile(file, "utf8"));
     const untold = { ...story, choices: story.choices.filter((choice) => !choice.say) };
     await page.evaluate((text) => globalThis.lockstep.open(text), JSON.stringify(untold));

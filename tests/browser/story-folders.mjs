@@ -3,10 +3,10 @@
 import { readdir } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 
-const LABS = new URL("../../core/src/labs/", import.meta.url);
+const LABS = new URL("../../core/labs/", import.meta.url);
 
 // The example lab is compiled only for the Rust tests, and the lab for users' code has no stories.
-const folders = (await readdir(LABS)).filter((name) => !name.endsWith(".rs") && !["example", "code"].includes(name));
+const folders = (await readdir(LABS)).filter((name) => !["example", "code"].includes(name));
 
 export const STORY_FOLDERS = folders.map((name) => new URL(`${name}/stories/`, LABS));
 

@@ -5,11 +5,11 @@ use std::path::Path;
 use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 use lockstep_tests::sample;
 
 /// Reads a scenario of `cases/answers`.

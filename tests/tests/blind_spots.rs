@@ -1,9 +1,9 @@
 //! A check that has stopped looking never holds, and an excuse names only what delays that work.
 
-use lockstep_core::analysis::goal::{GoalLine, evaluate};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::linearizability::BUDGET;
+use lockstep_core::scenario::goal::{GoalLine, evaluate};
 use lockstep_core::scenario::{Expectations, Origin, Scenario};
 use lockstep_core::sim::rules::EngineVersion;
 

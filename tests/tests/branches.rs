@@ -4,11 +4,11 @@
 use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Choice, Session, TimedChoice};
 use lockstep_core::raft::store::Operation;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{MAX_CHOICES, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 
 const A: NodeId = NodeId(0);
 const CLIENT: NodeId = NodeId(5);

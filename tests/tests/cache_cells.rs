@@ -16,10 +16,10 @@ use lockstep_core::labs::cache::protocol::table::{
     Interconnect, Variant, cache_cell_is_reached, directory_cell_is_reached, is_same_cell,
 };
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 
 fn at(story: Story, branch: u8, at: Moment) -> Session {
     let cursor = Some(Cursor { branch: branch.into(), at });
@@ -122,7 +122,8 @@ fn story_at(index: u8) -> Story {
 
 #[test]
 fn the_page_has_the_examples_that_the_gallery_gives() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src/labs/cache/cells.bin");
+    let path =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/framework/src/labs/cache/cells.bin");
     let found = found();
     let bytes: Vec<u8> = found.iter().flat_map(CellExample::bytes).collect();
     if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {

@@ -19,11 +19,11 @@ use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::situation::{CacheSituation, Status};
 use lockstep_core::labs::cache::view::LineView;
 use lockstep_core::scenario::gallery::{Section, Story};
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
-use lockstep_core::story;
 
 /// A story on one of its branches, up to a time.
 fn at(story: Story, branch: usize, time_ms: u64) -> Session {

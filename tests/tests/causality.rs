@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 use lockstep_core::analysis::causality::{Clocks, Cone, Counter, Relation, Stamp, process_of};
 use lockstep_core::lab::{Choice, Event, EventKind, Session};
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 use lockstep_tests::faults::stormy;
 use lockstep_tests::sample;
 

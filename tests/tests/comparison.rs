@@ -25,7 +25,7 @@ const STORIES: [&str; 3] = ["crashes-and-a-liar", "slow-leader", "partition"];
 const MS: u64 = 1_000;
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src/comparison")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/experiments/src/comparison")
 }
 
 fn story(name: &str) -> Script {

@@ -9,11 +9,11 @@ use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::lab::linearizability::{BUDGET, judge};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Scenario, breakpoint::read_condition};
 use lockstep_core::sim::random::mix;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 
 /// A story at its end.
 fn played(story: Story) -> Session {

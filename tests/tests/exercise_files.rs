@@ -9,7 +9,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Scenario;
 
 fn core() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../core")
 }
 
 /// Reads every lab's exercises. A file's name is its number, a dash and the exercise's name.
@@ -36,7 +36,7 @@ fn the_built_in_links_are_those_of_the_files() {
         for (name, file) in &files {
             writeln!(text, "{name} {} {}", file.config.lab().name(), file.encode()).unwrap();
         }
-        return fs::write(core().join("exercise/built_in.txt"), text).unwrap();
+        return fs::write(core().join("course/src/exercise/built_in.txt"), text).unwrap();
     }
     let built_in = BuiltIn::all().map(|it| (it.name.to_owned(), it.in_english()));
     assert!(built_in.eq(files), "run this test with LOCKSTEP_REGENERATE=1");

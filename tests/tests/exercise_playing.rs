@@ -2,10 +2,10 @@
 
 use lockstep_core::analysis::condition::Fact;
 use lockstep_core::analysis::futures::Outcome;
-use lockstep_core::analysis::goal::Replay;
 use lockstep_core::exercise::{Assignment, Attempt, BuiltIn};
 use lockstep_core::lab::{Choice, Session, TimedChoice};
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::goal::Replay;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 use lockstep_tests::sample::is_long_sample;

@@ -14,10 +14,10 @@ use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::store::Answer;
 use lockstep_core::registry::numbered::AnyBug;
 use lockstep_core::scenario::gallery::{self, Section, Story};
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 use lockstep_tests::cluster::raft_check;
 
 fn at(scenario: &Scenario, time_ms: u64) -> Session {
@@ -351,7 +351,7 @@ fn the_story_of_each_bug_is_named_after_it() {
 fn the_page_has_the_stories_that_their_files_tell() {
     for lab in Lab::with_protocol() {
         let folder = lab.name();
-        let path = format!("../core/src/labs/{folder}/stories/payloads.bin");
+        let path = format!("../core/labs/{folder}/stories/payloads.bin");
         let (path, built) =
             (Path::new(env!("CARGO_MANIFEST_DIR")).join(path), gallery::payloads::build(lab));
         if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {

@@ -18,11 +18,12 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::export::golden::{self, DASHES};
 use lockstep_core::scenario::export::{Export, Format};
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 use lockstep_tests::sample;
+
 use similar::TextDiff;
 
 fn scripts() -> Vec<PathBuf> {

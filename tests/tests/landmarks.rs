@@ -13,11 +13,11 @@ use lockstep_core::lab::view::RoleView;
 use lockstep_core::lab::{Choice, Event, EventKind, Session, TraceEvent};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 use lockstep_tests::faults::stormy;
 
 fn story(story: Story) -> Session {

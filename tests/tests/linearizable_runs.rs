@@ -16,10 +16,10 @@ use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::store::{Answer, Operation};
 use lockstep_core::scenario::Expected;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
-use lockstep_core::story;
 use lockstep_tests::faults::played;
 
 /// How many runs with a bug, at most.

@@ -1,5 +1,6 @@
 //! Lists: their links, their hand-ins, and the table with a column for each task.
 
+use lockstep_core::comparison;
 use lockstep_core::exercise::{Assignment, BuiltIn, Difference};
 use lockstep_core::lab::Choice;
 use lockstep_core::lab::declared::Program;
@@ -15,11 +16,11 @@ use lockstep_core::marking::{
 use lockstep_core::problems::{Answer, Kind, Set, Work};
 use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{ErrorKind, InputError, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
 use lockstep_core::words::English;
-use lockstep_core::{comparison, story};
 
 /// Links that the page has made with version 1 of both formats. **They never change.**
 const PINNED_LIST: &str = include_str!("../lists/list.txt");

@@ -12,10 +12,10 @@ use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::note::TraceEvent as LockNote;
 use lockstep_core::labs::locks::view::{LockerView, LocksView, ShelfView};
 use lockstep_core::scenario::gallery::{Section, Story};
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Cursor, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
-use lockstep_core::story;
 
 /// The stories in which nothing is broken.
 fn questions() -> impl Iterator<Item = Story> {

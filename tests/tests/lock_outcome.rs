@@ -4,9 +4,9 @@ use lockstep_core::lab::{NodeName, Session};
 use lockstep_core::labs::locks::operation_outcome::{Became, Turn, Wait};
 use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 
 const C1: NodeName = NodeName::Client(1);
 const C2: NodeName = NodeName::Client(2);

@@ -1,9 +1,9 @@
 //! No check holds over lost requests or a lasting deadlock, however often the run is disturbed.
 
-use lockstep_core::analysis::goal::{GoalLine, evaluate};
 use lockstep_core::check::Check;
 use lockstep_core::lab::Choice;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::goal::{GoalLine, evaluate};
 use lockstep_core::scenario::{Expectations, Expected, Origin, Scenario};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;

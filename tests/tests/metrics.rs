@@ -7,10 +7,10 @@ use lockstep_core::lab::metrics::{Kind, Series, Survey, text};
 use lockstep_core::lab::{Choice, EventKind, Lab, Session, TraceEvent};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{Story, TourPart};
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 
 fn played(story: Story) -> Session {
     let scenario = story.scenario();

@@ -4,7 +4,7 @@ use lockstep_core::list::Target;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::fragment::{Fragment, link_in_file};
 use lockstep_core::scenario::gallery::ShortLink;
-use lockstep_core::story;
+use lockstep_core::scenario::story;
 
 const PAGE: &str = "https://example.edu/lockstep/";
 

@@ -7,9 +7,9 @@ use lockstep_core::labs::raft::operation_outcome::{
 };
 use lockstep_core::raft::store::{Answer, Operation};
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 
 /// Every operation that was begun up to a time, with what became of it.
 fn outcomes(session: &mut Session, until_us: u64) -> Vec<(OperationView, OperationOutcome)> {

@@ -9,6 +9,7 @@ use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Lab, LabConfig, NodeName, Session};
 use lockstep_core::raft::store::Operation;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::place::CITIES;
 use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
@@ -16,7 +17,6 @@ use lockstep_core::sim::time::Moment;
 use lockstep_tests::sample;
 
 use crate::places::dealt;
-use lockstep_core::story;
 
 const CLIENT: NodeName = NodeName::Client(1);
 /// The mean of a round trip within a place, and of a disk sync, in microseconds.

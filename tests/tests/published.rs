@@ -17,12 +17,12 @@ use lockstep_core::lab::{Choice, Lab, Session};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::store::Operation;
 use lockstep_core::scenario::gallery::{Section, Story};
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{ENGINE_VERSION, Scenario};
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 
 /// What the issue that asked for links promises of the first election's, in characters.
 const FIRST_ELECTION_TARGET: usize = 80;

@@ -3,9 +3,9 @@
 use lockstep_core::lab::query::{NOTHING, topic};
 use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 
 /// A story at its end.
 fn played(story: Story) -> Session {

@@ -6,6 +6,7 @@ use lockstep_core::recording::read::Options;
 use lockstep_core::recording::time::Scale;
 use lockstep_core::recording::{Model, Outcome, Recording, english};
 use lockstep_core::scenario::result_json;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 use lockstep_tests::scenarios::cases;
@@ -14,7 +15,6 @@ use proptest::prelude::*;
 use super::recording::{
     assert_saves, case, failures, file, open, open_with, refusal, remarks, verdicts,
 };
-use lockstep_core::story;
 
 /// Events as process, type, function and value.
 type Events<'a> = [(&'a str, &'a str, &'a str, &'a str)];

@@ -3,9 +3,9 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{InputError, Scenario};
 use lockstep_core::sim::digest::Digest;
-use lockstep_core::story;
 use lockstep_tests::scenarios::{cases, played};
 use proptest::prelude::*;
 

@@ -9,13 +9,13 @@ use lockstep_core::lab::{Choice, EventKind, LabConfig, Session};
 use lockstep_core::raft::instruction::Instruction;
 use lockstep_core::raft::setting::{Reads, SettingValues};
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::network::LinkSettings;
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Probability;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 use lockstep_tests::faults::stormy;
 
 #[test]

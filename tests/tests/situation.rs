@@ -7,9 +7,9 @@ use lockstep_core::lab::view::{ServerView, Standing};
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 
 fn situation(scenario: &Scenario, time_ms: u64) -> Situation {
     let mut session = scenario.open();

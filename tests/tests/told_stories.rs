@@ -2,9 +2,9 @@
 
 use lockstep_core::lab::query::{Answers, NOBODY, topic};
 use lockstep_core::scenario::gallery::{Section, Story};
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Question, Scenario, Untrue};
 use lockstep_core::sim::run::Goal;
-use lockstep_core::story;
 
 /// A sentence of so many characters is read in some ten seconds, and fits into its strip.
 const READABLE: usize = 175;

@@ -5,10 +5,10 @@ use lockstep_core::analysis::why::{Inquiry, MAX_LINKS, Reason};
 use lockstep_core::lab::{Choice, Event, EventKind, Session};
 use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
 use lockstep_tests::faults::stormy;
 
 fn played(story: Story) -> Session {

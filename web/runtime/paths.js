@@ -1,5 +1,5 @@
 // Reads the paths of the site's static pages. The page's scripts, the service worker and 404.html all use this one reader, and
-// core/src/scenario/fragment.rs agrees with it: tests/addresses.json has the cases of both.
+// core/scenario/src/fragment.rs agrees with it: tests/addresses.json has the cases of both.
 (() => {
   const ENGLISH = "en";
   // A host may strip the slash, or need the file's name.

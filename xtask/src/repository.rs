@@ -32,10 +32,7 @@ fn tree(options: &str) -> String {
 fn plain_cargo_test_covers_the_page_and_the_command_line() {
     let tested = tree("--depth=0");
     assert!(tested.contains("lockstep_web ["), "{tested}");
-    assert!(
-        tested.contains("lockstep_core [cli,example-lab,marking,recording,test-support]"),
-        "{tested}"
-    );
+    assert!(tested.contains("lockstep_core [cli,example-lab,marking,recording]"), "{tested}");
 }
 
 #[test]

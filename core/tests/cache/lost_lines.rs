@@ -4,7 +4,7 @@ use lockstep_core::check::coherence;
 use lockstep_core::check::coherence::{Memory, MemoryAction, MemoryAnswer};
 use lockstep_core::check::linearizability::{Operation, Verdict};
 use lockstep_core::raft::store::Text;
-use lockstep_core::test_support::labs::{as_verdict, unexplained};
+use lockstep_framework::test_support::labs::{as_verdict, unexplained};
 
 /// Returns a history in which one processor writes each address, reads the new value, and then
 /// reads the old one.

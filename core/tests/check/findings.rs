@@ -8,7 +8,7 @@ use lockstep_core::sim::network::{LinkSettings, Transport};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::world::{World, WorldConfig};
-use lockstep_core::test_support::check::Findings;
+use lockstep_framework::test_support::check::Findings;
 
 const CHECK: RaftCheck = RaftCheck::SessionExactness;
 const MISSING: Assumption = Assumption::SessionsOff;

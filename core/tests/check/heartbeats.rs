@@ -1,7 +1,7 @@
 //! The number of heartbeats that the check of tuned timeouts requires.
 
 use lockstep_core::raft::round_trips::Sums;
-use lockstep_core::test_support::check::are_enough;
+use lockstep_framework::test_support::check::are_enough;
 
 #[test]
 fn loss_calls_for_more_heartbeats() {

@@ -1,7 +1,7 @@
 //! The count of the commands that a Raft server should have executed.
 
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::test_support::check::{Asks, Ledger};
+use lockstep_framework::test_support::check::{Asks, Ledger};
 
 fn of(client: u8, request: u64, in_session: bool) -> Asks {
     Asks::Client { client: NodeId(client), request, in_session }

@@ -1,7 +1,7 @@
 //! The checks' own definition of a majority.
 
 use lockstep_core::sim::node_set::NodeSet;
-use lockstep_core::test_support::check::is_majority_of;
+use lockstep_framework::test_support::check::is_majority_of;
 
 #[test]
 fn half_is_no_majority_and_nobody_is_one_of_nobody() {

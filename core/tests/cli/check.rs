@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
-use lockstep_core::story;
+use lockstep_core::scenario::story;
 use serde_json::{Value, json};
 
 fn lockstep(arguments: &[&str]) -> Output {

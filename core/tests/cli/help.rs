@@ -7,10 +7,10 @@ use std::process::{Command, Stdio};
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
+use lockstep_core::scenario::story;
 use serde_json::json;
 
 use crate::sample;
-use lockstep_core::story;
 
 /// The standard output, the standard error and the exit code.
 type Output = (String, String, Option<i32>);

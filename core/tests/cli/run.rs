@@ -9,6 +9,7 @@ use std::process::{Command, Output, Stdio};
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::cache::protocol::bug::Bug;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{ENGINE_VERSION, Scenario, log_line};
 use lockstep_core::sim::choice::Choice;
 use lockstep_core::sim::process::NodeId;
@@ -18,7 +19,6 @@ use lockstep_core::sim::time::Moment;
 use serde_json::{Value, json};
 
 use crate::sample;
-use lockstep_core::story;
 
 fn lockstep() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_lockstep"));

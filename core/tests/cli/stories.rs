@@ -4,7 +4,7 @@ use std::process::Command;
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::story;
+use lockstep_core::scenario::story;
 
 /// Returns the standard output, the standard error and the exit code.
 fn stories(arguments: &[&str]) -> (String, String, Option<i32>) {

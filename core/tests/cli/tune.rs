@@ -4,7 +4,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-const STORY: &str = "src/labs/raft/stories/first-election.json";
+const STORY: &str = "labs/raft/stories/first-election.json";
 
 /// Returns the standard output, the standard error and the exit code.
 fn lockstep(arguments: &[&str]) -> (String, String, Option<i32>) {
@@ -58,7 +58,7 @@ fn bad_input_is_named() {
         (&["tune"][..], "missing FILE, STORY or LINK"),
         (&["tune", STORY, "--steps", "0"], "--steps: must lie between"),
         (&["tune", STORY, "--min-heartbeat", "0ms"], "--min-heartbeat: must lie between"),
-        (&["tune", "src/labs/paxos/stories/paxos-duel.json"], "does not run Raft"),
+        (&["tune", "labs/paxos/stories/paxos-duel.json"], "does not run Raft"),
     ] {
         let (_, error, code) = lockstep(arguments);
         assert!(error.contains(expected) && code == Some(2), "{error}");

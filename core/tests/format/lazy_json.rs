@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use lockstep_core::test_support::format::LazyJson;
+use lockstep_framework::test_support::format::LazyJson;
 use serde_json::json;
 
 #[test]

@@ -1,6 +1,6 @@
 //! Matching of names, and suggestions for misspelt ones.
 
-use lockstep_core::test_support::format::{MAX_OFFERED, instead, meant};
+use lockstep_framework::test_support::format::{MAX_OFFERED, instead, meant};
 
 #[test]
 fn a_word_is_known_however_it_is_written() {

@@ -1,7 +1,7 @@
 //! The lists of branches that fault injection should reach.
 
 use lockstep_core::lab::Lab;
-use lockstep_core::test_support::lab::branches;
+use lockstep_framework::test_support::lab::branches;
 
 #[test]
 fn branches_are_in_order_and_each_there_once() {

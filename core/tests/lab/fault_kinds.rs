@@ -1,6 +1,6 @@
 //! The numbering of the kinds of faults.
 
-use lockstep_core::test_support::lab::Fault;
+use lockstep_framework::test_support::lab::Fault;
 
 #[test]
 fn faults_stand_at_their_places() {

@@ -1,6 +1,6 @@
 //! The sequential RNG of fault injection.
 
-use lockstep_core::test_support::lab::{Apart, Rng};
+use lockstep_framework::test_support::lab::{Apart, Rng};
 
 #[test]
 fn the_same_seed_gives_the_same_numbers() {

@@ -3,7 +3,7 @@
 use lockstep_core::lab::{LabConfig, Session};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
-use lockstep_core::test_support::lab::{log_entries, outline};
+use lockstep_framework::test_support::lab::{log_entries, outline};
 
 #[test]
 fn an_outline_holds_few_entries_however_long_the_logs_are() {

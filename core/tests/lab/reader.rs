@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::{LabConfig, Session};
 use lockstep_core::sim::run::Goal;
-use lockstep_core::test_support::lab::{reader_run, session_run};
+use lockstep_framework::test_support::lab::{reader_run, session_run};
 
 #[test]
 fn a_reader_tells_what_a_fresh_replay_does_but_keeps_no_second_copy_of_the_logs() {

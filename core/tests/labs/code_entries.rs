@@ -1,6 +1,6 @@
 //! The comparison of log entries in a user's program.
 
-use lockstep_core::test_support::labs::{first_entry_digest, writes_in};
+use lockstep_code::test_support::{first_entry_digest, writes_in};
 
 #[test]
 fn entries_are_compared_by_term_and_writes_alone() {

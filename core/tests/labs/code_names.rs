@@ -1,8 +1,8 @@
 //! The names and shapes of messages in a user's program.
 
+use lockstep_code::test_support::{MAX_CHARS, Palette, UNNAMED, stored};
 use lockstep_core::lab::declared::Shape;
 use lockstep_core::labs::code::message_kinds;
-use lockstep_core::test_support::labs::{MAX_CHARS, Palette, UNNAMED, stored};
 
 #[test]
 fn a_name_is_short_and_has_no_syntax() {

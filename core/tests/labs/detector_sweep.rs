@@ -8,7 +8,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Probability;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
-use lockstep_core::test_support::labs::SWEEP_PARTS;
+use lockstep_framework::test_support::labs::SWEEP_PARTS;
 
 use crate::sample::is_long_sample;
 

@@ -3,7 +3,7 @@
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
-use lockstep_core::test_support::labs::is_removed;
+use lockstep_framework::test_support::labs::is_removed;
 
 #[test]
 fn a_server_that_has_missed_a_change_does_not_decide_who_is_removed() {

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::metrics::durations::Spread;
 use lockstep_core::sim::time::LONGEST_RUN_US;
-use lockstep_core::test_support::metrics::{Durations, class_of};
+use lockstep_framework::test_support::metrics::{Durations, class_of};
 
 #[test]
 fn classes_are_exact_for_short_times_and_narrow_for_long_ones() {

@@ -1,6 +1,6 @@
 //! Numbers and escaping in the Prometheus text format.
 
-use lockstep_core::test_support::metrics::{head, label, seconds};
+use lockstep_framework::test_support::metrics::{head, label, seconds};
 
 #[test]
 fn seconds_are_exact() {

@@ -2,7 +2,7 @@
 
 use lockstep_core::lab::metrics::Metric;
 use lockstep_core::lab::metrics::record::Record;
-use lockstep_core::test_support::metrics::{
+use lockstep_framework::test_support::metrics::{
     MAX_BUCKETS, close_bucket, closed_buckets, new_record, next_end_us,
 };
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lockstep_core::check::Check;
 use lockstep_core::registry::Lab;
 use lockstep_core::registry::numbered::{AnyBug, AnySetting};
-use lockstep_core::test_support::format::plain;
+use lockstep_framework::test_support::format::plain;
 
 #[test]
 fn a_lab_has_its_own_bugs_and_those_of_its_layers() {

@@ -3,11 +3,11 @@
 use lockstep_core::lab::Session;
 use lockstep_core::scenario::export::{Export, Format};
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Scenario, event_json};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::story;
-use lockstep_core::test_support::scenario::comment;
+use lockstep_scenario::test_support::comment;
 
 fn played(story: Story, time_us: u64) -> Session {
     let mut session = story.scenario().open();

@@ -5,7 +5,7 @@ use lockstep_core::raft::note::VoteRefusal;
 use lockstep_core::scenario::log_line;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
-use lockstep_core::test_support::scenario::text;
+use lockstep_scenario::test_support::text;
 
 const NAMES: Names = Names {
     servers: 3,

@@ -6,7 +6,7 @@ use lockstep_core::scenario::export::mermaid::LONGEST;
 use lockstep_core::scenario::export::{Export, Format};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::test_support::scenario::{CUT_SHORT, escape};
+use lockstep_scenario::test_support::{CUT_SHORT, escape};
 
 fn diagram(json: &str, time_us: u64) -> String {
     let mut session: Session = Scenario::from_json(json).expect("a scenario").open();

@@ -1,7 +1,7 @@
 //! The repair of links that mail and chat programs have damaged.
 
 use lockstep_core::scenario::link::LONGEST_LINK;
-use lockstep_core::test_support::scenario::{MAX_READ, repaired, sifted, unescaped};
+use lockstep_scenario::test_support::{MAX_READ, repaired, sifted, unescaped};
 
 #[test]
 fn the_search_is_short_whatever_the_text_is_like() {

@@ -2,10 +2,10 @@
 
 use lockstep_core::scenario::Cursor;
 use lockstep_core::scenario::gallery::{ShortLink, Story, Unknown};
-use lockstep_core::test_support::scenario::steps;
+use lockstep_core::scenario::story;
+use lockstep_scenario::test_support::steps;
 
 use crate::sample;
-use lockstep_core::story;
 
 const THIRD: ShortLink = ShortLink { story: story!("minority-leader"), step: 2 };
 

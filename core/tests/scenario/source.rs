@@ -1,7 +1,7 @@
 //! The date and the address of an incident's report.
 
 use lockstep_core::scenario::{Date, ErrorKind, InputError, Kind, Source};
-use lockstep_core::test_support::scenario::{LONGEST_ADDRESS, check_source, parse_date};
+use lockstep_scenario::test_support::{LONGEST_ADDRESS, check_source, parse_date};
 
 #[test]
 fn a_date_is_a_day_of_the_calendar_in_its_one_spelling() {

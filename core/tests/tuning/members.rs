@@ -5,8 +5,8 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_core::test_support::tuning::{job, metrics};
 use lockstep_core::tuning::{Experiment, Objection, Options, Plan, Timeouts};
+use lockstep_experiments::test_support::{job, metrics};
 
 use super::{advised, case, raft, search};
 

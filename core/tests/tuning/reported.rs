@@ -2,10 +2,10 @@
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::tuning::{Objection, Point, Report, Switches, Timeouts};
 
 use super::{advised, case, oracle, raft, search};
-use lockstep_core::story;
 
 const STEPS: u64 = 1_000_000;
 

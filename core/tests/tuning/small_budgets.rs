@@ -6,12 +6,12 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment, SECOND_US};
-use lockstep_core::test_support::lab::session_run;
-use lockstep_core::test_support::tuning::{Trial, is_better, job, metrics, trial};
 use lockstep_core::tuning::{
     Crash, Experiment, Metrics, Options, Plan, Point, Report, ScriptUse, Search, Stage,
     Unsearchable, Verdict, example_run_with,
 };
+use lockstep_experiments::test_support::{Trial, is_better, job, metrics, trial};
+use lockstep_framework::test_support::lab::session_run;
 
 const SMALL: Options = Options { steps: 300_000, first_seed: 1, min_heartbeat_us: None };
 

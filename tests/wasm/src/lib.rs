@@ -10,7 +10,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Puts all labs in their places, before anything else is called.
 #[wasm_bindgen(start)]
 pub fn start() {
-    lockstep_core::lab::parts::install_all();
+    lockstep_core::labs::install_all();
 }
 
 /// Takes so many steps with all checks and returns the digest.

@@ -13,7 +13,7 @@ import { excerpts } from "./excerpts.mjs";
  */
 
 export const RAFT = "raft";
-const LABS = "core/src/labs";
+const LABS = "core/labs";
 /** The labs that the site does not have, or that have no protocol. */
 const UNPUBLISHED = ["example", "code"];
 
@@ -38,7 +38,7 @@ const filesIn = (root, folder, ending) => {
 export const protocols = (root) => {
   const folders = readdirSync(join(root, LABS)).filter((folder) => !UNPUBLISHED.includes(folder) && folder !== RAFT).sort();
   return [RAFT, ...folders].flatMap((folder) => {
-    const places = folder === RAFT ? ["core/raft/src", "core/src/raft"] : [`${LABS}/${folder}/protocol`, `core/protocols/src/${folder}`];
+    const places = folder === RAFT ? ["core/raft/src", "core/framework/src/raft"] : [`${LABS}/${folder}/src/protocol`, `core/protocols/src/${folder}`];
     const files = places.flatMap((place) => filesIn(root, place, ".rs"));
     return files.length > 0 ? [{ lab: folder, files }] : [];
   });

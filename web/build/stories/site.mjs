@@ -29,7 +29,7 @@ import { minified } from "../minify.mjs";
  */
 
 export const ENGLISH = "en";
-const LABS = "core/src/labs";
+const LABS = "core/labs";
 const PREVIEWS = "web/previews";
 
 /**

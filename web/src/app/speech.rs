@@ -181,10 +181,10 @@ mod tests {
     use crate::app::update::tests::page;
     use crate::shared::geometry::Form;
     use lockstep_core::lab::{Choice, Session};
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::process::NodeId;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
-    use lockstep_core::story;
 
     fn look(speech: &mut Speech, session: &Session, pace: Pace) -> String {
         speech.look(&page().run.with_session(session.clone(), Form::Wide), Language::ENGLISH, pace);

@@ -15,7 +15,7 @@ use web_sys::{DedicatedWorkerGlobalScope, File, FileReaderSync, MessageEvent};
 const SLICE_BYTES: f64 = 4_194_304.0;
 
 fn main() {
-    lockstep_core::lab::parts::install_all();
+    lockstep_core::labs::install_all();
     lockstep_web::browser::engine::install();
     lockstep_web::browser::go::install();
     let scope: DedicatedWorkerGlobalScope =

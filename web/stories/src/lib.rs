@@ -17,7 +17,7 @@ use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
 use crate::fields::{Fields, Mistake};
 
 /// The folder of the labs, from the repository's root.
-pub const LABS: &str = "core/src/labs";
+pub const LABS: &str = "core/labs";
 /// The translation context of search terms.
 pub const TERMS: &str = "search terms";
 /// The translation context of the names of branches.

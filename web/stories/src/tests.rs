@@ -35,7 +35,7 @@ fn a_mistake_is_named_with_its_file_line_and_column() {
         (r#""place": ]"#, "2:10: "),
     ] {
         let error = lab_with(&[("a", fields)]).unwrap_err();
-        let expected = format!("core/src/labs/locks/stories/a.about.jsonc:{expected}");
+        let expected = format!("core/labs/locks/stories/a.about.jsonc:{expected}");
         assert!(error.starts_with(&expected), "{error}");
     }
     let error = |text| lab(&[("a.json", ""), ("a.about.jsonc", text)]).unwrap_err();

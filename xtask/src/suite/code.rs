@@ -10,8 +10,7 @@ use std::process::Command;
 const OTHER_PACKAGES: [&str; 2] = ["tests/versus", "xtask/page-tools"];
 
 /// The features that turn on all others, except the compiling runtime, which has a step of its own.
-const FEATURES: &str =
-    "lockstep-core/embedded-engine,lockstep-core/example-lab,lockstep-core/test-support";
+const FEATURES: &str = "lockstep-core/embedded-engine,lockstep-core/example-lab";
 
 pub(super) fn format() -> Result<()> {
     run_cargo("fmt --all --check")

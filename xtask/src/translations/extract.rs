@@ -73,7 +73,9 @@ impl Message {
 /// Lists all texts, in the order of their first use.
 pub(super) fn messages() -> Result<Vec<Message>> {
     let shell = SHELL.map(str::to_owned).into_iter();
-    let files = shell.chain(paths("web/src", ".rs")?).chain(paths("core/src", ".json")?);
+    let scenarios =
+        [paths("core/experiments/src", ".json")?, paths("core/labs", ".json")?].concat();
+    let files = shell.chain(paths("web/src", ".rs")?).chain(scenarios);
     let files = files.chain(core_files_with_texts()?);
     let mut uses = Vec::new();
     for path in files.filter(|path| !path.ends_with("tests.rs")) {
@@ -122,8 +124,9 @@ fn merged(uses: Vec<Message>) -> Result<Vec<Message>> {
 
 /// Lists the core's files that import the macros of `lockstep-words`, which have the same names.
 fn core_files_with_texts() -> Result<Vec<String>> {
-    let mut files = [paths("core/src", ".rs")?, paths("core/logs/src", ".rs")?].concat();
+    let mut files = paths("core", ".rs")?;
     let source = |path: &String| fs::read_to_string(root().join(path)).unwrap_or_default();
+    files.retain(|path| !path.starts_with("core/words/") && path.contains("/src/"));
     files.retain(|path| source(path).contains("use lockstep_words::"));
     Ok(files)
 }

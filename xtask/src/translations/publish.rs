@@ -19,7 +19,7 @@ use lockstep_learn::Kind;
 use lockstep_translations::LANGUAGE_NAME;
 use lockstep_translations::catalogue::Catalogue;
 use memchr::memmem;
-use serde_json::{Value, json};
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
@@ -104,26 +104,14 @@ fn first_chunk(page: &Path) -> Result<Option<Vec<u8>>> {
     Ok(first.filter(|_| is_split).map(|name| fs::read(page.join(name))).transpose()?)
 }
 
-/// Maps the folder of each lab that has stories to the lab's name.
-fn labs() -> Result<BTreeMap<String, String>> {
-    let mut labs = BTreeMap::new();
-    for path in extract::paths("core/src/labs", ".json")? {
-        if let ["core", "src", "labs", folder, "stories", _] = Vec::from_iter(path.split('/'))[..]
-            && !labs.contains_key(folder)
-        {
-            let story: Value = serde_json::from_slice(&fs::read(root().join(&path))?)?;
-            labs.insert(folder.to_owned(), story["lab"].as_str().unwrap_or(folder).to_owned());
-        }
-    }
-    Ok(labs)
+/// Lists the labs that have stories.
+fn labs() -> Result<Vec<String>> {
+    let labs = lockstep_stories::read(&root()).map_err(anyhow::Error::msg)?.into_iter();
+    Ok(labs.filter(|lab| !lab.stories.is_empty()).map(|lab| lab.folder).collect())
 }
 
 /// Chooses a message's part. Without a first chunk, all texts are in the first part.
-fn part_of<'a>(
-    message: &Message,
-    first_chunk: Option<&[u8]>,
-    labs: &'a BTreeMap<String, String>,
-) -> &'a str {
+fn part_of<'a>(message: &Message, first_chunk: Option<&[u8]>, labs: &'a [String]) -> &'a str {
     // The program has the texts of stories without their context.
     let stored = if message.is_of_story() { message.english.clone() } else { message.key() };
     if first_chunk.is_none_or(|chunk| memmem::find(chunk, stored.as_bytes()).is_some()) {
@@ -135,17 +123,18 @@ fn part_of<'a>(
         return REST;
     }
     let part_of_path = |path: &String| {
-        let folders = Vec::from_iter(path.split('/'));
+        let folders = Vec::from_iter(path.split('/').filter(|folder| *folder != "src"));
         match folders[..] {
             _ if OFFERED.contains(&path.as_str()) => VIEWER,
-            [_, "src", "labs", _, folder, ..]
-            | [_, "src", "screens" | "tools" | "player", folder, ..]
+            [_, "labs", _, folder, ..] | [_, "screens" | "tools" | "player", folder, ..]
                 if LATER.contains(&folder) =>
             {
                 REST
             }
-            ["core", "logs", ..] | ["core", "src", "marking" | "problems", ..] => REST,
-            [_, "src", "labs", folder, ..] => labs.get(folder).map_or(VIEWER, String::as_str),
+            ["core", "logs" | "marking", ..] | ["core", "course", "problems", ..] => REST,
+            [_, "labs", folder, ..] => {
+                labs.iter().find(|it| *it == folder).map_or(VIEWER, String::as_str)
+            }
             _ => VIEWER,
         }
     };
@@ -170,12 +159,12 @@ mod tests {
         let marking = "web/src/screens/marking/words/mod.rs";
         assert_eq!(part("Next", &[marking]), FIRST);
         assert_eq!(part("Put", &[queue, marking]), "queue");
-        assert_eq!(part("Put", &["core/src/labs/queue/stories/a.json"]), "queue");
+        assert_eq!(part("Put", &["core/labs/queue/stories/a.json"]), "queue");
         assert_eq!(part("Put", &[queue, locks]), VIEWER);
         assert_eq!(part("Put", &["web/src/shared/words/notes.rs"]), VIEWER);
-        assert_eq!(part("Put", &[marking, "core/src/labs/raft/exercises/a.json"]), REST);
-        assert_eq!(part("Put", &["core/logs/src/english.rs", "core/src/marking/wording.rs"]), REST);
-        assert_eq!(part("Put", &["core/src/labs/code/checks/wording.rs"]), VIEWER);
+        assert_eq!(part("Put", &[marking, "core/labs/raft/exercises/a.json"]), REST);
+        assert_eq!(part("Put", &["core/logs/src/english.rs", "core/marking/src/wording.rs"]), REST);
+        assert_eq!(part("Put", &["core/labs/code/src/checks/wording.rs"]), VIEWER);
     }
 
     #[test]

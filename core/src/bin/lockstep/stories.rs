@@ -4,14 +4,12 @@ use std::collections::BTreeSet;
 use std::process::ExitCode;
 
 use clap::Args;
+use lockstep_core::scenario::gallery::QUESTIONS;
 use lockstep_core::scenario::gallery::Story;
 
 use crate::failure::Failure;
 use crate::terminal::print;
 use crate::usage;
-
-/// Each story's name with the question that it answers. A planted bug's story has none.
-const QUESTIONS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/story_questions.rs"));
 
 /// The arguments of `lockstep stories`.
 #[derive(Args)]

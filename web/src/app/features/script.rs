@@ -3,9 +3,9 @@
 //! The laboratory and a story add a move to the session, where it may grow a branch. An exercise
 //! and the two editors own their script instead, and [reopen] the run whenever it changes.
 
-use lockstep_core::analysis::goal::MAX_JUDGED_STEPS;
 use lockstep_core::lab::Choice;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::goal::MAX_JUDGED_STEPS;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 

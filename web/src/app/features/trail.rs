@@ -229,7 +229,7 @@ fn refresh(model: &mut Model, view: View) -> Vec<Effect> {
 #[cfg(test)]
 mod tests {
     use lockstep_core::scenario::gallery::Story;
-    use lockstep_core::story;
+    use lockstep_core::scenario::story;
 
     use super::*;
     use crate::app::action::{Action, Open};

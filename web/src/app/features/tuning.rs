@@ -1,6 +1,7 @@
 //! The search for better settings on the page: its scenario, its dialog and its requests.
 
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use yew::Html;
 
 use crate::app;
@@ -13,7 +14,6 @@ use crate::screens::story::Telling;
 use crate::shared::run::Origin;
 use crate::tools::settings::Pane;
 use crate::tools::tuning::{self, Action, Request};
-use lockstep_core::story;
 
 /// Applies an action of the search.
 pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::list::{List, Target};
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 
 use super::*;
@@ -14,7 +15,6 @@ use crate::browser::calls::{Argument, COMMANDS};
 use crate::screens::story_editor::{self, Field};
 use crate::tools::metrics;
 use crate::tools::saved::trail::{Held, View};
-use lockstep_core::story;
 
 /// Presses a shortcut's first key.
 fn action_of(shortcut: Shortcut) -> Action {

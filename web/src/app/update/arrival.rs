@@ -184,7 +184,7 @@ mod tests {
     use lockstep_core::scenario::Scenario;
     use lockstep_core::scenario::gallery::Story;
     use lockstep_core::scenario::show::SavedScreen;
-    use lockstep_core::story;
+    use lockstep_core::scenario::story;
 
     use super::*;
     use crate::app::update::tests::page;

@@ -1,6 +1,7 @@
 //! The laboratory's frame: the details and the timeline open on request.
 
 use lockstep_core::scenario::gallery::ShortLink;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open, Page, Window};
@@ -15,7 +16,6 @@ use crate::shared::geometry::Form;
 use crate::shared::run::Surroundings;
 use crate::tools::branches;
 use crate::tools::inspect::Tab;
-use lockstep_core::story;
 
 #[test]
 fn a_selection_leaves_the_details_closed_and_their_key_opens_them() {

@@ -2,6 +2,7 @@
 
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{ShortLink, Unknown};
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open};
@@ -10,7 +11,6 @@ use crate::app::update::tests::{act, fragment, open_file, page, sampled_stories,
 use crate::screens::screen::Screen;
 use crate::screens::story;
 use crate::shared::run::Origin;
-use lockstep_core::story;
 
 fn visited(link: &str) -> Model {
     let mut model = page();

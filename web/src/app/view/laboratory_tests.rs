@@ -1,6 +1,7 @@
 //! Tests of the laboratory's frame: its bars, keys, stepper, checks and playback.
 
 use lockstep_core::lab::Lab;
+use lockstep_core::scenario::story;
 
 use crate::app::action::{Action, Open, Page, Window};
 use crate::app::effect::Effect;
@@ -20,7 +21,6 @@ use crate::shared::run::{Play, Reason, Replay};
 use crate::tools::inspect::Tab;
 use crate::tools::settings::Action::Step;
 use crate::tools::{by_hand, quiz};
-use lockstep_core::story;
 
 #[test]
 fn keys_are_drawn_only_for_free_play() {

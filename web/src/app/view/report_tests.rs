@@ -1,6 +1,7 @@
 //! Every screen tells the same trouble of the same run.
 
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Caption, Cursor, Scenario};
 use lockstep_core::sim::time::Moment;
 
@@ -13,7 +14,6 @@ use crate::labs::report::{Kind, Report};
 use crate::screens::{exercise, exercise_editor, story, story_editor};
 use crate::shared::run::embed::Embed;
 use crate::shared::words::Language;
-use lockstep_core::story;
 
 /// Returns a story without its captions. Its choices are moves if `as_moves`, and else a script.
 fn uncaptioned(name: &str, as_moves: bool) -> Scenario {

@@ -3,13 +3,13 @@
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{ShortLink, Story};
+use lockstep_core::scenario::story;
 
 use super::*;
 use crate::app::update::tests::{page, settle};
 use crate::app::update::update;
 use crate::app::view::rendered::Rendered;
 use crate::labs::first_story;
-use lockstep_core::story;
 
 fn visit(link: &str) -> Action {
     Action::Open(Open::Visit(None, link.to_owned()))

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use lockstep_core::analysis::timeline_data::about;
 use lockstep_core::lab::about::About;
 use lockstep_core::lab::machine::AnyTraceEvent;
+use lockstep_core::lab::view::{MessageKind, message_kind};
 use lockstep_core::lab::{Event, EventKind};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
 use lockstep_core::labs::cache::protocol::message::Transaction;
@@ -20,8 +21,6 @@ use lockstep_core::labs::cache::view::VariantView;
 use lockstep_core::raft;
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
-
-use lockstep_core::lab::view::{MessageKind, message_kind};
 
 /// An action in the cache lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -198,9 +197,9 @@ pub fn moves(events: &[Event]) -> Rc<[Move]> {
 mod tests {
     use super::*;
     use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
-    use lockstep_core::story;
 
     #[test]
     fn the_states_of_a_variant_are_the_rows_of_its_table() {

@@ -6,6 +6,7 @@ use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, Dire
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::registry::AnyLandmark;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 
@@ -23,7 +24,6 @@ use crate::shared::geometry::Form;
 use crate::shared::words::Language;
 use crate::tools::inspect::Tab;
 use crate::tools::{branches, search};
-use lockstep_core::story;
 
 /// Opens a file in the picture with all states.
 fn at(file: &str, time_us: u64) -> Model {

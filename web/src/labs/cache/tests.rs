@@ -1,6 +1,7 @@
 //! Tests of the cache lab's page.
 
 use lockstep_core::analysis::landmark::Landmark;
+use lockstep_core::lab::Lab;
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
@@ -8,7 +9,9 @@ use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::protocol::table::{Cell, Variant, cache_cell};
 use lockstep_core::registry::AnyLandmark;
+use lockstep_core::scenario::gallery::Section;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
 
@@ -32,9 +35,6 @@ use crate::shared::run::{Origin, Selection};
 use crate::shared::words::Language;
 use crate::shared::words::number::whole;
 use crate::tools::search;
-use lockstep_core::lab::Lab;
-use lockstep_core::scenario::gallery::Section;
-use lockstep_core::story;
 
 /// Two caches share x; then the first writes it. Every message takes 10 ms.
 pub(super) const UPGRADE: &str = r#"{ "lockstep": 1, "lab": "cache", "until": "200ms",

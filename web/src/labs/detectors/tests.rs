@@ -105,7 +105,7 @@ fn a_configuration_comes_back_from_its_form_and_wrong_numbers_begin_nothing() {
 /// Opens one of the lab's story files at a time.
 fn story_at(name: &str, time_us: u64) -> Model {
     let mut model = page();
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/src/labs/detectors/stories");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/labs/detectors/stories");
     let text = std::fs::read_to_string(format!("{folder}/detector-{name}.json"));
     open_file(&mut model, &text.expect("the story exists"));
     seek(&mut model, time_us);

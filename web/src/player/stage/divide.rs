@@ -286,9 +286,9 @@ fn within(layout: &Layout, area: Area, through: Point, (x, y): (f64, f64)) -> La
 #[cfg(test)]
 mod tests {
     use lockstep_core::lab::NodeName;
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
-    use lockstep_core::story;
 
     use super::*;
     use crate::shared::geometry::Room;

@@ -212,7 +212,7 @@ fn arrow(class: &'static str, from: Point, to: Point, gap: f64) -> Item {
 #[cfg(test)]
 mod tests {
     use lockstep_core::scenario::gallery::Story;
-    use lockstep_core::story;
+    use lockstep_core::scenario::story;
 
     use super::*;
     use crate::app::action::{Action, Open};

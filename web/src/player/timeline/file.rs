@@ -198,9 +198,9 @@ mod tests {
     use super::*;
     use crate::player::timeline::{Filter, Frame, Input, picture};
     use lockstep_core::lab::Session;
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::{Moment, Window};
-    use lockstep_core::story;
 
     fn played() -> Session {
         let mut session = story!("minority-leader").scenario().open();

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_tests::sample::is_long_sample;
 
 use crate::app::action::{Action, Open, Page};
@@ -23,7 +24,6 @@ use crate::screens::{catalogue, chapters, story};
 use crate::shared::run::Origin;
 use crate::shared::words::Language;
 use crate::shared::words::stories::shows_bug;
-use lockstep_core::story;
 
 /// Returns the language of a page whose search covers both English and Indonesian.
 fn bilingual() -> Language {

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 
 use crate::app::action::{Action, Open};
 use crate::app::effect::Effect;
@@ -16,7 +17,6 @@ use crate::shared::run::Origin;
 use crate::shared::run::embed::Embed;
 use crate::shared::words::Language;
 use crate::store::Entries;
-use lockstep_core::story;
 
 fn go_to_end(model: &mut Model) {
     settle(model);

@@ -1,10 +1,10 @@
 //! A student's work on an exercise, through the whole page.
 
-use lockstep_core::analysis::goal::GoalLine;
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::{Choice, Lab, LabConfig};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
+use lockstep_core::scenario::goal::GoalLine;
 use lockstep_core::scenario::show::Picture;
 use lockstep_core::sim::process::NodeId;
 

@@ -6,9 +6,9 @@
 
 use lockstep_core::analysis::condition::Fact;
 use lockstep_core::analysis::futures::Outcome;
-use lockstep_core::analysis::goal::{Finding, GoalLine, Replay};
 use lockstep_core::exercise::{Attempt, Verdict};
 use lockstep_core::lab::Session;
+use lockstep_core::scenario::goal::{Finding, GoalLine, Replay};
 use lockstep_core::sim::time::Moment;
 
 use crate::screens::exercise::Solving;

@@ -1,11 +1,11 @@
 //! The wording of moves and goals, for the student's page, the editor and marking.
 
 use lockstep_core::analysis::futures::Outcome;
-use lockstep_core::analysis::goal::{Finding, GoalLine, Replay};
 use lockstep_core::exercise::Assignment;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names, TimedChoice};
 use lockstep_core::scenario::exercise::MoveKind;
+use lockstep_core::scenario::goal::{Finding, GoalLine, Replay};
 use lockstep_core::scenario::text::unscaled;
 use lockstep_core::sim::place::PlaceAction::{CutOff, PowerOff, PowerOn, Reconnect};
 

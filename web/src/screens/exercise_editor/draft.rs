@@ -2,7 +2,6 @@
 
 use std::ops::Range;
 
-use lockstep_core::analysis::goal::GoalLine;
 use lockstep_core::exercise::proposal::{NO_FAILURE, propose_rules};
 use lockstep_core::exercise::{Assignment, Attempt, taps};
 use lockstep_core::lab::{Choice, Session, TimedChoice};
@@ -10,6 +9,7 @@ use lockstep_core::scenario::exercise::{
     Exercise, MAX_EXERCISE_US, MAX_MOVES, MAX_TAPS, MoveKind, Permission, Requirement,
     limited_nodes,
 };
+use lockstep_core::scenario::goal::GoalLine;
 use lockstep_core::scenario::{Cursor, InputError, Scenario, Wording};
 use lockstep_core::sim::history::keep_ascending;
 use lockstep_core::sim::process::NodeId;

@@ -4,6 +4,7 @@ use lockstep_core::analysis::futures::Tally;
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::Answer;
 use lockstep_core::scenario::gallery::ShortLink;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::run::Goal;
 
 use crate::app::action::{Action as PageAction, Open, Page, Window};
@@ -24,7 +25,6 @@ use crate::shared::run::Origin;
 use crate::shared::words::Language;
 use crate::shared::words::stories::shows_bug;
 use crate::store::{Kind, Store};
-use lockstep_core::story;
 
 /// The most words of a question with its setting.
 const MAX_WORDS: usize = 50;

@@ -139,7 +139,7 @@ fn is_inside_word(caption: &str, at: usize) -> bool {
 #[cfg(test)]
 mod tests {
     use lockstep_core::scenario::gallery::Story;
-    use lockstep_core::story;
+    use lockstep_core::scenario::story;
 
     use super::*;
     use crate::app::action::{Action, Open};

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Bookmark, Caption, Cursor, Scenario, Wording};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::Moment;
@@ -18,7 +19,6 @@ use crate::shared::run::{Origin, Play, Selection, Surroundings};
 use crate::shared::ui;
 use crate::shared::words::{Language, tr};
 use crate::tools::saved::trail::Place;
-use lockstep_core::story;
 
 /// Returns the home page.
 fn welcomed() -> Model {

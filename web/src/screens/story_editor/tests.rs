@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::scenario::{Answer, Caption, Question, Wording, Words};
 use lockstep_core::sim::process::NodeId;
 
@@ -17,7 +18,6 @@ use crate::shared::run::{Origin, Play};
 use crate::shared::words::Language;
 use crate::tools::saved::trail::Place;
 use crate::tools::saved::{self, Kept};
-use lockstep_core::story;
 
 /// Returns a page whose run has no captions, at a time.
 fn silent(time_us: u64) -> Model {

@@ -204,10 +204,10 @@ impl Watch {
 mod tests {
     use super::*;
     use lockstep_core::lab::{Choice, LabConfig, Session};
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::process::NodeId;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
-    use lockstep_core::story;
 
     fn under_load() -> Session {
         let config = LabConfig { clients: 2, load_us: Some(20_000), ..LabConfig::default() };

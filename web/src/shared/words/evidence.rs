@@ -61,9 +61,9 @@ mod tests {
     use lockstep_core::lab::Session;
     use lockstep_core::labs::cache::protocol::bug::Bug;
     use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
-    use lockstep_core::story;
 
     /// Runs a story to its end.
     fn at_end(story: Story) -> Session {

@@ -247,7 +247,7 @@ fn scenario(language: Language, link: &str) -> Result<Scenario, String> {
 mod tests {
     use super::*;
     use lockstep_core::scenario::gallery::Story;
-    use lockstep_core::story;
+    use lockstep_core::scenario::story;
 
     fn ask(errand: &Errand) -> Answer {
         let file = errand.file().unwrap_or_default().to_vec();

@@ -1,6 +1,7 @@
 //! Tests of the manual mode through the whole page.
 
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::scenario::story;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
 
@@ -19,7 +20,6 @@ use crate::shared::geometry::inbox::{Inboxes, Label};
 use crate::shared::geometry::{Area, Font, Form};
 use crate::shared::run::{self, Play, Reason};
 use crate::tools::moves;
-use lockstep_core::story;
 
 /// The stage's room on a projector of 1280 × 720.
 const PROJECTOR_PX: [u32; 2] = [1_240, 490];

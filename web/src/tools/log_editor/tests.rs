@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 
 use super::terms::read;
 use super::*;
@@ -12,7 +13,6 @@ use crate::app::view::rendered::Rendered;
 use crate::labs::report::{Report, Sentence};
 use crate::shared::words::Language;
 use crate::tools::{by_hand, moves};
-use lockstep_core::story;
 
 /// Opens a cluster in the manual mode.
 fn by_hand(config: &str) -> Model {

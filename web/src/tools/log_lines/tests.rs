@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::{Choice, Lab, LabConfig, Session};
 use lockstep_core::scenario::LogLine;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 
@@ -16,7 +17,6 @@ use crate::labs::first_story;
 use crate::shared::words::Language;
 use crate::tools::inspect::Tab;
 use crate::tools::search::{self, Filter};
-use lockstep_core::story;
 
 const OPEN: Action = Action::Page(Page::LogLines(NodeId(0)));
 

@@ -172,9 +172,9 @@ pub(super) fn round(highest: f64) -> f64 {
 mod tests {
     use lockstep_core::lab::Session;
     use lockstep_core::lab::metrics::Survey;
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::run::Goal;
     use lockstep_core::sim::time::Moment;
-    use lockstep_core::story;
 
     use super::*;
 

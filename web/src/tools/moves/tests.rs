@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Choice;
 use lockstep_core::scenario::Caption;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 
 use super::Action;
@@ -14,7 +15,6 @@ use crate::app::view::rendered::Rendered;
 use crate::player::interventions::{self, Way};
 use crate::player::timeline::Frame;
 use crate::shared::run::Reason;
-use lockstep_core::story;
 
 fn send(model: &mut Model, action: Action) {
     act(model, [Any::Moves(action)]);

@@ -3,6 +3,7 @@
 use lockstep_core::labs::cache::protocol as cache;
 use lockstep_core::labs::locks::protocol as lock;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 
 use super::*;
 use crate::app::action::{Action, Page};
@@ -11,7 +12,6 @@ use crate::app::update::tests::{act, page};
 use crate::app::view::rendered::Rendered;
 use crate::shared::words::Language;
 use crate::tools::settings::Pane;
-use lockstep_core::story;
 
 fn set(new_run: &mut NewRun, field: Field, text: &str) {
     let place = Field::ALL.iter().position(|other| *other == field).expect("a field");

@@ -280,8 +280,8 @@ pub enum Entry {
 mod tests {
     use lockstep_core::scenario::Cursor;
     use lockstep_core::scenario::gallery::Story;
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::time::Moment;
-    use lockstep_core::story;
 
     use super::*;
     use crate::tools::saved::draft::Draft;

@@ -170,8 +170,8 @@ mod tests {
     use super::*;
     use crate::tools::search::target::breakpoints;
     use lockstep_core::analysis::landmark::Landmark;
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::run::Goal;
-    use lockstep_core::story;
 
     fn events() -> (Names, Vec<Event>) {
         let mut session = story!("minority-leader").scenario().open();

@@ -241,9 +241,9 @@ impl Listing {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use lockstep_core::scenario::story;
     use lockstep_core::sim::event::EventId;
     use lockstep_core::sim::run::Goal;
-    use lockstep_core::story;
 
     fn session(steps: u64) -> Session {
         let mut session = story!("leader-crash").scenario().open();

@@ -1,6 +1,7 @@
 //! Tests of the search's controls, and of what the details say about its results.
 
 use lockstep_core::analysis::condition::Occasion;
+use lockstep_core::scenario::story;
 
 use crate::app::action::{Action as Any, Open};
 use crate::app::model::{Model, Notice};
@@ -13,7 +14,6 @@ use crate::app::view::rendered::Rendered;
 use crate::shared::run::{Replay, Selection};
 use crate::tools::inspect::Tab;
 use crate::tools::search::{Action, Filter, Finding, Target};
-use lockstep_core::story;
 
 fn search(model: &mut Model, action: Action) {
     click(model, Any::Search(action));

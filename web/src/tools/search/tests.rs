@@ -7,6 +7,7 @@ use lockstep_core::lab::cluster::Rule;
 use lockstep_core::lab::{Event, EventKind, Lab};
 use lockstep_core::raft::note::TraceEvent;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open, Page};
@@ -21,7 +22,6 @@ use crate::tools::branches;
 use crate::tools::inspect::Tab;
 use crate::tools::search::target::failure_of;
 use crate::tools::search::{Action as SearchAction, Filter, Finding, Target};
-use lockstep_core::story;
 
 fn does(model: &mut Model, action: SearchAction) {
     act(model, [Action::Search(action)]);

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 
 use super::*;
@@ -21,7 +22,6 @@ use crate::shared::run::Origin;
 use crate::shared::run::embed::Embed;
 use crate::shared::words::Language;
 use crate::tools::{by_hand, moves, new_run};
-use lockstep_core::story;
 
 const N: Counted = Counted::Named("replicas");
 const R: Counted = Counted::Named("read_replies");

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::tuning::{Options, Stage, Timeouts, Unsearchable};
 
 use crate::app::action::{Action as PageAction, Open};
@@ -17,7 +18,6 @@ use crate::shared::worker::{Errand, carry_out};
 use crate::tools::settings::Pane;
 use crate::tools::tuning::words::milliseconds;
 use crate::tools::tuning::{Action, Status, Tuning};
-use lockstep_core::story;
 
 fn tune(model: &mut Model, actions: impl IntoIterator<Item = Action>) -> Vec<Effect> {
     act(model, actions.into_iter().map(PageAction::Tuning))

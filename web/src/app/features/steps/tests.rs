@@ -3,6 +3,7 @@
 use lockstep_core::lab::{Choice, Lab, LabConfig};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::rules::EngineVersion;
 
@@ -24,7 +25,6 @@ use crate::tools::moves;
 use crate::tools::quiz::Quiz;
 use crate::tools::settings::replay::Wanted;
 use crate::tools::settings::{self, count};
-use lockstep_core::story;
 
 const PARTITION: [&str; 4] = ["partition", "write", "write", "partition"];
 const N3: NodeId = NodeId(2);

@@ -5,6 +5,7 @@ use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::Target;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 
 use super::browser::{Browser, CHANGED};
@@ -24,7 +25,6 @@ use crate::store::{Entries, Kind};
 use crate::tools::saved;
 use crate::tools::saved::draft::Draft;
 use crate::tools::saved::trail::{self, MAX_LAST};
-use lockstep_core::story;
 
 /// A story's draft, as the sixth release stored it.
 const RELEASED_DRAFT: &str = "last:own gVx397B9yT0OQDAYANAiYvUzSuQ7gNjEGQziDI02QaRN2orUZOU\

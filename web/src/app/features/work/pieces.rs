@@ -7,6 +7,7 @@ use lockstep_core::list::{List, Target};
 use lockstep_core::problems::{self, Address, Set};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 
 use super::browser::Browser;
 use crate::app::action::{Action, Page};
@@ -20,7 +21,6 @@ use crate::shared::worker::futures::pack;
 use crate::shared::worker::test::{Found, Reply, Subject, Tally, Work};
 use crate::store::Kind;
 use crate::tools::saved;
-use lockstep_core::story;
 
 const CHAPTERS: [(&str, &str); 2] =
     [("log", "problem=raft-append&seed=1"), ("paxos", "problem=paxos-value&seed=1")];

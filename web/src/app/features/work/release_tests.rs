@@ -5,13 +5,13 @@
 
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::story;
 
 use super::browser::Browser;
 use crate::app::action::Action;
 use crate::screens::chapters::Chapter;
 use crate::screens::exercise;
 use crate::store::Entries;
-use lockstep_core::story;
 
 const ENGINE_1: &str = include_str!("../../../../../tests/storage/engine-1.json");
 const ENGINE_3: &str = include_str!("../../../../../tests/storage/engine-3.json");

@@ -3,6 +3,7 @@
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::CacheState;
+use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 
 use crate::app::action::{Action, Open};
@@ -12,7 +13,6 @@ use crate::app::view::rendered::Rendered;
 use crate::labs::cache::coherence::Look;
 use crate::labs::head;
 use crate::shared::words::Language;
-use lockstep_core::story;
 
 /// Opens a run of three caches in which every message takes 5 ms. `config` has further fields, each
 /// with a comma before it. A step of the script is a time in milliseconds and the rest of a choice.

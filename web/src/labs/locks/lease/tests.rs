@@ -16,7 +16,7 @@ use crate::shared::geometry::Room;
 use crate::shared::geometry::area::assert_apart;
 
 const PAUSED_CLIENT: &str =
-    include_str!("../../../../../core/src/labs/locks/stories/lock-paused-client.json");
+    include_str!("../../../../../core/labs/locks/stories/lock-paused-client.json");
 
 fn story_at(name: &str, time_ms: u64) -> Model {
     let mut model = page();

@@ -23,7 +23,7 @@ fn opened(text: &str, time_us: u64) -> Model {
 
 /// Renders one of the lab's stories at a time in milliseconds.
 fn story(name: &str, time_ms: u64) -> Rendered {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/src/labs/queue/stories");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/labs/queue/stories");
     let text = std::fs::read_to_string(format!("{folder}/{name}.json")).expect("it exists");
     Rendered::of(&opened(&text, time_ms * 1_000))
 }

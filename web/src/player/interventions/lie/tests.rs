@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::{Lab, LabConfig};
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 
 use super::*;
 use crate::app::action::{Action, Open};
@@ -9,7 +10,6 @@ use crate::app::model::{Model, Notice};
 use crate::app::update::tests::{act, page, seek};
 use crate::player::interventions::{Action as Act, Command};
 use crate::shared::words::Language;
-use lockstep_core::story;
 
 /// Opens a story in the laboratory, and makes the leader at `time_us` lie.
 fn with_lying_leader(story: Story, time_us: u64) -> (Model, NodeId) {

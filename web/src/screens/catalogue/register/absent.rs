@@ -2,9 +2,10 @@
 //!
 //! Remove a subject when a story covers it. A test fails if one of its terms is also a story's.
 
+use lockstep_core::scenario::story;
+
 use crate::screens::catalogue::absent::Absent;
 use crate::shared::words::text;
-use lockstep_core::story;
 
 pub(in crate::screens::catalogue) static ABSENT: &[Absent] = &[
     // Election and mutual exclusion.

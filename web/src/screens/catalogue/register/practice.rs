@@ -2,12 +2,12 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::story;
 
 use crate::screens::catalogue::practised::Practised;
 use crate::screens::catalogue::register::topics::{ELECTION, EXAMS, REPLICATION, SPLIT_BRAIN};
 use crate::screens::catalogue::shelves::Topic;
 use crate::shared::words::text;
-use lockstep_core::story;
 
 /// The questions that the stories' `.about.jsonc` files list.
 pub(crate) static PRACTISED: &[Practised] =

@@ -1,9 +1,9 @@
 //! The row of the allowed moves, and the form of the move that is being put together.
 
-use lockstep_core::analysis::goal::value_names;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Choice, LabConfig, Names, Session};
 use lockstep_core::scenario::exercise::MoveKind;
+use lockstep_core::scenario::goal::value_names;
 use lockstep_core::sim::place::Place;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;

@@ -1,0 +1,116 @@
+//! Lists: stories, exercises and links in a lecturer's order, handed out as one link.
+//!
+//! A list's exercises, challenges and sets of problems are its *tasks*. A student hands them in
+//! together.
+//!
+//! - `hand_in`: one student's hand-ins for a list, and their link.
+//! - `link`: the list's link.
+//! - `target`: the thing that an item opens.
+
+mod hand_in;
+pub(crate) mod link;
+mod target;
+
+pub use hand_in::ListHandIn;
+pub use link::LINK_PREFIX;
+pub use target::Target;
+
+use lockstep_scenario::InputError;
+
+/// The most items of a list.
+pub const MAX_ITEMS: usize = 60;
+/// The most exercises and challenges among them.
+pub const MAX_TASKS: usize = 20;
+/// The most characters of a list's or an item's name.
+pub const MAX_NAME_CHARS: usize = 80;
+
+/// A named sequence of items.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct List {
+    /// The name, which may be empty.
+    pub name: String,
+    /// The items, in the order in which they are played.
+    pub items: Vec<Item>,
+}
+
+/// An entry of a list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Item {
+    /// The thing that it opens.
+    pub target: Target,
+    /// The lecturer's name for it. If it is empty, the target's own title is shown.
+    pub name: String,
+}
+
+/// The reason why something is not added to a list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// The text is no link to a run, story, exercise, challenge or comparison.
+    NoLockstepLink,
+    /// The link does not open.
+    Link(InputError),
+    /// The link is that of a list.
+    Nested,
+    /// The link is an exercise with its solution: a draft, or a student's hand-in.
+    Solution,
+    /// The item with this index is the same.
+    Repeated(usize),
+    /// The exercise with this index has the same title and task, by which marking tells a
+    /// student's hand-ins apart.
+    SameWording(usize),
+    /// The list has [`MAX_ITEMS`].
+    TooManyItems,
+    /// The list has [`MAX_TASKS`].
+    TooManyTasks,
+    /// The list's link would exceed [`LONGEST_LINK`](lockstep_scenario::link::LONGEST_LINK).
+    TooLong,
+}
+
+impl List {
+    /// Appends an item without a name of its own.
+    ///
+    /// # Errors
+    /// If the list cannot take it. The list then stays as it was.
+    pub fn add(&mut self, target: Target) -> Result<(), Refusal> {
+        self.admit(&target)?;
+        self.items.push(Item { target, name: String::new() });
+        if !self.has_room_for_names() {
+            self.items.pop();
+            return Err(Refusal::TooLong);
+        }
+        Ok(())
+    }
+
+    /// Returns the index of the item that opens `target`.
+    #[must_use]
+    pub fn position(&self, target: &Target) -> Option<usize> {
+        self.items.iter().position(|item| item.target == *target)
+    }
+
+    /// Lists the exercises and challenges, each after its index.
+    pub fn tasks(&self) -> impl Iterator<Item = (usize, &Item)> {
+        self.items.iter().enumerate().filter(|(_, item)| item.target.is_task())
+    }
+
+    /// Checks that `target` can follow the items.
+    fn admit(&self, target: &Target) -> Result<(), Refusal> {
+        if let Some(index) = self.position(target) {
+            return Err(Refusal::Repeated(index));
+        }
+        if self.items.len() >= MAX_ITEMS {
+            return Err(Refusal::TooManyItems);
+        }
+        if target.is_task() && self.tasks().count() >= MAX_TASKS {
+            return Err(Refusal::TooManyTasks);
+        }
+        let Some(own) = wording(target) else { return Ok(()) };
+        let is_twin = |item: &Item| wording(&item.target).as_ref() == Some(&own);
+        self.items.iter().position(is_twin).map_or(Ok(()), |it| Err(Refusal::SameWording(it)))
+    }
+}
+
+/// Returns an exercise's English title and task.
+fn wording(target: &Target) -> Option<(String, String)> {
+    let scenario = target.untranslated_exercise()?;
+    Some((scenario.title.english, scenario.exercise?.task.english))
+}

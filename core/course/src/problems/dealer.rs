@@ -1,0 +1,126 @@
+//! The work that all kinds share: drawing until a situation tells something, and telling it.
+
+use lockstep_kernel::random::RandomStream;
+use lockstep_scenario::show::Picture;
+use lockstep_scenario::{self as scenario, Question, Wording};
+use lockstep_words::{Translator, say};
+
+use super::rng::Rng;
+use super::script::Script;
+use super::{Address, Answer, Deal, Lesson, Sequel, Sheet};
+
+/// The most scripts that are tried. No kind comes near it.
+const MAX_ATTEMPTS: u64 = 100_000;
+
+/// The facts of one kind's situation.
+pub(super) trait Dealer: Sized {
+    /// The shapes that an answer can have.
+    type Shape: Copy + 'static;
+    /// The shapes, each as often as it is to be drawn.
+    const SHAPES: &'static [Self::Shape];
+    /// The picture of its stories, unless that is the lab's own.
+    const PICTURE: Option<Picture>;
+
+    /// Writes a script. Returns `None` if its answer has another shape.
+    fn draw(shape: Self::Shape, rng: &mut Rng) -> Option<Dealt<Self>>;
+
+    /// Puts a situation into words and boxes.
+    fn sheet(dealt: &Dealt<Self>, language: impl Translator) -> Sheet;
+
+    /// Finds out what a wrong answer does.
+    fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson;
+}
+
+/// A situation, played up to its answer.
+pub(super) struct Dealt<Facts> {
+    pub(super) facts: Facts,
+    pub(super) script: Script,
+    pub(super) right: Answer,
+    /// The answer of each usual misconception.
+    pub(super) mistakes: Vec<Answer>,
+}
+
+/// Deals a problem of the kind `D`.
+pub(super) fn deal<D: Dealer, L: Translator>(
+    Address { kind, seed }: Address,
+    given: Option<Answer>,
+    language: L,
+) -> Deal {
+    let stream = RandomStream::new(seed).stream(kind as u64);
+    let shape = *Rng::new(stream).pick(D::SHAPES).expect("a kind has a shape");
+    let mut drawn =
+        (0..MAX_ATTEMPTS).filter_map(|it| D::draw(shape, &mut Rng::new(stream.stream(it))));
+    let is_telling = |it: &Dealt<D>| it.mistakes.iter().any(|mistake| *mistake != it.right);
+    let mut dealt = drawn.find(is_telling).expect("every shape can be reached");
+    let (sheet, right) = (D::sheet(&dealt, language), dealt.right);
+    let mut lesson = given.filter(|it| *it != right).map(|it| D::lesson(&dealt, it, language));
+    let title = Wording::one(language.translate(kind.title()));
+    if let Some(Lesson { sequel: Some(Sequel::Harm(run) | Sequel::Proof(run)), .. }) = &mut lesson {
+        run.title = title.clone();
+    }
+    let [question, answer] = [[&sheet.setting, &sheet.question], [&sheet.verdict, &sheet.reason]]
+        .map(|texts| language.sentences(&texts.map(String::clone)));
+    dealt.script.tell(question, answer);
+    let mut scenario = dealt.script.story(D::PICTURE);
+    scenario.title = title;
+    scenario.captions[0].ask = Some(ask(&sheet, right, &dealt.mistakes, language));
+    Deal { sheet, right, scenario, lesson }
+}
+
+/// Returns the question of a problem's story, which offers the right answer and the usual mistakes.
+fn ask(sheet: &Sheet, right: Answer, mistakes: &[Answer], language: impl Translator) -> Question {
+    let mut offered = vec![right];
+    for mistake in mistakes {
+        if let Err(place) = offered.binary_search(mistake) {
+            offered.insert(place, *mistake);
+        }
+    }
+    Question::new(scenario::Answer::Written {
+        all: offered.iter().map(|it| Wording::one(sheet.name(*it, language))).collect(),
+        right: offered.partition_point(|it| *it < right),
+    })
+}
+
+impl Lesson {
+    /// Returns the lesson of an answer that does harm in a script, which `harm` describes.
+    pub(super) fn harm<D: Dealer>(mut script: Script, harm: String) -> Self {
+        script.say(harm.clone());
+        Self { remark: harm, sequel: Some(Sequel::Harm(script.story(D::PICTURE).into())) }
+    }
+
+    /// Returns the lesson of an answer that does harm only in a run that looks the same to `node`.
+    pub(super) fn twin<D: Dealer>(
+        script: Script,
+        harm: String,
+        node: impl ToString,
+        language: impl Translator,
+    ) -> Self {
+        let node = node.to_string();
+        let remark = say!(
+            language,
+            "Nothing breaks this time. But {node} cannot tell this run from one in which it does.",
+            node
+        );
+        Self { remark, ..Self::harm::<D>(script, harm) }
+    }
+
+    /// Returns the lesson of an answer whose harm only the story of a bug shows.
+    pub(super) fn like_bug(bug: &'static str, language: impl Translator) -> Self {
+        let remark = say!(
+            language,
+            "Your answer does no visible harm here, but another run shows what such a mistake \
+                 can do."
+        );
+        Self { remark, sequel: Some(Sequel::Bug(bug)) }
+    }
+
+    /// Returns the lesson of an answer that is only too cautious, so that no run can go wrong.
+    pub(super) const fn cautious(remark: String) -> Self {
+        Self { remark, sequel: None }
+    }
+
+    /// Puts a sentence that names the mistake before the remark.
+    pub(super) fn after(self, mistake: String, language: impl Translator) -> Self {
+        Self { remark: language.sentences(&[mistake, self.remark]), ..self }
+    }
+}

@@ -1,0 +1,146 @@
+//! The harm of a wrong answer: a stale copy, or a write that is never written back.
+
+use lockstep_framework::lab::Choice;
+use lockstep_framework::lab::machine::AnyRequest;
+use lockstep_framework::labs::cache::protocol::operation::Operation;
+use lockstep_kernel::decision::Decision;
+use lockstep_kernel::process::NodeId;
+use lockstep_words::{Translator, say};
+
+use super::{Access, COUNT, E, FIRST_MESSAGE, I, M, MESSAGES, S, States, X, access, states};
+use crate::problems::dealer::Dealt;
+use crate::problems::script::Script;
+use crate::problems::{Answer, Lesson};
+
+/// The decision that gives each state.
+const DECISIONS: [Decision; 4] =
+    [Decision::Invalid, Decision::Shared, Decision::Exclusive, Decision::Modified];
+
+/// For each of the [`MESSAGES`], a bug whose story shows what happens without it.
+const OMISSIONS: [&str; 4] =
+    ["invalidation_ignored", "shared_written", "memory_read_while_owned", "sharer_forgotten"];
+
+/// Finds out what a wrong answer does.
+pub(super) fn of(dealt: &Dealt<Access>, given: Answer, language: impl Translator) -> Lesson {
+    let Access { node, case, .. } = dealt.facts;
+    let missing = dealt.right.minus(given);
+    let given = [0, 1, 2].map(|nth| (I..=M).find(|it| given.has(4 * nth + it)).unwrap_or(I));
+    let right = states(&dealt.script).unwrap_or(given);
+    if given == right {
+        return of_messages(missing, language);
+    }
+    let mut script = played(dealt, (right, given));
+    script.say(say!(language, "Suppose that the copies get the states that you have tapped."));
+    let caches = || (0..COUNT).map(NodeId);
+    let owner = caches().find(|it| given[it.index()] >= E);
+    let writer = owner.or(case.is_write().then_some(node));
+    let reader = caches().find(|it| Some(*it) != writer && given[it.index()] != I);
+    let unlisted = caches().find(|it| given[it.index()] != I && right[it.index()] == I);
+    let unasked = say!(language, "Only a cache that asks gets a copy.");
+    let harm = match (writer.zip(reader), unlisted) {
+        (Some((writer, reader)), _) if owner.is_some() => {
+            access(&mut script, writer, true);
+            let rule = say!(language, "An Exclusive or Modified copy must be the only one.");
+            language.sentences(&[rule, stale_read(&mut script, writer, reader, language)])
+        }
+        (Some((writer, reader)), _) => stale_read(&mut script, writer, reader, language),
+        (None, Some(reader)) if !case.is_write() => {
+            access(&mut script, node, true);
+            language.sentences(&[unasked.clone(), stale_read(&mut script, node, reader, language)])
+        }
+        _ if case.is_write() && given[node.index()] != M => {
+            let reader = NodeId((node.0 + 1) % COUNT);
+            script.ask(node, Operation::Evict(X.line));
+            script.settle();
+            access(&mut script, reader, false);
+            let [writer, reader] = [node, reader].map(|it| script.name(it));
+            say!(
+                language,
+                "With your answer, {writer} drops its copy without writing it back, and {reader} \
+                 reads the old value.",
+                writer,
+                reader
+            )
+        }
+        _ => String::new(),
+    };
+    match script.fails("data_value") {
+        true => Lesson::harm::<Access>(script, harm),
+        false if case.is_write() => Lesson::like_bug("write_back_without_data", language),
+        false if unlisted.is_some() => {
+            Lesson::like_bug("sharer_forgotten", language).after(unasked, language)
+        }
+        false if caches().any(|it| given[it.index()] == I && right[it.index()] != I) => {
+            Lesson::cautious(say!(
+                language,
+                "Your answer is too cautious. It breaks nothing, but a read takes no copy away: \
+                 that would only cause another miss."
+            ))
+        }
+        // What is left is a lone reader's copy, as Shared or as Modified.
+        false if given[node.index()] == S => Lesson::cautious(say!(
+            language,
+            "Your answer is too cautious. It breaks nothing, but a write would then need a message."
+        )),
+        false => Lesson::cautious(say!(
+            language,
+            "Your answer is too cautious. It breaks nothing, but a Modified copy would be written \
+             back although nobody has changed it."
+        )),
+    }
+}
+
+/// Returns the lesson of right states with wrong messages, of which some may be `missing`.
+fn of_messages(missing: Answer, language: impl Translator) -> Lesson {
+    let Some(nth) = missing.picks().find_map(|it| it.checked_sub(FIRST_MESSAGE)) else {
+        return Lesson::cautious(say!(
+            language,
+            "Your answer is too cautious. It breaks nothing, but these states need fewer messages."
+        ));
+    };
+    let (message, bug) = (MESSAGES[usize::from(nth)], OMISSIONS[usize::from(nth)]);
+    let mistake = say!(language, "Your states are right, but they need {message}.", message);
+    Lesson::like_bug(bug, language).after(mistake, language)
+}
+
+/// Lets a cache read after another's write, and describes the harm if it gets the old value.
+fn stale_read(
+    script: &mut Script,
+    writer: NodeId,
+    reader: NodeId,
+    language: impl Translator,
+) -> String {
+    access(script, reader, false);
+    let [writer, reader] = [writer, reader].map(|it| script.name(it));
+    say!(
+        language,
+        "With your answer, {reader} does not hear of the write by {writer}, and reads the old \
+         value.",
+        reader,
+        writer
+    )
+}
+
+/// Returns the run after the access, in which the caches have the `given` states. Only the reader
+/// or writer gets the newest value.
+fn played(dealt: &Dealt<Access>, (right, given): (States, States)) -> Script {
+    let mut script = dealt.script.copy();
+    let [old, new] = [&dealt.script.frozen(), &script].map(last_written);
+    for node in (0..COUNT).map(NodeId).filter(|it| given[it.index()] != right[it.index()]) {
+        let value = if node == dealt.facts.node { new } else { old };
+        script.overrule(node, DECISIONS[usize::from(given[node.index()])], value);
+    }
+    script.wait_ms(1);
+    script
+}
+
+/// Returns the value of a run's last write.
+fn last_written(script: &Script) -> u32 {
+    let written = |(_, choice): &(_, Choice)| match choice {
+        Choice::Operate { operation: AnyRequest::Cache(Operation::Write(_, value)), .. } => {
+            Some(*value)
+        }
+        _ => None,
+    };
+    script.session.choices().iter().rev().find_map(written).unwrap_or(0)
+}

@@ -1,0 +1,250 @@
+//! Which read is not linearizable, if any? The misconceptions: the order of the calls decides, and
+//! anything goes during a write.
+
+use lockstep_framework::check::linearizability::Verdict;
+use lockstep_framework::lab::linearizability::HistoryJudge;
+use lockstep_framework::lab::machine::AnyRequest;
+use lockstep_framework::lab::view::OperationView;
+use lockstep_framework::lab::{Choice, Lab};
+use lockstep_framework::raft::participant::Timer;
+use lockstep_framework::raft::setting::Reads;
+use lockstep_framework::raft::store::{self, Operation};
+use lockstep_kernel::process::NodeId;
+use lockstep_kernel::time::MILLISECOND_US;
+use lockstep_scenario::show::Picture;
+use lockstep_words::{Translator, say};
+
+use crate::problems::dealer::{Dealer, Dealt};
+use crate::problems::rng::Rng;
+use crate::problems::script::{Script, config, link};
+use crate::problems::{Answer, Board, Cell, Lesson, Part, Row, Sheet};
+
+const LEADER: NodeId = NodeId(0);
+const WRITER: NodeId = NodeId(3);
+const READERS: [NodeId; 2] = [NodeId(4), NodeId(5)];
+const COLUMNS: u8 = 12;
+const COLUMN_MS: u64 = 20;
+/// The columns that a read takes.
+const READ: u8 = 3;
+/// The time from a write's arrival until it is committed.
+const COMMIT_MS: u64 = 22;
+/// The names of the reads, in the order of their answers. A pick is one of them, or [`NONE`].
+const LETTERS: [&str; 4] = ["A", "B", "C", "D"];
+const NONE: u8 = 4;
+
+/// The way in which a history is not linearizable.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::problems) enum Fault {
+    None,
+    /// A read returns the old value after another has returned the new one.
+    Reversal,
+    /// A read returns the old value after the write has ended.
+    Stale,
+}
+
+/// A request, from its first column up to the one after its last.
+#[derive(Clone, Copy)]
+struct Bar {
+    client: NodeId,
+    from: u8,
+    to: u8,
+    is_new: bool,
+}
+
+/// A write of x = 2, and four local reads in the order of their answers.
+pub(in crate::problems) struct History {
+    write: Bar,
+    reads: Vec<Bar>,
+    fault: Fault,
+}
+
+/// Sends a request to a server, over links with these delays.
+fn send(script: &mut Script, ends: [NodeId; 2], operation: Operation, delays_ms: [u64; 2]) {
+    let [client, server] = ends;
+    for ((from, to), delay_ms) in [(client, server), (server, client)].into_iter().zip(delays_ms) {
+        script.act(Choice::Link { from, to, both_ways: false, settings: link(delay_ms) });
+    }
+    script.ask(client, AnyRequest::Connect(server));
+    script.ask(client, operation);
+}
+
+/// Plays the requests. A read goes to the leader, or to a follower that has not heard of the
+/// commit.
+fn play(rng: &mut Rng) -> Script {
+    let mut config = config(Lab::Raft);
+    (config.servers, config.clients, config.features.reads) = (3, 3, Reads::Local);
+    let mut script = Script::new(&config);
+    script.fire(LEADER, Timer::Election);
+    script.settle();
+    send(&mut script, [WRITER, LEADER], Operation::Put("x".into(), "1".into()), [10, 10]);
+    script.settle();
+    script.fire(LEADER, Timer::Heartbeat);
+    script.settle();
+    let (write, length) = (rng.between(0, 2), rng.between(5, 9));
+    let reads = READERS.map(|reader| {
+        let first = rng.between(0, COLUMNS - 2 * READ);
+        (reader, [first, rng.between(first + READ, COLUMNS - READ)])
+    });
+    // A request ends 2 ms before its last column does.
+    let time_ms = |columns: u8| u64::from(columns) * COLUMN_MS - 2;
+    for column in 0..COLUMNS {
+        if column == write {
+            let there_ms = u64::from(rng.between(0, length - 2)) * COLUMN_MS + 5;
+            let delays_ms = [there_ms, time_ms(length) - COMMIT_MS - there_ms];
+            send(&mut script, [WRITER, LEADER], Operation::Put("x".into(), "2".into()), delays_ms);
+        }
+        for (reader, _) in reads.iter().filter(|it| it.1.contains(&column)) {
+            let server = NodeId(u8::from(rng.between(0, 2) == 0));
+            send(
+                &mut script,
+                [*reader, server],
+                Operation::Get("x".into()),
+                [time_ms(READ) / 2; 2],
+            );
+        }
+        script.wait_ms(COLUMN_MS);
+    }
+    script.freeze();
+    script
+}
+
+impl Dealer for History {
+    type Shape = Fault;
+    const SHAPES: &[Fault] = &[Fault::None, Fault::Reversal, Fault::Reversal, Fault::Stale];
+    const PICTURE: Option<Picture> = Some(Picture::History);
+
+    fn draw(aim: Fault, rng: &mut Rng) -> Option<Dealt<Self>> {
+        let script = play(rng);
+        let (mut writes, mut reads): (Vec<_>, Vec<_>) = script
+            .session
+            .operations()
+            .into_iter()
+            .partition(|it| it.client == script.name(WRITER));
+        reads.sort_by_key(|it| it.completed_us);
+        let start_us = reads.iter().chain(&writes[1..]).map(|it| it.invoked_us).min()?;
+        let column = |time_us: u64| (time_us - start_us).div_ceil(COLUMN_MS * MILLISECOND_US);
+        let bar = |it: &OperationView| {
+            Some(Bar {
+                client: script.session.names().id(it.client)?,
+                from: column(it.invoked_us).try_into().ok()?,
+                to: column(it.completed_us?).try_into().ok()?,
+                is_new: it.answer == Some(store::Answer::Value(Some("2".into()))),
+            })
+        };
+        let (write, bars): (_, Vec<_>) =
+            (bar(&writes[1])?, reads.iter().map(bar).collect::<Option<_>>()?);
+        // The checker gets one more read at a time.
+        let culprit = (0..).zip(reads).find_map(|(nth, read)| {
+            writes.push(read);
+            let verdict = HistoryJudge::new(script.session.config(), &writes, 10_000).finished();
+            (verdict != Verdict::Linearizable).then_some(nth)
+        });
+        let fault = match culprit.map(|it: u8| bars[usize::from(it)]) {
+            None => Fault::None,
+            Some(read) if read.from < write.to => Fault::Reversal,
+            Some(_) => Fault::Stale,
+        };
+        let first = |is_late: fn(&Bar, &Bar) -> bool| {
+            let stale = (0..).zip(&bars).find(|(_, it)| !it.is_new && is_late(it, &write));
+            Answer::of(stale.map_or(NONE, |it| it.0))
+        };
+        let mistakes =
+            vec![first(|it, write| it.from > write.from), first(|it, write| it.from >= write.to)];
+        // Bars that only touch, or end together, would leave their order open.
+        let all = || bars.iter().chain([&write]);
+        let is_clear = all().all(|one| all().filter(|it| one.to == it.to).count() == 1)
+            && all().all(|one| all().all(|it| one.to != it.from || one.client == it.client));
+        let is_mixed = bars.iter().any(|it| it.is_new) && bars.iter().any(|it| !it.is_new);
+        let (facts, right) =
+            (Self { write, reads: bars.clone(), fault }, Answer::of(culprit.unwrap_or(NONE)));
+        (fault == aim && is_clear && is_mixed).then_some(Dealt { facts, script, right, mistakes })
+    }
+
+    fn sheet(dealt: &Dealt<Self>, language: impl Translator) -> Sheet {
+        let Dealt { facts: Self { write, reads, fault }, script, right, .. } = dealt;
+        let culprit = right.picks().next().map(usize::from).filter(|it| *it < reads.len());
+        let is_before = |it: &Bar| culprit.is_some_and(|culprit| it.to <= reads[culprit].from);
+        let witness = reads.iter().position(|it| it.is_new && is_before(it));
+        let witness = witness.filter(|_| *fault == Fault::Reversal);
+        let cell = |bar: &Bar, text| Cell { span: bar.to - bar.from, ..Cell::new(bar.from, text) };
+        let read = |(nth, bar): (u8, &Bar)| {
+            let (letter, value) = (LETTERS[usize::from(nth)], 1 + u64::from(bar.is_new));
+            Cell {
+                tint: Some(value),
+                is_deciding: [culprit, witness].contains(&Some(nth.into())),
+                pick: Some(nth),
+                ..cell(bar, format!("{letter} → {value}"))
+            }
+        };
+        let reader = |client: NodeId| {
+            let own = (0..).zip(reads).filter(|(_, it)| it.client == client);
+            Row::new(script.name(client), own.map(read))
+        };
+        let is_deciding = *fault != Fault::Reversal;
+        let written =
+            Cell { tint: Some(2), is_deciding, ..cell(write, say!(language, "writes x = 2")) };
+        let time = Cell { span: COLUMNS, ..Cell::new(0, say!(language, "time →")) };
+        let rows =
+            [Row::new("", [time]).part(Part::Heading), Row::new(script.name(WRITER), [written])];
+        let [letter, earlier] = [culprit, witness].map(|it| LETTERS[it.unwrap_or(0)]);
+        let reason = match fault {
+            Fault::None => say!(
+                language,
+                "The write can take effect at one instant of its bar, with every read of 1 before \
+                 it, and every read of 2 after it."
+            ),
+            Fault::Reversal => say!(
+                language,
+                "Read {earlier} had returned 2 before read {letter} began. So the write had taken \
+                 effect, although it had not ended.",
+                earlier,
+                letter
+            ),
+            Fault::Stale => {
+                say!(language, "The write had ended before read {letter} began.", letter)
+            }
+        };
+        let picks = LETTERS.map(|letter| say!(language, "read {letter}", letter));
+        Sheet {
+            board: Board {
+                columns: COLUMNS,
+                rows: rows.into_iter().chain(READERS.map(reader)).collect(),
+            },
+            setting: say!(
+                language,
+                "At first, x = 1. A to D are reads of x, in the order in which they end. To be \
+                 linearizable, each request must take effect at one instant of its bar."
+            ),
+            question: say!(language, "Going from A to D, tap the first read that cannot."),
+            picks: picks
+                .into_iter()
+                .chain([say!(language, "None", context = "no entry or read")])
+                .collect(),
+            buttons: vec![NONE],
+            nothing: None,
+            verdict: match fault {
+                Fault::None => say!(language, "These requests are linearizable."),
+                _ => say!(language, "Read {letter} cannot return 1.", letter),
+            },
+            reason,
+            rule: "hold_read",
+        }
+    }
+
+    fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
+        if given < dealt.right {
+            return Lesson::cautious(say!(
+                language,
+                "Your answer is too cautious. It breaks nothing, but that read is possible: a \
+                 request may take effect at any instant of its bar."
+            ));
+        }
+        let lesson = Lesson::like_bug("read_without_quorum", language);
+        match given.has(NONE) {
+            true => lesson.after(say!(language, "You have let a stale read pass."), language),
+            false => {
+                lesson.after(say!(language, "An earlier read is already impossible."), language)
+            }
+        }
+    }
+}

@@ -1,0 +1,254 @@
+//! Grant, wait or deadlock? The misconceptions: a reader may overtake a waiting writer, every chain
+//! of waits is a deadlock, and only waits for holders form a cycle.
+
+use lockstep_framework::lab::numbered::AnySetting;
+use lockstep_framework::lab::{Choice, Lab, NodeName};
+use lockstep_framework::labs::locks::protocol::payload;
+use lockstep_framework::labs::locks::protocol::script::Script as Steps;
+use lockstep_framework::labs::locks::view::ResourceView;
+use lockstep_framework::raft::participant::Timer;
+use lockstep_kernel::decision::Decision;
+use lockstep_kernel::process::NodeId;
+use lockstep_scenario::show::Picture;
+use lockstep_words::{Translator, say};
+
+use crate::problems::dealer::{Dealer, Dealt};
+use crate::problems::rng::Rng;
+use crate::problems::script::{Script, config};
+use crate::problems::{Answer, Board, Cell, Lesson, Part, Row, Sheet};
+
+const SERVER: NodeId = NodeId(0);
+const CLIENTS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
+const RESOURCES: [&str; 2] = ["orders", "stock"];
+
+/// The picks.
+const GRANT: u8 = 0;
+const WAIT: u8 = 1;
+const DEADLOCK: u8 = 2;
+
+/// A request for a lock.
+#[derive(Clone, Copy)]
+struct Request {
+    client: NodeId,
+    resource: usize,
+    mode: &'static str,
+}
+
+/// The holders and waiters of each resource, and the next request.
+pub(in crate::problems) struct Table {
+    resources: Vec<ResourceView>,
+    request: Request,
+    name: NodeName,
+}
+
+fn resources(script: &Script) -> Vec<ResourceView> {
+    script.view().locks().map(|it| it.resources.clone()).unwrap_or_default()
+}
+
+/// Draws a request of a client that does not wait, for a resource that it does not hold.
+fn draw_request(script: &Script, rng: &mut Rng) -> Option<Request> {
+    let resources = resources(script);
+    let is_open = |(client, resource): &(NodeId, usize)| {
+        let name = script.name(*client);
+        resources.iter().flat_map(|it| &it.queue).all(|it| it.client != name)
+            && resources[*resource].holders.iter().all(|it| it.client != name)
+    };
+    let pairs = CLIENTS.into_iter().flat_map(|client| [(client, 0), (client, 1)]);
+    let (client, resource) = rng.pick(pairs.filter(is_open))?;
+    Some(Request { client, resource, mode: rng.pick(["s", "s", "x"])? })
+}
+
+/// Sends a request, and returns its fate.
+fn send(script: &mut Script, Request { client, resource, mode }: Request) -> Option<u8> {
+    let steps = Steps::extension(&format!("lock {} {mode}", RESOURCES[resource])).ok()?;
+    script.ask(client, payload::Request::Extend(steps));
+    script.wait_ms(30);
+    let holds =
+        resources(script)[resource].holders.iter().any(|it| it.client == script.name(client));
+    Some(match script.session.answer("cycle") != "0" {
+        true => DEADLOCK,
+        false if holds => GRANT,
+        false => WAIT,
+    })
+}
+
+impl Table {
+    /// Lists the clients that a client waits for, or would with the next request: the holders that
+    /// conflict with it if `of_holders`, and else such waiters ahead of it.
+    fn blockers(&self, client: NodeName, of_holders: bool) -> Vec<NodeName> {
+        let waits = self.resources.iter().find_map(|resource| {
+            let place = resource.queue.iter().position(|it| it.client == client)?;
+            Some((resource, place, resource.queue[place].mode))
+        });
+        let asked = &self.resources[self.request.resource];
+        let asks = (client == self.name).then_some((asked, asked.queue.len(), self.request.mode));
+        let Some((resource, place, mode)) = waits.or(asks) else { return Vec::new() };
+        let others: Vec<_> = match of_holders {
+            true => resource.holders.iter().map(|it| (it.client, it.mode)).collect(),
+            false => resource.queue[..place].iter().map(|it| (it.client, it.mode)).collect(),
+        };
+        others.into_iter().filter(|it| [mode, it.1].contains(&"x")).map(|it| it.0).collect()
+    }
+
+    /// Returns the longest chain of waits that goes on from `chain`, or a cycle if there is one.
+    fn chain(&self, chain: Vec<NodeName>) -> Vec<NodeName> {
+        let Some((last, earlier)) =
+            chain.split_last().filter(|(it, earlier)| !earlier.contains(it))
+        else {
+            return chain;
+        };
+        let next = [true, false].into_iter().flat_map(|it| self.blockers(*last, it));
+        let chains = next.map(|next| self.chain([earlier, &[*last, next]].concat()));
+        chains.max_by_key(|it| (it.first() == it.last(), it.len())).unwrap_or(chain)
+    }
+}
+
+impl Dealer for Table {
+    /// The answer, and whether a waiter must be among the request's reasons.
+    type Shape = (u8, bool);
+    const SHAPES: &[(u8, bool)] = &[
+        (GRANT, false),
+        (GRANT, false),
+        (WAIT, false),
+        (WAIT, true),
+        (WAIT, true),
+        (DEADLOCK, false),
+        (DEADLOCK, false),
+        (DEADLOCK, true),
+    ];
+    const PICTURE: Option<Picture> = Some(Picture::Locks);
+
+    fn draw((aim, is_queued): (u8, bool), rng: &mut Rng) -> Option<Dealt<Self>> {
+        let mut config = config(Lab::Locks);
+        config.servers = 1;
+        let locks = config.locks_mut()?;
+        (locks.resources, locks.features.overtaking) = (RESOURCES.map(Into::into).into(), false);
+        let mut script = Script::new(&config);
+        script.fire(SERVER, Timer::Election);
+        script.wait_ms(10);
+        for _ in 0..rng.between(3, 4) {
+            let request = draw_request(&script, rng)?;
+            send(&mut script, request).filter(|fate| *fate != DEADLOCK)?;
+        }
+        script.freeze();
+        let request = draw_request(&script, rng)?;
+        let facts =
+            Self { resources: resources(&script), request, name: script.name(request.client) };
+        let right = send(&mut script, request).filter(|fate| *fate == aim)?;
+        let by_holders = if facts.blockers(facts.name, true).is_empty() { GRANT } else { WAIT };
+        let waiters = facts.resources.iter().any(|it| !it.queue.is_empty());
+        let has_shape = match aim {
+            GRANT => waiters,
+            _ if is_queued => by_holders == GRANT,
+            _ => by_holders == WAIT && facts.chain(vec![facts.name]).len() > 2,
+        };
+        let mistakes = [by_holders, WAIT, DEADLOCK].map(Answer::of).into();
+        has_shape.then_some(Dealt { facts, script, right: Answer::of(right), mistakes })
+    }
+
+    fn sheet(dealt: &Dealt<Self>, language: impl Translator) -> Sheet {
+        let Dealt { facts, right, .. } = dealt;
+        let (client, resource) = (facts.name, RESOURCES[facts.request.resource]);
+        let chain = facts.chain(vec![client]);
+        let cell = |column: u8, name: NodeName, mode: &str, is_asked: bool| {
+            let (detail, tint) = match mode {
+                "x" => (say!(language, "exclusive"), 2),
+                _ => (say!(language, "shared"), 1),
+            };
+            let is_deciding = if right.has(GRANT) { is_asked } else { chain.contains(&name) };
+            Cell { detail, tint: Some(tint), is_deciding, ..Cell::new(column, name) }
+        };
+        let mut rows = Vec::new();
+        for (nth, ResourceView { name, holders, queue, .. }) in facts.resources.iter().enumerate() {
+            let is_asked = nth == facts.request.resource;
+            let holders = (0..).zip(holders).map(|(at, it)| cell(at, it.client, it.mode, is_asked));
+            let waiters = (0..).zip(queue).map(|(at, it)| cell(at, it.client, it.mode, is_asked));
+            rows.push(Row::new(name, []).part(Part::Heading));
+            rows.push(Row::new(say!(language, "held by"), holders));
+            let waiters = waiters.map(|cell| Cell { is_open: true, ..cell });
+            rows.extend((!queue.is_empty()).then(|| {
+                Row::new(say!(language, "waiting", context = "a row of a problem"), waiters)
+            }));
+        }
+        let waits = Vec::from_iter(chain.iter().map(NodeName::to_string)).join(" → ");
+        let (verdict, reason, rule) = match right.picks().next() {
+            Some(GRANT) => (
+                say!(language, "{client} gets the lock.", client),
+                say!(language, "No holder or waiter of {resource} conflicts with it.", resource),
+                "grant_lock",
+            ),
+            Some(WAIT) => (
+                say!(language, "{client} waits, without a deadlock.", client),
+                say!(language, "The waits end at a client that can go on: {waits}.", waits),
+                "grant_lock",
+            ),
+            _ => (
+                say!(language, "This request closes a deadlock."),
+                say!(language, "The waits form a cycle: {waits}.", waits),
+                "find_deadlock",
+            ),
+        };
+        let request = match facts.request.mode {
+            "x" => {
+                say!(language, "{client} wants an exclusive lock on {resource}.", client, resource)
+            }
+            _ => say!(language, "{client} wants a shared lock on {resource}.", client, resource),
+        };
+        Sheet {
+            board: Board { columns: 3, rows },
+            setting: say!(
+                language,
+                "Waiters stand in line from the left. No request passes a waiter that conflicts \
+                 with it. A client that waits releases nothing."
+            ),
+            question: language.sentences(&[request, say!(language, "What happens?")]),
+            picks: vec![
+                say!(language, "Granted"),
+                say!(language, "It just waits"),
+                say!(language, "Deadlock"),
+            ],
+            buttons: vec![GRANT, WAIT, DEADLOCK],
+            nothing: None,
+            verdict,
+            reason,
+            rule,
+        }
+    }
+
+    fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
+        let Dealt { facts, right, .. } = dealt;
+        let (mut script, client) = (dealt.script.frozen(), facts.name);
+        if given.has(GRANT) {
+            let Some(holder) = facts.blockers(client, true).pop() else {
+                return Lesson::like_bug("readers_overtake", language);
+            };
+            script.say(say!(language, "Suppose that the server grants {client} the lock.", client));
+            script.overrule(SERVER, Decision::Grant, 0);
+            send(&mut script, facts.request);
+            let harm = say!(
+                language,
+                "With your answer, {client} and {holder} hold conflicting locks at the same time.",
+                client,
+                holder
+            );
+            return Lesson::harm::<Self>(script, harm);
+        }
+        if !right.has(DEADLOCK) {
+            return Lesson::cautious(say!(
+                language,
+                "Your answer is too cautious. It breaks nothing, but a client waits or is aborted \
+                 for no reason."
+            ));
+        }
+        script.say(say!(language, "Suppose that the server just lets {client} wait.", client));
+        let setting = AnySetting::named("detect_every").expect("the lab has this setting");
+        script.act(Choice::Set { setting: setting.number(), value: setting.bounds().high });
+        send(&mut script, facts.request);
+        script.wait_ms(400);
+        let harm = say!(
+            language,
+            "With your answer, the clients on the cycle wait for each other forever."
+        );
+        Lesson::harm::<Self>(script, harm)
+    }
+}

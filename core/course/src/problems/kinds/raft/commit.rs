@@ -1,0 +1,208 @@
+//! How far may the leader commit? The misconceptions: any entry on a majority, only what all have,
+//! and a majority without the leader.
+
+use lockstep_framework::raft::participant::Timer;
+use lockstep_kernel::decision::Decision;
+use lockstep_kernel::node_set::NodeSet;
+use lockstep_kernel::process::NodeId;
+use lockstep_scenario::show::Picture;
+use lockstep_words::{Translator, say};
+
+use super::{
+    COLUMNS, COUNT, Log, SERVERS, cells, elect_any, end, heading, history, later_loss, length,
+    logs, write,
+};
+use crate::problems::dealer::{Dealer, Dealt};
+use crate::problems::rng::Rng;
+use crate::problems::script::Script;
+use crate::problems::{Answer, Board, Cell, Lesson, Part, Row, Sheet};
+
+/// The shape of a situation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::problems) enum Case {
+    /// A majority has an entry of the leader's term.
+    OwnEntry,
+    /// A majority has only an inherited entry.
+    OldEntry,
+    /// So it is, and a rival that lacks that entry could still win.
+    Rival,
+}
+
+/// A new leader's log, and its followers' replies. A pick is a commit index.
+pub(in crate::problems) struct Commit {
+    leader: NodeId,
+    log: Log,
+    /// Each follower with its match index.
+    matches: Vec<(NodeId, u8)>,
+}
+
+fn match_index(script: &Script, leader: NodeId, follower: NodeId) -> u8 {
+    let view = script.view();
+    let peer =
+        view.servers[leader.index()].peers.iter().find(|it| it.name == script.name(follower));
+    peer.and_then(|it| u8::try_from(it.match_index).ok()).unwrap_or(0)
+}
+
+fn commit_index(script: &Script, leader: NodeId) -> Option<u8> {
+    u8::try_from(script.view().servers[leader.index()].commit_index).ok()
+}
+
+/// Connects one follower until it has confirmed an index.
+fn copy(script: &mut Script, leader: NodeId, (follower, index): (NodeId, u8)) -> Option<()> {
+    script.isolate(NodeSet::from_iter([leader, follower]));
+    script.fire(leader, Timer::Heartbeat);
+    script.until(|it| match_index(it, leader, follower) >= index)?;
+    script.freeze_before_last_event();
+    script.isolate(NodeSet::of(leader));
+    Some(())
+}
+
+impl Commit {
+    /// Returns the highest index that this many followers have confirmed.
+    fn confirmed_by(&self, count: usize) -> u8 {
+        let reaches = |index: &u8| self.matches.iter().filter(|it| it.1 >= *index).count() >= count;
+        (0..=length(&self.log)).rfind(reaches).unwrap_or(0)
+    }
+}
+
+impl Dealer for Commit {
+    type Shape = Case;
+    const SHAPES: &[Case] = {
+        use Case::{OldEntry, OwnEntry, Rival};
+        &[OwnEntry, OwnEntry, OwnEntry, OwnEntry, OwnEntry, OldEntry, Rival, Rival]
+    };
+    const PICTURE: Option<Picture> = Some(Picture::Logs);
+
+    fn draw(case: Case, rng: &mut Rng) -> Option<Dealt<Self>> {
+        let mut script = history(rng, 3, COLUMNS - 2, 1)?;
+        // Nobody remembers a commit index.
+        (0..COUNT).for_each(|node| script.reboot(NodeId(node)));
+        let leader = elect_any(&mut script, rng)?;
+        script.isolate(NodeSet::of(leader));
+        let before = logs(&script);
+        let ((term, old), new) = (end(&before[leader.index()]), rng.between(1, 2));
+        let mut others = SERVERS.without(leader);
+        let aims = if case == Case::Rival {
+            others = others.without(others.iter().find(|it| end(&before[it.index()]).0 > term)?);
+            let (first, second) = (rng.pick(others.iter())?, rng.between(1, old));
+            let aim =
+                |it| if it == first { old + rng.between(1, new) } else { rng.between(second, old) };
+            Vec::from_iter(others.iter().zip(others.iter().map(aim)))
+        } else {
+            let aims = others.iter().map(|it| (it, rng.between(0, old + new)));
+            Vec::from_iter(aims.filter(|it| it.1 > 0))
+        };
+        aims.iter().filter(|it| it.1 <= old).try_for_each(|it| copy(&mut script, leader, *it))?;
+        (0..new).for_each(|_| write(&mut script, leader));
+        // The question comes before the last reply, which must therefore follow the writes.
+        let later = Vec::from_iter(aims.iter().filter(|it| it.1 > old));
+        later.first()?;
+        later.into_iter().try_for_each(|it| copy(&mut script, leader, *it))?;
+        let followers = SERVERS.without(leader).iter();
+        let matches = followers.map(|it| (it, match_index(&script, leader, it))).collect();
+        let facts = Self { leader, log: logs(&script).swap_remove(leader.index()), matches };
+        let index = commit_index(&script, leader)?;
+        let mistakes = [2, 3, 4].map(|count| Answer::of(facts.confirmed_by(count))).into();
+        let has_shape = match case {
+            Case::OwnEntry => index > 0,
+            Case::OldEntry => index == 0 && facts.confirmed_by(2) > 1,
+            Case::Rival => index == 0 && facts.confirmed_by(2) == old,
+        };
+        has_shape.then_some(Dealt { facts, script, right: Answer::of(index), mistakes })
+    }
+
+    fn sheet(dealt: &Dealt<Self>, language: impl Translator) -> Sheet {
+        let Dealt { facts, script, right, .. } = dealt;
+        let (leader, index) = (script.name(facts.leader), facts.confirmed_by(2));
+        let (term, columns) = (facts.log[facts.log.len() - 1], length(&facts.log));
+        let decide = |cell: Cell| Cell { is_deciding: cell.column + 1 == index, ..cell };
+        let own =
+            cells(&facts.log).map(|cell| Cell { pick: Some(cell.column + 1), ..decide(cell) });
+        let follower = |(node, last): &(NodeId, u8)| {
+            Row::new(script.name(*node), (0..*last).map(|column| decide(Cell::new(column, "✓"))))
+        };
+        let rows = [heading(columns, language), Row::new(leader, own).part(Part::Subject)];
+        let rows = rows.into_iter().chain(facts.matches.iter().map(follower)).collect();
+        let (verdict, reason, rule) = match right.has(0) {
+            true => (
+                say!(language, "{leader} commits nothing yet.", leader),
+                say!(
+                    language,
+                    "A majority has entry {index}, but that is from an earlier term. No entry of \
+                     term {term} is on a majority.",
+                    index,
+                    term
+                ),
+                "do_not_count_old_term",
+            ),
+            false => (
+                say!(language, "{leader} commits up to entry {index}.", leader, index),
+                say!(
+                    language,
+                    "It is from the leader's own term, and the leader and two followers are a \
+                     majority."
+                ),
+                "commit",
+            ),
+        };
+        let entries = (1..=columns).map(|first| say!(language, "entry {first}", first));
+        Sheet {
+            board: Board { columns, rows },
+            setting: say!(
+                language,
+                "{leader} leads term {term}, and began it with commit index 0. Its boxes show \
+                 terms. ✓ marks what a follower has confirmed.",
+                leader,
+                term
+            ),
+            question: say!(
+                language,
+                "Tap the last entry that {leader} commits by Raft's rule.",
+                leader
+            ),
+            picks: [say!(language, "None", context = "no entry or read")]
+                .into_iter()
+                .chain(entries)
+                .collect(),
+            buttons: vec![0],
+            nothing: None,
+            verdict,
+            reason,
+            rule,
+        }
+    }
+
+    fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
+        let Dealt { facts, right, .. } = dealt;
+        let (index, leader) = (given.picks().next().unwrap_or(0), dealt.script.name(facts.leader));
+        if given < *right {
+            return Lesson::cautious(say!(
+                language,
+                "Your answer is too cautious. It breaks nothing, but clients wait longer for their \
+                 ok, and forever if a follower is down."
+            ));
+        }
+        // Section 5.4.2 of the Raft paper names this case.
+        if index <= facts.confirmed_by(facts.matches.len()) {
+            let remark = say!(
+                language,
+                "That would be safe, because every server has entry {index}. But it is not Raft's \
+                 rule: a leader counts copies only of entries from its own term.",
+                index
+            );
+            return Lesson { remark, sequel: None };
+        }
+        let bug = if index > facts.confirmed_by(2) { "count_when_sent" } else { "commit_old_term" };
+        let mut script = dealt.script.copy();
+        script.overrule(facts.leader, Decision::Commit, index.into());
+        script.wait_ms(1);
+        script.say(say!(
+            language,
+            "Suppose that {leader} commits up to entry {index}.",
+            leader,
+            index
+        ));
+        later_loss::<Self>(&script, facts.leader, language)
+            .unwrap_or_else(|| Lesson::like_bug(bug, language))
+    }
+}

@@ -1,0 +1,120 @@
+//! Who votes for this candidate? The misconceptions: the longer log wins, and a tie refuses.
+
+use lockstep_framework::raft::participant::Timer;
+use lockstep_kernel::node_set::NodeSet;
+use lockstep_kernel::process::NodeId;
+use lockstep_scenario::show::Picture;
+use lockstep_words::{Translator, say};
+
+use super::{
+    COLUMNS, COUNT, ELECTION_MS, Log, SERVERS, compared, end, heading, history, logs, longest,
+    loss, names, supporters,
+};
+use crate::problems::dealer::{Dealer, Dealt};
+use crate::problems::rng::Rng;
+use crate::problems::{Answer, Board, Lesson, Part, Row, Sheet};
+
+/// The logs, and the candidate with its term. A pick is a server.
+pub(in crate::problems) struct Vote {
+    logs: Vec<Log>,
+    candidate: NodeId,
+    term: u64,
+}
+
+impl Dealer for Vote {
+    /// The number of voters.
+    type Shape = u32;
+    const SHAPES: &[u32] = &[0, 1, 1, 2, 2, 3, 3, 4];
+    const PICTURE: Option<Picture> = Some(Picture::Logs);
+
+    fn draw(count: u32, rng: &mut Rng) -> Option<Dealt<Self>> {
+        let terms = rng.between(3, 4);
+        let mut script = history(rng, terms, COLUMNS, 16)?;
+        let logs = logs(&script);
+        let candidate =
+            rng.pick(SERVERS.iter().filter(|it| supporters(&logs, *it).len() == count))?;
+        script.fire(candidate, Timer::Election);
+        script.wait_ms(4);
+        script.freeze();
+        script.wait_ms(10);
+        let those = |votes: &dyn Fn(NodeId, &Log) -> bool| -> Answer {
+            let others = SERVERS.without(candidate).iter();
+            others.filter(|it| votes(*it, &logs[it.index()])).map(|it| it.0).collect()
+        };
+        let (own, name) = (&logs[candidate.index()], script.name(candidate).to_string());
+        let right = those(&|voter, _| script.about("voted", voter) == name);
+        let mistakes =
+            [those(&|_, log| log.len() <= own.len()), those(&|_, log| end(log) < end(own))];
+        // A tie alone is the lesser lesson, so the lengths must mislead.
+        let term = script.view().servers[candidate.index()].current_term;
+        let facts = (mistakes[0] != right).then_some(Self { logs, candidate, term })?;
+        Some(Dealt { facts, script, right, mistakes: mistakes.into() })
+    }
+
+    fn sheet(dealt: &Dealt<Self>, language: impl Translator) -> Sheet {
+        let Dealt { facts: Self { logs, candidate: node, term }, script, right, .. } = dealt;
+        let (candidate, (last_term, index)) = (script.name(*node), end(&logs[node.index()]));
+        let voter = |voter: NodeId| Row {
+            pick: Some(voter.0),
+            result: match end(&logs[voter.index()]).0 {
+                _ if right.has(voter.0) => say!(language, "votes", context = "verb"),
+                own if own > last_term => say!(language, "refuses: higher last term"),
+                _ => say!(language, "refuses: longer log"),
+            },
+            ..compared(script, logs, voter)
+        };
+        let note = say!(language, "candidate");
+        let own = Row { note, ..compared(script, logs, *node) }.part(Part::Subject);
+        let rows = [heading(longest(logs), language), own].into_iter();
+        let rows = rows.chain(SERVERS.without(*node).iter().map(voter)).collect();
+        let voters = language.listed(&names(script, right.picks()));
+        Sheet {
+            board: Board { columns: longest(logs), rows },
+            setting: say!(
+                language,
+                "Each box shows an entry's term. {candidate} asks for votes in term {term}, which \
+                 no other server has reached.",
+                candidate,
+                term
+            ),
+            question: say!(
+                language,
+                "Tap every other server that votes for {candidate}, by Raft's rule on logs.",
+                candidate
+            ),
+            picks: names(script, 0..COUNT),
+            nothing: Some(say!(language, "nobody")),
+            verdict: match *right {
+                Answer::NONE => say!(language, "Nobody votes for {candidate}.", candidate),
+                _ => say!(language, "{candidate} gets the vote of {voters}.", candidate, voters),
+            },
+            reason: say!(
+                language,
+                "The candidate's log ends in term {last_term}, at index {index}. Length counts \
+                 only if the last terms are equal.",
+                last_term,
+                index
+            ),
+            rule: "refuse_stale_log",
+            ..Sheet::default()
+        }
+    }
+
+    fn lesson(dealt: &Dealt<Self>, given: Answer, language: impl Translator) -> Lesson {
+        if given.minus(dealt.right) == Answer::NONE {
+            return Lesson::cautious(say!(
+                language,
+                "Your answer is too cautious. It breaks nothing, but needless refusals can keep \
+                 the cluster without a leader."
+            ));
+        }
+        let (mut script, node) = (dealt.script.frozen(), dealt.facts.candidate);
+        let voters = language.listed(&names(&script, given.picks()));
+        script.say(say!(language, "Suppose that the voters are {voters}.", voters));
+        script.plant("vote_for_stale_log");
+        script.isolate(NodeSet::from_bits(given.0.into()).intersection(SERVERS).with(node));
+        script.wait_ms(ELECTION_MS);
+        let harm = loss::<Self>(script, node, language);
+        harm.unwrap_or_else(|| Lesson::like_bug("vote_for_stale_log", language))
+    }
+}

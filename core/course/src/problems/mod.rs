@@ -1,0 +1,148 @@
+//! Problems: a real run is frozen, and the reader decides for a node.
+//!
+//! A [`Kind`] and a seed give a [`Deal`]. Its situation is reached by a script of ordinary choices,
+//! and the protocol's own code, or a checker, gives the answer. A dealer first draws the shape of
+//! the answer, so that no fixed answer does well. It then writes scripts until one has that shape,
+//! and a usual misconception gives another answer.
+//!
+//! **A released kind never changes**, because marking deals it again. A better dealer gets a new
+//! name. Only the wording may change.
+//!
+//! - `address`: the address of a problem.
+//! - `board`: the picture, as plain values.
+//! - `dealer`: what all kinds share.
+//! - `kinds`: the register of kinds, and a dealer for each.
+//! - `rng`: a dealer's random draws.
+//! - `script`: a run that is written step by step.
+//! - `set`: a lecturer's set of problems, and a student's answers to it.
+
+mod address;
+mod board;
+mod dealer;
+mod kinds;
+mod rng;
+mod script;
+mod set;
+
+pub use address::{Address, Request};
+pub use board::{Board, Cell, Part, Row};
+pub use kinds::Kind;
+pub use set::{Answered, Set, Work};
+
+use lockstep_scenario::Scenario;
+use lockstep_words::Translator;
+
+/// A problem, in one language.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Deal {
+    /// The texts and the picture.
+    pub sheet: Sheet,
+    /// The answer that the run gives.
+    pub right: Answer,
+    /// The run as a story, with one caption that asks and one that answers.
+    pub scenario: Scenario,
+    /// The lesson of a wrong answer, if one was given.
+    pub lesson: Option<Lesson>,
+}
+
+/// All that a reader sees of a problem.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Sheet {
+    /// The facts that the deciding node knows.
+    pub board: Board,
+    /// The sentences before the question.
+    pub setting: String,
+    /// The question.
+    pub question: String,
+    /// The name of each pick. An [`Answer`] holds their indexes.
+    pub picks: Vec<String>,
+    /// The picks that are buttons. Each is a whole answer.
+    pub buttons: Vec<u8>,
+    /// The name of the empty answer, if an answer is a set of picks and not a single one.
+    pub nothing: Option<String>,
+    /// The right answer, as a short sentence.
+    pub verdict: String,
+    /// The reason for it.
+    pub reason: String,
+    /// The marker of the rule that decides. A line of the protocol's card has it.
+    pub rule: &'static str,
+}
+
+/// A set of picks.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Answer(pub u32);
+
+/// The consequence of a wrong answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Lesson {
+    /// A few sentences on it.
+    pub remark: String,
+    /// The run that shows it. Only an answer that is too cautious has none.
+    pub sequel: Option<Sequel>,
+}
+
+/// A run that follows a wrong answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Sequel {
+    /// A run in which the node acts on the wrong answer, and harm follows.
+    Harm(Box<Scenario>),
+    /// A run that does what the answer rules out.
+    Proof(Box<Scenario>),
+    /// The story of the planted bug with this name.
+    Bug(&'static str),
+}
+
+impl Address {
+    /// Deals the problem. If a wrong answer is `given`, its lesson is worked out too. The kind's
+    /// lab must be loaded.
+    #[must_use]
+    pub fn deal(self, given: Option<Answer>, language: impl Translator) -> Deal {
+        kinds::dealer(self.kind)(self, given, language)
+    }
+}
+
+impl Sheet {
+    /// Names an answer's picks.
+    #[must_use]
+    pub fn name(&self, answer: Answer, language: impl Translator) -> String {
+        let picks = answer.picks().filter_map(|pick| self.picks.get(usize::from(pick)).cloned());
+        match &self.nothing {
+            Some(nothing) if answer == Answer::NONE => nothing.clone(),
+            _ => language.enumerated(&Vec::from_iter(picks)),
+        }
+    }
+}
+
+impl Answer {
+    /// The empty set.
+    pub const NONE: Self = Self(0);
+
+    /// Returns the set of one pick.
+    #[must_use]
+    pub const fn of(pick: u8) -> Self {
+        Self(1 << pick)
+    }
+
+    /// Tells whether the set has a pick.
+    #[must_use]
+    pub const fn has(self, pick: u8) -> bool {
+        self.0 >> pick & 1 == 1
+    }
+
+    /// Lists the picks in ascending order.
+    pub fn picks(self) -> impl Iterator<Item = u8> + Clone {
+        (0..32).filter(move |pick| self.has(*pick))
+    }
+
+    /// Returns the picks that another set lacks.
+    #[must_use]
+    pub const fn minus(self, other: Self) -> Self {
+        Self(self.0 & !other.0)
+    }
+}
+
+impl FromIterator<u8> for Answer {
+    fn from_iter<I: IntoIterator<Item = u8>>(picks: I) -> Self {
+        Self(picks.into_iter().fold(0, |bits, pick| bits | Self::of(pick).0))
+    }
+}

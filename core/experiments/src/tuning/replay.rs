@@ -1,0 +1,125 @@
+//! Runs of the scenario's whole script, with one setting.
+
+use lockstep_framework::lab::session::MAX_UNDER_WAY;
+use lockstep_framework::lab::unwatched::unwatched;
+use lockstep_framework::lab::{LabConfig, Node, TimedChoice};
+use lockstep_framework::raft::client::Outcome;
+use lockstep_framework::raft::log::Term;
+use lockstep_kernel::disk::DiskSpeed;
+use lockstep_kernel::node_set::NodeSet;
+use lockstep_kernel::process::NodeId;
+use lockstep_kernel::run::Goal;
+use lockstep_kernel::time::Moment;
+use lockstep_kernel::world::World;
+
+/// A whole script, and the limits of its runs.
+#[derive(Clone, Debug)]
+pub(super) struct Script {
+    pub(super) choices: Vec<TimedChoice>,
+    /// The end of a run, in microseconds.
+    pub(super) until_us: u64,
+    /// The time in which the present setting should elect a leader, in microseconds.
+    pub(super) recovery_us: u64,
+    pub(super) max_steps: u64,
+}
+
+/// The totals over some runs of the whole script.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Replay {
+    pub(super) runs: u64,
+    /// The number of terms that began.
+    pub(super) elections: u64,
+    /// The time without a [working leader](has_working_leader), in microseconds.
+    pub(super) leaderless_us: u64,
+    /// The part of that time before the first leader. A run that never had one adds nothing.
+    pub(super) start_us: u64,
+    /// The number of requests that the store's clients gave up.
+    pub(super) timed_out: u64,
+    /// The number of runs that ended after the whole time of recovery without a working leader.
+    pub(super) stuck_runs: u64,
+    pub(super) steps: u64,
+}
+
+/// Runs the script `count` times. The first run has `seed`, and the others have seeds far above all
+/// of the plan's.
+pub(super) fn repeat(config: &LabConfig, script: &Script, seed: u64, count: u64) -> Replay {
+    let replays = (0..count).map(|round| run(config, script, seed + (round << 40)));
+    replays.fold(Replay::default(), |sum, one| Replay {
+        runs: sum.runs + one.runs,
+        elections: sum.elections + one.elections,
+        leaderless_us: sum.leaderless_us + one.leaderless_us,
+        start_us: sum.start_us + one.start_us,
+        timed_out: sum.timed_out + one.timed_out,
+        stuck_runs: sum.stuck_runs + one.stuck_runs,
+        steps: sum.steps + one.steps,
+    })
+}
+
+/// Runs the script once. The configuration has been checked, and its lab runs Raft.
+pub(super) fn run(config: &LabConfig, script: &Script, seed: u64) -> Replay {
+    let mut run = unwatched(config.begin(seed, false));
+    let servers = config.clusters().next().expect("the lab runs Raft");
+    let goal = Goal::Moment(Moment::after(script.until_us));
+    let terms = |world: &World<Node>| servers.iter().map(|it| standing(world, it).0).max();
+    let first_term = terms(&run.world).unwrap_or(0);
+    let mut standings = vec![(0, false); run.world.nodes().len()];
+    let (mut replay, mut leaderless_since_us) = (Replay { runs: 1, ..Replay::default() }, Some(0));
+    while let Some(stepped) = run.step(&script.choices, goal) {
+        let (world, now_us) = (&run.world, run.world.now_us());
+        replay.steps += 1;
+        // The rest of a run that exceeds its limits counts as time without a leader.
+        let is_flooded = replay.steps.is_multiple_of(1_024) && world.under_way() >= MAX_UNDER_WAY;
+        if is_flooded || replay.steps >= script.max_steps {
+            (replay.steps, _) = (script.max_steps, leaderless_since_us.get_or_insert(now_us));
+            break;
+        }
+        // Only an intervention, or a server's new term or role, can change who leads.
+        if let Some(node) = stepped.node.filter(|_| !stepped.meddled) {
+            let now = standing(world, node);
+            if std::mem::replace(&mut standings[node.index()], now) == now {
+                continue;
+            }
+        }
+        replay.elections =
+            replay.elections.max(terms(world).unwrap_or(0).saturating_sub(first_term));
+        if !has_working_leader(world, servers) {
+            leaderless_since_us.get_or_insert(now_us);
+        } else if let Some(since_us) = leaderless_since_us.take() {
+            replay.leaderless_us += now_us - since_us;
+            replay.start_us = if since_us == 0 { now_us } else { replay.start_us };
+        }
+    }
+    let last_gap_us = leaderless_since_us.map_or(0, |since_us| script.until_us - since_us);
+    replay.leaderless_us += last_gap_us;
+    replay.stuck_runs = (last_gap_us >= script.recovery_us).into();
+    let clients = run.world.nodes().iter().filter_map(|node| node.process.client());
+    let operations = clients.flat_map(|client| client.record().iter_from(0));
+    replay.timed_out =
+        operations.filter(|it| matches!(it.outcome, Outcome::Unknown)).count() as u64;
+    replay
+}
+
+/// Returns a server's term, and whether it takes itself for the leader.
+fn standing(world: &World<Node>, node: NodeId) -> (Term, bool) {
+    let server = world.node(node).process.server();
+    server.map_or((0, false), |server| (server.current_term(), server.is_leader()))
+}
+
+/// Tells whether a leader could commit: it and a majority in its term run, have disks that do not
+/// hang, and are linked to it both ways.
+fn has_working_leader(world: &World<Node>, servers: NodeSet) -> bool {
+    let works = |id: &NodeId| {
+        let node = world.node(*id);
+        node.runs() && node.disk.speed() != DiskSpeed::Hung
+    };
+    servers.iter().filter(works).any(|leader| {
+        let server = world.node(leader).process.server().filter(|server| server.is_leader());
+        server.is_some_and(|server| {
+            let follows = |id: &NodeId| {
+                let is_linked = || world.link(leader, *id).up && world.link(*id, leader).up;
+                *id == leader || standing(world, *id).0 == server.current_term() && is_linked()
+            };
+            server.configuration().reached(servers.iter().filter(works).filter(follows).collect())
+        })
+    })
+}

@@ -1,0 +1,237 @@
+//! The quorums lab: replication without a leader, from ABD to Dynamo.
+
+#![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
+
+pub mod checks;
+mod faults;
+pub mod picture;
+pub mod protocol;
+mod queries;
+pub mod rules;
+mod view;
+
+use lockstep_framework::format::ErrorKind;
+use lockstep_framework::lab::LabConfig;
+use lockstep_framework::lab::declared::{
+    Adapter, Config, Count, Lab, Label, Manifest, Metric, Named, Names, Number, Preset, Property,
+    Shape, TimerRole, Tone, declare,
+};
+use lockstep_kernel::bounds::Bounds;
+use lockstep_kernel::node_set::NodeSet;
+
+use protocol::{Cluster, Fallbacks, ReadRepair, Server, Versions, WriteBackTo};
+
+declare! {
+    /// A number that is fixed for a run.
+    Parameter: Number {
+        /// N: the number of servers that hold every key. The others are fallbacks.
+        Replicas = Number::new("replicas", 3, 2, 7),
+        /// The source of versions.
+        Versions = Number::one_of("versions", &Versions::NAMES),
+        /// The time after which a silent replica is asked again.
+        Timeout = Number::time_ms("replica_timeout", 100, 5, 60_000).random(30, 150),
+    }
+    /// A number that can change during a run.
+    Setting: Number {
+        /// R: the number of replies that a read needs.
+        ReadReplies = Number::new("read_replies", 2, 1, 7),
+        /// W: the number of acknowledgements that a write needs.
+        WriteAcks = Number::new("write_acks", 2, 1, 7),
+        /// The kind of read repair.
+        ReadRepair = Number::one_of("read_repair", &ReadRepair::NAMES),
+        /// The use of the servers that are not replicas.
+        Fallbacks = Number::one_of("fallbacks", &Fallbacks::NAMES),
+        /// The time between a replica's exchanges with its peers. 0 switches them off.
+        AntiEntropy = Number::time_ms("anti_entropy", 500, 0, 60_000).random(40, 300),
+        /// The quorum that must hold the result of a read with blocking repair.
+        WriteBackTo = Number::one_of("write_back_to", &WriteBackTo::NAMES),
+    }
+    /// A bug that can be planted. `docs/labs/quorums.md` has the source of each.
+    Bug: Named {
+        /// A blocking read is answered before its write-back is acknowledged.
+        WriteBackUnawaited = Named::new("write_back_unawaited"),
+        /// A fallback's acknowledgement counts towards a strict quorum.
+        FallbackCounted = Named::new("fallback_counted"),
+        /// A server with an empty disk keeps its identity, and counts its versions from 1 again.
+        CounterRestarts = Named::new("counter_restarts"),
+        /// A write replaces either all siblings or none.
+        SiblingsShareVector = Named::new("siblings_share_vector"),
+        /// A replica ignores a newer version of the value that it has.
+        EqualValueSkipped = Named::new("equal_value_skipped"),
+        /// A write-back waits for every replica that has replied to the read.
+        WriteBackInsists = Named::new("write_back_insists"),
+    }
+    /// A check.
+    Check: Property {
+        /// Each answer follows from enough replies of servers that may count.
+        QuorumCounted = Property::always("quorum_counted"),
+        /// An acknowledged write is on disk, and gives way only to a later one.
+        WriteSurvives = Property::always("write_survives"),
+        /// No sibling's client had read another sibling.
+        SiblingsConcurrent = Property::always("siblings_concurrent"),
+        /// Without faults, each copy reaches all replicas, and each hint is handed off.
+        ReplicasConverge = Property::within("replicas_converge"),
+        /// A coordinator that reaches enough servers answers, even while the others are down.
+        QuorumAnswers = Property::within("quorum_answers"),
+        /// Each put has one version, and each version one put.
+        VersionUnique = Property::always("version_unique"),
+    }
+    /// A timer.
+    Timer: TimerRole {
+        /// Makes the coordinator ask silent replicas again.
+        Retry = TimerRole::Retry,
+        /// Makes a fallback offer its hints.
+        Handoff = TimerRole::Retransmission,
+        /// Makes a replica send its copies to a peer.
+        AntiEntropy = TimerRole::Heartbeat,
+    }
+    /// A kind of message.
+    MessageKind: Label<Shape> {
+        /// A client's request.
+        Request = Label::new("client_request", Shape::Envelope),
+        /// The coordinator's answer.
+        Answer = Label::new("client_answer", Shape::Slip),
+        /// The coordinator's question for a copy.
+        Query = Label::new("query", Shape::Diamond),
+        /// A copy.
+        Reply = Label::new("reply", Shape::TickedDiamond),
+        /// A write or a write-back.
+        Store = Label::new("store", Shape::Arrow),
+        /// Its acknowledgement.
+        Stored = Label::new("stored", Shape::Tick),
+        /// A hint on the way to its replica.
+        Handoff = Label::new("handoff", Shape::Boxes),
+        /// Its acknowledgement.
+        HandedOff = Label::new("handed_off", Shape::TickedBoxes),
+        /// All copies of a replica.
+        AntiEntropy = Label::new("copies", Shape::Dot),
+    }
+    /// The state of a server.
+    State: Label<Tone> {
+        /// The server is a replica, and serves no client at present.
+        Replica = Label::new("replica", Tone::Blue),
+        /// The server waits for a quorum.
+        Coordinating = Label::new("coordinating", Tone::Amber),
+        /// The server is a fallback without hints.
+        Fallback = Label::new("fallback", Tone::Grey),
+        /// The server is a fallback with hints.
+        KeepingHints = Label::new("keeping_hints", Tone::Green),
+    }
+}
+
+const GAUGES: &[(Metric, &str)] = &[
+    (Metric::level("quorums_hints", "The hints that a fallback keeps.").by_node(), "hints"),
+    (
+        Metric::level("quorums_siblings", "The most values that a server has for one key.")
+            .by_node(),
+        "most_siblings",
+    ),
+];
+
+/// The lab's table.
+pub static MANIFEST: Manifest = Manifest {
+    servers: Count::new(3, 3, 7),
+    clients: Count::new(2, 1, 4),
+    narrow,
+    has_store: true,
+    only_puts_and_gets: true,
+    is_replicated: true,
+    has_disks: true,
+    parameters: Parameter::ROWS,
+    settings: Setting::ROWS,
+    presets: &[Preset { name: "cassandra", apply: like_cassandra }],
+    futile_setting,
+    bugs: Bug::ROWS,
+    checks: Check::ROWS,
+    rules: rules::Rule::ROWS,
+    timers: Timer::ROWS,
+    messages: MessageKind::ROWS,
+    states: State::ROWS,
+    queries: queries::TOPICS,
+    gauges: GAUGES,
+    quiz,
+    quiz_servers,
+    workload,
+    fault_steps: Bounds::new(100, 1_000),
+    bias: faults::bias,
+    ..Manifest::of(Lab::Quorums)
+};
+
+/// The lab's runtime.
+pub static RUNTIME: Adapter<Server> = Adapter::NEW;
+
+lockstep_framework::register_lab!(MANIFEST, RUNTIME);
+
+/// Narrows the bounds: the replicas are among the servers, and a quorum is among the replicas.
+fn narrow(name: &str, names: Names, config: &Config) -> Option<Bounds> {
+    let replicas = config.parameter(Parameter::Replicas).clamp(2, names.servers.max(2).into());
+    match name {
+        "replicas" => Some(Bounds::new(2, names.servers.into())),
+        "read_replies" | "write_acks" => Some(Bounds::new(1, replicas)),
+        _ => None,
+    }
+}
+
+/// Configures three replicas like Cassandra's, with reads and writes at `QUORUM`. Its anti-entropy
+/// runs only when an operator starts it.
+fn like_cassandra(config: &mut Config) {
+    config.parameters[usize::from(Parameter::Replicas)] = 3;
+    config.parameters[usize::from(Parameter::Versions)] = Versions::Clock as u64;
+    for (setting, value) in [
+        (Setting::ReadReplies, 2),
+        (Setting::WriteAcks, 2),
+        (Setting::ReadRepair, ReadRepair::Blocking as u64),
+        (Setting::WriteBackTo, WriteBackTo::ReadQuorum as u64),
+        (Setting::Fallbacks, Fallbacks::Off as u64),
+        (Setting::AntiEntropy, 0),
+    ] {
+        config.settings[usize::from(setting)] = value;
+    }
+}
+
+/// Objects to hints and sloppy quorums if every server is a replica.
+fn futile_setting(setting: usize, value: u64, names: Names, config: &Config) -> Option<ErrorKind> {
+    let is_used = setting == usize::from(Setting::Fallbacks) && value != Fallbacks::Off as u64;
+    let has_fallback = config.parameter(Parameter::Replicas) < names.servers.into();
+    (is_used && !has_fallback).then_some(ErrorKind::NoFallback)
+}
+
+/// Configures "Find the planted bug": the hints and vectors that some bugs need, and at times the
+/// same for others.
+fn quiz(bug: u16, is_decoy: bool, config: &mut Config) {
+    let has_vectors = match Bug::numbered(bug) {
+        Some(Bug::CounterRestarts | Bug::SiblingsShareVector) => true,
+        Some(Bug::EqualValueSkipped) => false,
+        _ => is_decoy,
+    };
+    let versions = if has_vectors { Versions::Vector } else { Versions::Counter };
+    config.parameters[usize::from(Parameter::Versions)] = versions as u64;
+    config.settings[usize::from(Setting::Fallbacks)] = Fallbacks::Hints as u64;
+}
+
+/// Returns the servers of every quiz: three replicas and a fallback.
+#[allow(clippy::unnecessary_wraps, reason = "the manifest prescribes the type")]
+const fn quiz_servers(_: u16, _: bool) -> Option<u8> {
+    Some(4)
+}
+
+/// Sets up the benchmark like Raft's: five replicas, with majorities.
+fn workload(config: &mut LabConfig) {
+    config.servers = 5;
+    if let Some(own) = config.declared_mut() {
+        own.parameters[usize::from(Parameter::Replicas)] = 5;
+        own.settings[usize::from(Setting::ReadReplies)] = 3;
+        own.settings[usize::from(Setting::WriteAcks)] = 3;
+    }
+}
+
+/// Reads the servers' shared configuration.
+fn cluster(names: Names, config: &Config) -> Cluster {
+    let small = |parameter: Parameter| u8::try_from(config.parameter(parameter)).unwrap_or(0);
+    Cluster {
+        servers: NodeSet::first(names.servers),
+        replicas: NodeSet::first(small(Parameter::Replicas)),
+        versions: Versions::ALL[usize::from(small(Parameter::Versions))],
+        timeout_us: config.parameter_us(Parameter::Timeout),
+    }
+}

@@ -1,0 +1,129 @@
+//! The field `show`, of a caption and of a whole file.
+
+use lockstep_framework::format::Constraint;
+use lockstep_framework::format::reader::{Fields, Reader};
+use lockstep_framework::lab::{Lab, LabConfig, Names};
+use lockstep_kernel::event::EventId;
+use serde_json::{Map, Value, json};
+
+use super::choice::message_id;
+use super::read::node;
+use crate::show::{Detail, Element, Panel, Picture, SavedScreen, Selection, Show};
+use crate::text::duration;
+use crate::{ErrorKind, InputError};
+
+/// Reads a caption's `show`: an object, or only the name of a picture.
+pub(super) fn read_show(reader: &Reader<'_>, config: &LabConfig) -> Result<Show, InputError> {
+    if reader.text().is_ok() {
+        return Ok(Show { picture: Some(picture(reader, config.lab())?), ..Show::default() });
+    }
+    let fields = reader.fields()?;
+    let show = show_in(&fields, config, config.lab())?;
+    fields.finish()?;
+    Ok(show)
+}
+
+/// Reads the `show` of a file whose top-level `layer`, or else whose lab, is `usual`.
+pub(super) fn read_screen(
+    reader: &Reader<'_>,
+    config: &LabConfig,
+    usual: Lab,
+) -> Result<SavedScreen, InputError> {
+    let mut screen = SavedScreen::default();
+    if reader.text().is_ok() {
+        screen.show.picture = Some(picture(reader, usual)?);
+        return Ok(screen);
+    }
+    let fields = reader.fields()?;
+    screen.show = show_in(&fields, config, usual)?;
+    fields.read("story", &mut screen.is_story, |it| it.boolean().map(Some))?;
+    fields.read("select", &mut screen.selection, |it| selection(it, config.names()).map(Some))?;
+    fields.read("panel", &mut screen.panel, |it| it.one_of(&Panel::ALL, Panel::name).map(Some))?;
+    fields.read("aspect", &mut screen.aspect, |it| it.few().map(Some))?;
+    fields.finish()?;
+    Ok(screen)
+}
+
+fn show_in(fields: &Fields<'_>, config: &LabConfig, usual: Lab) -> Result<Show, InputError> {
+    let (mut show, names) = (Show::default(), config.names());
+    fields.read("layer", &mut show.layer, |it| it.one_of(&Lab::ALL, Lab::name).map(Some))?;
+    let lab = show.layer.unwrap_or(usual);
+    fields.read("picture", &mut show.picture, |it| picture(it, lab).map(Some))?;
+    fields.read("subject", &mut show.subject, |it| node(it, names).map(Some))?;
+    fields.read("observer", &mut show.observer, |it| node(it, names).map(Some))?;
+    fields.read("range", &mut show.range_us, |it| it.durations().map(Some))?;
+    fields.read("with", &mut show.details, |all| {
+        all.list()?.iter().map(|it| it.one_of(lab.details(), Detail::name)).collect()
+    })?;
+    fields.read("without", &mut show.without, |all| {
+        all.list()?.iter().map(|it| part(it, lab)).collect()
+    })?;
+    fields.read("log", &mut show.log, |all| all.list()?.iter().map(Reader::number).collect())?;
+    fields.read("scene", &mut show.scene, |it| it.narrow().map(Some))?;
+    fields.read("metric", &mut show.metric, |it| it.narrow().map(Some))?;
+    show.check(fields.path(), config, usual)?;
+    Ok(show)
+}
+
+fn picture(reader: &Reader<'_>, lab: Lab) -> Result<Picture, InputError> {
+    if lab.pictures().is_empty() {
+        return Err(reader.problem(ErrorKind::OutOfBounds(Constraint::BelongToLab)));
+    }
+    reader.one_of(lab.pictures(), Picture::name)
+}
+
+fn part(reader: &Reader<'_>, lab: Lab) -> Result<Element, InputError> {
+    if lab.parts().is_empty() {
+        return Err(reader.problem(ErrorKind::OutOfBounds(Constraint::BelongToLab)));
+    }
+    reader.one_of(lab.parts(), Element::name)
+}
+
+fn selection(reader: &Reader<'_>, names: Names) -> Result<Selection, InputError> {
+    if let Ok([step, ordinal]) = reader.list().as_deref() {
+        Ok(Selection::Event(EventId::new(step.narrow::<u32>()?.into(), ordinal.narrow()?)))
+    } else if reader.text().is_ok_and(|text| text.contains('>')) {
+        message_id(reader, names).map(Selection::Message)
+    } else {
+        node(reader, names).map(Selection::Node)
+    }
+}
+
+pub(super) fn write_show(show: &Show, names: Names) -> Map<String, Value> {
+    let node = |node| json!(names.name(node).to_string());
+    let details: Vec<&str> = show.details.iter().map(|detail| detail.name()).collect();
+    let without: Vec<&str> = show.without.members().map(Element::name).collect();
+    present([
+        ("layer", show.layer.map(|layer| layer.name().into())),
+        ("picture", show.picture.map(|picture| picture.name().into())),
+        ("subject", show.subject.map(node)),
+        ("observer", show.observer.map(node)),
+        ("range", show.range_us.map(|(from, to)| json!([duration(from), duration(to)]))),
+        ("with", (!details.is_empty()).then(|| json!(details))),
+        ("without", (!without.is_empty()).then(|| json!(without))),
+        ("log", (!show.log.is_empty()).then(|| json!(show.log))),
+        ("scene", show.scene.map(Value::from)),
+        ("metric", show.metric.map(Value::from)),
+    ])
+}
+
+pub(super) fn write_screen(screen: &SavedScreen, names: Names) -> Map<String, Value> {
+    let selection = screen.selection.map(|selection| match selection {
+        Selection::Node(node) => json!(names.name(node).to_string()),
+        Selection::Message(id) => json!(names.message(id).to_string()),
+        Selection::Event(id) => json!([id.step(), id.ordinal()]),
+    });
+    let mut object = write_show(&screen.show, names);
+    object.extend(present([
+        ("story", screen.is_story.map(Value::from)),
+        ("select", selection),
+        ("panel", screen.panel.map(|panel| panel.name().into())),
+        ("aspect", screen.aspect.map(Value::from)),
+    ]));
+    object
+}
+
+/// Collects the fields that have a value.
+fn present<const N: usize>(fields: [(&str, Option<Value>); N]) -> Map<String, Value> {
+    fields.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect()
+}
