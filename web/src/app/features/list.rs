@@ -1,6 +1,5 @@
 //! Lists on the page: their requests, and which item of the followed list is open.
 
-use lockstep_core::exercise::student_key;
 use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::Target;
 use yew::Html;
@@ -99,9 +98,13 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     {
         following.gathered = None;
     }
+    if let Some(following) = &mut model.lists.following {
+        following.follow_number(&model.store);
+    }
     let has_arrived = locate(model);
     let is_listed = model.lists.open_target().is_some();
-    let is_task = model.lists.open_target().is_some_and(Target::is_task);
+    let is_own_part = is_listed && model.lists.following.as_ref().is_some_and(|it| it.is_own);
+    let is_task = is_own_part || model.lists.open_target().is_some_and(Target::is_task);
     let is_last = model.lists.following.as_deref().is_some_and(Following::is_at_last_item);
     if let Some(Telling { role, .. }) = &mut model.story {
         match role {
@@ -123,6 +126,10 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
     if has_arrived && is_task && awaits_number && !model.store.student().is_empty() {
         let action = exercise::Action::StartAs(model.store.student().to_owned());
         effects.extend(features::exercise::send(model, action));
+    }
+    let is_reading = model.per_run.exercise.as_ref().is_some_and(|solving| solving.is_reading());
+    if has_arrived && is_own_part && is_reading {
+        effects.extend(features::exercise::send(model, exercise::Action::GoOn));
     }
     effects
 }
@@ -206,7 +213,7 @@ fn judges(following: &Following) -> Vec<Part> {
 }
 
 /// Judges the work for the list's page, once its labs have loaded: the stored work, or that of an
-/// opened hand-in. If the hand-in's number is in use, it also joins the stored work.
+/// opened hand-in. A hand-in whose number is in use joins the stored work, which is then shown.
 pub(crate) fn gather(model: &mut Model) -> Vec<Effect> {
     let (is_shown, store) = (shows_work(model), &mut model.store);
     let Some(following) = model.lists.following.as_mut().filter(|_| is_shown) else {
@@ -219,17 +226,18 @@ pub(crate) fn gather(model: &mut Model) -> Vec<Effect> {
             return wanted.into_iter().flat_map(|part| arrival::fetch(model, part)).collect();
         }
     }
-    let Following { list, link, hand_in, is_merged, gathered, .. } = &mut **following;
+    let Following { list, link, hand_in, is_own, is_merged, gathered, .. } = &mut **following;
     match hand_in {
-        Some(hand_in) => {
+        Some(hand_in) if !*is_own => {
             gathered.get_or_insert_with(|| work::of_hand_in(hand_in, link));
-            let key = student_key(hand_in.student());
-            let is_own = !key.is_empty() && key == student_key(store.student());
-            if !std::mem::replace(is_merged, is_own) && is_own {
+        }
+        _ if gathered.as_ref().is_some_and(|it| it.revision == store.revision()) => {}
+        Some(hand_in) => {
+            if !std::mem::replace(is_merged, true) {
                 work::merge(store, hand_in);
             }
+            *gathered = Some(work::gather_again(hand_in, link, store));
         }
-        None if gathered.as_ref().is_some_and(|it| it.revision == store.revision()) => {}
         None => *gathered = Some(work::gather(list, store)),
     }
     Vec::new()

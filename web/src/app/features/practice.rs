@@ -1,6 +1,5 @@
 //! Practice on the page: its requests, and its current question or problem.
 
-use lockstep_core::exercise::student_key;
 use lockstep_core::problems::Set;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::ShortLink;
@@ -85,9 +84,7 @@ pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
 /// the student's own.
 fn handed_in(model: &Model) -> Option<&Scenario> {
     let following = model.lists.following.as_ref()?;
-    let hand_in = following.hand_in.as_ref()?;
-    let is_own = student_key(hand_in.student()) == student_key(model.store.student());
-    hand_in.parts.get(following.open?).filter(|_| !is_own)
+    following.foreign_hand_in()?.parts.get(following.open?)
 }
 
 fn fetch(model: &mut Model, part: Part) -> Vec<Effect> {

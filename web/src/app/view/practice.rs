@@ -25,7 +25,7 @@ pub(crate) fn view(model: &Model, page: &Context) -> Option<Html> {
     let (picture, notice) = (practice.stage.as_ref().map(draw), notice::shown(model, page));
     let own = page.of(Action::Practice);
     let following = model.lists.following.as_ref().filter(|it| it.open.is_some());
-    let list = following.filter(|it| it.hand_in.is_none()).map(|it| it.link.as_str());
+    let list = following.filter(|it| it.foreign_hand_in().is_none()).map(|it| it.link.as_str());
     let (student, store) = (features::work::student(model, page), &model.store);
     let next = practice.chapter().and_then(Chapter::next);
     let onward =

@@ -51,6 +51,8 @@ pub enum Action {
     FocusMessage,
     /// Makes the hand-in that is being read the student's own attempt.
     TakeOver,
+    /// Leaves a hand-in for the stored attempt of its student, if their number is in use.
+    GoOn,
     /// Sets the attempt aside, and starts an empty one.
     StartAgain,
     /// Sets the attempt aside, and goes on with the other attempt with this index.

@@ -27,7 +27,11 @@ pub(crate) fn update(
 ) -> Vec<Request> {
     let only_looks = matches!(
         action,
-        Action::GoTo(_) | Action::ShowMove(_) | Action::Step { .. } | Action::TakeOver
+        Action::GoTo(_)
+            | Action::ShowMove(_)
+            | Action::Step { .. }
+            | Action::TakeOver
+            | Action::GoOn
     );
     if solving.is_reading() && !only_looks {
         return Vec::new();
@@ -115,6 +119,10 @@ fn apply(solving: &mut Solving, run: &mut Run, store: &mut Store, action: Action
             student::use_number(store, &solving.own.student);
             return take_over(solving);
         }
+        Action::GoOn if solving.is_reading() && student::is_in_use(store, &solving.own.student) => {
+            solving.continue_last();
+            return take_over(solving);
+        }
         Action::StartAgain => return switch(solving, Work::default()),
         Action::Resume(index) if index < solving.kept.set_aside.len() => {
             let other = solving.kept.set_aside[index].work.clone();
@@ -154,6 +162,7 @@ fn apply(solving: &mut Solving, run: &mut Run, store: &mut Store, action: Action
         }
         Action::ChangeNumber
         | Action::TakeOver
+        | Action::GoOn
         | Action::Remove(_)
         | Action::Resume(_)
         | Action::Discard(_) => {}

@@ -1,12 +1,13 @@
 //! The list that a student follows, and the position in it.
 
+use lockstep_core::labs::code::Challenge;
 use lockstep_core::list::{List, ListHandIn, Target};
 use lockstep_core::scenario::{InputError, Scenario};
 use lockstep_core::sim::digest::Digest;
 
 use crate::screens::list::is_known;
 use crate::screens::list::work::Gathered;
-use crate::screens::student::answers;
+use crate::screens::student::{self, answers};
 use crate::store::{Kind, Store};
 
 /// The list that this tab follows, or the hand-in whose parts it shows.
@@ -17,7 +18,9 @@ pub(crate) struct Following {
     pub(crate) link: String,
     /// The hand-in that the list was made from, if any.
     pub(crate) hand_in: Option<ListHandIn>,
-    /// Whether that has been added to the stored work.
+    /// Whether its number is in use. The page then shows the student's current work on its tasks.
+    pub(crate) is_own: bool,
+    /// Whether it has been added to the stored work since then.
     pub(crate) is_merged: bool,
     /// The address of each item, without `#`.
     pub(crate) fragments: Vec<String>,
@@ -57,12 +60,35 @@ impl Following {
             fragments: list.items.iter().map(|item| item.target.fragment()).collect(),
             list,
             hand_in,
+            is_own: false,
             is_merged: false,
             place: None,
             open: None,
             is_located: false,
             gathered: None,
         }
+    }
+
+    /// Returns the hand-in, unless its number is in use.
+    pub(crate) fn foreign_hand_in(&self) -> Option<&ListHandIn> {
+        self.hand_in.as_ref().filter(|_| !self.is_own)
+    }
+
+    /// Follows the number in use. The code in the student's own hand-in leads to their draft.
+    pub(crate) fn follow_number(&mut self, store: &Store) {
+        let Some(hand_in) = &self.hand_in else { return };
+        let is_own = student::is_in_use(store, hand_in.student());
+        if is_own == self.is_own {
+            return;
+        }
+        let mut list = hand_in.items();
+        for (item, part) in list.items.iter_mut().zip(&hand_in.parts) {
+            if is_own && let Some(challenge) = Challenge::of(&part.config) {
+                item.target = Target::Challenge(challenge);
+            }
+        }
+        let fresh = Self::new(self.link.clone(), list, self.hand_in.take());
+        *self = Self { is_own, place: self.place, ..fresh };
     }
 
     /// Parses the text that [`Self::store`] wrote.

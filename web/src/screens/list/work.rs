@@ -61,10 +61,10 @@ pub(crate) fn gather(list: &List, store: &Store) -> Gathered {
     let (mut works, mut parts, mut offers) = (Vec::new(), Vec::new(), Vec::new());
     for (index, item) in list.tasks() {
         let (work, part) = match &item.target {
-            Target::Problems(set) => stored_answers(store, set),
+            Target::Problems(set) => stored_answers(store, set, store.student()),
             Target::Challenge(challenge) => {
                 offers.extend(drafts::has_offer(store, *challenge).then_some(challenge));
-                stored_code(store, *challenge)
+                stored_code(store, *challenge, store.student())
             }
             exercise => stored_attempt(store, exercise).unzip(),
         };
@@ -77,14 +77,43 @@ pub(crate) fn gather(list: &List, store: &Store) -> Gathered {
     Gathered { works, link, offers, may_be_mistyped, revision: store.revision() }
 }
 
-fn stored_answers(store: &Store, set: &Set) -> (Option<Work>, Option<Scenario>) {
-    let work = answers::read(store, set, store.student());
-    let begun = (work.tries() > 0).then(|| set.hand_in(store.student(), &work));
+/// Does the same for the tasks of a hand-in whose number is in use, and which has been merged.
+/// `link` is that of the hand-in. The new one spells the number as that does.
+pub(crate) fn gather_again(hand_in: &ListHandIn, link: &str, store: &Store) -> Gathered {
+    let (student, mut works, mut parts) = (hand_in.student(), Vec::new(), Vec::new());
+    for (index, old) in hand_in.parts.iter().enumerate() {
+        let stored = match (answers::set_of(old), Challenge::of(&old.config)) {
+            (Some(set), _) => stored_answers(store, &set, student),
+            (_, Some(challenge)) => stored_code(store, challenge, student),
+            _ => Assignment::new(old).ok().and_then(|it| best_attempt(store, &it, student)).unzip(),
+        };
+        let (work, part) = match stored {
+            (Some(work), Some(part)) => (work, part),
+            _ => (of_part(old), old.clone()),
+        };
+        works.push((index, work));
+        parts.push(part);
+    }
+    let link = match &parts[..] {
+        [set_alone] if ListHandIn::read(link).is_none() => Ok(set_alone.encode()),
+        _ => ListHandIn { name: hand_in.name.clone(), parts }.link(),
+    };
+    let revision = store.revision();
+    Gathered { works, link: Some(link), offers: Vec::new(), may_be_mistyped: false, revision }
+}
+
+fn stored_answers(store: &Store, set: &Set, student: &str) -> (Option<Work>, Option<Scenario>) {
+    let work = answers::read(store, set, student);
+    let begun = (work.tries() > 0).then(|| set.hand_in(student, &work));
     begun.map(|part| (of_answers(set, &work), part)).unzip()
 }
 
 /// Takes the code that has last passed the test, or else the draft.
-fn stored_code(store: &Store, challenge: Challenge) -> (Option<Work>, Option<Scenario>) {
+fn stored_code(
+    store: &Store,
+    challenge: Challenge,
+    student: &str,
+) -> (Option<Work>, Option<Scenario>) {
     let read = |kind| store.read(&drafts::slot(store, kind, challenge));
     let (tick, draft) = (read(Kind::Tick), read(Kind::Code).unwrap_or_default());
     let text = tick.filter(|code| !code.is_empty()).unwrap_or(draft);
@@ -93,7 +122,7 @@ fn stored_code(store: &Store, challenge: Challenge) -> (Option<Work>, Option<Sce
         _ if text.trim().is_empty() || text == challenge.starter() => (None, None),
         Ok(()) => {
             let reason = read(Kind::Explanation).unwrap_or_default().to_owned();
-            let own = HandIn { student: store.student().to_owned(), reason, ..HandIn::default() };
+            let own = HandIn { student: student.to_owned(), reason, ..HandIn::default() };
             let (lines, has_passed) = (text.lines().count(), tick.is_some());
             let work = Work::Code { lines, has_passed, is_edited: text != draft };
             (Some(work), Some(code_hand_in(challenge, program, own)))
@@ -104,9 +133,12 @@ fn stored_code(store: &Store, challenge: Challenge) -> (Option<Work>, Option<Sce
 
 fn stored_attempt(store: &Store, exercise: &Target) -> Option<(Work, Scenario)> {
     let handout = Assignment::new(&exercise.untranslated_exercise()?).ok()?;
-    let variant = handout.for_student(store.student());
-    let part = stored::best(store, &variant, store.student())?;
-    Some((of_attempt(&variant, &part), part))
+    best_attempt(store, &handout.for_student(store.student()), store.student())
+}
+
+fn best_attempt(store: &Store, variant: &Assignment, student: &str) -> Option<(Work, Scenario)> {
+    let part = stored::best(store, variant, student)?;
+    Some((of_attempt(variant, &part), part))
 }
 
 fn of_answers(set: &Set, work: &problems::Work) -> Work {
@@ -120,9 +152,8 @@ fn of_attempt(variant: &Assignment, part: &Scenario) -> Work {
     Work::Moves { is_reached, is_explained }
 }
 
-/// Judges the work that a hand-in holds. The labs of its exercises and problems must be loaded.
-pub(crate) fn of_hand_in(hand_in: &ListHandIn, link: &str) -> Gathered {
-    let work = |part: &Scenario| match (answers::in_hand_in(part), part.config.program()) {
+fn of_part(part: &Scenario) -> Work {
+    match (answers::in_hand_in(part), part.config.program()) {
         (Some((set, work)), _) => of_answers(&set, &work),
         (_, Some(program)) => Work::Code {
             lines: program.source.lines().count(),
@@ -130,8 +161,12 @@ pub(crate) fn of_hand_in(hand_in: &ListHandIn, link: &str) -> Gathered {
             is_edited: false,
         },
         _ => Assignment::new(part).map_or(Work::NotStarted, |variant| of_attempt(&variant, part)),
-    };
-    let works = hand_in.parts.iter().map(work).enumerate().collect();
+    }
+}
+
+/// Judges the work that a hand-in holds. The labs of its exercises and problems must be loaded.
+pub(crate) fn of_hand_in(hand_in: &ListHandIn, link: &str) -> Gathered {
+    let works = hand_in.parts.iter().map(of_part).enumerate().collect();
     let link = Some(Ok(link.to_owned()));
     Gathered { works, link, offers: Vec::new(), may_be_mistyped: false, revision: 0 }
 }

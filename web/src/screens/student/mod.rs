@@ -74,6 +74,12 @@ pub(crate) fn use_number(store: &mut Store, number: &str) -> bool {
     is_number
 }
 
+/// Tells whether a number is the one in use, however it is spelled.
+pub(crate) fn is_in_use(store: &Store, number: &str) -> bool {
+    let key = student_key(number);
+    !key.is_empty() && key == student_key(store.student())
+}
+
 /// Tells whether the browser has homework under another number than the one in use.
 pub(crate) fn has_work_of_another(store: &Store) -> bool {
     let own = student_key(store.student());

@@ -12,6 +12,7 @@ use crate::shared::words::{Language, plural, say, sentences, tr};
 
 pub(super) fn card(following: &Following, student: &Controls<'_>, page: &Page<Action>) -> Html {
     let (language, opened) = (page.language, following.hand_in.as_ref());
+    let is_foreign = following.foreign_hand_in().is_some();
     let title = tr!(language, "Hand in");
     let too_long = tr!(language, "Your work is too long for one link. Shorten your code.");
     let mistyped = tr!(
@@ -40,8 +41,13 @@ pub(super) fn card(following: &Following, student: &Controls<'_>, page: &Page<Ac
     html! {
         <section id="list-hand-in" class="card list-hand-in" aria-label={title}>
             <h3>{ title }</h3>
-            { if opened.is_some() { merging(following, page) } else { student.number() } }
-            if opened.is_some() || !student.asks() {
+            if !is_foreign {
+                { student.number() }
+            }
+            if opened.is_some() {
+                { merging(following, page) }
+            }
+            if is_foreign || !student.asks() {
                 { following.gathered.as_ref().map_or_else(loading, work) }
             }
         </section>
@@ -55,12 +61,16 @@ fn merging(following: &Following, page: &Page<Action>) -> Html {
         "This work is in this browser, under its number. Where that had other moves or code, the \
          task lists both.",
     );
+    let others = tr!(
+        page.language,
+        "This page has only the tasks of that hand-in. For any others, open your lecturer's list.",
+    );
     let add = tr!(page.language, "Add to my work");
     html! {
         <div class="list-buttons" role="status">
             if following.is_merged {
-                <p>{ merged }</p>
-            } else {
+                <p>{ sentences([merged, others]) }</p>
+            } else if !following.is_own {
                 { button(page, "button", add, Action::AddToMyWork) }
             }
         </div>

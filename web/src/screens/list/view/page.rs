@@ -1,6 +1,6 @@
 //! The student's view of a list: the items with their progress, and the hand-in.
 
-use lockstep_core::list::Item;
+use lockstep_core::list::{Item, ListHandIn};
 use yew::prelude::*;
 
 use super::{button, hand_in, mark_button};
@@ -23,7 +23,7 @@ pub(crate) fn page(
     notice: Html,
 ) -> Html {
     let (list, language) = (&following.list, page.language);
-    let handed_in_by = following.hand_in.as_ref().map(|hand_in| hand_in.student());
+    let handed_in_by = following.foreign_hand_in().map(ListHandIn::student);
     // With a student number, an exercise is done only in that student's variant.
     let is_done = |index: usize| match work(following, index) {
         None if student.number.is_empty() || !list.items[index].target.is_task() => {
@@ -46,7 +46,7 @@ pub(crate) fn page(
     let adopt = tr!(language, "Edit as my own list");
     let label = if following.place.is_none() && done == 0 { start } else { go_on };
     let row = |(index, item)| row(following, index, item, is_done(index), page);
-    let has_tasks = handed_in_by.is_some() || list.tasks().next().is_some();
+    let has_tasks = following.hand_in.is_some() || list.tasks().next().is_some();
     html! {
         <main class="finder list-page">
             <div id={BODY} tabindex="-1">
@@ -65,7 +65,7 @@ pub(crate) fn page(
                 }
                 <footer>
                     { button(page, "list-text-button", words::leave(language), Action::Leave) }
-                    if handed_in_by.is_none() {
+                    if following.hand_in.is_none() {
                         <span>{ tr!(language, "For lecturers:") }</span>
                         { button(page, "list-text-button", adopt, Action::Adopt) }
                         if has_tasks {
@@ -95,7 +95,7 @@ fn row(
         work if is_done && (work.is_some() || item.target.is_task()) => tr!(language, "✓ solved"),
         _ if is_done => tr!(language, "✓ seen"),
         Some(Work::NotStarted) | None => "",
-        Some(_) if following.hand_in.is_some() => "",
+        Some(_) if following.foreign_hand_in().is_some() => "",
         Some(_) => tr!(language, "started", context = "state of an exercise"),
     };
     let content = html! {
