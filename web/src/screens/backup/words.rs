@@ -3,7 +3,7 @@
 use lockstep_core::labs::code::Challenge;
 
 use crate::screens::backup::{FILE_NAME, MAX_ENTRIES, MAX_MB, Report};
-use crate::screens::code_editor;
+use crate::screens::code_editor::{self, drafts};
 use crate::shared::words::{Language, say, sentences};
 use crate::store::Kind;
 use crate::store::backup::Restored;
@@ -86,7 +86,7 @@ impl Language {
             Kind::Answers => say!(self, "answers to problems"),
             Kind::Attempt => say!(self, "attempts at exercises"),
             Kind::Code | Kind::Explanation | Kind::Failures => {
-                let challenge = Challenge::named(subject);
+                let challenge = Challenge::named(subject.trim_start_matches(drafts::HANDED_IN));
                 let title = challenge.map_or(subject, |it| code_editor::list::title(it, self));
                 say!(self, "the challenge “{title}”")
             }

@@ -1,5 +1,5 @@
 //! A student's stored work on a challenge: the draft with its earlier versions, the explanation,
-//! and the failed runs. The draft is the newest version of the code.
+//! the failed runs, and the code of hand-ins. The draft is the newest version of the code.
 
 use lockstep_core::labs::code::Challenge;
 
@@ -10,6 +10,9 @@ use crate::store::{self, Kind, Slot, Store};
 pub(super) const RECENT_VERSIONS: usize = 12;
 /// The maximum number of failed runs that are kept per challenge. A test replays them first.
 pub(super) const MAX_FAILURES: usize = 5;
+/// The beginning of the subject for the code of hand-ins, before the challenge's name. **It never
+/// changes:** browsers hold such names.
+pub(crate) const HANDED_IN: &str = "handed-in-";
 
 /// The work of the student whose number is in use, as the editor has last read it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -71,6 +74,11 @@ fn slot_of(student: &str, kind: Kind, challenge: Challenge) -> Slot {
     }
 }
 
+/// Returns the slot for the code of the hand-ins that the student has added. No edit changes it.
+pub(crate) fn handed_in_slot(store: &Store, challenge: Challenge) -> Slot {
+    Kind::Code.slot_of(store.student(), &[HANDED_IN, challenge.name()].concat())
+}
+
 /// Replaces the draft. The old one becomes an earlier version, unless it is blank.
 pub(super) fn replace(store: &mut Store, challenge: Challenge, text: &str) {
     let slot = slot(store, Kind::Code, challenge);
@@ -83,6 +91,11 @@ pub(super) fn replace(store: &mut Store, challenge: Challenge, text: &str) {
 /// Ticks a challenge, and keeps the code that has passed its test among the earlier versions.
 pub(super) fn pass(store: &mut Store, challenge: Challenge, text: &str) {
     store.put(&slot(store, Kind::Tick, challenge), text);
+    keep_earlier(store, challenge, text);
+}
+
+/// Puts a text among the earlier versions, where no edit replaces it. The draft stays.
+fn keep_earlier(store: &mut Store, challenge: Challenge, text: &str) {
     let slot = slot(store, Kind::Code, challenge);
     let versions = store.versions(&slot);
     if versions.iter().skip(1).all(|version| version.body != text) {
@@ -117,16 +130,22 @@ pub(crate) fn claim(store: &mut Store, challenge: Challenge) {
 }
 
 /// Adds the code and the explanation of a hand-in. Where the student has written their own, those
-/// stay the current ones.
+/// stay the current ones. Code that was added before changes nothing, so going back to an older
+/// hand-in does not displace a newer one.
 pub(crate) fn merge(store: &mut Store, challenge: Challenge, code: &str, explanation: &str) {
-    for (kind, text, unwritten) in
-        [(Kind::Code, code, challenge.starter()), (Kind::Explanation, explanation, "")]
-    {
-        let slot = slot(store, kind, challenge);
-        match store.read(&slot) {
-            _ if text.is_empty() => {}
-            Some(own) if own != unwritten && !own.trim().is_empty() => store.merge(&slot, text),
-            _ => store.put(&slot, text),
+    let is_written = |text: &str| !text.trim().is_empty() && text != challenge.starter();
+    let (handed_in, draft) = (handed_in_slot(store, challenge), slot(store, Kind::Code, challenge));
+    if is_written(code) && store.versions(&handed_in).iter().all(|known| known.body != code) {
+        store.add(&handed_in, code);
+        if !store.read(&draft).is_some_and(is_written) {
+            store.put(&draft, code);
         }
+        keep_earlier(store, challenge, code);
+    }
+    let slot = slot(store, Kind::Explanation, challenge);
+    match store.read(&slot).unwrap_or_default() {
+        own if own.starts_with(explanation) => {}
+        own if own.trim().is_empty() => store.put(&slot, explanation),
+        _ => store.merge(&slot, explanation),
     }
 }

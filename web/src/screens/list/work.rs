@@ -46,6 +46,8 @@ pub(super) enum Work {
         /// Whether the draft has been edited since it passed.
         is_edited: bool,
     },
+    /// The code of a hand-in, which differs from the draft. No code has passed in this browser.
+    HandedInCode,
     /// The code is longer than a link may hold.
     LongCode,
     Problems {
@@ -108,7 +110,8 @@ fn stored_answers(store: &Store, set: &Set, student: &str) -> (Option<Work>, Opt
     begun.map(|part| (of_answers(set, &work), part)).unzip()
 }
 
-/// Takes the code that has last passed the test, or else the draft.
+/// Takes the code that has last passed the test, or else that of the hand-in that was added last,
+/// or else the draft. A hand-in does not say whether its code has passed elsewhere.
 fn stored_code(
     store: &Store,
     challenge: Challenge,
@@ -116,7 +119,9 @@ fn stored_code(
 ) -> (Option<Work>, Option<Scenario>) {
     let read = |kind| store.read(&drafts::slot(store, kind, challenge));
     let (tick, draft) = (read(Kind::Tick), read(Kind::Code).unwrap_or_default());
-    let text = tick.filter(|code| !code.is_empty()).unwrap_or(draft);
+    let passed = tick.filter(|code| !code.is_empty());
+    let text =
+        passed.or_else(|| store.read(&drafts::handed_in_slot(store, challenge))).unwrap_or(draft);
     let program = Program::new(text);
     match program.check() {
         _ if text.trim().is_empty() || text == challenge.starter() => (None, None),
@@ -124,7 +129,10 @@ fn stored_code(
             let reason = read(Kind::Explanation).unwrap_or_default().to_owned();
             let own = HandIn { student: student.to_owned(), reason, ..HandIn::default() };
             let (lines, has_passed) = (text.lines().count(), tick.is_some());
-            let work = Work::Code { lines, has_passed, is_edited: text != draft };
+            let work = match text != draft {
+                true if passed.is_none() => Work::HandedInCode,
+                is_edited => Work::Code { lines, has_passed, is_edited },
+            };
             (Some(work), Some(code_hand_in(challenge, program, own)))
         }
         Err(_) => (Some(Work::LongCode), None),

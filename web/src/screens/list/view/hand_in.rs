@@ -124,6 +124,11 @@ fn sentence(language: Language, work: Work) -> String {
             language,
             "The link has the code that last passed the test. To hand in your changes, test them.",
         ),
+        Work::HandedInCode => say!(
+            language,
+            "The link has the code of your earlier hand-in, until newer code passes the test in \
+             this browser.",
+        ),
         Work::Code { lines, .. } => {
             plural!(
                 language,
