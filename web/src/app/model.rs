@@ -5,6 +5,7 @@
 
 use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Session, TimedChoice};
+use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::scenario::gallery::{Story, Unknown};
 use lockstep_core::scenario::show::SavedScreen;
 use lockstep_core::scenario::{Cursor, ErrorKind, InputError, Scenario};
@@ -144,6 +145,8 @@ pub struct PerRun {
     /// The exercise that a student works on. The run is then that of the attempt.
     pub exercise: Option<Box<Solving>>,
     pub exercise_editor: Option<Box<Editor>>,
+    /// The student's part of the hand-in of code that the run was opened from.
+    pub hand_in: Option<Box<HandIn>>,
     /// The search for a planted bug.
     pub quiz: Option<Quiz>,
     pub branches: Branches,
@@ -181,6 +184,7 @@ impl PerRun {
     pub(crate) fn of(scenario: &Scenario) -> Self {
         Self {
             author: Author::default(),
+            hand_in: scenario.config.program().and(scenario.hand_in.clone()),
             demo: Show::default(),
             drafting: Drafting::default(),
             exercise: None,
@@ -508,6 +512,7 @@ impl Model {
             source: self.run.source.clone(),
             breakpoints: self.per_run.search.breakpoints.clone(),
             quiz: self.per_run.quiz.is_some(),
+            hand_in: self.per_run.hand_in.clone(),
             expect: if is_whole { self.per_run.branches.expect.clone() } else { Vec::new() },
             ..Scenario::capture(&self.run.session, self.run.until_us)
         };

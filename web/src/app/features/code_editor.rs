@@ -38,6 +38,11 @@ pub(crate) fn update(model: &mut Model, action: Action) -> Vec<Effect> {
 
 /// Lets the editor follow the open run. A test ends when the editor is left.
 pub(crate) fn keep_up(model: &mut Model) -> Vec<Effect> {
+    if shown(model).is_some()
+        && let Some(own) = &model.per_run.hand_in
+    {
+        code_editor::update::attribute(model.writing.get_or_insert_default(), &model.run, own);
+    }
     let requests = match (shown(model), &mut model.writing) {
         (Some(challenge), writing) => code_editor::update::keep_up(
             writing.get_or_insert_default(),

@@ -28,12 +28,14 @@ pub(crate) fn page(model: &Model, page: &Context, pane: Pane) -> Option<Html> {
     let is_narrow = model.has_sheet();
     let substitute = instead_of_run(writing, run, &own, banner.as_ref(), is_narrow);
     let is_listed = model.lists.open_target().is_some_and(list::Target::is_task);
+    let is_own = writing.other_author().is_none();
     let hand_in = match model.lists.following.as_ref().filter(|_| is_listed) {
+        _ if !is_own => Html::default(),
         Some(following) => list::view::bar::to_hand_in(following, page.language),
         None => hand_in::view(writing, &own),
     };
     let hand_in = html! { <>{ hand_in }{ exercise::way_back(model, page) }</> };
-    let is_solved = &|name: &str| model.find.progress.is_solved(name);
+    let is_solved = &|name: &str| is_own && model.find.progress.is_solved(name);
     let student = work::student(model, page);
     let student = (is_listed || !student.number.is_empty()).then(|| student.number());
     let additions =

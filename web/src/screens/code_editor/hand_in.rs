@@ -44,10 +44,10 @@ pub(super) fn update(writing: &mut Writing, store: &mut Store, action: Action) -
     None
 }
 
-/// Returns the hand-in's link, unless the number is missing or the code is too long. Somebody who
-/// enters a number here has written the code on the screen, so that goes to their number.
+/// Returns the hand-in's link, unless the number is missing, or the code is too long or another
+/// student's. Somebody who enters a number here has written the code, so that goes to their number.
 fn link(writing: &Writing, store: &mut Store) -> Option<String> {
-    let program = writing.program()?;
+    let program = writing.program().filter(|_| writing.other_author().is_none())?;
     if store.student().is_empty() {
         student::use_number(store, &plain_number(&writing.number)).then_some(())?;
         drafts::claim(store, writing.challenge);

@@ -2,7 +2,7 @@
 //!
 //! The editor's text is separate from the run's program. Typing changes only the text; Run and Test
 //! open a run of it. The code of somebody's link is shown in place of the draft, and becomes the
-//! draft only when it is edited.
+//! draft only when it is edited. That of a hand-in does so only under its own student number.
 //!
 //! - `drafts`: the student's work in the store;
 //! - `go`: the file and the source code of a Go program, which take the place of the editor;
@@ -24,6 +24,7 @@ pub(crate) mod update;
 pub(crate) mod view;
 mod words;
 
+use lockstep_core::exercise::student_key;
 use lockstep_core::lab::declared::Program;
 use lockstep_core::labs::code::moments::KeyMoment;
 use lockstep_core::labs::code::part::{Selection, Verdicts};
@@ -51,6 +52,8 @@ pub struct Writing {
     has_asked_for_editor: bool,
     /// The code of a link or a file, while it is shown in place of the draft.
     foreign: Option<String>,
+    /// The hand-in that was opened last.
+    handed_in: Option<HandedIn>,
     /// A counter that is incremented when the text is replaced other than by typing.
     edition: u64,
     /// The error that halts a node at startup with the current text.
@@ -69,6 +72,16 @@ pub struct Writing {
     /// Whether a phone shows the run instead of the code.
     pub shows_run: bool,
     pub go: go::State,
+}
+
+/// The code of a hand-in, and its author.
+#[derive(Clone, Debug)]
+struct HandedIn {
+    student: String,
+    explanation: String,
+    code: String,
+    /// The code with the changes that were made under another number. They are not stored.
+    edited: String,
 }
 
 /// Derived data about the open run.
@@ -149,6 +162,8 @@ pub enum Action {
     DeleteOldVersions,
     /// Makes the code that was written without a number the student's own.
     Claim,
+    /// Uses the number of the hand-in that is shown, and makes the text that student's draft.
+    AddToMyWork,
     /// Shows the code of the open run instead of the draft.
     ShowRunCode,
     ShowDraft,
@@ -223,6 +238,7 @@ impl Default for Writing {
             source: None,
             has_asked_for_editor: false,
             foreign: None,
+            handed_in: None,
             edition: 0,
             start_failure: None,
             opened: None,
@@ -243,6 +259,14 @@ impl Writing {
     #[must_use]
     pub fn text(&self) -> &str {
         self.foreign.as_deref().unwrap_or_else(|| self.draft())
+    }
+
+    /// Returns the number of the student whose hand-in is shown, unless it is the one in use.
+    pub(crate) fn other_author(&self) -> Option<&str> {
+        let (text, it) = self.foreign.as_ref().zip(self.handed_in.as_ref())?;
+        let is_shown = *text == it.code || *text == it.edited;
+        let is_other = student_key(&it.student) != student_key(&self.record.student);
+        (is_shown && is_other).then_some(&it.student)
     }
 
     /// Returns the open run's Go program, or else the editor's text, unless that is too long.

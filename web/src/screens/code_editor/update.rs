@@ -1,6 +1,7 @@
 //! Applies the editor's actions, and keeps its state in sync with the open run.
 
 use lockstep_core::check::Verdict;
+use lockstep_core::exercise::student_key;
 use lockstep_core::lab::declared::Program;
 use lockstep_core::lab::{Names, Session};
 use lockstep_core::labs::code::moments::key_moments;
@@ -8,14 +9,17 @@ use lockstep_core::labs::code::part::Selection;
 use lockstep_core::labs::code::search::DEFAULT_RUNS;
 use lockstep_core::labs::code::{Challenge, Finding, Part, Picture};
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::sim::run::Goal;
 
 use crate::player::playback::update as playback;
 use crate::screens::code_editor::drafts::{self, MAX_FAILURES, RECENT_VERSIONS, Record};
 use crate::screens::code_editor::test::{Progress, Test};
 use crate::screens::code_editor::{
-    Action, Drawer, Failure, Opened, Outcome, Problem, Request, Task, Writing, hand_in, source_of,
+    Action, Drawer, Failure, HandedIn, Opened, Outcome, Problem, Request, Task, Writing, hand_in,
+    source_of,
 };
+use crate::screens::student;
 use crate::shared::run::{Origin, Run};
 use crate::shared::worker::Answer;
 use crate::shared::worker::futures::unpack;
@@ -57,9 +61,18 @@ pub(crate) fn update(
             drafts::claim(store, writing.challenge);
             return choose(writing, store, writing.challenge);
         }
+        Action::AddToMyWork => {
+            let Some(author) = writing.other_author() else { return Vec::new() };
+            student::use_number(store, author);
+            merge_hand_in(writing, store);
+            let text = writing.text().to_owned();
+            return replace(writing, store, &text);
+        }
         Action::ShowRunCode => show(writing, Some(source_of(run).to_owned())),
         // Keep the user's own run open: it may be a failure that they are studying.
-        Action::ShowDraft if run.origin == Origin::Own => show(writing, None),
+        Action::ShowDraft if run.origin == Origin::Own && writing.other_author().is_none() => {
+            show(writing, None)
+        }
         Action::ShowDraft => return choose(writing, store, writing.challenge),
         Action::Save => {
             let name = format!("{}.js", writing.challenge.name());
@@ -111,6 +124,27 @@ pub(crate) fn update(
         }
     }
     Vec::new()
+}
+
+/// Records that the code of the open run is that of a hand-in.
+pub(crate) fn attribute(writing: &mut Writing, run: &Run, own: &HandIn) {
+    let code = source_of(run);
+    let is_known = |it: &HandedIn| it.student == own.student && it.code == code;
+    if !writing.handed_in.as_ref().is_some_and(is_known) && !student_key(&own.student).is_empty() {
+        let (student, explanation) = (own.student.clone(), own.reason.clone());
+        let (code, edited) = (code.to_owned(), code.to_owned());
+        writing.handed_in = Some(HandedIn { student, explanation, code, edited });
+    }
+}
+
+/// Adds the hand-in that is shown to the stored work, if its number is in use.
+fn merge_hand_in(writing: &Writing, store: &mut Store) {
+    if let Some(it) = &writing.handed_in
+        && (writing.text() == it.code || writing.text() == it.edited)
+        && student::is_in_use(store, &it.student)
+    {
+        drafts::merge(store, writing.challenge, &it.code, &it.explanation);
+    }
 }
 
 /// Syncs the editor with the open run, which belongs to `challenge`. Called after every action.
@@ -298,6 +332,15 @@ fn follow(writing: &mut Writing, store: &Store) -> Vec<Request> {
 }
 
 fn edit(writing: &mut Writing, store: &mut Store, text: &str) -> Vec<Request> {
+    (writing.start_failure, writing.problem) = (None, None);
+    if writing.other_author().is_some()
+        && let Some(handed_in) = &mut writing.handed_in
+    {
+        text.clone_into(&mut handed_in.edited);
+        writing.foreign = Some(text.to_owned());
+        return vec![Request::Browser(Task::AwaitRest)];
+    }
+    merge_hand_in(writing, store);
     let is_large_cut = text.len() + LARGE_CUT_BYTES <= writing.text().len();
     if writing.foreign.take().is_some() || is_large_cut {
         drafts::replace(store, writing.challenge, text);
@@ -306,7 +349,6 @@ fn edit(writing: &mut Writing, store: &mut Store, text: &str) -> Vec<Request> {
     }
     // The editor has this text already, and must keep its cursor.
     writing.record.draft = Some(text.to_owned());
-    (writing.start_failure, writing.problem) = (None, None);
     vec![Request::Browser(Task::AwaitRest)]
 }
 
@@ -466,6 +508,7 @@ fn report(writing: &mut Writing, store: &mut Store, found: Found) -> Vec<Request
     }
     match writing.go.running {
         Some(_) => writing.go.failures = failures,
+        None if writing.other_author().is_some() => {}
         None => {
             store.put(&drafts::slot(store, Kind::Failures, writing.challenge), &failures.join(" "))
         }

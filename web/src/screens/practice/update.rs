@@ -75,7 +75,10 @@ pub(crate) fn open(
     let student =
         hand_in.and_then(|it| it.hand_in.as_ref()).map_or(store.student(), |it| &it.student);
     let opened = Some((screen.clone(), if set.is_some() { student } else { "" }.to_owned()));
-    if practice.opened == opened {
+    // A hand-in and its student's homework have the same address and number.
+    let source = practice.round.as_ref().map(|round| &round.source);
+    let shows_hand_in = matches!(source, Some(Source::HandedIn(..)));
+    if practice.opened == opened && shows_hand_in == hand_in.and_then(answers::set_of).is_some() {
         follow_answers(practice, store);
         return Vec::new();
     }

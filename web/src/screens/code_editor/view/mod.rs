@@ -144,7 +144,9 @@ pub(crate) fn pane(
     html! {
         <section class="code-pane" aria-label={list::door(page.language)[0]} {onkeydown}>
             { head(writing, page, is_solved) }
-            if let Some(student) = student {
+            if let Some(number) = writing.other_author() {
+                { author(number, page) }
+            } else if let Some(student) = student {
                 <div class="code-note">{ student }</div>
             }
             <div role="alert">{ for troubles(writing, page) }</div>
@@ -242,11 +244,21 @@ fn troubles(writing: &Writing, page: &Page<Action>) -> impl Iterator<Item = Html
     [problem, long, unsaved].into_iter().flatten()
 }
 
+/// Draws the number of the student whose hand-in is shown, in place of the number in use.
+fn author(number: &str, page: &Page<Action>) -> Html {
+    let whose = say!(page.language, "Hand-in of student {number}");
+    let add = button(page, "button", tr!(page.language, "Add to my work"), Action::AddToMyWork);
+    html! { <div class="code-note"><p><b>{ whose }</b></p>{ add }</div> }
+}
+
 /// Draws a note if the editor's text differs from the draft or from the run's code.
 fn whose_code(writing: &Writing, run: &Run, page: &Page<Action>) -> Html {
     let (text, label, action) = if writing.foreign.is_some() {
-        let text =
-            tr!(page.language, "This is not your draft. If you edit it, yours is kept under File.");
+        let text = if writing.other_author().is_some() {
+            tr!(page.language, "Changes to this hand-in are not stored.")
+        } else {
+            tr!(page.language, "This is not your draft. If you edit it, yours is kept under File.")
+        };
         let label = tr!(page.language, "Show my draft");
         (text.to_owned(), label, Action::ShowDraft)
     } else if writing.record.has_offer && writing.record.draft.is_none() {
