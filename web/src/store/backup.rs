@@ -69,7 +69,11 @@ impl Store {
         for (key, text) in versions {
             let (prefix, version) = (slot_prefix(&key), Version::read(&key, &text));
             let is_student = version.is_some() && Kind::of_key(&key) == Some(Kind::Student);
-            students.extend(version.map(|it| if is_student { it.body.into() } else { it.owner() }));
+            match version {
+                // An owner's key lacks leading zeros, so the number as it was typed comes first.
+                Some(number) if is_student => students.insert(0, number.body.to_owned()),
+                _ => students.extend(version.map(|it| it.owner())),
+            }
             let is_known = self.entries.contains_key(&key)
                 || version.is_some_and(|version| own.has(prefix, version.body));
             if is_known || is_student && has_student {

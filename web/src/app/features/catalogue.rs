@@ -10,7 +10,7 @@ use crate::app::model::{Model, Notice};
 use crate::app::parts::{Part, is_here};
 use crate::app::update::{arrival, open};
 use crate::player::playback::update as playback;
-use crate::screens::catalogue::progress::{self, Reached};
+use crate::screens::catalogue::progress::Reached;
 use crate::screens::catalogue::{self, Action, Address, Request};
 use crate::screens::exercise_editor;
 use crate::screens::screen::Screen;
@@ -72,7 +72,7 @@ fn carry_out(model: &mut Model, request: Request) -> Vec<Effect> {
             app::update::update(model, make)
         }
         Request::Forget => {
-            progress::clear(&mut model.store);
+            features::work::clear_progress(model);
             Vec::new()
         }
     }

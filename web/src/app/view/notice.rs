@@ -92,7 +92,7 @@ pub(crate) fn bar(model: &Model, notice: Option<&Notice>, page: &Context) -> Htm
                     if let Notice::Backup(Report::AtRisk | Report::Refused) = notice {
                         { about::back_up(page) }
                     }
-                    if let Notice::Backup(Report::Removed) = notice {
+                    if let Notice::Backup(Report::Removed | Report::Cleared) = notice {
                         <button class="button" onclick={page.click(undo)}>
                             { tr!(page.language, "Undo") }
                         </button>

@@ -60,6 +60,8 @@ pub enum Report {
     Refused,
     /// The user has removed some, and can undo that.
     Removed,
+    /// The user has cleared their progress, and can undo that.
+    Cleared,
     NothingToSave,
     Saved,
     Restored(Restored),
@@ -73,7 +75,9 @@ pub enum Report {
 impl Report {
     pub(crate) const fn is_trouble(&self) -> bool {
         match self {
-            Self::AtRisk | Self::Removed | Self::NothingToSave | Self::Saved => false,
+            Self::AtRisk | Self::Removed | Self::Cleared | Self::NothingToSave | Self::Saved => {
+                false
+            }
             Self::Restored(restored) => restored.unknown > 0,
             Self::Refused | Self::Damaged | Self::Newer | Self::TooLarge => true,
         }

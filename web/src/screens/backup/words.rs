@@ -21,9 +21,11 @@ impl Language {
             ),
             Report::Refused => say!(
                 self,
-                "Browser storage is full or blocked. Back up your work before you close this tab.",
+                "Browser storage is full or blocked. Back up your work before you close the last \
+                 Lockstep tab.",
             ),
             Report::Removed => say!(self, "Removed from this browser."),
+            Report::Cleared => say!(self, "Your progress is cleared. Your homework stays."),
             Report::NothingToSave => say!(self, "This browser has no work to back up."),
             Report::Saved => {
                 say!(self, "Your work is in {name}. To restore it, drop that file on this page.")

@@ -21,7 +21,7 @@ use crate::app::model::{Dialog, Model, Notice};
 use crate::app::update::say;
 use crate::app::view::Context;
 use crate::screens::backup::{Action, Report, Task};
-use crate::screens::catalogue::progress::Progress;
+use crate::screens::catalogue::progress::{self, Progress};
 use crate::screens::chapters::read::Read;
 use crate::screens::marking;
 use crate::screens::student::view::Controls;
@@ -106,10 +106,18 @@ pub(crate) fn keep_up(model: &mut Model) {
     // Undo covers all that is removed while its notice stands.
     if model.store.take_news_of_removal() {
         model.notice = Some(Notice::Backup(Report::Removed));
-    } else if !matches!(model.notice, Some(Notice::Backup(Report::Removed))) {
+    } else if !matches!(model.notice, Some(Notice::Backup(Report::Removed | Report::Cleared))) {
         model.store.forget_removed();
     }
     uncover_refusal(model);
+}
+
+/// Removes the reader's progress, and offers to undo that.
+pub(crate) fn clear_progress(model: &mut Model) {
+    progress::clear(&mut model.store);
+    if model.store.take_news_of_removal() {
+        model.notice = Some(Notice::Backup(Report::Cleared));
+    }
 }
 
 /// Brings the notice of refused work back once the one that has covered it is gone.

@@ -237,7 +237,7 @@ fn troubles(writing: &Writing, page: &Page<Action>) -> impl Iterator<Item = Html
         let text = tr!(
             language,
             "This browser's storage is full or blocked. Your code lasts only until you close \
-             this page.",
+             the last Lockstep tab.",
         );
         trouble(text, Some(foot::save(page)))
     });
