@@ -12,21 +12,21 @@ use crate::app::action::Action;
 use crate::app::model::Notice;
 use crate::screens::backup::Report;
 use crate::screens::code_editor::{self, hand_in};
-use crate::screens::{exercise, list, practice, student};
+use crate::screens::{catalogue, exercise, list, practice, student};
 
-const STUDENT: &str = "2301140011";
+pub(super) const STUDENT: &str = "2301140011";
 
-fn set() -> Set {
+pub(super) fn set() -> Set {
     Set::new(vec![Kind::PaxosValue], 5, 1).unwrap()
 }
 
-fn week() -> String {
+pub(super) fn week() -> String {
     let exercise = Target::Exercise(BuiltIn::named("lost-write").unwrap());
     list_of("Week 4", [Target::Problems(set()), exercise, Target::Challenge(Challenge::Echo)])
 }
 
 /// Returns a browser in which the student has solved so many problems.
-fn having_solved(count: usize) -> Browser {
+pub(super) fn having_solved(count: usize) -> Browser {
     let mut browser = Browser::at(&week());
     browser.use_number(STUDENT);
     browser.visit(&set().to_string());
@@ -34,17 +34,17 @@ fn having_solved(count: usize) -> Browser {
     browser
 }
 
-fn source(part: &Scenario) -> String {
+pub(super) fn source(part: &Scenario) -> String {
     part.config.program().unwrap().source.to_string()
 }
 
-fn parts(browser: &mut Browser) -> Vec<Scenario> {
+pub(super) fn parts(browser: &mut Browser) -> Vec<Scenario> {
     browser.visit(&week());
     ListHandIn::read(&browser.copy_hand_in()).unwrap().unwrap().parts
 }
 
 /// Returns the link of a student who has worked on every task.
-fn whole_hand_in() -> String {
+pub(super) fn whole_hand_in() -> String {
     let mut browser = having_solved(5);
     browser.start_exercise("lost-write");
     browser.send(Action::Exercise(exercise::Action::Reason("From my phone.".into())));
@@ -189,9 +189,11 @@ fn a_hand_in_with_the_number_in_use_joins_the_work_and_rival_code_stays_on_offer
     let [answers, attempt, code] = parts(&mut browser).try_into().unwrap();
     assert_eq!(answers.hand_in.unwrap().answers.unwrap().places.len(), 5);
     assert_eq!(attempt.hand_in.unwrap().reason, "From my phone.");
-    assert!(source(&code).contains("laptop"));
+    assert!(source(&code).contains("phone"), "it may have passed there");
     browser.open_editor(Challenge::Echo);
+    assert!(browser.words("code-editor").contains("laptop"));
     browser.send(Action::Write(code_editor::Action::Restore(0)));
+    assert!(browser.words("code-editor").contains("phone"));
     assert!(source(&parts(&mut browser)[2]).contains("phone"));
 }
 
@@ -255,4 +257,24 @@ fn the_score_of_a_chapters_problems_leads_to_the_next_chapter() {
     let mut browser = Browser::at("problem=raft-append&seed=1");
     browser.solve(3);
     assert!(browser.words(".practice-total a").starts_with("Chapter 4"));
+}
+
+#[test]
+fn a_restore_names_a_student_number_with_its_leading_zero() {
+    let mut elsewhere = having_solved(0);
+    elsewhere.use_number("0231");
+    elsewhere.solve(1);
+    let mut browser = having_solved(0);
+    browser.restore(&elsewhere.backup());
+    assert!(browser.words(".notice").contains("student 0231 "));
+}
+
+#[test]
+fn clearing_the_progress_says_that_homework_stays() {
+    let mut browser = having_solved(1);
+    browser.make(crate::store::Kind::Progress, 0);
+    browser.visit("find");
+    browser.send(Action::Find(catalogue::Action::Forget));
+    let said = browser.words(".notice");
+    assert!(said.contains("Your homework stays") && said.contains("Undo"), "{said}");
 }

@@ -3,6 +3,8 @@
 #[cfg(test)]
 pub(crate) mod browser;
 #[cfg(test)]
+mod hand_in_tests;
+#[cfg(test)]
 mod hazard_tests;
 #[cfg(test)]
 mod homework_tests;
