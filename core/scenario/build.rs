@@ -17,12 +17,12 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
-use ferrocat_po::{PoItem, parse_po};
 use jsonc_parser::ast::Value;
 use jsonc_parser::common::Ranged;
 use jsonc_parser::{CollectOptions, ParseOptions, parse_to_ast};
 
 use crate::fingerprint::Fingerprint;
+use ferrocat_po::{PoItem, parse_po};
 
 const CATALOGUE: &str = "../locales/stories/id.po";
 const LABS: &str = "../labs";
@@ -43,7 +43,7 @@ struct Field<'a> {
 fn main() -> io::Result<()> {
     // A new lab needs a line there. Watching all of `LABS` would recompile this crate for each edit
     // of a protocol.
-    println!("cargo::rerun-if-changed=../framework/src/labs/mod.rs");
+    println!("cargo::rerun-if-changed=../framework/src/registry/list.rs");
     println!("cargo::rerun-if-changed={CATALOGUE}");
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo sets OUT_DIR"));
     let catalogue = read_catalogue()?;

@@ -1,32 +1,28 @@
 //! All labs, by their names in files.
 
-use lockstep_framework::lab::parts;
+pub use lockstep_cache as cache;
+pub use lockstep_code as code;
+pub use lockstep_commit as commit;
+pub use lockstep_detectors as detectors;
+#[cfg(feature = "example-lab")]
+pub use lockstep_example as example;
+pub use lockstep_generals as generals;
+pub use lockstep_locks as locks;
+pub use lockstep_paxos as paxos;
+pub use lockstep_pbft as pbft;
+pub use lockstep_queue as queue;
+pub use lockstep_quorums as quorums;
+pub use lockstep_raft_lab as raft;
+pub use lockstep_system as system;
 
-macro_rules! labs {
-    (
-        typed { $($_lab:ident $_name:literal $_block:literal $typed:ident,)+ }
-        declared { $($__lab:ident $__name:literal $__block:literal $declared:ident,)* }
-    ) => {
-        pub use lockstep_framework::labs::{$($typed),+};
-
+macro_rules! install_all {
+    ($($_kind:ident { $($_lab:ident $_name:literal $_block:literal $folder:ident,)* })+) => {
         /// Installs all labs. A program for WebAssembly calls this, unless it loads them one by
         /// one.
         pub fn install_all() {
-            parts::install_typed();
-            $(
-                parts::install_schema(&$declared::MANIFEST);
-                parts::install(&$declared::RUNTIME);
-            )*
+            $($($folder::install();)*)+
         }
     };
 }
 
-lockstep_framework::each_lab!(labs);
-
-pub use lockstep_code as code;
-pub use lockstep_commit as commit;
-#[cfg(feature = "example-lab")]
-pub use lockstep_example as example;
-pub use lockstep_paxos as paxos;
-pub use lockstep_pbft as pbft;
-pub use lockstep_quorums as quorums;
+lockstep_framework::each_lab!(install_all);

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use lockstep_core::lab::faults::{RandomOptions, draw};
 use lockstep_core::lab::{Choice, Lab, Session};
-use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::story;
+use lockstep_core::labs::detectors::ext::*;
+use lockstep_core::scenario::{Scenario, story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;

@@ -6,18 +6,18 @@
 use std::path::Path;
 
 use lockstep_core::analysis::walk::Walk;
-use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Event, EventKind, Lab, Session, TraceEvent};
+use lockstep_core::lab::{Event, Lab, Session};
 use lockstep_core::labs::cache::cells::CellExample;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::protocol::table::{
     Interconnect, Variant, cache_cell_is_reached, directory_cell_is_reached, is_same_cell,
 };
+use lockstep_core::registry::messages::traced;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::story;
-use lockstep_core::scenario::{Cursor, Scenario};
+use lockstep_core::scenario::{Cursor, Scenario, story};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 
@@ -40,7 +40,7 @@ fn variant(session: &Session) -> Variant {
 
 /// The cell that an event tells of, and the line.
 fn cell(event: &Event) -> Option<(CellLandmark, u8)> {
-    let EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what else {
+    let Some(note) = traced::<CacheNote>(&event.what) else {
         return None;
     };
     let (CacheNote::Moved { line, .. }
@@ -122,8 +122,7 @@ fn story_at(index: u8) -> Story {
 
 #[test]
 fn the_page_has_the_examples_that_the_gallery_gives() {
-    let path =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/framework/src/labs/cache/cells.bin");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/labs/cache/src/cells.bin");
     let found = found();
     let bytes: Vec<u8> = found.iter().flat_map(CellExample::bytes).collect();
     if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {

@@ -6,10 +6,10 @@
 use std::collections::BTreeSet;
 
 use lockstep_core::check::{Assumption, Check, Verdict};
-use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Event, EventKind, Lab, NodeName, Session, TraceEvent};
+use lockstep_core::lab::{Event, Lab, NodeName, Session};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::checks::CacheCheck;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::bug::Bug;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, DirectoryEvent};
@@ -18,9 +18,9 @@ use lockstep_core::labs::cache::protocol::operation::Outcome;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::situation::{CacheSituation, Status};
 use lockstep_core::labs::cache::view::LineView;
+use lockstep_core::registry::messages::traced;
 use lockstep_core::scenario::gallery::{Section, Story};
-use lockstep_core::scenario::story;
-use lockstep_core::scenario::{Cursor, Scenario};
+use lockstep_core::scenario::{Cursor, Scenario, story};
 use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
@@ -80,11 +80,8 @@ fn memory(session: &Session) -> u32 {
 /// What was told of the cache: when, by whom, and what.
 fn told(session: &Session) -> Vec<(u64, NodeName, CacheNote)> {
     let names = session.names();
-    let note = |event: Event| match event.what {
-        EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Cache(note))) => {
-            Some((event.time_us, names.name(event.node), note))
-        }
-        _ => None,
+    let note = |event: Event| {
+        Some((event.time_us, names.name(event.node), traced::<CacheNote>(&event.what)?.to_owned()))
     };
     session.events(0, session.steps()).into_iter().filter_map(note).collect()
 }
@@ -123,7 +120,7 @@ fn directory_moved(
 
 fn verdict(session: &Session, check: CacheCheck) -> Verdict {
     let mut reports = session.verdicts(100_000).into_iter();
-    reports.find(|report| report.check == Check::Cache(check)).expect("it is watched").verdict
+    reports.find(|report| report.check == Check::from(check)).expect("it is watched").verdict
 }
 
 fn failing(session: &Session) -> Vec<&'static str> {

@@ -1,6 +1,7 @@
 //! Each miss is counted with its true cause: small runs of which the causes are known beforehand.
 
 use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::metrics::Misses;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;

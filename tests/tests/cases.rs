@@ -5,6 +5,7 @@ use std::path::Path;
 
 use lockstep_core::lab::Session;
 use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 

@@ -6,8 +6,10 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::shrink::shrink;
 use lockstep_core::lab::faults::{MAX_SEEDS, RandomOptions, RandomRun, USUAL_STEPS, draw};
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::operation::Outcome;
 use lockstep_core::labs::detectors::checks::DetectorCheck;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::queue::protocol::node::Node;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::scenario::Scenario;

@@ -7,16 +7,16 @@ use lockstep_core::check::linearizability::Verdict;
 use lockstep_core::check::raft::RaftCheck;
 use lockstep_core::lab::config::Preset;
 use lockstep_core::lab::faults::{RandomOptions, Trial, draw};
-use lockstep_core::lab::linearizability::{BUDGET, HistoryJudge, judge};
+use lockstep_core::lab::linearizability::{BUDGET, judge};
 use lockstep_core::lab::view::{OperationView, OutcomeView};
 use lockstep_core::lab::{Choice, LabConfig, Session};
 use lockstep_core::labs::cache::checks::CacheCheck;
 use lockstep_core::labs::locks::checks::LockCheck;
+use lockstep_core::labs::raft::judge_operations;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::store::{Answer, Operation};
-use lockstep_core::scenario::Expected;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::story;
+use lockstep_core::scenario::{Expected, story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
@@ -68,8 +68,8 @@ fn the_gallery_is_linearizable_except_where_it_is_said_not_to_be() {
         session.go(Goal::Moment(scenario.end()));
         let judged = [
             Check::Raft(RaftCheck::LinearizableHistory),
-            Check::Lock(LockCheck::LockHistory),
-            Check::Cache(CacheCheck::CacheHistory),
+            Check::from(LockCheck::LockHistory),
+            Check::from(CacheCheck::CacheHistory),
         ];
         let history = |(check, _): &&(Check, Expected)| judged.contains(check);
         let expected = scenario.expect.iter().find(history).map(|(_, expected)| *expected);
@@ -104,7 +104,7 @@ fn what_servers_begin_with_may_be_read() {
     assert_eq!(session.operations()[0].answer, Some(Answer::Value(Some("1@1".into()))));
     assert_eq!(judge(&session, BUDGET), Verdict::Linearizable);
 
-    let mut of_another = HistoryJudge::new(&LabConfig::default(), &session.operations(), BUDGET);
+    let mut of_another = judge_operations(&LabConfig::default(), &session.operations(), BUDGET);
     assert!(of_another.work(u64::MAX), "one slice is enough");
     let verdict = of_another.verdict().expect("it is done");
     let Verdict::NotLinearizable(violation) = verdict else { panic!("{verdict:?}") };

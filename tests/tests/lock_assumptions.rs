@@ -5,6 +5,7 @@ use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::labs::locks::checks::LockCheck;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};

@@ -4,16 +4,16 @@
 //! engine cannot quietly turn a story into another one.
 
 use lockstep_core::check::Verdict;
-use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Event, EventKind, Lab, NodeName, Session, TraceEvent};
+use lockstep_core::lab::{Event, Lab, NodeName, Session};
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::note::TraceEvent as LockNote;
 use lockstep_core::labs::locks::view::{LockerView, LocksView, ShelfView};
+use lockstep_core::registry::messages::traced;
 use lockstep_core::scenario::gallery::{Section, Story};
-use lockstep_core::scenario::story;
-use lockstep_core::scenario::{Cursor, Scenario};
+use lockstep_core::scenario::{Cursor, Scenario, story};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 
@@ -46,10 +46,7 @@ fn locks(session: &Session) -> LocksView {
 
 /// What was told of the lock manager, and when.
 fn told(session: &Session) -> Vec<(u64, LockNote)> {
-    let note = |event: Event| match event.what {
-        EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Lock(note))) => Some((event.time_us, note)),
-        _ => None,
-    };
+    let note = |event: Event| Some((event.time_us, traced::<LockNote>(&event.what)?.clone()));
     session.events(0, session.steps()).into_iter().filter_map(note).collect()
 }
 

@@ -1,10 +1,10 @@
 //! What became of a client's wishes for locks, as its record and the table's journal have it.
 
 use lockstep_core::lab::{NodeName, Session};
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::operation_outcome::{Became, Turn, Wait};
 use lockstep_core::labs::locks::protocol::command::Cause;
-use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::story;
+use lockstep_core::scenario::{Scenario, story};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 

@@ -6,6 +6,7 @@ use lockstep_core::check::Assumption;
 use lockstep_core::lab::NodeName::{self, Client};
 use lockstep_core::lab::Session;
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::protocol::bug::Bug;
 use lockstep_core::labs::locks::protocol::command::Cause;
 use lockstep_core::labs::locks::situation::Status;

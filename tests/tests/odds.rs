@@ -7,9 +7,9 @@ use lockstep_core::analysis::futures::{
 };
 use lockstep_core::lab::faults::{Families, Family};
 use lockstep_core::lab::{Choice, Session};
+use lockstep_core::labs::raft::ext::*;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::story;
-use lockstep_core::scenario::{Answer, Scenario};
+use lockstep_core::scenario::{Answer, Scenario, story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;

@@ -4,6 +4,7 @@
 use lockstep_core::check::{Check, Verdict};
 use lockstep_core::lab::{NodeName, Session};
 use lockstep_core::labs::queue::checks::QueueCheck;
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::situation::QueueSituation;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
@@ -95,7 +96,7 @@ fn a_message_behind_one_that_was_accepted_twice_is_not_passed_over() {
     let link = include_str!("../cases/queue/accepted-twice-in-a-group.txt");
     let mut session = Scenario::decode(link.trim()).expect("a link").open();
     session.go(Goal::Moment(Moment::after(8_200_000)));
-    let check = Check::Queue(QueueCheck::DeliveredAgain);
+    let check = Check::from(QueueCheck::DeliveredAgain);
     let report = session.checks().into_iter().find(|it| it.check == check);
     assert_eq!(report.map(|it| it.verdict), Some(Verdict::Holds));
 }

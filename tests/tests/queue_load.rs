@@ -6,6 +6,7 @@ use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::metrics::{Record, Series, Survey};
 use lockstep_core::lab::{LabConfig, Session};
 use lockstep_core::labs::queue::bottleneck::Bottleneck;
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::protocol::record::{Content, Draft};
 use lockstep_core::labs::queue::protocol::ring::Table;
 use lockstep_core::labs::queue::protocol::setup::NodeConfig;

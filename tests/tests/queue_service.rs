@@ -3,6 +3,7 @@
 
 use lockstep_core::lab::Session;
 use lockstep_core::labs::queue::bottleneck::Bottleneck;
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::rates::Rates;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;

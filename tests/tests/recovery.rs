@@ -68,7 +68,7 @@ mod long {
     #[test]
     fn most_random_runs_end_with_an_order_that_ships() {
         let demand = RandomOptions { lab: Lab::System, ..RandomOptions::default() };
-        let shipped = (Check::Shop(ShopCheck::ShopRecovers), Outcome::Holds);
+        let shipped = (Check::from(ShopCheck::ShopRecovers), Outcome::Holds);
         let judged =
             (0..40).filter(|seed| draw(*seed, demand).outcomes().contains(&shipped)).count();
         assert!(judged >= 28, "{judged} of 40");

@@ -77,7 +77,7 @@ const OPINIONS: [(&str, &str); 8] = [
 
 fn of_detectors(rules: EngineVersion) -> Vec<(&'static str, u64, Vec<String>)> {
     let settings = DetectorSetting::ALL.into_iter();
-    let settings = settings.map(|one| (AnySetting::Detector(one), one.bounds()));
+    let settings = settings.map(|one| (AnySetting::from(one), one.bounds()));
     forgotten(DETECTORS, settings, &OPINIONS, rules)
 }
 
@@ -105,7 +105,7 @@ fn locks_go_by_what_is_set_now() {
         LockSetting::Lease => Bounds::new(500, one.bounds().high),
         _ => one.bounds(),
     };
-    let settings = || LockSetting::ALL.into_iter().map(|one| (AnySetting::Lock(one), bounds(one)));
+    let settings = || LockSetting::ALL.into_iter().map(|one| (AnySetting::from(one), bounds(one)));
     let holders = [("holder gate", "c1"), ("holder yard", "c3")];
     assert_eq!(forgotten(LOCKS, settings(), &holders, EngineVersion::TODAY), []);
     let of_old = forgotten(LOCKS, settings(), &holders, EngineVersion::FIRST);
@@ -128,7 +128,7 @@ const CACHE: &str = r#"{ "lockstep": 1, "lab": "cache", "until": "4600ms",
 #[test]
 fn caches_go_by_what_is_set_now() {
     let settings =
-        || CacheSetting::ALL.into_iter().map(|one| (AnySetting::Cache(one), one.bounds()));
+        || CacheSetting::ALL.into_iter().map(|one| (AnySetting::from(one), one.bounds()));
     // What was modified was written back in time; and who has crashed is given up in time.
     let expected = [("memory x", "5"), ("memory y", "6"), ("memory z", "7"), ("copy n2 z", "7")];
     assert_eq!(forgotten(CACHE, settings(), &expected, EngineVersion::TODAY), []);
@@ -169,8 +169,7 @@ fn queues_go_by_what_is_set_now() {
         QueueSetting::Visibility => Bounds::new(200, one.bounds().high),
         _ => one.bounds(),
     };
-    let settings =
-        || QueueSetting::ALL.into_iter().map(|one| (AnySetting::Queue(one), bounds(one)));
+    let settings = || QueueSetting::ALL.into_iter().map(|one| (AnySetting::from(one), bounds(one)));
     assert_eq!(forgotten(QUEUE, settings(), &PARCELS, EngineVersion::TODAY), []);
     let of_old = forgotten(QUEUE, settings(), &PARCELS, EngineVersion::FIRST);
     let names: Vec<&str> = of_old.iter().map(|(name, ..)| *name).collect();

@@ -4,8 +4,10 @@
 use lockstep_core::check::{Assumption, Verdict};
 use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::locks::protocol::script::Script;
 use lockstep_core::labs::system::checks::ShopCheck;
+use lockstep_core::labs::system::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;

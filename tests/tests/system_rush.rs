@@ -8,6 +8,7 @@ use lockstep_core::lab::metrics::{Record, Series, Survey};
 use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::labs::system::checks::ShopCheck;
 use lockstep_core::labs::system::config::Size;
+use lockstep_core::labs::system::ext::*;
 use lockstep_core::labs::system::protocol::rules::Bug;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
@@ -54,7 +55,7 @@ fn assert_all_shipped(session: &Session, at_least: u64) {
     assert!(sold == shipped && sold >= at_least, "{sold} sold, {shipped} shipped");
     assert_eq!(failed(session), Vec::<Check>::new());
     for check in [ShopCheck::SoldOnce, ShopCheck::ShippedOnce, ShopCheck::ShippedInTime] {
-        let report = session.checks().into_iter().find(|it| it.check == Check::Shop(check));
+        let report = session.checks().into_iter().find(|it| it.check == Check::from(check));
         assert_eq!(report.map(|it| it.verdict), Some(Verdict::Holds), "{check:?}");
     }
 }
@@ -93,7 +94,7 @@ fn the_checks_judge_the_orders_of_a_rush() {
         rush.config.plant(bug.into()).expect("a bug of the shop");
         let fails = |seconds: u64| failed(&played(&rush, seconds * SECOND_US));
         let first = [4, 20].into_iter().map(fails).find(|checks| !checks.is_empty());
-        assert_eq!(first, Some(vec![Check::Shop(check)]), "{bug:?}");
+        assert_eq!(first, Some(vec![Check::from(check)]), "{bug:?}");
     }
 }
 

@@ -12,7 +12,7 @@ use lockstep_tests::tidy::{
 
 /// Where a forbidden word must stand: the file, the word, and why.
 const EXCEPTIONS: [(&str, &str, &str); 3] = [
-    ("core/protocols/src/cache/workload.rs", "`f64`", "Zipf's table is made with libm, once"),
+    ("core/labs/cache/src/protocol/workload.rs", "`f64`", "Zipf's table is made with libm, once"),
     ("core/text/src/lib.rs", "`EncodingDetector` names a lab", "it is a type of chardetng"),
     ("core/text/src/lib.rs", "`detector` names a lab", "it is a value of that type"),
 ];
@@ -115,7 +115,7 @@ fn protocols_import_only_the_kernel_and_what_they_stand_on() {
         |place| place.starts_with(labs),
         |place, text| protocol_imports(&place[labs.len()..], text),
     );
-    let protocols = "core/protocols/src/";
+    let protocols = "core/labs/src/";
     assert_tidy(
         |place| place.starts_with(protocols) && !place.ends_with("/lib.rs"),
         |place, text| imports_between_protocols(&place[protocols.len()..], text),
@@ -153,7 +153,7 @@ fn nothing_but_the_registers_names_a_lab() {
     let shared = |place: &str| {
         let is_source =
             in_core(place) || place.starts_with("core/src/") || place.starts_with("web/src/");
-        is_source && place != "core/protocols/src/lib.rs" && !may_name_labs(place)
+        is_source && place != "core/labs/src/lib.rs" && !may_name_labs(place)
     };
     assert_tidy(shared, |_, text| names_of_labs(text));
 }

@@ -2,8 +2,8 @@
 
 use lockstep_core::analysis::timeline_data::*;
 use lockstep_core::analysis::trail::{finished, trail};
-use lockstep_core::lab::LabConfig;
-use lockstep_core::lab::Session;
+use lockstep_core::lab::{LabConfig, Session};
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::sim::choice::Choice;

@@ -3,6 +3,7 @@
 
 use lockstep_core::check::{Check, Kind};
 use lockstep_core::lab::{Lab, Session};
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;

@@ -2,12 +2,11 @@
 //! and the same run without the bug passes.
 
 use lockstep_core::check::{Check, Kind, Verdict};
-use lockstep_core::lab::Lab;
-use lockstep_core::lab::Session;
 use lockstep_core::lab::linearizability::BUDGET;
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::session::CheckReport;
 use lockstep_core::lab::view::RoleView;
+use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::system::checks::{DEADLINE_US, ShopCheck};
 use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Expected, Scenario};
@@ -165,7 +164,7 @@ mod docs {
                 // This deadline is longer than a story may be, so the run goes on past its end.
                 let fails_later = || {
                     let longer = Scenario { until_us: 40 * SECOND_US, ..story.clone() };
-                    check == Check::Shop(ShopCheck::ShopRecovers)
+                    check == Check::from(ShopCheck::ShopRecovers)
                         && failing(&played(&longer)).contains(&check)
                 };
                 row.ends_with(&format!("| `{}` |", bug.name()))

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Session;
 use lockstep_core::lab::metrics::Series;
+use lockstep_core::labs::queue::ext::*;
 
 use crate::progress::played;
 use crate::reported_runs::{file, measure};

@@ -30,6 +30,7 @@ use lockstep_kernel::process::NodeId;
 use lockstep_kernel::random::mix;
 use lockstep_kernel::run::{Goal, Run};
 use lockstep_kernel::world::{Node, World};
+use lockstep_system::ext::*;
 
 /// How long the run is that seeking is measured in, in steps.
 pub const LONG_RUN_STEPS: u64 = 1_000_000;

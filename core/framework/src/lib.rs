@@ -8,10 +8,9 @@
 //! - [`mod@format`]: parsing and formatting helpers for scenario files.
 //! - [`lab`]: what all labs share.
 //! - [`analysis`]: analyses of a run that work in every lab.
-//! - [`labs`]: the list of labs, and the typed labs.
 //!
-//! A module imports only those before it. The exception is `registry`, which names the typed labs'
-//! types.
+//! A module imports only those before it, except that `registry` and `lab` need each other. The
+//! labs are crates above this one.
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 #![cfg_attr(
@@ -23,7 +22,6 @@ pub mod analysis;
 pub mod check;
 pub mod format;
 pub mod lab;
-pub mod labs;
 pub mod raft;
 pub mod registry;
 #[cfg(feature = "test-support")]

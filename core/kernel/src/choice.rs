@@ -288,6 +288,53 @@ impl Refusal {
 }
 
 impl<O> Choice<O> {
+    /// Converts the choice's operation, if it has one.
+    pub fn map<P>(self, convert: impl FnOnce(O) -> P) -> Choice<P> {
+        match self {
+            Self::Crash(it) => Choice::Crash(it),
+            Self::Restart(it) => Choice::Restart(it),
+            Self::Pause(it) => Choice::Pause(it),
+            Self::Resume(it) => Choice::Resume(it),
+            Self::Fire { node, timer } => Choice::Fire { node, timer },
+            Self::Cut { from, to, both_ways } => Choice::Cut { from, to, both_ways },
+            Self::Heal { from, to, both_ways } => Choice::Heal { from, to, both_ways },
+            Self::HealAll => Choice::HealAll,
+            Self::Partition(it) => Choice::Partition(it),
+            Self::Lose(it) => Choice::Lose(it),
+            Self::Duplicate(it) => Choice::Duplicate(it),
+            Self::Delay { message, by_us } => Choice::Delay { message, by_us },
+            Self::Hold(it) => Choice::Hold(it),
+            Self::Deliver(it) => Choice::Deliver(it),
+            Self::Network(it) => Choice::Network(it),
+            Self::ClockRate { node, rate_ppm } => Choice::ClockRate { node, rate_ppm },
+            Self::ClockJump { node, by_us } => Choice::ClockJump { node, by_us },
+            Self::Operate { node, operation } => {
+                Choice::Operate { node, operation: convert(operation) }
+            }
+            Self::Plant { bug, planted } => Choice::Plant { bug, planted },
+            Self::Set { setting, value } => Choice::Set { setting, value },
+            Self::Instruct { node, instruction, operand } => {
+                Choice::Instruct { node, instruction, operand }
+            }
+            Self::Link { from, to, both_ways, settings } => {
+                Choice::Link { from, to, both_ways, settings }
+            }
+            Self::DestroyDisk(it) => Choice::DestroyDisk(it),
+            Self::Reseed(it) => Choice::Reseed(it),
+            Self::Twin { node, sides } => Choice::Twin { node, sides },
+            Self::Tamper { node, edit, towards } => Choice::Tamper { node, edit, towards },
+            Self::StopLying(it) => Choice::StopLying(it),
+            Self::AtPlace { place, action } => Choice::AtPlace { place, action },
+            Self::Locate { node, place } => Choice::Locate { node, place },
+            Self::Disk { node, speed } => Choice::Disk { node, speed },
+            Self::Manual(it) => Choice::Manual(it),
+            Self::FireTwin { node, timer } => Choice::FireTwin { node, timer },
+            Self::Overrule { node, decision, operand } => {
+                Choice::Overrule { node, decision, operand }
+            }
+        }
+    }
+
     /// Returns the nodes that the choice names. A node in an instruction's operand is not included,
     /// because only the protocol can interpret the operand.
     #[must_use]

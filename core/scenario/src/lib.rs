@@ -42,6 +42,7 @@ mod translation;
 mod trial;
 mod warnings;
 
+// A native program gets the labs that it links, and a scenario is of the Raft lab by default.
 use lockstep_framework::analysis::condition::Condition;
 use lockstep_framework::check::{Check, Verdict};
 use lockstep_framework::format::Constraint;
@@ -55,6 +56,7 @@ pub use lockstep_kernel::rules::ENGINE_VERSION;
 use lockstep_kernel::rules::EngineVersion;
 use lockstep_kernel::run::Goal;
 use lockstep_kernel::time::{LONGEST_RUN_US, Moment};
+use lockstep_raft_lab as _;
 use strum::VariantArray;
 
 pub use asking::{Untrue, caption_answer, contradiction};

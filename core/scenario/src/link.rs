@@ -20,6 +20,16 @@
 //! payload that does not re-encode to the same bytes is refused. (How a payload was deflated does
 //! not matter: another version of the compressor must not break a link.)
 
+mod cache;
+mod declared;
+mod detectors;
+pub(crate) mod fields;
+mod generals;
+mod locks;
+mod queue;
+mod system;
+mod wire;
+
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lockstep_framework::analysis::condition::Condition;
@@ -28,7 +38,6 @@ use lockstep_framework::lab::config::Preset;
 use lockstep_framework::lab::numbered::{AnyBug, AnySetting};
 use lockstep_framework::lab::session::default_name;
 use lockstep_framework::lab::{Lab, LabConfig, TimedChoice};
-use lockstep_framework::registry::facts::{EncodedChoice, LinkField, own_facts, set_own};
 use lockstep_kernel::digest::Digest;
 use lockstep_kernel::place::RoundTrip;
 use lockstep_kernel::rules::EngineVersion;
@@ -45,6 +54,7 @@ use super::{
     MAX_BESIDE, MAX_CHOICES, Question, Scenario, Source, TOO_MANY_BESIDE, Unit, Wording, Words,
     breakpoint,
 };
+use crate::link::fields::{EncodedChoice, LinkField, own_facts, set_own};
 
 /// The longest link, in characters.
 pub const LONGEST_LINK: usize = 200_000;
@@ -414,7 +424,7 @@ fn deeds(from_us: u64, choices: &[TimedChoice]) -> Vec<EncodedChoice> {
     let deed = |(at, choice): &TimedChoice| {
         let since_us = at.time_us - before_us;
         before_us = at.time_us;
-        EncodedChoice(since_us, at.taken, choice.clone())
+        EncodedChoice(since_us, at.taken, choice.clone().map(Into::into))
     };
     choices.iter().map(deed).collect()
 }
@@ -422,6 +432,7 @@ fn deeds(from_us: u64, choices: &[TimedChoice]) -> Vec<EncodedChoice> {
 fn timed(from_us: u64, deeds: Vec<EncodedChoice>) -> Result<Vec<TimedChoice>, ErrorKind> {
     let mut time_us = from_us;
     let timed = |EncodedChoice(since_us, taken, choice)| {
+        let choice = choice.map(Into::into);
         time_us = time_us.checked_add(since_us).ok_or(ErrorKind::Altered)?;
         Ok((Moment { time_us, taken }, choice))
     };

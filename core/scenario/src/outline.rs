@@ -3,9 +3,9 @@
 //! The page reads it first, to request the files of the link's run while its reader still loads.
 
 use lockstep_framework::lab::Lab;
-use lockstep_framework::registry::facts::{LinkField, ShowField};
 
 use super::link::opened;
+use crate::link::fields::{LinkField, ShowField};
 
 /// The lab and the kind of screen that a link states. Its values are not checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,21 +5,23 @@
 //! here, because their lists only grow. A change to an existing check needs a line in the `changed`
 //! list of the latest release, and a new setting, choice or field of files one in its `added` list.
 
+use lockstep_cache::checks::CacheCheck;
+use lockstep_detectors::checks::{DetectorCheck, DetectorMonitor};
 use lockstep_framework::check::outage::{MAX_WAIT_US, all_nodes, hung, working};
 use lockstep_framework::check::raft::RaftCheck;
 use lockstep_framework::check::{Assumption, Check, First};
 use lockstep_framework::lab::faults::LabRun;
 use lockstep_framework::lab::{Choice, LabConfig, TimedChoice};
-use lockstep_framework::labs::cache::checks::CacheCheck;
-use lockstep_framework::labs::detectors::checks::{DetectorCheck, DetectorMonitor};
-use lockstep_framework::labs::locks::checks::{LockCheck, LockMonitor};
-use lockstep_framework::labs::queue::checks::{QueueCheck, QueueMonitor};
-use lockstep_framework::labs::system::checks::ShopCheck;
-use lockstep_framework::labs::system::conditions::has_default_settings;
 use lockstep_framework::registry::Lab;
 use lockstep_framework::registry::numbered::AnyBug;
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::numbers::place;
+use lockstep_locks::checks::{LockCheck, LockMonitor};
+use lockstep_locks::ext::*;
+use lockstep_queue::checks::{QueueCheck, QueueMonitor};
+use lockstep_queue::ext::*;
+use lockstep_system::checks::ShopCheck;
+use lockstep_system::conditions::has_default_settings;
 
 use self::Change::{NeedsEvidence, Relaxed, Stricter, VoidBy, VoidMoreOften, Widened};
 use self::Gap::{
@@ -189,8 +191,8 @@ pub(crate) static RELEASES: [Release; 9] = [
         changed: &[
             (Check::Raft(RaftCheck::Liveness), Relaxed, None),
             (Check::Raft(RaftCheck::Liveness), Stricter, None),
-            (Check::Lock(LockCheck::DeadlockBroken), Stricter, None),
-            (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
+            (LockCheck::DeadlockBroken.any(), Stricter, None),
+            (CacheCheck::Answered.any(), VoidMoreOften, None),
         ],
         changed_declared: &[],
         has_more_overdue: false,
@@ -211,51 +213,47 @@ pub(crate) static RELEASES: [Release; 9] = [
         changed: &[
             // Losing, holding or duplicating a datagram by a choice also breaks the cache's
             // assumption.
-            (Check::Cache(CacheCheck::SingleWriter), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::DataValue), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::DirectoryAgrees), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::Answered), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::NoUnexpected), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::LossReported), VoidMoreOften, None),
-            (Check::Cache(CacheCheck::CacheHistory), VoidMoreOften, None),
+            (CacheCheck::SingleWriter.any(), VoidMoreOften, None),
+            (CacheCheck::DataValue.any(), VoidMoreOften, None),
+            (CacheCheck::DirectoryAgrees.any(), VoidMoreOften, None),
+            (CacheCheck::Answered.any(), VoidMoreOften, None),
+            (CacheCheck::NoUnexpected.any(), VoidMoreOften, None),
+            (CacheCheck::LossReported.any(), VoidMoreOften, None),
+            (CacheCheck::CacheHistory.any(), VoidMoreOften, None),
             // False alarms were removed.
             (Check::Raft(RaftCheck::Liveness), Relaxed, None),
             (Check::Raft(RaftCheck::LeaderStays), Relaxed, None),
-            (Check::Lock(LockCheck::DeadFreed), Relaxed, None),
-            (Check::Queue(QueueCheck::DeliveredAgain), Relaxed, None),
-            (Check::Queue(QueueCheck::OneHolder), Relaxed, None),
-            (Check::Queue(QueueCheck::InPlace), Relaxed, None),
-            (Check::Queue(QueueCheck::LoadBounded), Relaxed, None),
-            (Check::Queue(QueueCheck::ClientsAnswered), Relaxed, None),
-            (Check::Queue(QueueCheck::PutOnce), VoidMoreOften, None),
-            (Check::Queue(QueueCheck::DeliveriesLimited), VoidMoreOften, None),
-            (Check::Detector(DetectorCheck::DownFound), Relaxed, None),
-            (Check::Detector(DetectorCheck::LivingTrusted), Relaxed, None),
-            (Check::Detector(DetectorCheck::OneView), Relaxed, None),
-            (Check::Detector(DetectorCheck::TimeToObject), Relaxed, None),
-            (Check::Detector(DetectorCheck::NewerRevives), Relaxed, None),
-            (Check::Detector(DetectorCheck::AllProbed), Relaxed, None),
+            (LockCheck::DeadFreed.any(), Relaxed, None),
+            (QueueCheck::DeliveredAgain.any(), Relaxed, None),
+            (QueueCheck::OneHolder.any(), Relaxed, None),
+            (QueueCheck::InPlace.any(), Relaxed, None),
+            (QueueCheck::LoadBounded.any(), Relaxed, None),
+            (QueueCheck::ClientsAnswered.any(), Relaxed, None),
+            (QueueCheck::PutOnce.any(), VoidMoreOften, None),
+            (QueueCheck::DeliveriesLimited.any(), VoidMoreOften, None),
+            (DetectorCheck::DownFound.any(), Relaxed, None),
+            (DetectorCheck::LivingTrusted.any(), Relaxed, None),
+            (DetectorCheck::OneView.any(), Relaxed, None),
+            (DetectorCheck::TimeToObject.any(), Relaxed, None),
+            (DetectorCheck::NewerRevives.any(), Relaxed, None),
+            (DetectorCheck::AllProbed.any(), Relaxed, None),
             // These compute expected values from the delivered messages, or cover more runs.
             (Check::Raft(RaftCheck::StateMachineSafety), Stricter, None),
             (Check::Raft(RaftCheck::SessionExactness), Stricter, None),
             (Check::Raft(RaftCheck::ConfigurationSafety), Stricter, None),
             (Check::Raft(RaftCheck::MajorityDecides), Stricter, None),
-            (Check::Lock(LockCheck::LeaseRespected), Stricter, None),
-            (Check::Lock(LockCheck::ClientsAgree), Stricter, None),
-            (Check::Lock(LockCheck::DeadFreed), Stricter, None),
-            (Check::Queue(QueueCheck::DoneByWork), Stricter, None),
-            (Check::Queue(QueueCheck::OneHolder), Stricter, None),
-            (Check::Queue(QueueCheck::DeliveriesLimited), Stricter, None),
-            (
-                Check::Detector(DetectorCheck::GreatestCounts),
-                Widened(Bug("deaf_to_refutation")),
-                None,
-            ),
-            (Check::Detector(DetectorCheck::AccusedObject), Stricter, None),
-            (Check::Detector(DetectorCheck::TimeToObject), Stricter, None),
-            (Check::Detector(DetectorCheck::WindowRight), Stricter, None),
-            (Check::Detector(DetectorCheck::NewerRevives), Stricter, None),
-            (Check::Detector(DetectorCheck::StaysForgotten), Stricter, None),
+            (LockCheck::LeaseRespected.any(), Stricter, None),
+            (LockCheck::ClientsAgree.any(), Stricter, None),
+            (LockCheck::DeadFreed.any(), Stricter, None),
+            (QueueCheck::DoneByWork.any(), Stricter, None),
+            (QueueCheck::OneHolder.any(), Stricter, None),
+            (QueueCheck::DeliveriesLimited.any(), Stricter, None),
+            (DetectorCheck::GreatestCounts.any(), Widened(Bug("deaf_to_refutation")), None),
+            (DetectorCheck::AccusedObject.any(), Stricter, None),
+            (DetectorCheck::TimeToObject.any(), Stricter, None),
+            (DetectorCheck::WindowRight.any(), Stricter, None),
+            (DetectorCheck::NewerRevives.any(), Stricter, None),
+            (DetectorCheck::StaysForgotten.any(), Stricter, None),
         ],
         changed_declared: &[],
         has_more_overdue: false,
@@ -276,16 +274,16 @@ pub(crate) static RELEASES: [Release; 9] = [
         ],
         changed: &[
             // A fault-free period starts only when pending writes are on disk.
-            (Check::Detector(DetectorCheck::DownFound), Relaxed, None),
-            (Check::Detector(DetectorCheck::LivingTrusted), Relaxed, None),
-            (Check::Detector(DetectorCheck::OneView), Relaxed, None),
-            (Check::Detector(DetectorCheck::DetourFound), Relaxed, None),
+            (DetectorCheck::DownFound.any(), Relaxed, None),
+            (DetectorCheck::LivingTrusted.any(), Relaxed, None),
+            (DetectorCheck::OneView.any(), Relaxed, None),
+            (DetectorCheck::DetourFound.any(), Relaxed, None),
             // The check missed deliveries that were made before the message was on disk.
-            (Check::Queue(QueueCheck::DeliveriesLimited), Relaxed, None),
+            (QueueCheck::DeliveriesLimited.any(), Relaxed, None),
             // The check used the later turn of a put that two owners had accepted.
-            (Check::Queue(QueueCheck::DeliveredAgain), Relaxed, None),
+            (QueueCheck::DeliveredAgain.any(), Relaxed, None),
             // The check also counts an incarnation that was sent and never written.
-            (Check::Detector(DetectorCheck::NumberKept), Widened(NoBug), None),
+            (DetectorCheck::NumberKept.any(), Widened(NoBug), None),
         ],
         changed_declared: &[],
         has_more_overdue: false,
@@ -326,12 +324,12 @@ pub(crate) static RELEASES: [Release; 9] = [
         ],
         changed: &[
             // It applies while a link has a detour, and is void once an exempt order is late.
-            (Check::Shop(ShopCheck::ShippedInTime), Widened(Detour), None),
-            (Check::Shop(ShopCheck::ShippedInTime), VoidMoreOften, None),
+            (ShopCheck::ShippedInTime.any(), Widened(Detour), None),
+            (ShopCheck::ShippedInTime.any(), VoidMoreOften, None),
             // It allows for a connection that breaks as a fault-free period begins.
-            (Check::Lock(LockCheck::HolderServed), Relaxed, None),
+            (LockCheck::HolderServed.any(), Relaxed, None),
             // It waits for a forgotten lock's lease, which begins when the leader first commits.
-            (Check::Lock(LockCheck::ClientsAgree), Relaxed, None),
+            (LockCheck::ClientsAgree.any(), Relaxed, None),
             // A member that is paused, stalled or partitioned off is absent, like a crashed one.
             (Check::Raft(RaftCheck::MajoritySuffices), Widened(StoppedServer), None),
             (Check::Raft(RaftCheck::Liveness), Widened(StoppedServer), None),
@@ -365,7 +363,7 @@ pub(crate) static RELEASES: [Release; 9] = [
         ],
         changed: &[
             // It applies under settings close to the defaults.
-            (Check::Shop(ShopCheck::ShippedInTime), Widened(ShopSettings), None),
+            (ShopCheck::ShippedInTime.any(), Widened(ShopSettings), None),
         ],
         changed_declared: &[
             // It notices an acknowledged write whose disks have all been destroyed.
@@ -396,16 +394,16 @@ pub(crate) static RELEASES: [Release; 9] = [
         ],
         changed: &[
             // False alarms were removed: after the loss of the keeper's disk, and under heavy loss.
-            (Check::Queue(QueueCheck::OneRing), VoidBy(Assumption::DisksDestroyed), None),
-            (Check::Cache(CacheCheck::Answered), VoidBy(Assumption::NetworkLossy), None),
-            (Check::Cache(CacheCheck::DeadGivenUp), VoidBy(Assumption::NetworkLossy), None),
+            (QueueCheck::OneRing.any(), VoidBy(Assumption::DisksDestroyed), None),
+            (CacheCheck::Answered.any(), VoidBy(Assumption::NetworkLossy), None),
+            (CacheCheck::DeadGivenUp.any(), VoidBy(Assumption::NetworkLossy), None),
             // The assumptions also cover the voters that a pending change adds.
             (Check::Raft(RaftCheck::Liveness), VoidBy(Assumption::NetworkLossy), None),
             (Check::Raft(RaftCheck::Liveness), VoidBy(Assumption::NetworkSlow), None),
             (Check::Raft(RaftCheck::Liveness), VoidBy(Assumption::DisksSlow), None),
             (Check::Raft(RaftCheck::Liveness), VoidBy(Assumption::TimeoutsTight), None),
             // It applies again once the network, a clock, a disk or a setting is as before.
-            (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
+            (ShopCheck::ShippedInTime.any(), Stricter, None),
         ],
         changed_declared: &[],
         has_more_overdue: true,
@@ -441,16 +439,16 @@ pub(crate) static RELEASES: [Release; 9] = [
         ],
         changed: &[
             // An excuse counts only if it explains the late order's own wait.
-            (Check::Shop(ShopCheck::ShopRecovers), Stricter, None),
-            (Check::Shop(ShopCheck::ShippedInTime), Stricter, None),
+            (ShopCheck::ShopRecovers.any(), Stricter, None),
+            (ShopCheck::ShippedInTime.any(), Stricter, None),
             // A false alarm was removed: a broker's disk had a record that its memory had replaced.
-            (Check::Queue(QueueCheck::StaysDone), VoidMoreOften, None),
+            (QueueCheck::StaysDone.any(), VoidMoreOften, None),
             // Others: a message in flight, or with two turns, counted as passed over.
-            (Check::Queue(QueueCheck::DeliveredAgain), Relaxed, None),
+            (QueueCheck::DeliveredAgain.any(), Relaxed, None),
             // Another: a broker's crash cancelled the count of a second broker's deliveries.
-            (Check::Queue(QueueCheck::DeliveriesLimited), Relaxed, None),
+            (QueueCheck::DeliveriesLimited.any(), Relaxed, None),
             // Another: brokers that copied steadily fell behind a flood of retries.
-            (Check::Queue(QueueCheck::InPlace), Relaxed, None),
+            (QueueCheck::InPlace.any(), Relaxed, None),
         ],
         changed_declared: &[],
         has_more_overdue: false,
@@ -476,14 +474,14 @@ pub(crate) static RELEASES: [Release; 9] = [
         ],
         changed: &[
             // They go on under overload, which excuses only the work that waits behind it.
-            (Check::Queue(QueueCheck::DeliveredAgain), Widened(Overload), None),
-            (Check::Queue(QueueCheck::InPlace), Widened(Overload), None),
-            (Check::Queue(QueueCheck::ClientsAnswered), Widened(Overload), None),
-            (Check::Lock(LockCheck::ClientsAgree), Widened(Overload), None),
-            (Check::Lock(LockCheck::DeadFreed), Widened(Overload), None),
-            (Check::Lock(LockCheck::DeadlockBroken), Widened(Overload), None),
+            (QueueCheck::DeliveredAgain.any(), Widened(Overload), None),
+            (QueueCheck::InPlace.any(), Widened(Overload), None),
+            (QueueCheck::ClientsAnswered.any(), Widened(Overload), None),
+            (LockCheck::ClientsAgree.any(), Widened(Overload), None),
+            (LockCheck::DeadFreed.any(), Widened(Overload), None),
+            (LockCheck::DeadlockBroken.any(), Widened(Overload), None),
             // It goes on while a broker that is off the ring is down.
-            (Check::Queue(QueueCheck::DeliveredAgain), Widened(StoppedBroker), None),
+            (QueueCheck::DeliveredAgain.any(), Widened(StoppedBroker), None),
             // They apply again once the clocks have recovered.
             (Check::Raft(RaftCheck::Liveness), Widened(StrayedClock), None),
             (Check::Raft(RaftCheck::MajoritySuffices), Widened(StrayedClock), None),
@@ -491,23 +489,23 @@ pub(crate) static RELEASES: [Release; 9] = [
             (Check::Raft(RaftCheck::ChangeFinished), Widened(StrayedClock), None),
             (Check::Raft(RaftCheck::AllApply), Widened(StrayedClock), None),
             (Check::Raft(RaftCheck::RequestsAnswered), Widened(StrayedClock), None),
-            (Check::Lock(LockCheck::ClientsAgree), Widened(StrayedClock), None),
-            (Check::Lock(LockCheck::DeadFreed), Widened(StrayedClock), None),
-            (Check::Lock(LockCheck::SessionKept), Widened(StrayedClock), None),
-            (Check::Lock(LockCheck::DeadlockBroken), Widened(StrayedClock), None),
+            (LockCheck::ClientsAgree.any(), Widened(StrayedClock), None),
+            (LockCheck::DeadFreed.any(), Widened(StrayedClock), None),
+            (LockCheck::SessionKept.any(), Widened(StrayedClock), None),
+            (LockCheck::DeadlockBroken.any(), Widened(StrayedClock), None),
             // They are repeated throughout a fault-free period.
-            (Check::Detector(DetectorCheck::DownFound), Widened(LaterInspection), None),
-            (Check::Detector(DetectorCheck::LivingTrusted), Widened(LaterInspection), None),
-            (Check::Detector(DetectorCheck::OneView), Widened(LaterInspection), None),
-            (Check::Detector(DetectorCheck::DownFound), VoidMoreOften, None),
-            (Check::Detector(DetectorCheck::LivingTrusted), VoidMoreOften, None),
-            (Check::Detector(DetectorCheck::OneView), VoidMoreOften, None),
+            (DetectorCheck::DownFound.any(), Widened(LaterInspection), None),
+            (DetectorCheck::LivingTrusted.any(), Widened(LaterInspection), None),
+            (DetectorCheck::OneView.any(), Widened(LaterInspection), None),
+            (DetectorCheck::DownFound.any(), VoidMoreOften, None),
+            (DetectorCheck::LivingTrusted.any(), VoidMoreOften, None),
+            (DetectorCheck::OneView.any(), VoidMoreOften, None),
             // Only an order's own dead letter excuses it.
-            (Check::Shop(ShopCheck::SoldIsShipped), Widened(DeadLetter), None),
+            (ShopCheck::SoldIsShipped.any(), Widened(DeadLetter), None),
             // A server that was added counts as a member, whatever a lagging server knows.
-            (Check::Shop(ShopCheck::ShopRecovers), Stricter, None),
+            (ShopCheck::ShopRecovers.any(), Stricter, None),
             // A backlog in the leader's log excuses the wait for a lock.
-            (Check::Shop(ShopCheck::ShopRecovers), VoidMoreOften, None),
+            (ShopCheck::ShopRecovers.any(), VoidMoreOften, None),
             // A false alarm was removed: the followers that a commit needs were catching up.
             (Check::Raft(RaftCheck::RequestsAnswered), Relaxed, None),
             (Check::Raft(RaftCheck::MajoritySuffices), Relaxed, None),
@@ -516,23 +514,23 @@ pub(crate) static RELEASES: [Release; 9] = [
             (Check::Raft(RaftCheck::LeaderStays), Relaxed, None),
             // A history in which no operation has succeeded proves nothing.
             (Check::Raft(RaftCheck::LinearizableHistory), NeedsEvidence, None),
-            (Check::Lock(LockCheck::LockHistory), NeedsEvidence, None),
-            (Check::Cache(CacheCheck::CacheHistory), NeedsEvidence, None),
+            (LockCheck::LockHistory.any(), NeedsEvidence, None),
+            (CacheCheck::CacheHistory.any(), NeedsEvidence, None),
             // They audit no table once the tables disagree.
-            (Check::Lock(LockCheck::Compatibility), NeedsEvidence, None),
-            (Check::Lock(LockCheck::TokensGrow), NeedsEvidence, None),
-            (Check::Lock(LockCheck::GrantsStand), NeedsEvidence, None),
-            (Check::Lock(LockCheck::NothingLeftBehind), NeedsEvidence, None),
-            (Check::Lock(LockCheck::NoLostWakeUp), NeedsEvidence, None),
-            (Check::Lock(LockCheck::Fairness), NeedsEvidence, None),
-            (Check::Lock(LockCheck::AgeKept), NeedsEvidence, None),
-            (Check::Lock(LockCheck::NoNeedlessVictim), NeedsEvidence, None),
-            (Check::Lock(LockCheck::LeaseRespected), NeedsEvidence, None),
-            (Check::Lock(LockCheck::RefusalJustified), NeedsEvidence, None),
-            (Check::Lock(LockCheck::OldestGetsThrough), NeedsEvidence, None),
-            (Check::Lock(LockCheck::WaitsAsAsked), NeedsEvidence, None),
-            (Check::Lock(LockCheck::PolicyKept), NeedsEvidence, None),
-            (Check::Lock(LockCheck::LateCallsVoid), NeedsEvidence, None),
+            (LockCheck::Compatibility.any(), NeedsEvidence, None),
+            (LockCheck::TokensGrow.any(), NeedsEvidence, None),
+            (LockCheck::GrantsStand.any(), NeedsEvidence, None),
+            (LockCheck::NothingLeftBehind.any(), NeedsEvidence, None),
+            (LockCheck::NoLostWakeUp.any(), NeedsEvidence, None),
+            (LockCheck::Fairness.any(), NeedsEvidence, None),
+            (LockCheck::AgeKept.any(), NeedsEvidence, None),
+            (LockCheck::NoNeedlessVictim.any(), NeedsEvidence, None),
+            (LockCheck::LeaseRespected.any(), NeedsEvidence, None),
+            (LockCheck::RefusalJustified.any(), NeedsEvidence, None),
+            (LockCheck::OldestGetsThrough.any(), NeedsEvidence, None),
+            (LockCheck::WaitsAsAsked.any(), NeedsEvidence, None),
+            (LockCheck::PolicyKept.any(), NeedsEvidence, None),
+            (LockCheck::LateCallsVoid.any(), NeedsEvidence, None),
         ],
         changed_declared: &[
             // A network that was slow long ago excuses nothing.

@@ -9,7 +9,6 @@ mod checks;
 mod failures;
 mod fault_free;
 mod leases;
-mod lost_lines;
 mod rates;
 mod streams;
 mod trio;

@@ -2,13 +2,12 @@
 
 use lockstep_core::lab::{Choice, Lab, LabConfig, Session, TimedChoice};
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
-use lockstep_core::labs::detectors::sweep::{Dot, sweep};
+use lockstep_core::labs::detectors::sweep::{Dot, TRIED, sweep};
 use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::Probability;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
-use lockstep_framework::test_support::labs::SWEEP_PARTS;
 
 use crate::sample::is_long_sample;
 
@@ -17,7 +16,7 @@ fn swept(config: &LabConfig, choices: Vec<TimedChoice>, seconds: u64, first: usi
     let mut session = Session::open(config, 1, choices);
     session.go(Goal::Moment(Moment::after(seconds * SECOND_US)));
     let parts: Vec<Vec<Dot>> = (first..).map_while(|part| Some(sweep(&session, part)?.0)).collect();
-    assert_eq!(first + parts.len(), SWEEP_PARTS);
+    assert_eq!(first + parts.len(), TRIED.len());
     parts.concat()
 }
 
@@ -63,7 +62,7 @@ mod long {
             dots.map(|dot| (dot.value, dot.mistakes)).collect::<Vec<_>>()
         };
         // The last two settings have the timeouts of 500 and 800 ms.
-        let first = if is_long_sample() { 0 } else { SWEEP_PARTS - 2 };
+        let first = if is_long_sample() { 0 } else { TRIED.len() - 2 };
         // The pause outlasts both timeouts, so each of the three others errs once a minute.
         let troubled = by_timeout(swept(&config, choices, 60, first));
         assert!(troubled.contains(&(500, 180)) && troubled.contains(&(800, 180)), "{troubled:?}");

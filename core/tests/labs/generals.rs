@@ -13,7 +13,5 @@ fn an_unconfirmed_attack_is_detected() {
     });
     let violations: Vec<Check> = violations.collect();
     assert!(violations.len() > 10, "{}", violations.len());
-    assert!(
-        violations.iter().all(|check| *check == Check::Generals(GeneralsCheck::AttackTogether))
-    );
+    assert!(violations.iter().all(|check| *check == Check::from(GeneralsCheck::AttackTogether)));
 }

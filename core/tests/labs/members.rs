@@ -1,9 +1,9 @@
 //! The membership by which the whole system excuses a late order.
 
+use lockstep_core::labs::system::excuses::is_removed;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
-use lockstep_framework::test_support::labs::is_removed;
 
 #[test]
 fn a_server_that_has_missed_a_change_does_not_decide_who_is_removed() {
@@ -17,5 +17,5 @@ fn a_server_that_has_missed_a_change_does_not_decide_who_is_removed() {
     let scenario = Scenario::from_json(file).unwrap();
     let mut session = scenario.open();
     session.go(Goal::Moment(scenario.end()));
-    assert_eq!([3, 4].map(|server| is_removed(&session, NodeId(server))), [true, false]);
+    assert_eq!([3, 4].map(|server| is_removed(session.world(), NodeId(server))), [true, false]);
 }

@@ -1,6 +1,7 @@
 //! Requests as a user types them.
 
 use lockstep_core::lab::LabConfig;
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::registry::Lab;
 use lockstep_core::registry::commands::AnyRequest;
 use lockstep_core::registry::requests::RequestForm;

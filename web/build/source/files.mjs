@@ -38,7 +38,7 @@ const filesIn = (root, folder, ending) => {
 export const protocols = (root) => {
   const folders = readdirSync(join(root, LABS)).filter((folder) => !UNPUBLISHED.includes(folder) && folder !== RAFT).sort();
   return [RAFT, ...folders].flatMap((folder) => {
-    const places = folder === RAFT ? ["core/raft/src", "core/framework/src/raft"] : [`${LABS}/${folder}/src/protocol`, `core/protocols/src/${folder}`];
+    const places = folder === RAFT ? ["core/raft/src", "core/framework/src/raft"] : [`${LABS}/${folder}/src/protocol`];
     const files = places.flatMap((place) => filesIn(root, place, ".rs"));
     return files.length > 0 ? [{ lab: folder, files }] : [];
   });

@@ -1,11 +1,11 @@
 //! What the cache does: the laboratory's steps, eight caches under a workload with all checks; and
 //! the search through all interleavings of a small cache, in states.
 
+use lockstep_cache::checks::exhaustive::{Model, Report, explore};
+use lockstep_cache::config::CacheConfig;
+use lockstep_cache::protocol::setting::SettingValues;
+use lockstep_cache::protocol::workload::{Pattern, Workload};
 use lockstep_framework::lab::LabConfig;
-use lockstep_framework::labs::cache::checks::exhaustive::{Model, Report, explore};
-use lockstep_framework::labs::cache::config::CacheConfig;
-use lockstep_framework::labs::cache::protocol::setting::SettingValues;
-use lockstep_framework::labs::cache::protocol::workload::{Pattern, Workload};
 use lockstep_framework::registry::AnyConfig;
 use lockstep_kernel::network::Transport;
 
@@ -17,11 +17,7 @@ use super::{take_steps, unwatched};
 pub fn config() -> LabConfig {
     let workload = Workload { pattern: Pattern::Zipf, think_us: 1_000, ..Workload::default() };
     let cache = CacheConfig { caches: 8, homes: 2, lines: 16, workload, ..CacheConfig::default() };
-    LabConfig {
-        own: AnyConfig::Cache(cache),
-        transport: Transport::Streams,
-        ..LabConfig::default()
-    }
+    LabConfig { own: AnyConfig::from(cache), transport: Transport::Streams, ..LabConfig::default() }
 }
 
 /// Takes so many steps of the workload, with all checks, and returns the digest.

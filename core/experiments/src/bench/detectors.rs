@@ -1,12 +1,13 @@
 //! Published curves of failure detectors, drawn again by the detectors here.
 
+use lockstep_detectors::checks::DetectorMonitor;
+use lockstep_detectors::config::DetectorConfig;
+use lockstep_detectors::ext::*;
+use lockstep_detectors::protocol::bug::Bug;
+use lockstep_detectors::protocol::message::Group;
+use lockstep_detectors::protocol::node::Node;
+use lockstep_detectors::protocol::opinion::Detector;
 use lockstep_framework::lab::LabConfig;
-use lockstep_framework::labs::detectors::checks::DetectorMonitor;
-use lockstep_framework::labs::detectors::config::DetectorConfig;
-use lockstep_framework::labs::detectors::protocol::bug::Bug;
-use lockstep_framework::labs::detectors::protocol::message::Group;
-use lockstep_framework::labs::detectors::protocol::node::Node;
-use lockstep_framework::labs::detectors::protocol::opinion::Detector;
 use lockstep_framework::registry::AnyConfig;
 use lockstep_kernel::choice::Choice;
 use lockstep_kernel::network::{LinkSettings, Transport};
@@ -24,7 +25,7 @@ pub fn first_detection(nodes: u8, runs: u64) -> u64 {
     let mut own = DetectorConfig { nodes, bugs: vec![Bug::RandomTarget], ..Default::default() };
     own.features.heartbeats = false;
     let period_us = own.features.period_us;
-    let config = LabConfig { own: AnyConfig::Detectors(own), ..LabConfig::of_detectors() };
+    let config = LabConfig { own: AnyConfig::from(own), ..LabConfig::of_detectors() };
     let crashed = NodeId(0);
     let periods = (0..runs).map(|seed| {
         let mut run = config.begin(seed, false);
@@ -70,7 +71,7 @@ fn mistakes(seed: u64, per_mille: u64, by: Detector, set: impl FnOnce(&mut Detec
     let loss = Probability::from_parts((per_mille << 32) / 1_000).unwrap_or_default();
     let (delay_min_us, delay_max_us) = (5 * MILLISECOND_US, 15 * MILLISECOND_US);
     let config = LabConfig {
-        own: AnyConfig::Detectors(own),
+        own: AnyConfig::from(own),
         transport: Transport::Datagrams,
         network: LinkSettings { delay_min_us, delay_max_us, loss, ..LinkSettings::default() },
         ..LabConfig::of_detectors()

@@ -9,15 +9,13 @@
 
 use std::rc::Rc;
 
-use lockstep_framework::labs::locks::protocol::command::{
-    Action, Answer, Call, Patience, TableRequest,
-};
-use lockstep_framework::labs::locks::protocol::effects::{Effects, Origin};
-use lockstep_framework::labs::locks::protocol::mode::Mode;
-use lockstep_framework::labs::locks::protocol::resolution::{Rules, Whose, resolve};
-use lockstep_framework::labs::locks::protocol::table::LockTable;
-use lockstep_framework::labs::locks::protocol::{Owner, Resource};
 use lockstep_kernel::random::RandomStream;
+use lockstep_locks::protocol::command::{Action, Answer, Call, Patience, TableRequest};
+use lockstep_locks::protocol::effects::{Effects, Origin};
+use lockstep_locks::protocol::mode::Mode;
+use lockstep_locks::protocol::resolution::{Rules, Whose, resolve};
+use lockstep_locks::protocol::table::LockTable;
+use lockstep_locks::protocol::{Owner, Resource};
 
 /// How many clients there are, in turn.
 pub const SIZES: [u32; 3] = [100, 1_000, 10_000];

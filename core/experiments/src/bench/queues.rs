@@ -3,11 +3,6 @@
 
 use lockstep_framework::lab::machine::AnyStateMachine;
 use lockstep_framework::lab::{LabConfig, LabMonitor};
-use lockstep_framework::labs::queue::QueueConfig;
-use lockstep_framework::labs::queue::protocol::message::Request;
-use lockstep_framework::labs::queue::protocol::node::Node;
-use lockstep_framework::labs::queue::protocol::record::Draft;
-use lockstep_framework::labs::queue::protocol::ring::{Key, Placement, Ring, Table, hash};
 use lockstep_framework::raft::ClusterNode;
 use lockstep_framework::registry::AnyConfig;
 use lockstep_kernel::choice::Choice;
@@ -15,6 +10,12 @@ use lockstep_kernel::monitor::Monitor;
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::run::{Goal, Run};
+use lockstep_queue::QueueConfig;
+use lockstep_queue::ext::*;
+use lockstep_queue::protocol::message::Request;
+use lockstep_queue::protocol::node::Node;
+use lockstep_queue::protocol::record::Draft;
+use lockstep_queue::protocol::ring::{Key, Placement, Ring, Table, hash};
 
 use super::{take_steps, unwatched};
 
@@ -43,8 +44,8 @@ pub fn config() -> LabConfig {
         work_us: (1_000, 5_000),
         ..QueueConfig::default()
     };
-    let own = AnyConfig::Queue(own);
-    LabConfig { own, load_us: Some(5_000), ..LabConfig::of_brokers() }
+    let own = AnyConfig::from(own);
+    LabConfig { own, load_us: Some(5_000), ..LabConfig::of_queue() }
 }
 
 /// Takes so many steps of the workload, with all checks, and returns the digest.

@@ -31,11 +31,11 @@ impl<P: Process> From<&World<P>> for Now {
 #[derive(Clone, Debug, Default)]
 pub struct Place {
     /// A term.
-    pub(crate) term: Option<u64>,
+    pub term: Option<u64>,
     /// An index of the log, or the number of a line of memory.
-    pub(crate) index: Option<u64>,
+    pub index: Option<u64>,
     /// The contradicting facts.
-    pub(crate) evidence: Option<Evidence>,
+    pub evidence: Option<Evidence>,
 }
 
 impl From<(Option<u64>, Option<u64>)> for Place {
@@ -97,7 +97,7 @@ impl<C: Copy + Ord + Into<Check>> Findings<C> {
     }
 
     /// Records a failure of `check` that involves `nodes`, unless the check has already failed.
-    pub(crate) fn fail(
+    pub fn fail(
         &mut self,
         check: C,
         nodes: Vec<NodeId>,

@@ -17,7 +17,7 @@
 //! - [`coherence`]: whether the history of each location could have come from a single memory. This
 //!   is weaker than linearizability, and is the guarantee of a coherent cache.
 
-pub(crate) mod findings;
+pub mod findings;
 mod lane;
 pub mod outage;
 pub mod raft;
@@ -29,8 +29,9 @@ pub use lockstep_histories::{coherence, linearizability, total_queue};
 use lockstep_kernel::enums::{variant_name, variants};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::time::Moment;
-pub use outage::{OVERDUE_TIMEOUTS, Overdue, Work};
 use strum::VariantArray;
+
+pub use outage::{OVERDUE_TIMEOUTS, Overdue, Work};
 
 pub use crate::registry::checks::{Check, Evidence, First};
 

@@ -67,7 +67,7 @@ impl Overdue {
     }
 
     /// Returns the longest of `waits`, each with its start, if it has lasted for over `bound_us`.
-    pub(crate) fn longest(
+    pub fn longest(
         waits: impl Iterator<Item = (Work, u64)>,
         bound_us: u64,
         now_us: u64,
@@ -80,22 +80,22 @@ impl Overdue {
 /// The time for which a protocol has been without its service, or has not shown that it works
 /// under a fault that its checks do not judge.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Outage(Option<Overdue>);
+pub struct Outage(Option<Overdue>);
 
 impl Outage {
     /// Begins or continues the outage if `is_out`, and ends it otherwise. Keeps the last `cause`.
-    pub(crate) fn record(&mut self, is_out: bool, cause: Option<Assumption>, now_us: u64) {
+    pub fn record(&mut self, is_out: bool, cause: Option<Assumption>, now_us: u64) {
         let before = self.0.unwrap_or(Overdue { since_us: now_us, cause, work: Work::Outage });
         self.0 = is_out.then_some(Overdue { cause: cause.or(before.cause), ..before });
     }
 
     /// Ends the outage, because the protocol has done some work under the present faults.
-    pub(crate) const fn end(&mut self) {
+    pub const fn end(&mut self) {
         self.0 = None;
     }
 
     /// Returns the outage if it has lasted for longer than `bound_us`.
-    pub(crate) fn overdue(&self, bound_us: u64, now_us: u64) -> Option<Overdue> {
+    pub fn overdue(&self, bound_us: u64, now_us: u64) -> Option<Overdue> {
         self.0.filter(|outage| now_us.saturating_sub(outage.since_us) > bound_us)
     }
 }
@@ -168,7 +168,7 @@ pub(crate) fn max_sync_us<P: Process>(world: &World<P>, servers: NodeSet) -> u64
 
 /// Returns the time from which the clocks' past faults delay no work. Returns `None` while a clock
 /// drifts, or is so far set back that work can become overdue before it has recovered.
-pub(crate) fn clocks_recover_us<P: Process>(world: &World<P>) -> Option<u64> {
+pub fn clocks_recover_us<P: Process>(world: &World<P>) -> Option<u64> {
     let (now_us, clocks) = (world.now_us(), || world.nodes().iter().map(|node| &node.clock));
     let is_old = world.surroundings().rules.has(OldRule::ClocksStretchTimers);
     let strays = if is_old { Clock::strays } else { Clock::drifts };
@@ -198,7 +198,7 @@ pub(crate) fn blocking_fault<P: Process>(world: &World<P>, nodes: NodeSet) -> Op
 }
 
 /// Returns the most severe active fault of `nodes` and of the links among them, if any.
-pub(crate) fn any_fault<P: Process>(world: &World<P>, nodes: NodeSet) -> Option<Assumption> {
+pub fn any_fault<P: Process>(world: &World<P>, nodes: NodeSet) -> Option<Assumption> {
     let each = || nodes.iter().map(|id| world.node(id));
     let others = [
         (each().any(|node| !node.up), Assumption::NodesFailed),

@@ -4,7 +4,7 @@
 //! problem says *where* (a path such as `choices[3].crash`, or a byte of a link) and *what*, as
 //! values: the command line says it in English, the page in the reader's language.
 
-use crate::registry::ScriptError;
+use crate::registry::checks::Evidence;
 
 /// Something wrong, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,7 +64,8 @@ pub enum ErrorKind {
     /// The link was made by a newer version: it says something unknown.
     Newer,
     /// A text that is no script.
-    BadScript(ScriptError),
+    /// It comes with its English, and with the lab's own error for the page to translate.
+    BadScript(String, Evidence),
     /// A run may not take so many steps.
     TooManySteps(u64),
     /// A run may not have so many messages on their way at once.

@@ -2,18 +2,20 @@
 //!
 //! The page's main program reads no files and prints no results, so it contains none of this code.
 
+use std::any::Any;
+
+pub use erased_serde::Serialize as Serializable;
 use lockstep_kernel::process::NodeId;
 use serde_json::{Map, Value};
 
 pub use super::about::Field;
 use super::machine::AnyRequest;
-use super::{Lab, LabConfig, Names, Session};
+use super::{LabConfig, Names, Session};
 use crate::check::{Evidence, Failure};
 use crate::format::lazy::LazyJson;
 use crate::format::reader::{Fields, Reader};
 use crate::format::word::{instead, meant, shortened};
 use crate::format::{Constraint, ErrorKind, InputError};
-use crate::registry;
 
 /// The JSON codec of one lab. Every configuration passed to it belongs to that lab.
 pub trait JsonCodec: Sync {
@@ -65,12 +67,10 @@ pub trait JsonCodec: Sync {
     fn evidence(&self, _: &Evidence, _: Names) -> Value {
         Value::Null
     }
-}
 
-impl Lab {
-    /// Returns the lab's JSON codec.
-    pub fn json_codec(self) -> &'static dyn JsonCodec {
-        self.manifest().map_or_else(|| registry::JSON_CODECS[self as usize], |it| it)
+    /// Returns the lab's view, or its view of a message, as a value that can be written.
+    fn serializable<'a>(&self, _view: &'a dyn Any) -> Option<&'a dyn Serializable> {
+        None
     }
 }
 
@@ -102,4 +102,10 @@ pub fn read_disk(fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Inpu
         disk.finish()?;
     }
     Ok(())
+}
+
+/// Returns a view for writing, if it has type `T`.
+#[must_use]
+pub fn seen_as<T: Any + Serializable>(view: &dyn Any) -> Option<&dyn Serializable> {
+    Some(view.downcast_ref::<T>()?)
 }

@@ -33,7 +33,7 @@ const FIRST_ANSWER_US: u64 = SECOND_US;
 
 /// Returns the earliest start of `operations`, unless one has succeeded. Each is its start, and
 /// whether it has.
-pub(crate) fn first_in_vain_us(mut operations: impl Iterator<Item = (u64, bool)>) -> Option<u64> {
+pub fn first_in_vain_us(mut operations: impl Iterator<Item = (u64, bool)>) -> Option<u64> {
     let earlier = |first_us: Option<u64>, (begun_us, has_succeeded): (u64, bool)| {
         (!has_succeeded).then_some(Some(first_us.map_or(begun_us, |it| it.min(begun_us))))
     };
@@ -153,7 +153,7 @@ where
 /// An incremental checker of a lab's client history. If the lab has no history to check, the
 /// verdict is "linearizable".
 #[derive(Clone, Debug)]
-pub struct HistoryJudge(pub(crate) Option<Box<dyn Judging>>);
+pub struct HistoryJudge(Option<Box<dyn Judging>>);
 
 impl Clone for Box<dyn Judging> {
     fn clone(&self) -> Self {
@@ -162,9 +162,15 @@ impl Clone for Box<dyn Judging> {
 }
 
 impl HistoryJudge {
+    /// Wraps a lab's checker.
+    #[must_use]
+    pub fn new(checker: Box<dyn Judging>) -> Self {
+        Self(Some(checker))
+    }
+
     /// Creates a checker for the run's history.
     pub(crate) fn of(histories: &dyn Histories, seen: Seen<'_>, budget: u64) -> Self {
-        Self(Some(histories.judge(seen, budget)))
+        Self::new(histories.judge(seen, budget))
     }
 
     /// Runs about `steps` more steps. Returns `true` once the verdict is known.
@@ -194,7 +200,7 @@ pub fn judge(session: &Session, budget: u64) -> Verdict {
 
 impl Session {
     /// Returns the run up to the cursor.
-    pub(crate) const fn seen(&self) -> Seen<'_> {
+    pub const fn seen(&self) -> Seen<'_> {
         Seen::of(self.config(), self.history().run())
     }
 

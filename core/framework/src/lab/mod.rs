@@ -46,7 +46,7 @@ pub mod linearizability;
 mod losses;
 pub mod machine;
 pub mod metrics;
-pub(crate) mod monitor;
+pub mod monitor;
 pub mod names;
 pub mod parts;
 mod progress;

@@ -340,7 +340,7 @@ impl LabMonitor {
         let covers_pauses = match check {
             Check::Raft(RaftCheck::RequestsAnswered) => false,
             Check::Raft(RaftCheck::MajoritySuffices) => true,
-            Check::Declared(_) if check.kind() == Kind::Within => true,
+            _ if check.kind() == Kind::Within && check.lab().manifest().is_some() => true,
             _ => return None,
         };
         Some(match self.losses.lost(covers_pauses, self.changed_us, world.now_us())? {
@@ -406,7 +406,7 @@ impl LabMonitor {
     }
 
     /// Returns the record of what each cluster has committed.
-    pub(crate) fn commits(&self) -> &[Commits] {
+    pub fn commits(&self) -> &[Commits] {
         &self.commits
     }
 

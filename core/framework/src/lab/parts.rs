@@ -9,6 +9,7 @@
 //! the user opens the lab, and [installs](install) it before the lab's first run.
 
 use std::fmt::Debug;
+use std::rc::Rc;
 use std::sync::OnceLock;
 
 use lockstep_kernel::node_set::NodeSet;
@@ -16,7 +17,9 @@ use lockstep_kernel::process::NodeId;
 
 use super::about::{About, Field};
 use super::config::{ConfigProblem, Constraint, MAX_CLIENTS};
-use super::declared::Manifest;
+use super::declared::{Manifest, Named, Number, Property, Rule};
+use super::faults::FaultModel;
+use super::json_codec::JsonCodec;
 use super::linearizability::Histories;
 use super::machine::{
     AnyActor, AnyLeaderTask, AnyRequest, AnyStateMachine, AnyTraceEvent, Command, Payload,
@@ -29,8 +32,41 @@ use super::{Lab, LabConfig, LabView, Names, Node, Session};
 use crate::check::Check;
 use crate::raft::server::Server;
 use crate::raft::store::Store;
-use crate::registry;
-use crate::registry::messages::AnyMessageView;
+use crate::registry::AnyLandmark;
+use crate::registry::commands::LabRequest;
+use crate::registry::view::AnyMessageView;
+
+/// The lists of a lab that need no run.
+#[derive(Clone, Copy, Debug)]
+pub struct Table {
+    /// Its checks, without those of Raft and of its layers. The same holds for the next four.
+    pub checks: &'static [Property],
+    /// Its planted bugs.
+    pub bugs: &'static [Named],
+    /// Its settings.
+    pub settings: &'static [Number],
+    /// The rules of its protocol.
+    pub rules: &'static [Rule],
+    /// The landmarks at which a scenario can stop.
+    pub landmarks: &'static [AnyLandmark],
+    /// The other names that its files may give to settings, each with the full name.
+    pub short_names: &'static [(&'static str, &'static str)],
+    /// The settings of its layers that have no effect in it.
+    pub unused_settings: &'static [AnySetting],
+}
+
+impl Table {
+    /// The table with nothing in it.
+    pub const EMPTY: Self = Self {
+        checks: &[],
+        bugs: &[],
+        settings: &[],
+        rules: &[],
+        landmarks: &[],
+        short_names: &[],
+        unused_settings: &[],
+    };
+}
 
 /// The operations on a lab's configuration that need no run. They suffice to read and write
 /// scenario files and share links. Every configuration passed to them belongs to this lab.
@@ -41,6 +77,31 @@ pub trait Schema: Debug + Sync {
     /// Returns the lab's table, if it is a declared lab.
     fn manifest(&self) -> Option<&Manifest> {
         None
+    }
+
+    /// Returns its checks, bugs, settings and rules.
+    fn table(&self) -> Table {
+        self.manifest().map_or(
+            Table::EMPTY,
+            |&Manifest { checks, bugs, settings, rules, .. }| Table {
+                checks,
+                bugs,
+                settings,
+                rules,
+                ..Table::EMPTY
+            },
+        )
+    }
+
+    /// Lists the verbs of a typed lab's requests, each with an example of its arguments.
+    fn request_forms(&self, _: &LabConfig) -> &'static [(&'static str, &'static str)] {
+        &[]
+    }
+
+    /// Returns the greatest aspect that the lab's picture can follow. The lab may be a layer of the
+    /// configuration's.
+    fn last_aspect(&self, _: &LabConfig) -> u8 {
+        0
     }
 
     /// Returns the default configuration. It must never change, because links omit default values.
@@ -133,28 +194,28 @@ pub trait Schema: Debug + Sync {
     fn sort_bugs(&self, _: &mut LabConfig) {}
 }
 
-/// Implements the methods of [`Schema`] for a typed lab's settings and bugs. `$variant` is the
-/// lab's variant of [`AnySetting`] and [`AnyBug`]. `$own` and `$own_mut` are the methods of
-/// [`LabConfig`] that return the lab's configuration, which has the fields `features` and `bugs`.
+/// Implements the methods of [`Schema`] for a typed lab's settings and bugs. `$own` and `$own_mut`
+/// are the methods of [`LabConfig`] that return the lab's configuration, which has the fields
+/// `features` and `bugs`.
+#[macro_export]
 macro_rules! settings_and_bugs {
-    ($variant:ident, $own:ident, $own_mut:ident) => {
+    ($own:ident, $own_mut:ident) => {
         fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
-            let AnySetting::$variant(setting) = setting else { return None };
-            Some(config.$own()?.features.get(setting))
+            Some(config.$own()?.features.get(setting.get()?))
         }
 
         fn set(&self, config: &mut LabConfig, setting: AnySetting, value: u64) {
-            if let (AnySetting::$variant(setting), Some(own)) = (setting, config.$own_mut()) {
+            if let (Some(setting), Some(own)) = (setting.get(), config.$own_mut()) {
                 own.features.set(setting, value);
             }
         }
 
         fn bugs(&self, config: &LabConfig) -> Vec<AnyBug> {
-            config.$own().iter().flat_map(|own| &own.bugs).copied().map(AnyBug::$variant).collect()
+            config.$own().iter().flat_map(|own| &own.bugs).copied().map(AnyBug::from).collect()
         }
 
         fn plant(&self, config: &mut LabConfig, bug: AnyBug) -> Result<(), Constraint> {
-            let (AnyBug::$variant(bug), Some(own)) = (bug, config.$own_mut()) else {
+            let (Some(bug), Some(own)) = (bug.get(), config.$own_mut()) else {
                 return Err(Constraint::BelongToLab);
             };
             own.bugs.push(bug);
@@ -166,8 +227,6 @@ macro_rules! settings_and_bugs {
         }
     };
 }
-
-pub(crate) use settings_and_bugs;
 
 /// The runtime of a lab. Every configuration passed to it belongs to this lab.
 pub trait Runtime: Debug + Sync {
@@ -186,6 +245,16 @@ pub trait Runtime: Debug + Sync {
 
     /// Creates the actors (non-server nodes), in the order of their node numbers.
     fn actors(&self, config: &LabConfig) -> Vec<AnyActor>;
+
+    /// Parses a typed lab's request from its verb and the text of its arguments.
+    fn parse_request(&self, _verb: &str, _arguments: &str) -> Option<AnyRequest> {
+        None
+    }
+
+    /// Decodes a typed lab's request from [its bytes](crate::registry::commands::ToBytes).
+    fn request_of(&self, _bytes: &[u8]) -> Option<Rc<dyn LabRequest>> {
+        None
+    }
 
     /// Returns the nodes that forward connections on a [detour](lockstep_kernel::detour).
     fn relays(&self, _: &LabConfig) -> NodeSet {
@@ -271,13 +340,18 @@ pub trait Runtime: Debug + Sync {
     }
 }
 
-/// The installed implementations, here and below in the order of [`Lab::ALL`].
-static SCHEMAS: [OnceLock<&'static dyn Schema>; Lab::ALL.len()] =
-    [const { OnceLock::new() }; Lab::ALL.len()];
-static RUNTIMES: [OnceLock<&'static dyn Runtime>; Lab::ALL.len()] =
-    [const { OnceLock::new() }; Lab::ALL.len()];
-static HISTORIES: [OnceLock<&'static dyn Histories>; Lab::ALL.len()] =
-    [const { OnceLock::new() }; Lab::ALL.len()];
+/// The installed implementations, in the order of [`Lab::ALL`].
+static SCHEMAS: Installed<dyn Schema> = empty();
+static RUNTIMES: Installed<dyn Runtime> = empty();
+static HISTORIES: Installed<dyn Histories> = empty();
+static JSON_CODECS: Installed<dyn JsonCodec> = empty();
+static FAULT_MODELS: Installed<dyn FaultModel> = empty();
+
+type Installed<T> = [OnceLock<&'static T>; Lab::ALL.len()];
+
+const fn empty<T: ?Sized>() -> Installed<T> {
+    [const { OnceLock::new() }; Lab::ALL.len()]
+}
 
 /// Installs a lab's schema. Must precede the creation of a configuration of that lab.
 pub fn install_schema(setup: &'static dyn Schema) {
@@ -294,29 +368,42 @@ pub fn install_histories(histories: &'static dyn Histories) {
     let _ = HISTORIES[histories.lab() as usize].set(histories);
 }
 
-/// Installs the typed labs.
-pub fn install_typed() {
-    registry::SCHEMAS.iter().copied().for_each(install_schema);
-    registry::RUNTIMES.iter().copied().for_each(install);
-    registry::HISTORIES.into_iter().for_each(install_histories);
+/// Installs a typed lab's JSON codec and fault model. Must precede the first file or random run of
+/// that lab. The page leaves both to its web worker.
+pub fn install_tools(lab: Lab, codec: &'static dyn JsonCodec, faults: &'static dyn FaultModel) {
+    let _ = JSON_CODECS[lab as usize].set(codec);
+    let _ = FAULT_MODELS[lab as usize].set(faults);
 }
 
-/// A lab that is linked into a native program.
+/// The installer of a lab that is linked into a native program.
 #[cfg(not(target_family = "wasm"))]
 #[derive(Debug)]
-pub struct Linked(pub &'static dyn Schema, pub &'static dyn Runtime);
+pub struct Linked(pub fn());
 
 #[cfg(not(target_family = "wasm"))]
 inventory::collect!(Linked);
 #[cfg(not(target_family = "wasm"))]
 pub use inventory::submit;
 
-/// Has a native program install a lab's schema and runtime before their first use.
+/// Defines a lab's function `install`, which a native program calls by itself before it uses the
+/// lab. A declared lab names its manifest and its runtime. A typed lab names its schema and its
+/// runtime, then its JSON codec and its fault model, and then its history checker if it has one.
 #[macro_export]
 macro_rules! register_lab {
-    ($schema:ident, $runtime:ident) => {
+    ($schema:ident, $runtime:ident $(, $codec:ident, $faults:ident $(, $histories:ident)?)?) => {
+        /// Installs all parts of the lab.
+        pub fn install() {
+            use $crate::lab::parts;
+            parts::install_schema(&$schema);
+            parts::install(&$runtime);
+            $(
+                parts::install_tools(parts::Schema::lab(&$schema), &$codec, &$faults);
+                $(parts::install_histories(&$histories);)?
+            )?
+        }
+
         #[cfg(not(target_family = "wasm"))]
-        $crate::lab::parts::submit!($crate::lab::parts::Linked(&$schema, &$runtime));
+        $crate::lab::parts::submit!($crate::lab::parts::Linked(install));
     };
 }
 
@@ -325,13 +412,7 @@ macro_rules! register_lab {
 #[cold]
 fn install_linked() {
     static ONCE: std::sync::Once = std::sync::Once::new();
-    ONCE.call_once(|| {
-        install_typed();
-        for Linked(schema, runtime) in inventory::iter::<Linked> {
-            install_schema(*schema);
-            install(*runtime);
-        }
-    });
+    ONCE.call_once(|| inventory::iter::<Linked>.into_iter().for_each(|lab| lab.0()));
 }
 
 impl Lab {
@@ -356,6 +437,24 @@ impl Lab {
     #[must_use]
     pub fn has_store_clients(self) -> bool {
         self.has_store() || self.manifest().is_some_and(|manifest| manifest.has_store)
+    }
+
+    /// Lists the schemas of all labs. In the page, those are the ones that have been loaded.
+    pub(crate) fn schemas() -> impl Iterator<Item = &'static dyn Schema> {
+        SCHEMAS.iter().filter_map(loaded)
+    }
+
+    /// Returns the lab's JSON codec.
+    #[inline(never)]
+    #[must_use]
+    pub fn json_codec(self) -> &'static dyn JsonCodec {
+        self.manifest().map_or_else(|| in_place(&JSON_CODECS[self as usize]), |it| it)
+    }
+
+    /// Returns the lab's fault model.
+    #[inline(never)]
+    pub fn fault_model(self) -> &'static dyn FaultModel {
+        self.manifest().map_or_else(|| in_place(&FAULT_MODELS[self as usize]), |it| it)
     }
 
     /// Lists the tables of all declared labs.

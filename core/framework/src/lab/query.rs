@@ -67,7 +67,7 @@ pub enum Subject {
 
 impl Subject {
     /// Tells whether this kind of argument can name `node`.
-    pub(crate) const fn includes(self, node: NodeName) -> bool {
+    pub const fn includes(self, node: NodeName) -> bool {
         matches!(
             (self, node),
             (Self::Server, NodeName::Server(_) | NodeName::Coordinator | NodeName::Acceptor(_))
@@ -258,20 +258,23 @@ impl<'a> Witness<'a> {
         Self { config, run, view: OnceCell::new() }
     }
 
-    pub(crate) const fn world(&self) -> &'a World<Node> {
+    /// Returns the world.
+    pub const fn world(&self) -> &'a World<Node> {
         &self.run.world
     }
 
-    pub(crate) const fn monitor(&self) -> &'a LabMonitor {
+    /// Returns the checks' record.
+    pub const fn monitor(&self) -> &'a LabMonitor {
         &self.run.monitor
     }
 
-    pub(crate) fn names(&self) -> Names {
+    /// Returns the names of the nodes.
+    pub fn names(&self) -> Names {
         self.config.names()
     }
 
     /// Returns the view, without log entries.
-    pub(crate) fn view(&self) -> &LabView {
+    pub fn view(&self) -> &LabView {
         self.view.get_or_init(|| view(self.world(), self.names(), 0, self.monitor()))
     }
 

@@ -58,10 +58,7 @@ pub fn write_operation(operation: &Operation) -> Map<String, Value> {
 }
 
 /// Reads a request to a client of the store: an operation, or `connect`.
-pub(crate) fn read_request(
-    fields: &Fields<'_>,
-    config: &LabConfig,
-) -> Result<AnyRequest, InputError> {
+pub fn read_request(fields: &Fields<'_>, config: &LabConfig) -> Result<AnyRequest, InputError> {
     if !fields.has("connect") {
         return operation(fields).map(AnyRequest::Store);
     }

@@ -1,18 +1,16 @@
 //! The checks of all labs, and the block of numbers that each protocol has in links.
 
+use std::any::Any;
+use std::sync::Arc;
+
 use lockstep_kernel::numbers::place;
 
 use super::Lab;
-use super::numbering::of_all_protocols;
+use super::erased::{Printable, Same, erased};
+use super::numbering::{Entry, of_all_protocols};
 use crate::check::Kind;
 use crate::check::raft::RaftCheck;
 use crate::lab::declared::Property;
-use crate::labs::cache::checks::{self as cache, CacheCheck};
-use crate::labs::detectors::checks::DetectorCheck;
-use crate::labs::generals::checks::GeneralsCheck;
-use crate::labs::locks::checks::LockCheck;
-use crate::labs::queue::checks::QueueCheck;
-use crate::labs::system::checks::ShopCheck;
 
 /// The number of each typed lab's first check, bug and setting in links.
 #[derive(Clone, Copy, Debug)]
@@ -37,22 +35,7 @@ impl First {
 
 of_all_protocols! {
     /// A property of a run.
-    Check, declared as Property by all_checks {
-        /// A check of Raft.
-        Raft(RaftCheck) in First::RAFT,
-        /// A check of the lock manager.
-        Lock(LockCheck) in First::LOCK,
-        /// A check of the cache.
-        Cache(CacheCheck) in First::CACHE,
-        /// A check of the two generals.
-        Generals(GeneralsCheck) in First::GENERALS,
-        /// A check of the queue.
-        Queue(QueueCheck) in First::QUEUE,
-        /// A check of the failure detectors.
-        Detector(DetectorCheck) in First::DETECTOR,
-        /// A check of the shop, across all layers.
-        Shop(ShopCheck) in First::SHOP,
-    }
+    Check: RaftCheck, Property in checks
 }
 
 impl Check {
@@ -61,13 +44,7 @@ impl Check {
     pub const fn kind(self) -> Kind {
         match self {
             Self::Raft(check) => check.kind(),
-            Self::Lock(check) => check.kind(),
-            Self::Cache(check) => check.kind(),
-            Self::Generals(check) => check.kind(),
-            Self::Queue(check) => check.kind(),
-            Self::Detector(check) => check.kind(),
-            Self::Shop(check) => check.kind(),
-            Self::Declared(check) => check.row.kind,
+            Self::Listed(check) => check.row.kind,
         }
     }
 }
@@ -100,21 +77,37 @@ impl PartialEq<RaftCheck> for Check {
     }
 }
 
-impl PartialEq<LockCheck> for Check {
-    fn eq(&self, other: &LockCheck) -> bool {
-        *self == Self::Lock(*other)
+impl<T: Entry<Property>> PartialEq<T> for Check {
+    fn eq(&self, other: &T) -> bool {
+        *self == Self::from(*other)
     }
 }
 
-impl PartialEq<CacheCheck> for Check {
-    fn eq(&self, other: &CacheCheck) -> bool {
-        *self == Self::Cache(*other)
+/// A typed lab's evidence for a failed check or a refused input.
+pub trait LabEvidence: Same + Printable + Send + Sync {}
+
+erased!(LabEvidence: Eq);
+
+/// Lab-specific evidence for a failed check or a refused input.
+#[derive(Clone, Debug, Eq)]
+pub struct Evidence(Arc<dyn LabEvidence>);
+
+impl PartialEq for Evidence {
+    fn eq(&self, other: &Self) -> bool {
+        *self.0 == *other.0
     }
 }
 
-/// Lab-specific evidence for a failed check.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Evidence {
-    /// Values or states of a cache.
-    Cache(cache::Evidence),
+impl<T: LabEvidence> From<T> for Evidence {
+    fn from(evidence: T) -> Self {
+        Self(Arc::new(evidence))
+    }
+}
+
+impl Evidence {
+    /// Returns the lab's evidence, if it has type `T`.
+    #[must_use]
+    pub fn get<T: LabEvidence>(&self) -> Option<&T> {
+        (&*self.0 as &dyn Any).downcast_ref()
+    }
 }

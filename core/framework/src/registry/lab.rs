@@ -33,7 +33,7 @@ macro_rules! lab_enum {
     };
 }
 
-crate::labs::each_lab!(lab_enum);
+crate::each_lab!(lab_enum);
 
 #[allow(clippy::derivable_impls, reason = "a macro writes the enum")]
 impl Default for Lab {

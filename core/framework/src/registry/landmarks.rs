@@ -2,60 +2,36 @@
 
 use super::Lab;
 use super::messages::AnyTraceEvent;
-use crate::labs::cache::protocol::event::CellLandmark;
-use crate::labs::locks::landmarks::LockLandmark;
 
 /// A lab-specific landmark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AnyLandmark {
-    /// An event of the lock manager.
-    Lock(LockLandmark),
-    /// A cell of a cache's transition table executes or stalls. The user can jump to it, but a
-    /// scenario cannot stop at it.
-    Cell(CellLandmark),
+pub struct AnyLandmark {
+    /// The lab that it belongs to.
+    pub lab: Lab,
+    /// Its name in scenario files, where it follows the lab's name.
+    pub name: &'static str,
+    /// The number of its list in links, from 7 on, or `None` if a scenario cannot stop at it.
+    /// Numbers are never reused.
+    pub list: Option<u8>,
+    /// Its number in its lab.
+    pub number: u16,
 }
 
 impl AnyLandmark {
     /// Lists the landmarks that a scenario can stop at.
     pub fn all() -> impl Iterator<Item = Self> {
-        LockLandmark::ALL.into_iter().map(Self::Lock)
+        Lab::schemas().flat_map(|schema| schema.table().landmarks).copied()
     }
 
-    /// Returns the lab that the landmark belongs to.
+    /// Returns the landmark's numbers in links, if a scenario can stop at it.
     #[must_use]
-    pub const fn lab(self) -> Lab {
-        match self {
-            Self::Lock(_) => Lab::Locks,
-            Self::Cell(_) => Lab::Cache,
-        }
-    }
-
-    /// Returns the landmark's numbers in links: that of its list, from 7 on, and its index in the
-    /// list. Returns `None` if a scenario cannot stop at it. Numbers are never reused.
-    #[must_use]
-    pub const fn numbers(self) -> Option<(u8, u16)> {
-        match self {
-            Self::Lock(mark) => Some((7, mark.number() as u16)),
-            Self::Cell(_) => None,
-        }
-    }
-
-    /// Returns the landmark's name in scenario files, where it follows the lab's name.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Lock(mark) => mark.name(),
-            Self::Cell(_) => "cell",
-        }
+    pub fn numbers(self) -> Option<(u8, u16)> {
+        Some((self.list?, self.number))
     }
 
     /// Tells whether a trace event matches the landmark.
     #[must_use]
-    pub fn is_told_by(self, note: &AnyTraceEvent) -> bool {
-        match (self, note) {
-            (Self::Lock(mark), AnyTraceEvent::Lock(note)) => mark.is_told_by(note),
-            (Self::Cell(mark), AnyTraceEvent::Cache(note)) => note.cell() == Some(mark),
-            _ => false,
-        }
+    pub fn is_told_by(self, event: &AnyTraceEvent) -> bool {
+        matches!(event, AnyTraceEvent::Typed(it) if it.lab() == self.lab && it.is_landmark(self.number))
     }
 }

@@ -1,42 +1,43 @@
 //! The lab-specific messages and trace events of all labs.
 //!
-//! Like commands and answers, they are enums with a variant per lab. Each lab wraps its own values,
-//! and other code matches the variants that it understands.
+//! Each lab wraps its own values, and other code asks for the types that it understands.
+
+use std::rc::Rc;
 
 use lockstep_kernel::digest::{Digest, Encode};
-use serde::Serialize;
+use lockstep_kernel::process::NodeId;
 
 use super::Lab;
-use crate::lab::declared::{DeclaredEvent, Fields, Packet};
+use super::erased::{Printable, Value, erased};
+use crate::lab::about::Field;
+use crate::lab::declared::{DeclaredEvent, Packet, Rule};
+use crate::lab::machine::AnyStateMachine;
 use crate::lab::view::kind::MessageKind;
-use crate::labs::cache::messages::{CoherenceView, packet_kind};
-use crate::labs::cache::protocol as cache;
-use crate::labs::cache::seated::Seated;
-use crate::labs::detectors::{messages as of_detectors, protocol as detector};
-use crate::labs::generals::{message_kind, protocol as generals};
-use crate::labs::locks::fields::payload_kind;
-use crate::labs::locks::protocol as lock;
-use crate::labs::queue::{messages as of_brokers, protocol as broker};
-use crate::labs::system::protocol as shop;
+use crate::lab::{EventKind, Names, TraceEvent};
+use crate::raft::message::Message;
 use crate::raft::state_machine::NamedEvent;
+
+/// A message of a typed lab.
+pub trait LabPayload: Value + Printable + Encode {
+    /// Returns the lab that it belongs to.
+    fn lab(&self) -> Lab;
+
+    /// Returns its kind.
+    fn kind(&self) -> MessageKind;
+
+    /// Tells whether it bypasses the others on the stream transport.
+    fn is_apart(&self) -> bool {
+        false
+    }
+}
+
+erased!(LabPayload in Payload: Eq, Hash);
 
 /// A lab-specific message to an actor (non-server node), from another actor or from a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Payload {
-    /// A message of the lock manager.
-    Lock(lock::payload::Payload),
-    /// A message of the cache.
-    Cache(cache::node::Packet),
-    /// A message of the two generals.
-    Generals(generals::Message),
-    /// A message of the queue.
-    Queue(broker::message::Packet),
-    /// A message between nodes with failure detectors.
-    Detector(detector::message::Packet),
-    /// A cache message from or to a home that is co-located with a cache.
-    Seated(Box<Seated>),
-    /// A report from the leader's node to the store, naming the nodes that it considers failed.
-    Shop(shop::report::Report),
+    /// A message of a typed lab.
+    Typed(Rc<dyn LabPayload>),
     /// A message of a declared lab.
     Declared(Packet),
 }
@@ -44,15 +45,10 @@ pub enum Payload {
 impl Payload {
     /// Returns the lab that the message belongs to.
     #[must_use]
-    pub const fn lab(&self) -> Lab {
+    pub fn lab(&self) -> Lab {
         match self {
-            Self::Lock(_) => Lab::Locks,
-            Self::Cache(_) | Self::Seated(_) => Lab::Cache,
+            Self::Typed(payload) => payload.lab(),
             Self::Declared(packet) => packet.lab,
-            Self::Generals(_) => Lab::Generals,
-            Self::Queue(_) => Lab::Queue,
-            Self::Detector(_) => Lab::Detectors,
-            Self::Shop(_) => Lab::System,
         }
     }
 
@@ -60,90 +56,132 @@ impl Payload {
     #[must_use]
     pub fn kind(&self) -> MessageKind {
         match self {
-            Self::Lock(payload) => payload_kind(payload),
-            Self::Cache(packet) => packet_kind(packet),
-            Self::Generals(message) => message_kind(*message),
-            Self::Queue(packet) => of_brokers::packet_kind(packet),
-            Self::Detector(packet) => of_detectors::packet_kind(packet),
-            Self::Seated(seated) => packet_kind(&seated.packet),
-            Self::Shop(_) => MessageKind::Request,
+            Self::Typed(payload) => payload.kind(),
             Self::Declared(packet) => packet.kind().look.kind(),
         }
     }
 
     /// Tells whether the message bypasses the others on the stream transport.
+    #[inline]
     #[must_use]
-    pub const fn is_apart(&self) -> bool {
+    pub fn is_apart(&self) -> bool {
         match self {
-            Self::Detector(packet) => packet.is_apart(),
+            Self::Typed(payload) => payload.is_apart(),
             Self::Declared(packet) => packet.is_apart,
-            _ => false,
         }
     }
 }
 
 impl Encode for Payload {
+    #[inline]
     fn encode(&self, digest: &mut Digest) {
         match self {
-            Self::Lock(payload) => payload.encode(digest),
-            Self::Cache(packet) => packet.encode(digest),
-            Self::Generals(message) => message.encode(digest),
-            Self::Queue(packet) => packet.encode(digest),
-            Self::Detector(packet) => packet.encode(digest),
-            Self::Seated(seated) => seated.encode(digest),
-            Self::Shop(report) => report.encode(digest),
+            Self::Typed(payload) => payload.encode(digest),
             Self::Declared(packet) => packet.encode(digest),
         }
     }
 }
 
-/// The lab-specific part of a message's view. Its key in results is the variant's name.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum AnyMessageView {
-    /// A message of the cache.
-    Coherence(CoherenceView),
-    /// The number of a message of the two generals.
-    Number(u8),
-    /// A message of the queue lab.
-    Packet(of_brokers::PacketView),
-    /// A message between nodes with failure detectors.
-    Speech(of_detectors::SpeechView),
-    /// The contents of a message of a declared lab.
-    Fields(Fields),
+/// Returns the payload of a message, if it has one of type `T`.
+#[inline]
+#[must_use]
+pub fn payload_of<T: LabPayload>(message: &Message<AnyStateMachine>) -> Option<&T> {
+    if let Message::Payload(payload) = message { payload.get() } else { None }
 }
 
-/// A lab-specific trace event, emitted by a state machine or an actor.
+/// A trace event of a typed lab.
+pub trait LabTraceEvent: Value + Printable {
+    /// Returns the lab that it belongs to.
+    fn lab(&self) -> Lab;
+
+    /// Returns its name in results.
+    fn name(&self) -> &'static str;
+
+    /// Returns its fields in results, apart from the name.
+    fn fields(&self, _: Names) -> Vec<Field> {
+        Vec::new()
+    }
+
+    /// Returns the fields of its log line, which names things as the lab's picture does.
+    fn log_fields(&self, names: Names) -> Vec<Field> {
+        self.fields(names)
+    }
+
+    /// Returns the words of its log line, with the names of fields in braces. Returns `None` if its
+    /// name says enough.
+    fn log_phrase(&self) -> Option<&'static str> {
+        None
+    }
+
+    /// Tells whether it is too frequent for an operator's log.
+    fn is_routine(&self) -> bool {
+        false
+    }
+
+    /// Returns the rule that fires in it at `node`, if any.
+    fn rule(&self, _node: NodeId) -> Option<&'static Rule> {
+        None
+    }
+
+    /// Tells whether it matches the lab's [landmark](super::AnyLandmark) with this number.
+    fn is_landmark(&self, _number: u16) -> bool {
+        false
+    }
+}
+
+erased!(LabTraceEvent in AnyTraceEvent: Eq, Hash);
+
+/// A lab-specific trace event, emitted by a state machine or an actor. Its methods are those of
+/// [`LabTraceEvent`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum AnyTraceEvent {
-    /// The lock manager.
-    Lock(lock::note::TraceEvent),
-    /// The cache.
-    Cache(cache::note::TraceEvent),
-    /// The two generals.
-    Generals(generals::TraceEvent),
-    /// The queue.
-    Queue(broker::note::TraceEvent),
-    /// A node with failure detectors.
-    Detector(detector::note::TraceEvent),
-    /// The shop.
-    Shop(shop::note::TraceEvent),
-    /// A node of a declared lab.
+    /// An event of a typed lab.
+    Typed(Rc<dyn LabTraceEvent>),
+    /// An event of a declared lab.
     Declared(Box<DeclaredEvent>),
 }
 
+#[allow(missing_docs, reason = "the trait that it stands for says it")]
 impl AnyTraceEvent {
-    /// Returns the lab that the trace event belongs to.
     #[must_use]
-    pub const fn lab(&self) -> Lab {
+    pub fn lab(&self) -> Lab {
         match self {
-            Self::Lock(_) => Lab::Locks,
-            Self::Cache(_) => Lab::Cache,
+            Self::Typed(event) => event.lab(),
             Self::Declared(event) => event.lab,
-            Self::Generals(_) => Lab::Generals,
-            Self::Queue(_) => Lab::Queue,
-            Self::Detector(_) => Lab::Detectors,
-            Self::Shop(_) => Lab::System,
+        }
+    }
+
+    #[must_use]
+    pub fn fields(&self, names: Names) -> Vec<Field> {
+        match self {
+            Self::Typed(event) => event.fields(names),
+            Self::Declared(event) => event.fields.texts(names),
+        }
+    }
+
+    #[must_use]
+    pub fn log_fields(&self, names: Names) -> Vec<Field> {
+        if let Self::Typed(event) = self { event.log_fields(names) } else { self.fields(names) }
+    }
+
+    #[must_use]
+    pub fn log_phrase(&self) -> Option<&'static str> {
+        if let Self::Typed(event) = self { event.log_phrase() } else { None }
+    }
+
+    #[must_use]
+    pub fn is_routine(&self) -> bool {
+        match self {
+            Self::Typed(event) => event.is_routine(),
+            Self::Declared(event) => event.name == "timer_expired",
+        }
+    }
+
+    #[must_use]
+    pub fn rule(&self, node: NodeId) -> Option<&'static Rule> {
+        match self {
+            Self::Typed(event) => event.rule(node),
+            Self::Declared(event) => event.rule,
         }
     }
 }
@@ -151,25 +189,14 @@ impl AnyTraceEvent {
 impl NamedEvent for AnyTraceEvent {
     fn name(&self) -> &'static str {
         match self {
-            Self::Lock(note) => note.name(),
-            Self::Cache(note) => note.name(),
-            Self::Generals(note) => note.name(),
-            Self::Queue(note) => note.name(),
-            Self::Detector(note) => note.name(),
-            Self::Shop(note) => note.name(),
+            Self::Typed(event) => event.name(),
             Self::Declared(event) => event.name,
         }
     }
 }
 
-impl From<lock::note::TraceEvent> for AnyTraceEvent {
-    fn from(note: lock::note::TraceEvent) -> Self {
-        Self::Lock(note)
-    }
-}
-
-impl From<cache::note::TraceEvent> for AnyTraceEvent {
-    fn from(note: cache::note::TraceEvent) -> Self {
-        Self::Cache(note)
-    }
+/// Returns the trace event that an event holds, if it has type `T`.
+#[must_use]
+pub fn traced<T: LabTraceEvent>(event: &EventKind) -> Option<&T> {
+    if let EventKind::Noted(TraceEvent::Own(event)) = event { event.get() } else { None }
 }

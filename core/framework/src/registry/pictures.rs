@@ -6,7 +6,6 @@ use strum::VariantArray;
 
 use super::Lab;
 use crate::lab::LabConfig;
-use crate::labs::detectors::protocol::opinion::Detector;
 
 /// A picture of a lab that has several. Links store its index: **never reordered.**
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -181,10 +180,6 @@ impl LabConfig {
     /// failure detector from 1.
     #[must_use]
     pub fn last_aspect(&self, layer: Lab) -> u8 {
-        match layer {
-            Lab::Cache => self.cache().map_or(0, |cache| cache.lines.saturating_sub(1)),
-            Lab::Detectors => u8::try_from(Detector::ALL.len()).unwrap_or(u8::MAX),
-            _ => 0,
-        }
+        layer.schema().last_aspect(self)
     }
 }

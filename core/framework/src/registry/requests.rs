@@ -8,11 +8,6 @@ use super::Lab;
 use super::commands::AnyRequest;
 use crate::lab::declared::Request;
 use crate::lab::{LabConfig, NodeName};
-use crate::labs::cache::protocol::operation::Operation as Access;
-use crate::labs::locks::protocol::payload::Request as LockOrder;
-use crate::labs::locks::protocol::script::Script;
-use crate::labs::queue::protocol::message::Request as QueueOrder;
-use crate::labs::queue::protocol::record::Draft;
 use crate::raft::setting::Reads;
 use crate::raft::store::Operation;
 
@@ -38,23 +33,7 @@ impl LabConfig {
             _ if self.asks_store() => {
                 &[("put", "x 1"), ("get", "x"), ("append", "x 1"), ("cas", "x 1 2"), ("add", "x 1")]
             }
-            Lab::Cache => &[
-                ("read", "x"),
-                ("write", "x 1"),
-                ("cas", "x 0 1"),
-                ("own", "x"),
-                ("evict", "x"),
-                ("flush", "x"),
-            ],
-            Lab::Locks => {
-                &[("run", "lock orders x; work 100ms"), ("stop", ""), ("extend", "lock orders x")]
-            }
-            Lab::System => &[("run", "lock book x; ask price book; write below 10; ask send")],
-            Lab::Queue if self.queue().is_some_and(|it| it.features.manual_consumers) => {
-                &[("put", "job"), ("leave", ""), ("join", ""), ("take", "n1"), ("ack", "")]
-            }
-            Lab::Queue => &[("put", "job"), ("leave", ""), ("join", "")],
-            _ => &[],
+            lab => lab.schema().request_forms(self),
         };
         let manifest = self.lab().manifest().filter(|_| !self.asks_store());
         let rows = manifest.map_or(&[][..], |manifest| manifest.requests);
@@ -74,7 +53,7 @@ impl AnyRequest {
     pub fn typed(&self) -> (String, String) {
         let text = self.to_string();
         let (verb, arguments) = match self {
-            Self::Lock(LockOrder::Run(_)) => ("run", &*text),
+            Self::Typed(request) if let Some(verb) = request.implied_verb() => (verb, &*text),
             _ => text.split_once(' ').unwrap_or((&text, "")),
         };
         (verb.to_owned(), arguments.to_owned())
@@ -92,19 +71,7 @@ impl AnyRequest {
                 operation.into()
             }
             (Lab::Raft, "connect", [name]) => Self::Connect(server(name)?),
-            (Lab::Cache, ..) => access(verb, &words)?.into(),
-            (Lab::Locks | Lab::System, "run", _) => LockOrder::Run(arguments.parse().ok()?).into(),
-            (Lab::Locks, "stop", []) => LockOrder::Stop.into(),
-            (Lab::Locks, "extend", _) => {
-                LockOrder::Extend(Script::extension(arguments).ok()?).into()
-            }
-            (Lab::Queue, "put", [_, ..]) => {
-                QueueOrder::Put(Draft { body: words.join(" "), ..Draft::default() }, 1).into()
-            }
-            (Lab::Queue, "leave", []) => QueueOrder::Leave.into(),
-            (Lab::Queue, "join", []) => QueueOrder::Join.into(),
-            (Lab::Queue, "take", [name]) => QueueOrder::Take(server(name)?).into(),
-            (Lab::Queue, "ack", []) => QueueOrder::Ack.into(),
+            _ if lab.manifest().is_none() => lab.runtime().parse_request(verb, arguments)?,
             _ => {
                 let mut requests = lab.manifest()?.requests.iter().enumerate();
                 let (kind, row) = requests.find(|(_, row)| row.name == verb)?;
@@ -117,7 +84,9 @@ impl AnyRequest {
     }
 }
 
-fn server(name: &str) -> Option<NodeId> {
+/// Reads the name of a server, such as `n1`.
+#[must_use]
+pub fn server(name: &str) -> Option<NodeId> {
     let NodeName::Server(number) = name.parse::<NodeName>().ok()? else { return None };
     number.checked_sub(1).map(NodeId)
 }
@@ -129,20 +98,6 @@ fn operation(verb: &str, words: &[&str]) -> Option<Operation> {
         ("append", &[key, value]) => Operation::Append(key.into(), value.into()),
         ("cas", &[key, old, new]) => Operation::CompareAndSet(key.into(), old.into(), new.into()),
         ("add", &[key, amount]) => Operation::Add(key.into(), amount.parse().ok()?),
-        _ => return None,
-    })
-}
-
-fn access(verb: &str, words: &[&str]) -> Option<Access> {
-    Some(match (verb, words) {
-        ("read", [address]) => Access::Read(address.parse().ok()?),
-        ("write", [address, value]) => Access::Write(address.parse().ok()?, value.parse().ok()?),
-        ("cas", [address, old, new]) => {
-            Access::CompareAndSwap(address.parse().ok()?, old.parse().ok()?, new.parse().ok()?)
-        }
-        ("own", [line]) => Access::Own(line.parse().ok()?),
-        ("evict", [line]) => Access::Evict(line.parse().ok()?),
-        ("flush", [line]) => Access::Flush(line.parse().ok()?),
         _ => return None,
     })
 }

@@ -1,65 +1,120 @@
-//! The lab-specific part of a view.
-//!
-//! The labs' views import none of the registry's enums, so that this enum can hold them all.
+//! The lab-specific part of a view, and of a message's view.
+
+use std::any::Any;
+use std::rc::Rc;
 
 use lockstep_kernel::process::NodeId;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
-use crate::lab::{NodeName, declared};
-use crate::labs::cache::CacheView;
-use crate::labs::detectors::DetectorsView;
-use crate::labs::generals::GeneralView;
-use crate::labs::locks::LocksView;
-use crate::labs::queue::QueueView;
-use crate::labs::system::SystemView;
+use super::Lab;
+use super::erased::{Printable, Same, erased};
+use crate::lab::NodeName;
+use crate::lab::declared::{self, Fields};
 
-/// The lab-specific part of a view. Its key in results is the variant's name.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[allow(clippy::large_enum_variant, reason = "there is one for each view")]
+/// A typed lab's own view. Its key in results is the lab's name.
+pub trait TypedView: Same + Printable {
+    /// Returns the lab.
+    fn lab(&self) -> Lab;
+
+    /// Returns the lab-specific nodes as (node, is up, is paused).
+    fn conditions(&self) -> Vec<(NodeId, bool, bool)>;
+
+    /// Returns the leader of a server's cluster, if the lab has several clusters.
+    fn cluster_leader(&self, _server: NodeName) -> Option<Option<NodeName>> {
+        None
+    }
+
+    /// Returns the view of another lab whose protocol runs in this one.
+    fn layer(&self, _: Lab) -> Option<&dyn Any> {
+        None
+    }
+}
+
+erased!(TypedView in AnyView);
+
+/// The lab-specific part of a view.
+#[derive(Clone, Debug, PartialEq)]
 pub enum AnyView {
-    /// The lock manager that the cluster replicates.
-    Locks(LocksView),
-    /// The cache.
-    Cache(CacheView),
-    /// The two generals.
-    Generals(Vec<GeneralView>),
-    /// The queue.
-    Queue(QueueView),
-    /// Failure detectors.
-    Detectors(DetectorsView),
-    /// All layers of the whole system, and the shop.
-    System(Box<SystemView>),
+    /// A typed lab.
+    Typed(Rc<dyn TypedView>),
     /// A declared lab. Its fields stand in results without a key of their own.
-    #[serde(untagged)]
     Declared(declared::View),
 }
 
 impl AnyView {
+    /// Returns the view of `lab`, which may be a layer of this one.
+    #[must_use]
+    pub fn of<T: TypedView>(&self, lab: Lab) -> Option<&T> {
+        let Self::Typed(view) = self else { return None };
+        self.get().or_else(|| view.layer(lab)?.downcast_ref())
+    }
+
     /// Returns the leader of a server's cluster, if the lab has several clusters.
     #[must_use]
     pub fn leader_of(&self, server: NodeName) -> Option<Option<NodeName>> {
-        match self {
-            Self::Locks(locks) => locks.leader_of(server),
-            Self::System(system) => system.locks.leader_of(server),
-            _ => None,
-        }
+        if let Self::Typed(view) = self { view.cluster_leader(server) } else { None }
     }
 
     /// Returns the lab-specific nodes as (node, is up, is paused).
     #[must_use]
     pub fn nodes(&self) -> Vec<(NodeId, bool, bool)> {
         match self {
-            Self::Locks(locks) => locks.nodes().collect(),
-            Self::Cache(cache) => cache.nodes().collect(),
-            Self::Generals(generals) => generals.iter().map(GeneralView::condition).collect(),
-            Self::Queue(queue) => queue.nodes().collect(),
-            Self::Detectors(detectors) => detectors.nodes().collect(),
-            // Every node takes part in the queue.
-            Self::System(system) => system.queue.nodes().collect(),
+            Self::Typed(view) => view.conditions(),
             Self::Declared(view) => {
                 view.nodes.iter().map(|it| (it.node, it.up, it.paused)).collect()
             }
         }
     }
+}
+
+impl Serialize for AnyView {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Self::Typed(view) => keyed(view.lab(), view.lab().name(), &**view, serializer),
+            Self::Declared(view) => view.serialize(serializer),
+        }
+    }
+}
+
+/// A typed lab's view of one of its messages.
+pub trait TypedMessageView: Same + Printable {
+    /// Returns the lab.
+    fn lab(&self) -> Lab;
+
+    /// Returns its key in results.
+    fn key(&self) -> &'static str;
+}
+
+erased!(TypedMessageView in AnyMessageView: Eq);
+
+/// The lab-specific part of a message's view.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AnyMessageView {
+    /// A message of a typed lab.
+    Typed(Rc<dyn TypedMessageView>),
+    /// A message that is only a number.
+    Number(u8),
+    /// The contents of a message of a declared lab.
+    Fields(Fields),
+}
+
+impl Serialize for AnyMessageView {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Self::Typed(view) => keyed(view.lab(), view.key(), &**view, serializer),
+            Self::Number(number) => serializer.collect_map([("number", number)]),
+            Self::Fields(fields) => serializer.collect_map([("fields", fields)]),
+        }
+    }
+}
+
+/// Writes a lab's view under a key. Its codec does that, so the page's chunks need not hold the
+/// code.
+fn keyed<S: Serializer>(
+    lab: Lab,
+    key: &str,
+    view: &dyn Any,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    serializer.collect_map([(key, lab.json_codec().serializable(view))])
 }

@@ -11,5 +11,4 @@
 pub mod check;
 pub mod format;
 pub mod lab;
-pub mod labs;
 pub mod metrics;

@@ -1,9 +1,9 @@
 //! Exercises and hand-ins as the facts of a link.
 
 use lockstep_framework::lab::numbered::AnySetting;
-use lockstep_framework::registry::facts::ExerciseField as Fact;
 
 use super::{Answers, Exercise, HandIn, MoveKind, Permission, Requirement};
+use crate::link::fields::ExerciseField as Fact;
 use crate::link::{short, wording};
 use crate::{ErrorKind, Scenario};
 

@@ -1,11 +1,11 @@
 //! A choice of picture and a saved screen as the facts of a link.
 
 use lockstep_framework::lab::Lab;
-use lockstep_framework::registry::facts::ShowField;
 use lockstep_kernel::event::EventId;
 
 use super::{Panel, SavedScreen, Selection, Show};
 use crate::ErrorKind;
+use crate::link::fields::ShowField;
 
 pub(crate) fn of_show(show: &Show) -> Vec<ShowField> {
     let facts = [

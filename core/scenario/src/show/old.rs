@@ -7,6 +7,7 @@ use lockstep_framework::lab::Lab::{self, Cache, Detectors, Locks, Queue, Raft, S
 use lockstep_framework::lab::LabConfig;
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::time::MILLISECOND_US;
+use lockstep_locks::ext::*;
 
 use crate::show::{Detail, MAX_ASKED_ENTRIES, Picture, Show};
 use crate::{Caption, Question, Scenario};

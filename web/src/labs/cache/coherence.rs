@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use lockstep_core::analysis::timeline_data::about;
 use lockstep_core::lab::about::About;
-use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::view::{MessageKind, message_kind};
 use lockstep_core::lab::{Event, EventKind};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
@@ -18,7 +17,7 @@ use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::protocol::table::{Cell, Interconnect, Variant, cache_cell};
 use lockstep_core::labs::cache::view::VariantView;
-use lockstep_core::raft;
+use lockstep_core::registry::messages::traced;
 use lockstep_core::sim::order::arrange;
 use lockstep_core::sim::process::NodeId;
 
@@ -94,8 +93,7 @@ impl Move {
     /// Returns the transition that an event records, if any.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
-        let EventKind::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what
-        else {
+        let Some(note) = traced::<TraceEvent>(&event.what) else {
             return None;
         };
         let (line, from, column, to) = match *note {
@@ -115,9 +113,8 @@ impl Move {
 
 /// Returns the line that an event moves or stalls, if any.
 #[must_use]
-pub const fn line_of(event: &Event) -> Option<u8> {
-    let EventKind::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) = &event.what
-    else {
+pub fn line_of(event: &Event) -> Option<u8> {
+    let Some(note) = traced::<TraceEvent>(&event.what) else {
         return None;
     };
     match note {

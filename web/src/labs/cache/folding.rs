@@ -1,9 +1,9 @@
 //! Chooses the caches, homes and lines that a story of the whole system draws, and folds the
 //! diagram of the four states in a phone's free play and in a figure.
 
-use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab, NodeName};
 use lockstep_core::labs::cache::protocol::address::Line;
+use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::view::{CacheNodeView, HomeView};
 use lockstep_core::scenario::Question;
 use lockstep_core::scenario::show::Element;
@@ -105,7 +105,9 @@ fn has_fault(run: &Run, cache: &CacheNodeView) -> bool {
 /// Lists the cache and the line of each request in the run's script.
 fn requests(run: &Run) -> impl Iterator<Item = (NodeId, u8)> {
     run.session.choices().iter().filter_map(|(_, choice)| match choice {
-        Choice::Operate { node, operation: AnyRequest::Cache(it) } => Some((*node, it.line().0)),
+        Choice::Operate { node, operation } if let Some(it) = operation.get::<Operation>() => {
+            Some((*node, it.line().0))
+        }
         _ => None,
     })
 }

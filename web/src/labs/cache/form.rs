@@ -4,7 +4,9 @@ use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::labs::cache::config::{CACHES, MAX_HOMES, MAX_ZIPF_HUNDREDTHS, THINK_US};
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::{Address, Line, MAX_LINES, MAX_WORDS, Word};
+use lockstep_core::labs::cache::protocol::bug::Bug;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::table::Interconnect;
 use lockstep_core::labs::cache::protocol::workload::Pattern;
@@ -133,13 +135,13 @@ impl Slot for Pattern {
 
 impl LabQuiz for CachesForm {
     fn guessed(&self) -> Vec<AnyBug> {
-        planted::GUESSED.into_iter().map(AnyBug::Cache).collect()
+        planted::GUESSED.into_iter().map(AnyBug::from).collect()
     }
 
     /// Uses few caches and lines and no workload, because under load most of these bugs show at
     /// once.
     fn to_find(&self, bug: AnyBug, seed: u64) -> LabConfig {
-        let AnyBug::Cache(bug) = bug else { return self.default_config() };
+        let Some(bug) = bug.get::<Bug>() else { return self.default_config() };
         let cache = CacheConfig {
             caches: 3,
             lines: 2,
@@ -147,7 +149,7 @@ impl LabQuiz for CachesForm {
             bugs: vec![bug],
             ..CacheConfig::default()
         };
-        LabConfig { own: AnyConfig::Cache(cache), ..LabConfig::default_of(Lab::Cache) }
+        LabConfig { own: AnyConfig::from(cache), ..LabConfig::default_of(Lab::Cache) }
     }
 }
 
@@ -298,7 +300,7 @@ mod tests {
     use lockstep_core::labs::cache::protocol::workload::Workload;
 
     fn form_of(cache: &CacheConfig) -> NewRun {
-        let own = AnyConfig::Cache(cache.clone());
+        let own = AnyConfig::from(cache.clone());
         NewRun::of(&LabConfig { own, ..LabConfig::default_of(Lab::Cache) })
     }
 

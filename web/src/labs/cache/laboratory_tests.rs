@@ -4,7 +4,6 @@ use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
-use lockstep_core::registry::AnyLandmark;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
@@ -56,7 +55,7 @@ fn states(model: &Model) -> [String; 2] {
 /// Selects a cell of the table, and goes back to where the run used it.
 fn go_to_example(model: &mut Model, cell: CellLandmark) {
     click(model, of_lab(Look::Cell(cell)));
-    click(model, Action::Search(search::Action::Previous(Landmark::Own(AnyLandmark::Cell(cell)))));
+    click(model, Action::Search(search::Action::Previous(Landmark::Own(cell.any()))));
 }
 
 #[test]

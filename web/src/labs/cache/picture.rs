@@ -1,7 +1,7 @@
 //! Chooses the cache lab's picture, and the line that it is about.
 
-use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::scenario::show::{Detail, Element, Picture as Named};
 use lockstep_core::scenario::{Caption, Question};
 
@@ -71,7 +71,7 @@ pub(crate) fn asks_for_state(step: &Caption) -> bool {
 fn follow_requests(run: &mut Run) {
     let made = run.session.choices().iter().rev().filter(|(at, _)| *at < run.scene.moment);
     let mut requests = made.filter_map(|(at, choice)| match choice {
-        Choice::Operate { operation: AnyRequest::Cache(operation), .. } => {
+        Choice::Operate { operation, .. } if let Some(operation) = operation.get::<Operation>() => {
             Some((*at, operation.line().0))
         }
         _ => None,

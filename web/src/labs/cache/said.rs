@@ -1,10 +1,14 @@
 //! The cache lab's texts, which load with the lab or with the lazy UI chunk.
 
-use lockstep_core::check::{Check, Evidence, Failure};
+use lockstep_core::check::{Check, Failure};
 use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::labs::cache::checks::CacheCheck;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::planted::Area;
+use lockstep_core::labs::cache::protocol::bug::Bug;
+use lockstep_core::labs::cache::protocol::event::CellLandmark;
 use lockstep_core::labs::cache::protocol::note::TraceEvent;
 use lockstep_core::labs::cache::protocol::setting::Setting;
 use lockstep_core::registry::AnyLandmark;
@@ -33,16 +37,16 @@ impl LabWords for CacheWords {
     }
 
     fn is_minor(&self, note: &AnyTraceEvent) -> bool {
-        matches!(note, AnyTraceEvent::Cache(TraceEvent::DirectoryMoved { .. }))
+        matches!(note.get::<TraceEvent>(), Some(TraceEvent::DirectoryMoved { .. }))
     }
 
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
-        let Check::Cache(check) = check else { return [""; 2] };
+        let Some(check) = check.get::<CacheCheck>() else { return [""; 2] };
         language.cache_check(check)
     }
 
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
-        let Some(AnyBug::Cache(bug)) = story.bug() else {
+        let Some(bug) = story.bug().and_then(AnyBug::get::<Bug>) else {
             return language.story_in(tables::cache, story);
         };
         let rule = language.cache_bug_rule(bug);
@@ -59,7 +63,7 @@ impl LabWords for CacheWords {
     }
 
     fn bug(&self, language: Language, bug: AnyBug) -> [&'static str; 2] {
-        let AnyBug::Cache(bug) = bug else { return [""; 2] };
+        let Some(bug) = bug.get::<Bug>() else { return [""; 2] };
         [language.cache_bug_rule(bug), language.cache_bug_lesson(bug)]
     }
 
@@ -81,17 +85,17 @@ impl LabWords for CacheWords {
     }
 
     fn setting(&self, language: Language, setting: AnySetting) -> [&'static str; 2] {
-        let AnySetting::Cache(setting) = setting else { return [""; 2] };
+        let Some(setting) = setting.get::<Setting>() else { return [""; 2] };
         [language.cache_setting(setting), language.cache_setting_effect(setting)]
     }
 
     fn setting_value(&self, language: Language, setting: AnySetting, value: u64) -> String {
-        let AnySetting::Cache(setting) = setting else { return String::new() };
+        let Some(setting) = setting.get::<Setting>() else { return String::new() };
         language.cache_setting_value(setting, value)
     }
 
     fn voids(&self, language: Language, setting: AnySetting, value: u64) -> Option<&'static str> {
-        if let AnySetting::Cache(setting) = setting {
+        if let Some(setting) = setting.get::<Setting>() {
             language.cache_voids(setting, value)
         } else {
             None
@@ -99,7 +103,7 @@ impl LabWords for CacheWords {
     }
 
     fn offered(&self, setting: AnySetting) -> &'static [u64] {
-        let AnySetting::Cache(setting) = setting else { return &[] };
+        let Some(setting) = setting.get::<Setting>() else { return &[] };
         match setting {
             Setting::Exclusive | Setting::AnswerInvalidations => &[0, 1],
             Setting::Capacity => &[1, 2, 4, 16],
@@ -113,7 +117,7 @@ impl LabWords for CacheWords {
     }
 
     fn mark(&self, _: Language, mark: AnyLandmark) -> String {
-        if let AnyLandmark::Cell(mark) = mark { cell_name(mark) } else { String::new() }
+        CellLandmark::of(mark).map(cell_name).unwrap_or_default()
     }
 
     fn note(
@@ -123,7 +127,7 @@ impl LabWords for CacheWords {
         node: NodeName,
         note: &AnyTraceEvent,
     ) -> String {
-        if let AnyTraceEvent::Cache(note) = note {
+        if let Some(note) = note.get::<TraceEvent>() {
             language.cache_note(names, node, note)
         } else {
             String::new()
@@ -131,7 +135,7 @@ impl LabWords for CacheWords {
     }
 
     fn evidence(&self, language: Language, names: Names, failure: &Failure) -> Option<String> {
-        let Evidence::Cache(evidence) = failure.evidence.as_ref()?;
+        let evidence = failure.evidence.as_ref()?.get()?;
         Some(language.evidence(failure.line(), evidence, names))
     }
 
@@ -157,7 +161,7 @@ impl LabWords for CacheWords {
 
     fn areas(&self, language: Language) -> Vec<(&'static str, Vec<AnyBug>)> {
         let of_area =
-            |area: Area| (language.cache_area(area), area.bugs().map(AnyBug::Cache).collect());
+            |area: Area| (language.cache_area(area), area.bugs().map(AnyBug::from).collect());
         Area::ALL.into_iter().map(of_area).collect()
     }
 }

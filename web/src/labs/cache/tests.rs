@@ -3,14 +3,13 @@
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::{Address, Line};
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_core::labs::cache::protocol::table::{Cell, Variant, cache_cell};
-use lockstep_core::registry::AnyLandmark;
-use lockstep_core::scenario::gallery::Section;
-use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
@@ -116,15 +115,12 @@ fn to_follow_a_transaction_is_to_look_at_its_line_and_its_messages_stand_out_on_
 fn a_cell_leads_back_and_forth_to_where_it_was_carried_out() {
     let mut model = upgrade(150_000);
     let mark = CellLandmark::Cache(CacheState::S, CacheEvent::Store);
-    act(
-        &mut model,
-        [Action::Search(search::Action::Previous(Landmark::Own(AnyLandmark::Cell(mark))))],
-    );
+    act(&mut model, [Action::Search(search::Action::Previous(Landmark::Own(mark.any())))]);
     settle(&mut model);
     assert_eq!((model.run.scene.moment.time_us, state(&model, 0)), (80_000, "SM_AD"));
     let lost_by = CacheEvent::Invalidate;
     let lost = CellLandmark::Cache(CacheState::S, lost_by);
-    act(&mut model, [Action::Search(search::Action::Next(Landmark::Own(AnyLandmark::Cell(lost))))]);
+    act(&mut model, [Action::Search(search::Action::Next(Landmark::Own(lost.any())))]);
     settle(&mut model);
     assert_eq!((model.run.scene.moment.time_us, state(&model, 1)), (100_000, "I"));
     let last = moves_of(&model.run).last().expect("something has happened");
@@ -176,7 +172,7 @@ fn a_cell_that_this_run_has_not_come_to_opens_the_story_that_has() {
     assert_eq!(model.run.origin, Origin::Gallery(story));
     assert_eq!((model.run.scene.moment.time_us, state(&model, 0)), (48_000, "II_A"));
     assert_eq!(model.run.selection, Some(Selection::Node(NodeId(0))));
-    assert_eq!((model.run.focus.line, model.run.focus.mark), (0, Some(AnyLandmark::Cell(mark))));
+    assert_eq!((model.run.focus.line, model.run.focus.mark), (0, Some(mark.any())));
     let never = CellLandmark::Cache(CacheState::EI_A, CacheEvent::ForwardGetM);
     assert_eq!(act(&mut model, [of_lab(Look::Example(never))]), [], "no story shows it");
 }

@@ -4,9 +4,10 @@
 //! being in the stable state that it set out from until it reaches the next one.
 
 use lockstep_core::analysis::timeline_data::about;
-use lockstep_core::lab::machine::{AnyStateMachine, AnyTraceEvent};
+use lockstep_core::lab::machine::AnyStateMachine;
 use lockstep_core::lab::view::{MessageKind, message_kind};
 use lockstep_core::lab::{Event, EventKind};
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::event::CacheEvent;
 use lockstep_core::labs::cache::protocol::message::Message::Coherence;
 use lockstep_core::labs::cache::protocol::node::Packet;
@@ -146,7 +147,9 @@ impl Activity {
                         messages.push(message_name(about.says, has_data(message), false));
                     }
                 }
-                EventKind::Noted(raft::note::TraceEvent::Own(AnyTraceEvent::Cache(note))) => {
+                EventKind::Noted(raft::note::TraceEvent::Own(own))
+                    if let Some(note) = own.get::<TraceEvent>() =>
+                {
                     match *note {
                         TraceEvent::Began { operation, hit } if operation.line().0 == line => {
                             if open == 0 {

@@ -2,8 +2,8 @@
 
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::cache::cells::CellExample;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::event::CellLandmark;
-use lockstep_core::registry::AnyLandmark;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::show::Picture;
 use lockstep_core::scenario::{Cursor, Scenario};
@@ -43,7 +43,7 @@ pub(crate) fn look(changed: &mut Changed<'_>, look: Look) -> Vec<Request> {
         Look::Transient(false) => focus.picture = (!has_row).then_some(Picture::States),
         Look::Whole(is_whole) => focus.picture = is_whole.then_some(Picture::States),
         Look::State(state) => return vec![Request::Answer(state.name())],
-        Look::Cell(cell) => focus.mark = Some(AnyLandmark::Cell(cell)),
+        Look::Cell(cell) => focus.mark = Some(cell.any()),
         Look::Example(cell) => return example(changed.run, cell).into_iter().collect(),
         Look::Forget => return vec![Request::Forget],
         Look::Ask(node, operation) => {
@@ -61,7 +61,7 @@ fn example(run: &Run, cell: CellLandmark) -> Option<Request> {
     let cursor = Some(Cursor { branch: example.branch.into(), at: example.at });
     let scenario = Scenario { cursor, ..stories::scenario(story) };
     let of_directory = matches!(cell, CellLandmark::Directory(..));
-    let mark = Some(AnyLandmark::Cell(cell));
+    let mark = Some(cell.any());
     let focus = Focus { line: example.line, second_table: of_directory, mark, ..Focus::default() };
     let focus = Focus { picture: Some(Picture::AllStates), ..focus };
     Some(Request::Open(Box::new(scenario), story, focus, example.node))

@@ -16,7 +16,7 @@ use lockstep_core::lab::declared::{Label, NodeView, Shape};
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Lab, LabView, NodeName, Session};
 use lockstep_core::labs::code::{Challenge, LINE_FIELD, Part, Picture, message_kinds};
-use lockstep_core::registry::messages::AnyMessageView;
+use lockstep_core::registry::view::AnyMessageView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

@@ -32,7 +32,7 @@ use lockstep_core::lab::{Choice, Lab, LabView, NodeName, Session};
 use lockstep_core::labs::commit::picture::{CommitPoint, Scene};
 use lockstep_core::labs::commit::protocol::Outcome;
 use lockstep_core::labs::commit::{MessageKind, State};
-use lockstep_core::registry::messages::AnyMessageView;
+use lockstep_core::registry::view::AnyMessageView;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

@@ -223,7 +223,7 @@ impl LabWords for DeclaredUi {
     }
 
     fn setting_value(&self, language: Language, setting: AnySetting, value: u64) -> String {
-        let AnySetting::Declared(setting) = setting else { return value.to_string() };
+        let AnySetting::Listed(setting) = setting else { return value.to_string() };
         self.value(language, setting.row, value)
     }
 

@@ -1,6 +1,5 @@
 //! The answers to the moves of the failure detector lab: one observer's belief, and the truth.
 
-use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, LabView};
 use lockstep_core::labs::detectors::protocol::message::Request;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
@@ -49,7 +48,9 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let watched = view.nodes.iter().find(|it| it.node == id)?;
     let node = watched.name;
     let fault = match moved.choices.last()? {
-        Choice::Operate { operation: AnyRequest::Detector(Request::Work(works)), .. } => {
+        Choice::Operate { operation, .. }
+            if let Some(Request::Work(works)) = operation.get::<Request>() =>
+        {
             match works {
                 true => say!(language, "{node}'s worker has resumed."),
                 false => say!(language, "{node}'s worker is stuck."),

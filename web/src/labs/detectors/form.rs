@@ -4,6 +4,7 @@ use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::labs::detectors::config::NODES;
+use lockstep_core::labs::detectors::ext::*;
 use lockstep_core::labs::detectors::protocol::bug::Bug;
 use yew::prelude::*;
 
@@ -45,7 +46,7 @@ pub(super) const AREAS: [&[Bug]; 3] = [
 
 impl LabQuiz for DetectorsForm {
     fn guessed(&self) -> Vec<AnyBug> {
-        GUESSED.map(AnyBug::Detector).into()
+        GUESSED.map(AnyBug::from).into()
     }
 
     fn to_find(&self, bug: AnyBug, _: u64) -> LabConfig {

@@ -1,6 +1,7 @@
 //! The first run and the keys of the failure detector lab.
 
 use lockstep_core::lab::{Choice, LabConfig};
+use lockstep_core::labs::detectors::ext::*;
 use lockstep_core::sim::network::Transport;
 use lockstep_core::sim::process::NodeId;
 

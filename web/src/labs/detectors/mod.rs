@@ -16,15 +16,15 @@ mod verbs;
 pub(crate) mod view;
 pub(crate) mod words;
 
-use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::lab::{Event, Lab, LabConfig, LabView, Session};
 use lockstep_core::labs::detectors::DetectorsView;
+use lockstep_core::labs::detectors::ext::*;
+use lockstep_core::labs::detectors::protocol::note::TraceEvent as DetectorEvent;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
-use lockstep_core::raft::note::TraceEvent;
+use lockstep_core::registry::messages::traced;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::show::Show;
-use lockstep_core::sim::event::EventKind;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 use lockstep_core::sim::transaction::Transaction;
@@ -88,7 +88,7 @@ impl LabStage for DetectorsPage {
 
     /// Returns the number of the detector that an event comes from. 0 stands for all detectors.
     fn line_of(&self, event: &Event) -> Option<u8> {
-        let EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Detector(note))) = &event.what else {
+        let Some(note) = traced::<DetectorEvent>(&event.what) else {
             return None;
         };
         let place = Detector::ALL.iter().position(|by| Some(*by) == note.detector())?;

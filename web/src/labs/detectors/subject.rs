@@ -5,6 +5,7 @@
 
 use lockstep_core::lab::session::default_name;
 use lockstep_core::lab::{Names, Session};
+use lockstep_core::labs::detectors::ext::*;
 use lockstep_core::labs::detectors::protocol::bug::Bug;
 use lockstep_core::labs::detectors::protocol::message::Group;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;

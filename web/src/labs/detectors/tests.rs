@@ -1,6 +1,7 @@
 //! Tests of the failure detectors' page.
 
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::detectors::ext::*;
 use lockstep_core::labs::detectors::protocol::message::Request;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
 use lockstep_core::sim::process::NodeId;

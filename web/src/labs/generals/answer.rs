@@ -1,8 +1,9 @@
 //! The answers to the moves of the two generals lab.
 
-use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Choice, EventKind, LabView, NodeName, TraceEvent};
+use lockstep_core::lab::{Choice, LabView, NodeName};
+use lockstep_core::labs::generals::protocol::TraceEvent as GeneralsEvent;
 use lockstep_core::labs::generals::{GeneralView, protocol as generals};
+use lockstep_core::registry::messages::traced;
 
 use crate::labs::fault_words;
 use crate::labs::generals::{attackers, chain, own};
@@ -53,10 +54,10 @@ fn decisions(moved: &Moved<'_>) -> Vec<(NodeName, u64, bool)> {
     let mut all: Vec<(NodeName, u64, bool)> = Vec::new();
     for event in moved.session.events(0, moved.now.steps) {
         let name = moved.session.names().name(event.node);
-        if let EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Generals(note))) = event.what
+        if let Some(note) = traced::<GeneralsEvent>(&event.what)
             && all.iter().all(|it| it.0 != name)
         {
-            all.push((name, event.id.step(), note == generals::TraceEvent::Attacked));
+            all.push((name, event.id.step(), *note == generals::TraceEvent::Attacked));
         }
     }
     all

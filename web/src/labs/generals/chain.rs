@@ -1,12 +1,12 @@
 //! The chain of messages at the cursor. Link 1 is the plan, and each later link confirms the one
 //! before it. So all links but the newest have arrived.
 
-use lockstep_core::lab::machine::Payload;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::{Event, EventKind};
 use lockstep_core::labs::generals::GeneralView;
-use lockstep_core::raft::message::Message;
-use lockstep_core::registry::messages::AnyMessageView;
+use lockstep_core::labs::generals::protocol::Message as GeneralsMessage;
+use lockstep_core::registry::messages::payload_of;
+use lockstep_core::registry::view::AnyMessageView;
 use lockstep_core::sim::event::LossReason;
 
 use crate::labs::generals::own;
@@ -37,7 +37,7 @@ impl Trace {
                 EventKind::Lost { message, .. } => (&mut trace.lost, message),
                 _ => continue,
             };
-            if let Message::Payload(Payload::Generals(message)) = message {
+            if let Some(message) = payload_of::<GeneralsMessage>(message) {
                 *highest = message.0.max(*highest);
             }
         }

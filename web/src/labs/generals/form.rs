@@ -4,6 +4,7 @@ use lockstep_core::lab::config::Field;
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Lab, LabConfig};
 use lockstep_core::labs::generals::config::HOUR_US;
+use lockstep_core::labs::generals::ext::*;
 use lockstep_core::labs::generals::protocol::rules::Bug;
 
 use crate::shared::ui::form::Measure;
@@ -25,7 +26,7 @@ const ROWS: &[Row] =
 
 impl LabQuiz for GeneralsForm {
     fn guessed(&self) -> Vec<AnyBug> {
-        Bug::ALL.map(AnyBug::Generals).into()
+        Bug::ALL.map(AnyBug::from).into()
     }
 
     fn to_find(&self, bug: AnyBug, _: u64) -> LabConfig {

@@ -1,6 +1,7 @@
 //! The keys of the two generals lab. The generals attack only once, so each key begins a new run.
 
 use lockstep_core::lab::{Choice, LabView};
+use lockstep_core::labs::generals::ext::*;
 use lockstep_core::labs::generals::protocol::rules::Setting;
 
 use crate::labs::Action;

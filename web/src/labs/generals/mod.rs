@@ -12,10 +12,10 @@ pub(crate) mod view;
 pub(crate) mod words;
 
 use lockstep_core::check::LaneState;
-use lockstep_core::lab::LabView;
 use lockstep_core::lab::view::MessageView;
-use lockstep_core::lab::{Event, Lab, LabConfig, Session};
+use lockstep_core::lab::{Event, Lab, LabConfig, LabView, Session};
 use lockstep_core::labs::generals::GeneralView;
+use lockstep_core::labs::generals::ext::*;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;

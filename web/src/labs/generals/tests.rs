@@ -1,6 +1,7 @@
 //! Tests of the two generals' page.
 
 use lockstep_core::lab::Lab;
+use lockstep_core::labs::generals::ext::*;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::NodeId;
 

@@ -31,6 +31,7 @@ pub mod words;
 use lockstep_core::lab::view::{MessageView, ServerView};
 use lockstep_core::lab::{Event, Lab, LabConfig, LabView, NodeName, Session};
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::show::Picture;
 use lockstep_core::sim::process::NodeId;

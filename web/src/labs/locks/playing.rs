@@ -1,14 +1,15 @@
 //! The extent of a tap in the lock lab: how far the run plays, or which messages a move by hand
 //! delivers.
 
-use lockstep_core::lab::machine::AnyTraceEvent;
-use lockstep_core::lab::{Choice, Event, EventKind, NodeName, Session, TraceEvent};
+use lockstep_core::lab::{Choice, Event, EventKind, NodeName, Session};
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::note::TraceEvent as LockNote;
 use lockstep_core::labs::locks::situation::{Status, is_undecided};
 use lockstep_core::labs::locks::view::{LockerView, TableView};
 use lockstep_core::raft::participant::Timer;
+use lockstep_core::registry::messages::traced;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::{NodeId, TimerKind};
@@ -57,7 +58,7 @@ pub(super) fn is_under_way(view: &LocksView, node: NodeId) -> bool {
 
 /// Tells whether a leader or the collector finds a cycle in this event.
 pub(super) fn finds_cycle(event: &Event) -> bool {
-    let EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Lock(note))) = &event.what else {
+    let Some(note) = traced::<LockNote>(&event.what) else {
         return false;
     };
     matches!(note, LockNote::DeadlockFound { .. } | LockNote::CycleGathered { .. })

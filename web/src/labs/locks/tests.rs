@@ -2,16 +2,15 @@
 
 use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::lab::config::Field;
-use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::numbered::AnySetting;
-use lockstep_core::lab::{Event, EventKind, Lab, LabConfig};
+use lockstep_core::lab::{Event, Lab, LabConfig};
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::landmarks::LockLandmark;
 use lockstep_core::labs::locks::protocol::note::TraceEvent;
 use lockstep_core::labs::locks::protocol::setting::Setting;
 use lockstep_core::labs::locks::view::LockerView;
-use lockstep_core::raft::note::TraceEvent as RaftNote;
-use lockstep_core::registry::AnyLandmark;
+use lockstep_core::registry::messages::traced;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
@@ -145,16 +144,12 @@ fn playing_stops_where_a_deadlock_is_found() {
     let mut model = page();
     let scenario = Scenario { config: form(Lab::Locks).default_config(), ..Scenario::default() };
     act(&mut model, [Action::Open(Open::Link(scenario.encode()))]);
-    let deadlock = Landmark::Own(AnyLandmark::Lock(LockLandmark::Deadlock));
+    let deadlock = Landmark::Own(LockLandmark::Deadlock.any());
     act(&mut model, [Action::Search(search::Action::Breakpoint(deadlock.into()))]);
     act(&mut model, [Action::Play(Play::Speed(Speed::near(10.0))), Action::Play(Play::Start)]);
     settle(&mut model);
-    let found = |event: &Event| {
-        matches!(
-            &event.what,
-            EventKind::Noted(RaftNote::Own(AnyTraceEvent::Lock(TraceEvent::DeadlockFound { .. })))
-        )
-    };
+    let found =
+        |event: &Event| matches!(traced(&event.what), Some(TraceEvent::DeadlockFound { .. }));
     let steps = model.run.session.steps();
     assert!(model.run.session.events(steps, steps).iter().any(found));
     // It travels in links.

@@ -2,6 +2,7 @@
 //! and buttons.
 
 use lockstep_core::lab::Choice;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload;

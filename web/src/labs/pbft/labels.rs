@@ -4,7 +4,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::lab::declared::Value;
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::labs::pbft::picture::Tag;
-use lockstep_core::registry::messages::AnyMessageView;
+use lockstep_core::registry::view::AnyMessageView;
 use yew::prelude::*;
 
 use crate::labs::declared::shapes::clipped;

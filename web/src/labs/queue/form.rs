@@ -4,6 +4,7 @@ use lockstep_core::lab::config::{Field, LONGEST_TEXT};
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::labs::queue::config::{LOAD_UNTIL_US, MAX_CLIENTS, MAX_GROUPS, TIMES, WORK_US};
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::protocol::bug::Bug;
 use lockstep_core::labs::queue::protocol::message::Request;
 use lockstep_core::labs::queue::protocol::record::Draft;
@@ -92,7 +93,7 @@ fn has_load(new_run: &NewRun) -> bool {
 
 impl LabQuiz for BrokersForm {
     fn guessed(&self) -> Vec<AnyBug> {
-        GUESSED.map(AnyBug::Queue).into()
+        GUESSED.map(AnyBug::from).into()
     }
 
     fn to_find(&self, bug: AnyBug, _: u64) -> LabConfig {

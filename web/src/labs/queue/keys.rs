@@ -3,6 +3,7 @@
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Lab, LabConfig, LabView};
 use lockstep_core::labs::queue::QueueView;
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::protocol::setting::Setting;
 use lockstep_core::labs::queue::rates::BUSY_RATE;
 use lockstep_core::labs::queue::view::BrokerView;
@@ -16,7 +17,7 @@ use crate::shared::run::{Reason, Run};
 use crate::shared::words::{Language, say, tr};
 
 /// The setting that the keys for more and less load change.
-pub(super) const LOAD: AnySetting = AnySetting::Queue(Setting::LoadPercent);
+pub(super) const LOAD: AnySetting = Setting::LoadPercent.any();
 /// The percentage points by which one tap changes it.
 const LOAD_STEP: u64 = 25;
 

@@ -18,8 +18,10 @@ pub(crate) mod words;
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::lab::{Lab, LabConfig, LabView, Names, NodeName, Session};
 use lockstep_core::labs::queue::QueueView;
+use lockstep_core::labs::queue::ext::*;
+use lockstep_core::labs::queue::messages::PacketView;
 use lockstep_core::labs::queue::view::{MessageItem, MessageState};
-use lockstep_core::registry::messages::AnyMessageView;
+use lockstep_core::registry::view::AnyMessageView;
 use lockstep_core::scenario::show::Show;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::transaction::Transaction;
@@ -44,10 +46,10 @@ pub(crate) use crate::labs::queue::form::FORM;
 pub(crate) use crate::labs::queue::said::WORDS;
 
 #[derive(Debug)]
-pub struct BrokersPage;
+pub struct QueuePage;
 
 /// The queue lab's entry in the registry.
-pub static BROKERS: BrokersPage = BrokersPage;
+pub static QUEUE: QueuePage = QueuePage;
 
 fn own(view: &LabView) -> &QueueView {
     view.queue().expect("it is a queue lab")
@@ -63,13 +65,17 @@ fn named(names: Names, name: &str) -> Option<Transaction> {
 
 /// Returns the name of the queue message that a network message is about.
 fn about(message: &MessageView) -> Option<&str> {
-    let Some(AnyMessageView::Packet(packet)) = &message.own else { return None };
+    let Some(packet) = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>) else {
+        return None;
+    };
     packet.message.as_deref()
 }
 
 /// Returns the queue message that a put or a delivery carries, and the number of the delivery.
 fn enveloped(message: &MessageView) -> Option<(&str, u32)> {
-    let Some(AnyMessageView::Packet(packet)) = &message.own else { return None };
+    let Some(packet) = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>) else {
+        return None;
+    };
     let delivery = packet.delivery.or((packet.says == "put").then_some(0))?;
     Some((packet.message.as_deref()?, delivery))
 }
@@ -79,7 +85,7 @@ fn prefetches(session: &Session) -> bool {
     session.config().queue().is_some_and(|queue| queue.features.credit > 2)
 }
 
-impl LabStage for BrokersPage {
+impl LabStage for QueuePage {
     fn lab(&self) -> Lab {
         Lab::Queue
     }
@@ -116,7 +122,7 @@ impl LabStage for BrokersPage {
     }
 }
 
-impl LabPage for BrokersPage {
+impl LabPage for QueuePage {
     fn head(&self, language: Language, view: &LabView) -> (String, String) {
         let view = own(view);
         (language.queue_headline(view), language.queue_remark(view))
@@ -189,7 +195,9 @@ impl LabPage for BrokersPage {
     }
 
     fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
-        let Some(AnyMessageView::Packet(packet)) = &message.own else { return None };
+        let Some(packet) = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>) else {
+            return None;
+        };
         let names = shown.run.session.names();
         let short = |name: &String| view::short(names, name);
         let text = match (&packet.message, packet.carries) {

@@ -4,9 +4,14 @@ use lockstep_core::check::{Check, Failure};
 use lockstep_core::lab::machine::{AnyRequest, AnyTraceEvent};
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Names, NodeName};
+use lockstep_core::labs::queue::checks::QueueCheck;
+use lockstep_core::labs::queue::messages::PacketView;
+use lockstep_core::labs::queue::protocol::bug::Bug;
+use lockstep_core::labs::queue::protocol::message::Request;
+use lockstep_core::labs::queue::protocol::note::TraceEvent;
 use lockstep_core::labs::queue::protocol::ring::Placement;
 use lockstep_core::labs::queue::protocol::setting::{Setting, Sync};
-use lockstep_core::registry::messages::AnyMessageView;
+use lockstep_core::registry::view::AnyMessageView;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::time::MILLISECOND_US;
 
@@ -27,17 +32,24 @@ impl LabWords for QueueWords {
     }
 
     fn hop(&self, _: Language, names: Names, hop: &Hop) -> Option<String> {
-        let Some(AnyMessageView::Packet(packet)) = &hop.message.own else { return None };
+        let Some(packet) = hop.message.own.as_ref().and_then(AnyMessageView::get::<PacketView>)
+        else {
+            return None;
+        };
         let about = packet.message.as_ref().map(|name| super::view::short(names, name));
         Some(about.map_or_else(|| packet.says.to_owned(), |it| format!("{} {it}", packet.says)))
     }
 
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
-        if let Check::Queue(check) = check { language.queue_check(check) } else { [""; 2] }
+        if let Some(check) = check.get::<QueueCheck>() {
+            language.queue_check(check)
+        } else {
+            [""; 2]
+        }
     }
 
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
-        let Some(AnyBug::Queue(bug)) = story.bug() else {
+        let Some(bug) = story.bug().and_then(AnyBug::get::<Bug>) else {
             return language.story_in(tables::queue, story);
         };
         let [rule, _] = language.queue_bug(bug);
@@ -58,7 +70,7 @@ impl LabWords for QueueWords {
     }
 
     fn bug(&self, language: Language, bug: AnyBug) -> [&'static str; 2] {
-        if let AnyBug::Queue(bug) = bug { language.queue_bug(bug) } else { [""; 2] }
+        if let Some(bug) = bug.get::<Bug>() { language.queue_bug(bug) } else { [""; 2] }
     }
 
     fn metric(&self, language: Language, name: &str) -> Option<&'static str> {
@@ -86,35 +98,48 @@ impl LabWords for QueueWords {
     }
 
     fn setting(&self, language: Language, setting: AnySetting) -> [&'static str; 2] {
-        let AnySetting::Queue(setting) = setting else { return [""; 2] };
+        let Some(setting) = setting.get::<Setting>() else { return [""; 2] };
         language.queue_setting(setting)
     }
 
     fn setting_value(&self, language: Language, setting: AnySetting, value: u64) -> String {
         let place = usize::try_from(value).unwrap_or(usize::MAX);
         match setting {
-            AnySetting::Queue(Setting::Sync) => {
+            setting if let Some(Setting::Sync) = setting.get::<Setting>() => {
                 Sync::ALL.get(place).map_or("", |sync| language.queue_sync(*sync)).to_owned()
             }
-            AnySetting::Queue(Setting::Placement) => {
+            setting if let Some(Setting::Placement) = setting.get::<Setting>() => {
                 let placement = Placement::ALL.get(place);
                 placement.map_or("", |placement| language.queue_placement(*placement)).to_owned()
             }
-            AnySetting::Queue(setting) if setting.is_time() => {
+            setting
+                if let Some(setting) = setting.get::<Setting>()
+                    && setting.is_time() =>
+            {
                 language.duration(value * MILLISECOND_US)
             }
-            AnySetting::Queue(Setting::ServiceTime) => language.duration(value),
-            AnySetting::Queue(Setting::LoadPercent) => format!("{value}%"),
+            setting if let Some(Setting::ServiceTime) = setting.get::<Setting>() => {
+                language.duration(value)
+            }
+            setting if let Some(Setting::LoadPercent) = setting.get::<Setting>() => {
+                format!("{value}%")
+            }
             _ => value.to_string(),
         }
     }
 
     fn voids(&self, language: Language, setting: AnySetting, value: u64) -> Option<&'static str> {
         Some(match setting {
-            AnySetting::Queue(Setting::Sync) if value > 0 => {
+            setting
+                if let Some(Setting::Sync) = setting.get::<Setting>()
+                    && value > 0 =>
+            {
                 tr!(language, "Checks that assume immediate disk writes no longer apply.")
             }
-            AnySetting::Queue(Setting::Ordered) if value == 0 => {
+            setting
+                if let Some(Setting::Ordered) = setting.get::<Setting>()
+                    && value == 0 =>
+            {
                 tr!(language, "Checks of the order in groups no longer apply.")
             }
             _ => return None,
@@ -122,7 +147,7 @@ impl LabWords for QueueWords {
     }
 
     fn offered(&self, setting: AnySetting) -> &'static [u64] {
-        let AnySetting::Queue(setting) = setting else { return &[] };
+        let Some(setting) = setting.get::<Setting>() else { return &[] };
         match setting {
             Setting::Visibility => &[100, 500, 2_000, 10_000],
             Setting::MostDeliveries => &[0, 2, 5, 20],
@@ -154,7 +179,7 @@ impl LabWords for QueueWords {
         node: NodeName,
         note: &AnyTraceEvent,
     ) -> String {
-        if let AnyTraceEvent::Queue(note) = note {
+        if let Some(note) = note.get::<TraceEvent>() {
             language.queue_note(names, node, note)
         } else {
             String::new()
@@ -162,7 +187,7 @@ impl LabWords for QueueWords {
     }
 
     fn asked(&self, language: Language, node: NodeName, ask: &AnyRequest) -> Option<String> {
-        if let AnyRequest::Queue(order) = ask {
+        if let Some(order) = ask.get::<Request>() {
             Some(language.queue_asked(node, order))
         } else {
             None
@@ -175,7 +200,7 @@ impl LabWords for QueueWords {
         node: NodeName,
         ask: &AnyRequest,
     ) -> Option<String> {
-        let AnyRequest::Queue(order) = ask else { return None };
+        let Some(order) = ask.get::<Request>() else { return None };
         Some(language.queue_asked_briefly(node, order))
     }
 
@@ -205,7 +230,7 @@ impl LabWords for QueueWords {
     }
 
     fn areas(&self, language: Language) -> Vec<(&'static str, Vec<AnyBug>)> {
-        let bugs = AREAS.map(|bugs| bugs.iter().copied().map(AnyBug::Queue).collect());
+        let bugs = AREAS.map(|bugs| bugs.iter().copied().map(AnyBug::from).collect());
         language.queue_areas().into_iter().zip(bugs).collect()
     }
 }

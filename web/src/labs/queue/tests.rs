@@ -1,6 +1,7 @@
 //! Tests of the queue lab's page.
 
 use lockstep_core::lab::{Choice, Lab};
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::protocol::message::Request;
 use lockstep_core::raft::participant::Timer;
 use lockstep_core::sim::process::{NodeId, TimerKind};

@@ -56,8 +56,8 @@ macro_rules! page_of {
     (Generals) => {
         $crate::labs::GENERALS
     };
-    (Brokers) => {
-        $crate::labs::BROKERS
+    (Queue) => {
+        $crate::labs::QUEUE
     };
     (Detectors) => {
         $crate::labs::DETECTORS

@@ -1,9 +1,8 @@
 //! The beats of the whole picture: one for each layer that an order passes, and the elections.
 
-use lockstep_core::lab::machine::Command;
 use lockstep_core::lab::view::MessageKind;
 use lockstep_core::lab::{Lab, NodeName};
-use lockstep_core::labs::locks::protocol::command::{Action, TableRequest};
+use lockstep_core::labs::locks::protocol::command::{Action, Command as LockCommand, TableRequest};
 use lockstep_core::labs::system::timing::Stage;
 use lockstep_core::raft::message::Message;
 
@@ -31,7 +30,7 @@ pub(super) fn follows(hop: &Hop) -> Followed {
 /// Tells whether a message asks for a lock.
 fn acquires(hop: &Hop) -> bool {
     let Message::Request { command, .. } = &hop.payload else { return false };
-    let Command::Lock(command) = &**command else { return false };
+    let Some(command) = command.get::<LockCommand>() else { return false };
     matches!(&command.action, Action::Call(call) if matches!(call.ask, TableRequest::Acquire { .. }))
 }
 

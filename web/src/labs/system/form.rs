@@ -6,6 +6,7 @@ use lockstep_core::lab::{Lab, LabConfig, Session};
 use lockstep_core::labs::cache::config::CACHES;
 use lockstep_core::labs::system::SystemConfig;
 use lockstep_core::labs::system::config::{MACHINES, Size};
+use lockstep_core::labs::system::ext::*;
 use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 use lockstep_core::sim::bounds::Bounds;
 use yew::prelude::*;
@@ -64,7 +65,7 @@ pub(super) fn with_rush(new_run: &NewRun) -> NewRun {
 
 impl LabQuiz for SystemForm {
     fn guessed(&self) -> Vec<AnyBug> {
-        Bug::ALL.map(AnyBug::Shop).into()
+        Bug::ALL.map(AnyBug::from).into()
     }
 
     /// Uses the same shop for every bug. Packing takes so long that orders are delivered twice.

@@ -1,6 +1,7 @@
 //! The whole system's first run, and its keys.
 
 use lockstep_core::lab::{Choice, LabConfig};
+use lockstep_core::labs::system::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;

@@ -3,9 +3,12 @@
 use lockstep_core::lab::view::MessageView;
 use lockstep_core::lab::view::kind::MessageKind;
 use lockstep_core::lab::{Lab, LabView, NodeName};
+use lockstep_core::labs::cache::messages::CoherenceView;
+use lockstep_core::labs::detectors::messages::SpeechView;
 use lockstep_core::labs::queue::QueueView;
+use lockstep_core::labs::queue::messages::PacketView;
 use lockstep_core::labs::system::lanes;
-use lockstep_core::registry::messages::AnyMessageView;
+use lockstep_core::registry::view::AnyMessageView;
 
 use crate::labs::system::{own, traffic};
 use crate::shared::geometry::{Layout, STAGES};
@@ -15,11 +18,11 @@ use crate::shared::ui::kinds::{Group, look};
 pub(super) const LAYERS: [Lab; 5] = [Lab::Raft, Lab::Locks, Lab::Cache, Lab::Queue, Lab::Detectors];
 
 /// Returns the layer that a message belongs to.
-pub(super) const fn of(message: &MessageView) -> Lab {
+pub(super) fn of(message: &MessageView) -> Lab {
     match (&message.own, message.from, message.to) {
-        (Some(AnyMessageView::Coherence(_)), ..) => Lab::Cache,
-        (Some(AnyMessageView::Packet(_)), ..) => Lab::Queue,
-        (Some(AnyMessageView::Speech(_)), ..) => Lab::Detectors,
+        (Some(own), ..) if let Some(_) = own.get::<CoherenceView>() => Lab::Cache,
+        (Some(own), ..) if let Some(_) = own.get::<PacketView>() => Lab::Queue,
+        (Some(own), ..) if let Some(_) = own.get::<SpeechView>() => Lab::Detectors,
         // Leases, and messages to the cache's store, belong to no transaction.
         _ if matches!(
             message.kind,
@@ -35,7 +38,9 @@ pub(super) const fn of(message: &MessageView) -> Lab {
 
 /// Returns the name of the queue message that a network message is about.
 pub(super) fn carried(message: &MessageView) -> Option<&str> {
-    let Some(AnyMessageView::Packet(packet)) = &message.own else { return None };
+    let Some(packet) = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>) else {
+        return None;
+    };
     packet.message.as_deref()
 }
 

@@ -34,6 +34,7 @@ use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::view::{MessageKind, MessageView, ServerView};
 use lockstep_core::lab::{Choice, Lab, LabConfig, LabView, NodeName, Session};
 use lockstep_core::labs::system::SystemView;
+use lockstep_core::labs::system::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;

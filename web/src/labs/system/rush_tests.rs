@@ -1,6 +1,7 @@
 //! Tests of the rush's preset and of its entry in a shop's menu.
 
 use lockstep_core::lab::{Lab, NodeName};
+use lockstep_core::labs::system::ext::*;
 
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;

@@ -1,11 +1,14 @@
 //! The whole-system lab's texts, which load with the lab or with the lazy UI chunk.
 
 use lockstep_core::check::Check;
-use lockstep_core::lab::machine::{AnyRequest, AnyTraceEvent};
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names, NodeName};
 use lockstep_core::labs::cache::protocol::operation::Operation;
+use lockstep_core::labs::system::checks::ShopCheck;
+use lockstep_core::labs::system::ext::*;
 use lockstep_core::labs::system::lab_of_topic;
+use lockstep_core::labs::system::protocol::note::TraceEvent;
 use lockstep_core::labs::system::protocol::rules::{Bug, Setting};
 use lockstep_core::scenario::gallery::Story;
 
@@ -24,10 +27,8 @@ impl LabWords for SystemWords {
     }
 
     fn step_name(&self, language: Language, config: &LabConfig, choice: &Choice) -> Option<String> {
-        let Choice::Operate {
-            operation: AnyRequest::Cache(Operation::Write(address, price)), ..
-        } = choice
-        else {
+        let Choice::Operate { operation, .. } = choice else { return None };
+        let Some(Operation::Write(address, price)) = operation.get() else {
             return None;
         };
         let item = config.system()?.items.get(usize::from(address.line.0))?;
@@ -39,11 +40,15 @@ impl LabWords for SystemWords {
     }
 
     fn check(&self, language: Language, check: Check) -> [&'static str; 2] {
-        if let Check::Shop(check) = check { language.shop_check(check) } else { [""; 2] }
+        if let Some(check) = check.get::<ShopCheck>() {
+            language.shop_check(check)
+        } else {
+            [""; 2]
+        }
     }
 
     fn story(&self, language: Language, story: Story) -> [&'static str; 3] {
-        let Some(AnyBug::Shop(bug)) = story.bug() else {
+        let Some(bug) = story.bug().and_then(AnyBug::get::<Bug>) else {
             return language.story_in(tables::system, story);
         };
         let [rule, lesson] = language.shop_bug(bug);
@@ -69,11 +74,11 @@ impl LabWords for SystemWords {
     }
 
     fn bug(&self, language: Language, bug: AnyBug) -> [&'static str; 2] {
-        if let AnyBug::Shop(bug) = bug { language.shop_bug(bug) } else { [""; 2] }
+        if let Some(bug) = bug.get::<Bug>() { language.shop_bug(bug) } else { [""; 2] }
     }
 
     fn setting(&self, language: Language, setting: AnySetting) -> [&'static str; 2] {
-        if let AnySetting::Shop(setting) = setting {
+        if let Some(setting) = setting.get::<Setting>() {
             language.shop_setting(setting)
         } else {
             [""; 2]
@@ -81,7 +86,7 @@ impl LabWords for SystemWords {
     }
 
     fn setting_value(&self, language: Language, setting: AnySetting, value: u64) -> String {
-        let said = match (setting == AnySetting::Shop(Setting::RingBy), value) {
+        let said = match (setting == AnySetting::from(Setting::RingBy), value) {
             (false, 0) => tr!(language, "off", context = "value of a setting"),
             (false, _) => tr!(language, "on", context = "value of a setting"),
             (true, 0) => tr!(language, "controller"),
@@ -93,12 +98,12 @@ impl LabWords for SystemWords {
     }
 
     fn voids(&self, language: Language, setting: AnySetting, value: u64) -> Option<&'static str> {
-        ((setting, value) == (AnySetting::Shop(Setting::KnownOrders), 0))
+        ((setting, value) == (AnySetting::from(Setting::KnownOrders), 0))
             .then(|| tr!(language, "“Sold once” no longer applies."))
     }
 
     fn offered(&self, setting: AnySetting) -> &'static [u64] {
-        if setting == AnySetting::Shop(Setting::RingBy) { &[0, 1, 2, 3] } else { &[0, 1] }
+        if setting == AnySetting::from(Setting::RingBy) { &[0, 1, 2, 3] } else { &[0, 1] }
     }
 
     fn metric(&self, language: Language, name: &str) -> Option<&'static str> {
@@ -112,7 +117,7 @@ impl LabWords for SystemWords {
     }
 
     fn note(&self, language: Language, _: Names, node: NodeName, note: &AnyTraceEvent) -> String {
-        if let AnyTraceEvent::Shop(note) = note {
+        if let Some(note) = note.get::<TraceEvent>() {
             language.shop_note(node, *note)
         } else {
             String::new()
@@ -149,9 +154,9 @@ impl LabWords for SystemWords {
             Bug::RemovalsForgotten,
         ];
         vec![
-            (tr!(language, "Selling"), selling.map(AnyBug::Shop).into()),
-            (tr!(language, "Shipping"), shipping.map(AnyBug::Shop).into()),
-            (tr!(language, "Recovery"), recovery.map(AnyBug::Shop).into()),
+            (tr!(language, "Selling"), selling.map(AnyBug::from).into()),
+            (tr!(language, "Shipping"), shipping.map(AnyBug::from).into()),
+            (tr!(language, "Recovery"), recovery.map(AnyBug::from).into()),
         ]
     }
 }

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::lab::{Choice, Lab, NodeName};
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::system::lanes;
 use lockstep_core::sim::process::NodeId;

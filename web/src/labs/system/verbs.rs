@@ -15,7 +15,7 @@ use crate::player::interventions::{Tool, Verb};
 use crate::shared::run::Run;
 use crate::shared::words::{Language, tr};
 
-pub(super) const RUSH: AnySetting = AnySetting::Shop(Setting::Rush);
+pub(super) const RUSH: AnySetting = Setting::Rush.any();
 
 /// Lists the verbs of a node. A layer without Raft that is shown alone has its own lab's verbs.
 pub(super) fn of(run: &Run, language: Language, node: NodeId) -> Vec<Verb> {

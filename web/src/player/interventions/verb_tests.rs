@@ -3,6 +3,7 @@
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab, NodeName};
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 

@@ -2,6 +2,7 @@
 
 use lockstep_core::exercise::BuiltIn;
 use lockstep_core::lab::{Choice, Lab, LabConfig};
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::{MoveKind, Permission};
 use lockstep_core::scenario::goal::GoalLine;

@@ -51,7 +51,8 @@ impl Rule {
 
     /// Lists the rules of a typed lab and of its layers, without Raft's.
     pub(crate) fn typed(lab: Lab) -> impl Iterator<Item = Self> {
-        let own = |lab: Lab| lab.typed_rules().iter().map(move |rule| Self::Listed(lab, rule));
+        let own =
+            |lab: Lab| lab.schema().table().rules.iter().map(move |rule| Self::Listed(lab, rule));
         lab.layers().iter().copied().chain([lab]).flat_map(own)
     }
 

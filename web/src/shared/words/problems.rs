@@ -56,7 +56,9 @@ impl Language {
             ErrorKind::NoSuchName(name) => {
                 say!(self, "unknown name “{name}”")
             }
-            ErrorKind::BadScript(error) => self.script_error(*error),
+            ErrorKind::BadScript(english, error) => {
+                error.get().map_or_else(|| english.clone(), |error| self.script_error(*error))
+            }
             ErrorKind::OutOfBounds(must) => self.must(*must),
             ErrorKind::OutOfOrder => tr!(self, "must come after the previous item").to_owned(),
             ErrorKind::Repeated => tr!(self, "appears more than once").to_owned(),

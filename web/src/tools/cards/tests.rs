@@ -17,7 +17,7 @@ fn rules(lab: Lab) -> Vec<Rule> {
     if lab == Lab::Raft {
         return RaftRule::ALL.map(Rule::Raft).into();
     }
-    let rows = lab.manifest().map_or_else(|| lab.typed_rules(), |manifest| manifest.rules);
+    let rows = lab.manifest().map_or_else(|| lab.schema().table().rules, |manifest| manifest.rules);
     rows.iter().map(|rule| Rule::Listed(lab, rule)).collect()
 }
 

@@ -4,6 +4,7 @@ use lockstep_core::analysis::futures::{Answered, Share};
 use lockstep_core::lab::NodeName;
 use lockstep_core::lab::query::{Answers, topic};
 use lockstep_core::labs::raft::electable::Support;
+use lockstep_core::labs::raft::ext::*;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;
 

@@ -59,7 +59,7 @@ fn list(page: &Page<Action>, lab: Lab, shown: &Shown<'_>) -> Html {
 fn groups(lab: Lab, shown: &Shown<'_>, language: Language) -> Vec<(&'static str, Vec<Rule>)> {
     let listed = |rule| Rule::Listed(lab, rule);
     let Some((manifest, config)) = lab.manifest().zip(shown.run.session.config().declared()) else {
-        return vec![(language.lab(lab), lab.typed_rules().iter().map(listed).collect())];
+        return vec![(language.lab(lab), lab.schema().table().rules.iter().map(listed).collect())];
     };
     let rules: Vec<_> = manifest.rules.iter().filter(|rule| rule.applies(config)).collect();
     let files = rules.chunk_by(|one, other| one.file == other.file);

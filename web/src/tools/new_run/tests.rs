@@ -1,6 +1,7 @@
 //! Tests of the form for a new run.
 
 use lockstep_core::labs::cache::protocol as cache;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::protocol as lock;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::story;
@@ -90,7 +91,7 @@ fn a_lock_lab_comes_back_from_its_form_and_has_room_for_eight_clients() {
     set(&mut new_run, Field::Clients, "9");
     assert_eq!(fault(&new_run, Field::Clients), Some(Fault::OutOfBounds(1, 8)));
     set(&mut new_run, Field::Clients, "3");
-    let policy = AnySetting::Lock(lock::setting::Setting::Policy);
+    let policy = AnySetting::from(lock::setting::Setting::Policy);
     new_run.type_setting(policy, "2".to_owned());
     let set_so = new_run.config().expect("it is right");
     assert_eq!((set_so.setting(policy), new_run.setting_text(policy)), (Some(2), "2"));
@@ -110,7 +111,7 @@ fn a_cache_lab_comes_back_from_its_form_and_has_only_the_network_s_numbers() {
     set(&mut new_run, Field::DelayMax, "1");
     assert_eq!(fault(&new_run, Field::DelayMax), Some(Fault::BelowItsLower));
     set(&mut new_run, Field::DelayMax, "9");
-    let exclusive = AnySetting::Cache(cache::setting::Setting::Exclusive);
+    let exclusive = AnySetting::from(cache::setting::Setting::Exclusive);
     assert_eq!(new_run.setting_text(exclusive), "1");
     new_run.type_setting(exclusive, "0".to_owned());
     assert_eq!(new_run.config().expect("it is right").setting(exclusive), Some(0));

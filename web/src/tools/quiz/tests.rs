@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::raft::planted::GUESSED;
 use lockstep_core::raft::bug::Bug;
 use lockstep_core::raft::participant::Timer;

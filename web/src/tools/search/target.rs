@@ -45,7 +45,7 @@ impl Target {
         match self {
             Self::Commit | Self::Leader | Self::Role | Self::RoleHere => lab.has_raft(),
             Self::Message | Self::Fault | Self::Failure => true,
-            Self::Own(mark) => mark.lab() == lab || lab.layers().contains(&mark.lab()),
+            Self::Own(mark) => mark.lab == lab || lab.layers().contains(&mark.lab),
         }
     }
 

@@ -27,7 +27,7 @@ impl Language {
             Target::Message => tr!(self, "message to this node"),
             Target::Fault => tr!(self, "fault", context = "event to step to"),
             Target::Failure => tr!(self, "check failure"),
-            Target::Own(mark) => return words(mark.lab()).mark(self, mark),
+            Target::Own(mark) => return words(mark.lab).mark(self, mark),
         };
         text.to_owned()
     }
@@ -55,7 +55,7 @@ impl Language {
                 say!(self, "{check} fails")
             }
             Landmark::Rule(rule) => self.rule(rule).to_owned(),
-            Landmark::Own(mark) => words(mark.lab()).mark(self, mark),
+            Landmark::Own(mark) => words(mark.lab).mark(self, mark),
         }
     }
 

@@ -67,7 +67,7 @@ pub(crate) fn settings(session: &Session, page: &Page<Action>) -> Vec<Html> {
 /// Lists the values that are offered for a setting. A declared lab offers all that are possible if
 /// they are few, and else half, once and twice the default.
 fn offered(config: &LabConfig, setting: AnySetting) -> Vec<u64> {
-    let AnySetting::Declared(Listed { row, .. }) = setting else {
+    let AnySetting::Listed(Listed { row, .. }) = setting else {
         return words(setting.lab()).offered(setting).to_vec();
     };
     let bounds = bounds(config, setting);

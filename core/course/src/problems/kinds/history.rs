@@ -2,7 +2,6 @@
 //! anything goes during a write.
 
 use lockstep_framework::check::linearizability::Verdict;
-use lockstep_framework::lab::linearizability::HistoryJudge;
 use lockstep_framework::lab::machine::AnyRequest;
 use lockstep_framework::lab::view::OperationView;
 use lockstep_framework::lab::{Choice, Lab};
@@ -11,6 +10,7 @@ use lockstep_framework::raft::setting::Reads;
 use lockstep_framework::raft::store::{self, Operation};
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::time::MILLISECOND_US;
+use lockstep_raft_lab::judge_operations;
 use lockstep_scenario::show::Picture;
 use lockstep_words::{Translator, say};
 
@@ -136,7 +136,7 @@ impl Dealer for History {
         // The checker gets one more read at a time.
         let culprit = (0..).zip(reads).find_map(|(nth, read)| {
             writes.push(read);
-            let verdict = HistoryJudge::new(script.session.config(), &writes, 10_000).finished();
+            let verdict = judge_operations(script.session.config(), &writes, 10_000).finished();
             (verdict != Verdict::Linearizable).then_some(nth)
         });
         let fault = match culprit.map(|it: u8| bars[usize::from(it)]) {

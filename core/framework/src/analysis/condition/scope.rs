@@ -188,7 +188,7 @@ impl<'a> Scope<'a> {
             Landmark::Failure(Some(check)) => {
                 watched(lab).chain(lab.runtime().history_check()).any(|known| known == check)
             }
-            Landmark::Own(mark) => mark.lab() == lab || lab.layers().contains(&mark.lab()),
+            Landmark::Own(mark) => mark.lab == lab || lab.layers().contains(&mark.lab),
             _ => true,
         }
     }

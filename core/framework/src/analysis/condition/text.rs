@@ -61,7 +61,7 @@ impl Landmark {
             Self::MessageTo(node) => format!("message_to {}", names.name(node)),
             Self::Failure(None) => "failure".to_owned(),
             Self::Failure(Some(check)) => format!("failure {}", check.name()),
-            Self::Own(mark) => format!("{} {}", mark.lab().name(), mark.name()),
+            Self::Own(mark) => format!("{} {}", mark.lab.name(), mark.name),
         })
     }
 

@@ -3,14 +3,13 @@
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::time::MILLISECOND_US;
 
-use crate::lab::LabView;
-use crate::lab::NodeName;
 use crate::lab::query::{Answers, Max, NOBODY, Subject, Topic, Values, Witness};
 use crate::lab::view::{ClientView, OutcomeView, RoleView, ServerView};
+use crate::lab::{LabView, NodeName};
 use crate::raft::client::Outcome;
 
 /// The query topics for Raft servers, whatever their state machine.
-pub(crate) static OF_SERVERS: [Topic; 10] = [
+pub static OF_SERVERS: [Topic; 10] = [
     Topic::new("leader", &[], Answers::Server),
     Topic::new(
         "role",
@@ -32,7 +31,7 @@ const TOLD: Values = Values::Text(&["ok", "true", "false", "—", "unknown", "no
 const OUTCOMES: Values = Values::Text(&["ok", "true", "false", "—", "committed", "uncommitted"]);
 
 /// The query topics for the key-value store and its clients.
-pub(crate) static OF_STORE: [Topic; 8] = [
+pub static OF_STORE: [Topic; 8] = [
     Topic::new("kept", &[Subject::Client], Answers::OneOf(&["yes", "no"])),
     Topic::open("copies", &[Subject::Client], Values::Count).up_to(Max::Servers),
     Topic::open("told", &[Subject::Client], TOLD).optional(),
@@ -44,14 +43,14 @@ pub(crate) static OF_STORE: [Topic; 8] = [
 ];
 
 /// Returns the store's keys on the server that has applied the most entries.
-pub(crate) fn named(view: &LabView) -> Vec<String> {
+pub fn named(view: &LabView) -> Vec<String> {
     let furthest = view.servers.iter().max_by_key(|server| server.last_applied);
     furthest.map_or_else(Vec::new, |it| it.store.iter().map(|(key, _)| key.clone()).collect())
 }
 
 /// Evaluates the query `word`, with arguments `about`, against `view`. Returns `None` if the view
 /// has no answer.
-pub(crate) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
+pub fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<String> {
     let named = || {
         let name = about.first()?.parse().ok()?;
         view.servers.iter().find(|server| server.name == name)
@@ -90,7 +89,7 @@ pub(crate) fn answer(view: &LabView, word: &str, about: &[&str]) -> Option<Strin
 }
 
 /// Joins node names with spaces. Returns `NOBODY` if there are none.
-pub(crate) fn listed(names: impl Iterator<Item = NodeName>) -> String {
+pub fn listed(names: impl Iterator<Item = NodeName>) -> String {
     let names: Vec<String> = names.map(|name| name.to_string()).collect();
     if names.is_empty() { NOBODY.to_owned() } else { names.join(" ") }
 }
@@ -129,7 +128,7 @@ fn told(client: &ClientView) -> Option<String> {
 }
 
 /// Evaluates a query against the run: snapshots and crashes hide from a view what is committed.
-pub(crate) fn answer_in_run(run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
+pub fn answer_in_run(run: &Witness<'_>, word: &str, about: &[&str]) -> Option<String> {
     let (world, commits) = (run.world(), run.monitor().commits().first()?);
     let client = || {
         let node = run.names().id(about.first()?.parse().ok()?)?;

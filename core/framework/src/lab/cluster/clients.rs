@@ -8,7 +8,7 @@ use crate::lab::{Names, NodeName};
 use crate::raft::ClusterNode;
 
 /// Returns the last `most` operations across all clients, in invocation order.
-pub(crate) fn operations(
+pub fn operations(
     world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     most: usize,
@@ -19,7 +19,7 @@ pub(crate) fn operations(
 }
 
 /// Merges the last `most` operations of each client, in invocation order.
-pub(crate) fn merged_records(
+pub fn merged_records(
     world: &World<ClusterNode<AnyStateMachine>>,
     names: Names,
     most: usize,

@@ -45,7 +45,7 @@ struct Seen {
 
 /// The record of one cluster.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Commits {
+pub struct Commits {
     servers: NodeSet,
     seen: PerServer<Seen>,
     /// The prefix hash of each entry that is committed and not lost, from index 1.
@@ -239,7 +239,7 @@ impl Commits {
     }
 
     /// Returns the state machine that a crash has wiped, until a server has applied as much again.
-    pub(crate) fn wiped(&self, world: &World<Node>) -> Option<&AnyStateMachine> {
+    pub fn wiped(&self, world: &World<Node>) -> Option<&AnyStateMachine> {
         let (applied, machine) = self.wiped.as_deref()?;
         self.servers(world).all(|server| server.last_applied() < *applied).then_some(machine)
     }

@@ -56,7 +56,7 @@ impl MembersView {
 
     /// Returns the number of voters for which `counts` holds, and the size of a majority. In a
     /// joint configuration, reports the half that is further from its majority.
-    pub(crate) fn tally(&self, counts: impl Fn(NodeName) -> bool) -> (u8, u8) {
+    pub fn tally(&self, counts: impl Fn(NodeName) -> bool) -> (u8, u8) {
         let lists = [&self.voters, &self.outgoing].into_iter().filter(|list| !list.is_empty());
         let tallies = lists.map(|list| {
             let majority = count(list.iter()) / 2 + 1;

@@ -1,10 +1,10 @@
 //! Views, queries and metrics of Raft clusters, shared by the labs that run one.
 
-pub(crate) mod answers;
-pub(crate) mod clients;
+pub mod answers;
+pub mod clients;
 pub(crate) mod commits;
 pub(crate) mod leader;
-pub(crate) mod members;
+pub mod members;
 pub mod meter;
 pub mod rules;
 pub mod server;

@@ -135,7 +135,7 @@ pub enum Remark {
 ///
 /// Reads only the log entries that [`outline`](crate::lab::view::outline) keeps: a leader's
 /// uncommitted ones, and the first at which another log conflicts with a leader's.
-pub(crate) fn situation(
+pub fn situation(
     servers: &[ServerView],
     cuts: &[(NodeName, NodeName)],
     committed: Index,

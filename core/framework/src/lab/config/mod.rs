@@ -168,7 +168,7 @@ impl LabConfig {
     /// Checks that the fields which a lab without Raft does not use have their `default` values, so
     /// that every run has one configuration. `copy_used` copies the fields that the lab uses,
     /// besides the network, the places and its own part.
-    pub(crate) fn check_unused(
+    pub fn check_unused(
         &self,
         default: &Self,
         copy_used: impl FnOnce(&mut Self),
@@ -310,7 +310,8 @@ impl LabConfig {
         server
     }
 
-    pub(crate) const fn client(&self) -> ClientSettings {
+    /// Returns the settings of the store's clients.
+    pub const fn client(&self) -> ClientSettings {
         ClientSettings {
             servers: self.servers,
             request_timeout_us: self.request_timeout_us,
@@ -383,7 +384,7 @@ impl Preset {
     }
 
     /// Lists the term and operation of each log entry.
-    pub(crate) fn operations(&self) -> impl Iterator<Item = (Term, Operation)> {
+    pub fn operations(&self) -> impl Iterator<Item = (Term, Operation)> {
         (1..).zip(&self.log).map(|(index, (term, operation)): (u64, _)| {
             let named = || Operation::Put("x".into(), format!("{index}@{term}").into());
             (*term, operation.clone().unwrap_or_else(named))

@@ -23,7 +23,7 @@ use crate::raft::client::Client;
 use crate::raft::message::Message;
 use crate::raft::participant::Timer;
 use crate::raft::party::Actor as _;
-use crate::registry::messages::AnyMessageView;
+use crate::registry::view::AnyMessageView;
 
 /// The runtime of the lab whose protocol is `P`.
 #[derive(Debug)]

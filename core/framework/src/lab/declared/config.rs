@@ -11,7 +11,6 @@ use crate::lab::parts::Schema;
 use crate::lab::query::Topic;
 use crate::lab::{Lab, LabConfig, Names};
 use crate::registry::AnyConfig;
-use crate::registry::facts::LinkField;
 use crate::registry::numbered::{AnyBug, AnySetting};
 
 /// The part of a run's configuration that a declared lab adds.
@@ -41,35 +40,6 @@ impl Config {
     #[must_use]
     pub fn parameter_us(&self, parameter: impl Into<usize>) -> u64 {
         self.parameter(parameter) * MILLISECOND_US
-    }
-
-    /// Lists the facts that a link stores for the program, and for parameters that differ from
-    /// `default`.
-    pub(crate) fn facts(&self, default: &Self) -> Vec<LinkField> {
-        let pairs = (0..).zip(self.parameters.iter().zip(&default.parameters));
-        let changed = pairs.filter(|(_, (value, default))| value != default);
-        let program = self.program.iter().map(|it| match &it.wasm {
-            Some(hash) => LinkField::GoProgram(it.sandbox, hash.to_string()),
-            None => LinkField::Program(it.sandbox, it.source.to_string()),
-        });
-        changed
-            .map(|(index, (value, _))| LinkField::Parameter(index, *value))
-            .chain(program)
-            .collect()
-    }
-
-    /// Applies a link's fact. Returns `false` if the lab has no such parameter, or if the
-    /// program's sandbox is unknown.
-    pub(crate) fn set_fact(&mut self, fact: &LinkField) -> bool {
-        if let LinkField::Program(sandbox, text) | LinkField::GoProgram(sandbox, text) = fact {
-            let program = match fact {
-                LinkField::GoProgram(..) => Program { sandbox: *sandbox, ..Program::go(text) },
-                _ => Program { sandbox: *sandbox, source: text.as_str().into(), wasm: None },
-            };
-            return self.program.insert(program).has_known_sandbox();
-        }
-        let LinkField::Parameter(index, value) = *fact else { return false };
-        self.parameters.get_mut(usize::from(index)).map(|slot| *slot = value).is_some()
     }
 }
 

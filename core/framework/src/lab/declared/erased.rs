@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Fields, Label, Protocol, RequestKind, Rule, Shape};
 use crate::lab::Lab;
-use crate::lab::machine::own::Value;
+use crate::registry::erased::Value;
 
 /// A message of a declared lab.
 #[derive(Clone)]

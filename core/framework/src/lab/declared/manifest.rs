@@ -148,17 +148,17 @@ impl Manifest {
 
     /// Lists the lab's checks as members of the registry.
     pub fn all_checks(&self) -> impl Iterator<Item = Check> + use<> {
-        Listed::all(self.lab, self.checks).map(Check::Declared)
+        Listed::all(self.lab, self.checks).map(Check::Listed)
     }
 
     /// Lists the lab's bugs as members of the registry.
     pub fn all_bugs(&self) -> impl Iterator<Item = AnyBug> + use<> {
-        Listed::all(self.lab, self.bugs).map(AnyBug::Declared)
+        Listed::all(self.lab, self.bugs).map(AnyBug::Listed)
     }
 
     /// Lists the lab's settings as members of the registry.
     pub fn all_settings(&self) -> impl Iterator<Item = AnySetting> + use<> {
-        Listed::all(self.lab, self.settings).map(AnySetting::Declared)
+        Listed::all(self.lab, self.settings).map(AnySetting::Listed)
     }
 }
 
@@ -260,6 +260,8 @@ pub struct Number {
     pub random: Bounds,
     /// Whether the value is a time, in milliseconds.
     pub is_time: bool,
+    /// Whether it is a duration in microseconds.
+    pub is_fine_time: bool,
     /// The names of the values from 0 up, if they have names.
     pub options: &'static [&'static str],
 }
@@ -269,13 +271,42 @@ impl Number {
     #[must_use]
     pub const fn new(name: &'static str, default: u64, min: u64, max: u64) -> Self {
         let bounds = Bounds::new(min, max);
-        Self { name, default, bounds, random: bounds, is_time: false, options: &[] }
+        Self {
+            name,
+            default,
+            bounds,
+            random: bounds,
+            is_time: false,
+            is_fine_time: false,
+            options: &[],
+        }
     }
 
     /// Creates a time, in milliseconds.
     #[must_use]
     pub const fn time_ms(name: &'static str, default: u64, min: u64, max: u64) -> Self {
         Self { is_time: true, ..Self::new(name, default, min, max) }
+    }
+
+    /// Creates a duration in microseconds.
+    #[must_use]
+    pub const fn time_us(name: &'static str, default: u64, min: u64, max: u64) -> Self {
+        Self { is_fine_time: true, ..Self::new(name, default, min, max) }
+    }
+
+    /// Returns the default of a duration, in microseconds.
+    #[must_use]
+    pub const fn default_us(&self) -> u64 {
+        self.default * if self.is_time { MILLISECOND_US } else { 1 }
+    }
+
+    /// Returns the default in a narrower type.
+    ///
+    /// # Panics
+    /// If it does not fit.
+    #[must_use]
+    pub fn default_as<T: TryFrom<u64>>(&self) -> T {
+        T::try_from(self.default).ok().expect("the default fits the type")
     }
 
     /// Creates a switch: 0 is off and 1 is on.

@@ -8,9 +8,9 @@ use lockstep_kernel::process::NodeId;
 use serde::{Serialize, Serializer};
 
 use super::{Fields, Label, Tone};
-use crate::lab::machine::own::Value;
 use crate::lab::{LabView, NodeName};
 use crate::registry::AnyView;
+use crate::registry::erased::Value;
 
 /// The lab-specific part of a declared lab's view.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

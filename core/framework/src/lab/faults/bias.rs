@@ -242,7 +242,7 @@ impl FaultProfile {
     }
 
     /// Ends the faults early and adds a fault-free period, for bugs that show only then.
-    pub(crate) fn settle(&mut self) {
+    pub fn settle(&mut self) {
         self.fault_free = true;
         self.steps = self.steps.min(USUAL_STEPS / 4);
     }

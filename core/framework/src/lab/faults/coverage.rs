@@ -79,7 +79,7 @@ impl Coverage {
 }
 
 /// The branches of Raft and the kernel that are counted.
-pub(crate) const BRANCHES: [&str; 72] = [
+pub const BRANCHES: [&str; 72] = [
     "became_candidate",
     "became_follower",
     "became_leader",
@@ -190,7 +190,7 @@ fn note_branch(note: &TraceEvent, own: &dyn FaultModel) -> Option<&'static str> 
 }
 
 /// Finds `group:name` in `branches`.
-pub(crate) fn prefixed(branches: &[&'static str], group: &str, name: &str) -> Option<&'static str> {
+pub fn prefixed(branches: &[&'static str], group: &str, name: &str) -> Option<&'static str> {
     let mut all = branches.iter().copied();
     all.find(|branch| branch.split_once(':') == Some((group, name)))
 }

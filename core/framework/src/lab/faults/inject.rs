@@ -120,14 +120,15 @@ impl Nemesis {
     }
 
     /// Returns the leader with the highest term among the servers that are up.
-    pub(crate) fn leader(&self, run: &Run) -> Option<NodeId> {
+    pub fn leader(&self, run: &Run) -> Option<NodeId> {
         let nodes = run.world.nodes().iter().filter(|node| node.up);
         let leads = |server: &&Server<AnyStateMachine>| server.is_leader();
         let leaders = nodes.filter_map(|node| node.process.server()).filter(leads);
         leaders.max_by_key(|server| server.current_term()).map(Server::id)
     }
 
-    pub(crate) fn crash(&mut self, run: &mut Run, node: NodeId) {
+    /// Crashes a node.
+    pub fn crash(&mut self, run: &mut Run, node: NodeId) {
         self.act(run, Choice::Crash(node));
         let down = self.servers().filter(|at| !run.world.node(*at).up).count();
         let many = 2 * down >= usize::from(self.count());
@@ -161,7 +162,7 @@ impl Nemesis {
     }
 
     /// Crashes a non-server node, and usually schedules its restart.
-    pub(crate) fn crash_for_a_while(&mut self, run: &mut Run, node: NodeId) {
+    pub fn crash_for_a_while(&mut self, run: &mut Run, node: NodeId) {
         self.act(run, Choice::Crash(node));
         if !self.profile.leaves_dead || self.keeps_script || self.rng.once_in(2) {
             self.passes(run, Choice::Restart(node));
@@ -209,7 +210,8 @@ impl Nemesis {
         self.fall_apart(run, one, other);
     }
 
-    pub(crate) fn fall_apart(&mut self, run: &mut Run, one: Vec<NodeId>, other: Vec<NodeId>) {
+    /// Partitions the network into two sides.
+    pub fn fall_apart(&mut self, run: &mut Run, one: Vec<NodeId>, other: Vec<NodeId>) {
         if !one.is_empty() && !other.is_empty() {
             self.act(run, Choice::Partition(vec![one, other]));
             self.passes(run, Choice::HealAll);
@@ -499,7 +501,7 @@ impl Nemesis {
     }
 
     /// Changes a random lab-specific setting.
-    pub(crate) fn set_own(&mut self, run: &mut Run) {
+    pub fn set_own(&mut self, run: &mut Run) {
         if self.profile.own_settable.is_empty() {
             return;
         }

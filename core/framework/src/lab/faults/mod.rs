@@ -38,8 +38,7 @@ pub use bias::MAX_SEEDS;
 pub use coverage::Coverage;
 pub use family::{Families, Family};
 pub use profile::USUAL_STEPS;
-pub use trial::history_failure;
-pub use trial::{Outcome, Trial, Violation};
+pub use trial::{Outcome, Trial, Violation, history_failure};
 pub use trouble::Trouble;
 
 use lockstep_kernel::run::Run;
@@ -49,23 +48,15 @@ use crate::lab::machine::AnyStateMachine;
 use crate::lab::numbered::AnyBug;
 use crate::lab::{Lab, LabMonitor, liars};
 use crate::raft::ClusterNode;
-use crate::registry;
-pub(crate) use coverage::{BRANCHES, prefixed};
+pub use coverage::{BRANCHES, prefixed};
 pub use directed::directed;
 pub use fault::Fault;
 pub use nemesis::{Ending, Nemesis, Purpose, Run as LabRun};
-pub(crate) use own::FaultModel;
+pub use own::FaultModel;
 pub use profile::{Aim, FaultProfile, Often, network_of};
 pub use rng::{Apart, Rng};
-pub(crate) use shrink::Shrinker;
+pub use shrink::Shrinker;
 pub(crate) use trouble::Sequel;
-
-impl Lab {
-    /// Returns this lab's fault model.
-    pub(crate) fn fault_model(self) -> &'static dyn FaultModel {
-        self.manifest().map_or_else(|| registry::FAULT_MODELS[self as usize], |it| it)
-    }
-}
 
 /// The options for generating a random run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

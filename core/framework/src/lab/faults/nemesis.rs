@@ -221,7 +221,7 @@ impl Nemesis {
     }
 
     /// Advances the run while `goes_on` holds, for no more steps than a fault-free period may have.
-    pub(crate) fn wait_while(&mut self, run: &mut Run, goes_on: impl Fn(&Run) -> bool) {
+    pub fn wait_while(&mut self, run: &mut Run, goes_on: impl Fn(&Run) -> bool) {
         let last_step = run.world.steps() + MAX_FAULT_FREE_STEPS;
         while run.world.steps() < last_step
             && goes_on(run)
@@ -316,7 +316,7 @@ impl Nemesis {
     }
 
     /// Schedules the choice that ends a fault which starts now, after a random duration.
-    pub(crate) fn passes(&mut self, run: &Run, choice: Choice) {
+    pub fn passes(&mut self, run: &Run, choice: Choice) {
         let after_us = self.lasts_us();
         self.later(run, after_us, choice);
     }
@@ -366,7 +366,7 @@ impl Nemesis {
     }
 
     /// Ends all faults. With `leaves_dead`, the crashed nodes that the lab can spare stay down.
-    pub(crate) fn heal(&mut self, run: &mut Run, leaves_dead: bool) {
+    pub fn heal(&mut self, run: &mut Run, leaves_dead: bool) {
         self.cancel_later();
         let held: Vec<MessageId> = run
             .world

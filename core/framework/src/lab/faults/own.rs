@@ -13,7 +13,7 @@ use crate::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
 use crate::raft::ClusterNode;
 
 /// A lab's additions to the fault injection that all labs share.
-pub(crate) trait FaultModel: Sync {
+pub trait FaultModel: Sync {
     /// Draws the whole fault profile, for a lab without a Raft cluster. Other labs return `None`.
     fn draw(&self, _: &mut Rng, _: RandomOptions) -> Option<FaultProfile> {
         None

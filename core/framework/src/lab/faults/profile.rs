@@ -40,21 +40,21 @@ pub struct FaultProfile {
     /// The bounds on the duration of a temporary fault, in microseconds.
     pub lasts_us: Bounds,
     /// The maximum clock drift, in parts per million. Slow clocks have a further cap.
-    pub(crate) drift_ppm: u64,
+    pub drift_ppm: u64,
     /// The settings that may change during the run, each with its maximum value.
-    pub(crate) settable: Vec<(Setting, u64)>,
+    pub settable: Vec<(Setting, u64)>,
     /// The lab-specific settings that may change during the run, each with its bounds.
     pub own_settable: Vec<(AnySetting, Bounds)>,
     /// The maximum message delay on a degraded link, in microseconds.
     pub slowest_us: u64,
     /// Whether the network may lose messages in this run.
-    pub(crate) loses: bool,
+    pub loses: bool,
     /// The time that a run continues without faults after it has settled, in microseconds.
     pub rests_us: u64,
     /// Whether crashed clients stay down during the fault-free period.
-    pub(crate) leaves_dead: bool,
+    pub leaves_dead: bool,
     /// Whether the key-value store's clients only read.
-    pub(crate) only_reads: bool,
+    pub only_reads: bool,
     /// Further options for targeting faults.
     pub aim: Aim,
 }
@@ -129,7 +129,7 @@ impl FaultProfile {
     }
 
     /// Draws a profile that is biased towards exposing `demand.bug`, without planting the bug.
-    pub(crate) fn draw_near(rng: &mut Rng, demand: RandomOptions) -> Self {
+    pub fn draw_near(rng: &mut Rng, demand: RandomOptions) -> Self {
         let own = demand.lab.fault_model();
         if let Some(profile) = own.draw(rng, demand) {
             return profile;
@@ -283,7 +283,7 @@ impl FaultProfile {
     }
 
     /// Disables a kind of fault.
-    pub(crate) fn never(&mut self, fault: Fault) {
+    pub fn never(&mut self, fault: Fault) {
         self.weights[fault.place()] = 0;
     }
 
@@ -336,9 +336,10 @@ fn draw_network(rng: &mut Rng, election_min_us: u64) -> LinkSettings {
 
 /// The odds of each network weakness (one in `times`), and the maximum loss rate.
 pub struct Often {
-    pub(crate) times: u64,
+    /// Each weakness is drawn in one of so many runs.
+    pub times: u64,
     /// The maximum loss rate, in thousandths.
-    pub(crate) loss: u64,
+    pub loss: u64,
 }
 
 /// Draws network settings whose range of delays has a width within `spread_us`, in microseconds.

@@ -132,7 +132,7 @@ impl Rng {
     }
 
     /// Draws a probability from 1 to `per_mille` thousandths; each doubling is equally likely.
-    pub(crate) fn probability(&mut self, per_mille: u64) -> Probability {
+    pub fn probability(&mut self, per_mille: u64) -> Probability {
         let parts = (self.scale(1, per_mille) << 32) / 1_000;
         Probability::from_parts(parts).expect("less than one")
     }

@@ -68,7 +68,7 @@ fn shrink_for(trial: Trial, sought: Sought, moment: Moment) -> Trial {
 }
 
 /// A run that is being shrunk.
-pub(crate) struct Shrinker {
+pub struct Shrinker {
     best: Trial,
     sought: Sought,
     /// The remaining step budget for replays.
@@ -155,13 +155,13 @@ impl Shrinker {
     }
 
     /// Returns the configuration of the best run so far.
-    pub(crate) const fn config(&self) -> &LabConfig {
+    pub const fn config(&self) -> &LabConfig {
         &self.best.config
     }
 
     /// Tries a changed configuration, dropping the choices that refer to anything it removes.
     /// Returns `true` if the same check still fails.
-    pub(crate) fn try_with(&mut self, change: impl FnOnce(&mut LabConfig)) -> bool {
+    pub fn try_with(&mut self, change: impl FnOnce(&mut LabConfig)) -> bool {
         let mut attempt = self.best.clone();
         let from = attempt.config.names();
         change(&mut attempt.config);

@@ -18,25 +18,7 @@ use crate::raft::message::Message;
 use crate::raft::participant::Timer;
 use crate::raft::party::Activity;
 use crate::raft::state_machine::{Duties, Effects, Origin};
-
-/// A type-erased value that supports equality and hashing, which the kernel requires of processes.
-pub trait Value: Any {
-    /// Tells whether `other` has the same type and value.
-    fn is_same(&self, other: &dyn Any) -> bool;
-
-    /// Feeds the value to `hasher`.
-    fn hash_into(&self, hasher: &mut dyn Hasher);
-}
-
-impl<T: Any + Eq + Hash> Value for T {
-    fn is_same(&self, other: &dyn Any) -> bool {
-        other.downcast_ref::<T>() == Some(self)
-    }
-
-    fn hash_into(&self, mut hasher: &mut dyn Hasher) {
-        self.hash(&mut hasher);
-    }
-}
+use crate::registry::erased::Value;
 
 /// Downcasts a value to `T`.
 #[inline]

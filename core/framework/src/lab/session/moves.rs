@@ -39,7 +39,8 @@ struct Recorded {
 }
 
 impl Session {
-    pub(crate) const fn world(&self) -> &World<Node> {
+    /// Returns the world at the cursor.
+    pub const fn world(&self) -> &World<Node> {
         &self.history.run().world
     }
 

@@ -10,7 +10,7 @@ use crate::lab::machine::{AnyStateMachine, Payload};
 use crate::lab::{MessageName, Names, NodeName};
 use crate::raft::log::Term;
 use crate::raft::message::{AppendResult, Message, Reply};
-use crate::registry::messages::AnyMessageView;
+use crate::registry::view::AnyMessageView;
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

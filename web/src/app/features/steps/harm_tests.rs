@@ -3,6 +3,7 @@
 use lockstep_core::check::Verdict;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnyBug;
+use lockstep_core::labs::locks::protocol::bug::Bug;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
@@ -76,7 +77,7 @@ fn a_harm_that_only_the_picture_shows_keeps_its_cause() {
 
 #[test]
 fn the_lock_lab_offers_its_own_rules() {
-    assert!(Quiz::breakable(Lab::Locks).iter().all(|bug| matches!(bug, AnyBug::Lock(_))));
+    assert!(Quiz::breakable(Lab::Locks).iter().all(|bug| matches!(bug.get::<Bug>(), Some(_))));
 }
 
 /// Applies an action, and lets the page come to rest.

@@ -4,8 +4,8 @@
 //! lasts until the next access begins or another copy changes its state.
 
 use lockstep_core::analysis::timeline_data::about;
-use lockstep_core::lab::machine::AnyTraceEvent as LabNote;
 use lockstep_core::lab::{Event, EventKind, Lab};
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark};
 use lockstep_core::labs::cache::protocol::note::TraceEvent;
 use lockstep_core::labs::cache::protocol::operation::Operation;
@@ -109,7 +109,9 @@ impl Reader {
                 EventKind::Delivered { message, .. } => {
                     reader.delivered = about(message).map(|it| (it.line, it.transaction.requester));
                 }
-                EventKind::Noted(raft::note::TraceEvent::Own(LabNote::Cache(note))) => {
+                EventKind::Noted(raft::note::TraceEvent::Own(own))
+                    if let Some(note) = own.get() =>
+                {
                     reader.note(event.node, *note);
                 }
                 _ => {}

@@ -1,8 +1,8 @@
 //! The result of a fault in the cache lab, and of its end.
 
-use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::{Choice, LabView, TraceEvent};
 use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
 use lockstep_core::labs::cache::protocol::state::CacheState;
@@ -163,9 +163,8 @@ fn obstacle(moved: &Moved<'_>, cache: &CacheNodeView) -> Option<Fault> {
 pub(super) fn loss(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let names = moved.session.names();
     moved.find(|event, note| {
-        let TraceEvent::Own(AnyTraceEvent::Cache(CacheNote::PossiblyLost { line, node: id })) =
-            *note
-        else {
+        let TraceEvent::Own(note) = note else { return None };
+        let Some(&CacheNote::PossiblyLost { line, node: id }) = note.get() else {
             return None;
         };
         let was = own(moved.before).caches.iter().find(|it| it.node == id)?;

@@ -7,9 +7,9 @@ mod fault;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::machine::{AnyRequest, AnyTraceEvent};
 use lockstep_core::lab::{Choice, Lab, NodeName, TraceEvent};
 use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
 use lockstep_core::labs::cache::protocol::operation::Operation;
@@ -26,10 +26,13 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let has_rules = !moved.plants_bug() && moved.session.config().lab() == Lab::Cache;
     match moved.choices.last()? {
         Choice::Operate { .. } if has_workload(moved) => None,
-        Choice::Operate { node, operation: AnyRequest::Cache(it) } if has_rules => {
+        Choice::Operate { node, operation }
+            if let Some(it) = operation.get::<Operation>()
+                && has_rules =>
+        {
             access(language, moved, *node, *it)
         }
-        Choice::Operate { node, operation: AnyRequest::Cache(it) } => {
+        Choice::Operate { node, operation } if let Some(it) = operation.get::<Operation>() => {
             outcome(language, moved, *node, *it)
         }
         choice => has_rules.then(|| fault::answer(language, moved, choice))?,
@@ -150,12 +153,12 @@ impl Access<'_> {
     /// Returns the cache that has given up a Modified copy for a reader since the move.
     fn supplier(&self) -> Option<NodeId> {
         self.moved.find(|event, note| match *note {
-            TraceEvent::Own(AnyTraceEvent::Cache(CacheNote::Moved {
-                line,
-                from: M,
-                to: S,
-                ..
-            })) => (line == self.line).then_some(event.node),
+            TraceEvent::Own(ref own)
+                if let Some(&CacheNote::Moved { line, from: M, to: S, .. }) =
+                    own.get::<CacheNote>() =>
+            {
+                (line == self.line).then_some(event.node)
+            }
             _ => None,
         })
     }

@@ -2,6 +2,7 @@
 //! word, and the values.
 
 use lockstep_core::lab::Names;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;

@@ -38,9 +38,11 @@ mod values;
 
 use lockstep_core::lab::view::{MessageKind, MessageView};
 use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::{Line, Word};
 use lockstep_core::labs::cache::protocol::message::Transaction;
 use lockstep_core::labs::cache::protocol::state::CacheState;
+use lockstep_core::labs::system::ext::*;
 use lockstep_core::scenario::show::Element;
 use lockstep_core::sim::process::NodeId;
 use yew::prelude::*;

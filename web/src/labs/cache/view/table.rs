@@ -2,7 +2,7 @@
 //! carry out. It fills in as transitions are seen; a cell that is pressed says what is done in it,
 //! and leads to a moment of the run in which it was.
 
-use lockstep_core::analysis::landmark::{AnyLandmark, Landmark};
+use lockstep_core::analysis::landmark::Landmark;
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::cells::CellExample;
 use lockstep_core::labs::cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
@@ -391,7 +391,7 @@ fn detail(shown: &Shown<'_>, page: &Page<Action>, cache: &CacheView, table: &Tab
         CellLandmark::Cache(state, event) => cache_cell_is_own(variant, state, event),
         CellLandmark::Directory(state, event) => directory_cell_is_own(variant, state, event),
     };
-    let landmark = Landmark::Own(AnyLandmark::Cell(mark));
+    let landmark = Landmark::Own(mark.any());
     let way = |name, action| {
         html! {
             <button

@@ -1,5 +1,6 @@
 //! The followed transaction: its line, its progress and its messages.
 
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::message::Transaction;
 use yew::prelude::*;

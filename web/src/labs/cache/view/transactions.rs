@@ -3,6 +3,7 @@
 
 use lockstep_core::analysis::trail;
 use lockstep_core::labs::cache::CacheView;
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::message::Transaction;
 use lockstep_core::labs::cache::view::TransactionView;

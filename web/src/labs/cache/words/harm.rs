@@ -1,13 +1,15 @@
 //! The caches' failed checks as harm.
 
-use lockstep_core::check::{Check, Evidence};
-use lockstep_core::labs::cache::checks::{self, CacheCheck, Seen};
+use lockstep_core::check::Evidence;
+use lockstep_core::labs::cache::checks::{self, CacheCheck, Evidence as CacheEvidence, Seen};
+use lockstep_core::labs::cache::ext::*;
 
 use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Some(Evidence::Cache(evidence)) = &failed.failure.evidence else {
+    let Some(evidence) = failed.failure.evidence.as_ref().and_then(Evidence::get::<CacheEvidence>)
+    else {
         return without_evidence(language, failed);
     };
     let names = failed.session.names();
@@ -43,11 +45,11 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
 fn without_evidence(language: Language, failed: &Failed<'_>) -> Option<Harm> {
     let node = *failed.nodes().first()?;
     Some(Harm::Possible(match failed.check {
-        Check::Cache(CacheCheck::NoUnexpected) => say!(
+        check if let Some(CacheCheck::NoUnexpected) = check.get::<CacheCheck>() => say!(
             language,
             "{node} got a message for which its state has no rule, so a request could get stuck."
         ),
-        Check::Cache(CacheCheck::LeaseRespected) => say!(
+        check if let Some(CacheCheck::LeaseRespected) = check.get::<CacheCheck>() => say!(
             language,
             "{node} has used a copy after its lease had expired, so it could miss a write."
         ),

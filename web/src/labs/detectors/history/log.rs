@@ -1,6 +1,6 @@
 //! The messages and verdicts of one branch that concern a pair of nodes.
 
-use lockstep_core::lab::machine::{AnyStateMachine, AnyTraceEvent, Payload};
+use lockstep_core::lab::machine::AnyStateMachine;
 use lockstep_core::lab::reader::EventReader;
 use lockstep_core::lab::{Event, EventKind, Session};
 use lockstep_core::labs::detectors::protocol::claim::Claim;
@@ -9,6 +9,7 @@ use lockstep_core::labs::detectors::protocol::note::TraceEvent;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
 use lockstep_core::raft::message::Message;
 use lockstep_core::raft::note::TraceEvent as AnyNote;
+use lockstep_core::registry::messages::payload_of;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::network::MessageId;
 use lockstep_core::sim::process::NodeId;
@@ -176,7 +177,7 @@ impl Log {
                     hop.end = Some(at);
                 }
             }
-            EventKind::Noted(AnyNote::Own(AnyTraceEvent::Detector(note))) => {
+            EventKind::Noted(AnyNote::Own(own)) if let Some(note) = own.get::<TraceEvent>() => {
                 self.record_note(event.node, note, at);
             }
             _ => {}
@@ -189,7 +190,7 @@ impl Log {
         id: MessageId,
         message: &'a Message<AnyStateMachine>,
     ) -> Option<&'a Packet> {
-        let Message::Payload(Payload::Detector(packet)) = message else { return None };
+        let Some(packet) = payload_of::<Packet>(message) else { return None };
         let is_wanted = match packet {
             Packet::Member { .. } => true,
             Packet::Job(_) if (id.from, id.to) == self.key.pair => true,

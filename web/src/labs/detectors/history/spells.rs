@@ -1,6 +1,5 @@
 //! The periods in which nodes have faults, from the choices of a branch.
 
-use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Session};
 use lockstep_core::labs::detectors::protocol::message::Request;
 use lockstep_core::sim::place::PlaceAction;
@@ -46,7 +45,9 @@ pub(super) fn of_branch(session: &Session, branch: usize, pair: (NodeId, NodeId)
             Choice::Restart(node) => set(node, Fault::Down, false),
             Choice::Pause(node) => set(node, Fault::Paused, true),
             Choice::Resume(node) => set(node, Fault::Paused, false),
-            Choice::Operate { node, operation: AnyRequest::Detector(Request::Work(works)) } => {
+            Choice::Operate { node, ref operation }
+                if let Some(&Request::Work(works)) = operation.get::<Request>() =>
+            {
                 set(node, Fault::Stuck, !works);
             }
             Choice::Cut { from, to, both_ways } | Choice::Heal { from, to, both_ways }

@@ -4,7 +4,7 @@ use lockstep_core::lab::view::MessageView;
 use lockstep_core::labs::detectors::DetectorsView;
 use lockstep_core::labs::detectors::messages::SpeechView;
 use lockstep_core::labs::detectors::protocol::opinion::Detector;
-use lockstep_core::registry::messages::AnyMessageView;
+use lockstep_core::registry::view::AnyMessageView;
 
 use crate::labs::Shown;
 use crate::labs::detectors::geometry::Places;
@@ -14,7 +14,9 @@ use crate::labs::detectors::subject;
 const MAX_LABELLED: usize = 6;
 
 fn speech(message: &MessageView) -> Option<&SpeechView> {
-    let Some(AnyMessageView::Speech(speech)) = &message.own else { return None };
+    let Some(speech) = message.own.as_ref().and_then(AnyMessageView::get::<SpeechView>) else {
+        return None;
+    };
     Some(speech)
 }
 

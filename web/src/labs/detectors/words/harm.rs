@@ -1,13 +1,12 @@
 //! The failed checks of the failure detector lab as harm.
 
-use lockstep_core::check::Check;
 use lockstep_core::labs::detectors::checks::DetectorCheck;
 
 use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Check::Detector(check) = failed.check else { return None };
+    let Some(check) = failed.check.get::<DetectorCheck>() else { return None };
     let nodes = failed.nodes();
     Some(match (check, &nodes[..]) {
         (DetectorCheck::DownFound, [node, other]) => {

@@ -1,6 +1,7 @@
 //! The valley with the enemy's castle, the messengers who cross it, and the clock.
 
 use lockstep_core::lab::view::MessageView;
+use lockstep_core::labs::generals::ext::*;
 
 use crate::labs::generals::chain::{Chain, Delivery, number};
 use crate::labs::generals::layout::{CLOCK, Valley};

@@ -9,11 +9,11 @@ mod order;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, NodeName};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::transaction::Why;
 use lockstep_core::labs::locks::protocol::command::Cause;
+use lockstep_core::labs::locks::protocol::payload::Request;
 use lockstep_core::labs::locks::situation::Status;
 use lockstep_core::labs::locks::view::{LockerView, ResourceView};
 use lockstep_core::sim::process::NodeId;
@@ -37,7 +37,9 @@ pub(super) fn answer(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let asked = if let Choice::Operate { node, .. } = choice { Some(*node) } else { None };
     let news = change.deadlock().or_else(|| change.abort(asked)).or_else(|| change.expiry());
     news.or_else(|| match choice {
-        Choice::Operate { node, operation: AnyRequest::Lock(order) } => change.order(*node, order),
+        Choice::Operate { node, operation } if let Some(order) = operation.get::<Request>() => {
+            change.order(*node, order)
+        }
         _ => change.fault(choice),
     })
 }

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::Lab;
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::leases::{JudgedAccess, LockLog, Tenure};
 use lockstep_core::labs::locks::protocol::Owner;
 use lockstep_core::labs::locks::view::LockerView;

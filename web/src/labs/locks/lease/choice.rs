@@ -1,6 +1,7 @@
 //! Chooses between the lock lab's pictures, and the lock, clients and period of the lease picture.
 
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::leases::{LockLog, Tenure};
 use lockstep_core::scenario::show::{Picture, Show};
 use lockstep_core::sim::shared::SharedList;

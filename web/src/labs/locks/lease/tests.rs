@@ -1,6 +1,7 @@
 //! Tests of the lease picture.
 
 use lockstep_core::lab::{Choice, Lab, LabConfig, Names};
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
 

@@ -3,6 +3,7 @@
 use lockstep_core::check::LaneState;
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::locks::LocksView;
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::operation_outcome::Turn;
 use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::locks::view::{

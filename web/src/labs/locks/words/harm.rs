@@ -1,13 +1,12 @@
 //! The failed checks of the lock lab as harm.
 
-use lockstep_core::check::Check;
 use lockstep_core::labs::locks::checks::LockCheck;
 
 use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Check::Lock(check) = failed.check else { return None };
+    let Some(check) = failed.check.get::<LockCheck>() else { return None };
     let nodes = failed.nodes();
     // A check of the table names the server first, and then the clients.
     Some(match (check, &nodes[..]) {

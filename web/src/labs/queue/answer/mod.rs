@@ -10,9 +10,9 @@ mod ring;
 #[cfg(test)]
 mod tests;
 
-use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, NodeName};
 use lockstep_core::labs::queue::QueueView;
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::protocol::message::Request;
 use lockstep_core::labs::queue::view::ConsumerView;
 use lockstep_core::sim::process::NodeId;
@@ -37,7 +37,7 @@ struct Answering<'a> {
 pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let answering = Answering { language, moved, before: own(moved.before), now: own(moved.now) };
     match moved.choices.last()? {
-        Choice::Operate { node, operation: AnyRequest::Queue(order) } => {
+        Choice::Operate { node, operation } if let Some(order) = operation.get::<Request>() => {
             answering.order(*node, order)
         }
         Choice::Set { setting, .. } if *setting == LOAD.number() => answering.load(),

@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Choice, Lab, LabConfig};
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::protocol::setting::Setting;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
@@ -160,7 +161,7 @@ fn a_partition_holds_up_a_send_until_it_is_healed() {
 #[test]
 fn with_automatic_consumers_a_send_plays_until_its_ack() {
     let mut model = after(&[]);
-    let setting = AnySetting::Queue(Setting::ManualConsumers).number();
+    let setting = AnySetting::from(Setting::ManualConsumers).number();
     play(&mut model, Action::Interventions(Make(vec![Choice::Set { setting, value: 0 }])));
     assert!(tap(&mut model, "send").contains("has processed and acked message 1"));
     assert_eq!(

@@ -71,7 +71,7 @@ impl Picture<'_> {
     /// Draws the heading of the rows, with the choice of the number of points per broker.
     pub(super) fn points_control(&self) -> Item {
         let (language, heading) = (self.page.language, self.places.heading);
-        let setting = AnySetting::Queue(Setting::Points);
+        let setting = AnySetting::from(Setting::Points);
         let now = self.shown.run.session.setting(setting);
         let area = Area { left: heading.right() - POINTS_WIDTH, width: POINTS_WIDTH, ..heading };
         // The keeper applies a setting at its next heartbeat, so the run moves on past that.

@@ -1,6 +1,7 @@
 //! The counts of the ring's picture: the messages that move, and those that modulo would move.
 
 use lockstep_core::labs::queue::QueueView;
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::placement::MembershipChange;
 use lockstep_core::labs::queue::protocol::bug::Bug;
 use lockstep_core::labs::queue::protocol::ring::Placement;

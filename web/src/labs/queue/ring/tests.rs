@@ -97,7 +97,7 @@ fn a_later_message_has_not_moved_and_other_points_end_the_comparison() {
     assert_eq!(texts(&model, ".shelves .glides").len(), 55);
     assert_eq!(texts(&model, ".shelves .is-moved").len(), 9);
 
-    let set = interventions::Action::Set(AnySetting::Queue(Setting::Points), 256);
+    let set = interventions::Action::Set(AnySetting::from(Setting::Points), 256);
     act(&mut model, [Action::Interventions(set)]);
     seek(&mut model, 8_000_000);
     assert_eq!(texts(&model, ".ring-summary .total"), ["55"]);

@@ -5,6 +5,7 @@ use lockstep_core::lab::NodeName;
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::session::Lane;
 use lockstep_core::labs::queue::contents::Wait;
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::protocol::setting::Setting;
 use lockstep_core::labs::queue::view::{ConsumerView, HeldView, ProducerView};
 use lockstep_core::sim::process::NodeId;
@@ -194,7 +195,7 @@ impl Picture<'_> {
     /// Tells whether a consumer has more time for its message than one visibility timeout.
     fn is_extended(&self, consumer: &ConsumerView, held: &HeldView) -> bool {
         let run = self.shown.run;
-        let setting = |it| run.session.setting(AnySetting::Queue(it)).unwrap_or(0);
+        let setting = |it| run.session.setting(AnySetting::from(it)).unwrap_or(0);
         let worked_us = consumer.since_us.map_or(0, |it| run.scene.view.time_us.saturating_sub(it));
         setting(Setting::Extending) > 0
             && held.left_us > 0

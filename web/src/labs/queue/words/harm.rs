@@ -1,15 +1,15 @@
 //! The queue's failed checks as harm.
 
-use lockstep_core::check::Check;
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::queue::checks::QueueCheck;
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::view::MessageState;
 
 use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Check::Queue(check) = failed.check else { return None };
+    let Some(check) = failed.check.get::<QueueCheck>() else { return None };
     let (nodes, message) = (failed.nodes(), failed.failure.index?);
     // A check keeps only its first failure, so the harm that has followed is read from the view.
     let suffix = format!("-{message}");

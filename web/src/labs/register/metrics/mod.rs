@@ -8,6 +8,7 @@ mod tests;
 
 use lockstep_core::lab::numbered::AnySetting;
 use lockstep_core::lab::{Lab, LabConfig};
+use lockstep_core::labs::queue::ext::*;
 use lockstep_core::labs::queue::protocol::setting::Setting;
 use lockstep_core::labs::queue::rates::BUSY_RATE;
 use lockstep_core::sim::time::SECOND_US;
@@ -156,7 +157,7 @@ fn of_queue(run: &Run) -> &'static [Figure] {
         return BROKERS;
     };
     let (offered, members) = (config.queue_load_rate(), u64::from(queue.layout().members));
-    let percent = run.session.setting(AnySetting::Queue(Setting::LoadPercent)).unwrap_or(100);
+    let percent = run.session.setting(AnySetting::from(Setting::LoadPercent)).unwrap_or(100);
     let millionths = view.ring.shares.iter().map(|(_, share)| *share).min().unwrap_or(0);
     match offered {
         ..BUSY_RATE => BROKERS,

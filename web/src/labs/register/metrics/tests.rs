@@ -1,6 +1,8 @@
 //! Tests of the labs' figures, on the rendered page.
 
 use lockstep_core::lab::{Lab, LabConfig};
+use lockstep_core::labs::queue::ext::*;
+use lockstep_core::labs::system::ext::*;
 
 use super::figures;
 use crate::app::action::{Action, Open};

@@ -8,10 +8,10 @@ mod faults;
 mod tests;
 mod trade;
 
-use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::{Choice, Lab};
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::locks::protocol::payload::Request;
+use lockstep_core::labs::queue::protocol::message::Request as QueueRequest;
 
 use crate::labs::page;
 use crate::labs::play::{Answer, Moved};
@@ -22,14 +22,24 @@ use crate::shared::words::Language;
 pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     match moved.choices.last()? {
         Choice::Operate { node, operation } => match operation {
-            AnyRequest::Lock(Request::Run(script)) if script.is_order() => {
+            request
+                if let Some(Request::Run(script)) = request.get::<Request>()
+                    && script.is_order() =>
+            {
                 trade::order(language, moved, *node)
             }
-            AnyRequest::Cache(Operation::Write(address, price)) if address.word == 0 => {
+            request
+                if let Some(Operation::Write(address, price)) = request.get::<Operation>()
+                    && address.word == 0 =>
+            {
                 trade::price(language, moved, *node, address.line.0, *price)
             }
-            AnyRequest::Cache(Operation::Read(_)) => page(Lab::Cache).answer(language, moved),
-            AnyRequest::Queue(_) => page(Lab::Queue).answer(language, moved),
+            request if let Some(Operation::Read(_)) = request.get::<Operation>() => {
+                page(Lab::Cache).answer(language, moved)
+            }
+            request if let Some(_) = request.get::<QueueRequest>() => {
+                page(Lab::Queue).answer(language, moved)
+            }
             _ => None,
         },
         Choice::Set { setting, value } if *setting == RUSH.number() => {

@@ -111,7 +111,7 @@ pub(super) fn lost_price(language: Language, moved: &Moved<'_>) -> Option<String
         .flat_map(|cache| cache.copies.iter().map(move |it| (cache.node, it)));
     copies.filter(|(_, it)| it.status == CacheState::M).find_map(|(id, copy)| {
         let (line, price) = (usize::from(copy.line), *copy.words.first()?);
-        let loss = TraceEvent::Own(AnyTraceEvent::Cache(CacheNote::PossiblyLost {
+        let loss = TraceEvent::Own(AnyTraceEvent::from(CacheNote::PossiblyLost {
             line: Line(copy.line),
             node: id,
         }));

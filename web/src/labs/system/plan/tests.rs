@@ -2,6 +2,7 @@
 
 use lockstep_core::lab::{LabConfig, Names};
 use lockstep_core::labs::system::config::Size;
+use lockstep_core::labs::system::ext::*;
 use lockstep_core::scenario::show::Element;
 
 use super::{Plan, Shape};

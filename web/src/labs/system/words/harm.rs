@@ -1,14 +1,14 @@
 //! The shop's failed checks as harm.
 
-use lockstep_core::check::Check;
 use lockstep_core::lab::NodeName;
 use lockstep_core::labs::system::checks::ShopCheck;
+use lockstep_core::labs::system::ext::*;
 
 use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Check::Shop(check) = failed.check else { return None };
+    let Some(check) = failed.check.get::<ShopCheck>() else { return None };
     let nodes = failed.nodes();
     let shop = *nodes.first()?;
     Some(Harm::Done(match check {

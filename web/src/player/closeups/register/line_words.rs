@@ -1,5 +1,6 @@
 //! The words of one cache line, in a row for each cache. The word that a processor uses is marked.
 
+use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::view::{CacheNodeView, CacheView};
 
 use crate::player::closeups::Closeup;

@@ -1,6 +1,7 @@
 //! The latest accesses to the store, in their order, with a column for each client. A frame holds
 //! those that one grant of a lock has covered.
 
+use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::protocol::mode::Mode;
 use lockstep_core::labs::locks::protocol::payload::Verdict;
 use lockstep_core::labs::locks::protocol::vault::Accessed;

@@ -1,8 +1,7 @@
 //! The harm of a wrong answer: a stale copy, or a write that is never written back.
 
+use lockstep_cache::protocol::operation::Operation;
 use lockstep_framework::lab::Choice;
-use lockstep_framework::lab::machine::AnyRequest;
-use lockstep_framework::labs::cache::protocol::operation::Operation;
 use lockstep_kernel::decision::Decision;
 use lockstep_kernel::process::NodeId;
 use lockstep_words::{Translator, say};
@@ -137,7 +136,9 @@ fn played(dealt: &Dealt<Access>, (right, given): (States, States)) -> Script {
 /// Returns the value of a run's last write.
 fn last_written(script: &Script) -> u32 {
     let written = |(_, choice): &(_, Choice)| match choice {
-        Choice::Operate { operation: AnyRequest::Cache(Operation::Write(_, value)), .. } => {
+        Choice::Operate { operation, .. }
+            if let Some(Operation::Write(_, value)) = operation.get::<Operation>() =>
+        {
             Some(*value)
         }
         _ => None,

@@ -3,10 +3,11 @@
 
 mod lesson;
 
+use lockstep_cache::ext::*;
+use lockstep_cache::messages::CoherenceView;
+use lockstep_cache::protocol::address::{Address, Line};
+use lockstep_cache::protocol::operation::Operation;
 use lockstep_framework::lab::Lab;
-use lockstep_framework::labs::cache::protocol::address::{Address, Line};
-use lockstep_framework::labs::cache::protocol::operation::Operation;
-use lockstep_framework::registry::messages::AnyMessageView;
 use lockstep_kernel::process::NodeId;
 use lockstep_scenario::show::Picture;
 use lockstep_words::{Translator, say};
@@ -68,7 +69,7 @@ fn access(script: &mut Script, node: NodeId, is_write: bool) -> Vec<u8> {
     let mut sent = Vec::new();
     script.until(|script| {
         let names = script.view().messages.into_iter().filter_map(|it| match it.own? {
-            AnyMessageView::Coherence(message) => {
+            ref own if let Some(message) = own.get::<CoherenceView>() => {
                 message.says.strip_suffix("-Ack").is_none().then_some(message.says)
             }
             _ => None,

@@ -3,12 +3,13 @@
 
 use lockstep_framework::lab::numbered::AnySetting;
 use lockstep_framework::lab::{Choice, Lab, NodeName};
-use lockstep_framework::labs::locks::protocol::payload;
-use lockstep_framework::labs::locks::protocol::script::Script as Steps;
-use lockstep_framework::labs::locks::view::ResourceView;
 use lockstep_framework::raft::participant::Timer;
 use lockstep_kernel::decision::Decision;
 use lockstep_kernel::process::NodeId;
+use lockstep_locks::ext::*;
+use lockstep_locks::protocol::payload;
+use lockstep_locks::protocol::script::Script as Steps;
+use lockstep_locks::view::ResourceView;
 use lockstep_scenario::show::Picture;
 use lockstep_words::{Translator, say};
 

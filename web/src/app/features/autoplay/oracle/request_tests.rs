@@ -3,13 +3,18 @@
 use lockstep_core::lab::machine::AnyRequest;
 use lockstep_core::lab::view::{AnyView, OutcomeView};
 use lockstep_core::lab::{Choice, LabView, NodeName, Session};
+use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::protocol::address::Line;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::commit::picture::Scene;
 use lockstep_core::labs::commit::protocol::{Answer, Outcome};
+use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::protocol::client::ClientStatus;
 use lockstep_core::labs::paxos::State;
 use lockstep_core::labs::paxos::picture::Board;
+use lockstep_core::labs::queue::QueueView;
+use lockstep_core::labs::system::SystemView;
+use lockstep_core::labs::system::ext::*;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::time::SECOND_US;
 
@@ -35,17 +40,17 @@ pub(super) fn waits(view: &LabView, node: NodeId) -> bool {
         return state != State::Idle.row() && state != State::LearningOnly.row();
     }
     match &view.own {
-        Some(AnyView::Cache(own)) => {
+        Some(own) if let Some(own) = own.get::<CacheView>() => {
             own.caches.iter().any(|it| it.node == node && it.operation.is_some())
         }
-        Some(AnyView::System(own)) => {
+        Some(own) if let Some(own) = own.get::<SystemView>() => {
             own.cache.caches.iter().any(|it| it.node == node && it.operation.is_some())
         }
-        Some(AnyView::Queue(own)) => {
+        Some(own) if let Some(own) = own.get::<QueueView>() => {
             own.producers.iter().any(|it| it.node == node && it.putting.is_some())
                 || own.consumers.iter().any(|it| it.node == node && it.unconfirmed.is_some())
         }
-        Some(AnyView::Locks(own)) => own.clients.iter().any(|it| {
+        Some(own) if let Some(own) = own.get::<LocksView>() => own.clients.iter().any(|it| {
             it.node == node
                 && !matches!(
                     it.doing,
@@ -75,7 +80,7 @@ pub(super) fn serves(run: &Run, mut session: Session) -> Option<bool> {
     pass(&mut session, 2 * SECOND_US);
     let mut run = Run { session, ..run.copy(Form::Wide) };
     run.refresh();
-    if let Some(AnyView::Cache(own)) = &run.scene.view.own {
+    if let Some(own) = run.scene.view.own.as_ref().and_then(AnyView::get::<CacheView>) {
         let idle = own.caches.iter().filter(|it| it.up && !it.paused && it.operation.is_none());
         return idle.map(|it| serves_miss(run.session.clone(), it.node)).reduce(|a, b| a || b);
     }
@@ -88,7 +93,7 @@ pub(super) fn serves(run: &Run, mut session: Session) -> Option<bool> {
 /// Tells whether a cache gets the first line after it has evicted it.
 fn serves_miss(mut session: Session, node: NodeId) -> bool {
     for operation in [Operation::Evict(Line(0)), Operation::Own(Line(0))] {
-        session.act(Choice::Operate { node, operation: AnyRequest::Cache(operation) });
+        session.act(Choice::Operate { node, operation: AnyRequest::from(operation) });
         pass(&mut session, 4 * SECOND_US);
     }
     !waits(&session.view(0), node)
@@ -130,7 +135,7 @@ fn progress(view: &LabView) -> u64 {
     }
     match &view.own {
         // The machines' log also grows on a side that has no shop.
-        Some(AnyView::System(own)) => own.locks.metrics.grants,
+        Some(own) if let Some(own) = own.get::<SystemView>() => own.locks.metrics.grants,
         _ => view.situation.committed,
     }
 }

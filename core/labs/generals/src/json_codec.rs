@@ -1,0 +1,37 @@
+//! The JSON codec for the one value that only the two generals' scenario files have: the hour.
+
+use std::any::Any;
+
+use lockstep_framework::format::InputError;
+use lockstep_framework::format::reader::{Fields, Reader};
+use lockstep_framework::format::text::duration;
+use lockstep_framework::lab::LabConfig;
+use lockstep_framework::lab::json_codec::{JsonCodec, Serializable, seen_as};
+use serde_json::{Map, Value};
+
+use crate::ext::*;
+use crate::view::GeneralsView;
+
+/// This lab's JSON codec.
+pub struct GeneralsCodec;
+
+/// The instance of this lab's JSON codec.
+pub static JSON_CODEC: GeneralsCodec = GeneralsCodec;
+
+impl JsonCodec for GeneralsCodec {
+    fn read(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
+        let Some(own) = config.generals_mut() else { return Ok(()) };
+        fields.read("hour", &mut own.hour_us, Reader::duration)
+    }
+
+    fn write(&self, config: &LabConfig, defaults: &LabConfig, object: &mut Map<String, Value>) {
+        let hour_us = |config: &LabConfig| config.generals().map(|own| own.hour_us);
+        if let Some(own_us) = hour_us(config).filter(|own_us| Some(*own_us) != hour_us(defaults)) {
+            object.insert("hour".to_owned(), duration(own_us).into());
+        }
+    }
+
+    fn serializable<'a>(&self, view: &'a dyn Any) -> Option<&'a dyn Serializable> {
+        seen_as::<GeneralsView>(view)
+    }
+}

@@ -1,0 +1,60 @@
+//! The shop's end-to-end checks, which span its layers.
+//!
+//! Every layer may keep its own guarantees while the whole system sells a book twice. So these
+//! checks compare the records of the vault, the tills, the cache and the post.
+
+mod deadline;
+mod joins;
+mod monitor;
+mod orders;
+mod prices;
+mod recovery;
+
+pub use deadline::DEADLINE_US;
+pub(super) use deadline::{Promise, does_other_work};
+use lockstep_framework::check::Kind;
+use lockstep_framework::lab::declared::{Property, declare};
+pub use monitor::{OrderOutcome, ShopMonitor};
+pub(super) use recovery::LateOrder;
+
+declare! {
+    /// A check of the shop. Links store their positions: **never reorder them, and add new ones at
+    /// the end.**
+    ShopCheck: Property {
+        /// No item is sold beyond its initial stock.
+        StockKept = Property::always("stock_kept"),
+        /// An order is sold at most once, over all its attempts.
+        SoldOnce = Property::always("sold_once"),
+        /// The post ships only orders that were sold.
+        ShippedWasSold = Property::always("shipped_was_sold"),
+        /// The post ships no order twice.
+        ShippedOnce = Property::always("shipped_once"),
+        /// An order's price was the value of its item's cache line at some time since the order
+        /// began.
+        PriceWasTrue = Property::always("price_was_true"),
+        /// After a fault-free period, each order sold before it is shipped or still waits in the
+        /// queue.
+        SoldIsShipped = Property::within("sold_is_shipped"),
+        /// An order is shipped within 5 s although a minority of the machines is stopped. Longer
+        /// timeouts extend the deadline.
+        ShippedInTime = Property::within("shipped_in_time"),
+        /// An order ends as sold out only if no piece was left and the order itself got none.
+        SoldOutWasTrue = Property::always("sold_out_was_true"),
+        /// A shop that waits for a price, or for its message to be stored, has a request pending
+        /// for it.
+        ErrandUnderWay = Property::always("errand_under_way"),
+        /// A broker that a report has removed is added again by the first report that trusts it.
+        RingRestored = Property::always("ring_restored"),
+        /// Once all faults have ended, a new order ships within a time that follows from the
+        /// settings.
+        ShopRecovers = Property::within("shop_recovers"),
+    }
+}
+
+impl ShopCheck {
+    /// Returns the kind of property that the check tests.
+    #[must_use]
+    pub const fn kind(self) -> Kind {
+        self.row().kind
+    }
+}

@@ -1,0 +1,5 @@
+//! The methods that the lab adds to the framework's types. Import them all with `ext::*`.
+
+pub use crate::config::ConfigExt as _;
+pub use crate::rush::RushConfigExt as _;
+pub use crate::view::ViewExt as _;
