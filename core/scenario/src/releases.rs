@@ -133,7 +133,7 @@ impl Gap {
             NoBug => bugs.is_empty(),
             Bug(name) => !bugs.is_empty() && bugs.iter().all(|bug| bug.name() == name),
             Overload => {
-                queue.is_some_and(|queue| queue.was_overloaded)
+                queue.is_some_and(|queue| queue.was_overloaded())
                     || monitor.locks().is_some_and(LockMonitor::was_overloaded)
             }
             StoppedBroker => {

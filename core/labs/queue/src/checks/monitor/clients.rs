@@ -1,8 +1,11 @@
 //! Checks of what consumers, producers and the ledger do and receive.
 
+use std::collections::VecDeque;
+
 use lockstep_framework::check::Now;
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::process::NodeId;
+use lockstep_kernel::shared_map::{SharedMap, SharedSet};
 
 use super::QueueMonitor;
 use crate::checks::QueueCheck;
@@ -10,10 +13,58 @@ use crate::protocol::consumer::{Consumer, Outcome};
 use crate::protocol::ledger::Ledger;
 use crate::protocol::producer::Producer;
 use crate::protocol::record::{Id, Record, State};
+use crate::protocol::ring::Key;
+
+/// The monitor's progress through one consumer's or producer's history.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Watched {
+    /// The number of processing attempts or puts seen.
+    pub(super) seen: usize,
+    /// The attempts that may still change, each with its last observed outcome.
+    pub(super) open: Vec<(usize, Option<Outcome>)>,
+    /// The indexes of a producer's puts that were in flight at the last observation.
+    pub(super) in_flight: Vec<usize>,
+    /// The index up to which successful attempts have been counted.
+    pub(super) counted: usize,
+    /// The deliveries that a consumer holds. `given` is its count of accepted deliveries then.
+    pub(super) prefetched: VecDeque<Delivery>,
+    pub(super) given: u64,
+    /// The deliveries that it has finished, lost or refused.
+    pub(super) past: SharedSet<Delivery>,
+    /// Whether the consumer has unsubscribed. A broker may not know this yet.
+    pub(super) has_left: bool,
+}
+
+/// A delivery to a consumer: the message, the delivery's number and the broker.
+pub(super) type Delivery = (Id, u32, NodeId);
+
+/// The processing of a message that is on no disk.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Early {
+    pub(super) works: u32,
+    pub(super) is_acked: bool,
+}
+
+/// What the consumers, the producers and the ledger have done.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Clients {
+    pub(super) watched: Vec<Watched>,
+    /// The puts in flight that have a group, in the same order.
+    pub(super) grouped_puts: SharedSet<(Key, Id)>,
+    /// The processing of messages that are on no disk yet.
+    pub(super) early: SharedMap<Id, Early>,
+    /// The messages whose effect has reached the ledger, if there is one.
+    pub(super) booked: Option<SharedSet<Id>>,
+    /// The message whose effect arrives in this step, and its expected number of effects
+    /// afterwards.
+    pub(super) booking: Option<(Id, u32)>,
+    /// The last time at which a message was processed again, in microseconds.
+    pub(super) duplicated_us: Option<u64>,
+}
 
 impl QueueMonitor {
     pub(super) fn observe_consumer(&mut self, node: NodeId, consumer: &Consumer, now: Now) {
-        let Some(watched) = self.watched.get_mut(node.index()) else { return };
+        let Some(watched) = self.clients.watched.get_mut(node.index()) else { return };
         watched.has_left = !consumer.is_subscribed();
         // A finished, lost or refused delivery is over for good, even if a duplicate of its packet
         // arrives later.
@@ -47,7 +98,7 @@ impl QueueMonitor {
             }
             let is_new = run.outcome == Outcome::Done && counted < *place + 1;
             let Some(message) = self.messages.get_mut(&run.id) else {
-                let mut early = self.early.get(&run.id).copied().unwrap_or_default();
+                let mut early = self.clients.early.get(&run.id).copied().unwrap_or_default();
                 if is_new {
                     counted = *place + 1;
                     self.totals.works += 1;
@@ -55,7 +106,7 @@ impl QueueMonitor {
                     early.works += 1;
                 }
                 early.is_acked |= run.acked_us.is_some();
-                self.early.insert(run.id, early);
+                self.clients.early.insert(run.id, early);
                 return run.outcome == Outcome::Working || run.acked_us.is_none() && confirms;
             };
             *looked = Some(run.outcome);
@@ -64,7 +115,7 @@ impl QueueMonitor {
                 self.totals.works += 1;
                 self.totals.duplicates += u64::from(message.works > 0);
                 if message.works > 0 {
-                    self.duplicated_us = Some(now.moment.time_us);
+                    self.clients.duplicated_us = Some(now.moment.time_us);
                 }
                 message.works += 1;
             }
@@ -76,14 +127,18 @@ impl QueueMonitor {
                 self.fail(None, QueueCheck::Sourced, vec![node], run.id, now);
             }
             // A confirmed acknowledgement must be on as many disks as an acknowledged put.
-            let enough = self.confirm.min(self.fewest_members());
-            if is_news && !is_dead && done_on.len() + self.destroyed < enough && !self.is_late {
+            let enough = self.conditions.confirm.min(self.fewest_members());
+            if is_news
+                && !is_dead
+                && done_on.len() + self.conditions.destroyed < enough
+                && !self.conditions.is_late
+            {
                 self.fail(self.loss_excuse(), QueueCheck::StaysDone, vec![node], run.id, now);
             }
             let waits = confirms && run.acked_us.is_none() && !run.too_late;
             run.outcome == Outcome::Working || run.outcome == Outcome::Done && waits
         });
-        if let Some(watched) = self.watched.get_mut(node.index()) {
+        if let Some(watched) = self.clients.watched.get_mut(node.index()) {
             (watched.open, watched.counted) = (open, counted);
         }
     }
@@ -98,7 +153,7 @@ impl QueueMonitor {
         now: Now,
     ) {
         let puts = producer.puts();
-        let Some(watched) = self.watched.get_mut(node.index()) else { return };
+        let Some(watched) = self.clients.watched.get_mut(node.index()) else { return };
         let seen = std::mem::replace(&mut watched.seen, puts.len());
         if seen == puts.len() && watched.in_flight.len() == producer.in_flight().len() {
             return;
@@ -109,8 +164,12 @@ impl QueueMonitor {
             let Some(put) = puts.get(*place) else { return false };
             let id = Id::new(node, put.content.number, 0);
             match put.content.draft.group {
-                Some(_) if put.has_ended() => self.grouped_puts.remove(&(put.content.key, id)),
-                Some(_) if *place >= seen => self.grouped_puts.insert((put.content.key, id)),
+                Some(_) if put.has_ended() => {
+                    self.clients.grouped_puts.remove(&(put.content.key, id))
+                }
+                Some(_) if *place >= seen => {
+                    self.clients.grouped_puts.insert((put.content.key, id))
+                }
                 _ => {}
             }
             if put.stored_us.is_some() {
@@ -124,20 +183,20 @@ impl QueueMonitor {
             }
             !put.has_ended()
         });
-        self.watched[node.index()].in_flight = in_flight;
+        self.clients.watched[node.index()].in_flight = in_flight;
     }
 
     /// Records the expected number of effects just before the ledger handles a request.
     pub(super) fn before_booking(&mut self, ledger: &Ledger, id: Id) {
-        let booked = self.booked.get_or_insert_default();
-        let is_known = booked.contains(&id) && self.features.effects_once;
+        let booked = self.clients.booked.get_or_insert_default();
+        let is_known = booked.contains(&id) && self.conditions.features.effects_once;
         booked.insert(id);
-        self.booking = Some((id, ledger.effects(id) + u32::from(!is_known)));
+        self.clients.booking = Some((id, ledger.effects(id) + u32::from(!is_known)));
     }
 
     pub(super) fn observe_ledger(&mut self, ledger: &Ledger, now: Now) {
-        self.booked.get_or_insert_default();
-        if let Some((id, effects)) = self.booking.take()
+        self.clients.booked.get_or_insert_default();
+        if let Some((id, effects)) = self.clients.booking.take()
             && ledger.effects(id) != effects
         {
             self.fail(None, QueueCheck::EffectOnce, vec![ledger.setup().node], id, now);
@@ -146,12 +205,12 @@ impl QueueMonitor {
 
     /// Returns the size of the smallest recent ring.
     pub(super) fn fewest_members(&self) -> u32 {
-        self.rings.iter().map(|table| table.ring().members.len()).min().unwrap_or(0)
+        self.rings.tables.iter().map(|table| table.ring().members.len()).min().unwrap_or(0)
     }
 
     /// Checks that a message is on enough disks when its producer learns that it is stored.
     pub(super) fn hear_stored(&mut self, node: NodeId, id: Id, now: Now) {
-        self.outage.end();
+        self.progress.outage.end();
         // If a retry was mistaken for a new put, either message may be the acknowledged one.
         let last = id.with_copy(u8::MAX);
         let known = self.messages.range(id..=last).max_by_key(|(_, one)| one.disks.len());
@@ -162,8 +221,8 @@ impl QueueMonitor {
                 return;
             }
         }
-        let enough = self.confirm.min(self.fewest_members());
-        if disks.len() + self.destroyed < enough && !self.is_late {
+        let enough = self.conditions.confirm.min(self.fewest_members());
+        if disks.len() + self.conditions.destroyed < enough && !self.conditions.is_late {
             self.fail(self.loss_excuse(), QueueCheck::Kept, vec![node], id, now);
         }
     }

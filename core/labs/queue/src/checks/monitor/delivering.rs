@@ -6,16 +6,29 @@ use lockstep_framework::check::{Assumption, Now};
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::old::OldRule::SettingsUnheard;
 use lockstep_kernel::process::{NodeId, Process};
+use lockstep_kernel::shared_map::SharedMap;
 use lockstep_kernel::world::World;
 
+use super::QueueMonitor;
+use super::clients::Delivery;
 use super::lending::Lender;
-use super::{Delivery, QueueMonitor};
 use crate::checks::QueueCheck;
 use crate::checks::message::Message;
 use crate::protocol::member::{Broker, Promise};
 use crate::protocol::record::{Id, State, Turn};
-use crate::protocol::ring::{Key, Table};
+use crate::protocol::ring::{Key, MAX_BROKERS, Table};
 use crate::protocol::setting::Sync;
+
+/// What the brokers have delivered, and by which tables.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Deliveries {
+    /// Each broker's number of deliveries of each message.
+    pub(super) counts: [SharedMap<Id, u32>; MAX_BROKERS],
+    /// Each broker's latest promise about each message.
+    pub(super) promises: [SharedMap<Id, Promise>; MAX_BROKERS],
+    /// The first table fingerprint observed in each epoch.
+    pub(super) fingerprints: SharedMap<u32, u64>,
+}
 
 impl QueueMonitor {
     pub(super) fn observe_broker<P: Process>(
@@ -40,7 +53,7 @@ impl QueueMonitor {
         }
         let now_us = world.node(id).clock.steady_us(world.now_us());
         self.check_answer(broker, now);
-        if self.was_bounded && !self.is_late {
+        if self.conditions.was_bounded && !self.conditions.is_late {
             self.disks[id.index()].count_finishing(broker);
         }
         let from = self.disks[id.index()].promises;
@@ -51,8 +64,8 @@ impl QueueMonitor {
                 self.lend((broker, now_us), *promise, now);
             }
         }
-        self.has_crashed |= !world.node(id).up;
-        if self.is_late {
+        self.conditions.has_crashed |= !world.node(id).up;
+        if self.conditions.is_late {
             self.hear(id, broker, now_us, now);
             self.check_sync(id, now_us, world);
         }
@@ -62,12 +75,12 @@ impl QueueMonitor {
     /// Counts the deliveries that have left a broker. One that was not on disk at a crash never
     /// left.
     pub(super) fn count_deliveries(&mut self, node: NodeId, is_up: bool, now: Now) {
-        let is_late = self.features.sync != Sync::Always;
+        let is_late = self.conditions.features.sync != Sync::Always;
         while let Some(id) = self.disks[node.index()].left(is_late) {
-            let deliveries = &mut self.deliveries[node.index()];
+            let deliveries = &mut self.deliveries.counts[node.index()];
             let count = deliveries.get(&id).copied().unwrap_or(0) + 1;
             deliveries.insert(id, count);
-            if count > self.max_deliveries {
+            if count > self.conditions.max_deliveries {
                 self.fail(
                     self.own_loss_excuse(node),
                     QueueCheck::DeliveriesLimited,
@@ -85,14 +98,14 @@ impl QueueMonitor {
         }
         if !is_up {
             self.disks[node.index()].leaving.clear();
-            self.lenders[node.index()] = Lender::down(now.moment.time_us);
+            self.lending.lenders[node.index()] = Lender::down(now.moment.time_us);
         }
     }
 
     /// Drops a crashed broker's promises about messages that are not on its disk.
     pub(super) fn forget_promises(&mut self, node: NodeId) {
         let has = |id: &Id| self.messages.get(id).is_some_and(|one| one.disks.contains(node));
-        let promises = &mut self.promises[node.index()];
+        let promises = &mut self.deliveries.promises[node.index()];
         let gone: Vec<Id> = promises.keys().copied().filter(|id| !has(id)).collect();
         gone.into_iter().for_each(|id| {
             promises.remove(&id);
@@ -103,10 +116,10 @@ impl QueueMonitor {
     /// shorter timeout applies.
     pub(super) fn shift_promises<P: Process>(&mut self, world: &World<P>) {
         let follows = !world.surroundings().rules.has(SettingsUnheard);
-        for (promises, node) in self.promises.iter_mut().zip(world.nodes()) {
+        for (promises, node) in self.deliveries.promises.iter_mut().zip(world.nodes()) {
             let now_us = node.clock.steady_us(world.now_us());
             for (id, promise) in promises.clone().iter() {
-                let until_us = promise.now_us + self.features.visibility_us;
+                let until_us = promise.now_us + self.conditions.features.visibility_us;
                 if until_us < promise.until_us || follows && now_us < promise.until_us {
                     promises.insert(*id, Promise { until_us, ..*promise });
                 }
@@ -116,13 +129,13 @@ impl QueueMonitor {
 
     pub(super) fn compare_rings(&mut self, id: NodeId, broker: &Broker, now: Now) {
         let (epoch, own) = (broker.table().ring().epoch, broker.table().fingerprint());
-        match self.fingerprints.get(&epoch) {
+        match self.deliveries.fingerprints.get(&epoch) {
             None => {
-                self.fingerprints.insert(epoch, own);
+                self.deliveries.fingerprints.insert(epoch, own);
             }
             Some(first) if *first != own => {
                 let place = (Some(u64::from(epoch)), None);
-                let missing = self.has_reused_epoch.then_some(Assumption::DisksDestroyed);
+                let missing = self.rings.has_reused_epoch.then_some(Assumption::DisksDestroyed);
                 self.findings.fail_unless(missing, QueueCheck::OneRing, vec![id], place, now);
             }
             Some(_) => {}
@@ -138,7 +151,7 @@ impl QueueMonitor {
         now: Now,
     ) {
         let id = promise.id;
-        let before = self.promises[node.index()].insert(id, promise);
+        let before = self.deliveries.promises[node.index()].insert(id, promise);
         if !promise.is_new {
             return;
         }
@@ -155,18 +168,20 @@ impl QueueMonitor {
         self.totals.deliveries += 1;
         self.totals.redeliveries += u64::from(message.deliveries > 1);
         // With a delayed `sync`, the broker's disk may still have a record that it has replaced.
-        let replaced = if self.is_late { message.leaving.with(node) } else { message.leaving };
+        let replaced =
+            if self.conditions.is_late { message.leaving.with(node) } else { message.leaving };
         let done_on = message.done_on.minus(replaced);
         let (turn, is_acked) = (message.turn, message.is_acked);
         let (group, key) = (message.content.draft.group.clone(), message.content.key);
         // A consumer that is down, or has left unnoticed, receives later messages but none that it
         // still seems to hold. This does not count as passing a message over.
-        let has_left = self.watched.get(promise.consumer.index()).is_some_and(|one| one.has_left);
-        let is_taken = self.running.contains(promise.consumer) && !has_left;
+        let has_left =
+            self.clients.watched.get(promise.consumer.index()).is_some_and(|one| one.has_left);
+        let is_taken = self.conditions.running.contains(promise.consumer) && !has_left;
         if is_taken && broker.is_settled() && self.fault_free.has_rested(now.moment.time_us) {
             // A put that two owners have accepted has two turns, and the earlier one counts.
             let turn = broker.store().get(id).map_or(turn, |record| record.turn.min(turn));
-            let last = &mut self.delivered[node.index()];
+            let last = &mut self.progress.delivered[node.index()];
             *last = (*last).max(Some(turn));
         }
         if let Some(before) = before
@@ -183,7 +198,9 @@ impl QueueMonitor {
         if group.is_some() {
             self.check_put_order(node, broker, (key, id), now);
         }
-        let Some(members) = group.as_ref().and_then(|group| self.groups.get(group)) else { return };
+        let Some(members) = group.as_ref().and_then(|group| self.stored.groups.get(group)) else {
+            return;
+        };
         // If two brokers have accepted the same put, the earlier turn counts.
         let turn = broker.store().get(id).map_or(turn, |record| record.turn.min(turn));
         // Ask the broker's memory: a message that has just finished is not on disk as such yet.
@@ -195,7 +212,7 @@ impl QueueMonitor {
             return;
         };
         let disks = self.messages.get(&first).map_or(NodeSet::EMPTY, Message::known_disks);
-        let unordered = self.was_unordered.then_some(Assumption::OrderOff);
+        let unordered = self.conditions.was_unordered.then_some(Assumption::OrderOff);
         let missing = unordered.or(self.loss_excuse()).or(self.ignorance_excuse(node, disks));
         self.fail(missing, QueueCheck::GroupInOrder, vec![node], id, now);
     }
@@ -208,8 +225,13 @@ impl QueueMonitor {
             let known = broker.store().get(first).map(|record| record.state);
             known.max(self.messages.get(&first).map(|it| it.state)) <= Some(State::Waiting)
         };
-        if self.grouped_puts.range(begin..(key, id.with_copy(0))).any(|(_, put)| is_open(*put)) {
-            let missing = self.was_unordered.then_some(Assumption::OrderOff);
+        if self
+            .clients
+            .grouped_puts
+            .range(begin..(key, id.with_copy(0)))
+            .any(|(_, put)| is_open(*put))
+        {
+            let missing = self.conditions.was_unordered.then_some(Assumption::OrderOff);
             return self.fail(missing, QueueCheck::PutInOrder, vec![node], id, now);
         }
         let waits = |message: &Message, first: Id| {
@@ -219,16 +241,17 @@ impl QueueMonitor {
         };
         let first = {
             // The copies of one retried put have no order among them.
-            let before = self.put_order.range(begin..(key, id.with_copy(0))).map(|(_, one)| *one);
+            let before =
+                self.stored.put_order.range(begin..(key, id.with_copy(0))).map(|(_, one)| *one);
             let before = before.filter(|one| one.copy() == 0);
             let mut before = before.filter_map(|one| Some((one, self.messages.get(&one)?)));
             before.find(|(one, message)| waits(message, *one)).map(|(_, message)| message)
         };
         let Some(first) = first else { return };
         let is_astray = first.went_astray
-            || self.trusts_old_rings
+            || self.conditions.trusts_old_rings
             || self.messages.get(&id).is_some_and(|message| message.went_astray);
-        let missing = (self.was_unordered.then_some(Assumption::OrderOff))
+        let missing = (self.conditions.was_unordered.then_some(Assumption::OrderOff))
             .or(is_astray.then_some(Assumption::RingOutdated))
             .or(self.loss_excuse())
             .or(self.ignorance_excuse(node, first.known_disks()));
@@ -237,7 +260,7 @@ impl QueueMonitor {
 
     /// Tells whether a consumer holds this delivery: it is processing the message, or will.
     pub(super) fn holds(&self, consumer: NodeId, delivery: Delivery) -> bool {
-        let watched = self.watched.get(consumer.index());
+        let watched = self.clients.watched.get(consumer.index());
         watched.is_some_and(|watched| {
             watched.prefetched.contains(&delivery) && !watched.past.contains(&delivery)
         })

@@ -37,7 +37,7 @@ impl QueueMonitor {
                 }
                 Entry::StateChanged(id, state) => self.know(node, *id, *state, now),
                 Entry::Forgotten(id) => {
-                    self.promises[node.index()].remove(id);
+                    self.deliveries.promises[node.index()].remove(id);
                     if let Some(message) = self.messages.get_mut(id) {
                         message.leaving = message.leaving.with(node);
                     }
@@ -59,7 +59,9 @@ impl QueueMonitor {
             return;
         }
         let writing_us = WRITING * world.max_sync_us();
-        if now_us > since_us + self.features.sync.every_us() + writing_us + MILLISECOND_US {
+        if now_us
+            > since_us + self.conditions.features.sync.every_us() + writing_us + MILLISECOND_US
+        {
             self.fail(None, QueueCheck::SyncedInTime, vec![node], id, world.into());
         }
     }

@@ -110,10 +110,10 @@ impl QueueMonitor {
     /// Notices if a keeper that has lost its disk reuses an epoch. It does so if it must change the
     /// ring before any broker with the newest one has reached it.
     pub(super) fn observe_epoch(&mut self, keeper: &Keeper, rules: EngineVersion) {
-        let (own, Some(newest)) = (keeper.ring(), self.rings.last()) else { return };
+        let (own, Some(newest)) = (keeper.ring(), self.rings.tables.last()) else { return };
         let is_published = own.epoch > keeper.setup().first_ring().epoch;
         if is_published && own.epoch <= newest.ring().epoch && own != newest.ring() {
-            self.has_reused_epoch = true;
+            self.rings.has_reused_epoch = true;
             // Every promise of the queue rests on unique epochs. Older runs keep their verdicts.
             if !rules.has(OldRule::EpochsStartAgain) {
                 self.findings.lose_ground(Assumption::DisksDestroyed);

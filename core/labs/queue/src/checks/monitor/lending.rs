@@ -11,6 +11,7 @@ use crate::checks::message::Lent;
 use crate::protocol::member::{Broker, Promise};
 use crate::protocol::message::Packet;
 use crate::protocol::record::{Id, Record, State};
+use crate::protocol::ring::MAX_BROKERS;
 
 /// The tolerance for clock drift: a duration may be short by one part in this many.
 const TOLERANCE: u64 = 16;
@@ -86,6 +87,14 @@ impl Lender {
     }
 }
 
+/// The brokers' outstanding deliveries.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Lending {
+    pub(super) lenders: [Lender; MAX_BROKERS],
+    /// The acknowledgement that is handled in this step.
+    pub(super) acknowledged: Option<Acknowledged>,
+}
+
 impl QueueMonitor {
     /// Records the expected effect of a packet that a broker is about to handle. `now_us` is the
     /// time on its steady clock.
@@ -96,9 +105,11 @@ impl QueueMonitor {
         packet: &Packet,
     ) {
         let node = broker.setup().node;
-        let (lender, epoch) = (&mut self.lenders[node.index()], broker.table().ring().epoch);
-        let is_in_time =
-            |loan: Loan| loan.epoch == epoch && now_us < loan.since_us + self.visibility_us;
+        let (lender, epoch) =
+            (&mut self.lending.lenders[node.index()], broker.table().ring().epoch);
+        let is_in_time = |loan: Loan| {
+            loan.epoch == epoch && now_us < loan.since_us + self.conditions.visibility_us
+        };
         match *packet {
             Packet::Subscribe { credit, life, ref has } => {
                 lender.subscribe(from, (life, credit), has)
@@ -123,7 +134,7 @@ impl QueueMonitor {
                             && last.delivered_us > lender.down_us
                             && last.delivery > delivery
                     });
-                    is_overtaken.then_some(self.features.late_acks)
+                    is_overtaken.then_some(self.conditions.features.late_acks)
                 };
                 let record = broker.store().get(id).filter(|record| record.state == State::Waiting);
                 let is_own = |record: &Record| {
@@ -132,7 +143,7 @@ impl QueueMonitor {
                 let counts = counts.filter(|counts| {
                     record.is_some_and(|record| !counts || is_in_time || is_own(record))
                 });
-                self.acknowledged = counts.map(|counts| Acknowledged { id, by, counts });
+                self.lending.acknowledged = counts.map(|counts| Acknowledged { id, by, counts });
             }
             _ => {}
         }
@@ -140,7 +151,9 @@ impl QueueMonitor {
 
     /// Checks that the broker counted or refused this step's acknowledgement as expected.
     pub(super) fn check_answer(&mut self, broker: &Broker, now: Now) {
-        let Some(Acknowledged { id, by, counts }) = self.acknowledged.take() else { return };
+        let Some(Acknowledged { id, by, counts }) = self.lending.acknowledged.take() else {
+            return;
+        };
         let node = broker.setup().node;
         let is_done = broker.store().get(id).is_some_and(|record| record.state == State::Done);
         // A broker that must ask the keeper first answers no one.
@@ -154,12 +167,13 @@ impl QueueMonitor {
     pub(super) fn lend(&mut self, (broker, now_us): (&Broker, u64), promise: Promise, now: Now) {
         let Promise { id, consumer, delivery, is_new, .. } = promise;
         let (node, epoch) = (broker.setup().node, broker.table().ring().epoch);
-        let lender = &mut self.lenders[node.index()];
+        let lender = &mut self.lending.lenders[node.index()];
         let rejected = if is_new { lender.rejected.remove(&id) } else { None };
-        let is_requeued_early =
-            rejected.is_some_and(|(of, since_us)| of == epoch && now_us < since_us + self.rest_us);
+        let is_requeued_early = rejected.is_some_and(|(of, since_us)| {
+            of == epoch && now_us < since_us + self.conditions.rest_us
+        });
         let has_room = lender.borrower(consumer).is_some_and(|borrower| {
-            let room = borrower.credit.max(self.features.credit) as usize;
+            let room = borrower.credit.max(self.conditions.features.credit) as usize;
             let has_room =
                 borrower.loans.len() < room && borrower.loans.iter().all(|loan| loan.id != id);
             match borrower.loans.iter_mut().find(|loan| (loan.id, loan.delivery) == (id, delivery))
@@ -172,7 +186,7 @@ impl QueueMonitor {
             }
             has_room
         });
-        if is_new && !has_room && !self.lends_to_silent {
+        if is_new && !has_room && !self.conditions.lends_to_silent {
             self.fail(None, QueueCheck::CreditKept, vec![node, consumer], id, now);
         }
         if is_requeued_early {
@@ -199,7 +213,7 @@ impl QueueMonitor {
         if !self.holds(before.consumer, (id, before.delivery, before.broker)) {
             return;
         }
-        let visibility_us = self.features.visibility_us;
+        let visibility_us = self.conditions.features.visibility_us;
         let nodes = vec![lent.broker, before.consumer, lent.consumer];
         if (lent.broker, lent.epoch) != (before.broker, before.epoch) {
             // An extension reaches only one broker, so only the first timeout is required.
@@ -210,7 +224,7 @@ impl QueueMonitor {
                 self.fail(missing, QueueCheck::OneHolder, nodes, id, now);
             }
         // A consumer asks after a third of the timeout: fail only if that arrives in time.
-        } else if self.features.extending && all_up.round_us < visibility_us / 2 {
+        } else if self.conditions.features.extending && all_up.round_us < visibility_us / 2 {
             self.fail(None, QueueCheck::TimeExtended, nodes, id, now);
         }
     }

@@ -5,15 +5,57 @@ use std::rc::Rc;
 
 use lockstep_framework::check::{Assumption, Now};
 use lockstep_kernel::process::NodeId;
-use lockstep_kernel::shared_map::SharedSet;
+use lockstep_kernel::shared::SharedList;
+use lockstep_kernel::shared_map::{SharedMap, SharedSet};
 use lockstep_kernel::time::SECOND_US;
 
-use super::{Early, Finish, Lately, MAX_FINISHED, QueueMonitor};
+use super::QueueMonitor;
+use super::clients::Early;
 use crate::checks::QueueCheck;
 use crate::checks::message::Message;
-use crate::protocol::record::{Id, Record, State};
-use crate::protocol::ring::{Placement, Table};
+use crate::protocol::record::{Id, Record, State, Turn};
+use crate::protocol::ring::{Key, MAX_BROKERS, Placement, Table};
 use crate::protocol::store::Entry;
+
+/// The number of recently finished messages to list.
+const MAX_FINISHED: usize = 24;
+
+/// A message that its owner has recorded as done.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Finish {
+    pub id: Id,
+    /// The time of that record, in microseconds of true time.
+    pub time_us: u64,
+}
+
+/// Recent message counts for the load bound. The bound uses them because brokers know each other's
+/// loads only with a delay.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Lately {
+    pub(super) until_us: u64,
+    pub(super) now: u64,
+    pub(super) before: u64,
+}
+
+/// Indexes of the messages that have reached a disk.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Stored {
+    /// The unfinished messages of each group, in order.
+    pub(super) groups: SharedMap<String, SharedSet<(Turn, Id)>>,
+    /// The same messages by group and producer, in the order of their puts.
+    pub(super) put_order: SharedSet<(Key, Id)>,
+    /// The number of unfinished messages that each broker has accepted.
+    pub(super) loads: [u64; MAX_BROKERS],
+    pub(super) lately: Lately,
+    /// The unfinished messages, by the time at which they were first observed.
+    pub(super) undone: SharedSet<(u64, Id)>,
+    /// The messages that most recently became done or dead letters.
+    pub(super) finished: Vec<Id>,
+    /// The messages that each broker was the first to record as done.
+    pub(super) finishes: [SharedList<Finish>; MAX_BROKERS],
+    /// The messages that have become dead letters.
+    pub(super) dead_letters: SharedSet<Id>,
+}
 
 impl QueueMonitor {
     /// Records the loss of every message on a destroyed disk.
@@ -24,14 +66,14 @@ impl QueueMonitor {
     }
 
     pub(super) fn leave_disk(&mut self, node: NodeId, id: Id, now: Now) {
-        self.deliveries[node.index()].remove(&id);
+        self.deliveries.counts[node.index()].remove(&id);
         let Some(message) = self.messages.get_mut(&id) else { return };
         message.disks = message.disks.without(node);
         message.done_on = message.done_on.without(node);
         message.dead_on = message.dead_on.without(node);
         message.leaving = message.leaving.without(node);
         let is_lost = message.disks.is_empty() && message.is_promised && message.is_waiting();
-        if is_lost && !self.is_late {
+        if is_lost && !self.conditions.is_late {
             let missing = self.loss_excuse();
             self.fail(missing, QueueCheck::Kept, vec![node], id, now);
         }
@@ -57,7 +99,7 @@ impl QueueMonitor {
         self.totals.done -= u64::from(message.state == State::Done);
         message.state = state;
         if state == State::Waiting {
-            self.finished.retain(|one| *one != id);
+            self.stored.finished.retain(|one| *one != id);
             self.add_waiting(id);
         }
     }
@@ -70,7 +112,7 @@ impl QueueMonitor {
             Entry::Forgotten(id) => {
                 // If the message returns, the broker relies on the timeout that the others
                 // measured.
-                self.promises[node.index()].remove(id);
+                self.deliveries.promises[node.index()].remove(id);
                 self.leave_disk(node, *id, now);
             }
             Entry::Settled(epoch) => self.disks[node.index()].settled = *epoch,
@@ -88,8 +130,8 @@ impl QueueMonitor {
             places.all.contains(node)
         };
         let own = self.disks[node.index()].table.iter();
-        if !self.rings.is_empty() && !self.rings.iter().chain(own).any(belongs) {
-            let missing = self.is_late.then_some(Assumption::SyncLate);
+        if !self.rings.tables.is_empty() && !self.rings.tables.iter().chain(own).any(belongs) {
+            let missing = self.conditions.is_late.then_some(Assumption::SyncLate);
             self.fail(missing, QueueCheck::FewMoves, vec![node], id, now);
         }
         let is_taken = record.by == node && record.deliveries == 0;
@@ -131,7 +173,7 @@ impl QueueMonitor {
     /// Starts tracking a message.
     pub(super) fn learn(&mut self, id: Id, record: &Record, now: Now) {
         let now_us = now.moment.time_us;
-        let Early { works, is_acked } = self.early.remove(&id).unwrap_or_default();
+        let Early { works, is_acked } = self.clients.early.remove(&id).unwrap_or_default();
         let mut new = Message::new(record, now_us);
         new.went_astray = self.is_astray(record);
         self.messages.insert(id, Message { works, is_acked, ..new });
@@ -145,8 +187,8 @@ impl QueueMonitor {
         let is_gone = |(_, id): &&(u64, Id)| {
             self.messages.get(id).is_some_and(|one| one.by == node && one.was_never_there())
         };
-        self.reviews += self.waiting();
-        let gone: Vec<(u64, Id)> = self.undone.iter().filter(is_gone).copied().collect();
+        self.review.count += self.waiting();
+        let gone: Vec<(u64, Id)> = self.stored.undone.iter().filter(is_gone).copied().collect();
         gone.into_iter().for_each(|(_, id)| self.forget(id));
     }
 
@@ -158,10 +200,10 @@ impl QueueMonitor {
         }
         let Some(message) = self.messages.remove(&id) else { return };
         self.totals.done -= u64::from(message.state == State::Done);
-        self.finished.retain(|one| *one != id);
+        self.stored.finished.retain(|one| *one != id);
         self.ahead.remove(&id);
         let Message { works, is_acked, .. } = message;
-        self.early.insert(id, Early { works, is_acked });
+        self.clients.early.insert(id, Early { works, is_acked });
     }
 
     /// Checks that a put which a broker accepted as new is not a duplicate within the window.
@@ -177,12 +219,14 @@ impl QueueMonitor {
         let seen_us = now.moment.time_us - message.since_us + SECOND_US / 4;
         let elapsed_us = seen_us.max(record.taken_us.saturating_sub(message.taken_us));
         let has_settled = self.disks[node.index()].settled
-            == self.rings.last().map_or(0, |table| table.ring().epoch);
-        if elapsed_us < self.window_us && has_settled {
-            let strayed = self.has_strayed.then_some(Assumption::ClocksStray);
+            == self.rings.tables.last().map_or(0, |table| table.ring().epoch);
+        if elapsed_us < self.conditions.window_us && has_settled {
+            let strayed = self.conditions.has_strayed.then_some(Assumption::ClocksStray);
             // Under bounded loads, only unordered puts are passed on. If `ordered` has changed, a
             // retry may reach another broker than the first attempt did.
-            let is_switched = self.was_bounded && self.was_ordered && self.was_unordered;
+            let is_switched = self.conditions.was_bounded
+                && self.conditions.was_ordered
+                && self.conditions.was_unordered;
             let missing =
                 (self.loss_excuse().or(self.ignorance_excuse(node, message.known_disks())))
                     .or(strayed)
@@ -195,18 +239,18 @@ impl QueueMonitor {
     fn add_waiting(&mut self, id: Id) {
         self.mark_stale(id);
         let Some(message) = self.messages.get(&id) else { return };
-        self.undone.insert((message.since_us, id));
-        self.lately.now += 1;
-        self.loads[message.by.index()] += 1;
+        self.stored.undone.insert((message.since_us, id));
+        self.stored.lately.now += 1;
+        self.stored.loads[message.by.index()] += 1;
         self.disks[message.by.index()].is_swept = false;
         if let Some(group) = &message.content.draft.group {
-            self.put_order.insert((message.content.key, id));
-            match self.groups.get_mut(group) {
+            self.stored.put_order.insert((message.content.key, id));
+            match self.stored.groups.get_mut(group) {
                 Some(members) => members.insert((message.turn, id)),
                 None => {
                     let mut members = SharedSet::default();
                     members.insert((message.turn, id));
-                    self.groups.insert(group.clone(), members);
+                    self.stored.groups.insert(group.clone(), members);
                 }
             }
         }
@@ -216,43 +260,46 @@ impl QueueMonitor {
     fn remove_waiting(&mut self, id: Id) {
         self.mark_stale(id);
         let Some(message) = self.messages.get(&id) else { return };
-        self.undone.remove(&(message.since_us, id));
-        let load = &mut self.loads[message.by.index()];
+        self.stored.undone.remove(&(message.since_us, id));
+        let load = &mut self.stored.loads[message.by.index()];
         *load = load.saturating_sub(1);
         if let Some(group) = &message.content.draft.group
-            && let Some(members) = self.groups.get_mut(group)
+            && let Some(members) = self.stored.groups.get_mut(group)
         {
             members.remove(&(message.turn, id));
-            self.put_order.remove(&(message.content.key, id));
+            self.stored.put_order.remove(&(message.content.key, id));
         }
     }
 
     pub(super) fn check_load(&mut self, node: NodeId, record: &Record, id: Id, now: Now) {
         let Some(table) = self.disks[node.index()].table.clone() else { return };
-        let keeps_order = self.features.ordered && record.content.draft.group.is_some();
+        let keeps_order = self.conditions.features.ordered && record.content.draft.group.is_some();
         let now_us = now.moment.time_us;
-        if now_us > self.lately.until_us {
-            self.lately = Lately {
+        if now_us > self.stored.lately.until_us {
+            self.stored.lately = Lately {
                 until_us: now_us + SECOND_US / 2,
                 now: self.waiting(),
-                before: self.lately.now.max(self.waiting()),
+                before: self.stored.lately.now.max(self.waiting()),
             };
         }
-        let lately = self.lately.now.max(self.lately.before);
+        let lately = self.stored.lately.now.max(self.stored.lately.before);
         // A put that has circled the ring twice, because all brokers were full, may exceed the
         // bound.
         let went_round = u32::from(record.shift) >= 2 * table.ring().members.len();
         let is_bounded =
             table.ring().placement == Placement::Bounded && !keeps_order && !went_round;
-        let load = self.loads[node.index()].saturating_sub(self.disks[node.index()].finishing);
+        let load =
+            self.stored.loads[node.index()].saturating_sub(self.disks[node.index()].finishing);
         if is_bounded && load > table.bound(lately) + 1 {
             // A restarted broker does not know the others' loads yet.
-            let is_new = self.has_crashed && now_us < self.unrest_us + SECOND_US;
+            let is_new =
+                self.conditions.has_crashed && now_us < self.progress.unrest_us + SECOND_US;
             let failed = is_new.then_some(Assumption::NodesFailed).or(self.fault_free.disturbance);
             // The monitor counts a message for the broker that accepted it, which a new ring makes
             // wrong.
-            let changed = (self.rings.len() > 1).then_some(Assumption::LoadsBounded);
-            let missing = self.is_late.then_some(Assumption::SyncLate).or(changed).or(failed);
+            let changed = (self.rings.tables.len() > 1).then_some(Assumption::LoadsBounded);
+            let missing =
+                self.conditions.is_late.then_some(Assumption::SyncLate).or(changed).or(failed);
             self.fail(missing, QueueCheck::LoadBounded, vec![node], id, now);
         }
     }
@@ -265,26 +312,27 @@ impl QueueMonitor {
             State::Dead => message.dead_on = message.dead_on.with(node),
             State::Done => message.done_on = message.done_on.with(node),
         }
-        let is_unbooked = self.booked.as_ref().is_some_and(|booked| !booked.contains(&id));
+        let is_unbooked = self.clients.booked.as_ref().is_some_and(|booked| !booked.contains(&id));
         let is_unprocessed = state == State::Done && (message.works == 0 || is_unbooked);
         // The message's own count restarts if the broker that first accepted it crashed before it
         // was on any disk. The brokers' own deliveries still count, since a copy carries them.
         let brokers_deliveries = || {
             let leaving = self.disks.iter().flat_map(|disk| &disk.leaving);
-            let left: u32 = self.deliveries.iter().filter_map(|counts| counts.get(&id)).sum();
+            let left: u32 =
+                self.deliveries.counts.iter().filter_map(|counts| counts.get(&id)).sum();
             leaving.filter(|(_, one)| *one == id).fold(left, |count, _| count + 1)
         };
         let is_dead_early = state == State::Dead
             && message.is_waiting()
             && (message.earlier_deliveries + message.deliveries).max(brokers_deliveries())
-                < self.fewest_deliveries;
+                < self.conditions.fewest_deliveries;
         self.advance(node, id, state, now.moment.time_us);
         if self.ahead.get(&id).is_some_and(|known| *known <= state) {
             self.ahead.remove(&id);
         }
         if is_dead_early {
             // A destroyed disk may have taken the record of earlier deliveries with it.
-            let missing = (self.destroyed > 0).then_some(Assumption::DisksDestroyed);
+            let missing = (self.conditions.destroyed > 0).then_some(Assumption::DisksDestroyed);
             self.fail(
                 missing.or(self.loss_excuse()),
                 QueueCheck::DeliveriesLimited,
@@ -309,15 +357,15 @@ impl QueueMonitor {
         self.totals.done += u64::from(state == State::Done);
         match state {
             State::Waiting => {}
-            State::Dead => self.dead_letters.insert(id),
-            State::Done => self.finishes[node.index()].push(Finish { id, time_us }),
+            State::Dead => self.stored.dead_letters.insert(id),
+            State::Done => self.stored.finishes[node.index()].push(Finish { id, time_us }),
         }
         if was_waiting {
             self.remove_waiting(id);
-            if self.finished.len() == MAX_FINISHED {
-                self.finished.remove(0);
+            if self.stored.finished.len() == MAX_FINISHED {
+                self.stored.finished.remove(0);
             }
-            self.finished.push(id);
+            self.stored.finished.push(id);
         }
     }
 }

@@ -22,17 +22,25 @@ pub(super) struct Nodes<'a> {
     pub held: &'a SharedSet<Id>,
 }
 
+/// The backlog between two inspections.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Review {
+    /// The backlog at the last inspection. An intervention or a ring change discards it.
+    pub(super) tracked: Option<Tracked>,
+    pub(super) count: u64,
+}
+
 impl QueueMonitor {
     /// Returns how often the checks have examined a waiting message, in a fault-free period or
     /// after a crash: a machine-independent measure of their work.
     #[must_use]
     pub const fn reviews(&self) -> u64 {
-        self.reviews
+        self.review.count
     }
 
     /// Marks a message for review because it has begun or ceased to wait, or was delivered.
     pub(super) fn mark_stale(&mut self, id: Id) {
-        if let Some(tracked) = &mut self.tracked {
+        if let Some(tracked) = &mut self.review.tracked {
             tracked.stale.push(id);
         }
     }
@@ -41,14 +49,14 @@ impl QueueMonitor {
     /// brokers have since written fewer entries than there are waiting messages. Otherwise
     /// recomputes it.
     pub(super) fn review_backlog(&mut self, nodes: Nodes<'_>) -> Backlog {
-        let waiting = self.undone.len();
+        let waiting = self.stored.undone.len();
         let is_cheaper = |tracked: &Tracked| {
             let unread = |(node, broker): &(NodeId, &Broker)| {
                 broker.written().saturating_sub(tracked.written[node.index()])
             };
             nodes.brokers.iter().map(unread).sum::<usize>() < waiting
         };
-        let (mut backlog, mut stale) = match self.tracked.take().filter(is_cheaper) {
+        let (mut backlog, mut stale) = match self.review.tracked.take().filter(is_cheaper) {
             Some(Tracked { backlog, mut stale, written }) => {
                 for (node, broker) in nodes.brokers {
                     stale.extend(broker.entries(written[node.index()]).filter_map(changed_message));
@@ -59,12 +67,12 @@ impl QueueMonitor {
         };
         // No entry reports that a consumer has released a message, or that a group has a new first
         // message. These few are reviewed now, and again at the next inspection.
-        let firsts = self.groups.values().filter_map(|group| Some(group.first()?.1));
+        let firsts = self.stored.groups.values().filter_map(|group| Some(group.first()?.1));
         let volatile: Vec<Id> = firsts.chain(nodes.held.iter().copied()).collect();
         stale.extend(&volatile);
         stale.sort_unstable();
         stale.dedup();
-        self.reviews += stale.len() as u64;
+        self.review.count += stale.len() as u64;
         stale.into_iter().for_each(|id| self.review(id, nodes, &mut backlog));
         // Only in tests: this recomputes the whole backlog, which the tracking is there to avoid.
         #[cfg(feature = "test-support")]
@@ -75,7 +83,7 @@ impl QueueMonitor {
         for (node, broker) in nodes.brokers {
             tracked.written[node.index()] = broker.written();
         }
-        self.tracked = Some(tracked);
+        self.review.tracked = Some(tracked);
         backlog
     }
 
@@ -83,7 +91,8 @@ impl QueueMonitor {
     /// frame, so it examines only the first waiting messages.
     pub(super) fn oldest_misplaced_us(&self, brokers: &[(NodeId, &Broker)]) -> Option<u64> {
         const MAX_EXAMINED: usize = 64;
-        let nodes = Nodes { table: self.rings.last()?, brokers, held: &SharedSet::default() };
+        let nodes =
+            Nodes { table: self.rings.tables.last()?, brokers, held: &SharedSet::default() };
         let mut backlog = Backlog::default();
         self.undone().take(MAX_EXAMINED).for_each(|(id, _)| self.review(id, nodes, &mut backlog));
         backlog.misplaced().filter_map(|id| Some(self.messages.get(&id)?.since_us)).min()
@@ -107,8 +116,9 @@ impl QueueMonitor {
         else {
             return backlog.set(id, None, false);
         };
-        let group = message.content.draft.group.as_ref().filter(|_| self.features.ordered);
-        let first = group.and_then(|group| self.groups.get(group)?.first());
+        let group =
+            message.content.draft.group.as_ref().filter(|_| self.conditions.features.ordered);
+        let first = group.and_then(|group| self.stored.groups.get(group)?.first());
         let places = table.places(message.content.key, message.shift);
         let owner = brokers.iter().find(|(node, _)| *node == places.owner);
         let is_first = |(_, first): &(Turn, Id)| {

@@ -1,6 +1,6 @@
 //! Checks of progress in a fault-free period, and of losses that no node observed.
 
-use lockstep_framework::check::outage::MAX_WAIT_US;
+use lockstep_framework::check::outage::{MAX_WAIT_US, Outage};
 use lockstep_framework::check::{Assumption, Now, Overdue, Work};
 use lockstep_kernel::process::{NodeId, Process};
 use lockstep_kernel::shared_map::SharedSet;
@@ -16,7 +16,7 @@ use crate::checks::message::Message;
 use crate::checks::overload::{Brokers, Load, Stage, brokers_up, is_being_copied};
 use crate::protocol::member::Broker;
 use crate::protocol::node::Node;
-use crate::protocol::record::{Id, State};
+use crate::protocol::record::{Id, State, Turn};
 use crate::protocol::ring::{MAX_BROKERS, Table};
 use crate::protocol::setup::HEARTBEAT_US;
 
@@ -33,6 +33,20 @@ fn unanswered(client: &Node) -> Option<(Id, u64)> {
     let (oldest, runs) = (consumer.pending_acks().next()?, consumer.runs());
     let mut latest = (0..runs.len()).rev().filter_map(|index| runs.get(index));
     Some((oldest.0, latest.find(|run| (run.id, run.delivery) == oldest)?.ended_us?))
+}
+
+/// The record by which progress is judged.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Progress {
+    /// The time under faults that the progress checks do not judge, without a put being answered.
+    pub(super) outage: Outage,
+    /// The last turn that each broker has delivered since the last inspection in a fault-free
+    /// period.
+    pub(super) delivered: [Option<Turn>; MAX_BROKERS],
+    /// The last observed time at which the run was not fault-free, in microseconds.
+    pub(super) unrest_us: u64,
+    /// Whether the brokers were overloaded at one of the last two inspections that were compared.
+    pub(super) was_overloaded: bool,
 }
 
 impl QueueMonitor {
@@ -58,7 +72,7 @@ impl QueueMonitor {
     /// Tells whether the keeper may drop a living broker whose heartbeats wait `write_us` for its
     /// disk.
     pub(super) const fn outlasts_grace(&self, write_us: u64) -> bool {
-        write_us > self.features.grace_us + HEARTBEAT_US
+        write_us > self.conditions.features.grace_us + HEARTBEAT_US
     }
 
     /// Returns the time since which `check` could not judge the run, if that is long ago. The other
@@ -75,10 +89,11 @@ impl QueueMonitor {
         of: impl Fn(&P) -> Option<&Node>,
     ) -> Option<Overdue> {
         // With manual consumers, messages wait for the user and not for the queue.
-        if check == QueueCheck::DeliveredAgain && self.features.manual_consumers {
+        if check == QueueCheck::DeliveredAgain && self.conditions.features.manual_consumers {
             return None;
         }
-        let span_us = default_span_us(&self.features) + SECOND_US + self.fault_free.service_us;
+        let span_us =
+            default_span_us(&self.conditions.features) + SECOND_US + self.fault_free.service_us;
         let bound_us = MAX_WAIT_US.min(2 * span_us);
         let after = |since_us| Overdue::after(since_us, bound_us, world.now_us());
         let work = match check {
@@ -90,7 +105,7 @@ impl QueueMonitor {
             }
             _ => None,
         };
-        work.or_else(|| self.outage.overdue(bound_us, world.now_us())).or_else(|| {
+        work.or_else(|| self.progress.outage.overdue(bound_us, world.now_us())).or_else(|| {
             (check == QueueCheck::DeliveredAgain).then(|| self.unfinished(world.now_us()))?
         })
     }
@@ -133,7 +148,7 @@ impl QueueMonitor {
         world: &World<P>,
         of: impl Fn(&P) -> Option<&Node> + Copy,
     ) {
-        let Some(table) = self.rings.last().cloned() else { return };
+        let Some(table) = self.rings.tables.last().cloned() else { return };
         // In a fault-free period, disks catch up with memory, so read memory, which is ahead.
         let brokers = brokers_up(world, of);
         let (mut look, held) = self.look_at_clients(&table, &brokers, world, of);
@@ -152,14 +167,14 @@ impl QueueMonitor {
             return;
         }
         if let Some(before) = self.fault_free.before.take() {
-            (self.fault_free.was_checked, self.was_overloaded) =
+            (self.fault_free.was_checked, self.progress.was_overloaded) =
                 (true, look.is_heavy_since(&before));
             self.check_deliveries(&before, &look, Now::from(world));
             self.check_answers(&before, &look, world);
             self.check_places(&before, &look, &brokers, Now::from(world));
         }
         self.fault_free.before = Some(look);
-        self.delivered = [None; MAX_BROKERS];
+        self.progress.delivered = [None; MAX_BROKERS];
     }
 
     /// Begins an inspection with the clients. Also returns the messages that consumers have.
@@ -214,7 +229,8 @@ impl QueueMonitor {
         let was_due =
             |free: &Free| !is_heavy || free.is_at_owner && !before.unsettled.contains(free.owner);
         let idles = look.idle.iter().any(|one| before.idle.contains(one));
-        let found = look.backlog.passed_over(&before.backlog, was_due, idles, &self.delivered);
+        let found =
+            look.backlog.passed_over(&before.backlog, was_due, idles, &self.progress.delivered);
         if let Some((id, owner)) = found {
             self.fail(self.loss_excuse(), QueueCheck::DeliveredAgain, vec![owner], id, now);
         }
