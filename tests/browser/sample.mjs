@@ -16,7 +16,7 @@ export const IS_ALL = Boolean(process.env.LOCKSTEP_ALL);
  */
 export const variants = (usual, others) => (IS_ALL ? [...usual, ...others] : usual);
 
-/** The most steps in a run of a sampled story, as in tests/src/sample.rs. */
+/** The most steps in a run of a sampled story, as in tests/kit/src/sample.rs. */
 const MAX_STEPS = 5_000;
 
 const pinned = readFileSync(new URL("../links/stories.txt", import.meta.url), "utf8").split("\n").map((line) => line.split(" "));

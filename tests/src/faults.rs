@@ -11,7 +11,7 @@ use lockstep_core::lab::{Lab, Session};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 
-use crate::sample::{self, is_long_sample};
+use lockstep_test_kit::sample::{self, is_long_sample};
 
 /// Returns a run with the random faults of `seed`, played to its end.
 #[must_use]

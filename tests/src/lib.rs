@@ -16,7 +16,6 @@ pub mod cluster;
 pub mod faults;
 pub mod manual;
 pub mod messages;
-pub mod sample;
 pub mod scenarios;
 pub mod server;
 pub mod thesis;

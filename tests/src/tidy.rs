@@ -9,39 +9,15 @@
 /// The most characters of a line.
 pub const MAX_COLUMNS: usize = 100;
 
-/// The modules of the core, from the bottom to the top. Each may import those before it.
-pub const ORDER: [&str; 16] = [
-    "raft",
-    "registry",
-    "check",
-    "format",
-    "lab",
-    "analysis",
-    "labs",
-    "scenario",
-    "comparison",
-    "tuning",
-    "exercise",
-    "problems",
-    "list",
-    "marking",
-    "bench",
-    "test_support",
-];
-
-/// The crates that the core re-exports as modules. Cargo keeps them from importing the core.
-const CRATES: [&str; 3] = ["text", "sim", "recording"];
+/// The modules of the framework, from the bottom to the top. Each may import those before it.
+pub const ORDER: [&str; 7] =
+    ["raft", "registry", "check", "format", "lab", "analysis", "test_support"];
 
 /// The one module that may import upwards.
 const UPWARD: &str = "registry";
 
-/// The protocols that a declared lab's protocol stands on, as paths from the crate's root.
-const STANDS_ON: [(&str, &[&str]); 4] = [
-    ("paxos", &["raft"]),
-    ("pbft", &["raft"]),
-    ("quorums", &["raft"]),
-    ("commit", &["labs::paxos::protocol"]),
-];
+/// What a protocol may take from the framework: Raft's node, and the macro for its settings.
+const OF_FRAMEWORK: [&str; 2] = ["raft::", "lab::declared::{Number, declare}"];
 
 /// The enums that a declared lab's protocol may take from its lab's table.
 const DECLARED_ENUMS: [&str; 3] = ["Bug", "Setting", "Timer"];
@@ -125,14 +101,16 @@ pub const OTHER_FOLDERS: &[&str] = &["queue", "paxos", "commit", "pbft", "code",
 
 /// The registries: the only files and folders outside the labs' own that name labs.
 /// `docs/adding-a-lab.md` says what to write into each.
-pub const REGISTRIES: [&str; 12] = [
-    "core/src/bench",
-    "core/src/scenario/show/old.rs",
-    "core/src/labs/mod.rs",
-    "core/src/problems/kinds/mod.rs",
-    "core/src/registry",
-    "core/src/scenario/gallery/mod.rs",
+pub const REGISTRIES: [&str; 14] = [
+    "core/course/src/problems/kinds/mod.rs",
+    "core/experiments/src/bench",
+    "core/experiments/src/contenders.rs",
+    "core/framework/src/registry",
+    "core/scenario/src/link",
+    "core/scenario/src/releases.rs",
+    "core/scenario/src/show/old.rs",
     "core/src/bin/lockstep/bench.rs",
+    "core/src/labs.rs",
     "web/src/screens/catalogue/register",
     "web/src/labs/mod.rs",
     "web/src/labs/register",
@@ -255,12 +233,12 @@ pub fn left_behind(text: &str) -> Vec<Finding> {
         .collect()
 }
 
-/// Finds unit tests, and code that is compiled only for them. The core's library and its
-/// command line have `test = false`, so neither would ever run.
+/// Finds unit tests, and code that is compiled only for them. In a crate with `test = false`,
+/// neither would ever run.
 #[must_use]
 pub fn unit_tests(text: &str) -> Vec<Finding> {
-    const ADVICE: &str = "core/src is never built as a test: put tests in core/tests, \
-        and reach private items through `test_support`";
+    const ADVICE: &str = "this crate is never built as a test: put tests in its folder `tests`, \
+        or in core/tests";
     let mut found = Vec::new();
     for (line, content) in numbered(text) {
         // Each line starts outside a text, so that a misread raw string cannot hide later lines.
@@ -273,8 +251,8 @@ pub fn unit_tests(text: &str) -> Vec<Finding> {
     found
 }
 
-/// Finds imports of the core that go against [`ORDER`]. `place` is the file's path below
-/// `core/src`, like `lab/query.rs`.
+/// Finds imports of the framework that go against [`ORDER`]. `place` is the file's path below
+/// `core/framework/src`, like `lab/query.rs`.
 #[must_use]
 pub fn imports_upwards(place: &str, text: &str) -> Vec<Finding> {
     let module = module_of(place);
@@ -284,27 +262,30 @@ pub fn imports_upwards(place: &str, text: &str) -> Vec<Finding> {
     let Some(at) = ORDER.iter().position(|name| *name == module) else {
         return vec![Finding::new(1, format!("`{module}` has no place in the order of imports"))];
     };
-    imports_of_others(place, text, |name| CRATES.iter().chain(&ORDER[..at]).any(|it| *it == name))
+    imports_of_others(place, text, |name| ORDER[..at].contains(&name) || name == "declare")
 }
 
-/// Finds imports of a lab's protocol other than the kernel and the protocols that it stands on.
-/// `place` is the file's path below `core/src/labs`; files outside a protocol have no findings.
+/// Finds what a lab's protocol imports of the framework, or of a lab beside its protocol. `place`
+/// is the file's path below `core/labs`; files outside a protocol have no findings.
 #[must_use]
 pub fn protocol_imports(place: &str, text: &str) -> Vec<Finding> {
     let parts = place.trim_end_matches(".rs").trim_end_matches("/mod").split('/');
-    let [lab, "protocol", ref inner @ ..] = parts.collect::<Vec<_>>()[..] else {
+    let [_, "src", "protocol", ref inner @ ..] = parts.collect::<Vec<_>>()[..] else {
         return Vec::new();
     };
-    let own = format!("labs::{lab}::protocol");
-    let below = STANDS_ON.iter().filter(|(name, _)| *name == lab).flat_map(|(_, below)| *below);
-    let allowed: Vec<&str> = below.copied().chain(["sim", &own]).collect();
+    let is_allowed = |name: &str, path: &str| match name {
+        "kernel" | "raft" => true,
+        "framework" => OF_FRAMEWORK.iter().any(|it| path.starts_with(it)),
+        _ => path.starts_with("protocol"),
+    };
     let mut found = Vec::new();
     let mut depth = 1 + inner.len();
     for (line, content) in numbered(text).filter(|(_, content)| !content.contains("pub(in ")) {
         let content = code(content);
         depth += usize::from(content.trim_start().starts_with("mod ") && content.ends_with('{'));
-        for path in content.split("crate::").skip(1) {
-            if !allowed.iter().any(|allowed| path.starts_with(&format!("{allowed}::"))) {
+        let of_others = content.split("lockstep_").skip(1).filter_map(|it| it.split_once("::"));
+        for (name, path) in content.split("crate::").skip(1).map(|it| ("", it)).chain(of_others) {
+            if !is_allowed(name, path) {
                 found.push(Finding::new(line, format!("a protocol imports `{path}`")));
             }
         }
@@ -314,19 +295,6 @@ pub fn protocol_imports(place: &str, text: &str) -> Vec<Finding> {
                 found.push(Finding::new(line, format!("a protocol imports its lab's `{path}`")));
             }
         }
-    }
-    found
-}
-
-/// Finds imports of other protocols in `lockstep-protocols`. Only the locks stand on Raft, and only
-/// the whole system on the crate's other protocols. `place` is the file's path below
-/// `core/protocols/src`.
-#[must_use]
-pub fn imports_between_protocols(place: &str, text: &str) -> Vec<Finding> {
-    let module = module_of(place);
-    let mut found = imports_of_others(place, text, |_| module == "system");
-    if module != "locks" {
-        found.extend(words(text, &["lockstep_raft"]));
     }
     found
 }
@@ -414,7 +382,6 @@ pub fn may_name_labs(place: &str) -> bool {
     LABS.into_iter().chain([OTHER_FOLDERS]).any(is_own)
         || REGISTRIES.iter().any(is_register)
         || stem.ends_with("tests")
-        || place.starts_with("core/src/test_support/")
 }
 
 /// Names in code, before its tests, of which a lab's name is a part: `LockTable` or `cache_view`.
@@ -532,7 +499,6 @@ mod tests {
     #[test]
     fn imports_go_down_only() {
         let check = |place, text| lines(&imports_upwards(place, text));
-        assert_eq!(check("raft/log.rs", "use crate::sim::digest::Digest;\n"), [0; 0]);
         assert_eq!(check("raft/log.rs", "use crate::raft::bug::Bug;\n"), [0; 0]);
         assert_eq!(check("raft/log.rs", "//! [`x`](crate::check::raft)\n"), [0; 0]);
         assert_eq!(check("raft/log.rs", "use a;\nuse crate::check::raft::RaftCheck;\n"), [2]);
@@ -542,37 +508,31 @@ mod tests {
         assert_eq!(check("raft/log.rs", "use crate::{check, sim};\n"), [1]);
         assert_eq!(check("lab/session.rs", "use crate::labs::raft::PART;\n"), [1]);
         assert_eq!(check("lab/query.rs", "use crate::analysis::condition::Fact;\n"), [1]);
-        assert_eq!(check("registry/mod.rs", "use crate::labs::raft::PART;\n"), [0; 0]);
-        assert_eq!(check("bench.rs", "use crate::scenario::Scenario;\n"), [0; 0]);
-        assert_eq!(check("test_support/lab.rs", "use crate::bench::config;\n"), [0; 0]);
-        assert_eq!(check("bench.rs", "use crate::test_support::lab::Rng;\n"), [1]);
+        assert_eq!(check("registry/mod.rs", "use crate::lab::Names;\n"), [0; 0]);
         assert_eq!(check("nowhere/mod.rs", ""), [1]);
     }
 
     #[test]
-    fn the_protocols_of_the_crate_import_only_what_they_stand_on() {
-        let check = |place, text| lines(&imports_between_protocols(place, text));
-        let text = "use crate::cache::home;\nuse crate::queue::ring;\nuse lockstep_raft::log;\n";
-        assert_eq!(check("cache/node.rs", text), [2, 3]);
-        assert_eq!(check("locks/table.rs", text), [1, 2]);
-        assert_eq!(check("system/till.rs", text), [3]);
-    }
-
-    #[test]
-    fn a_protocol_imports_the_kernel_and_what_it_stands_on() {
+    fn a_protocol_imports_the_kernel_and_other_protocols() {
         let check = |place, text| lines(&protocol_imports(place, text));
-        let text = "use crate::sim::time::Moment;\nuse crate::raft::log::Log;\n";
-        assert_eq!(check("paxos/protocol/leader.rs", text), [0; 0]);
-        assert_eq!(check("commit/protocol/client.rs", text), [2]);
-        assert_eq!(check("commit/checks/mod.rs", text), [0; 0]);
-        let text =
-            "use crate::labs::paxos::protocol::synod;\nuse crate::labs::paxos::checks::Checks;\n";
-        assert_eq!(check("paxos/protocol/mod.rs", text), [2]);
-        assert_eq!(check("commit/protocol/client.rs", text), [2]);
-        assert_eq!(check("pbft/protocol/mod.rs", text), [1, 2]);
-        let text = "use super::{Bug, Timer};\nuse super::checks::Checks;\n";
-        assert_eq!(check("example/protocol.rs", text), [2]);
-        assert_eq!(check("example/protocol/server.rs", text), [0; 0]);
+        let text = "use lockstep_kernel::time::Moment;
+use lockstep_framework::lab::Session;
+";
+        assert_eq!(check("paxos/src/protocol/leader.rs", text), [2]);
+        assert_eq!(check("commit/src/checks/mod.rs", text), [0; 0]);
+        let text = "use lockstep_paxos::protocol::synod;
+use lockstep_paxos::checks::Checks;
+";
+        assert_eq!(check("commit/src/protocol/client.rs", text), [2]);
+        let text = "use crate::protocol::synod;
+use crate::checks::Checks;
+";
+        assert_eq!(check("paxos/src/protocol/mod.rs", text), [2]);
+        let text = "use super::{Bug, Timer};
+use super::checks::Checks;
+";
+        assert_eq!(check("example/src/protocol.rs", text), [2]);
+        assert_eq!(check("example/src/protocol/server.rs", text), [0; 0]);
     }
 
     #[test]
@@ -605,13 +565,15 @@ mod tests {
     #[test]
     fn labs_are_named_in_their_rooms_and_in_registers() {
         for place in
-            ["core/src/labs/locks/view.rs", "web/src/labs/cache/view.rs", "web/src/main.rs"]
+            ["core/labs/locks/src/view.rs", "web/src/labs/cache/view.rs", "web/src/main.rs"]
         {
             assert!(may_name_labs(place), "{place}");
         }
-        assert!(may_name_labs("core/src/registry/facts.rs"));
-        assert!(may_name_labs("core/src/test_support/labs.rs"));
-        assert!(!may_name_labs("core/src/lab/session.rs") && !may_name_labs("web/src/mainly.rs"));
+        assert!(may_name_labs("core/scenario/src/link/fields.rs"));
+        assert!(
+            !may_name_labs("core/framework/src/lab/session.rs")
+                && !may_name_labs("web/src/mainly.rs")
+        );
         let text = "let table: LockTable = 1; // locks\nlet clock = \"lock\";\nview.locks();\n";
         assert_eq!(lines(&names_of_labs(text)), [1, 3]);
         assert_eq!(lines(&names_of_labs("x(\"a\n  lock\", lock_it)\nlet cache;\n")), [2, 3]);

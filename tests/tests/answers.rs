@@ -10,7 +10,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 /// Reads a scenario of `cases/answers`.
 pub(crate) fn case(name: &str) -> Scenario {

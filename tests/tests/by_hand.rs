@@ -10,7 +10,7 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::{NodeId, TimerKind};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 
 use crate::taps::{FIGURE_8, play};
 

@@ -13,8 +13,8 @@ use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
+use lockstep_test_kit::sample;
 use lockstep_tests::faults::stormy;
-use lockstep_tests::sample;
 
 fn played(story: Story) -> Session {
     let scenario = story.scenario();

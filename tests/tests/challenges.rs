@@ -14,7 +14,7 @@ use lockstep_core::labs::code::search::{DEFAULT_RUNS, Failure, attempt, attempt_
 use lockstep_core::labs::code::{Challenge, Check, Finding, MANIFEST, Part};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::process::NodeId;
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 use lockstep_words::English;
 use serde::Deserialize;
 

@@ -6,7 +6,7 @@ use lockstep_core::labs::code::{Challenge, Finding, Picture};
 use lockstep_core::marking::{CodeTest, code_hand_in};
 use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::exercise::HandIn;
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;

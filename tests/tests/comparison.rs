@@ -18,7 +18,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 /// The stories, in teaching order.
 const STORIES: [&str; 3] = ["crashes-and-a-liar", "slow-leader", "partition"];

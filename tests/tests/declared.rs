@@ -14,7 +14,7 @@ use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Scenario, result_json};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 use serde_json::json;
 
 /// The keys that a trace event shares its JSON object with.

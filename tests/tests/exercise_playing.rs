@@ -8,7 +8,7 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::goal::Replay;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 
 use crate::exercise_class::{Case, Student};
 use crate::exercise_solving::{self as rules, Attempts};

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 
 use lockstep_core::exercise::recipe::{Count, Recipe};
 use lockstep_core::exercise::{Attempt, BuiltIn};
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 
 use crate::exercise_class::{Case, Student};
 use crate::exercise_playing::{check_as_played, class_size};

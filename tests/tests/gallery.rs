@@ -14,8 +14,7 @@ use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::store::Answer;
 use lockstep_core::registry::numbered::AnyBug;
 use lockstep_core::scenario::gallery::{self, Section, Story};
-use lockstep_core::scenario::story;
-use lockstep_core::scenario::{Cursor, Scenario};
+use lockstep_core::scenario::{Cursor, Scenario, story};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
 use lockstep_tests::cluster::raft_check;
@@ -336,15 +335,6 @@ fn what_has_happened_names_its_report_and_tells_what_would_have_helped() {
             assert!(captions.iter().any(|caption| caption.branch == branch), "{incident:?}");
         }
     }
-}
-
-#[test]
-fn the_story_of_each_bug_is_named_after_it() {
-    let is_broken =
-        |it: &Story| matches!(it.section(), Section::BrokenRules | Section::BrokenOf(_));
-    let mut broken = Vec::from_iter(Story::ALL.into_iter().filter(is_broken).map(Story::bug));
-    broken.sort();
-    assert_eq!(broken, Vec::from_iter(AnyBug::all().map(Some)));
 }
 
 #[test]

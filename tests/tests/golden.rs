@@ -14,15 +14,14 @@ use std::path::{Path, PathBuf};
 
 use lockstep_core::lab::{Choice, Session};
 use lockstep_core::raft::store::Operation;
-use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::export::golden::{self, DASHES};
 use lockstep_core::scenario::export::{Export, Format};
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::story;
+use lockstep_core::scenario::{Scenario, story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 use similar::TextDiff;
 

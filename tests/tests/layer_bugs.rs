@@ -4,7 +4,7 @@ use lockstep_core::lab::Lab;
 use lockstep_core::lab::faults::{RandomOptions, draw, draw_with_rush};
 use lockstep_core::lab::numbered::AnyBug;
 use lockstep_framework::test_support::lab::drawn_config;
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 
 /// Lists each lab with each bug that it takes from another lab.
 fn demands() -> impl Iterator<Item = RandomOptions> {

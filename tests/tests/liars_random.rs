@@ -9,8 +9,8 @@ use lockstep_core::lab::{Choice, EventKind, Lab, Session};
 use lockstep_core::scenario::export::{Export, Format};
 use lockstep_core::scenario::{Scenario, result_json};
 use lockstep_core::sim::run::Goal;
+use lockstep_test_kit::sample::is_long_sample;
 use lockstep_tests::faults::played;
-use lockstep_tests::sample::is_long_sample;
 
 /// The labs that tolerate no liar.
 const LABS: [Lab; 2] = [Lab::Raft, Lab::Paxos];

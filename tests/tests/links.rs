@@ -4,11 +4,10 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lockstep_core::lab::Session;
-use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::story;
+use lockstep_core::scenario::{Scenario, story};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 use lockstep_tests::scenarios::{cases, choice, played, scenario, short_scenario};
 use proptest::prelude::*;
 use proptest::sample::Index;

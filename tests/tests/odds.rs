@@ -13,7 +13,7 @@ use lockstep_core::scenario::{Answer, Scenario, story};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 /// Three servers, and a write at one second.
 const ONE_WRITE: &str = r#"{ "lockstep": 1, "lab": "raft", "until": "3s",

@@ -12,7 +12,7 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 
 /// The end of the calm start, in seconds.
 const CALM_S: u64 = 14;

@@ -6,7 +6,7 @@ use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{MILLISECOND_US, Moment};
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 /// A leader that is cut off from its followers, and has taken a write.
 const ALONE: &str = "{ at: '1ms', timeout: 'n1' },

@@ -12,7 +12,7 @@ use lockstep_core::sim::place::{CITIES, PlaceAction};
 use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 fn seeds() -> u64 {
     std::env::var("LOCKSTEP_SEEDS").map_or(sample::runs(12), |seeds| seeds.parse().unwrap())

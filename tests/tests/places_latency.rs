@@ -8,13 +8,12 @@ use lockstep_core::analysis::write_path::{LegKind, WritePath};
 use lockstep_core::lab::view::OutcomeView;
 use lockstep_core::lab::{Lab, LabConfig, NodeName, Session};
 use lockstep_core::raft::store::Operation;
-use lockstep_core::scenario::Scenario;
-use lockstep_core::scenario::story;
+use lockstep_core::scenario::{Scenario, story};
 use lockstep_core::sim::place::CITIES;
 use lockstep_core::sim::random::RandomStream;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 use crate::places::dealt;
 

@@ -11,7 +11,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::digest::Digest;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::words::English;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 fn deal(kind: Kind, seed: u64) -> Deal {
     Address { kind, seed }.deal(None, English)

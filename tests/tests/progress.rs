@@ -11,7 +11,7 @@ use lockstep_core::sim::disk::DiskSpeed;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 use serde_json::Value;
 
 /// Lists the progress checks that hold.

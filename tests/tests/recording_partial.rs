@@ -3,7 +3,7 @@
 
 use lockstep_core::recording::read::Options;
 use lockstep_core::recording::{Begin, Cause, Check, EventKind, Recording};
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 use lockstep_tests::scenarios::cases;
 use proptest::prelude::*;
 

@@ -271,7 +271,7 @@ mod long {
         let mut failing = 0;
         for story in Story::ALL {
             // Only Raft has all checks of a trace. The other labs are sampled.
-            let is_sampled = lockstep_tests::sample::has(story, 4);
+            let is_sampled = lockstep_test_kit::sample::has(story, 4);
             // The leaders of two Raft groups must not read as rivals.
             let has_groups = story.scenario().config.groups() > 1;
             if story.section().lab() == lockstep_core::lab::Lab::Raft || is_sampled || has_groups {

@@ -7,7 +7,7 @@ use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 use crate::answers::case;
 

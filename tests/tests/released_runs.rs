@@ -10,7 +10,7 @@ use lockstep_core::sim::random::mix;
 use lockstep_core::sim::rules::EngineVersion;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::Moment;
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 
 /// A link of engine 1. It expects two checks to fail that are void since engine 2.
 const HAND_LOST_MESSAGE: &str = include_str!("../cases/released/hand-lost-message.txt");

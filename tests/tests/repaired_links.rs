@@ -3,8 +3,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lockstep_core::scenario::gallery::Story;
-use lockstep_core::scenario::story;
-use lockstep_core::scenario::{InputError, Scenario};
+use lockstep_core::scenario::{InputError, Scenario, story};
 use lockstep_core::sim::digest::Digest;
 use lockstep_tests::scenarios::{cases, played};
 use proptest::prelude::*;
@@ -70,7 +69,7 @@ fn damaged(link: &str) -> Vec<String> {
 
 #[test]
 fn a_link_opens_whatever_programs_did_to_it() {
-    for story in Story::ALL.into_iter().filter(|story| lockstep_tests::sample::has(*story, 7)) {
+    for story in Story::ALL.into_iter().filter(|story| lockstep_test_kit::sample::has(*story, 7)) {
         let scenario = story.scenario();
         for text in damaged(&scenario.encode()) {
             assert_eq!(Scenario::decode(&text).as_ref(), Ok(&scenario), "{text}");

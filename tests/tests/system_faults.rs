@@ -10,8 +10,8 @@ use lockstep_core::lab::numbered::AnyBug;
 use lockstep_core::labs::system::checks::ShopCheck;
 use lockstep_core::labs::system::protocol::rules::Bug;
 use lockstep_core::scenario::Scenario;
+use lockstep_test_kit::sample;
 use lockstep_tests::faults::{comes_again, detected, played, shrinks, stays_fixed};
-use lockstep_tests::sample;
 
 const SOUND: RandomOptions = RandomOptions { lab: Lab::System, wild: false, bug: None };
 

@@ -13,8 +13,8 @@ use lockstep_core::labs::system::protocol::rules::Bug;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
+use lockstep_test_kit::sample::is_long_sample;
 use lockstep_tests::faults::detected;
-use lockstep_tests::sample::is_long_sample;
 
 /// A rush from 1 s to 5 s, in the configuration of the preset.
 const RUSH: &str = include_str!("../../docs/examples/rush.json");

@@ -1,13 +1,14 @@
 //! Walks the source of the whole repository and asserts the house's rules; what exactly is looked
 //! for, and the tests of the looking, are in `lockstep_tests::tidy`.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use lockstep_tests::tidy::{
-    BROWSER_CRATES, FORBIDDEN_IN_CORE, Finding, LABS, OTHER_FOLDERS, REGISTRIES,
-    imports_between_protocols, imports_upwards, left_behind, may_name_labs, missing_opening,
-    names_of_labs, page_imports_upwards, protocol_imports, unit_tests, wide_lines, words,
+    BROWSER_CRATES, FORBIDDEN_IN_CORE, Finding, LABS, OTHER_FOLDERS, REGISTRIES, imports_upwards,
+    left_behind, may_name_labs, missing_opening, names_of_labs, page_imports_upwards,
+    protocol_imports, unit_tests, wide_lines, words,
 };
 
 /// Where a forbidden word must stand: the file, the word, and why.
@@ -93,33 +94,50 @@ fn the_core_has_no_clock_no_io_no_floats_and_no_unordered_collections() {
 }
 
 #[test]
-fn the_core_has_no_unit_tests() {
-    // The command line has `test = false` too.
-    assert_tidy(|place| place.starts_with("core/src/"), |_, text| unit_tests(text));
-}
-
-#[test]
-fn imports_of_the_core_go_one_way() {
-    let modules = |place: &str| {
-        place.starts_with("core/src/") && in_core(place) && place != "core/src/lib.rs"
+fn a_crate_that_is_never_built_as_a_test_has_no_unit_tests() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("tests are in the root");
+    let is_untested = |place: &str| {
+        let manifest = |(folder, _)| fs::read_to_string(root.join(folder).join("Cargo.toml")).ok();
+        place.split_once("/src/").and_then(manifest).is_some_and(|it| {
+            it.contains(
+                "[lib]
+test = false",
+            )
+        })
     };
-    assert_tidy(modules, |place, text| {
-        imports_upwards(place.strip_prefix("core/src/").unwrap_or(place), text)
-    });
+    assert_tidy(
+        |place| place.starts_with("core/") && is_untested(place),
+        |_, text| unit_tests(text),
+    );
 }
 
 #[test]
-fn protocols_import_only_the_kernel_and_what_they_stand_on() {
-    let labs = "core/src/labs/";
+fn imports_of_the_framework_go_one_way() {
+    let modules = "core/framework/src/";
+    assert_tidy(
+        |place| place.starts_with(modules) && !place.ends_with("/lib.rs"),
+        |place, text| imports_upwards(&place[modules.len()..], text),
+    );
+}
+
+#[test]
+fn protocols_import_only_the_kernel_and_other_protocols() {
+    let labs = "core/labs/";
     assert_tidy(
         |place| place.starts_with(labs),
         |place, text| protocol_imports(&place[labs.len()..], text),
     );
-    let protocols = "core/labs/src/";
-    assert_tidy(
-        |place| place.starts_with(protocols) && !place.ends_with("/lib.rs"),
-        |place, text| imports_between_protocols(&place[protocols.len()..], text),
-    );
+}
+
+#[test]
+fn no_crate_of_the_core_is_too_large() {
+    let mut lines = BTreeMap::<String, usize>::new();
+    for (place, text) in sources().into_iter().filter(|(place, _)| place.starts_with("core/")) {
+        if let Some((folder, _)) = place.split_once("/src/") {
+            *lines.entry(folder.to_owned()).or_default() += text.lines().count();
+        }
+    }
+    assert!(lines.len() > 20 && lines.values().all(|lines| *lines <= 35_000), "{lines:?}");
 }
 
 /// The page's folders; the crate's root, its programs and tests may use all of them.
@@ -153,7 +171,7 @@ fn nothing_but_the_registers_names_a_lab() {
     let shared = |place: &str| {
         let is_source =
             in_core(place) || place.starts_with("core/src/") || place.starts_with("web/src/");
-        is_source && place != "core/labs/src/lib.rs" && !may_name_labs(place)
+        is_source && !may_name_labs(place)
     };
     assert_tidy(shared, |_, text| names_of_labs(text));
 }

@@ -1,5 +1,4 @@
-//! Each planted bug, of any protocol, is detected by a named check in a small story of the gallery,
-//! and the same run without the bug passes.
+//! The stories of planted bugs, across the labs. Each lab's own tests play those of its bugs.
 
 use lockstep_core::check::{Check, Kind, Verdict};
 use lockstep_core::lab::linearizability::BUDGET;
@@ -12,6 +11,7 @@ use lockstep_core::scenario::gallery::{Section, Story};
 use lockstep_core::scenario::{Expected, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
+use lockstep_test_kit::bugs::{expected, failing, played};
 use serde_json::Value;
 
 /// The longest of these stories, in microseconds: what is never answered takes as long as a check
@@ -29,69 +29,15 @@ fn told() -> impl Iterator<Item = (AnyBug, Scenario)> {
     })
 }
 
-/// The same scenario without bugs.
-fn fixed(scenario: &Scenario) -> Scenario {
-    let mut file: Value = serde_json::from_str(&scenario.to_json()).expect("it is JSON");
-    let config = file["config"].as_object_mut().expect("it has one");
-    assert!(config.remove("bugs").is_some());
-    Scenario::from_json(&file.to_string()).expect("it is right without them")
-}
-
-fn played(scenario: &Scenario) -> Session {
-    let mut session = scenario.open();
-    session.go(Goal::Moment(scenario.end()));
-    session
-}
-
-/// What every check says of a run, that of the clients' history included.
-fn verdicts(session: &Session) -> Vec<CheckReport> {
-    session.verdicts(BUDGET)
-}
-
-fn failing(session: &Session) -> Vec<Check> {
-    let fails = |report: &CheckReport| matches!(report.verdict, Verdict::Fails(_));
-    let mut checks: Vec<Check> =
-        verdicts(session).into_iter().filter(fails).map(|report| report.check).collect();
-    checks.sort_by_key(|check| check.number());
-    checks
-}
-
-/// The checks that a story expects to fail.
-fn expected(scenario: &Scenario) -> Vec<Check> {
-    let fails = |(_, expected): &&(Check, Expected)| *expected == Expected::Fails;
-    scenario.expect.iter().filter(fails).map(|(check, _)| *check).collect()
-}
-
 #[test]
 fn every_bug_is_told_of_in_its_order_and_each_story_plants_its_own() {
     assert!(told().map(|(bug, _)| bug).eq(AnyBug::all()));
     for (bug, scenario) in told() {
         assert!(scenario.config.all_bugs().eq([bug]), "{bug:?}");
+        assert_eq!(Story::of_bug(bug).bug(), Some(bug), "its story is named after it");
     }
     let sections: Vec<Section> = Story::ALL.into_iter().map(Story::section).collect();
     assert!(sections.is_sorted_by_key(|one| Section::ALL.iter().position(|two| two == one)));
-}
-
-#[test]
-fn each_bug_is_detected_by_the_checks_that_its_story_names_and_by_no_other() {
-    for (bug, scenario) in told() {
-        let expected = expected(&scenario);
-        assert!(!expected.is_empty(), "{bug:?}: a story names the check that detects it");
-        assert_eq!(failing(&played(&scenario)), expected, "with {bug:?}");
-    }
-}
-
-#[test]
-fn without_the_bug_the_same_run_is_clean_and_the_check_had_something_to_judge() {
-    for (bug, scenario) in told() {
-        let named = expected(&scenario);
-        let session = played(&fixed(&scenario));
-        assert!(failing(&session).is_empty(), "without {bug:?}: {:?}", failing(&session));
-        for report in verdicts(&session) {
-            let holds = report.verdict == Verdict::Holds;
-            assert!(holds || !named.contains(&report.check), "{bug:?}: {report:?}");
-        }
-    }
 }
 
 #[test]

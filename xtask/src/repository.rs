@@ -95,17 +95,31 @@ fn pull_requests_are_tested_with_a_cache_and_webkit_and_publish_nothing() {
 #[test]
 fn the_crates_below_the_core_have_its_level_of_optimisation_wherever_it_is_optimised() {
     let manifest = read("Cargo.toml");
+    let folders = fs::read_dir(root().join("core/labs")).unwrap();
+    let labs =
+        folders.map(|it| it.unwrap().file_name().display().to_string().replace("raft", "raft-lab"));
+    let labs = Vec::from_iter(labs);
     for profile in ["release", "cli", "page", "dev"] {
         let header = format!("profile.{profile}.package]");
         let table = manifest.split("\n[").find(|it| it.starts_with(&header)).expect(profile);
-        let level = |name| {
+        let level = |name: &str| {
             let (_, rest) = table.split_once(&format!("lockstep-{name} = {{ opt-level = "))?;
             rest.split([' ', ',']).next()
         };
         assert!(level("core").is_some(), "{profile}");
         // The tests read few logs.
         let logs = ["logs"].into_iter().filter(|_| profile != "dev");
-        for name in ["kernel", "raft", "protocols", "histories"].into_iter().chain(logs) {
+        let names = [
+            "kernel",
+            "raft",
+            "histories",
+            "framework",
+            "scenario",
+            "course",
+            "experiments",
+            "marking",
+        ];
+        for name in names.into_iter().chain(logs).chain(labs.iter().map(String::as_str)) {
             assert_eq!(level(name), level("core"), "{name} in {profile}");
         }
     }

@@ -3,10 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use lockstep_test_kit::sample::is_long_sample;
 use regex::Regex;
 
 use super::shell::shell;
-use crate::sample::is_long_sample;
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")

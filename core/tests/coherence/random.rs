@@ -3,10 +3,10 @@
 
 use lockstep_core::check::coherence::{Memory, MemoryAction, MemoryAnswer, Shape};
 use lockstep_core::check::linearizability::{Model, Operation};
+use lockstep_test_kit::rng::Rng;
 
 use super::naive::{has_order, has_order_without};
 use super::{is_coherent, violation};
-use crate::rng::Rng;
 
 /// What is drawn.
 #[derive(Clone, Copy)]

@@ -1,11 +1,11 @@
 //! The checker and its naive twin agree on thousands of small histories of each object.
 
 use lockstep_core::check::linearizability::{Bag, Kv, Mutex, Operation, Queue, Register};
+use lockstep_test_kit::sample;
 
 use crate::linearizability::naive::has_order;
 use crate::linearizability::random::{Rng, Sampled, alter, real};
 use crate::linearizability::{is_linearizable, open};
-use crate::sample;
 
 const HISTORIES: u64 = 6_000;
 

@@ -9,7 +9,7 @@ use lockstep_core::check::linearizability::model::{
 use lockstep_core::check::linearizability::{Bag, Kv, Model, Mutex, Operation, Queue, Register};
 use lockstep_core::raft::store::Text;
 
-pub(crate) use crate::rng::Rng;
+pub(crate) use lockstep_test_kit::rng::Rng;
 
 fn text(rng: &mut Rng, sides: u64) -> Text {
     rng.below(sides).to_string().into()

@@ -7,10 +7,11 @@ use lockstep_core::raft::log::Index;
 use lockstep_core::raft::quorum::{self, VoteResult};
 use lockstep_core::sim::node_set::NodeSet;
 use lockstep_core::sim::process::NodeId;
+use lockstep_test_kit::rng::Rng;
 
 use crate::membership::naive::{self, Members, Nodes};
-use crate::rng::Rng;
 
+#[easy_ext::ext]
 impl Rng {
     fn node(&mut self, among: u64) -> NodeId {
         NodeId(u8::try_from(self.below(among)).expect("few nodes"))

@@ -12,9 +12,9 @@ use std::thread;
 use lockstep_core::scenario::Scenario;
 use lockstep_core::sim::random::RandomStream;
 use lockstep_core::tuning::DEFAULT_STEPS;
+use lockstep_test_kit::sample::is_long_sample;
 
 use super::{advised, oracle, search};
-use crate::sample::is_long_sample;
 
 const PLACES: [&str; 5] = ["jakarta", "singapore", "tokyo", "amsterdam", "virginia"];
 const TIMEOUTS: [&str; 4] = [

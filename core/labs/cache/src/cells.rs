@@ -6,7 +6,7 @@
 //! result with `cells.bin`, which the page includes. To regenerate the file, run:
 //!
 //! ```text
-//! LOCKSTEP_REGENERATE=1 cargo test --test all cache_cells::
+//! LOCKSTEP_REGENERATE=1 cargo test --test cache cells::
 //! ```
 //!
 //! The tables of two variants differ in only a few cells. One example serves all variants that do

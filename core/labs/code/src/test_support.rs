@@ -1,4 +1,4 @@
-//! Private items, for the tests in `core/tests`.
+//! Private items, for the lab's tests.
 
 use lockstep_kernel::digest::Digest;
 

@@ -2,7 +2,7 @@
 //!
 //! Raft requires *broadcastTime ≪ electionTimeout ≪ MTBF* (§5.6), where the broadcast time is a
 //! round trip to all servers, including their disk writes. The thresholds here come from
-//! experiments: `tests/tests/advice.rs` runs clusters on both sides of each.
+//! experiments: `core/labs/raft/tests/advice.rs` runs clusters on both sides of each.
 //!
 //! All arithmetic uses integers. It uses mean delays where a single slow message does no harm.
 

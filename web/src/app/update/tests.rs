@@ -88,14 +88,14 @@ impl Random {
 
 /// Returns the seeds of a short sample, or of a long one under `LOCKSTEP_ALL`.
 pub(crate) fn seeds(short: u64, long: u64) -> Range<u64> {
-    0..if lockstep_tests::sample::is_long_sample() { long } else { short }
+    0..if lockstep_test_kit::sample::is_long_sample() { long } else { short }
 }
 
 /// Returns the sampled stories and the first of each lab, or all stories under `LOCKSTEP_ALL`.
 pub(crate) fn sampled_stories() -> impl Iterator<Item = Story> {
     Story::ALL.into_iter().filter(|story| {
         let first = Story::of_lab(story.section().lab()).next();
-        first == Some(*story) || lockstep_tests::sample::has(*story, 4)
+        first == Some(*story) || lockstep_test_kit::sample::has(*story, 4)
     })
 }
 

@@ -77,7 +77,7 @@ fn check(screen: Screen) {
     let exercises: Vec<_> =
         BuiltIn::all().filter(|it| pattern.is_match(&format!("exercise-{}", it.name))).collect();
     assert!(stories.len() + labs.len() + exercises.len() > 0, "nothing has such a name");
-    let languages = if lockstep_tests::sample::is_long_sample() {
+    let languages = if lockstep_test_kit::sample::is_long_sample() {
         Language::all()
     } else {
         vec![Language::ENGLISH]

@@ -9,7 +9,7 @@ use lockstep_core::lab::{EventKind, Lab, TraceEvent};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::run::Goal;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 use crate::app::features::interventions::{deed, touch, update, verbs};
 use crate::app::model::Model;

@@ -410,7 +410,7 @@ mod tests {
             let queue = Names { producers: 4, keeper: true, ledger: true, ..Names::default() };
             let casts = [(3, 1, Names::default()), (9, 4, Names::default()), (9, 8, queue)];
             // A short sample has every third list of places, and other ones in the next room.
-            let stride = if lockstep_tests::sample::is_long_sample() { 1 } else { 3 };
+            let stride = if lockstep_test_kit::sample::is_long_sample() { 1 } else { 3 };
             for (index, room) in Room::samples().enumerate() {
                 let zones = ["us-east-1a", "us-east-1b", "frankfurt", "paris"].map(Place::named);
                 let few = [&cities[..1], &cities[..2], &cities[3..]];

@@ -3,7 +3,7 @@
 use lockstep_core::lab::Lab;
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::story;
-use lockstep_tests::sample::is_long_sample;
+use lockstep_test_kit::sample::is_long_sample;
 
 use crate::app::action::{Action, Open, Page};
 use crate::app::effect::Effect;

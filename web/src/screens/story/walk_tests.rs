@@ -8,7 +8,7 @@ use lockstep_core::scenario::gallery::Story;
 use lockstep_core::scenario::{Caption, caption_answer};
 use lockstep_core::sim::process::NodeId;
 use lockstep_core::sim::random::RandomStream;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 
 use crate::app::action::{Action, Open};
 use crate::app::model::Model;

@@ -6,7 +6,7 @@
 use lockstep_core::lab::{Event, EventKind, Lab};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::network::MessageId;
-use lockstep_tests::sample;
+use lockstep_test_kit::sample;
 use regex::Regex;
 use yew::Callback;
 

@@ -152,8 +152,8 @@ mod long {
     use std::collections::BTreeSet;
 
     use lockstep_core::lab::faults::{RandomOptions, draw};
+    use lockstep_test_kit::sample;
     use lockstep_tests::faults::played;
-    use lockstep_tests::sample;
 
     use super::*;
 

@@ -1,0 +1,3 @@
+//! The lab's tests. They are one program, because each program links the framework again.
+
+mod checks;
