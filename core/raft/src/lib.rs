@@ -35,7 +35,7 @@
 //! assert_eq!(world.nodes().iter().filter(|node| node.process.is_leader()).count(), 1);
 //! ```
 //!
-//! To run servers and clients together, use `raft::Participant` of the crate `lockstep-core`. That
+//! To run servers and clients together, use `raft::ClusterNode` of `lockstep-framework`. That
 //! crate also has Raft's checks, stories and fault injection.
 //!
 //! # Modules

@@ -1,7 +1,28 @@
 //! The cache lab: nodes with caches, kept coherent by homes or by a bus.
 //!
-//! This folder has the lab's `protocol`, its `checks`, its `stories`, and the glue that connects
-//! them to the lab framework (the other modules).
+//! A line has one writer, or any number of readers. Its home or the bus puts all requests for it in
+//! one order. A cache may write only once every other copy is invalid, and a later reader gets the
+//! data from that owner. So each read returns the latest write.
+//!
+//! # Example
+//!
+//! n2 reads what n1 has written into its own cache.
+//!
+//! ```
+//! use lockstep_kernel::run::Goal;
+//! use lockstep_scenario::Scenario;
+//!
+//! lockstep_cache::install();
+//! let scenario = Scenario::from_json(
+//!     "{ lockstep: 1, lab: 'cache', until: '1s',
+//!        choices: [{ at: '10ms', client: 'n1', write: ['x', 7] },
+//!                  { at: '200ms', client: 'n2', read: 'x' }] }",
+//! )?;
+//! let mut session = scenario.open();
+//! session.go(Goal::Moment(scenario.end()));
+//! assert_eq!(session.answer("copy n2 x"), "7");
+//! # Ok::<(), lockstep_scenario::InputError>(())
+//! ```
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

@@ -1,5 +1,29 @@
 //! The commit lab: a transfer between accounts on several machines happens at all of them or at
 //! none. `docs/labs/commit.md` describes it, with the source of each bug.
+//!
+//! A participant writes its yes to disk before it votes, and from then on may neither commit nor
+//! abort alone. The coordinator writes commit only after every yes. So there is one decision, and
+//! every participant can obey it after any crash. The price is that a participant in doubt must
+//! wait.
+//!
+//! # Example
+//!
+//! One account pays into the others.
+//!
+//! ```
+//! use lockstep_kernel::run::Goal;
+//! use lockstep_scenario::Scenario;
+//!
+//! lockstep_commit::install();
+//! let scenario = Scenario::from_json(
+//!     "{ lockstep: 1, lab: 'commit', until: '1s',
+//!        choices: [{ at: '10ms', client: 'c1', spread: { from: 'n1', amount: 30 } }] }",
+//! )?;
+//! let mut session = scenario.open();
+//! session.go(Goal::Moment(scenario.end()));
+//! assert_eq!(session.answer("told 1"), "committed");
+//! # Ok::<(), lockstep_scenario::InputError>(())
+//! ```
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

@@ -2,8 +2,32 @@
 //! vault (a fenced store) that the locks protect; and, if the table is split over two clusters, a
 //! collector.
 //!
-//! This folder has the lab's `protocol`, its `checks`, its `stories`, and the glue that connects
-//! them to the lab framework (the other modules).
+//! Every server builds the same table from Raft's log, so no two of them grant conflicting locks. A
+//! lease frees the locks of a client that has died. That client may only be paused, so each grant
+//! has a token that grows, and the vault refuses a stale one. Clients that wait for each other form
+//! a cycle, which the table finds and breaks.
+//!
+//! # Example
+//!
+//! Two clients lock in opposite orders, and the younger is aborted.
+//!
+//! ```
+//! use lockstep_kernel::run::Goal;
+//! use lockstep_scenario::Scenario;
+//!
+//! lockstep_locks::install();
+//! let scenario = Scenario::from_json(
+//!     "{ lockstep: 1, lab: 'locks', until: '600ms',
+//!        config: { servers: 3, clients: 2, resources: ['a', 'b'] },
+//!        choices: [{ at: '20ms', timeout: 'n1' },
+//!                  { at: '100ms', client: 'c1', run: 'lock a x; work 60ms; lock b x' },
+//!                  { at: '110ms', client: 'c2', run: 'lock b x; work 60ms; lock a x' }] }",
+//! )?;
+//! let mut session = scenario.open();
+//! session.go(Goal::Moment(scenario.end()));
+//! assert_eq!(session.answer("victim"), "c2");
+//! # Ok::<(), lockstep_scenario::InputError>(())
+//! ```
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

@@ -1,4 +1,29 @@
 //! The Paxos lab: single decree and Multi-Paxos, with flexible quorums.
+//!
+//! A value is chosen once a quorum has voted for it in one ballot. Before it proposes, a server
+//! collects promises from a quorum, and adopts the highest vote that they report. Any two such
+//! quorums share a server, so every later ballot hears of a chosen value, and proposes it again.
+//!
+//! # Example
+//!
+//! n3 proposes Y after X is chosen, and learns X.
+//!
+//! ```
+//! use lockstep_kernel::run::Goal;
+//! use lockstep_scenario::Scenario;
+//!
+//! lockstep_paxos::install();
+//! let scenario = Scenario::from_json(
+//!     "{ lockstep: 1, lab: 'paxos', until: '1s',
+//!        choices: [{ at: '20ms', client: 'n1', propose: { value: 'X' } },
+//!                  { at: '300ms', crash: 'n1' },
+//!                  { at: '400ms', client: 'n3', propose: { value: 'Y' } }] }",
+//! )?;
+//! let mut session = scenario.open();
+//! session.go(Goal::Moment(scenario.end()));
+//! assert_eq!(session.answer("learned n3"), "X");
+//! # Ok::<(), lockstep_scenario::InputError>(())
+//! ```
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

@@ -1,4 +1,29 @@
 //! The PBFT lab: a replicated key-value store that survives servers which lie.
+//!
+//! Of 3f + 1 replicas, any two quorums of 2f + 1 share an honest one, which votes for only one
+//! request at each sequence number. So no two requests are prepared at one number in one view. A
+//! replica executes only once a quorum is prepared, so the quorum of any view change reports the
+//! request. A client believes f + 1 equal replies, since one of them is honest.
+//!
+//! # Example
+//!
+//! Three of four replicas serve a write.
+//!
+//! ```
+//! use lockstep_kernel::run::Goal;
+//! use lockstep_scenario::Scenario;
+//!
+//! lockstep_pbft::install();
+//! let scenario = Scenario::from_json(
+//!     "{ lockstep: 1, lab: 'pbft', until: '1s',
+//!        choices: [{ at: '10ms', crash: 'n4' },
+//!                  { at: '20ms', client: 'c1', put: ['x', '1'] }] }",
+//! )?;
+//! let mut session = scenario.open();
+//! session.go(Goal::Moment(scenario.end()));
+//! assert_eq!(session.answer("answered c1"), "yes");
+//! # Ok::<(), lockstep_scenario::InputError>(())
+//! ```
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

@@ -1,7 +1,32 @@
 //! The queue lab: brokers on a ring, producers that put messages, and consumers that process them.
 //!
-//! This folder has the lab's `protocol`, its `checks`, its `stories`, and the glue that connects
-//! them to the lab framework (the other modules).
+//! A put is confirmed only once enough brokers have it on disk. Its owner keeps the message until a
+//! consumer acknowledges it, and delivers it again when its visibility timeout expires. So no crash
+//! loses a confirmed message while one of those disks is left. The price is that a message may be
+//! processed twice.
+//!
+//! # Example
+//!
+//! A consumer crashes while it works, and the other one gets the message.
+//!
+//! ```
+//! use lockstep_kernel::run::Goal;
+//! use lockstep_scenario::Scenario;
+//!
+//! lockstep_queue::install();
+//! let scenario = Scenario::from_json(
+//!     "{ lockstep: 1, lab: 'queue', until: '3s',
+//!        config: { brokers: 1, consumers: 2, work: '200ms' },
+//!        choices: [{ at: '20ms', crash: 'c2' },
+//!                  { at: '100ms', client: 'p1', put: 'job' },
+//!                  { at: '200ms', crash: 'c1' },
+//!                  { at: '300ms', restart: 'c2' }] }",
+//! )?;
+//! let mut session = scenario.open();
+//! session.go(Goal::Moment(scenario.end()));
+//! assert_eq!(session.answer("deliveries p1-1"), "2");
+//! # Ok::<(), lockstep_scenario::InputError>(())
+//! ```
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

@@ -1,4 +1,30 @@
 //! The quorums lab: replication without a leader, from ABD to Dynamo.
+//!
+//! A write reaches W of N replicas, and a read asks R. If R + W > N, the two sets share a replica,
+//! so the read sees the newest finished write. The read then writes that version back before it
+//! answers, so no later read can return an older one. Each setting that gives up one of these rules
+//! gives up its guarantee.
+//!
+//! # Example
+//!
+//! A read finds a write, although a replica is down.
+//!
+//! ```
+//! use lockstep_kernel::run::Goal;
+//! use lockstep_scenario::Scenario;
+//!
+//! lockstep_quorums::install();
+//! let scenario = Scenario::from_json(
+//!     "{ lockstep: 1, lab: 'quorums', until: '2s',
+//!        choices: [{ at: '10ms', client: 'c1', put: ['x', 'A'] },
+//!                  { at: '300ms', crash: 'n3' },
+//!                  { at: '400ms', client: 'c1', get: 'x' }] }",
+//! )?;
+//! let mut session = scenario.open();
+//! session.go(Goal::Moment(scenario.end()));
+//! assert_eq!(session.answer("told c1"), "A");
+//! # Ok::<(), lockstep_scenario::InputError>(())
+//! ```
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

@@ -1,8 +1,10 @@
 //! The whole system: every machine runs Raft with the lock table, a broker, a cache with the home
 //! of some lines, and failure detectors. A [shop](crate::protocol) needs them all.
 //!
-//! This folder has the shop's `protocol` and `checks`, the lab's `stories`, and the glue that
-//! connects the layers to each other and to the lab framework (the other modules).
+//! An order holds its item's lock while it takes a piece, so no piece is sold twice. It then puts a
+//! message into the queue, which keeps it until a worker has shipped it. The store and the post
+//! each recognise a repeated order. Each layer survives the loss of one machine, and so the shop
+//! does.
 //!
 //! | | machines `n1`… | workers `w1`… | shops `c1`… | `store` | `post` |
 //! |---|---|---|---|---|---|
@@ -14,6 +16,27 @@
 //! Each *layer* is the code of its own lab, with that lab's configuration, checks and view. All
 //! labs number their nodes alike, so node *i* here is node *i* of each. Only homes, which share a
 //! machine with a cache, have numbers past all nodes.
+//!
+//! # Example
+//!
+//! An order is served while a machine is down.
+//!
+//! ```
+//! use lockstep_kernel::run::Goal;
+//! use lockstep_scenario::Scenario;
+//!
+//! lockstep_system::install();
+//! let scenario = Scenario::from_json(
+//!     "{ lockstep: 1, lab: 'system', until: '8s',
+//!        choices: [{ at: '1s', crash: 'n3' },
+//!                  { at: '4s', client: 'c1',
+//!                    run: 'lock pen x; ask price pen; write below 10; ask send' }] }",
+//! )?;
+//! let mut session = scenario.open();
+//! session.go(Goal::Moment(scenario.end()));
+//! assert_eq!(session.answer("served c1"), "yes");
+//! # Ok::<(), lockstep_scenario::InputError>(())
+//! ```
 
 #![deny(clippy::float_arithmetic, reason = "results must not depend on the platform")]
 

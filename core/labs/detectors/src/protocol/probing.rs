@@ -271,14 +271,9 @@ impl Membership {
         // The target has not answered a ping: ask other nodes to ping it, because only the link to
         // it may be at fault (SWIM §3.1).
         for helper in helpers {
+            let request = SwimMessage::PingRequest(number, target);
             // Rule: ask_helpers
-            self.send_with_gossip(
-                helper,
-                SwimMessage::PingRequest(number, target),
-                None,
-                setup,
-                kernel,
-            );
+            self.send_with_gossip(helper, request, None, setup, kernel);
         }
     }
 
