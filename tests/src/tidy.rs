@@ -101,11 +101,12 @@ pub const OTHER_FOLDERS: &[&str] = &["queue", "paxos", "commit", "pbft", "code",
 
 /// The registries: the only files and folders outside the labs' own that name labs.
 /// `docs/adding-a-lab.md` says what to write into each.
-pub const REGISTRIES: [&str; 14] = [
+pub const REGISTRIES: [&str; 15] = [
     "core/course/src/problems/kinds/mod.rs",
     "core/experiments/src/bench",
     "core/experiments/src/contenders.rs",
     "core/framework/src/registry",
+    "core/scenario/src/gallery/mod.rs",
     "core/scenario/src/link",
     "core/scenario/src/releases.rs",
     "core/scenario/src/show/old.rs",

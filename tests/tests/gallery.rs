@@ -12,7 +12,6 @@ use lockstep_core::lab::view::{OutcomeView, RoleView, ServerView};
 use lockstep_core::lab::{Event, EventKind, Lab, LabView, NodeName, Session, TraceEvent};
 use lockstep_core::raft::note::Unwillingness;
 use lockstep_core::raft::store::Answer;
-use lockstep_core::registry::numbered::AnyBug;
 use lockstep_core::scenario::gallery::{self, Section, Story};
 use lockstep_core::scenario::{Cursor, Scenario, story};
 use lockstep_core::sim::run::Goal;

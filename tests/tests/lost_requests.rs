@@ -168,7 +168,7 @@ fn frequent_pauses_hide_no_aborts_once_an_earlier_transfer_has_committed() {
     };
     let bug = "bugs: ['vote_deadline_truncated']";
     assert_eq!([unhindered("", 13_000), unhindered(bug, 1_400)], ["holds"; 2]);
-    assert_eq!(unhindered(bug, 13_000), "nodes_failed");
+    assert_eq!(unhindered(bug, 13_000), "not reached");
 }
 
 #[test]

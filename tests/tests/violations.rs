@@ -1,18 +1,15 @@
 //! The stories of planted bugs, across the labs. Each lab's own tests play those of its bugs.
 
-use lockstep_core::check::{Check, Kind, Verdict};
-use lockstep_core::lab::linearizability::BUDGET;
+use lockstep_core::check::{Check, Kind};
+use lockstep_core::lab::Lab;
 use lockstep_core::lab::numbered::AnyBug;
-use lockstep_core::lab::session::CheckReport;
 use lockstep_core::lab::view::RoleView;
-use lockstep_core::lab::{Lab, Session};
 use lockstep_core::labs::system::checks::{DEADLINE_US, ShopCheck};
+use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::{Section, Story};
-use lockstep_core::scenario::{Expected, Scenario};
 use lockstep_core::sim::run::Goal;
 use lockstep_core::sim::time::{Moment, SECOND_US};
 use lockstep_test_kit::bugs::{expected, failing, played};
-use serde_json::Value;
 
 /// The longest of these stories, in microseconds: what is never answered takes as long as a check
 /// waits for an answer.

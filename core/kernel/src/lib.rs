@@ -11,7 +11,7 @@
 //! use lockstep_kernel::choice::Choice;
 //! use lockstep_kernel::digest::{Digest, Encode};
 //! use lockstep_kernel::process::{Context, NodeId, Process};
-//! use lockstep_kernel::world::{Surroundings, World};
+//! use lockstep_kernel::world::{WorldConfig, World};
 //!
 //! const SENDER: NodeId = NodeId(0);
 //! const RECEIVER: NodeId = NodeId(1);
@@ -41,7 +41,7 @@
 //!     type Timer = ();
 //!     type Durable = u32;
 //!     type Operation = Infallible;
-//!     type Note = ();
+//!     type TraceEvent = ();
 //!
 //!     fn start(&mut self, context: &mut Context<'_, Self>) {
 //!         if context.node() == SENDER {
@@ -76,7 +76,7 @@
 //! }
 //!
 //! let run = |seed| {
-//!     let surroundings = Surroundings { seed, ..Surroundings::default() };
+//!     let surroundings = WorldConfig { seed, ..WorldConfig::default() };
 //!     let mut world = World::new(vec![Node::default(); 2], surroundings, false);
 //!     // The receiver is down for the first quarter of a second.
 //!     world.apply(&Choice::Crash(RECEIVER));

@@ -12,9 +12,9 @@
 //!
 //! ```
 //! use lockstep_kernel::process::NodeId;
-//! use lockstep_kernel::world::{Surroundings, World};
+//! use lockstep_kernel::world::{WorldConfig, World};
 //! use lockstep_raft::server::{Durable, Server, Settings};
-//! use lockstep_raft::setting::Features;
+//! use lockstep_raft::setting::SettingValues;
 //! use lockstep_raft::store::Store;
 //!
 //! let settings = Settings {
@@ -24,11 +24,11 @@
 //!     election_min_us: 150_000,
 //!     election_max_us: 300_000,
 //!     heartbeat_us: 50_000,
-//!     most_entries: 8,
-//!     features: Features::default(),
+//!     max_entries: 8,
+//!     features: SettingValues::default(),
 //! };
 //! let servers = (0..3).map(|id| Server::<Store>::new(NodeId(id), settings, Durable::default()));
-//! let mut world = World::new(servers.collect(), Surroundings::default(), false);
+//! let mut world = World::new(servers.collect(), WorldConfig::default(), false);
 //! while world.next_time_us().is_some_and(|time_us| time_us < 2_000_000) {
 //!     world.step();
 //! }

@@ -53,9 +53,10 @@ use crate::shared::run::rule::{RuleTexts, TYPED_TEXTS};
 use crate::shared::run::stories::STORIES;
 use crate::shared::run::{beats, truth};
 use crate::shared::words::{LabWords, WORDS};
+use crate::tools::new_run;
 use crate::tools::new_run::lab::LabForm;
+use crate::tools::quiz;
 use crate::tools::quiz::LabQuiz;
-use crate::tools::{new_run, quiz};
 
 /// A chunk of the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -130,7 +131,7 @@ pub struct ViewerParts {
     pub confirms: truth::Confirms,
     pub derive_beats: beats::Derive,
     /// The setups of the other labs: enough to read a link of theirs.
-    pub setups: &'static [&'static dyn Schema],
+    pub schemas: &'static [&'static dyn Schema],
     /// The words of Raft, whose checks, settings and bugs other labs have too.
     pub raft_words: &'static dyn LabWords,
 }
@@ -174,7 +175,7 @@ pub fn install_outline_reader(read: OutlineReader) {
 
 /// Installs the viewer chunk once it has loaded.
 pub fn install_viewer(parts: &'static ViewerParts) {
-    parts.setups.iter().copied().for_each(install_schema);
+    parts.schemas.iter().copied().for_each(install_schema);
     truth::install(parts.confirms);
     let _ = beats::DERIVE.set(parts.derive_beats);
     WORDS.put(Lab::Raft, parts.raft_words);

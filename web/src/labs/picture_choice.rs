@@ -7,7 +7,8 @@ use lockstep_core::sim::time::Moment;
 use yew::prelude::*;
 
 use crate::labs::{Action, arrange, page};
-use crate::player::{closeups, map};
+use crate::player::closeups;
+use crate::player::map;
 use crate::shared::geometry::STAGES;
 use crate::shared::run::Run;
 use crate::shared::ui::Page;

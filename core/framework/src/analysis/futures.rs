@@ -16,7 +16,7 @@
 //! Every moment is given the same seeds. Luck is addressed, so moments that lie close together have
 //! nearly the same futures, and their shares differ by what lies between them, not by noise.
 //!
-//! [`Choice::Reseed`]: crate::lab::Choice::Luck
+//! [`Choice::Reseed`]: crate::lab::Choice::Reseed
 
 mod curve;
 mod decider;

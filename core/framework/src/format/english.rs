@@ -159,7 +159,7 @@ impl fmt::Display for ErrorKind {
                 write!(formatter, "more than the {most} {} allowed", unit.english())
             }
             Self::NotALink => formatter.write_str("not a Lockstep link"),
-            Self::BadScript(error, _) => write!(formatter, "{error}"),
+            Self::BadScript(error) => formatter.write_str(&error.0),
             Self::Cut => formatter.write_str("the link is truncated"),
             Self::Repeated => formatter.write_str("is listed more than once"),
             Self::Altered => formatter.write_str(Self::ALTERED_TEXT),

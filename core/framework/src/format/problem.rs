@@ -65,7 +65,7 @@ pub enum ErrorKind {
     Newer,
     /// A text that is no script.
     /// It comes with its English, and with the lab's own error for the page to translate.
-    BadScript(String, Evidence),
+    BadScript(Box<(String, Evidence)>),
     /// A run may not take so many steps.
     TooManySteps(u64),
     /// A run may not have so many messages on their way at once.

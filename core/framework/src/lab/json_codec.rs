@@ -2,9 +2,6 @@
 //!
 //! The page's main program reads no files and prints no results, so it contains none of this code.
 
-use std::any::Any;
-
-pub use erased_serde::Serialize as Serializable;
 use lockstep_kernel::process::NodeId;
 use serde_json::{Map, Value};
 
@@ -67,11 +64,6 @@ pub trait JsonCodec: Sync {
     fn evidence(&self, _: &Evidence, _: Names) -> Value {
         Value::Null
     }
-
-    /// Returns the lab's view, or its view of a message, as a value that can be written.
-    fn serializable<'a>(&self, _view: &'a dyn Any) -> Option<&'a dyn Serializable> {
-        None
-    }
 }
 
 /// Resolves a node name that is the value or the key at the reader's position.
@@ -102,10 +94,4 @@ pub fn read_disk(fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), Inpu
         disk.finish()?;
     }
     Ok(())
-}
-
-/// Returns a view for writing, if it has type `T`.
-#[must_use]
-pub fn seen_as<T: Any + Serializable>(view: &dyn Any) -> Option<&dyn Serializable> {
-    Some(view.downcast_ref::<T>()?)
 }

@@ -34,7 +34,7 @@ use crate::raft::server::Server;
 use crate::raft::store::Store;
 use crate::registry::AnyLandmark;
 use crate::registry::commands::LabRequest;
-use crate::registry::view::AnyMessageView;
+use crate::registry::view::{AnyMessageView, ViewWriter};
 
 /// The lists of a lab that need no run.
 #[derive(Clone, Copy, Debug)]
@@ -345,6 +345,7 @@ static SCHEMAS: Installed<dyn Schema> = empty();
 static RUNTIMES: Installed<dyn Runtime> = empty();
 static HISTORIES: Installed<dyn Histories> = empty();
 static JSON_CODECS: Installed<dyn JsonCodec> = empty();
+static VIEW_WRITERS: Installed<ViewWriter> = empty();
 static FAULT_MODELS: Installed<dyn FaultModel> = empty();
 
 type Installed<T> = [OnceLock<&'static T>; Lab::ALL.len()];
@@ -375,6 +376,11 @@ pub fn install_tools(lab: Lab, codec: &'static dyn JsonCodec, faults: &'static d
     let _ = FAULT_MODELS[lab as usize].set(faults);
 }
 
+/// Installs the writer of a typed lab's views. Must precede the first result of that lab.
+pub fn install_view_writer(lab: Lab, writer: &'static ViewWriter) {
+    let _ = VIEW_WRITERS[lab as usize].set(writer);
+}
+
 /// The installer of a lab that is linked into a native program.
 #[cfg(not(target_family = "wasm"))]
 #[derive(Debug)]
@@ -387,10 +393,11 @@ pub use inventory::submit;
 
 /// Defines a lab's function `install`, which a native program calls by itself before it uses the
 /// lab. A declared lab names its manifest and its runtime. A typed lab names its schema and its
-/// runtime, then its JSON codec and its fault model, and then its history checker if it has one.
+/// runtime, then its JSON codec, its fault model and the writer of its views, and then its history
+/// checker if it has one.
 #[macro_export]
 macro_rules! register_lab {
-    ($schema:ident, $runtime:ident $(, $codec:ident, $faults:ident $(, $histories:ident)?)?) => {
+    ($schema:ident, $runtime:ident $(, $codec:ident, $faults:ident, $writer:ident $(, $histories:ident)?)?) => {
         /// Installs all parts of the lab.
         pub fn install() {
             use $crate::lab::parts;
@@ -398,6 +405,7 @@ macro_rules! register_lab {
             parts::install(&$runtime);
             $(
                 parts::install_tools(parts::Schema::lab(&$schema), &$codec, &$faults);
+                parts::install_view_writer(parts::Schema::lab(&$schema), &$writer);
                 $(parts::install_histories(&$histories);)?
             )?
         }
@@ -445,14 +453,17 @@ impl Lab {
     }
 
     /// Returns the lab's JSON codec.
-    #[inline(never)]
     #[must_use]
     pub fn json_codec(self) -> &'static dyn JsonCodec {
         self.manifest().map_or_else(|| in_place(&JSON_CODECS[self as usize]), |it| it)
     }
 
+    /// Returns the writer of a typed lab's views.
+    pub(crate) fn view_writer(self) -> &'static ViewWriter {
+        in_place(&VIEW_WRITERS[self as usize])
+    }
+
     /// Returns the lab's fault model.
-    #[inline(never)]
     pub fn fault_model(self) -> &'static dyn FaultModel {
         self.manifest().map_or_else(|| in_place(&FAULT_MODELS[self as usize]), |it| it)
     }

@@ -32,6 +32,7 @@ impl AnyLandmark {
     /// Tells whether a trace event matches the landmark.
     #[must_use]
     pub fn is_told_by(self, event: &AnyTraceEvent) -> bool {
-        matches!(event, AnyTraceEvent::Typed(it) if it.lab() == self.lab && it.is_landmark(self.number))
+        let AnyTraceEvent::Typed(event) = event else { return false };
+        event.lab() == self.lab && event.is_landmark(self.number)
     }
 }

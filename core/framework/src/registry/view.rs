@@ -3,6 +3,7 @@
 use std::any::Any;
 use std::rc::Rc;
 
+pub use erased_serde::Serialize as Serializable;
 use lockstep_kernel::process::NodeId;
 use serde::{Serialize, Serializer};
 
@@ -108,13 +109,23 @@ impl Serialize for AnyMessageView {
     }
 }
 
-/// Writes a lab's view under a key. Its codec does that, so the page's chunks need not hold the
+/// A function that returns a typed lab's view, or its view of a message, as a value that can be
+/// written. It is no method of the view, so that the lab's chunk of the page need not hold the
 /// code.
+pub type ViewWriter = dyn Fn(&dyn Any) -> Option<&dyn Serializable> + Sync;
+
+/// Returns a view for writing, if it has type `T`.
+#[must_use]
+pub fn seen_as<T: Any + Serializable>(view: &dyn Any) -> Option<&dyn Serializable> {
+    Some(view.downcast_ref::<T>()?)
+}
+
+/// Writes a lab's view under a key.
 fn keyed<S: Serializer>(
     lab: Lab,
     key: &str,
     view: &dyn Any,
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
-    serializer.collect_map([(key, lab.json_codec().serializable(view))])
+    serializer.collect_map([(key, lab.view_writer()(view))])
 }

@@ -26,7 +26,7 @@ pub(crate) const C: NodeId = NodeId(2);
 pub(crate) type PingChoice = Choice<Request>;
 pub(crate) type PingRun = Run<Ping, Watch>;
 
-/// Surroundings in which everything takes a known time and nothing goes wrong.
+/// A world in which everything takes a known time and nothing goes wrong.
 pub(crate) fn steady() -> WorldConfig {
     let network =
         LinkSettings { delay_min_us: DELAY_US, delay_max_us: DELAY_US, ..LinkSettings::default() };
@@ -34,7 +34,7 @@ pub(crate) fn steady() -> WorldConfig {
     WorldConfig { seed: 1, transport, network, sync_min_us: SYNC_US, sync_max_us: SYNC_US, rules }
 }
 
-/// Surroundings in which everything goes wrong now and then.
+/// A world in which everything goes wrong now and then.
 pub(crate) fn rough(seed: u64) -> WorldConfig {
     let network = LinkSettings {
         delay_min_us: 500,

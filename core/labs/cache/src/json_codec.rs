@@ -11,9 +11,10 @@ use lockstep_framework::format::lazy::LazyJson;
 use lockstep_framework::format::reader::{Fields, Reader};
 use lockstep_framework::format::text::duration;
 use lockstep_framework::format::{ErrorKind, InputError, Kind};
-use lockstep_framework::lab::json_codec::{JsonCodec, Serializable, seen_as};
+use lockstep_framework::lab::json_codec::JsonCodec;
 use lockstep_framework::lab::machine::AnyRequest;
 use lockstep_framework::lab::{LabConfig, Names, Session};
+use lockstep_framework::registry::view::{Serializable, seen_as};
 use lockstep_kernel::process::NodeId;
 use serde_json::{Map, Value, json};
 
@@ -111,10 +112,6 @@ impl JsonCodec for CacheCodec {
                 json!({ "node": name(node), "waits_since_us": since_us })
             }
         }
-    }
-
-    fn serializable<'a>(&self, view: &'a dyn Any) -> Option<&'a dyn Serializable> {
-        seen_as::<CacheView>(view).or_else(|| seen_as::<CoherenceView>(view))
     }
 }
 
@@ -258,4 +255,10 @@ fn write_operation(operation: Operation) -> Map<String, Value> {
         | Operation::Invalidate(line) => json!(line.to_string()),
     };
     [(operation.name().to_owned(), value)].into_iter().collect()
+}
+
+/// Returns one of the lab's views as a value that can be written.
+#[must_use]
+pub fn serializable(view: &dyn Any) -> Option<&dyn Serializable> {
+    seen_as::<CacheView>(view).or_else(|| seen_as::<CoherenceView>(view))
 }

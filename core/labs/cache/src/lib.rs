@@ -56,7 +56,7 @@ pub mod view;
 pub use config::CacheConfig;
 pub use faults::FAULT_MODEL;
 pub use history::HISTORIES;
-pub use json_codec::JSON_CODEC;
+pub use json_codec::{JSON_CODEC, serializable};
 pub use monitor::CacheWatch;
 pub use part::{RUNTIME, SCHEMA};
 pub use view::{CacheView, cache_view};
@@ -66,4 +66,11 @@ lockstep_framework::typed_table! {
     rules: rules::Rule::ROWS,
 }
 
-lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL, HISTORIES);
+lockstep_framework::register_lab!(
+    SCHEMA,
+    RUNTIME,
+    JSON_CODEC,
+    FAULT_MODEL,
+    serializable,
+    HISTORIES
+);

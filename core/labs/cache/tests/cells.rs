@@ -40,9 +40,7 @@ fn variant(session: &Session) -> Variant {
 
 /// The cell that an event tells of, and the line.
 fn cell(event: &Event) -> Option<(CellLandmark, u8)> {
-    let Some(note) = traced::<CacheNote>(&event.what) else {
-        return None;
-    };
+    let note = traced::<CacheNote>(&event.what)?;
     let (CacheNote::Moved { line, .. }
     | CacheNote::DirectoryMoved { line, .. }
     | CacheNote::Stalled { line, .. }) = *note

@@ -149,7 +149,7 @@ impl FaultModel for DetectorsFaults {
     }
 
     fn message(&self, payload: &Payload) -> Option<&'static str> {
-        let Some(packet) = payload.get::<Packet>() else { return None };
+        let packet = payload.get::<Packet>()?;
         self.branch("message", packet.name())
     }
 

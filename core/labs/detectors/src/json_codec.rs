@@ -4,9 +4,10 @@ use std::any::Any;
 
 use lockstep_framework::format::reader::{Fields, Reader};
 use lockstep_framework::format::{InputError, Kind};
-use lockstep_framework::lab::json_codec::{JsonCodec, Serializable, named_node, seen_as};
+use lockstep_framework::lab::json_codec::{JsonCodec, named_node};
 use lockstep_framework::lab::machine::AnyRequest;
 use lockstep_framework::lab::{LabConfig, Session};
+use lockstep_framework::registry::view::{Serializable, seen_as};
 use serde_json::{Map, Value, json};
 
 use super::view::NodeView;
@@ -72,8 +73,10 @@ impl JsonCodec for DetectorsCodec {
         };
         view.nodes.iter().map(node).collect()
     }
+}
 
-    fn serializable<'a>(&self, view: &'a dyn Any) -> Option<&'a dyn Serializable> {
-        seen_as::<DetectorsView>(view).or_else(|| seen_as::<SpeechView>(view))
-    }
+/// Returns one of the lab's views as a value that can be written.
+#[must_use]
+pub fn serializable(view: &dyn Any) -> Option<&dyn Serializable> {
+    seen_as::<DetectorsView>(view).or_else(|| seen_as::<SpeechView>(view))
 }

@@ -49,7 +49,7 @@ pub mod view;
 
 pub use config::DetectorConfig;
 pub use faults::FAULT_MODEL;
-pub use json_codec::JSON_CODEC;
+pub use json_codec::{JSON_CODEC, serializable};
 pub use part::{RUNTIME, SCHEMA};
 pub use view::DetectorsView;
 
@@ -58,4 +58,4 @@ lockstep_framework::typed_table! {
     rules: rules::Rule::ROWS,
 }
 
-lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL);
+lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL, serializable);

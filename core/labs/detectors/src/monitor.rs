@@ -63,7 +63,7 @@ impl AnyMonitor for DetectorMonitor {
         check: Check,
         world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
-        let Some(check) = check.get::<DetectorCheck>() else { return None };
+        let check = check.get::<DetectorCheck>()?;
         Self::overdue(self, check, world, ClusterNode::own::<Node>)
     }
 

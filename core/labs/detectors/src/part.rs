@@ -161,7 +161,7 @@ impl Runtime for DetectorsPart {
     }
 
     fn message(&self, payload: &Payload, names: Names) -> Option<AnyMessageView> {
-        let Some(packet) = payload.get::<Packet>() else { return None };
+        let packet = payload.get::<Packet>()?;
         Some(AnyMessageView::from(speech_view(packet, names)))
     }
 

@@ -6,7 +6,8 @@ use lockstep_framework::format::InputError;
 use lockstep_framework::format::reader::{Fields, Reader};
 use lockstep_framework::format::text::duration;
 use lockstep_framework::lab::LabConfig;
-use lockstep_framework::lab::json_codec::{JsonCodec, Serializable, seen_as};
+use lockstep_framework::lab::json_codec::JsonCodec;
+use lockstep_framework::registry::view::{Serializable, seen_as};
 use serde_json::{Map, Value};
 
 use crate::ext::*;
@@ -30,8 +31,10 @@ impl JsonCodec for GeneralsCodec {
             object.insert("hour".to_owned(), duration(own_us).into());
         }
     }
+}
 
-    fn serializable<'a>(&self, view: &'a dyn Any) -> Option<&'a dyn Serializable> {
-        seen_as::<GeneralsView>(view)
-    }
+/// Returns one of the lab's views as a value that can be written.
+#[must_use]
+pub fn serializable(view: &dyn Any) -> Option<&dyn Serializable> {
+    seen_as::<GeneralsView>(view)
 }

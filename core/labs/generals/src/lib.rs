@@ -41,7 +41,7 @@ pub mod view;
 
 pub use config::GeneralsConfig;
 pub use faults::FAULT_MODEL;
-pub use json_codec::JSON_CODEC;
+pub use json_codec::{JSON_CODEC, serializable};
 pub use part::{RUNTIME, SCHEMA};
 pub use view::GeneralView;
 
@@ -49,4 +49,4 @@ lockstep_framework::typed_table! {
     Generals: checks::GeneralsCheck, protocol::rules::Bug, protocol::rules::Setting,
 }
 
-lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL);
+lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL, serializable);

@@ -137,7 +137,7 @@ impl Runtime for GeneralsRuntime {
     }
 
     fn message(&self, payload: &Payload, _: Names) -> Option<AnyMessageView> {
-        let Some(message) = payload.get::<Message>() else { return None };
+        let message = payload.get::<Message>()?;
         Some(AnyMessageView::Number(message.0))
     }
 

@@ -187,7 +187,7 @@ impl FaultModel for LockFaults {
     }
 
     fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
-        let Some(note) = note.get::<TraceEvent>() else { return None };
+        let note = note.get::<TraceEvent>()?;
         let case = match note {
             TraceEvent::Refused { refusal, .. } => refusal.name(),
             TraceEvent::Aborted { cause, .. } => cause.name(),

@@ -8,9 +8,10 @@ use lockstep_framework::format::lazy::LazyJson;
 use lockstep_framework::format::reader::{Fields, Reader};
 use lockstep_framework::format::text::duration;
 use lockstep_framework::format::{Constraint, ErrorKind, InputError, Kind};
-use lockstep_framework::lab::json_codec::{JsonCodec, Serializable, named_node, seen_as};
+use lockstep_framework::lab::json_codec::{JsonCodec, named_node};
 use lockstep_framework::lab::machine::AnyRequest;
 use lockstep_framework::lab::{LabConfig, Names, Session};
+use lockstep_framework::registry::view::{Serializable, seen_as};
 use lockstep_kernel::process::NodeId;
 use serde_json::{Map, Value, json};
 
@@ -87,10 +88,6 @@ impl JsonCodec for LockCodec {
         let names = session.names();
         let history = session.lock_history()?;
         Some(("lock_history", LazyJson::of_list(history, move |one| lock_operation(one, names))))
-    }
-
-    fn serializable<'a>(&self, view: &'a dyn Any) -> Option<&'a dyn Serializable> {
-        seen_as::<LocksView>(view)
     }
 }
 
@@ -176,5 +173,11 @@ fn write(locks: &LockConfig, defaults: &LockConfig, names: Names, object: &mut M
 }
 
 fn bad_script(error: ScriptError) -> ErrorKind {
-    ErrorKind::BadScript(error.to_string(), error.into())
+    ErrorKind::BadScript(Box::new((error.to_string(), error.into())))
+}
+
+/// Returns one of the lab's views as a value that can be written.
+#[must_use]
+pub fn serializable(view: &dyn Any) -> Option<&dyn Serializable> {
+    seen_as::<LocksView>(view)
 }

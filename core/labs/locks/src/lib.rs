@@ -60,7 +60,7 @@ pub mod view;
 pub use config::LockConfig;
 pub use faults::FAULT_MODEL;
 pub use history::HISTORIES;
-pub use json_codec::JSON_CODEC;
+pub use json_codec::{JSON_CODEC, serializable};
 pub use part::{RUNTIME, SCHEMA};
 pub use view::{LocksView, locks_view};
 
@@ -70,4 +70,11 @@ lockstep_framework::typed_table! {
     landmarks: &landmarks::LockLandmark::ROWS,
 }
 
-lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL, HISTORIES);
+lockstep_framework::register_lab!(
+    SCHEMA,
+    RUNTIME,
+    JSON_CODEC,
+    FAULT_MODEL,
+    serializable,
+    HISTORIES
+);

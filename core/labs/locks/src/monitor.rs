@@ -152,7 +152,7 @@ impl AnyMonitor for LockMonitor {
         check: Check,
         world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
-        let Some(check) = check.get::<LockCheck>() else { return None };
+        let check = check.get::<LockCheck>()?;
         Self::uninspected(self, check, world.now_us())
     }
 

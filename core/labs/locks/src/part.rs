@@ -138,7 +138,7 @@ impl Schema for LocksSetup {
             {
                 !script.is_order()
             }
-            other => matches!(other.get::<Request>(), Some(_)),
+            other => other.get::<Request>().is_some(),
         }
     }
 

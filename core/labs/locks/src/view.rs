@@ -419,7 +419,7 @@ pub(super) fn pending(server: &Server<AnyStateMachine>) -> impl Iterator<Item = 
     let log = server.log();
     (server.last_applied() + 1..=log.last_index()).filter_map(|index| {
         let Payload::Command(command) = &log.entry(index)?.proposal.payload else { return None };
-        let Some(command) = command.as_ref().get::<LockCommand>() else { return None };
+        let command = command.as_ref().get::<LockCommand>()?;
         Some(&command.action)
     })
 }

@@ -184,12 +184,12 @@ impl FaultModel for QueueFaults {
     }
 
     fn message(&self, payload: &Payload) -> Option<&'static str> {
-        let Some(packet) = payload.get::<Packet>() else { return None };
+        let packet = payload.get::<Packet>()?;
         self.branch("message", packet.name())
     }
 
     fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
-        let Some(note) = note.get::<TraceEvent>() else { return None };
+        let note = note.get::<TraceEvent>()?;
         if matches!(note, TraceEvent::Put(_)) { None } else { Some(note.name()) }
     }
 }

@@ -6,9 +6,10 @@ use std::any::Any;
 use lockstep_framework::format::reader::{Fields, Reader};
 use lockstep_framework::format::text::duration;
 use lockstep_framework::format::{InputError, Kind};
-use lockstep_framework::lab::json_codec::{JsonCodec, Serializable, named_node, seen_as};
+use lockstep_framework::lab::json_codec::{JsonCodec, named_node};
 use lockstep_framework::lab::machine::AnyRequest;
 use lockstep_framework::lab::{LabConfig, Names, Session};
+use lockstep_framework::registry::view::{Serializable, seen_as};
 use serde_json::{Map, Value, json};
 
 use super::QueueConfig;
@@ -64,10 +65,6 @@ impl JsonCodec for QueueCodec {
             format!("{name} {state} deliveries={deliveries} works={works} copies={copies}")
         };
         queue.messages.iter().map(message).collect()
-    }
-
-    fn serializable<'a>(&self, view: &'a dyn Any) -> Option<&'a dyn Serializable> {
-        seen_as::<QueueView>(view).or_else(|| seen_as::<PacketView>(view))
     }
 }
 
@@ -177,4 +174,10 @@ fn write_order(order: &Request) -> Map<String, Value> {
         }
     };
     value.as_object().cloned().unwrap_or_default()
+}
+
+/// Returns one of the lab's views as a value that can be written.
+#[must_use]
+pub fn serializable(view: &dyn Any) -> Option<&dyn Serializable> {
+    seen_as::<QueueView>(view).or_else(|| seen_as::<PacketView>(view))
 }

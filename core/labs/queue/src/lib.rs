@@ -56,7 +56,7 @@ pub mod view;
 
 pub use config::QueueConfig;
 pub use faults::FAULT_MODEL;
-pub use json_codec::JSON_CODEC;
+pub use json_codec::{JSON_CODEC, serializable};
 pub use part::{RUNTIME, SCHEMA};
 pub use view::QueueView;
 
@@ -66,4 +66,4 @@ lockstep_framework::typed_table! {
     short_names: &[("window", protocol::setting::Setting::Window.name())],
 }
 
-lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL);
+lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL, serializable);

@@ -59,7 +59,7 @@ impl AnyMonitor for QueueMonitor {
         check: Check,
         world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
-        let Some(check) = check.get::<QueueCheck>() else { return None };
+        let check = check.get::<QueueCheck>()?;
         Self::overdue(self, check, world, ClusterNode::own::<Node>)
     }
 
@@ -82,7 +82,7 @@ impl AnyMonitor for QueueMonitor {
         check: Check,
         world: &World<ClusterNode<AnyStateMachine>>,
     ) -> Option<Overdue> {
-        let Some(check) = check.get::<QueueCheck>() else { return None };
+        let check = check.get::<QueueCheck>()?;
         Self::uninspected(self, check, world.now_us())
     }
 

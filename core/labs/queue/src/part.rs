@@ -147,7 +147,7 @@ impl Runtime for QueueRuntime {
     }
 
     fn message(&self, payload: &Payload, names: Names) -> Option<AnyMessageView> {
-        let Some(packet) = payload.get::<Packet>() else { return None };
+        let packet = payload.get::<Packet>()?;
         Some(AnyMessageView::from(packet_view(packet, names)))
     }
 

@@ -15,7 +15,6 @@ use lockstep_framework::lab::{Lab, LabConfig};
 use lockstep_raft::client::Outcome;
 use lockstep_raft::store;
 
-
 /// The linearizability checker for a store's history.
 #[derive(Clone, Debug)]
 struct StoreChecker {

@@ -1,11 +1,14 @@
 //! The JSON codec for requests to the key-value store.
 
+use std::any::Any;
+
 use lockstep_framework::format::InputError;
 use lockstep_framework::format::reader::Fields;
 use lockstep_framework::lab::LabConfig;
 use lockstep_framework::lab::json_codec::JsonCodec;
 use lockstep_framework::lab::machine::AnyRequest;
 use lockstep_framework::lab::store_codec::{read_request, write_operation};
+use lockstep_framework::registry::view::Serializable;
 use serde_json::{Map, Value};
 
 /// The Raft lab's JSON codec.
@@ -28,4 +31,10 @@ impl JsonCodec for StoreCodec {
             _ => Map::new(),
         }
     }
+}
+
+/// Returns nothing, because the lab has no view beside that of its cluster.
+#[must_use]
+pub const fn serializable(_: &dyn Any) -> Option<&dyn Serializable> {
+    None
 }

@@ -42,7 +42,14 @@ pub mod planted;
 
 pub use faults::FAULT_MODEL;
 pub use history::{HISTORIES, judge_operations};
-pub use json_codec::JSON_CODEC;
+pub use json_codec::{JSON_CODEC, serializable};
 pub use part::{RUNTIME, SCHEMA};
 
-lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL, HISTORIES);
+lockstep_framework::register_lab!(
+    SCHEMA,
+    RUNTIME,
+    JSON_CODEC,
+    FAULT_MODEL,
+    serializable,
+    HISTORIES
+);

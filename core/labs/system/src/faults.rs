@@ -188,7 +188,7 @@ impl FaultModel for SystemFaults {
     }
 
     fn message(&self, payload: &Payload) -> Option<&'static str> {
-        matches!(payload.get::<Report>(), Some(_)).then_some("message:report")
+        payload.get::<Report>().is_some().then_some("message:report")
     }
 
     fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {

@@ -5,9 +5,10 @@ use std::any::Any;
 use lockstep_framework::format::lazy::LazyJson;
 use lockstep_framework::format::reader::{Fields, Reader};
 use lockstep_framework::format::{Constraint, ErrorKind, InputError, Kind};
-use lockstep_framework::lab::json_codec::{JsonCodec, Serializable, seen_as};
+use lockstep_framework::lab::json_codec::JsonCodec;
 use lockstep_framework::lab::machine::AnyRequest;
 use lockstep_framework::lab::{Lab, LabConfig, Session};
+use lockstep_framework::registry::view::{Serializable, seen_as};
 use serde_json::{Map, Value};
 
 use super::LAYERS;
@@ -134,8 +135,10 @@ impl JsonCodec for SystemCodec {
     fn history<'a>(&self, session: &'a Session) -> Option<(&'static str, LazyJson<'a>)> {
         Lab::Locks.json_codec().history(session)
     }
+}
 
-    fn serializable<'a>(&self, view: &'a dyn Any) -> Option<&'a dyn Serializable> {
-        seen_as::<SystemView>(view)
-    }
+/// Returns one of the lab's views as a value that can be written.
+#[must_use]
+pub fn serializable(view: &dyn Any) -> Option<&dyn Serializable> {
+    seen_as::<SystemView>(view)
 }

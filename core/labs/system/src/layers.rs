@@ -13,7 +13,9 @@ use lockstep_detectors::ext::*;
 use lockstep_detectors::protocol::node::Node as DetectorNode;
 use lockstep_framework::check::{First, LaneState};
 use lockstep_framework::lab::machine::carried::ActorOf;
-use lockstep_framework::lab::machine::{AnyDurable, AnyRequest, AnyStateMachine, Context, ErasedActor, SharedDurable};
+use lockstep_framework::lab::machine::{
+    AnyDurable, AnyRequest, AnyStateMachine, Context, ErasedActor, SharedDurable,
+};
 use lockstep_framework::lab::{Lab, LabConfig, Names};
 use lockstep_framework::raft::participant::{DurableState, Timer};
 use lockstep_framework::registry::messages::payload_of;

@@ -71,7 +71,7 @@ pub use answers::lab_of_topic;
 pub use config::SystemConfig;
 pub use faults::FAULT_MODEL;
 pub use history::HISTORIES;
-pub use json_codec::JSON_CODEC;
+pub use json_codec::{JSON_CODEC, serializable};
 pub use part::{RUNTIME, SCHEMA};
 pub use view::SystemView;
 
@@ -87,4 +87,11 @@ lockstep_framework::typed_table! {
     unused_settings: &[lockstep_queue::protocol::setting::Setting::LoadPercent.any()],
 }
 
-lockstep_framework::register_lab!(SCHEMA, RUNTIME, JSON_CODEC, FAULT_MODEL, HISTORIES);
+lockstep_framework::register_lab!(
+    SCHEMA,
+    RUNTIME,
+    JSON_CODEC,
+    FAULT_MODEL,
+    serializable,
+    HISTORIES
+);

@@ -315,7 +315,7 @@ impl AnyMonitor for SystemMonitor {
     }
 
     fn overdue(&self, check: Check, world: &World<Node>) -> Option<Overdue> {
-        if matches!(check.get::<ShopCheck>(), Some(_)) {
+        if check.get::<ShopCheck>().is_some() {
             let running = self.names.nodes().filter(|(node, _)| world.node(*node).runs());
             let tills = running.filter_map(|(node, _)| Some((node, layers(world, node).till()?)));
             return self.shop.overdue(&self.queue, tills, world.now_us());

@@ -84,9 +84,9 @@ impl ShortLink {
     pub fn story_in(link: &str) -> Option<Result<Story, Unknown>> {
         let fragment = Fragment::read(link)?;
         Some(match (fragment.key, fragment.value()) {
-            ("story", Some(_)) => fragment
-                .named(|name| Story::named(name))
-                .map_err(|name| Unknown::Story(quoted(&name))),
+            ("story", Some(_)) => {
+                fragment.named(Story::named).map_err(|name| Unknown::Story(quoted(&name)))
+            }
             ("tour", Some(_)) => fragment
                 .named(|number| TourPart::of_number(number).map(Story::of_tour))
                 .map_err(|number| Unknown::Part(quoted(&number))),

@@ -8,7 +8,8 @@ use crate::app::update::{Before, settle_loaded, update};
 use crate::player::interventions::Action::{Drop, Press};
 use crate::player::timeline;
 use crate::screens::story::Action::{Back, Next, RunTimers, To};
-use crate::tools::{new_run, saved};
+use crate::tools::new_run;
+use crate::tools::saved;
 
 /// The requested chunks, and the actions that wait for them.
 #[derive(Clone, Debug, Default)]

@@ -93,9 +93,7 @@ impl Move {
     /// Returns the transition that an event records, if any.
     #[must_use]
     pub fn of(event: &Event) -> Option<Self> {
-        let Some(note) = traced::<TraceEvent>(&event.what) else {
-            return None;
-        };
+        let note = traced::<TraceEvent>(&event.what)?;
         let (line, from, column, to) = match *note {
             TraceEvent::Moved { line, from, event, to } => {
                 (line, LineState::Cache(from), event.name(), LineState::Cache(to))
@@ -114,9 +112,7 @@ impl Move {
 /// Returns the line that an event moves or stalls, if any.
 #[must_use]
 pub fn line_of(event: &Event) -> Option<u8> {
-    let Some(note) = traced::<TraceEvent>(&event.what) else {
-        return None;
-    };
+    let note = traced::<TraceEvent>(&event.what)?;
     match note {
         TraceEvent::Moved { line, .. }
         | TraceEvent::DirectoryMoved { line, .. }

@@ -206,7 +206,7 @@ fn every_rule_has_words_and_code_and_fires_only_where_it_is_listed() {
             assert!(dictionary(lab).entry(Kind::Rule, rule.name).is_some(), "{rule:?}");
             assert!(dictionary(lab).entry(Kind::Heading, rule.file).is_some(), "{rule:?}");
             let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/labs");
-            let file = format!("{folder}/{}/protocol/{}.rs", lab.name(), rule.file);
+            let file = format!("{folder}/{}/src/protocol/{}.rs", lab.name(), rule.file);
             let code = std::fs::read_to_string(file).expect("the file exists");
             assert!(code.contains(&format!("fn {}(", rule.function)), "{rule:?}");
         }

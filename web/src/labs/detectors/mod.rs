@@ -88,9 +88,7 @@ impl LabStage for DetectorsPage {
 
     /// Returns the number of the detector that an event comes from. 0 stands for all detectors.
     fn line_of(&self, event: &Event) -> Option<u8> {
-        let Some(note) = traced::<DetectorEvent>(&event.what) else {
-            return None;
-        };
+        let note = traced::<DetectorEvent>(&event.what)?;
         let place = Detector::ALL.iter().position(|by| Some(*by) == note.detector())?;
         u8::try_from(place + 1).ok()
     }

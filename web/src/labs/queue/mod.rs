@@ -65,17 +65,13 @@ fn named(names: Names, name: &str) -> Option<Transaction> {
 
 /// Returns the name of the queue message that a network message is about.
 fn about(message: &MessageView) -> Option<&str> {
-    let Some(packet) = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>) else {
-        return None;
-    };
+    let packet = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>)?;
     packet.message.as_deref()
 }
 
 /// Returns the queue message that a put or a delivery carries, and the number of the delivery.
 fn enveloped(message: &MessageView) -> Option<(&str, u32)> {
-    let Some(packet) = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>) else {
-        return None;
-    };
+    let packet = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>)?;
     let delivery = packet.delivery.or((packet.says == "put").then_some(0))?;
     Some((packet.message.as_deref()?, delivery))
 }
@@ -195,9 +191,7 @@ impl LabPage for QueuePage {
     }
 
     fn list_text(&self, shown: &Shown<'_>, message: &MessageView) -> Option<AttrValue> {
-        let Some(packet) = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>) else {
-            return None;
-        };
+        let packet = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>)?;
         let names = shown.run.session.names();
         let short = |name: &String| view::short(names, name);
         let text = match (&packet.message, packet.carries) {

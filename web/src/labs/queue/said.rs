@@ -32,10 +32,7 @@ impl LabWords for QueueWords {
     }
 
     fn hop(&self, _: Language, names: Names, hop: &Hop) -> Option<String> {
-        let Some(packet) = hop.message.own.as_ref().and_then(AnyMessageView::get::<PacketView>)
-        else {
-            return None;
-        };
+        let packet = hop.message.own.as_ref().and_then(AnyMessageView::get::<PacketView>)?;
         let about = packet.message.as_ref().map(|name| super::view::short(names, name));
         Some(about.map_or_else(|| packet.says.to_owned(), |it| format!("{} {it}", packet.says)))
     }
@@ -187,11 +184,7 @@ impl LabWords for QueueWords {
     }
 
     fn asked(&self, language: Language, node: NodeName, ask: &AnyRequest) -> Option<String> {
-        if let Some(order) = ask.get::<Request>() {
-            Some(language.queue_asked(node, order))
-        } else {
-            None
-        }
+        ask.get::<Request>().map(|order| language.queue_asked(node, order))
     }
 
     fn asked_briefly(
@@ -200,7 +193,7 @@ impl LabWords for QueueWords {
         node: NodeName,
         ask: &AnyRequest,
     ) -> Option<String> {
-        let Some(order) = ask.get::<Request>() else { return None };
+        let order = ask.get::<Request>()?;
         Some(language.queue_asked_briefly(node, order))
     }
 

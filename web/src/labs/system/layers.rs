@@ -38,9 +38,7 @@ pub(super) fn of(message: &MessageView) -> Lab {
 
 /// Returns the name of the queue message that a network message is about.
 pub(super) fn carried(message: &MessageView) -> Option<&str> {
-    let Some(packet) = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>) else {
-        return None;
-    };
+    let packet = message.own.as_ref().and_then(AnyMessageView::get::<PacketView>)?;
     packet.message.as_deref()
 }
 

@@ -5,8 +5,9 @@ use lockstep_core::list::{Item, List, MAX_ITEMS, MAX_TASKS, Refusal, Target};
 use lockstep_core::scenario::{ErrorKind, InputError};
 
 use crate::screens::chapters::Chapter;
+use crate::screens::code_editor;
+use crate::screens::exercise;
 use crate::screens::list::no_chapter;
-use crate::screens::{code_editor, exercise};
 use crate::shared::words::{Language, plural, say, sentences, tr};
 
 pub(super) fn my_list(language: Language) -> &'static str {

@@ -56,7 +56,8 @@ impl Language {
             ErrorKind::NoSuchName(name) => {
                 say!(self, "unknown name “{name}”")
             }
-            ErrorKind::BadScript(english, error) => {
+            ErrorKind::BadScript(error) => {
+                let (english, error) = &**error;
                 error.get().map_or_else(|| english.clone(), |error| self.script_error(*error))
             }
             ErrorKind::OutOfBounds(must) => self.must(*must),

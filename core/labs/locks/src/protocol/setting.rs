@@ -17,9 +17,20 @@ declare! {
     /// A setting of the lock manager.
     Setting: Number {
         /// The deadlock policy, as the number of a [`Policy`].
-        Policy = Number::one_of("policy", &[Policy::Detect.name(), Policy::WaitDie.name(), Policy::WoundWait.name(), Policy::NoWait.name(), Policy::TimeOut.name()]),
+        Policy = Number::one_of("policy", &[
+            Policy::Detect.name(),
+            Policy::WaitDie.name(),
+            Policy::WoundWait.name(),
+            Policy::NoWait.name(),
+            Policy::TimeOut.name(),
+        ]),
         /// The rule that chooses a deadlock's victim, as the number of a [`Victim`].
-        Victim = Number::one_of("victim", &[Victim::Youngest.name(), Victim::Oldest.name(), Victim::FewestLocks.name(), Victim::LeastWork.name()]),
+        Victim = Number::one_of("victim", &[
+            Victim::Youngest.name(),
+            Victim::Oldest.name(),
+            Victim::FewestLocks.name(),
+            Victim::LeastWork.name(),
+        ]),
         /// The interval between searches for cycles, in milliseconds. With 0, the leader searches
         /// whenever a client begins to wait.
         DetectEvery = Number::time_ms("detect_every", 0, 0, 60_000),

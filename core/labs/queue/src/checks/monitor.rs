@@ -24,32 +24,25 @@ mod reviewing;
 mod rings;
 mod waiting;
 
-use std::collections::VecDeque;
-use std::rc::Rc;
-
 use lockstep_framework::check::findings::Findings;
-use lockstep_framework::check::outage::{Outage, all_nodes, hung};
-use lockstep_framework::check::{Assumption, Failure, MAX_DRIFT_PPM, Now, Verdict};
+use lockstep_framework::check::outage::{all_nodes, hung};
+use lockstep_framework::check::{Assumption, Failure, Now, Verdict};
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::process::{NodeId, Process};
 use lockstep_kernel::shared::SharedList;
-use lockstep_kernel::shared_map::{SharedMap, SharedSet};
+use lockstep_kernel::shared_map::SharedMap;
 use lockstep_kernel::world::{Stepped, World};
 
 use crate::checks::QueueCheck;
-use crate::checks::backlog::{Backlog, Tracked};
+use crate::checks::backlog::Backlog;
 use crate::checks::disks::Disk;
 use crate::checks::fault_free::{AllUp, FaultFree, disturbance};
 use crate::checks::message::Message;
 use crate::checks::rebalance::Rebalance;
-use crate::protocol::consumer::Outcome;
-use crate::protocol::member::Promise;
 use crate::protocol::message::Packet;
 use crate::protocol::node::Node;
-use crate::protocol::old::OldRule;
-use crate::protocol::record::{Id, State, Turn};
-use crate::protocol::ring::{Key, MAX_BROKERS, Placement, Ring, Table};
-use crate::protocol::setting::{SettingValues, Sync};
+use crate::protocol::record::{Id, State};
+use crate::protocol::ring::{MAX_BROKERS, Ring, Table};
 use crate::protocol::store::{Entry, File};
 use clients::{Clients, Watched};
 use conditions::Conditions;

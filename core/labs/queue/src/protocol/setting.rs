@@ -57,7 +57,11 @@ declare! {
         /// deduplication.
         DedupWindow = Number::time_ms("dedup_window", 5_000, 0, 600_000),
         /// The flush policy: a [`Sync`], by number.
-        Sync = Number::one_of("sync", &[Sync::Always.name(), Sync::EverySecond.name(), Sync::Never.name()]),
+        Sync = Number::one_of("sync", &[
+            Sync::Always.name(),
+            Sync::EverySecond.name(),
+            Sync::Never.name(),
+        ]),
         /// Whether an acknowledgement still counts after the visibility timeout.
         LateAcks = Number::switch("late_acks", true),
         /// Whether a broker answers each acknowledgement. The consumer then repeats an
@@ -78,7 +82,12 @@ declare! {
         /// milliseconds.
         Grace = Number::time_ms("grace", 2_000, 0, 600_000),
         /// The placement algorithm: a [`Placement`], by number.
-        Placement = Number::one_of("placement", &[Placement::Ring.name(), Placement::Bounded.name(), Placement::Jump.name(), Placement::Modulo.name()]),
+        Placement = Number::one_of("placement", &[
+            Placement::Ring.name(),
+            Placement::Bounded.name(),
+            Placement::Jump.name(),
+            Placement::Modulo.name(),
+        ]),
         /// The number of points (virtual nodes) per broker on the ring.
         Points = Number::new("points", 16, 1, 256),
         /// The delay before a rejected message is requeued, in milliseconds.

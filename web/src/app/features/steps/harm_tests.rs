@@ -77,7 +77,7 @@ fn a_harm_that_only_the_picture_shows_keeps_its_cause() {
 
 #[test]
 fn the_lock_lab_offers_its_own_rules() {
-    assert!(Quiz::breakable(Lab::Locks).iter().all(|bug| matches!(bug.get::<Bug>(), Some(_))));
+    assert!(Quiz::breakable(Lab::Locks).iter().all(|bug| bug.get::<Bug>().is_some()));
 }
 
 /// Applies an action, and lets the page come to rest.

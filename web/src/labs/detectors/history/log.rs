@@ -190,7 +190,7 @@ impl Log {
         id: MessageId,
         message: &'a Message<AnyStateMachine>,
     ) -> Option<&'a Packet> {
-        let Some(packet) = payload_of::<Packet>(message) else { return None };
+        let packet = payload_of::<Packet>(message)?;
         let is_wanted = match packet {
             Packet::Member { .. } => true,
             Packet::Job(_) if (id.from, id.to) == self.key.pair => true,

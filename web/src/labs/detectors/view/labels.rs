@@ -14,9 +14,7 @@ use crate::labs::detectors::subject;
 const MAX_LABELLED: usize = 6;
 
 fn speech(message: &MessageView) -> Option<&SpeechView> {
-    let Some(speech) = message.own.as_ref().and_then(AnyMessageView::get::<SpeechView>) else {
-        return None;
-    };
+    let speech = message.own.as_ref().and_then(AnyMessageView::get::<SpeechView>)?;
     Some(speech)
 }
 

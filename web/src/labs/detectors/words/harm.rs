@@ -6,7 +6,7 @@ use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Some(check) = failed.check.get::<DetectorCheck>() else { return None };
+    let check = failed.check.get::<DetectorCheck>()?;
     let nodes = failed.nodes();
     Some(match (check, &nodes[..]) {
         (DetectorCheck::DownFound, [node, other]) => {

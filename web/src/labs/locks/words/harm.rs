@@ -6,7 +6,7 @@ use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Some(check) = failed.check.get::<LockCheck>() else { return None };
+    let check = failed.check.get::<LockCheck>()?;
     let nodes = failed.nodes();
     // A check of the table names the server first, and then the clients.
     Some(match (check, &nodes[..]) {

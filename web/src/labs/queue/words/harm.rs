@@ -9,7 +9,7 @@ use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Some(check) = failed.check.get::<QueueCheck>() else { return None };
+    let check = failed.check.get::<QueueCheck>()?;
     let (nodes, message) = (failed.nodes(), failed.failure.index?);
     // A check keeps only its first failure, so the harm that has followed is read from the view.
     let suffix = format!("-{message}");

@@ -8,7 +8,7 @@ use crate::shared::words::harm::{Failed, Harm};
 use crate::shared::words::{Language, say};
 
 pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
-    let Some(check) = failed.check.get::<ShopCheck>() else { return None };
+    let check = failed.check.get::<ShopCheck>()?;
     let nodes = failed.nodes();
     let shop = *nodes.first()?;
     Some(Harm::Done(match check {
