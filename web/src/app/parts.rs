@@ -34,7 +34,7 @@ use std::task::Poll;
 use lockstep_core::lab::Lab;
 use lockstep_core::lab::linearizability::Histories;
 use lockstep_core::lab::parts::{
-    Runtime as LabPart, Schema, install as install_lab, install_histories, install_schema,
+    Runtime as LabRuntime, Schema, install as install_lab, install_histories, install_schema,
 };
 use lockstep_core::scenario::Outline;
 
@@ -107,7 +107,7 @@ impl Part {
 /// The contents of a lab's chunk.
 pub struct LabParts {
     /// Its protocol and its checks.
-    pub core: &'static dyn LabPart,
+    pub core: &'static dyn LabRuntime,
     pub page: &'static dyn LabPage,
     pub texts: &'static LabTexts,
     /// Fetches the engine that it needs before it is installed, if it runs users' code.

@@ -1,11 +1,10 @@
 //! The state machines that Raft clusters replicate, and the actors (non-server nodes) of all labs.
 //!
-//! All labs run in the same type of world, so the kernel, Raft and its checks are compiled once. A
+//! All labs run in the same type of world, so the kernel, Raft and its checks are compiled once. An
 //! [`AnyStateMachine`] is either the Raft lab's key-value store or a lab-specific machine behind a
 //! trait object ([`own`]). Leader tasks and actors follow the same pattern. Their commands and
-//! messages are enums with a variant per lab ([`commands`], [`messages`]), because share links
-//! store some of them. These wrappers add nothing to digests and links: a wrapped store encodes bit
-//! for bit like a bare one.
+//! messages are type-erased too ([`commands`], [`messages`]). These wrappers add nothing to digests
+//! and links: a wrapped store encodes bit for bit like a bare one.
 //!
 //! A state machine is written as if its cluster could run no other, and [`carried`] adapts it to
 //! the shared types. A protocol that does not use Raft runs as actors in a world without servers,

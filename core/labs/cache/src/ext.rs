@@ -4,6 +4,6 @@ pub use crate::checks::FailureExt as _;
 pub use crate::config::ConfigExt as _;
 pub use crate::history::SessionExt as _;
 pub use crate::monitor::{MessageViewExt as _, MonitorExt as _, ViewExt as _};
-pub use crate::part::PartConfigExt as _;
+pub use crate::part::DefaultConfigExt as _;
 pub use crate::party::NodeExt as _;
 pub use crate::seated::PayloadExt as _;

@@ -71,9 +71,9 @@ impl AnyMonitor for CacheWatch {
     }
 
     fn verdict(&self, check: Check) -> Verdict {
-        match check {
-            check if let Some(check) = check.get::<CacheCheck>() => self.checks.verdict(check),
-            _ => Verdict::NotReached,
+        match check.get::<CacheCheck>() {
+            Some(check) => self.checks.verdict(check),
+            None => Verdict::NotReached,
         }
     }
 

@@ -35,18 +35,18 @@ use crate::seated::Seated;
 #[derive(Debug)]
 pub struct CacheRuntime;
 
-/// The instance of this lab's part.
+/// The instance of this lab's runtime.
 pub static RUNTIME: CacheRuntime = CacheRuntime;
 
-/// The cache lab's setup.
+/// The cache lab's schema.
 #[derive(Debug)]
 pub struct CacheSchema;
 
-/// The instance of this lab's setup.
+/// The instance of this lab's schema.
 pub static SCHEMA: CacheSchema = CacheSchema;
 
 /// The lab's methods for a `LabConfig`.
-#[easy_ext::ext(PartConfigExt)]
+#[easy_ext::ext(DefaultConfigExt)]
 pub impl LabConfig {
     /// Returns the default cache lab: nearby nodes, and a network that keeps the messages between
     /// each pair in order. It must never change, because links omit default values.

@@ -8,7 +8,7 @@ use std::path::Path;
 use lockstep_cache::cells::CellExample;
 use lockstep_cache::ext::*;
 use lockstep_cache::protocol::event::{CacheEvent, CellLandmark, DirectoryEvent};
-use lockstep_cache::protocol::note::TraceEvent as CacheNote;
+use lockstep_cache::protocol::note::TraceEvent as CacheTraceEvent;
 use lockstep_cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_cache::protocol::table::{
     Interconnect, Variant, cache_cell_is_reached, directory_cell_is_reached, is_same_cell,
@@ -40,10 +40,10 @@ fn variant(session: &Session) -> Variant {
 
 /// The cell that an event tells of, and the line.
 fn cell(event: &Event) -> Option<(CellLandmark, u8)> {
-    let note = traced::<CacheNote>(&event.what)?;
-    let (CacheNote::Moved { line, .. }
-    | CacheNote::DirectoryMoved { line, .. }
-    | CacheNote::Stalled { line, .. }) = *note
+    let note = traced::<CacheTraceEvent>(&event.what)?;
+    let (CacheTraceEvent::Moved { line, .. }
+    | CacheTraceEvent::DirectoryMoved { line, .. }
+    | CacheTraceEvent::Stalled { line, .. }) = *note
     else {
         return None;
     };

@@ -11,7 +11,7 @@ use lockstep_cache::ext::*;
 use lockstep_cache::protocol::address::Line;
 use lockstep_cache::protocol::bug::Bug;
 use lockstep_cache::protocol::event::{CacheEvent, DirectoryEvent};
-use lockstep_cache::protocol::note::TraceEvent as CacheNote;
+use lockstep_cache::protocol::note::TraceEvent as CacheTraceEvent;
 use lockstep_cache::protocol::operation::Outcome;
 use lockstep_cache::protocol::state::{CacheState, DirectoryState};
 use lockstep_cache::situation::{CacheSituation, Status};
@@ -78,18 +78,22 @@ fn memory(session: &Session) -> u32 {
 }
 
 /// What was told of the cache: when, by whom, and what.
-fn told(session: &Session) -> Vec<(u64, NodeName, CacheNote)> {
+fn told(session: &Session) -> Vec<(u64, NodeName, CacheTraceEvent)> {
     let names = session.names();
     let note = |event: Event| {
-        Some((event.time_us, names.name(event.node), traced::<CacheNote>(&event.what)?.to_owned()))
+        Some((
+            event.time_us,
+            names.name(event.node),
+            traced::<CacheTraceEvent>(&event.what)?.to_owned(),
+        ))
     };
     session.events(0, session.steps()).into_iter().filter_map(note).collect()
 }
 
 /// What became of the operations of a node, in order, and when, in milliseconds.
 fn outcomes(session: &Session, node: u8) -> Vec<(u64, Outcome)> {
-    let finished = |(time_us, by, note): (u64, NodeName, CacheNote)| match note {
-        CacheNote::Finished { outcome, .. } if by == n(node) => {
+    let finished = |(time_us, by, note): (u64, NodeName, CacheTraceEvent)| match note {
+        CacheTraceEvent::Finished { outcome, .. } if by == n(node) => {
             Some((time_us / MILLISECOND_US, outcome))
         }
         _ => None,
@@ -99,8 +103,8 @@ fn outcomes(session: &Session, node: u8) -> Vec<(u64, Outcome)> {
 
 /// Where the copies of a node went, state by state.
 fn moves(session: &Session, node: u8) -> Vec<(CacheState, CacheEvent, CacheState)> {
-    let moved = |(_, by, note): (u64, NodeName, CacheNote)| match note {
-        CacheNote::Moved { from, event, to, .. } if by == n(node) => Some((from, event, to)),
+    let moved = |(_, by, note): (u64, NodeName, CacheTraceEvent)| match note {
+        CacheTraceEvent::Moved { from, event, to, .. } if by == n(node) => Some((from, event, to)),
         _ => None,
     };
     told(session).into_iter().filter_map(moved).collect()
@@ -111,8 +115,8 @@ fn directory_moved(
     session: &Session,
     (from, event, to): (DirectoryState, DirectoryEvent, DirectoryState),
 ) -> bool {
-    let is_it = |note: &CacheNote| {
-        matches!(note, CacheNote::DirectoryMoved { from: was, event: on, to: is, .. }
+    let is_it = |note: &CacheTraceEvent| {
+        matches!(note, CacheTraceEvent::DirectoryMoved { from: was, event: on, to: is, .. }
             if (*was, *on, *is) == (from, event, to))
     };
     told(session).iter().any(|(_, _, note)| is_it(note))
@@ -393,7 +397,7 @@ fn who_is_cut_off_reads_within_its_lease_only_and_the_writer_waits_for_that() {
     assert!(after.0 > 400, "after the network is whole: {after:?}");
     let wrote = outcomes(&session, 1).pop().expect("n1 wrote").0;
     let dropped = told(&session).into_iter().find_map(|(time_us, by, note)| match note {
-        CacheNote::LeaseOver { lines, .. } if by == n(2) && lines > 0 => {
+        CacheTraceEvent::LeaseOver { lines, .. } if by == n(2) && lines > 0 => {
             Some(time_us / MILLISECOND_US)
         }
         _ => None,

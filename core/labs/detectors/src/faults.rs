@@ -154,7 +154,7 @@ impl FaultModel for DetectorsFaults {
     }
 
     fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
-        if let Some(note) = note.get::<TraceEvent>() { Some(note.name()) } else { None }
+        Some(note.get::<TraceEvent>()?.name())
     }
 }
 

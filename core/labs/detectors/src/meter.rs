@@ -7,7 +7,7 @@ use lockstep_raft::note::TraceEvent;
 
 use crate::checks::DetectorMonitor;
 use crate::protocol::node::Node;
-use crate::protocol::note::TraceEvent as DetectorNote;
+use crate::protocol::note::TraceEvent as DetectorEvent;
 use crate::protocol::opinion::{Detector, MemberState};
 
 /// The detectors' names, in the order of [`Detector::ALL`].
@@ -61,7 +61,7 @@ impl Meter for DetectorMeter {
             }
             EventKind::Started => self.down.retain(|(node, _)| *node != event.node),
             EventKind::Noted(TraceEvent::Own(own))
-                if let Some(DetectorNote::Failed(about, by, _)) = own.get::<DetectorNote>() =>
+                if let Some(DetectorEvent::Failed(about, by, _)) = own.get::<DetectorEvent>() =>
             {
                 let down = self.down.iter().find(|(node, _)| node == about);
                 if let Some((_, since_us)) = down {

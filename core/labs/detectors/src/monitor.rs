@@ -52,9 +52,9 @@ impl AnyMonitor for DetectorMonitor {
     }
 
     fn verdict(&self, check: Check) -> Verdict {
-        match check {
-            check if let Some(check) = check.get::<DetectorCheck>() => Self::verdict(self, check),
-            _ => Verdict::NotReached,
+        match check.get::<DetectorCheck>() {
+            Some(check) => Self::verdict(self, check),
+            None => Verdict::NotReached,
         }
     }
 

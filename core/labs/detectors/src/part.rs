@@ -32,16 +32,16 @@ use crate::protocol::opinion::Detector;
 
 /// This lab's part.
 #[derive(Debug)]
-pub struct DetectorsPart;
+pub struct DetectorsRuntime;
 
-/// The instance of this lab's part.
-pub static RUNTIME: DetectorsPart = DetectorsPart;
+/// The instance of this lab's runtime.
+pub static RUNTIME: DetectorsRuntime = DetectorsRuntime;
 
 /// This lab's setup.
 #[derive(Debug)]
 pub struct DetectorsSetup;
 
-/// The instance of this lab's setup.
+/// The instance of this lab's schema.
 pub static SCHEMA: DetectorsSetup = DetectorsSetup;
 
 fn own(config: &LabConfig) -> &DetectorConfig {
@@ -102,7 +102,7 @@ impl Schema for DetectorsSetup {
     }
 }
 
-impl Runtime for DetectorsPart {
+impl Runtime for DetectorsRuntime {
     fn lab(&self) -> Lab {
         Lab::Detectors
     }

@@ -108,6 +108,6 @@ impl FaultModel for GeneralsFaults {
     }
 
     fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
-        if let Some(note) = note.get::<TraceEvent>() { Some(note.name()) } else { None }
+        Some(note.get::<TraceEvent>()?.name())
     }
 }

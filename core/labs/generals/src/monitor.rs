@@ -33,9 +33,9 @@ impl AnyMonitor for GeneralsWatch {
     }
 
     fn verdict(&self, check: Check) -> Verdict {
-        match check {
-            check if let Some(check) = check.get::<GeneralsCheck>() => self.checks.verdict(check),
-            _ => Verdict::NotReached,
+        match check.get::<GeneralsCheck>() {
+            Some(check) => self.checks.verdict(check),
+            None => Verdict::NotReached,
         }
     }
 

@@ -26,14 +26,14 @@ use crate::protocol::{General, Message};
 #[derive(Debug)]
 pub struct GeneralsSchema;
 
-/// The instance of this lab's setup.
+/// The instance of this lab's schema.
 pub static SCHEMA: GeneralsSchema = GeneralsSchema;
 
 /// This lab's [`Runtime`], which builds its nodes and answers queries.
 #[derive(Debug)]
 pub struct GeneralsRuntime;
 
-/// The instance of this lab's part.
+/// The instance of this lab's runtime.
 pub static RUNTIME: GeneralsRuntime = GeneralsRuntime;
 
 /// This lab's only query: whether a general attacks.

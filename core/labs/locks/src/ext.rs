@@ -4,5 +4,5 @@ pub use crate::config::ConfigExt as _;
 pub use crate::history::SessionExt as _;
 pub use crate::machine::{MachineExt as _, NodeExt as _, TaskExt as _};
 pub use crate::monitor::{MonitorExt as _, ViewExt as _};
-pub use crate::operation_outcome::OperationOutcomeSessionExt as _;
-pub use crate::part::PartConfigExt as _;
+pub use crate::operation_outcome::OutcomeExt as _;
+pub use crate::part::DefaultConfigExt as _;

@@ -51,14 +51,10 @@ impl JsonCodec for LockCodec {
     }
 
     fn write_ask(&self, ask: &AnyRequest) -> Map<String, Value> {
-        let (name, value) = match ask {
-            request if let Some(Request::Run(script)) = request.get::<Request>() => {
-                ("run", script.to_string().into())
-            }
-            request if let Some(Request::Stop) = request.get::<Request>() => ("stop", true.into()),
-            request if let Some(Request::Extend(steps)) = request.get::<Request>() => {
-                ("extend", steps.to_string().into())
-            }
+        let (name, value) = match ask.get::<Request>() {
+            Some(Request::Run(script)) => ("run", script.to_string().into()),
+            Some(Request::Stop) => ("stop", true.into()),
+            Some(Request::Extend(steps)) => ("extend", steps.to_string().into()),
             _ => return Map::new(),
         };
         [(name.to_owned(), value)].into_iter().collect()

@@ -8,7 +8,7 @@ use crate::ext::*;
 use crate::protocol::client::record::{HistoryEntry, Operation, Outcome};
 use crate::protocol::client::{Client, ClientStatus};
 use crate::protocol::command::{Cause, TableRequest};
-use crate::protocol::note::TraceEvent as LockNote;
+use crate::protocol::note::TraceEvent as LockEvent;
 
 static WAIT: Metric =
     Metric::duration("lock_wait", "Time from a client's wanting a lock to its having it.");
@@ -44,12 +44,12 @@ impl Meter for LockMeter {
     fn see(&mut self, event: &Event, record: &mut Record) {
         match &event.what {
             EventKind::Noted(TraceEvent::Own(own))
-                if let Some(LockNote::Granted { .. }) = own.get::<LockNote>() =>
+                if let Some(LockEvent::Granted { .. }) = own.get::<LockEvent>() =>
             {
                 record.count(&GRANTS, 0)
             }
             EventKind::Noted(TraceEvent::Own(own))
-                if let Some(LockNote::Aborted { cause, .. }) = own.get::<LockNote>() =>
+                if let Some(LockEvent::Aborted { cause, .. }) = own.get::<LockEvent>() =>
             {
                 record.count(&ABORTS, *cause as usize);
             }

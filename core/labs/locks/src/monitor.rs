@@ -124,9 +124,9 @@ impl AnyMonitor for LockMonitor {
     }
 
     fn verdict(&self, check: Check) -> Verdict {
-        match check {
-            check if let Some(check) = check.get::<LockCheck>() => Self::verdict(self, check),
-            _ => Verdict::NotReached,
+        match check.get::<LockCheck>() {
+            Some(check) => Self::verdict(self, check),
+            None => Verdict::NotReached,
         }
     }
 

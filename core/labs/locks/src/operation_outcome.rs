@@ -80,7 +80,7 @@ pub struct Wait {
 }
 
 /// The lab's methods for a `Session`.
-#[easy_ext::ext(OperationOutcomeSessionExt)]
+#[easy_ext::ext(OutcomeExt)]
 pub impl Session {
     /// Returns the outcomes of the lock requests in the last transaction of `client`, oldest first.
     fn lock_outcome(&self, client: NodeName) -> Vec<Turn> {

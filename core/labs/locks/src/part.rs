@@ -38,20 +38,20 @@ use crate::protocol::table::LockTable;
 
 /// The lock lab's part.
 #[derive(Debug)]
-pub struct LocksPart;
+pub struct LocksRuntime;
 
-/// The instance of this lab's part.
-pub static RUNTIME: LocksPart = LocksPart;
+/// The instance of this lab's runtime.
+pub static RUNTIME: LocksRuntime = LocksRuntime;
 
-/// The lock lab's setup.
+/// The lock lab's schema.
 #[derive(Debug)]
-pub struct LocksSetup;
+pub struct LocksSchema;
 
-/// The instance of this lab's setup.
-pub static SCHEMA: LocksSetup = LocksSetup;
+/// The instance of this lab's schema.
+pub static SCHEMA: LocksSchema = LocksSchema;
 
 /// The lab's methods for a `LabConfig`.
-#[easy_ext::ext(PartConfigExt)]
+#[easy_ext::ext(DefaultConfigExt)]
 pub impl LabConfig {
     /// Returns the default lock lab: three nearby servers with the Raft features of a production
     /// cluster, and three clients. It must never change, because links omit default values.
@@ -82,7 +82,7 @@ fn own(config: &LabConfig) -> &LockConfig {
     config.locks().expect("it is a lock lab")
 }
 
-impl Schema for LocksSetup {
+impl Schema for LocksSchema {
     fn lab(&self) -> Lab {
         Lab::Locks
     }
@@ -153,7 +153,7 @@ impl Schema for LocksSetup {
     }
 }
 
-impl Runtime for LocksPart {
+impl Runtime for LocksRuntime {
     fn lab(&self) -> Lab {
         Lab::Locks
     }

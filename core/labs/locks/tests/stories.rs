@@ -12,7 +12,7 @@ use lockstep_locks::ext::*;
 use lockstep_locks::protocol::Owner;
 use lockstep_locks::protocol::command::Cause;
 use lockstep_locks::protocol::mode::Mode;
-use lockstep_locks::protocol::note::TraceEvent as LockNote;
+use lockstep_locks::protocol::note::TraceEvent as LockEvent;
 use lockstep_locks::view::{LockerView, LocksView, ShelfView};
 use lockstep_scenario::gallery::{Section, Story};
 use lockstep_scenario::{Cursor, Scenario, story};
@@ -45,8 +45,8 @@ fn locks(session: &Session) -> LocksView {
 }
 
 /// What was told of the lock manager, and when.
-fn told(session: &Session) -> Vec<(u64, LockNote)> {
-    let note = |event: Event| Some((event.time_us, traced::<LockNote>(&event.what)?.clone()));
+fn told(session: &Session) -> Vec<(u64, LockEvent)> {
+    let note = |event: Event| Some((event.time_us, traced::<LockEvent>(&event.what)?.clone()));
     session.events(0, session.steps()).into_iter().filter_map(note).collect()
 }
 
@@ -62,8 +62,8 @@ fn name(session: &Session, owner: Owner) -> NodeName {
 
 /// Who was granted what by waiting or not, in order: the client, the resource, the mode.
 fn grants(session: &Session) -> Vec<(NodeName, String, Mode)> {
-    let grant = |(_, note): (u64, LockNote)| match note {
-        LockNote::Granted { owner, resource, mode, .. } => {
+    let grant = |(_, note): (u64, LockEvent)| match note {
+        LockEvent::Granted { owner, resource, mode, .. } => {
             Some((name(session, owner), resource.to_string(), mode))
         }
         _ => None,
@@ -72,8 +72,8 @@ fn grants(session: &Session) -> Vec<(NodeName, String, Mode)> {
 }
 
 fn tokens(session: &Session) -> Vec<u64> {
-    let token = |(_, note): (u64, LockNote)| match note {
-        LockNote::Granted { token, .. } => Some(token),
+    let token = |(_, note): (u64, LockEvent)| match note {
+        LockEvent::Granted { token, .. } => Some(token),
         _ => None,
     };
     told(session).into_iter().filter_map(token).collect()
@@ -81,8 +81,8 @@ fn tokens(session: &Session) -> Vec<u64> {
 
 /// Who was aborted, and why, in order.
 fn aborts(session: &Session) -> Vec<(NodeName, Cause)> {
-    let abort = |(_, note): (u64, LockNote)| match note {
-        LockNote::Aborted { owner, cause } => Some((name(session, owner), cause)),
+    let abort = |(_, note): (u64, LockEvent)| match note {
+        LockEvent::Aborted { owner, cause } => Some((name(session, owner), cause)),
         _ => None,
     };
     told(session).into_iter().filter_map(abort).collect()
@@ -90,15 +90,15 @@ fn aborts(session: &Session) -> Vec<(NodeName, Cause)> {
 
 /// How many waited in each deadlock that was found.
 fn deadlocks(session: &Session) -> Vec<u64> {
-    let found = |(_, note): (u64, LockNote)| match note {
-        LockNote::DeadlockFound { length, .. } => Some(u64::from(length)),
+    let found = |(_, note): (u64, LockEvent)| match note {
+        LockEvent::DeadlockFound { length, .. } => Some(u64::from(length)),
         _ => None,
     };
     told(session).into_iter().filter_map(found).collect()
 }
 
 /// When something of this kind was told first.
-fn first(session: &Session, is_it: impl Fn(&LockNote) -> bool) -> u64 {
+fn first(session: &Session, is_it: impl Fn(&LockEvent) -> bool) -> u64 {
     let found = told(session).into_iter().find(|(_, note)| is_it(note));
     found.expect("it was told").0
 }
@@ -128,10 +128,10 @@ fn opposite_orders_deadlock_and_the_youngest_gives_way_and_tries_again() {
     assert_eq!((deadlocks(&session), aborts(&session)), (vec![2], vec![(c(2), Cause::Deadlock)]));
     assert_eq!(ended(&session), [1, 1]);
     let began = |attempt| {
-        let wanted = LockNote::Began { transaction: 1, attempt };
+        let wanted = LockEvent::Began { transaction: 1, attempt };
         first(&session, |note| *note == wanted)
     };
-    let aborted = first(&session, |note| matches!(note, LockNote::Aborted { .. }));
+    let aborted = first(&session, |note| matches!(note, LockEvent::Aborted { .. }));
     assert!(began(1) < aborted && aborted < began(2));
     assert_eq!(locks(&session).resources.iter().map(|one| one.holders.len()).sum::<usize>(), 0);
 }
@@ -171,7 +171,7 @@ fn a_soft_cycle_is_resolved_by_a_reader_that_overtakes() {
     let session = played(story!("lock-soft-cycle"));
     assert_eq!((deadlocks(&session), aborts(&session)), (vec![3], vec![]));
     let [reader, writer] = [3, 2].map(|number| owner(&session, number));
-    let overtook = LockNote::Overtook { owner: reader, before: writer };
+    let overtook = LockEvent::Overtook { owner: reader, before: writer };
     assert!(told(&session).iter().any(|(_, note)| *note == overtook));
     assert_eq!(ended(&session), [1, 1, 1]);
 }
@@ -181,18 +181,20 @@ fn a_writer_gets_its_turn_among_readers_without_end() {
     let session = played(story!("lock-reader-stream"));
     let writer = owner(&session, 4);
     let queued =
-        first(&session, |note| matches!(note, LockNote::Queued { owner, .. } if *owner == writer));
-    let granted =
-        first(&session, |note| matches!(note, LockNote::Granted { owner, .. } if *owner == writer));
+        first(&session, |note| matches!(note, LockEvent::Queued { owner, .. } if *owner == writer));
+    let granted = first(
+        &session,
+        |note| matches!(note, LockEvent::Granted { owner, .. } if *owner == writer),
+    );
     assert!(granted - queued < 100 * MILLISECOND_US, "after one reader's time");
-    let is_between = |(at_us, note): &(u64, LockNote)| {
-        queued < *at_us && *at_us < granted && matches!(note, LockNote::Granted { .. })
+    let is_between = |(at_us, note): &(u64, LockEvent)| {
+        queued < *at_us && *at_us < granted && matches!(note, LockEvent::Granted { .. })
     };
     assert!(!told(&session).iter().any(is_between), "nobody goes in before it");
     let together = told(&session)
         .into_iter()
         .filter(|(at_us, note)| {
-            *at_us > granted && matches!(note, LockNote::Granted { mode: Mode::Shared, .. })
+            *at_us > granted && matches!(note, LockEvent::Granted { mode: Mode::Shared, .. })
         })
         .map(|(at_us, _)| at_us);
     let together: Vec<u64> = together.take(3).collect();
@@ -227,7 +229,8 @@ fn a_queue_outlives_its_leader() {
 fn a_stale_token_is_refused_and_without_fencing_an_update_is_lost() {
     let [fenced, open] = [0, 1].map(|branch| grown(story!("lock-paused-client"), branch));
     let stale = |session: &Session| {
-        let is_stale = |note: &LockNote| matches!(note, LockNote::Stale { token: 1, seen: 2, .. });
+        let is_stale =
+            |note: &LockEvent| matches!(note, LockEvent::Stale { token: 1, seen: 2, .. });
         told(session).iter().filter(|(_, note)| is_stale(note)).count()
     };
     assert_eq!((stale(&fenced), stale(&open)), (1, 0));
@@ -254,8 +257,8 @@ fn wait_die_aborts_sooner_and_more_often_than_wound_wait() {
         assert_eq!((deadlocks(session), ended(session)), (vec![], vec![1, 1]));
     }
     let lost = |session: &Session| {
-        let aborted = first(session, |note| matches!(note, LockNote::Aborted { .. }));
-        aborted - first(session, |note| matches!(note, LockNote::Granted { token: 2, .. }))
+        let aborted = first(session, |note| matches!(note, LockEvent::Aborted { .. }));
+        aborted - first(session, |note| matches!(note, LockEvent::Granted { token: 2, .. }))
     };
     assert!(lost(&die) < lost(&wound), "who dies has done less in vain");
 }
@@ -274,7 +277,7 @@ fn only_detection_tells_slow_from_stuck() {
 #[test]
 fn a_phantom_has_somebody_aborted_who_was_in_no_deadlock() {
     let session = played(story!("lock-phantom"));
-    let gathered = first(&session, |note| matches!(note, LockNote::CycleGathered { .. }));
+    let gathered = first(&session, |note| matches!(note, LockEvent::CycleGathered { .. }));
     let before = at(story!("lock-phantom"), 0, gathered);
     assert_eq!(cycle(&before), [], "there is none in what the tables say together");
     assert_eq!(locks(&before).edges.len(), 1);

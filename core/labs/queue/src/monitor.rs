@@ -48,9 +48,9 @@ impl AnyMonitor for QueueMonitor {
     }
 
     fn verdict(&self, check: Check) -> Verdict {
-        match check {
-            check if let Some(check) = check.get::<QueueCheck>() => Self::verdict(self, check),
-            _ => Verdict::NotReached,
+        match check.get::<QueueCheck>() {
+            Some(check) => Self::verdict(self, check),
+            None => Verdict::NotReached,
         }
     }
 

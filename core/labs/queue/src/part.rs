@@ -32,14 +32,14 @@ use crate::protocol::record::Draft;
 #[derive(Debug)]
 pub struct QueueRuntime;
 
-/// The instance of this lab's part.
+/// The instance of this lab's runtime.
 pub static RUNTIME: QueueRuntime = QueueRuntime;
 
-/// The queue lab's setup.
+/// The queue lab's schema.
 #[derive(Debug)]
 pub struct QueueSchema;
 
-/// The instance of this lab's setup.
+/// The instance of this lab's schema.
 pub static SCHEMA: QueueSchema = QueueSchema;
 
 pub(super) fn own(config: &LabConfig) -> &QueueConfig {
@@ -152,7 +152,7 @@ impl Runtime for QueueRuntime {
     }
 
     fn about(&self, payload: &Payload) -> Option<About> {
-        if let Some(packet) = payload.get::<Packet>() { about(packet) } else { None }
+        about(payload.get::<Packet>()?)
     }
 
     fn parse_request(&self, verb: &str, arguments: &str) -> Option<AnyRequest> {

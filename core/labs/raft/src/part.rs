@@ -16,14 +16,14 @@ use lockstep_raft::client::Client;
 #[derive(Debug)]
 pub struct RaftRuntime;
 
-/// The instance of this lab's part.
+/// The instance of this lab's runtime.
 pub static RUNTIME: RaftRuntime = RaftRuntime;
 
-/// The Raft lab's setup.
+/// The Raft lab's schema.
 #[derive(Debug)]
 pub struct RaftSchema;
 
-/// The instance of this lab's setup.
+/// The instance of this lab's schema.
 pub static SCHEMA: RaftSchema = RaftSchema;
 
 impl Schema for RaftSchema {

@@ -6,7 +6,7 @@ use lockstep_framework::lab::faults::{LabRun, Nemesis};
 use lockstep_kernel::process::NodeId;
 use lockstep_locks::protocol::client::Client;
 use lockstep_locks::protocol::payload::Request;
-use lockstep_queue::protocol::message::Request as QueueOrder;
+use lockstep_queue::protocol::message::Request as QueueRequest;
 
 use super::checks::{ShopMonitor, does_other_work};
 use super::config::{Size, own};
@@ -18,7 +18,7 @@ pub(super) fn close(nemesis: &mut Nemesis, run: &mut LabRun) {
     nemesis.heal(run, false);
     for node in (machines..machines + workers).map(NodeId) {
         if layers(&run.world, node).queue.consumer().is_some_and(|it| !it.is_subscribed()) {
-            nemesis.act(run, Choice::Operate { node, operation: QueueOrder::Join.into() });
+            nemesis.act(run, Choice::Operate { node, operation: QueueRequest::Join.into() });
         }
     }
     if !shop(run).promises_recovery() {

@@ -6,7 +6,7 @@
 
 use lockstep_cache::ext::*;
 use lockstep_cache::protocol::address::{Address, Line};
-use lockstep_cache::protocol::note::TraceEvent as CacheNote;
+use lockstep_cache::protocol::note::TraceEvent as CacheTraceEvent;
 use lockstep_cache::protocol::operation::Operation;
 use lockstep_detectors::ext::*;
 use lockstep_detectors::protocol::opinion::Detector;
@@ -197,7 +197,10 @@ impl FaultModel for SystemFaults {
                 self.branch(note.name(), end.name())
             }
             event if let Some(note) = event.get::<TraceEvent>() => Some(note.name()),
-            event if let Some(note @ CacheNote::HomeMoved { .. }) = event.get::<CacheNote>() => {
+            event
+                if let Some(note @ CacheTraceEvent::HomeMoved { .. }) =
+                    event.get::<CacheTraceEvent>() =>
+            {
                 Some(note.name())
             }
             _ => None,

@@ -17,7 +17,7 @@ use lockstep_kernel::process::NodeId;
 use lockstep_kernel::world::{Stepped, World};
 use lockstep_locks::checks::{LockCheck, LockMonitor};
 use lockstep_queue::checks::{QueueCheck, QueueMonitor};
-use lockstep_queue::protocol::message::{Packet, Request as QueueOrder};
+use lockstep_queue::protocol::message::{Packet, Request as QueueRequest};
 use lockstep_queue::protocol::setting::Sync;
 use lockstep_raft::message::Message;
 
@@ -142,7 +142,7 @@ impl SystemMonitor {
                     self.shop.lacks(ShopCheck::ShippedInTime, assumption);
                 }
                 if let Choice::Operate { operation, .. } = choice
-                    && let Some(QueueOrder::Remove(broker)) = operation.get()
+                    && let Some(QueueRequest::Remove(broker)) = operation.get()
                 {
                     self.shop.before_removal(*broker);
                 }

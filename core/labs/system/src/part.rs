@@ -39,14 +39,14 @@ use crate::protocol::rules::{Bug, Setting};
 #[derive(Debug)]
 pub struct SystemRuntime;
 
-/// The instance of this lab's part.
+/// The instance of this lab's runtime.
 pub static RUNTIME: SystemRuntime = SystemRuntime;
 
 /// This lab's [`Schema`], which describes and validates its configurations.
 #[derive(Debug)]
 pub struct SystemSchema;
 
-/// The instance of this lab's setup.
+/// The instance of this lab's schema.
 pub static SCHEMA: SystemSchema = SystemSchema;
 
 /// Returns the setup of `lab`, if it is a layer.
@@ -111,11 +111,9 @@ impl Schema for SystemSchema {
     }
 
     fn setting(&self, config: &LabConfig, setting: AnySetting) -> Option<u64> {
-        match setting {
-            setting if let Some(setting) = setting.get::<Setting>() => {
-                Some(own(config).features.get(setting))
-            }
-            _ => layer(setting.lab())?.setting(config, setting),
+        match setting.get::<Setting>() {
+            Some(setting) => Some(own(config).features.get(setting)),
+            None => layer(setting.lab())?.setting(config, setting),
         }
     }
 

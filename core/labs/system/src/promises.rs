@@ -93,7 +93,7 @@ impl Promises {
             {
                 Some(Assumption::OtherWork)
             }
-            Choice::Operate { operation, .. } if let Some(_) = operation.get::<QueueRequest>() => {
+            Choice::Operate { operation, .. } if operation.get::<QueueRequest>().is_some() => {
                 Some(*self.lost.get_or_insert(Assumption::OtherWork))
             }
             Choice::Instruct { .. } => Some(*self.lost.get_or_insert(Assumption::SettingsChanged)),

@@ -19,7 +19,7 @@ use lockstep_locks::protocol::party::LockActor;
 use lockstep_locks::protocol::payload::Request;
 use lockstep_locks::protocol::script::Script;
 use lockstep_locks::protocol::table::LockTable;
-use lockstep_queue::protocol::message::{Packet, Request as QueueOrder};
+use lockstep_queue::protocol::message::{Packet, Request as QueueRequest};
 use lockstep_queue::protocol::node::Node as QueueNode;
 use lockstep_queue::protocol::record::Draft;
 use lockstep_raft::message::Message;
@@ -186,7 +186,7 @@ impl Layers {
             Wish::Put(body) => {
                 let work_us = self.features.rush.then_some(PACKING_US);
                 let draft = Draft { body, work_us, ..Draft::default() };
-                self.ask(QueueOrder::Put(draft, 1).into(), context);
+                self.ask(QueueRequest::Put(draft, 1).into(), context);
             }
             // The lock client treats an errand as work, so fire its work timer.
             Wish::GoOn => {
@@ -224,11 +224,11 @@ impl Layers {
     fn keep_out(&mut self, failed: NodeSet, context: &mut Context<'_>) {
         let Trade::Store(Heard { term, removed: before }) = self.trade else { return };
         for broker in before.minus(failed).iter() {
-            self.ask(QueueOrder::Add(broker).into(), context);
+            self.ask(QueueRequest::Add(broker).into(), context);
         }
         let mut removed = before.intersection(failed);
         for broker in failed.minus(before).iter() {
-            if self.ask(QueueOrder::Remove(broker).into(), context) {
+            if self.ask(QueueRequest::Remove(broker).into(), context) {
                 removed = removed.with(broker);
             }
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lockstep_core::lab::declared::{Fields, Number};
 use lockstep_core::lab::faults::{RandomOptions, draw};
-use lockstep_core::lab::machine::AnyTraceEvent as LabNote;
+use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::{EventKind, Lab, TraceEvent};
 use lockstep_core::scenario::gallery::Story;
 use lockstep_core::sim::process::NodeId;
@@ -127,7 +127,8 @@ fn names_in_runs(lab: Lab) -> BTreeSet<&'static str> {
         let mut run = trial.config.begin(seed, true);
         while run.step(&trial.choices, Goal::Moment(trial.end)).is_some() {}
         for event in run.world.take_events() {
-            let EventKind::Noted(TraceEvent::Own(LabNote::Declared(own))) = &event.what else {
+            let EventKind::Noted(TraceEvent::Own(AnyTraceEvent::Declared(own))) = &event.what
+            else {
                 continue;
             };
             if dictionary(lab).entry(Kind::Event, own.name).is_none() {

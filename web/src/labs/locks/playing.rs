@@ -5,7 +5,7 @@ use lockstep_core::lab::{Choice, Event, EventKind, NodeName, Session};
 use lockstep_core::labs::locks::LocksView;
 use lockstep_core::labs::locks::ext::*;
 use lockstep_core::labs::locks::protocol::client::ClientStatus;
-use lockstep_core::labs::locks::protocol::note::TraceEvent as LockNote;
+use lockstep_core::labs::locks::protocol::note::TraceEvent as LockEvent;
 use lockstep_core::labs::locks::situation::{Status, is_undecided};
 use lockstep_core::labs::locks::view::{LockerView, TableView};
 use lockstep_core::raft::participant::Timer;
@@ -58,10 +58,10 @@ pub(super) fn is_under_way(view: &LocksView, node: NodeId) -> bool {
 
 /// Tells whether a leader or the collector finds a cycle in this event.
 pub(super) fn finds_cycle(event: &Event) -> bool {
-    let Some(note) = traced::<LockNote>(&event.what) else {
+    let Some(note) = traced::<LockEvent>(&event.what) else {
         return false;
     };
-    matches!(note, LockNote::DeadlockFound { .. } | LockNote::CycleGathered { .. })
+    matches!(note, LockEvent::DeadlockFound { .. } | LockEvent::CycleGathered { .. })
 }
 
 /// Tells whether the situation says more than the last step: at a deadlock, at an abort that is

@@ -101,24 +101,17 @@ impl LabWords for QueueWords {
 
     fn setting_value(&self, language: Language, setting: AnySetting, value: u64) -> String {
         let place = usize::try_from(value).unwrap_or(usize::MAX);
-        match setting {
-            setting if let Some(Setting::Sync) = setting.get::<Setting>() => {
+        match setting.get::<Setting>() {
+            Some(Setting::Sync) => {
                 Sync::ALL.get(place).map_or("", |sync| language.queue_sync(*sync)).to_owned()
             }
-            setting if let Some(Setting::Placement) = setting.get::<Setting>() => {
+            Some(Setting::Placement) => {
                 let placement = Placement::ALL.get(place);
                 placement.map_or("", |placement| language.queue_placement(*placement)).to_owned()
             }
-            setting
-                if let Some(setting) = setting.get::<Setting>()
-                    && setting.is_time() =>
-            {
-                language.duration(value * MILLISECOND_US)
-            }
-            setting if let Some(Setting::ServiceTime) = setting.get::<Setting>() => {
-                language.duration(value)
-            }
-            setting if let Some(Setting::LoadPercent) = setting.get::<Setting>() => {
+            Some(setting) if setting.is_time() => language.duration(value * MILLISECOND_US),
+            Some(Setting::ServiceTime) => language.duration(value),
+            Some(Setting::LoadPercent) => {
                 format!("{value}%")
             }
             _ => value.to_string(),
@@ -126,17 +119,11 @@ impl LabWords for QueueWords {
     }
 
     fn voids(&self, language: Language, setting: AnySetting, value: u64) -> Option<&'static str> {
-        Some(match setting {
-            setting
-                if let Some(Setting::Sync) = setting.get::<Setting>()
-                    && value > 0 =>
-            {
+        Some(match setting.get::<Setting>() {
+            Some(Setting::Sync) if value > 0 => {
                 tr!(language, "Checks that assume immediate disk writes no longer apply.")
             }
-            setting
-                if let Some(Setting::Ordered) = setting.get::<Setting>()
-                    && value == 0 =>
-            {
+            Some(Setting::Ordered) if value == 0 => {
                 tr!(language, "Checks of the order in groups no longer apply.")
             }
             _ => return None,

@@ -20,9 +20,9 @@ pub(super) const LAYERS: [Lab; 5] = [Lab::Raft, Lab::Locks, Lab::Cache, Lab::Que
 /// Returns the layer that a message belongs to.
 pub(super) fn of(message: &MessageView) -> Lab {
     match (&message.own, message.from, message.to) {
-        (Some(own), ..) if let Some(_) = own.get::<CoherenceView>() => Lab::Cache,
-        (Some(own), ..) if let Some(_) = own.get::<PacketView>() => Lab::Queue,
-        (Some(own), ..) if let Some(_) = own.get::<SpeechView>() => Lab::Detectors,
+        (Some(own), ..) if own.get::<CoherenceView>().is_some() => Lab::Cache,
+        (Some(own), ..) if own.get::<PacketView>().is_some() => Lab::Queue,
+        (Some(own), ..) if own.get::<SpeechView>().is_some() => Lab::Detectors,
         // Leases, and messages to the cache's store, belong to no transaction.
         _ if matches!(
             message.kind,

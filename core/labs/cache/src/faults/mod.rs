@@ -171,7 +171,7 @@ impl FaultModel for CacheFaults {
     }
 
     fn note(&self, note: &AnyTraceEvent) -> Option<&'static str> {
-        if let Some(note) = note.get::<TraceEvent>() { coverage::note_branch(note) } else { None }
+        coverage::note_branch(note.get::<TraceEvent>()?)
     }
 }
 

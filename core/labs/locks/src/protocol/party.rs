@@ -4,7 +4,7 @@
 use lockstep_kernel::numbers::picked;
 use lockstep_kernel::process::NodeId;
 use lockstep_raft::message::Message;
-use lockstep_raft::note::TraceEvent as RaftNote;
+use lockstep_raft::note::TraceEvent as RaftEvent;
 use lockstep_raft::party::{self, Activity};
 use lockstep_raft::server::ServerContext;
 use lockstep_raft::state_machine::{OWN, StateMachine};
@@ -46,8 +46,8 @@ impl<S> Locks for S where
 pub(super) type LockContext<'a, S> = ServerContext<'a, S>;
 
 /// Wraps a trace event of the lock manager as one of Raft's.
-pub(super) const fn wrap_event(note: TraceEvent) -> RaftNote<TraceEvent> {
-    RaftNote::Own(note)
+pub(super) const fn wrap_event(note: TraceEvent) -> RaftEvent<TraceEvent> {
+    RaftEvent::Own(note)
 }
 
 /// A node that is not a server.

@@ -4,7 +4,7 @@ use lockstep_core::lab::{Choice, LabView, TraceEvent};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::Line;
-use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
+use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheTraceEvent;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::view::CacheNodeView;
 use lockstep_core::sim::network::Transport;
@@ -164,7 +164,7 @@ pub(super) fn loss(language: Language, moved: &Moved<'_>) -> Option<Answer> {
     let names = moved.session.names();
     moved.find(|event, note| {
         let TraceEvent::Own(note) = note else { return None };
-        let Some(&CacheNote::PossiblyLost { line, node: id }) = note.get() else {
+        let Some(&CacheTraceEvent::PossiblyLost { line, node: id }) = note.get() else {
             return None;
         };
         let was = own(moved.before).caches.iter().find(|it| it.node == id)?;

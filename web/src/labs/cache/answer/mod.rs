@@ -11,7 +11,7 @@ use lockstep_core::lab::{Choice, Lab, NodeName, TraceEvent};
 use lockstep_core::labs::cache::CacheView;
 use lockstep_core::labs::cache::ext::*;
 use lockstep_core::labs::cache::protocol::address::Line;
-use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
+use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheTraceEvent;
 use lockstep_core::labs::cache::protocol::operation::Operation;
 use lockstep_core::labs::cache::protocol::state::CacheState::{self, E, I, M, S};
 use lockstep_core::labs::cache::protocol::workload::Pattern;
@@ -154,8 +154,8 @@ impl Access<'_> {
     fn supplier(&self) -> Option<NodeId> {
         self.moved.find(|event, note| match *note {
             TraceEvent::Own(ref own)
-                if let Some(&CacheNote::Moved { line, from: M, to: S, .. }) =
-                    own.get::<CacheNote>() =>
+                if let Some(&CacheTraceEvent::Moved { line, from: M, to: S, .. }) =
+                    own.get::<CacheTraceEvent>() =>
             {
                 (line == self.line).then_some(event.node)
             }

@@ -44,12 +44,12 @@ pub(crate) fn of(language: Language, failed: &Failed<'_>) -> Option<Harm> {
 
 fn without_evidence(language: Language, failed: &Failed<'_>) -> Option<Harm> {
     let node = *failed.nodes().first()?;
-    Some(Harm::Possible(match failed.check {
-        check if let Some(CacheCheck::NoUnexpected) = check.get::<CacheCheck>() => say!(
+    Some(Harm::Possible(match failed.check.get::<CacheCheck>() {
+        Some(CacheCheck::NoUnexpected) => say!(
             language,
             "{node} got a message for which its state has no rule, so a request could get stuck."
         ),
-        check if let Some(CacheCheck::LeaseRespected) = check.get::<CacheCheck>() => say!(
+        Some(CacheCheck::LeaseRespected) => say!(
             language,
             "{node} has used a copy after its lease had expired, so it could miss a write."
         ),

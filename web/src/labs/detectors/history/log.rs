@@ -8,7 +8,7 @@ use lockstep_core::labs::detectors::protocol::message::{Group, Packet, SwimMessa
 use lockstep_core::labs::detectors::protocol::note::TraceEvent;
 use lockstep_core::labs::detectors::protocol::opinion::{Detector, MemberState};
 use lockstep_core::raft::message::Message;
-use lockstep_core::raft::note::TraceEvent as AnyNote;
+use lockstep_core::raft::note::TraceEvent as RaftEvent;
 use lockstep_core::registry::messages::payload_of;
 use lockstep_core::sim::event::EventId;
 use lockstep_core::sim::network::MessageId;
@@ -177,7 +177,7 @@ impl Log {
                     hop.end = Some(at);
                 }
             }
-            EventKind::Noted(AnyNote::Own(own)) if let Some(note) = own.get::<TraceEvent>() => {
+            EventKind::Noted(RaftEvent::Own(own)) if let Some(note) = own.get::<TraceEvent>() => {
                 self.record_note(event.node, note, at);
             }
             _ => {}

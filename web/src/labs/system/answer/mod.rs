@@ -37,7 +37,7 @@ pub(super) fn of(language: Language, moved: &Moved<'_>) -> Option<Answer> {
             request if let Some(Operation::Read(_)) = request.get::<Operation>() => {
                 page(Lab::Cache).answer(language, moved)
             }
-            request if let Some(_) = request.get::<QueueRequest>() => {
+            request if request.get::<QueueRequest>().is_some() => {
                 page(Lab::Queue).answer(language, moved)
             }
             _ => None,

@@ -3,7 +3,7 @@
 use lockstep_core::lab::machine::AnyTraceEvent;
 use lockstep_core::lab::{Choice, LabView, NodeName, TraceEvent};
 use lockstep_core::labs::cache::protocol::address::Line;
-use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheNote;
+use lockstep_core::labs::cache::protocol::note::TraceEvent as CacheTraceEvent;
 use lockstep_core::labs::cache::protocol::state::CacheState;
 use lockstep_core::labs::cache::view::CopyView;
 use lockstep_core::labs::system::timing::Stage;
@@ -111,7 +111,7 @@ pub(super) fn lost_price(language: Language, moved: &Moved<'_>) -> Option<String
         .flat_map(|cache| cache.copies.iter().map(move |it| (cache.node, it)));
     copies.filter(|(_, it)| it.status == CacheState::M).find_map(|(id, copy)| {
         let (line, price) = (usize::from(copy.line), *copy.words.first()?);
-        let loss = TraceEvent::Own(AnyTraceEvent::from(CacheNote::PossiblyLost {
+        let loss = TraceEvent::Own(AnyTraceEvent::from(CacheTraceEvent::PossiblyLost {
             line: Line(copy.line),
             node: id,
         }));

@@ -11,7 +11,7 @@ use lockstep_kernel::event::EventId;
 use lockstep_kernel::process::{NodeLuck, Output, RawContext};
 use lockstep_kernel::random::RandomStream;
 use lockstep_raft::message::{Message, Reply};
-use lockstep_raft::note::TraceEvent as RaftNote;
+use lockstep_raft::note::TraceEvent as RaftEvent;
 use lockstep_raft::party::Actor as Trait;
 use lockstep_raft::server::ServerContext;
 use lockstep_raft::state_machine::{Effects, OWN, Origin, StateMachine};
@@ -167,7 +167,7 @@ impl Bench {
                 Output::Send { to, message, .. } => wanted.sent.push((to, message)),
                 Output::SetTimer { timer, delay_us, .. } => wanted.timers.push((timer, delay_us)),
                 Output::CancelTimer(timer) => wanted.stopped.push(timer),
-                Output::TraceEvent { note: RaftNote::Own(note), .. } => wanted.notes.push(note),
+                Output::TraceEvent { note: RaftEvent::Own(note), .. } => wanted.notes.push(note),
                 Output::TraceEvent { .. } | Output::Persist(_) => panic!("no client does this"),
             }
         }
