@@ -28,7 +28,7 @@ fn each_run_is_as_its_file_says() {
     let mut count = 0;
     for file in files.read_dir().expect("there are some") {
         let file = file.expect("it can be read");
-        // A lab with many cases has a folder, and a test of its own.
+        // Each folder has tests of its own.
         if file.path().is_dir() {
             continue;
         }

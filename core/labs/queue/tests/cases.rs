@@ -1,4 +1,4 @@
-//! What people have met with queues, each as a small file in `cases/queue`: its captions say what
+//! What people have met with queues, each as a small file in `cases`: its captions say what
 //! is right, and here stands what they cannot say.
 
 use lockstep_framework::check::{Check, Verdict};
@@ -15,7 +15,7 @@ macro_rules! cases {
     ($($name:ident: $file:literal,)*) => {$(
         #[test]
         fn $name() {
-            let _: Session = right(include_str!(concat!("../../../../tests/cases/queue/", $file, ".json")));
+            let _: Session = right(include_str!(concat!("cases/", $file, ".json")));
         }
     )*};
 }
@@ -63,7 +63,7 @@ fn right(text: &str) -> Session {
 
 #[test]
 fn who_waits_for_the_keeper_says_so() {
-    let text = include_str!("../../../../tests/cases/queue/brokers-without-their-keeper.json");
+    let text = include_str!("cases/brokers-without-their-keeper.json");
     let mut session = read(text).open();
     session.go(Goal::Moment(Moment::after(5_000_000)));
     let view = session.view(0);
@@ -93,7 +93,7 @@ fn a_jump_of_a_consumers_clock_does_not_change_the_time_left_to_acknowledge() {
 /// first. `p2-5` has a turn between the two, and rightly waits until `p1-7` is finished.
 #[test]
 fn a_message_behind_one_that_was_accepted_twice_is_not_passed_over() {
-    let link = include_str!("../../../../tests/cases/queue/accepted-twice-in-a-group.txt");
+    let link = include_str!("cases/accepted-twice-in-a-group.txt");
     let mut session = Scenario::decode(link.trim()).expect("a link").open();
     session.go(Goal::Moment(Moment::after(8_200_000)));
     let check = Check::from(QueueCheck::DeliveredAgain);

@@ -1,5 +1,5 @@
 //! The quorums lab in the simulator: its yardsticks, its promises, and the rules that no check
-//! covers. The yardsticks that need no simulator are in `quorums_yardsticks`.
+//! covers. The yardsticks that need no simulator are in `yardsticks.rs`.
 
 use lockstep_framework::lab::faults::{RandomOptions, draw};
 use lockstep_framework::lab::{Lab, Session};
@@ -45,7 +45,7 @@ fn has_failure(session: &Session, check: &str) -> bool {
     reports.any(|it| it.check.name() == check && it.verdict.failure().is_some())
 }
 
-/// Reads a file of `tests/cases/quorums`.
+/// Reads a file of `tests/cases`.
 fn case(name: &str) -> Scenario {
     let path = format!("{}/tests/cases/{name}.json", env!("CARGO_MANIFEST_DIR"));
     Scenario::from_json(&std::fs::read_to_string(path).expect(name)).expect(name)
