@@ -70,6 +70,7 @@ declare! {
         Cooperative = Number::switch("cooperative_termination", true),
     }
     /// A bug that can be planted.
+    /// A new one goes last, and needs a story and words: see `docs/adding-a-lab.md`.
     Bug: Named {
         /// A prepared participant aborts when it loses touch with the coordinator (MySQL 12161).
         AbortsAlone = Named::new("prepared_aborts_alone"),

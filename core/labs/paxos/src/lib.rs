@@ -71,6 +71,7 @@ declare! {
         Window = Number::new("slot_window", 8, 1, 64).random(1, 8),
     }
     /// A bug that can be planted. `docs/labs/paxos.md` has the source of each.
+    /// A new one goes last, and needs a story and words: see `docs/adding-a-lab.md`.
     Bug: Named {
         /// A vote does not raise the acceptor's promise.
         VoteKeepsPromise = Named::new("vote_keeps_promise"),

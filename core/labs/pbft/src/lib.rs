@@ -66,6 +66,7 @@ declare! {
         FastReads = Number::switch("fast_reads", false),
     }
     /// A bug that can be planted. `docs/labs/pbft.md` has the source of each.
+    /// A new one goes last, and needs a story and words: see `docs/adding-a-lab.md`.
     Bug: Named {
         /// A vote that arrives twice counts twice.
         RepeatedVotesCount = Named::new("repeated_votes_count"),

@@ -73,6 +73,7 @@ declare! {
         WriteBackTo = Number::one_of("write_back_to", &WriteBackTo::NAMES),
     }
     /// A bug that can be planted. `docs/labs/quorums.md` has the source of each.
+    /// A new one goes last, and needs a story and words: see `docs/adding-a-lab.md`.
     Bug: Named {
         /// A blocking read is answered before its write-back is acknowledged.
         WriteBackUnawaited = Named::new("write_back_unawaited"),
