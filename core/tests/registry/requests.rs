@@ -16,6 +16,9 @@ fn every_example_is_a_request_of_its_lab_and_is_written_as_it_was_typed() {
             let ask = AnyRequest::parse(lab, verb, &example).expect("the example parses");
             assert!(lab.schema().has(&config, &ask), "{lab:?}: {verb} {example}");
             assert_eq!(ask.typed(), (verb.to_owned(), example));
+            // The page sends requests to its workers through serde.
+            let sent = serde_json::to_string(&ask).expect("it is plain data");
+            assert_eq!(serde_json::from_str::<AnyRequest>(&sent).ok(), Some(ask));
         }
     }
 }
