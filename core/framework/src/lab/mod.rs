@@ -2,13 +2,13 @@
 //!
 //! A lab combines processes, clients, checks and choices (interventions) into an interactive
 //! simulation. The framework runs the lab's protocol in the kernel and exposes it through a small,
-//! concrete interface: a [`Session`] to drive, and typed views to draw. That interface is not generic,
-//! so the hot code is compiled once, here.
+//! concrete interface: a [`Session`] to drive, and typed views to draw. That interface is not
+//! generic, so the hot code is compiled once, here.
 //!
 //! All labs use the same [`LabConfig`] and [`LabView`]. A new lab is *declared*: it consists of one
 //! table and two traits ([`declared`]). A *typed* lab implements the traits in [`parts`] itself.
-//! Each lab is a crate in `core/labs`, which the framework does not import. A type whose name starts
-//! with `Any` holds a value of whichever lab is running.
+//! Each lab is a crate in `core/labs`, which the framework does not import. A type whose name
+//! starts with `Any` holds a value of whichever lab is running.
 //!
 //! - [`about`]: descriptions of lab-specific messages and trace events.
 //! - [`cluster`]: views, queries and metrics of Raft clusters, for the labs that run one.

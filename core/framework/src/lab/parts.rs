@@ -397,7 +397,10 @@ pub use inventory::submit;
 /// checker if it has one.
 #[macro_export]
 macro_rules! register_lab {
-    ($schema:ident, $runtime:ident $(, $codec:ident, $faults:ident, $writer:ident $(, $histories:ident)?)?) => {
+    (
+        $schema:ident, $runtime:ident
+        $(, $codec:ident, $faults:ident, $writer:ident $(, $histories:ident)?)?
+    ) => {
         /// Installs all parts of the lab.
         pub fn install() {
             use $crate::lab::parts;

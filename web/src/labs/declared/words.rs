@@ -141,7 +141,8 @@ impl LabWords for DeclaredUi {
     }
 
     fn is_minor(&self, note: &AnyTraceEvent) -> bool {
-        matches!((self.sentences, note), (Some(own), AnyTraceEvent::Declared(event)) if own.is_minor(event))
+        let AnyTraceEvent::Declared(event) = note else { return false };
+        self.sentences.is_some_and(|own| own.is_minor(event))
     }
 
     fn finding(

@@ -31,7 +31,8 @@ pub(super) fn follows(hop: &Hop) -> Followed {
 fn acquires(hop: &Hop) -> bool {
     let Message::Request { command, .. } = &hop.payload else { return false };
     let Some(command) = command.get::<LockCommand>() else { return false };
-    matches!(&command.action, Action::Call(call) if matches!(call.ask, TableRequest::Acquire { .. }))
+    let Action::Call(call) = &command.action else { return false };
+    matches!(call.ask, TableRequest::Acquire { .. })
 }
 
 /// Returns the name and the line of a layer's beat.

@@ -94,7 +94,10 @@ impl Search {
 
 fn found_json(scenario: &Scenario, seed: Option<u64>, Found { future, needed }: Found) -> Value {
     let names = scenario.config.names();
-    let timed = |(at, it): &TimedChoice| json!({ "time_us": at.time_us, "choice": write_choice(it, names) });
+    let timed = |(at, it): &TimedChoice| {
+        let choice = write_choice(it, names);
+        json!({ "time_us": at.time_us, "choice": choice })
+    };
     json!({
         "type": "found",
         "seed": seed,

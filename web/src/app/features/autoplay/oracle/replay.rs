@@ -29,9 +29,10 @@ pub(super) fn holds(run: &Run, claim: &Claim) -> bool {
                 |name: &NodeName| line.as_ref().is_some_and(|it| it.contains(&name.to_string()));
             event.id == *id && names.iter().all(is_named)
         }),
-        Claim::Sent(from, to) => since_move(&session).iter().any(
-            |it| matches!(it.what, EventKind::Delivered { id, .. } if (id.from, id.to) == (*from, *to)),
-        ),
+        Claim::Sent(from, to) => since_move(&session).iter().any(|it| match it.what {
+            EventKind::Delivered { id, .. } => (id.from, id.to) == (*from, *to),
+            _ => false,
+        }),
         Claim::Blocked(node) => waits_after(&mut session, *node, LONG_US),
         Claim::Stuck(node) => outlasts_repairs(session, *node, |_| false),
         Claim::Blames(node, fault) => {
