@@ -78,7 +78,8 @@ pub(super) fn messages() -> Result<Vec<Message>> {
     let files = shell.chain(paths("web/src", ".rs")?).chain(scenarios);
     let files = files.chain(core_files_with_texts()?);
     let mut uses = Vec::new();
-    for path in files.filter(|path| !path.ends_with("tests.rs")) {
+    for path in files.filter(|path| !path.ends_with("tests.rs") && !path.contains("/tests/cases/"))
+    {
         let source = fs::read_to_string(root().join(&path)).context(path.clone())?;
         let found = match path.rsplit('.').next() {
             Some("rs") => in_rust(&source),
