@@ -81,7 +81,7 @@ fn attempted(exercise: &Assignment, student: String, index: u64, students: u64) 
     let own = exercise.for_student(&student);
     let (setting, reason) = (own.settings().first().copied(), "It seemed right.".to_owned());
     let moves = Vec::from_iter(a_move(&own, index, students));
-    own.hand_in(&moves, HandIn { student, reason, setting, tries: 1, answers: None }).encode()
+    own.hand_in(&moves, HandIn { student, reason, setting, tries: 1, ..HandIn::default() }).encode()
 }
 
 fn a_move(own: &Assignment, index: u64, students: u64) -> Option<TimedChoice> {

@@ -58,6 +58,7 @@ fn handed_in() -> (Assignment, Scenario) {
         setting: None,
         tries: 3,
         answers: None,
+        has_passed: true,
     };
     let link = exercise.for_student(STUDENT).hand_in(&moves.collect::<Vec<_>>(), own);
     (exercise, link)

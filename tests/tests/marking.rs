@@ -30,13 +30,8 @@ fn crash(node: u8, time_us: u64) -> TimedChoice {
 }
 
 fn hand_in(number: &str, moves: &[TimedChoice]) -> Scenario {
-    let own = HandIn {
-        student: number.into(),
-        reason: "Because.".into(),
-        setting: None,
-        tries: 2,
-        answers: None,
-    };
+    let own =
+        HandIn { student: number.into(), reason: "Because.".into(), tries: 2, ..HandIn::default() };
     exercise().for_student(number).hand_in(moves, own)
 }
 

@@ -29,12 +29,15 @@ pub(crate) fn exercise_facts(scenario: &Scenario) -> Vec<ExerciseField> {
         facts.extend(vary.value.map(ExerciseField::Value));
         facts.extend(vary.has_common_seed.then_some(ExerciseField::CommonSeed));
     }
-    if let Some(HandIn { student, reason, setting, tries, answers }) = scenario.hand_in.as_deref() {
+    if let Some(HandIn { student, reason, setting, tries, answers, has_passed }) =
+        scenario.hand_in.as_deref()
+    {
         facts.push(ExerciseField::HandIn(student.clone(), reason.clone(), *tries));
         facts.extend(
             setting.map(|(setting, value)| ExerciseField::NamedSetting(setting.number(), value)),
         );
         facts.extend(answers.clone().map(|it| ExerciseField::Answers(it.set, it.places)));
+        facts.extend(has_passed.then_some(ExerciseField::Passed));
     }
     facts
 }
@@ -70,6 +73,9 @@ pub(crate) fn set_exercise(scenario: &mut Scenario, fact: ExerciseField) -> Resu
         ExerciseField::Answers(set, places) => {
             scenario.hand_in.as_mut().ok_or(ErrorKind::Altered)?.answers =
                 Some(Answers { set, places });
+        }
+        ExerciseField::Passed => {
+            scenario.hand_in.as_mut().ok_or(ErrorKind::Altered)?.has_passed = true;
         }
         ExerciseField::NamedSetting(setting, value) => {
             let setting = AnySetting::numbered(setting).ok_or(ErrorKind::Newer)?;

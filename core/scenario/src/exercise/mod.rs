@@ -112,6 +112,9 @@ pub struct HandIn {
     pub tries: u16,
     /// The answers, if the task is a set of problems.
     pub answers: Option<Answers>,
+    /// Whether the code has passed the student's own test, as the student reports. It tells their
+    /// other devices which code to hand in. No mark rests on it.
+    pub has_passed: bool,
 }
 
 /// A student's answers to a set of problems.

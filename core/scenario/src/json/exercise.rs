@@ -93,6 +93,7 @@ pub(super) fn read_hand_in(reader: &Reader<'_>, config: &LabConfig) -> Result<Ha
     fields.read("student", &mut hand_in.student, text)?;
     fields.read("reason", &mut hand_in.reason, text)?;
     fields.read("tries", &mut hand_in.tries, Reader::narrow)?;
+    fields.read("passed", &mut hand_in.has_passed, Reader::boolean)?;
     if let Some(name) = fields.get("setting") {
         let setting = settings::named(&name, config.lab())?;
         hand_in.setting = Some((setting, settings::value(setting, &fields.require("to")?)?));
@@ -149,7 +150,8 @@ pub(super) fn write_exercise(exercise: &Exercise, names: Names) -> Value {
     ])
 }
 
-pub(super) fn write_hand_in(HandIn { student, reason, setting, tries, answers }: &HandIn) -> Value {
+pub(super) fn write_hand_in(own: &HandIn) -> Value {
+    let HandIn { student, reason, setting, tries, answers, has_passed } = own;
     object([
         ("student", Some(json!(student))),
         ("reason", (!reason.is_empty()).then(|| json!(reason))),
@@ -158,5 +160,6 @@ pub(super) fn write_hand_in(HandIn { student, reason, setting, tries, answers }:
         ("to", setting.map(|(setting, value)| settings::spelled(setting, value))),
         ("problems", answers.as_ref().map(|it| json!(it.set))),
         ("answers", answers.as_ref().map(|it| json!(it.places))),
+        ("passed", has_passed.then_some(true.into())),
     ])
 }

@@ -194,6 +194,8 @@ pub(crate) enum ExerciseField {
     NamedSetting(#[serde(with = "compact")] u16, u64),
     /// The address of a set of problems, and the tries and the answer at each place.
     Answers(String, Vec<(u16, u32)>),
+    /// The code of the hand-in has passed the student's own test.
+    Passed,
 }
 
 /// A choice in a link: the microseconds since the previous choice, the steps taken at its time, and

@@ -2,6 +2,7 @@
 //! the failed runs, and the code of hand-ins. The draft is the newest version of the code.
 
 use lockstep_core::labs::code::Challenge;
+use lockstep_core::scenario::exercise::HandIn;
 
 use crate::screens::code_editor::list;
 use crate::store::{self, Kind, Slot, Store};
@@ -94,6 +95,11 @@ pub(super) fn pass(store: &mut Store, challenge: Challenge, text: &str) {
     keep_earlier(store, challenge, text);
 }
 
+/// Returns the code that has last passed the test. The ticks of early releases hold none.
+pub(crate) fn passed(store: &Store, challenge: Challenge) -> Option<&str> {
+    store.read(&slot(store, Kind::Tick, challenge)).filter(|code| !code.is_empty())
+}
+
 /// Puts a text among the earlier versions, where no edit replaces it. The draft stays.
 fn keep_earlier(store: &mut Store, challenge: Challenge, text: &str) {
     let slot = slot(store, Kind::Code, challenge);
@@ -129,10 +135,10 @@ pub(crate) fn claim(store: &mut Store, challenge: Challenge) {
     }
 }
 
-/// Adds the code and the explanation of a hand-in. Where the student has written their own, those
+/// Adds the code, the pass and the explanation of a hand-in. Where the student has their own, those
 /// stay the current ones. Code that was added before changes nothing, so going back to an older
 /// hand-in does not displace a newer one.
-pub(crate) fn merge(store: &mut Store, challenge: Challenge, code: &str, explanation: &str) {
+pub(crate) fn merge(store: &mut Store, challenge: Challenge, code: &str, own: &HandIn) {
     let is_written = |text: &str| !text.trim().is_empty() && text != challenge.starter();
     let (handed_in, draft) = (handed_in_slot(store, challenge), slot(store, Kind::Code, challenge));
     if is_written(code) && store.versions(&handed_in).iter().all(|known| known.body != code) {
@@ -142,7 +148,10 @@ pub(crate) fn merge(store: &mut Store, challenge: Challenge, code: &str, explana
         }
         keep_earlier(store, challenge, code);
     }
-    let slot = slot(store, Kind::Explanation, challenge);
+    if own.has_passed && passed(store, challenge).is_none() {
+        pass(store, challenge, code);
+    }
+    let (slot, explanation) = (slot(store, Kind::Explanation, challenge), own.reason.as_str());
     match store.read(&slot).unwrap_or_default() {
         own if own.starts_with(explanation) => {}
         own if own.trim().is_empty() => store.put(&slot, explanation),

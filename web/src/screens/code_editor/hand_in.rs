@@ -53,7 +53,8 @@ fn link(writing: &Writing, store: &mut Store) -> Option<String> {
         drafts::claim(store, writing.challenge);
     }
     let (student, reason) = (store.student().to_owned(), writing.record.explanation().to_owned());
-    let own = HandIn { student, reason, ..HandIn::default() };
+    let has_passed = drafts::passed(store, writing.challenge) == Some(&*program.source);
+    let own = HandIn { student, reason, has_passed, ..HandIn::default() };
     Some(code_hand_in(writing.challenge, program, own).encode())
 }
 

@@ -31,6 +31,7 @@ use lockstep_core::labs::code::part::{Selection, Verdicts};
 use lockstep_core::labs::code::{Challenge, Finding, Part};
 use lockstep_core::raft::store::Text;
 use lockstep_core::scenario::Scenario;
+use lockstep_core::scenario::exercise::HandIn;
 use lockstep_core::sim::process::NodeId;
 
 use crate::screens::code_editor::drafts::Record;
@@ -77,11 +78,19 @@ pub struct Writing {
 /// The code of a hand-in, and its author.
 #[derive(Clone, Debug)]
 struct HandedIn {
-    student: String,
-    explanation: String,
+    own: HandIn,
     code: String,
     /// The code with the changes that were made under another number. They are not stored.
     edited: String,
+    /// The version of it that has passed the test here, until that is stored.
+    passed: Option<String>,
+}
+
+impl HandedIn {
+    /// Tells whether a text is the code, with or without the changes.
+    fn has_text(&self, text: &str) -> bool {
+        text == self.code || text == self.edited
+    }
 }
 
 /// Derived data about the open run.
@@ -264,9 +273,8 @@ impl Writing {
     /// Returns the number of the student whose hand-in is shown, unless it is the one in use.
     pub(crate) fn other_author(&self) -> Option<&str> {
         let (text, it) = self.foreign.as_ref().zip(self.handed_in.as_ref())?;
-        let is_shown = *text == it.code || *text == it.edited;
-        let is_other = student_key(&it.student) != student_key(&self.record.student);
-        (is_shown && is_other).then_some(&it.student)
+        let is_other = student_key(&it.own.student) != student_key(&self.record.student);
+        (it.has_text(text) && is_other).then_some(&it.own.student)
     }
 
     /// Returns the open run's Go program, or else the editor's text, unless that is too long.

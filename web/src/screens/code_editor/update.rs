@@ -129,21 +129,23 @@ pub(crate) fn update(
 /// Records that the code of the open run is that of a hand-in.
 pub(crate) fn attribute(writing: &mut Writing, run: &Run, own: &HandIn) {
     let code = source_of(run);
-    let is_known = |it: &HandedIn| it.student == own.student && it.code == code;
+    let is_known = |it: &HandedIn| it.own == *own && it.code == code;
     if !writing.handed_in.as_ref().is_some_and(is_known) && !student_key(&own.student).is_empty() {
-        let (student, explanation) = (own.student.clone(), own.reason.clone());
         let (code, edited) = (code.to_owned(), code.to_owned());
-        writing.handed_in = Some(HandedIn { student, explanation, code, edited });
+        writing.handed_in = Some(HandedIn { own: own.clone(), code, edited, passed: None });
     }
 }
 
 /// Adds the hand-in that is shown to the stored work, if its number is in use.
-fn merge_hand_in(writing: &Writing, store: &mut Store) {
-    if let Some(it) = &writing.handed_in
-        && (writing.text() == it.code || writing.text() == it.edited)
-        && student::is_in_use(store, &it.student)
+fn merge_hand_in(writing: &mut Writing, store: &mut Store) {
+    let (challenge, text) = (writing.challenge, writing.text().to_owned());
+    if let Some(it) = writing.handed_in.as_mut().filter(|it| it.has_text(&text))
+        && student::is_in_use(store, &it.own.student)
     {
-        drafts::merge(store, writing.challenge, &it.code, &it.explanation);
+        drafts::merge(store, challenge, &it.code, &it.own);
+        if let Some(code) = it.passed.take() {
+            drafts::pass(store, challenge, &code);
+        }
     }
 }
 
@@ -469,7 +471,7 @@ fn finding_in(link: &str) -> Option<(Finding, Names)> {
     Some((session.view(0).picture::<Picture>()?.findings.first()?.clone(), session.names()))
 }
 
-fn pass(writing: &Writing, store: &mut Store, test: Test) -> Vec<Request> {
+fn pass(writing: &mut Writing, store: &mut Store, test: Test) -> Vec<Request> {
     let passed = test.passed_in_order();
     let Test { challenge, program, tally, parts, .. } = test;
     let link = plain_run(challenge, program.clone(), parts).encode();
@@ -477,6 +479,10 @@ fn pass(writing: &Writing, store: &mut Store, test: Test) -> Vec<Request> {
     // Passing with the code of somebody else's link does not count as the user's solution.
     if writing.foreign.is_none() && program.wasm.is_none() {
         drafts::pass(store, challenge, &program.source);
+    } else if let Some(it) = writing.handed_in.as_mut().filter(|it| it.has_text(&program.source)) {
+        // The pass is its author's, from the time that their number is in use.
+        it.passed = Some(program.source.to_string());
+        merge_hand_in(writing, store);
     }
     vec![Request::Report(link, outcome)]
 }

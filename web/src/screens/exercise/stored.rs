@@ -78,7 +78,10 @@ impl Entry {
     fn hand_in(&self, variant: &Assignment, student: &str) -> Scenario {
         let Work { attempt: Attempt { moves, setting }, reason } = &self.work;
         let (student, reason, tries) = (student.to_owned(), reason.clone(), self.tries);
-        variant.hand_in(moves, HandIn { student, reason, setting: *setting, tries, answers: None })
+        variant.hand_in(
+            moves,
+            HandIn { student, reason, setting: *setting, tries, ..HandIn::default() },
+        )
     }
 
     /// Tells whether `other` makes this one needless. More moves may miss a goal that fewer reach.

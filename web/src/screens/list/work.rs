@@ -111,7 +111,7 @@ fn stored_answers(store: &Store, set: &Set, student: &str) -> (Option<Work>, Opt
 }
 
 /// Takes the code that has last passed the test, or else that of the hand-in that was added last,
-/// or else the draft. A hand-in does not say whether its code has passed elsewhere.
+/// or else the draft. A released hand-in does not say whether its code has passed elsewhere.
 fn stored_code(
     store: &Store,
     challenge: Challenge,
@@ -119,7 +119,7 @@ fn stored_code(
 ) -> (Option<Work>, Option<Scenario>) {
     let read = |kind| store.read(&drafts::slot(store, kind, challenge));
     let (tick, draft) = (read(Kind::Tick), read(Kind::Code).unwrap_or_default());
-    let passed = tick.filter(|code| !code.is_empty());
+    let passed = drafts::passed(store, challenge);
     let text =
         passed.or_else(|| store.read(&drafts::handed_in_slot(store, challenge))).unwrap_or(draft);
     let program = Program::new(text);
@@ -127,7 +127,8 @@ fn stored_code(
         _ if text.trim().is_empty() || text == challenge.starter() => (None, None),
         Ok(()) => {
             let reason = read(Kind::Explanation).unwrap_or_default().to_owned();
-            let own = HandIn { student: student.to_owned(), reason, ..HandIn::default() };
+            let (student, has_passed) = (student.to_owned(), passed.is_some());
+            let own = HandIn { student, reason, has_passed, ..HandIn::default() };
             let (lines, has_passed) = (text.lines().count(), tick.is_some());
             let work = match text != draft {
                 true if passed.is_none() => Work::HandedInCode,
@@ -186,7 +187,7 @@ pub(crate) fn merge(store: &mut Store, hand_in: &ListHandIn) {
         match (answers::in_hand_in(part), code, &part.hand_in) {
             (Some((set, work)), ..) => answers::add(store, &set, hand_in.student(), &work),
             (_, Some((challenge, program)), Some(own)) => {
-                drafts::merge(store, challenge, &program.source, &own.reason);
+                drafts::merge(store, challenge, &program.source, own);
             }
             _ => stored::merge(store, part),
         }

@@ -211,3 +211,34 @@ fn an_open_set_changes_between_hand_in_and_homework_with_the_number() {
     assert_eq!(browser.words(".practice-owner"), "Hand-in of student 2301140011");
     assert!(!browser.has_homework_of(OTHER));
 }
+
+#[test]
+fn code_that_has_passed_on_another_device_is_not_displaced_by_any_hand_in() {
+    let mut computer = having_added(&early_hand_in("broken"));
+    computer.open_editor(Challenge::Echo);
+    computer.write_code("fixed");
+    computer.test_code(None);
+    computer.visit(&week());
+    let (older, newer) = (early_hand_in("broken"), computer.copy_hand_in());
+    for [first, second] in [[&newer, &older], [&older, &newer]] {
+        let mut phone = having_added(first);
+        phone.visit(second);
+        let code = parts(&mut phone).pop().unwrap();
+        assert!(source(&code).ends_with("// fixed\n"));
+        assert!(code.hand_in.unwrap().has_passed);
+    }
+}
+
+#[test]
+fn a_pass_under_another_number_counts_for_the_author_once_the_code_is_added() {
+    let mut browser = Browser::at(&week());
+    browser.use_number(OTHER);
+    browser.visit(&parts_of(&whole_hand_in())[2].encode());
+    browser.write_code("fixed");
+    browser.test_code(None);
+    browser.write_code("untested");
+    browser.send(Action::Write(code_editor::Action::AddToMyWork));
+    assert!(browser.code().ends_with("// untested\n"));
+    assert!(source(&parts(&mut browser)[0]).ends_with("// fixed\n"));
+    assert!(!browser.has_homework_of(OTHER));
+}
