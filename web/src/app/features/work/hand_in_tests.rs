@@ -193,7 +193,7 @@ fn changes_to_another_students_code_are_stored_only_once_it_is_added_under_their
     browser.send(Action::Write(code_editor::Action::AddToMyWork));
     assert!(browser.words(".code-pane .student").contains("Student 2301140011"));
     assert_eq!(browser.code(), "// changed");
-    assert!(source(&parts(&mut browser)[0]).ends_with("// phone\n"));
+    assert_eq!(source(&parts(&mut browser)[0]), "// changed", "it has passed");
     assert!(!browser.has_homework_of(OTHER));
 }
 
