@@ -144,7 +144,7 @@ pub struct Scenario {
     pub quiz: bool,
     /// What it models that has happened.
     pub source: Option<Source>,
-    /// What it is called; empty if nobody has given it a title.
+    /// The title, which may be empty.
     pub title: Wording,
     /// The task, allowed moves and goal, if the scenario is an exercise.
     pub exercise: Option<Box<exercise::Exercise>>,
@@ -159,7 +159,7 @@ pub struct Branch {
     pub parent: usize,
     /// Where it grows.
     pub at: Moment,
-    /// What it is called; [`default_name`] if nobody named it.
+    /// The name, which is [`default_name`] unless the user has changed it.
     pub name: String,
     /// Its own choices.
     pub choices: Vec<TimedChoice>,

@@ -57,7 +57,7 @@ pub fn played(scenario: &Scenario) -> Session {
     session
 }
 
-/// What every check says of a run, that of the clients' history included.
+/// Lists the verdicts of all checks of a run, including that of the clients' history.
 fn verdicts(session: &Session) -> Vec<CheckReport> {
     session.verdicts(BUDGET)
 }

@@ -370,7 +370,7 @@ pub fn install_histories(histories: &'static dyn Histories) {
 }
 
 /// Installs a typed lab's JSON codec and fault model. Must precede the first file or random run of
-/// that lab. The page leaves both to its web worker.
+/// that lab. In the page, only the web worker installs them.
 pub fn install_tools(lab: Lab, codec: &'static dyn JsonCodec, faults: &'static dyn FaultModel) {
     let _ = JSON_CODECS[lab as usize].set(codec);
     let _ = FAULT_MODELS[lab as usize].set(faults);

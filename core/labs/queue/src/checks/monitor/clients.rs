@@ -45,7 +45,7 @@ pub(super) struct Early {
     pub(super) is_acked: bool,
 }
 
-/// What the consumers, the producers and the ledger have done.
+/// The record of the consumers, the producers and the ledger.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Clients {
     pub(super) watched: Vec<Watched>,

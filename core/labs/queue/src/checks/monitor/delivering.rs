@@ -19,7 +19,7 @@ use crate::protocol::record::{Id, State, Turn};
 use crate::protocol::ring::{Key, MAX_BROKERS, Table};
 use crate::protocol::setting::Sync;
 
-/// What the brokers have delivered, and by which tables.
+/// The record of deliveries, and of the ring that each broker uses.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Deliveries {
     /// Each broker's number of deliveries of each message.
