@@ -72,17 +72,21 @@ impl JsonCodec for SystemCodec {
         size.check().map_err(|problem| InputError::of_config("config.", problem))?;
         config.resize_system(size);
         // Row `resources` of `system/config`: The items for sale. The first item's price is in
-        // cache line `x`, the second's in `y`, and so on. Default: `["book", "pen", "cup"]`.
+        // cache line `x`, the second's in `y`, and so on. Each cache has room for the three default
+        // prices, so a rush on them hits 99 % of the time.
+        // Default: `["book", "pen", "cup"]`.
         // Row `lines` of `system/config`: The number of cache lines: at least one per item, at most
         // 16. Default: 3.
         // Row `load` of `system/config`: `{"every": "120ms"}` makes each idle shop order a random
         // item. Default: none.
+        // Row `reliable_links` of `system/config`: As in the cache lab. With datagrams, the cache
+        // always uses reliable links.
         LAYERS.iter().try_for_each(|lab| lab.json_codec().read(fields, config))
     }
 
     fn read_named(&self, fields: &Fields<'_>, config: &mut LabConfig) -> Result<(), InputError> {
         // Row `pieces` of `system/config`: The initial stock, by item, as in `{"book": 1}`.
-        // Default: 10 each.
+        // Default: 10 each, which a rush sells out in about 3 s.
         // Row `prices` of `system/config`: The initial price in each item's line, by item. Default:
         // 12, 3, 7, and then 5.
         let own = own_mut(config);

@@ -3,7 +3,7 @@
 //! Customers look at prices through the caches of the shops and the machines, the machines change
 //! prices, and each shop orders without a pause. The rush sends no message of its own. It makes
 //! only requests that a user could make too, and each only once its layer is free, so that no
-//! request of the rush waits in a queue.
+//! request of the rush waits in a queue. All checks judge its orders and accesses.
 //!
 //! A customer leaves when the next one arrives, so the rush builds no backlog. Customers who leave
 //! before they have seen all their prices are counted beside the metrics. When a machine stops,

@@ -44,7 +44,9 @@ declare! {
     /// the checks, and add new ones last.**
     DetectorCheck: Property {
         /// In a fault-free period, every detector on every other node considers a node that is down
-        /// failed; φ does so once its learned timeout has passed.
+        /// failed; φ does so once its learned timeout has passed. This check, `living_trusted` and
+        /// `one_view` inspect the opinions once the period is long enough, and again after each
+        /// further period of that length.
         DownFound = Property::within("down_found"),
         /// In a fault-free period, no running node is considered failed by a fixed timeout, SWIM or
         /// Lifeguard.

@@ -107,8 +107,9 @@ declare! {
         /// Whether the keeper (the membership controller) removes silent brokers from the ring, and
         /// adds them when they are back. Checked by `ring_justified`.
         Watched = Number::switch("watched", true),
-        /// Whether the ledger, the consumers' database, records a message's effect only once.
-        /// Checked by `effect_once`.
+        /// Whether the ledger, the consumers' database, records a message's effect only once. In
+        /// the whole system, the post then ships each order only once, even if it arrives in two
+        /// messages. Checked by `effect_once`.
         EffectsOnce = Number::switch("effects_once", false),
         /// Whether consumers act only on `take` and `ack`, and ignore `work` and `credit`. Each
         /// then holds at most one message.
@@ -117,11 +118,11 @@ declare! {
         /// also accepts the name `window`, which in the whole system means the detectors' setting.
         /// Checked by `put_in_order`.
         Window = Number::new("put_window", 1, 1, 100),
-        /// The time that a broker needs to store a message, from a put or a copy. A file gives it
-        /// with its unit, such as `"0.3ms"`.
+        /// The time that a broker needs to store a message, from a put or a copy. With 0, brokers
+        /// have no limit on their throughput. A file gives it with its unit, such as `"0.3ms"`.
         ServiceTime = Number::time_us("service_time", 0, 0, 1_000_000),
         /// The rate of `load`, in percent of the configured one. It applies from each producer's
-        /// next message.
+        /// next message. The page's buttons for more and less load change it by 25.
         LoadPercent = Number::new("load_percent", 100, 25, 300),
     }
 }

@@ -41,7 +41,8 @@ declare! {
         SoldIsShipped = Property::within("sold_is_shipped"),
         /// A plain order (lock, price, sale, send) is shipped or sold out within 5 s of its start
         /// or of the last fault, although a minority of the machines is stopped. Longer timeouts
-        /// extend the deadline.
+        /// extend the deadline. After a suspension it applies again once the delayed messages and
+        /// timers are due, except to an order that was open while a setting changed.
         ShippedInTime = Property::within("shipped_in_time"),
         /// An order ends as `sold_out` only if no piece was left and the order itself got none. Not
         /// applicable if `known_orders` was off.
@@ -53,8 +54,10 @@ declare! {
         /// first report that trusts it.
         RingRestored = Property::always("ring_restored"),
         /// Once all faults have ended, a new plain order ships within a time that follows from the
-        /// settings. Not applicable if a fault lasts, a machine's disk was destroyed, or a timeout
-        /// is shorter than two round trips with a sync each (`timeouts_tight`).
+        /// settings. The check follows one order of each shop at a time, and an order in the queue
+        /// gets that time again for as long as the backlog before it shrinks. Not applicable if a
+        /// fault lasts, a machine's disk was destroyed, or a timeout is shorter than two round
+        /// trips with a sync each (`timeouts_tight`).
         ShopRecovers = Property::within("shop_recovers"),
     }
 }

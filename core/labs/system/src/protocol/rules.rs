@@ -27,7 +27,10 @@ declare! {
         /// With a detector, the leader's machine also tells the store which brokers that detector
         /// considers failed, and they are removed until it trusts them again.
         RingBy = Number::one_of("ring_by", &RING_BY_NAMES),
-        /// Whether customers rush the shop: they look at prices and order without a pause.
+        /// Whether each shop orders random items without a pause, and workers pack an order in 5
+        /// ms. About every 25 ms, a new customer reads up to 16 random prices at each shop and up
+        /// to 96 at each machine; `shop_customers_left` counts those who had not finished by then.
+        /// Each machine changes a price about every 400 ms.
         Rush = Number::switch("rush", false),
     }
 }
