@@ -10,8 +10,8 @@ use super::summary::{Ending, Message, Period, Summary};
 use super::time::HOUR_US;
 use super::trace::{Event, Fault};
 
-/// The most events and operations that are shown at a time. An hour that has more is shown in
-/// parts.
+/// The most events and operations that are shown at a time. The page shows one hour, or a part of
+/// it if it has more. The checks cover the whole recording.
 /// Table: `limits/logs`.
 pub const MAX_SHOWN: usize = 100_000;
 /// The most hours that an excerpt lists.

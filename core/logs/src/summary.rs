@@ -22,7 +22,8 @@ pub struct Summary {
     pub extent: Period,
     /// The nodes, and then the clients that are no nodes.
     ///
-    /// Row `nodes` of `fields/trace`: Each has `name`, `has_log` and `clock_shift_us`.
+    /// Row `nodes` of `fields/trace`: Each has `name`, `has_log` and `clock_shift_us`. The median
+    /// clock is assumed to be correct. If clocks drift, single events are delayed too.
     pub lanes: Vec<Lane>,
     /// The leaders, in the order of their elections.
     ///
@@ -62,8 +63,10 @@ pub struct Summary {
     /// The ends of leaderships with their causes, in the order of `leaders`.
     ///
     /// Row `changes` of `fields/trace`: Each has the old leader's `node` and `term`, `at`, `cause`,
-    /// `inferred`, `text`, its `line`, the `settings` (`node`, `election_us`, `heartbeat_us`,
-    /// `pre_vote`), `cure` and `story`.
+    /// `inferred`, `text`, its `line`, `settings`, `cure` and `story`.
+    /// Row `changes[].settings` of `fields/trace`: `node`, `election_us`, `heartbeat_us` and
+    /// `pre_vote`: those of the challenger if it has logged them, and else the old leader's. etcd
+    /// logs them only at its start, and its text form has no pre-vote setting.
     pub changes: Vec<Change>,
     /// The lines on which checks of events fail.
     pub evidence: Vec<(Check, Quote)>,

@@ -49,7 +49,8 @@ use node::{ClientRequest, TraceEvent};
 declare! {
     /// A number that is fixed for a run.
     Parameter: Number {
-        /// The task for the program. It sets the clients, the faults and the checks.
+        /// The task for the program. It sets the clients, the faults and the checks. `servers` is 1
+        /// to 7 in `blank`, and 3 to 5 where the challenge does not fix it.
         Challenge = Number::one_of("challenge", &Challenge::NAMES).random(0, 0),
         /// The longest time that a client waits before its next request.
         Pause = Number::time_ms("client_pause", 300, 10, 1_000),
@@ -78,7 +79,8 @@ declare! {
         /// lacks a committed entry leads a later term, or could win an election.
         LogSafe = Property::always("code_log_safe"),
         /// The challenge's work is done within 5 s without faults, while a majority is up. A Raft
-        /// in Go has 10 s.
+        /// in Go has 10 s. A test repairs all else, but may leave the most important server down:
+        /// usually the leader, or else the one that answered last or sent the most messages.
         Progress = Property::within("code_progress"),
         /// A Raft in Go applies its entries without a gap, and the same ones on all servers.
         SameApplied = Property::always("code_same_applied"),

@@ -4,6 +4,12 @@
 //! has logged no end, its length is a minimum: the leader may have gone down at any time after its
 //! last line. More than 10 s between two leaders are not listed if a term between them has no line,
 //! or if the second is inferred. A remark says so.
+//!
+//! A leader that is paused or cut off leads until it logs that it steps down. The logs do not tell
+//! since when it was out of reach.
+//!
+//! Some terms may have no line: a candidate whose log is missing can pass through a few that the
+//! others never hear of.
 
 use std::collections::BTreeSet;
 
@@ -13,8 +19,9 @@ use super::Ordered;
 use crate::summary::{Begin, Ending, Gap, Leadership, Period};
 use crate::trace::{Event, EventKind};
 
-/// The longest time without a leader in which some terms may have no line. A candidate whose log is
-/// missing can pass through a few terms that the others never hear of.
+/// The longest time between two leaders that is listed if a term between them has no line, or if
+/// the second is inferred. A longer one gets a remark instead.
+/// Table: `limits/logs`.
 const MAX_UNSEEN_US: u64 = 10 * SECOND_US;
 
 /// Tells whether a state is that of a leader. Programs print enums as `State.LEADER`.

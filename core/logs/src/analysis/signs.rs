@@ -1,4 +1,7 @@
 //! The signs in other nodes' logs that a silent node is no longer in its last state.
+//!
+//! Another node loses its connection to it, gives up on it or, for a leader, enters a later term.
+//! From then on the state is unknown.
 
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -20,7 +20,8 @@ use crate::time::Scale;
 use crate::trace::{Trace, shortened};
 
 /// The steps of the search for a first-in, first-out `queue`. Each order of its elements is a state
-/// of its own, so the default budget could take a gigabyte.
+/// of its own, so the default budget could take a gigabyte. Other models have the default budget
+/// of `lockstep check`.
 /// Table: `limits/logs`.
 const QUEUE_BUDGET: u64 = 200_000;
 /// The most operations that a finding lists.

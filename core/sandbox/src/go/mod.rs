@@ -33,7 +33,9 @@ pub const STEP: &str = "lockstep_step";
 /// The oldest minor version of Go 1 that has `//go:wasmexport`.
 pub const OLDEST_MINOR: u32 = 24;
 
-/// A program's file. Chromium runs about 8 MB, and a Raft has 5.6 MB.
+/// A program's file. Chromium runs about 8 MB, and a Raft has 5.6 MB. A file is also refused if it
+/// is malformed, comes from another compiler, or is no library for `wasip1` that exports
+/// `lockstep_step`.
 /// Table: `limits/go`.
 pub const FILE_BYTES: usize = 24 << 20;
 

@@ -13,7 +13,8 @@
 //!
 //! - `history.txt`, the same lines without the logger's prefix;
 //! - `history.edn`, maps (`{:process 4, :type :invoke, :f :read, :value nil}`) or records with the
-//!   same fields; or the same [as JSON](super::json_events).
+//!   same fields (`#jepsen.history.Op{…}`), one after the other or in a vector; or the same
+//!   [as JSON](super::json_events).
 //!
 //! Times are positions in the file, because Jepsen writes events in the order in which they
 //! happened. Events of the nemesis, Jepsen's fault injector, are skipped. After an `:info` (outcome
@@ -28,7 +29,8 @@
 //! A write's value comes from its `:ok` event if that has one, and otherwise from its call. Values
 //! may be anything, `##Inf` and `##NaN` included, and whatever follows the value is ignored. An
 //! event without `:value` has the value `nil`, unless a misspelt field stands in its place. In a
-//! log, lines of other loggers are ignored, even if they look like events.
+//! log with events of `jepsen.util` or `jepsen.print`, lines of other loggers are ignored, even if
+//! they look like events.
 
 mod line;
 mod log;

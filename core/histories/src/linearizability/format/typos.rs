@@ -2,6 +2,7 @@
 //!
 //! Some fields are optional, and extra fields are allowed. Without this module a misspelt optional
 //! field would be ignored, and the history checked without the value that shows a violation.
+//! Any other unknown field of an operation that lacks an optional one is named on standard error.
 
 /// An optional field, and the other names that people give it.
 pub(super) struct Optional {

@@ -1,5 +1,8 @@
 //! Faults that follow an event of the code. Most bugs of consensus need two rare events to
 //! coincide, which faults at random times seldom achieve.
+//!
+//! For example, a second server's timer fires when a candidate appears. A follower reboots when its
+//! term has risen, and a leader is cut off when it is new or its log has grown.
 
 use lockstep_framework::lab::Choice;
 use lockstep_framework::lab::faults::{LabRun, Rng};

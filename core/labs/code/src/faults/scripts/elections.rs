@@ -1,4 +1,4 @@
-//! The scripts of part A (Raft §5.2).
+//! The scripts of part A (Raft §5.2): a lasting leader, and leaders that are cut off.
 
 use lockstep_kernel::time::SECOND_US;
 

@@ -1,4 +1,5 @@
-//! The scripts of part B (Raft §5.3 and §5.4).
+//! The scripts of part B (Raft §5.3 and §5.4): idle servers, outdated candidates, and figures 7 and
+//! 8 of the paper.
 
 use lockstep_kernel::time::{MILLISECOND_US as MS, SECOND_US};
 

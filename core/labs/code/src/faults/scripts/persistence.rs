@@ -1,4 +1,5 @@
-//! The scripts of part C: crashes, and messages that come late (Raft, figure 2).
+//! The scripts of part C (Raft, figure 2): restarts, old calls and replies, and logs that are 200
+//! entries apart.
 
 use lockstep_framework::lab::Choice;
 use lockstep_kernel::time::{MILLISECOND_US as MS, SECOND_US};

@@ -1,5 +1,7 @@
-//! The scripts of part D (Raft §7). The adapter takes a snapshot after every seventh entry, and
-//! needs 120 ms for it.
+//! The scripts of part D (Raft §7): restarts, followers behind a snapshot, and late snapshots.
+//!
+//! The adapter takes a snapshot after every seventh entry, and needs 120 ms for it. That is longer
+//! than the course's service takes, so that a leader's snapshot can arrive in between.
 
 use lockstep_framework::lab::Choice;
 use lockstep_kernel::network::MessageId;
