@@ -55,7 +55,7 @@ pub enum Setting {
     /// The method for reads: through the `log`, after a round of heartbeats (`read_index`), or at
     /// once under a `lease` (dissertation §6.4; checked by `read_freshness` and `read_confirmed`).
     /// Each is cheaper than the one before, but a lease relies on clocks. A `local` read comes from
-    /// any member's own state, and may be stale.
+    /// any member's own state, needs no leader, majority or disk, and may be stale.
     Reads,
     /// Servers remember each client's last command and its answer (dissertation §6.3; checked by
     /// `session_exactness`). Benefit: a duplicate command is executed once. Cost: a replicated

@@ -4,7 +4,8 @@
 //! Using Network Measurement", 2025. The leader sends *timed heartbeats*, which the followers echo.
 //! From the [round trips](super::round_trips), the leader computes an election timeout for each
 //! follower. It sends that timeout with the next heartbeat. Every new leader starts again from the
-//! configured timeouts.
+//! configured timeouts. Round trips are measured on the leader's monotonic clock, and an unanswered
+//! heartbeat counts as lost.
 //!
 //! A follower draws its election timer between its timeout and twice that. It refuses pre-votes,
 //! and with check quorum also votes, for its tuned timeout after it last heard the leader. With

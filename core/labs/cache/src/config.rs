@@ -42,8 +42,8 @@ pub struct CacheConfig {
     pub interconnect: Interconnect,
     /// Row `lines` of `cache/config`: The number of lines in memory, 1 to 64. Default: 4.
     pub lines: u8,
-    /// Row `words` of `cache/config`: The number of words in a line, 1 to 8. All words start at 0.
-    /// Default: 1.
+    /// Row `words` of `cache/config`: The number of words in a line, 1 to 8. A word is a whole
+    /// number below 2³², and starts at 0. Default: 1.
     pub words: u8,
     /// Row `reliable_links` of `cache/config`: Whether the nodes number, acknowledge and retransmit
     /// their messages themselves, over either transport. Default: `false`.

@@ -226,7 +226,8 @@ fn operation(fields: &Fields<'_>, cache: &CacheConfig) -> Result<Operation, Inpu
     let names = ["read", "write", "cas", "own", "evict", "flush", "invalidate"];
     let (name, field) = fields.only(&names, Kind::Access)?;
     Ok(match name {
-        // Row `"client": "n1", "read": "x"` of `cache/choices`: Reads a word.
+        // Row `"client": "n1", "read": "x"` of `cache/choices`: Reads a word. A busy cache queues
+        // this request, like any other.
         "read" => Operation::Read(address(&field, cache)?),
         // Row `"client": "n1", "write": ["x", 7]` of `cache/choices`: Writes a word.
         "write" => {

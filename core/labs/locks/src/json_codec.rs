@@ -112,10 +112,13 @@ fn script(reader: &Reader<'_>) -> Result<Script, InputError> {
 
 /// Parses an instruction to a client: `"run": "…"`, `"stop": true` or `"extend": "…"`.
 fn order(fields: &Fields<'_>) -> Result<Request, InputError> {
-    // Row `"client": "c2", "run": "lock stock s; read"` of `locks/choices`: Runs a script.
+    // Row `"client": "c2", "run": "lock stock s; read"` of `locks/choices`: Runs a script, which
+    // has at most 64 steps.
     // Row `"client": "c2", "stop": true` of `locks/choices`: Stops the running script.
     // Row `"client": "c2", "extend": "lock stock x"` of `locks/choices`: Runs these steps in the
-    // client's current transaction, or in a new one, and leaves it open. `repeat` is refused.
+    // client's current transaction, or in a new one, and leaves it open. They are ignored if it
+    // would have more than 64 steps, or if a `read` or `write` names no resource and the
+    // transaction has locked none. `repeat` is refused, except in runs of engines 1 to 5.
     match fields.only(&["run", "stop", "extend"], Kind::Order)? {
         ("run", run) => script(&run).map(Request::Run),
         ("extend", steps) => Script::extension(steps.text()?)
@@ -129,8 +132,8 @@ fn order(fields: &Fields<'_>) -> Result<Request, InputError> {
 /// Reads the fields that are present and leaves the others unchanged. Whether the clients exist is
 /// checked later, with the whole configuration.
 fn read(fields: &Fields<'_>, locks: &mut LockConfig) -> Result<(), InputError> {
-    // Row `resources` of `locks/config`: The names of the 1 to 8 lockable resources. Default:
-    // `["orders", "stock", "ledger"]`.
+    // Row `resources` of `locks/config`: The names of the 1 to 8 lockable resources. A name uses
+    // only `a` to `z`, `0` to `9`, `_` and `-`. Default: `["orders", "stock", "ledger"]`.
     if let Some(resources) = fields.get("resources") {
         let names = resources.list()?;
         locks.resources =

@@ -80,8 +80,9 @@ pub enum RaftCheck {
     CommitMonotonic,
     /// No client command is executed twice or skipped. Dissertation §6.3
     SessionExactness,
-    /// A read that bypasses the log sees every command committed before the read began.
-    /// Dissertation §6.4
+    /// A read that bypasses the log sees every command committed before the read began. With local
+    /// reads the check is not applicable, but keeps the time, server and client of the first read
+    /// that missed a committed entry. Dissertation §6.4
     ReadFreshness,
     /// The quorum behind each election and commit intersects every quorum of the latest committed
     /// configuration. Dissertation, chapter 4

@@ -33,7 +33,8 @@ pub static OF_SERVERS: [Topic; 10] = [
     Topic::open("entries", &[Subject::Server], Values::Count),
     // The number of committed entries.
     Topic::open("committed", &[], Values::Count),
-    // The tuned timeout that the follower uses, in whole milliseconds, or `nothing`.
+    // The tuned timeout that the follower uses, in whole milliseconds, or `nothing`. The picture
+    // shows it as a label of the follower, such as "28 ms".
     Topic::open("tuned", &[Subject::Server], Values::Count).optional(),
 ];
 
