@@ -72,11 +72,13 @@ declare! {
     Check: Property {
         /// A node delivers a post at most once, and only if its author has made it.
         DeliveredOnce = Property::always("delivered_once"),
-        /// A node delivers each author's posts in the order in which they were made.
+        /// A node delivers each author's posts in the order in which they were made. It applies in
+        /// FIFO, causal and total order.
         FifoOrder = Property::always("fifo_order"),
-        /// A node delivers a post after all that happened before it.
+        /// A node delivers a post after all that happened before it. It applies in causal and total
+        /// order.
         CausalOrder = Property::always("causal_order"),
-        /// Of any two chats, one begins with the other.
+        /// Of any two chats, one begins with the other. It applies only in total order.
         TotalOrder = Property::always("total_order"),
         /// Once faults stop, all running nodes deliver what one of them has made or delivered.
         AllDeliver = Property::within("all_deliver"),

@@ -29,7 +29,7 @@ pub(super) const TOPICS: &[Topic] = &[
     Topic::new("disk", NODE, STATES).optional(),
     // The participant's balance.
     Topic::new("balance", NODE, Answers::Open).optional(),
-    // Whether the participant's account is locked.
+    // Whether the participant's account is locked: `yes` or `no`.
     Topic::new("locked", NODE, YES_NO).optional(),
     // The number of transactions that the participant's current lock has refused.
     Topic::new("refused", NODE, Answers::Open).optional(),
@@ -41,7 +41,7 @@ pub(super) const TOPICS: &[Topic] = &[
     // The coordinator's logged commit or delivered abort, or the value that the acceptors have
     // chosen: `committed`, `aborted` or `undecided`.
     Topic::new("decision", TRANSACTION, Answers::OneOf(&["committed", "aborted", "undecided"])),
-    // Whether the coordinator's disk has a commit record for the transaction now.
+    // Whether the coordinator's disk has a commit record for the transaction now: `yes` or `no`.
     Topic::new("logged", TRANSACTION, YES_NO),
     // The client's answer for the transaction: `committed`, `aborted`, `balance`, `locked` or
     // `unanswered`.
@@ -57,7 +57,7 @@ pub(super) const TOPICS: &[Topic] = &[
     // The sum of the balances.
     Topic::new("total", &[], Answers::Open),
     // Whether the total is the initial one, counting changes that have committed elsewhere and
-    // still wait behind a lock.
+    // still wait behind a lock: `yes` or `no`.
     Topic::new("adds_up", &[], YES_NO),
 ];
 

@@ -2,6 +2,9 @@
 //!
 //! The search drives the lab's own nodes. After each action it projects them onto the
 //! specification's variables, and it goes on from one representative of each projected state.
+//!
+//! The specification can abort after the last vote. The lab's coordinator does so only if it
+//! crashes before its commit record is synced, so the search includes that crash.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;

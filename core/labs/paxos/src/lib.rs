@@ -57,10 +57,14 @@ declare! {
         Log = Number::switch("log", false),
         /// The number of promises that a proposer needs, at most `servers`. 0 means a majority.
         Phase1Quorum = Number::new("phase1_quorum", 0, 0, 9).random(0, 0),
-        /// The number of votes that choose a value, at most `servers`. 0 means a majority.
+        /// The number of votes that choose a value, at most `servers`. 0 means a majority. Two
+        /// quorums whose sum is at most `servers` are unsafe, and are allowed in order to show what
+        /// goes wrong.
         Phase2Quorum = Number::new("phase2_quorum", 0, 0, 9).random(0, 0),
         /// The wait before a server begins a ballot by itself. Without a log, only a server that
-        /// was asked to propose does so.
+        /// was asked to propose does so. With a log, a candidate waits one `ballot_timeout` longer
+        /// after an answer to one of its earlier ballots, and begins no ballot while its own
+        /// promise is not on disk.
         Timeout = Number::time_ms("ballot_timeout", 150, 10, 60_000).random(60, 300),
         /// The interval between a leader's heartbeats.
         Heartbeat = Number::time_ms("heartbeat", 50, 5, 10_000).random(20, 50),
@@ -77,9 +81,10 @@ declare! {
     /// A bug that can be planted. Its comment ends with its source.
     /// A new one goes last, and needs a story and words: see `docs/adding-a-lab.md`.
     Bug: Named {
-        /// A vote does not raise the acceptor's promise. Source: a reading of the paper's text
-        /// (Brooker, 2021), and question 7 of the Paxos quiz in
-        /// [Ongaro's dissertation](https://github.com/ongardie/dissertation).
+        /// A vote does not raise the acceptor's promise. Its story lets another server begin the
+        /// last ballot, because a proposer can bypass its own acceptor in the quiz, but not here.
+        /// Source: a reading of the paper's text (Brooker, 2021), and question 7 of the Paxos quiz
+        /// in [Ongaro's dissertation](https://github.com/ongardie/dissertation).
         VoteKeepsPromise = Named::new("vote_keeps_promise"),
         /// A promise for an earlier ballot counts for the current one. Source:
         /// [issue 18](https://github.com/luohaha/MyPaxos/issues/18) of MyPaxos.
@@ -96,8 +101,10 @@ declare! {
         /// After a restart, a server takes its own vote for the value that it had learned. Source:
         /// [paros](https://github.com/PierreZ/paros), commit 608bb58.
         StaleVoteLearned = Named::new("stale_vote_learned"),
-        /// After a restart, a server counts its rounds from 1 again. Source: question 6 of the
-        /// Paxos quiz in [Ongaro's dissertation](https://github.com/ongardie/dissertation).
+        /// After a restart, a server counts its rounds from 1 again. Its story duplicates the old
+        /// promise, because an acceptor can promise one ballot twice in the quiz, but not here.
+        /// Source: question 6 of the Paxos quiz in
+        /// [Ongaro's dissertation](https://github.com/ongardie/dissertation).
         BallotReused = Named::new("ballot_reused"),
         /// A leader's chosen prefix is applied to votes of any ballot. Source: question 4 of the
         /// Paxos quiz in [Ongaro's dissertation](https://github.com/ongardie/dissertation).

@@ -52,7 +52,8 @@ declare! {
     /// A number that is fixed for a run.
     Parameter: Number {
         /// The number of votes in a certificate, at most `servers`. 0 means the smallest safe
-        /// number. Other sizes are allowed, to show what goes wrong.
+        /// number: 2, 3, 4, 4 and 5 for three to seven replicas. Other sizes are allowed, to show
+        /// what goes wrong.
         Quorum = Number::new("quorum", 0, 0, 7).random(0, 0),
         /// The time for which a backup waits for a request to execute before it leaves the view. It
         /// doubles with each further view that executes nothing, up to 32 times this value.
@@ -60,14 +61,16 @@ declare! {
         /// The time after which a client or replica that makes no progress sends again.
         Resend = Number::time_ms("resend_interval", 120, 5, 10_000).random(40, 150),
         /// The number of requests between two checkpoints. Replicas vote on at most twice as many
-        /// numbers above the stable one.
+        /// numbers above the stable one. A stable checkpoint replaces the log up to its number
+        /// (section 4.3).
         CheckpointInterval = Number::new("checkpoint_interval", 8, 1, 64).random(1, 8),
     }
     /// A number that can change during a run.
     Setting: Number {
-        /// Whether a client sends a `get` to all replicas, which answer without ordering it
-        /// (section 5.1). Every request then needs a quorum of matching replies, not f + 1. A read
-        /// whose replies do not match within `resend_interval` is ordered after all.
+        /// Whether a client sends a `get` as a `fast_read` to all replicas, which answer without
+        /// ordering it (section 5.1). Every request then needs a quorum of matching replies, not
+        /// f + 1. A read is ordered after all unless its replies match within `resend_interval`, in
+        /// the result and in the number that they have seen.
         FastReads = Number::switch("fast_reads", false),
     }
     /// A bug that can be planted. Its comment ends with its source.
@@ -105,15 +108,18 @@ declare! {
         /// [issue 53](https://github.com/nimiq/core-rs-albatross/issues/53).
         TimeoutNeverGrows = Named::new("view_timeout_never_grows"),
         /// A replica that the primary has left out gets no `decision`, so fast reads can block
-        /// clients. Source: [Berger, Reiser and Bessani, 2021](https://arxiv.org/abs/2107.11144).
+        /// clients. Without the bug, any peer that lacks a decision gets it, with or without fast
+        /// reads. Source: [Berger, Reiser and Bessani, 2021](https://arxiv.org/abs/2107.11144).
         DecisionsNotForwarded = Named::new("decisions_not_forwarded"),
         /// A client accepts the first reply. Source: our own, against the rule of section 4.1.
         FirstReplyBelieved = Named::new("first_reply_believed"),
         /// A backup accepts a new view that rests on view changes for an earlier one. It shows only
-        /// if a liar uses the edit `replay`. Source: our own, against the rule of section 4.4.
+        /// if a liar uses the edit `replay`, and then fails `new_view_right`. Source: our own,
+        /// against the rule of section 4.4.
         OldViewChangesCount = Named::new("old_view_changes_count"),
         /// Any executed request restarts a backup's view timer, not only the oldest that it waits
-        /// for. It shows only if a liar uses the edit `censor`. Source: our own.
+        /// for. It shows only if a liar uses the edit `censor`, and then fails `requests_served`.
+        /// Source: our own.
         AnyRequestResetsTimer = Named::new("any_request_resets_timer"),
         /// A replica executes a request as soon as it is prepared, and sends no commit. A view
         /// change can then give its number to another request. Source: our own, against section
@@ -228,11 +234,13 @@ const QUERIES: &[Topic] = &[
     Topic::new("agreed", &[], Answers::OneOf(&["yes", "no"])),
     // The size of a quorum.
     Topic::new("quorum", &[], FEW).giving(Values::Count).up_to(Max::Servers),
-    // The number of liars that the cluster tolerates: f.
+    // The number of liars that the cluster tolerates: f. It is 0 with three replicas, 1 with four
+    // to six, and 2 with seven.
     Topic::new("tolerated", &[], Answers::OneOf(&["0", "1", "2"])),
     // The count of numbers decided without a gap.
     Topic::new("log_length", &[], Answers::Open),
-    // The request that honest replicas have decided under the number, `none` or `several`.
+    // The request that honest replicas have decided under the number, `none` or `several`. Numbers
+    // start at 1.
     Topic::new("number", &[Subject::Request], LETTER).giving(Values::Name),
     // The honest replicas that have executed the client's last request.
     Topic::new("executed_by", CLIENT, Answers::Open).giving(Values::Servers),

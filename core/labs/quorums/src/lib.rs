@@ -73,11 +73,12 @@ declare! {
         /// With `"blocking"`, a read writes its result back to a quorum before it answers. With
         /// `"background"`, a read that has found an old copy answers first, and then sends its
         /// result once. Both also use the replies that come after the quorum, for up to ten
-        /// timeouts (section 5).
+        /// timeouts (section 5), except for blocking repair with `"read_quorum"`.
         ReadRepair = Number::one_of("read_repair", &ReadRepair::NAMES),
         /// With `"hints"`, the write for a silent replica goes to a fallback after a timeout
         /// (section 4.6). With `"sloppy"`, a query goes there too, and the fallback's reply counts
-        /// towards the quorum. If all servers are replicas, these two values only get a warning.
+        /// towards the quorum. If all servers are replicas, there is no fallback, and these two
+        /// values only get a warning.
         Fallbacks = Number::one_of("fallbacks", &Fallbacks::NAMES),
         /// The interval at which each replica sends all its copies to the next one in turn (section
         /// 4.7). 0 switches it off.
@@ -118,17 +119,24 @@ declare! {
         QuorumCounted = Property::always("quorum_counted"),
         /// An acknowledged write is on W disks, and has a higher version than those acknowledged
         /// before it began. A disk gives a write up only for a successor, or once its replica has
-        /// the hint.
+        /// the hint. A destroyed disk excuses a violation only if a write is on no disk any more,
+        /// or a later one has a lower version.
         WriteSurvives = Property::always("write_survives"),
         /// No sibling's client had read another sibling. It applies only with vectors.
         SiblingsConcurrent = Property::always("siblings_concurrent"),
         /// Without faults, each copy reaches all running replicas within N intervals of
-        /// anti-entropy and three timeouts, and each hint is handed off.
+        /// anti-entropy and three timeouts, and each hint is handed off. Whatever the fault, the
+        /// check does not hold while a running replica has lacked an acknowledged write, or one
+        /// that a running server holds, for ten times the longer of `replica_timeout` and
+        /// `anti_entropy`, or for 15 s.
         ReplicasConverge = Property::within("replicas_converge"),
         /// A coordinator that reaches enough servers answers within about four timeouts, even while
-        /// the others are down. A sloppy quorum gets two more for each fallback.
+        /// the others are down. A sloppy quorum gets two more for each fallback. Whether or not a
+        /// client waits, the check does not hold while no server has reached both R and W servers
+        /// for ten times the longer of `replica_timeout` and `anti_entropy`, or for 15 s.
         QuorumAnswers = Property::within("quorum_answers"),
-        /// Each put has one version, and each version one put.
+        /// Each put has one version, and each version one put. A destroyed disk excuses only a put
+        /// that gets a second version.
         VersionUnique = Property::always("version_unique"),
     }
     /// A timer.

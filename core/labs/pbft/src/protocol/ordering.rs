@@ -1,4 +1,7 @@
 //! The normal case: requests, the three phases and replies (sections 4.1, 4.2 and 5.1).
+//!
+//! After `fast_reads` is switched on, a replica answers such reads only once it has executed all
+//! that it had prepared.
 
 use lockstep_kernel::process::NodeId;
 use lockstep_raft::session::Seen;

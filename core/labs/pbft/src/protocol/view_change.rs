@@ -1,4 +1,8 @@
 //! View changes, which replace a primary that makes no progress (sections 4.4 and 4.5.2).
+//!
+//! A replica does not adopt the checkpoint that a new view starts from. It moves its window there,
+//! and gets the checkpoint later: from its peers' `checkpoint` messages, or in answer to its
+//! `status`.
 
 use lockstep_kernel::node_set::NodeSet;
 
