@@ -41,17 +41,22 @@ impl Outcome {
             // Row `damaged link` of `fields/results`: The link does not open. On a sheet, this is
             // the result of every task.
             Self::Missing(Missing::Damaged(_)) => "damaged link",
-            // Row `unreadable` of `fields/results`: The file is not read, such as a PDF.
+            // Row `unreadable` of `fields/results`: The file is not read, such as a PDF. Inside an
+            // archive or folder, it gets a row only if its student has no link.
             Self::Missing(Missing::Unreadable(_)) => "unreadable",
-            // Row `no link` of `fields/results`: The hand-in has no link with work in it.
+            // Row `no link` of `fields/results`: The hand-in has no link with work in it. Links are
+            // found in text, hyperlinks, `HYPERLINK` formulas, footnotes and endnotes. A document's
+            // header and footer count only if it has no other link.
             Self::Missing(Missing::NoLink | Missing::Address(_)) => "no link",
             // Row `nothing handed in` of `fields/results`: The student has handed in nothing, or
             // has skipped this task of a sheet.
             Self::Missing(Missing::Nothing) => "nothing handed in",
             Self::NotMarked => "not marked yet",
-            // Row `passed` of `fields/results`: The code passes every run of the test.
+            // Row `passed` of `fields/results`: The code passes every run of the test. Only the
+            // code is taken from a hand-in, and it runs in your challenge.
             Self::Passed => "passed",
-            // Row `failed` of `fields/results`: The code fails a run of the test.
+            // Row `failed` of `fields/results`: The code fails a run of the test, which stops at
+            // that first failure.
             Self::Failed => "failed",
             // Row `no code` of `fields/results`: The task is a challenge, and the link holds no
             // code.

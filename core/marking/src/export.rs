@@ -12,7 +12,9 @@ use super::{
 const COLUMNS: [&str; 20] = [
     // Row `claimed_name` of `fields/csv`: The name that the file gives. It is not verified.
     "claimed_name",
-    // Row `claimed_number` of `fields/csv`: The student number that the file or the link gives.
+    // Row `claimed_number` of `fields/csv`: The student number that the file or the link gives. One
+    // that a spreadsheet has rounded, even to `2301140000`, is ignored. So is one inside a name, if
+    // it differs from the link's and looks like a date or a code.
     "claimed_number",
     // Row `course_id` of `fields/csv`: The student's ID in the course system.
     "course_id",
@@ -50,13 +52,15 @@ const COLUMNS: [&str; 20] = [
     "notes",
     // Row `source` of `fields/csv`: Where the hand-in was found.
     "source",
-    // Row `link` of `fields/csv`: The link that counts.
+    // Row `link` of `fields/csv`: The link that counts. Of a submission's versions in Teams, the
+    // last with a link is read.
     "link",
     // Row `columns` of `fields/csv`: For a table's row, the letters of the columns that it was read
     // from.
     "columns",
     // Row `number_verified` of `fields/csv`: `yes` if a class list gives the link's number to its
-    // author, and otherwise `no`. It is empty without a number, as for a `.js` file.
+    // author. Otherwise it is `no`, also without a class list, or if no name, ID or address shows
+    // who has handed the link in. It is empty without a number, as for a `.js` file.
     "number_verified",
 ];
 /// The columns for a test of code. Scripts rely on them too.
@@ -183,7 +187,8 @@ impl ListTable {
         let columns = before.chain(homework.columns.iter().map(Column::heading)).chain(after);
         // Row `points_3` of `fields/sheet-csv`: The points for the item with that number.
         let points = homework.columns.iter().map(|it| format!("points_{}", it.number));
-        // Row `points` of `fields/sheet-csv`: The student's total.
+        // Row `points` of `fields/sheet-csv`: The student's total. The gradebook's file has it
+        // under the sheet's name.
         // Row `points_possible` of `fields/sheet-csv`: The sheet's total.
         let columns = columns.chain(points).chain(["points", "points_possible"].map(str::to_owned));
         csv(Vec::from_iter(columns), self.rows.iter().map(|row| list_cells(row, homework)))

@@ -5,6 +5,11 @@
 //! the answer, so that no fixed answer does well. It then writes scripts until one has that shape,
 //! and a usual misconception gives another answer.
 //!
+//! The story of a wrong answer plays it up to its harm: in the problem's run, or else in one that
+//! the node cannot tell from it. If neither shows harm, the story is that of a planted bug which
+//! gives this answer, or else the problem's own run. A planted bug plays the wrong votes, values
+//! and timeouts, and the choice `overrule` a wrong log, commit index, grant or cache state.
+//!
 //! **A released kind never changes**, because marking deals it again. A better dealer gets a new
 //! name. Only the wording may change.
 //!

@@ -1,6 +1,8 @@
 //! Joins the files of an archive that has a folder for each student.
 //!
-//! A folder may as well be a section's, so the files must show that it is a student's.
+//! A folder may as well be a section's, so the files must show that it is a student's: by their
+//! names, by the numbers in their links, or as a repository of code. Otherwise each file is a
+//! hand-in.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -58,7 +58,8 @@ pub(super) fn choose<'a>(
     let time = take(Role::Time, Chooser::times);
     // Row `number` of `fields/columns`: Canvas's SIS ID, unless most links contradict it; else the
     // column that agrees with the most links' numbers; else one headed NIM, NPM, Student ID, ID
-    // number or the like.
+    // number or the like. In a class list, the column with the most of the links' numbers. One that
+    // contradicts every link of a class fails nobody: the rows are flagged instead.
     let number = take(Role::Number, Chooser::number);
     // Row `email` of `fields/columns`: Email addresses, or usernames.
     let email = take(Role::Email, Chooser::email);

@@ -4,6 +4,10 @@
 //! A trial is deterministic. Each phase stops once it has taken its share of
 //! [`MAX_TRIAL_STEPS`], so a long exercise gets smaller samples.
 //!
+//! The solution is translated to each variant's roles, times and value. If that fails, other nodes
+//! and messages are tried, and shifts of up to 300 ms. For `with your setting`, the trial looks for
+//! a setting that works. Copies and recipes are tried in the next student's variant.
+//!
 //! A recipe in terms of roles, such as "crash the leader", is not tested: it is the solution's
 //! idea. The fewest moves are the shortest solution among parts of the author's and the random
 //! ones. By hand, taps are repeated in each variant as soon as they are due, and no times vary.

@@ -40,11 +40,11 @@ pub enum Kind {
     /// Row `linearizable` of `problem-kinds`: Which read is the first that is impossible?
     /// Misconceptions: the order of the calls decides; anything goes during a write.
     Linearizable,
-    /// Row `lock-request` of `problem-kinds`: Grant, wait or deadlock? Misconceptions: a reader may
-    /// overtake; every chain of waits is a deadlock.
+    /// Row `lock-request` of `problem-kinds`: Grant, wait or deadlock? No request overtakes
+    /// another. Misconceptions: a reader may overtake; every chain of waits is a deadlock.
     LockRequest,
-    /// Row `mesi-access` of `problem-kinds`: Which states and messages follow an access?
-    /// Misconceptions: a lone reader gets Shared; the other copies stay.
+    /// Row `mesi-access` of `problem-kinds`: Which states and messages follow an access, in MESI
+    /// with a directory? Misconceptions: a lone reader gets Shared; the other copies stay.
     MesiAccess,
     /// Row `paxos-value` of `problem-kinds`: Which value must be proposed? Misconceptions: the
     /// proposer's own; the commonest; the first.
