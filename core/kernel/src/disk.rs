@@ -15,7 +15,8 @@
 //! new speed. The speed belongs to the hardware: it outlasts a crash, and ends when the disk is
 //! destroyed. Reading always works, so a node with a hung disk can restart.
 //!
-//! Writes are numbered, so that a message can wait for the write it depends on.
+//! Writes are numbered, so that a message can wait for the write it depends on. The messages that
+//! wait for a hung disk leave in order once it recovers.
 
 use serde::{Deserialize, Serialize};
 

@@ -3,7 +3,8 @@
 //! A choice that names a place is one step. It affects the nodes that are there at that moment, and
 //! is ignored if there are none. A node that moves stays up or down, its cut links stay cut, and
 //! its messages in flight arrive as planned. The move is ignored if the new place has no round trip
-//! to another node's place.
+//! to another node's place. Otherwise the node's links get the network's settings and the new
+//! distances.
 
 use super::bounds::Bounds;
 use super::choice::{Choice, Refusal};

@@ -6,7 +6,8 @@
 //! The round trips between the seven [`CITIES`] are the medians that Microsoft publishes for Azure
 //! (<https://learn.microsoft.com/azure/networking/azure-network-latency>, 2 July 2026). The regions
 //! are Indonesia Central, Southeast Asia, Japan East, Australia East, West Europe, East US and
-//! Brazil South. **They never change**, because share links omit them.
+//! Brazil South. **They never change**, because share links omit them. Each stands for both
+//! directions, which differ by up to 6 ms in the source.
 
 use std::fmt;
 

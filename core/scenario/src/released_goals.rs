@@ -1,10 +1,10 @@
 //! Keeps the marks of hand-ins from released versions, although checks have become stricter.
 //!
 //! A goal may ask that no check fails, or that one holds. A student who reached it in a release
-//! still does: a failure in a [gap](crate::releases::Gap) of the old check does not count
-//! against the goal, and nor does a check that no longer holds for lack of inspections, or over
-//! unjudged work. A goal may also ask that a check is void, which some releases granted for any
-//! fault during overdue work.
+//! still does: a failure in a [gap](crate::releases::Gap) of the old check does not count against
+//! the goal, and nor does a check that no longer holds for lack of inspections, or over unjudged
+//! work: lost requests or a lasting deadlock. A goal may also ask that a check is void, which
+//! releases up to engine 7 granted for any node's fault during overdue work.
 
 use lockstep_framework::analysis::condition::{Fact, Relation};
 use lockstep_framework::analysis::walk::Glance;

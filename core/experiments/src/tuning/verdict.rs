@@ -10,8 +10,14 @@
 //!   a majority elect that cannot now, with no longer an outage and no more needless elections.
 //! - It elects where the present setting fails.
 //!
-//! Of several such settings the steadiest wins, and of equally steady ones the fastest. Turning on
-//! pre-vote or check quorum must shorten the outage by 5 %, or help in another metric.
+//! Of several such settings the steadiest wins, and of equally steady ones the fastest. Steadiness
+//! compares stuck runs, then needless elections, timed-out requests, and elections in the script.
+//! Turning on pre-vote or check quorum must shorten the outage by 5 %, or help in another metric.
+//!
+//! A setting does worse on the script if it loses by more than one standard error in elections,
+//! time without a leader, timed-out requests or stuck runs. More elections are allowed if they free
+//! a cluster that is stuck. If the present setting elects nobody, the wait for the first leader
+//! does not count.
 //!
 //! A trade-off meets the conditions on stalls, margin and majorities. Beyond noise, it does better
 //! than the recommended setting, or else than the present one: it elects or recovers more often,

@@ -149,7 +149,9 @@ pub enum Assumption {
     WrongSuspicion,
     /// The coordinator was down, and no other node knew its decision.
     CoordinatorDown,
-    /// More servers lied than the protocol tolerates. Raft and Paxos tolerate none.
+    /// More servers lied than the protocol tolerates. Raft and Paxos tolerate none. A check still
+    /// keeps its first failure among the honest servers, unless it retraces decisions from their
+    /// disks, as `majority_decides` and `proposal_safe` do.
     TooManyLiars,
     /// A Raft server answered a read from its own state, which may be stale.
     LocalReads,
@@ -161,7 +163,8 @@ pub enum Assumption {
     /// Clients gave up their requests sooner than the protocol may need to serve them, as in a view
     /// change of PBFT.
     ClientsImpatient,
-    /// The run was in manual mode, so messages and timers could wait for any length of time.
+    /// The run was in manual mode, so messages and timers could wait for any length of time. The
+    /// period of a progress check starts again when the mode ends.
     Manual,
     /// R + W was at most N, so a read quorum need not meet a write quorum.
     QuorumsSmall,

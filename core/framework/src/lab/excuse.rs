@@ -2,7 +2,8 @@
 //!
 //! A fault counts only if it can delay that very work: it lies in a node or a link that the work
 //! needs, and it is in force or has ended lately. Clients talk to the other nodes and never to each
-//! other, so each client has a record of its own.
+//! other, so each client has a record of its own. A link between two clients explains nothing.
+//! In the whole system, all nodes count, because its clients' caches serve each other.
 
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::world::World;

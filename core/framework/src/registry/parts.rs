@@ -54,12 +54,13 @@ pub enum Element {
     /// The ticks of a time axis, clocks, timeouts and durations (commit, locks, two generals,
     /// detectors, whole system).
     Times,
-    /// The numbers of a ring or behind a verdict, the sizes of quorums, and versions (quorums,
-    /// queue, detectors).
+    /// The numbers of a ring or behind a verdict, the sizes of quorums, versions, and the words
+    /// "stored", "replaced" and "replied" (quorums, queue, detectors).
     Readings,
     /// Idle clients, unused cache lines, and the indexes of empty columns (Raft, quorums, cache).
     Unused,
-    /// The legend (Raft, Paxos, commit, cache, queue, whole system).
+    /// The legend, and the shop's count of parcels (Raft, Paxos, commit, cache, queue, whole
+    /// system).
     Key,
     /// The switches between pictures (locks, cache, queue, detectors).
     Switches,

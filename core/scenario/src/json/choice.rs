@@ -296,7 +296,8 @@ fn timer(fields: &Fields<'_>, names: Names) -> Result<u8, InputError> {
     known.or_else(|_| field.one_of(here, Timer::name)).map(|timer| timer.number())
 }
 
-/// Reads `"hung"`, `"normal"`, or the time that each sync takes.
+/// Reads `"hung"`, `"normal"`, or the time that each sync takes. Servers, brokers, the queue's
+/// keeper, the store, the coordinator and acceptors have disks.
 fn disk_speed(sync: &Reader<'_>) -> Result<DiskSpeed, InputError> {
     if sync.is_word("hung") {
         return Ok(DiskSpeed::Hung);

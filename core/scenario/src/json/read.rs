@@ -80,7 +80,8 @@ pub(super) fn scenario(fields: &Fields<'_>) -> Result<Scenario, InputError> {
         }
     }
     // Row `bookmarks` of `fields/scenario`: Places to jump to, each `{"branch": 0, "at": moment,
-    // "say": text}`. `say` is optional. The page treats bookmarks as captions.
+    // "say": text}`. `say` is optional, and can be `{"en": …, "id": …}`. The page treats bookmarks
+    // as captions.
     if let Some(bookmarks) = fields.get("bookmarks") {
         scenario.bookmarks = read_bookmarks(&bookmarks, scenario.branches.len())?;
     }

@@ -61,7 +61,8 @@ fn show_in(fields: &Fields<'_>, config: &LabConfig, usual: Lab) -> Result<Show, 
     // Row `layer` of `fields/show`: A lab within `system`.
     fields.read("layer", &mut show.layer, |it| it.one_of(&Lab::ALL, Lab::name).map(Some))?;
     let lab = show.layer.unwrap_or(usual);
-    // Row `picture` of `fields/show`: The name of one of the lab's pictures.
+    // Row `picture` of `fields/show`: The name of one of the lab's pictures. If no step has a
+    // `show`, a story keeps the pictures of earlier releases.
     fields.read("picture", &mut show.picture, |it| picture(it, lab).map(Some))?;
     // Row `subject` of `fields/show`: The ring's highlighted broker, or the observed node of a
     // pair.

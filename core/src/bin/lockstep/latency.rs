@@ -31,7 +31,8 @@ pub(super) fn json(session: &Session) -> Value {
             // or `null`: `leader`, `begun_us`, `legs` and the four times below.
             "last_write": WritePath::latest(session, Some(client)).as_ref().map(path),
             // Row `leader_costs` of `fields/latency`: For each voting server: `leader`, `place` and
-            // the four times of a write under that leader.
+            // the four times of a write under that leader. They are measured with the places at the
+            // end of your run, and without loss or planted bugs.
             "leader_costs": costs.iter().map(cost).collect::<Value>(),
         })
     };

@@ -65,7 +65,8 @@ fn run(run: &Run, names: Names, summary: impl Fn(usize) -> Summary) -> Value {
         // Row `phases` of `fields/compare`: For each phase: `from_us`, `to_us`, `machines`,
         // `verdict`, `service` (the verdict apart from disagreement), `gap_us`, `new_leader_us`,
         // `only_answered`, `cost`, and the `figures` over all seeds. A figure that only some seeds
-        // have says in `seeds` how many.
+        // have says in `seeds` how many. `gap_us` is the part of the longest gap that lies in the
+        // phase.
         "phases": run.phases.iter().enumerate().map(phase).collect::<Value>(),
         // Row `disagreement` of `fields/compare`: `at_us`, `position`, and the two servers with
         // their commands; or `null`.

@@ -239,8 +239,10 @@ fn jump_json(scenario: &Scenario, session: &Session, before: &Point, decision: D
         })
     });
     json!({
-        // Row `jump` of `fields/futures`: The deciding step, with its `events`, `decided_by`, and
-        // the `link` of the other outcome.
+        // Row `jump` of `fields/futures`: The deciding step, with its `events` and the `link` of
+        // the other outcome. `decided_by` names the message or timer that mattered most, and in
+        // `limit_us` the threshold at which the futures diverge. If the very first timers decided,
+        // the link is a run with another seed.
         "type": "jump",
         "from": decision.before.hits,
         "to": decision.after.hits,

@@ -101,7 +101,8 @@ impl Judgement {
         }
         if self.unreached != Unreached::default() {
             // Row `unreached` of `fields/run`: The numbers of `choices` and `captions` after the
-            // scenario's `until`, if there are any.
+            // scenario's `until`, if there are any. They make the exit code 1, except in a run of
+            // an older release.
             result.set("unreached", json!({ "choices": choices, "captions": captions }));
         }
         if !self.mismatches.excused.is_empty() {
@@ -112,7 +113,7 @@ impl Judgement {
                 names.join(", ")
             ));
             // Row `excused` of `fields/run`: The checks whose unexpected verdicts a change since
-            // the run's version explains, if there are any.
+            // the run's version explains, if there are any. Standard error lists them too.
             result.set("excused", names.into());
         }
     }

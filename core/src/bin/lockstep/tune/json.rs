@@ -25,12 +25,17 @@ pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
             // Row `etcd_flags` of `fields/tune-point`: The setting as etcd's flags, or `null`.
             "etcd_flags": plan.etcd_flags(point.setting()),
             // Row `objection` of `fields/tune-point`: `majority` if some majority may not elect,
-            // `script` if it does worse on your script, or `null`.
+            // `script` if it does worse on your script, or `null`. Worse means by more than one
+            // standard error in any total of `script`, or not outlasting `survived_stall_us`.
             "objection": point.objection,
-            // Row `front` of `fields/tune-point`: Whether it is on the Pareto front.
+            // Row `front` of `fields/tune-point`: Whether it is on the Pareto front: no other
+            // setting is better in outage or in needless elections without being worse in the
+            // other.
             "front": point.on_front,
-            // Row `has_margin` of `fields/tune-point`: Whether its shortest timeout spans enough
-            // heartbeats.
+            // Row `has_margin` of `fields/tune-point`: Whether its shortest timeout spans `margin`
+            // heartbeats: at least three, or five for etcd. With message loss, it must span as many
+            // as yours does, or enough that all are lost less than once in a million times (at most
+            // ten), whichever is fewer.
             "has_margin": plan.has_margin(point.timeouts),
             // Row `search` of `fields/tune-point`: Its metrics on the seeds of the search, with the
             // fields from `runs` on.
@@ -60,22 +65,27 @@ pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
             Stage::Done(Verdict::NoneElects) => "no_leader",
             _ => "keep",
         },
-        // Row `recommended` of `fields/tune`: The index of the recommended point, or `null`.
+        // Row `recommended` of `fields/tune`: The index of the recommended point, or `null`. Of
+        // several better settings, it is the steadiest, and then the fastest. Steadiness compares
+        // stuck runs, then needless elections, timed-out requests, and elections in your script.
         "recommended": recommended,
         // Row `link` of `fields/tune`: Your scenario with the recommended setting, or `null`. A
         // move on the leader hits that run's leader.
         "link": recommended.map(tuned),
         // Row `trade_off` of `fields/tune`: The index of a point that has a gain and a cost, or
-        // `null`.
+        // `null`. It meets the conditions on stalls, margin and majorities, and its gain is over
+        // the recommended point, or else over yours.
         "trade_off": report.trade_off,
         // Row `keeps_leader` of `fields/tune`: The index of a point that keeps the leader in the
         // longest stall if yours does not, or `null`.
         "keeps_leader": report.keeps_leader,
         // Row `longest_stall` of `fields/tune`: The script's longest stall, or `null`: its
-        // `length_us` and its `kind`, which is `pause`, `hung_disk`, `slow_disk` or `cut_off`.
+        // `length_us` and its `kind`, which is `pause`, `hung_disk`, `slow_disk` or `cut_off`. A
+        // slow disk stalls for one sync, and a cut counts while the server has no links to a
+        // majority. A silence that never ends, or ends in a crash, is no stall.
         "longest_stall": plan.longest_stall.map(stall),
-        // Row `survived_stall_us` of `fields/tune`: The longest stall that your timeouts outlast,
-        // or 0.
+        // Row `survived_stall_us` of `fields/tune`: The longest stall that your timeouts outlast by
+        // a heartbeat interval, or 0.
         "survived_stall_us": plan.survived_stall_us,
         // Row `seeds` of `fields/tune`: The search's seeds, as `from` and `count`. The rest of its
         // plan is in `fresh_seeds`, `crashes_per_seed`, `watch_us`, `script_us`, `round_trip_us`,
@@ -90,7 +100,9 @@ pub(super) fn result(scenario: &Scenario, report: &Report) -> Value {
         // Row `steps` of `fields/tune`: The simulation steps that the search has taken.
         "steps": report.steps,
         // Row `script` of `fields/tune`: The numbers of scripted choices that the watched runs
-        // `kept`, or left out as `faults`, `run_specific` or `too_late`.
+        // `kept`, or left out as `faults`, `run_specific` or `too_late`. Faults include liars and
+        // those of a whole place. Run-specific choices name a message or timer, reseed, transfer
+        // leadership or change the members.
         "script": plan.script,
         "script_us": plan.script_us,
         // Row `points` of `fields/tune`: Every setting, yours first.
@@ -117,17 +129,21 @@ fn metrics(metrics: &Metrics) -> Value {
         // Row `heartbeats` of `fields/tune-point`: The rounds of heartbeats in the watched time,
         // timed ones included. A round has one message for each follower.
         "heartbeats": metrics.heartbeats,
-        // Row `watched_us` of `fields/tune-point`: The watched time of all runs.
+        // Row `watched_us` of `fields/tune-point`: The watched time of all runs. With
+        // `tuned_timeouts`, it begins once the leader has enough round trips to tune them.
         "watched_us": metrics.watched_us,
         // Row `majority_failed_runs` of `fields/tune-point`: The runs in which the slowest majority
         // elected nobody.
         "majority_failed_runs": metrics.majority_failed_runs,
-        // Row `script` of `fields/tune-point`: The totals of the whole script, or `null`: `runs`,
-        // `elections` with the first, `leaderless_us`, the requests that `timed_out`, and
-        // `stuck_runs`, which end after a long time without a leader.
+        // Row `script` of `fields/tune-point`: The totals of the whole script, or `null` without
+        // choices: `runs`, `elections` with the first, `leaderless_us`, the requests that
+        // `timed_out`, and `stuck_runs`. A stuck run ends after no leader could commit for twice
+        // your longest election timeout, and at least 1 s. Only the store's clients time out, which
+        // the locks and system labs lack.
         "script": metrics.script,
         // Row `kept_leader_runs` of `fields/tune-point`: The runs in which the leader outlasted the
-        // longest stall, or `null` if that was not measured.
+        // longest stall, or `null` if that was not measured. The leader is kept if it does not step
+        // down and no term begins.
         "kept_leader_runs": metrics.kept_leader_runs,
     })
 }
