@@ -2,6 +2,7 @@
 //
 // The first figure that comes into view starts the program. Its root, #app, is moved into the figure in view or in use, follows the
 // still out of sight, and is shown once it has drawn the same step. All other figures stay stills.
+// If the browser asks to save data, the program starts only at the first tap.
 /* global lockstepAddress, lockstepHandover */
 (() => {
   /** The time without a tap after which the program takes over. It would take a quicker tap for a double press. */

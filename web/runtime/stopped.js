@@ -1,5 +1,7 @@
 // Takes over when the program has stopped. The first time in a tab, it reloads the page, which restores the run from the browser's
 // history. If that would lose something, or at a second stop, it covers the page and asks.
+//
+// It also asks before a tab is closed that holds work which the browser has refused to store.
 /* global lockstepAddress, lockstepTexts */
 (() => {
   /** The key, in the tab's own storage, that is set from the first stop on. */

@@ -167,7 +167,8 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
     }
 }
 
-/// Draws the switch of the shortcuts that are one character.
+/// Draws the switch of the shortcuts that are one character (WCAG 2.1.4). It holds for every
+/// screen. The exercise editor lacks the page's menu, so only its list of keys has the switch.
 pub(crate) fn single_keys(checked: bool, page: &Context) -> Html {
     let onchange = page.on::<Event>(Action::Page(Page::ToggleSingleKeys));
     html! {

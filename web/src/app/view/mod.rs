@@ -3,6 +3,23 @@
 //! A large part that rarely changes, such as a server's log or the lanes, is a component, so Yew
 //! skips it while its properties are equal. Everything else is a plain function: a component adds
 //! two kilobytes to the program, and drawing a few texts again costs no measurable time.
+//!
+//! Some criteria of WCAG do not apply (docs/accessibility.md), as long as the page has no audio or
+//! video (1.2.1 to 1.2.5, 1.4.2), reads no motion sensor (2.5.4), offers no contact or support
+//! (3.2.6), submits nothing (3.3.4) and has no login (3.3.8). WCAG lists no input purpose for a
+//! student number (1.3.5).
+//!
+//! Others are judged from the source, and rest on these rules:
+//!
+//! - A caption that gives a colour names its object too (1.3.3).
+//! - Text in a drawing is SVG text (1.4.5).
+//! - Hovering highlights or replaces content in place, and tooltips are the browser's (1.4.13).
+//! - Swiping and pinching have buttons (2.5.1).
+//! - Buttons act on release. A press on a timeline moves the cursor, which another press reverses
+//!   (2.5.2).
+//! - Nothing needs dragging. A double click changes the timeline's height, and a move or a note
+//!   can be removed and made again (2.5.7).
+//! - A sheet asks for the student number once (3.3.7).
 
 pub(crate) mod about;
 pub(crate) mod beats;

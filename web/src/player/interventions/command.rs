@@ -1,4 +1,4 @@
-//! The interventions, and their keys.
+//! The interventions, and their keys. One that needs a node or a message acts on the selection.
 
 /// An intervention that has a button and a keyboard shortcut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,7 @@
 //! The reader's choice between the picture and the diagram, and the diagram's overlays.
+//!
+//! Both fit side by side in a window of at least 1,000 pixels, and from 1,240 on a lab opens with
+//! both. A link keeps the choice, and a handout then has each step's diagram.
 
 use lockstep_core::scenario::show::{Overlay, Show, View};
 

@@ -1,7 +1,14 @@
 //! Reads the items of an example. They end at `;` or at a line's end.
 //!
 //! Letter case makes no difference, and `=`, `,`, `:` and brackets count as spaces, so that
-//! `N3: W(x, 42)` is `n3 w x 42`. The names and short forms of lecture notes are read too.
+//! `N3: W(x, 42)` is `n3 w x 42`. The names and short forms of lecture notes are read too:
+//!
+//! | Form | Meaning |
+//! | --- | --- |
+//! | `S1: 1 1 4` | The terms of n1's log |
+//! | `T1: lock-S(A)` | c1 asks for a shared lock |
+//! | `R1, W1, R3` or `r1(x) w2(x)` | A schedule. Without a key, an operation is about x |
+//! | `n3 w x 42`, in a lab with a store | A request to that server |
 
 use lockstep_core::format::word::shortened;
 use lockstep_core::lab::machine::AnyRequest;

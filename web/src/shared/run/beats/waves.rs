@@ -24,7 +24,8 @@ const TOGETHER: u64 = 3;
 
 /// The most messages that a picture is asked about at once. It may limit those of one frame.
 const STAGED_AT_ONCE: usize = 10;
-/// The most messages of the background that are kept.
+/// The most messages of a step's background that are kept, and so the most heartbeats that its
+/// diagram draws. Those in flight at its start or its end do not count.
 const MAX_BACKGROUND: usize = 64;
 
 /// A beat with the indexes of its links.
