@@ -1,4 +1,6 @@
 // Starts Chromium for a file of tests, with pinned fonts in place of the machine's.
+//
+// The fonts are pinned only on Linux, with Noto Sans SC for Chinese. macOS uses the system's.
 
 import { basename } from "node:path";
 import { after } from "node:test";

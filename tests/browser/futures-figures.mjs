@@ -2,6 +2,11 @@
 // curve with its jump, and to the last of its futures; and the longest frame meanwhile. A benchmark, not a test.
 // Chromium's own throttle leaves workers alone, so a slower processor is a browser that is stopped for most of the time.
 // usage: node futures-figures.mjs ADDRESS-OF-THE-PAGE [TIMES-SLOWER] [PATH-OF-CHROMIUM]
+//
+// Measured in six stories, at normal speed and then four times slower:
+// - The first curve and its jump: 0.19 to 0.67 s (target: 1 s); 1.1 to 2.5 s (target: 3 s).
+// - All futures of that curve: 0.25 to 1.35 s; 1.5 to 4.6 s.
+// - The longest frame: 26 to 80 ms; 230 to 430 ms.
 
 import { readFile } from "node:fs/promises";
 import { chromium } from "playwright-core";

@@ -1,5 +1,14 @@
 // Measures the test of Go programs in the page, from opening the file. This is a benchmark, not a test.
 // usage: node go-figures.mjs ADDRESS-OF-THE-PAGE FILE.wasm…
+//
+// Memory is the peak of the page's process, with its web workers (target: 500 MB). It includes the
+// page, the compiled code and up to 128 MB of keyframes. Measured once on the slow machine:
+// - One round of a solution of about median speed, two runs at a time: 17 s (target: 60 s), 459 MB.
+// - Until one of nine bugs is found: 6 to 24 s (target: 120 s), 463 to 516 MB.
+//
+// The programs are the public solutions of MIT 6.5840 in docs/figures.md, from 2021 to 2026, and
+// are not in the repository. They build unedited. The five that fail do so within the seeds 0 to
+// 49, and each of their 11 failed runs leads to a wrong line (model-labelled).
 
 import { readFileSync } from "node:fs";
 import { chromium } from "playwright-core";

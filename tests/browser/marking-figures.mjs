@@ -4,6 +4,19 @@
 // Make the archive with: cargo run -p lockstep-tests --example class -- NAME 300 class.zip
 // TASK is that name, or the link that this command prints.
 // usage: node marking-figures.mjs ADDRESS-OF-THE-PAGE PATH-OF-LOCKSTEP TASK class.zip [PATH-OF-CHROMIUM]
+//
+// For 300 hand-ins of an exercise, the targets are 20 s in the page and 5 s on the command line.
+// `two-leaders` takes 1.9 and 0.3 s, and `shipped-twice` 2.4 and 0.3 s. For a set of ten problems,
+// the page takes 41 s (target: 2 min).
+//
+// For a list, ten times the hand-ins should take at most 13 times as long, the main thread less CPU
+// time than the web worker, and the page's process less than 400 MB. Measured:
+// - 30 of `5-sets`: 1.7 s, with 0.4 CPU s in the main thread and 1.1 in the worker, and 260 MB.
+// - 300 of `5-sets`: 8.9 s, with 2.6 and 6.7 CPU s, and 319 MB.
+// - 300 of `20-sets`: 20.6 s, with 3.5 and 18.2 CPU s, and 337 MB.
+//
+// Measured once, the tests' build of `lockstep mark` takes 1.6 CPU s for 300 hand-ins of 20 own
+// questions (target: 30 s), and 17.1 s for 3,000.
 
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";

@@ -2,6 +2,17 @@
 // seconds. For each task it prints the main thread's CPU time, which other programs on the machine do not lengthen, and at
 // the end the memory: WebAssembly's, which never shrinks, plus the JavaScript heap. A benchmark, not a test.
 // usage: node scaling-figures.mjs ADDRESS-OF-THE-PAGE [LAB,LAB,…|all] [SHORT-RUN-IN-SECONDS] [PATH-OF-CHROMIUM]
+//
+// Measured once: at 3,000 s, opening a run at its end takes 1.9 to 5.0 s, its metrics 8.7 to 18.6
+// s, and a search 7.5 to 12.3 s. For tabs, seeking and playing, the ratio to 300 s is at most 2.9.
+// These are the other ratios (target: 13), and the memory (target: 400 MB):
+//
+// | Lab       | Opening | Metrics | Search | Memory |
+// | raft      | 4.9     | 13.6    | 13.0   | 152 MB |
+// | locks     | 9.2     | 15.0    | 11.9   | 352 MB |
+// | cache     | 8.8     | 15.9    | 10.1   | 329 MB |
+// | queue     | 8.3     | 11.4    | 15.0   | 238 MB |
+// | detectors | 6.1     | 8.1     | 12.5   | 30 MB  |
 
 import { readdir, readFile } from "node:fs/promises";
 import { chromium } from "playwright-core";

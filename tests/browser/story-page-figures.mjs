@@ -1,6 +1,10 @@
 // Measures a story's static page beside its old address, over a slow connection and with an empty cache. The host should send gzip.
 // This is a benchmark, not a test.
 // usage: node story-page-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
+//
+// Measured at 1.6 Mbit/s and 150 ms, for `split-vote` and `lock-paused-client`: the page shows its
+// picture after 0.9 and 0.8 s, and is live after 5.4 and 6.5 s. The `#story=` link shows its
+// picture and is live after 5.1 and 6.2 s. The page should be live within 1 s of the link.
 
 import { chromium } from "playwright-core";
 

@@ -1,6 +1,10 @@
 // Measures how soon the demo and the tour are drawn over a phone's connection, with nothing in the browser's cache: from
 // their addresses, and from the demo's button on the first page. A benchmark, not a test.
 // usage: node tour-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
+//
+// The connection has 4 Mbit/s and 50 ms per request, and the host sends gzip. Measured: 1.8 s from
+// the button, and 3.8 s from either address (target: 3 s). An address has to download the first
+// chunk, the viewer and five labs.
 
 import { chromium } from "playwright-core";
 

@@ -89,7 +89,8 @@ pub const PAGE_ORDER: [&str; 62] = [
 ];
 
 /// What each lab but Raft's, on which labs may stand, is called: in its folders and in whatever is
-/// of it alone.
+/// of it alone. Shared code may ask whether a lab runs Raft, because the shared configuration and
+/// view have fields for a Raft cluster.
 pub const LABS: [&[&str]; 6] = [
     &["lock", "locks", "locker", "lockers"],
     &["cache", "caches"],

@@ -7,6 +7,9 @@
 //!
 //! `LOCKSTEP_STUDENTS` changes the size of the class, and `--nocapture` shows how often a copied
 //! solution passes; with `LOCKSTEP_ALL`, also how often it passes as a recipe.
+//!
+//! The figures of docs/figures.md are for 200 student numbers. A recipe is the same moves, counted
+//! in steps or milliseconds.
 
 #![allow(clippy::print_stdout, reason = "the share of copies that pass is a documented figure")]
 

@@ -158,6 +158,27 @@ mod long {
             .unwrap_or(right)
     }
 
+    /// Situations that differ only in the nodes' names count as different. Of 200 seeds:
+    ///
+    /// | Kind | Different situations | Seeds for which the best fixed answer is right |
+    /// | --- | --- | --- |
+    /// | `raft-vote` | 200 | 28 |
+    /// | `raft-win` | 199 | 21 |
+    /// | `raft-append` | 197 | 70 |
+    /// | `raft-commit` | 197 | 79 |
+    /// | `linearizable` | 195 | 93 |
+    /// | `lock-request` | 174 | 80 |
+    /// | `mesi-access` | 46 | 21 |
+    /// | `paxos-value` | 199 | 76 |
+    /// | `commit-timeout` | 105 | 90 |
+    /// | `quorum-read` | 197 | 45 |
+    /// | `clock-stamp` | 200 | 5 |
+    /// | `concurrent` | 200 | 10 |
+    /// | `consistent-cut` | 200 | 42 |
+    /// | `bus-accesses` | 151 | 12 |
+    /// | `pbft-phase` | 163 | 93 |
+    /// | `commit-restart` | 22 | 80 |
+    /// | `two-writers` | 171 | 70 |
     #[test]
     #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
     fn the_card_agrees_no_check_fails_and_no_fixed_answer_does_well() {
@@ -300,6 +321,21 @@ mod long {
         assert!(played > 5, "{played}");
     }
 
+    /// Tries the answers that differ from the right one by a tap. An answer is not played if it is
+    /// too cautious, or if its run shows no harm. Kinds that ask about the past play none. In 24
+    /// seeds:
+    ///
+    /// | Kind | Wrong answers that are played |
+    /// | --- | --- |
+    /// | `raft-vote` | 8 of 138 |
+    /// | `raft-win` | 58 of 144 |
+    /// | `raft-append` | 48 of 159 |
+    /// | `raft-commit` | 20 of 110 |
+    /// | `lock-request` | 22 of 48 |
+    /// | `mesi-access` | 19 of 406 |
+    /// | `paxos-value` | 32 of 48 |
+    /// | `commit-timeout` | 36 of 48 |
+    /// | `quorum-read` | 45 of 72 |
     #[test]
     #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
     fn every_wrong_answer_has_a_lesson_whose_run_replays() {

@@ -148,6 +148,7 @@ fn every_published_link_opens_to_its_digest() {
     }
 }
 
+/// Without its captions, the link has 68 characters.
 #[test]
 fn the_first_elections_link_is_short() {
     let scenario = story!("first-election").scenario();

@@ -14,7 +14,8 @@ use lockstep_core::sim::time::{MILLISECOND_US, Moment};
 /// The number of elections for each latency. Fewer could not tell 0.06 % from none.
 const ELECTIONS: u32 = 30_000;
 /// The tolerance, in standard deviations of the binomial distribution. A correct protocol exceeds
-/// it with about one set of seeds in a thousand.
+/// it with about one set of seeds in a thousand. At 1, 10 and 20 ms, it is ± 0.047, ± 0.42 and
+/// ± 0.73 percentage points.
 const DEVIATIONS: f64 = 3.3;
 
 /// Tells whether the first term ends without a leader.

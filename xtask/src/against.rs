@@ -6,6 +6,17 @@
 //! The two sides then run each workload in turn, so that a noisy machine disturbs them alike. The
 //! figures are medians, and a ratio is the median of the ratios of all pairs. *Other steps* in the
 //! output means that the two sides did not do the same work.
+//!
+//! Measured work per CPU second. WebAssembly is optimised for size, as in the page, and runs in
+//! Node. A random run has about 4,000 steps.
+//!
+//! | Work | Raft | Locks | Cache |
+//! | --- | --- | --- | --- |
+//! | Steps, native | 3.3 M | 1.3 M | 2.6 M |
+//! | Steps, WebAssembly | 1.7 M | 0.49 M | 1.1 M |
+//! | Commits, native | 206,000 | | |
+//! | Commits, WebAssembly | 129,000 | | |
+//! | Random runs, native (target: 500) | 800 | 430 | 420 |
 
 use crate::shell::{cargo, command, find, output, root, run, target_folder, timed};
 use crate::tools;

@@ -3,6 +3,47 @@
 //! The benchmarks print the figures of `docs/figures.md`. A missed speed target is no failure,
 //! because the machine may be busy. [`versus`] is separate because it needs more tools and another
 //! build.
+//!
+//! Steps per second, with the digest. In each row, the latest sample is the lowest:
+//!
+//! | Workload | With all checks (target: 3 M) | Without checks |
+//! | --- | --- | --- |
+//! | Raft, five servers under load | 3.2 to 4.5 M | 3.5 to 5.3 M |
+//! | Raft, with every setting on | 2.9 to 3.8 M | |
+//! | Eight caches under a Zipf workload | 2.2 to 3.2 M | 3.0 to 4.3 M |
+//!
+//! Steps per CPU second relative to Raft, from `lockstep bench --lab LAB --steps 1000000` in turn
+//! with `--lab raft`. Single rounds vary by a third, so compare versions by their instructions.
+//!
+//! | Lab | Result | Target |
+//! | --- | --- | --- |
+//! | `locks` | 0.48 to 0.51 | 0.5 |
+//! | `queue`, five brokers and eight clients | 0.48 to 0.57 | 0.5 |
+//! | `system`, three machines and a busy shop | 0.23 to 0.50 | 0.4 |
+//! | `paxos`, five servers with a log | 0.46 to 0.52 | 0.5 |
+//! | `commit` | 0.56 to 0.70 | 0.5 |
+//! | `pbft`, five replicas | 0.58 to 0.69 | 0.4 |
+//! | `quorums`, five replicas | 0.67 to 0.88 | 0.5 |
+//!
+//! Further results of `lockstep bench`:
+//!
+//! - A seek within a million steps takes 1.0 ms natively (p99). In WebAssembly, that run takes 32
+//!   MB, which is also the target.
+//! - With one and two servers down, the 99.9th percentile of an election is 1.43 and 2.68 s.
+//!   Ongaro's dissertation has 1.5 and 3 s.
+//! - On a hash ring of 1,000 nodes with 1 and 1,000 points each, the standard deviation of a share
+//!   is 1.016 and 0.0297. Lamping and Veach have 0.998 and 0.0316.
+//! - A fifth broker moves 19.7 % of the messages with a ring, 19.8 % with jump hash, and 79.8 %
+//!   with modulo. In theory, it moves 20, 20 and 80 %.
+//! - The detectors have a heartbeat every 100 ms, and delays of 5 to 15 ms. At 0.5, 1, 2, 3, 4 and
+//!   5 % loss, φ with threshold 8 has 195, 373, 657, 345, 93 and 91 false suspicions an hour. The
+//!   formula gives 180, 355, 645, 350, 85 and 90.
+//! - One wait with deadlock detection takes 1.9, 3.1 and 4.8 µs among 100, 1,000 and 10,000
+//!   clients. One message of the queue takes 155, 19, 23 and 79 µs with 100, 1,000, 10,000 and
+//!   100,000 waiting. Both should be nearly constant, which the last figure misses.
+//! - The exhaustive search of three caches, one home, one line and two values visits 264,114 states
+//!   for MSI, 416,948 for MESI, and 91,738 for MESI on the bus. Two lines that compete for one slot
+//!   have 188,195. Two caches with a crash or a lost lease at any moment have 434,696.
 
 use crate::command_line::Build;
 use crate::page::Variant;

@@ -49,7 +49,8 @@ const BUDGET_BYTES: usize = 345_000;
 /// All that another language adds to that, with gzip.
 /// Table: `limits/downloads`.
 const LANGUAGE_BUDGET_BYTES: usize = 30_000;
-/// A link to a story until it is drawn, with gzip. The whole system's stories have no budget.
+/// A link to a story until it is drawn, with gzip. The whole system's stories have no budget, and
+/// take up to 1.6 MB.
 /// Table: `limits/downloads`.
 const STORY_BUDGET_BYTES: usize = 1_215_000;
 /// A story's static page, or a chapter, until it shows, with gzip.
@@ -72,7 +73,8 @@ const LAB_BUDGET_BYTES: usize = 180_000;
 /// Opening the lock lab, which has two pictures and a state machine, with Brotli.
 /// Table: `limits/downloads`.
 const LOCKS_BUDGET_BYTES: usize = 189_000;
-/// All that writing code adds: its lab, page, engine and editor, with gzip.
+/// All that writing code adds: its lab, page, engine and editor, with gzip. It misses its target of
+/// 700 KB.
 /// Table: `limits/downloads`.
 const CODE_BUDGET_BYTES: usize = 787_000;
 
@@ -122,6 +124,7 @@ const RECORDINGS: &str = "recordings";
 const WORKER: &str = "worker";
 
 /// The lab that is made of other labs and loads them first. Shared code is counted with those.
+/// Together they take over 700 KB with Brotli, and have no budget.
 const COMPOSED: &str = "system";
 
 const SERVICE_WORKER: &str = "service-worker.js";

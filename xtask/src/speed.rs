@@ -10,6 +10,8 @@
 //! The tests' build takes some generic functions from unoptimised dependencies, which adds 15 to
 //! 30 % to its counts. If a change of dependencies moves them, the step `cli-speed` shows whether
 //! the product has changed.
+//!
+//! To profile a lab by time instead, run `lockstep bench --lab LAB --steps 1000000`.
 
 use crate::command_line::Build;
 use crate::shell::{command, find, target_folder};

@@ -1,4 +1,7 @@
 //! Samples of what `cargo xtask test --all` tries in full.
+//!
+//! A story of more than 5,000 steps is in a sample only by name. Seed a story's random draws with
+//! `hash_of`, and not with its place, so that a new story changes no other's.
 
 use lockstep_kernel::digest::Digest;
 use lockstep_kernel::random::mix;

@@ -7,6 +7,9 @@
 //! - `; #problem=raft-vote` at the end leads to the line's problems.
 //! - `on a bus;` at the start takes the markers over from their other lines, on a snooping bus.
 //! - `persist` and `restart` need no rule: they fire at a server's disk write and restart.
+//!
+//! In the book, a card comes right before the task of its protocol's last chapter. Its section has
+//! the card's title, and the anchor `card`.
 
 use crate::markdown::{self, Element, Mistake};
 use crate::prose::{Inline, Prose};

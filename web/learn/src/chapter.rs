@@ -6,6 +6,12 @@
 //! A figure leaves out a story's question if the answer lies after the figure's last step. Its
 //! title names the situation, and not that answer.
 //!
+//! No figure may show a term before the section that defines it. A phone's figure is measured at
+//! 390 × 664. Its labels have at least 13 px there, and the median figure opens with at most 25.
+//!
+//! A link is an address of the first page, such as `#lab=raft`, or another chapter, such as
+//! `../log/`. A paragraph that only links to a problem becomes that problem's still, and a button.
+//!
 //! The table in the last chapter has figures from runs. For each protocol, write a scenario with
 //! fixed delays, instant disks and one write, and count that write's messages and their delays in
 //! `lockstep log FILE --packets`. Raft has three servers there, and PBFT four.

@@ -4,6 +4,9 @@
 //! step is skipped only if a step that it needs has not passed. A step that does not apply to this
 //! machine is left out, which is no failure. A step that has [passed](passes) is not repeated while
 //! its inputs are unchanged.
+//!
+//! So the suite can run in pieces, and in the working tree. A run in a bare clone is needed only
+//! after a change to xtask or its tools.
 
 mod browser;
 mod code;

@@ -1,4 +1,24 @@
 //! Runs all labs with random faults.
+//!
+//! A false alarm that is found gets fixed, and the count is then repeated on other seeds. These
+//! runs of `lockstep random` had none:
+//!
+//! | Lab | `--from` | `--seeds` |
+//! | --- | --- | --- |
+//! | `raft` | 54000000 | 20000 |
+//! | `queue` | 108800000 | 20000 |
+//! | `system` | 108200000 | 5000 |
+//! | `system`, with `--rush` | 53000000 | 1640 |
+//! | `broadcast` | 53000000 | 100000 |
+//! | Each other lab | 53000000 | 20000 |
+//!
+//! In 20,000 runs of `system` from 53000000, `shop_recovers` holds in 84 % (target: 80 %), and
+//! `shipped_in_time` in 30 %. With `--lab pbft --liars 2 --from 1`, honest replicas disagree in 38
+//! of 1,000 runs (target: at least one).
+//!
+//! With `--from 1 --bug all`, the hardest bug takes 1,300 seeds in `raft`, 1,219 in `pbft`, 384 in
+//! `quorums`, 229 in `locks`, 99 in `commit`, 93 in `broadcast`, 87 in `paxos`, 57 in `queue`, and
+//! at most 8 in each other lab.
 
 use super::Extent;
 use crate::command_line::Build;

@@ -9,7 +9,8 @@ use std::path::{Path, PathBuf};
 /// The version that is fetched if the machine has none that is new enough.
 const VERSION: &str = "1.26.3";
 
-/// The other versions that docs/go.md names as tested.
+/// The other versions that docs/go.md names as tested. Only `--all` tries them, and it needs
+/// `micromamba` to fetch them.
 pub(crate) const OLDER_VERSIONS: [&str; 2] = ["1.24.13", "1.25.10"];
 
 /// Returns the folder that has the fetched `go`.

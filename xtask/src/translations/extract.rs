@@ -1,5 +1,8 @@
 //! Finds the English texts: in the page's Rust, in its shell, in the stories' two files, and in the
 //! chapters.
+//!
+//! A file of the core is read only if it has `use lockstep_words::`. The core marks a fixed text
+//! with `text!`, and the page shows it with `language.translate_marked(…)`.
 
 use super::{CHAPTERS, PAGE, STORIES};
 use crate::shell::root;

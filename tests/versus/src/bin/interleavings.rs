@@ -8,6 +8,9 @@
 //! Ours also notes which cells of the tables were reached, and looks for livelock at the end. Ours
 //! is timed with symmetry as well, which is how it is used. Seconds are those that the
 //! processor gave.
+//!
+//! For MSI, ours visits 172,000 to 455,000 states a second, and `stateright` 144,000 to 416,000.
+//! docs/figures.md has MESI. Each range spans two samples, and ours was the faster in both.
 
 use std::io::{self, Write};
 
