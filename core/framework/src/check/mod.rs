@@ -126,7 +126,8 @@ pub enum Assumption {
     DeadLetter,
     /// The settings or the network differed from those for which the guarantee is made.
     SettingsChanged,
-    /// More than a minority of the machines had failed, or every broker that stores a message.
+    /// Fewer nodes could work than the protocol needs, such as a majority or a quorum. Or every
+    /// broker that stores a message had failed.
     TooManyFaults,
     /// Clients did work other than plain orders, or too many orders were waiting.
     OtherWork,
@@ -135,13 +136,15 @@ pub enum Assumption {
     /// Messages take so long that they miss the protocol's timeouts or deadline.
     NetworkSlow,
     /// The range of Raft's election timeouts is narrower than a round trip plus its disk writes, or
-    /// the timeouts leave no room for a heartbeat.
+    /// the timeouts leave no room for a heartbeat. In Paxos and PBFT, the ballot or view timeout
+    /// leaves no room for heartbeats or resending.
     TimeoutsTight,
     /// A cache's connection broke and lost messages, though no node failed and no link was cut.
     ConnectionBroken,
     /// A message was known only to brokers that were off the ring, though none had crashed.
     OffRing,
-    /// The quorums of Paxos's two phases were so small that they need not intersect.
+    /// The quorums of Paxos's two phases were so small that they need not intersect, or PBFT's so
+    /// small that two need not share an honest replica.
     QuorumsDisjoint,
     /// Backoff was off, so proposers may preempt each other forever.
     BackoffOff,
@@ -171,7 +174,8 @@ pub enum Assumption {
     /// Fallback nodes, which stand in for unreachable replicas, counted towards quorums. So two
     /// quorums need not intersect.
     SloppyQuorum,
-    /// Reads were answered before a write quorum held their result.
+    /// Reads were answered before a write quorum held their result: read repair was not blocking,
+    /// or waited for too few replicas.
     NoWriteBack,
     /// Versions came from the coordinators' clocks.
     ClockVersions,
