@@ -7,23 +7,7 @@
 use std::fs;
 use std::path::Path;
 
-/// The page on the file format, followed by the page of each lab.
-const REFERENCE: [&str; 14] = [
-    "scenario-files",
-    "labs/raft",
-    "labs/locks",
-    "labs/cache",
-    "labs/generals",
-    "labs/queue",
-    "labs/detectors",
-    "labs/system",
-    "labs/paxos",
-    "labs/commit",
-    "labs/pbft",
-    "labs/quorums",
-    "labs/broadcast",
-    "own-code",
-];
+use lockstep_core::lab::Lab;
 
 /// Reads a page, given its path in the repository.
 ///
@@ -35,9 +19,13 @@ pub fn page(path: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)).expect(path)
 }
 
-/// Reads the pages of the reference as one text, with the tables that the site adds to them.
+/// Reads the page on the file format and those of the labs as one text, with the tables that the
+/// site adds to them.
 #[must_use]
 pub fn reference() -> String {
-    REFERENCE.map(|name| page(&format!("docs/{name}.md"))).concat()
+    let labs = Lab::with_protocol().map(Lab::name).filter(|it| *it != "example");
+    let pages =
+        labs.map(|it| format!("labs/{it}")).chain(["scenario-files".into(), "own-code".into()]);
+    String::from_iter(pages.map(|name| page(&format!("docs/{name}.md"))))
         + &page("core/tables.json").replace('\\', "")
 }

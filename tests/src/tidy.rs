@@ -6,6 +6,8 @@
 //! and returns what is wrong with it, with line numbers; each has a test in which it finds
 //! something.
 
+use lockstep_core::lab::Lab;
+
 /// The most characters of a line.
 pub const MAX_COLUMNS: usize = 100;
 
@@ -100,14 +102,17 @@ pub const LABS: [&[&str]; 6] = [
     &["system", "shop"],
 ];
 
-/// The other labs' folders. Shared code has no variants of the declared labs to name, and "queue"
-/// and "commit" are also common words.
-pub const OTHER_FOLDERS: &[&str] =
-    &["queue", "paxos", "commit", "pbft", "code", "quorums", "broadcast", "example"];
+/// Tells whether a folder is that of a lab other than Raft. Only [`LABS`] are looked for in code:
+/// shared code has no variants of the declared labs to name, and "queue" is also a common word.
+#[must_use]
+pub fn is_folder_of_lab(name: &str) -> bool {
+    let others = Lab::ALL.into_iter().filter(|lab| *lab != Lab::Raft).map(Lab::name);
+    others.chain(["example"]).chain(LABS.concat()).any(|it| it == name)
+}
 
 /// The registries: the only files and folders outside the labs' own that name labs.
 /// `docs/adding-a-lab.md` says what to write into each.
-pub const REGISTRIES: [&str; 15] = [
+pub const REGISTRIES: [&str; 14] = [
     "core/course/src/problems/kinds/mod.rs",
     "core/experiments/src/bench",
     "core/experiments/src/contenders.rs",
@@ -117,7 +122,6 @@ pub const REGISTRIES: [&str; 15] = [
     "core/scenario/src/releases.rs",
     "core/scenario/src/show/old.rs",
     "core/src/bin/lockstep/bench.rs",
-    "core/src/labs.rs",
     "web/src/screens/catalogue/register",
     "web/src/labs/mod.rs",
     "web/src/labs/register",
@@ -380,13 +384,12 @@ fn forbidden_imports(place: &str, text: &str, is_allowed: impl Fn(&str) -> bool)
 /// support.
 #[must_use]
 pub fn may_name_labs(place: &str) -> bool {
-    let is_own = |lab: &[&str]| place.split('/').any(|part| lab.contains(&part));
     let is_register = |register: &&str| {
         let rest = place.strip_prefix(*register);
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(['/', '.']))
     };
     let stem = place.rsplit('/').next().unwrap_or(place).trim_end_matches(".rs");
-    LABS.into_iter().chain([OTHER_FOLDERS]).any(is_own)
+    place.split('/').any(is_folder_of_lab)
         || REGISTRIES.iter().any(is_register)
         || stem.ends_with("tests")
 }

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use lockstep_tests::tidy::{
-    BROWSER_CRATES, FORBIDDEN_IN_CORE, Finding, LABS, OTHER_FOLDERS, REGISTRIES, imports_upwards,
+    BROWSER_CRATES, FORBIDDEN_IN_CORE, Finding, REGISTRIES, imports_upwards, is_folder_of_lab,
     left_behind, may_name_labs, missing_opening, names_of_labs, page_imports_upwards,
     protocol_imports, unit_tests, wide_lines, words,
 };
@@ -182,12 +182,11 @@ fn every_lab_is_looked_for() {
     for entry in fs::read_dir(root.join("web/src/labs")).expect("the labs' pages are there") {
         let entry = entry.expect("it can be read");
         let name = entry.file_name().to_string_lossy().into_owned();
-        let is_known = LABS.into_iter().chain([OTHER_FOLDERS]).any(|lab| lab.contains(&&*name));
         assert!(
-            is_known
+            is_folder_of_lab(&name)
                 || ["declared", "raft", "register", "switch"].contains(&&*name)
                 || entry.path().is_file(),
-            "`LABS` does not know {name}"
+            "no lab is called {name}"
         );
     }
 }

@@ -93,34 +93,23 @@ fn pull_requests_are_tested_with_a_cache_and_webkit_and_publish_nothing() {
 }
 
 #[test]
-fn the_crates_below_the_core_have_its_level_of_optimisation_wherever_it_is_optimised() {
+fn the_core_and_its_labs_have_the_level_of_the_profile_wherever_it_is_optimised() {
     let manifest = read("Cargo.toml");
     let folders = fs::read_dir(root().join("core/labs")).unwrap();
     let labs =
         folders.map(|it| it.unwrap().file_name().display().to_string().replace("raft", "raft-lab"));
     let labs = Vec::from_iter(labs);
     for profile in ["release", "cli", "page", "dev"] {
-        let header = format!("profile.{profile}.package]");
-        let table = manifest.split("\n[").find(|it| it.starts_with(&header)).expect(profile);
-        let level = |name: &str| {
-            let (_, rest) = table.split_once(&format!("lockstep-{name} = {{ opt-level = "))?;
-            rest.split([' ', ',']).next()
-        };
-        assert!(level("core").is_some(), "{profile}");
+        let table = |header: String| manifest.split("\n[").find(|it| it.starts_with(&header));
+        let own = table(format!("profile.{profile}]")).expect(profile);
+        assert!(own.contains("\nopt-level = ") && !own.contains("opt-level = 0"), "{profile}");
+        let others = table(format!("profile.{profile}.package]")).expect(profile);
         // The tests read few logs.
         let logs = ["logs"].into_iter().filter(|_| profile != "dev");
-        let names = [
-            "kernel",
-            "raft",
-            "histories",
-            "framework",
-            "scenario",
-            "course",
-            "experiments",
-            "marking",
-        ];
-        for name in names.into_iter().chain(logs).chain(labs.iter().map(String::as_str)) {
-            assert_eq!(level(name), level("core"), "{name} in {profile}");
+        let names = "core kernel raft histories framework scenario course experiments marking";
+        for name in names.split(' ').chain(logs).chain(labs.iter().map(String::as_str)) {
+            let line = others.lines().find(|it| it.starts_with(&format!("lockstep-{name} =")));
+            assert!(!line.is_some_and(|it| it.contains("opt-level")), "{name} in {profile}");
         }
     }
 }

@@ -3,7 +3,7 @@
 use lockstep_kernel::numbers::first;
 
 macro_rules! lab_enum {
-    ($($kind:ident { $($lab:ident $name:literal $block:literal $folder:ident,)* })+) => {
+    ($($kind:ident { $($lab:ident $name:literal $block:literal $_folder:tt $_crate:tt,)* })+) => {
         /// A lab. The variants come from [the list of labs](crate::each_lab).
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Lab {

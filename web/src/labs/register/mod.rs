@@ -46,8 +46,8 @@ use crate::tools::search;
 
 macro_rules! tables {
     (
-        typed { $($typed_lab:ident $_name:literal $_block:literal $typed:ident,)+ }
-        declared { $($lab:ident $__name:literal $__block:literal $declared:ident,)* }
+        typed { $($typed_lab:ident $_name:tt $_block:tt $typed:ident $_crate:tt,)+ }
+        declared { $($lab:ident $__name:tt $__block:tt $declared:ident $__crate:tt,)* }
     ) => {
         /// The page of each lab, for tests.
         #[cfg(test)]
