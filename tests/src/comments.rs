@@ -80,6 +80,12 @@ impl File {
         Self { path, lines }
     }
 
+    /// Returns the file without its comments and attributes.
+    #[must_use]
+    pub fn code(&self) -> String {
+        self.lines.iter().map(|line| &*line.code).collect()
+    }
+
     /// Lists the rows that markers ask for, each after the name of its table.
     ///
     /// # Panics

@@ -15,14 +15,18 @@ use lockstep_core::lab::numbered::{AnyBug, AnySetting};
 use lockstep_core::lab::query::{Answers, Topic, topics};
 use lockstep_core::lab::{Lab, LabConfig};
 use lockstep_core::labs::system::checks::ShopCheck;
-use lockstep_core::scenario::Scenario;
 use lockstep_core::scenario::gallery::Story;
+use lockstep_core::scenario::{ErrorKind, InputError, Scenario};
 use lockstep_core::sim::time::SECOND_US;
 use lockstep_test_kit::bugs::{expected, failing, played};
 use lockstep_tests::comments::{self, File};
 use serde_json::json;
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../core/tables.json");
+
+/// The fields of `config` that docs/scenario-files.md describes for all labs.
+const SHARED_CONFIG: &str =
+    "network places round_trips disk request_timeout retry load features bugs";
 
 type Rows = Vec<Vec<String>>;
 
@@ -96,7 +100,9 @@ fn queries(files: &[File], lab: Lab) -> Rows {
     let is_of_raft =
         |it: &Topic| lab != Lab::Raft && lab.has_raft() && topics(Lab::Raft).contains(&it);
     let row = |topic: &Topic| {
-        let owners = [&[lab], lab.layers(), &[Lab::Raft]].concat();
+        // Two layers may have a query of one word.
+        let layer = lab.layers().iter().copied().find(|it| topics(*it).contains(&topic));
+        let owners = [layer.as_slice(), &[lab], lab.layers(), &[Lab::Raft]].concat();
         let mut sources = owners.into_iter().flat_map(|it| files_of(files, it));
         let meaning = sources.find_map(|file| file.query(topic.word)).unwrap_or_default();
         let can_be_asked = if topic.answers == Answers::Open { "no" } else { "yes" };
@@ -184,6 +190,94 @@ fn the_stored_tables_are_those_of_the_code_and_every_row_has_words_for_users() {
     let wrong = Vec::from_iter(tables.values().flatten().filter(is_wrong));
     assert!(wrong.is_empty(), "these need a comment without `|` and rustdoc's links: {wrong:#?}");
     assert!(fs::read_to_string(PATH).unwrap() == text, "run this test with LOCKSTEP_REGENERATE=1");
+}
+
+/// Lists the texts between backticks.
+fn quoted(cell: &str) -> impl Iterator<Item = &str> {
+    cell.split('`').skip(1).step_by(2)
+}
+
+/// Lists the names in the first column of a stored table.
+fn names(table: &str) -> Vec<String> {
+    let tables: BTreeMap<String, Rows> = serde_json::from_slice(&fs::read(PATH).unwrap()).unwrap();
+    let cells = tables.get(table).into_iter().flatten().map(|row| &row[0]);
+    cells.flat_map(|cell| quoted(cell)).map(str::to_owned).collect()
+}
+
+fn read(lab: Lab, fields: &str) -> Result<Scenario, InputError> {
+    Scenario::from_json(&format!("{{ lockstep: 1, lab: '{}', {fields} }}", lab.name()))
+}
+
+#[test]
+fn a_labs_table_of_config_has_the_fields_that_its_reader_knows() {
+    let rows = |lab: Lab| names(&format!("{}/config", lab.name()));
+    for lab in Lab::ALL {
+        let unknown = |field: &str| {
+            // A sandbox's version needs a program beside it.
+            let code = if field.contains("sandbox") { "code: ''," } else { "" };
+            let error = read(lab, &format!("config: {{ {code} {field} }}")).err();
+            error.filter(|it| it.wrong == ErrorKind::UnknownField)
+        };
+        for row in rows(lab) {
+            let field =
+                format!("{}: 1{}", row.replace('.', ": {"), "}".repeat(row.matches('.').count()));
+            assert_eq!(unknown(&field), None, "{lab:?}");
+        }
+        let raft = lab.has_raft().then_some(&Lab::Raft);
+        let owners = [&lab].into_iter().chain(lab.layers()).chain(raft);
+        let described = Vec::from_iter(owners.flat_map(|it| rows(*it)));
+        // The list that an error offers is cut short with an ellipsis.
+        for known in unknown("qqqqqqqq: 1").unwrap().instead.iter().filter(|it| *it != "…") {
+            // A lab without clients accepts their number, if it is 0.
+            let is_shared = known == "clients" || SHARED_CONFIG.split(' ').any(|it| it == known);
+            assert!(is_shared || described.contains(known), "{lab:?} needs a row for {known}");
+        }
+    }
+}
+
+#[test]
+fn each_choice_in_a_labs_table_can_be_made_there() {
+    for lab in Lab::ALL {
+        let config = match lab {
+            Lab::Paxos => "log: true",
+            Lab::Queue => "brokers: 4",
+            Lab::Code => "clients: 1",
+            _ => "",
+        };
+        // A row may show only a part of its choice.
+        let rests =
+            ["", "client: 'c1',", "client: 'p1', put: 'a',", "tamper: 'n1', towards: ['n2'],"];
+        for row in names(&format!("{}/choices", lab.name())) {
+            let row = row.replace("SCRIPT", "work 1ms");
+            let error = |config, rest| {
+                read(lab, &format!("config: {{ {config} }}, choices: [{{ at: 0, {rest} {row} }}]"))
+                    .err()
+            };
+            let errors = ["", config].map(|config| rests.map(|rest| error(config, rest)));
+            assert!(errors.as_flattened().contains(&None), "{lab:?}: {row}: {errors:?}");
+        }
+    }
+}
+
+#[test]
+fn each_name_in_a_table_of_fields_is_in_the_code_of_its_crate_or_of_the_command_line() {
+    let letters = |text: &str| text.to_lowercase().replace(|it: char| !it.is_alphanumeric(), "");
+    let files = comments::files();
+    let code = Vec::from_iter(files.iter().map(|it| (&it.path, letters(&it.code()))));
+    for file in &files {
+        let own = file.path.ancestors().find(|it| it.ends_with("src")).unwrap_or(&file.path);
+        let near =
+            || code.iter().filter(|it| it.0.starts_with(own) || it.0.starts_with("core/src"));
+        for (table, [cell, _]) in file.marked_rows().iter().filter(|it| it.0.starts_with("fields/"))
+        {
+            // A name with a digit stands for a column of each item.
+            let names = quoted(cell).filter(|it| !it.contains(|it: char| it.is_ascii_digit()));
+            for name in names.filter_map(|it| it.split(':').next()?.rsplit('.').next()).map(letters)
+            {
+                assert!(near().any(|it| it.1.contains(&name)), "{table}: {cell}");
+            }
+        }
+    }
 }
 
 #[test]

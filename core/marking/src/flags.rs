@@ -68,8 +68,9 @@ pub enum Doubt {
     /// Row `different links` of `fields/flags`: Several of a hand-in's cells or files have
     /// different links or scripts for one task.
     RivalLinks,
-    /// Row `no time shows which is the last` of `fields/flags`: The times of the student's hand-ins
-    /// are missing, equal or ambiguous, and they fail in different ways. The last one read counts.
+    /// Row `no time shows which hand-in is the last` of `fields/flags`: The times of the student's
+    /// hand-ins are missing, equal or ambiguous, and they fail in different ways. The last one read
+    /// counts.
     Order,
     /// Row `link without a name` of `fields/flags`: Such a link has replaced a named hand-in with
     /// its number.
@@ -77,11 +78,11 @@ pub enum Doubt {
     /// Row `file that is not read` of `fields/flags`: The link that counts misses the goal, and a
     /// PDF or picture is not known to be earlier.
     Unread,
-    /// Row `made for another number` of `fields/flags`: The code was handed in with another student
+    /// Row `made for another student number` of `fields/flags`: The code was handed in with another
     /// number than the one beside its link.
     OtherNumber,
-    /// Row `date not fully understood` of `fields/flags`: A date has an unknown or guessed part,
-    /// and the hand-ins fail in different ways. The likelier one counts.
+    /// Row `not fully understood` of `fields/flags`: A date has an unknown or guessed part, and the
+    /// hand-ins fail in different ways. The likelier one counts.
     GuessedDate,
     /// Row `only the old test` of `fields/flags`: The code passes an old version of the test, and
     /// fails a newer one. To find this, marking also tests failing code with version 1 or, if you
@@ -92,7 +93,7 @@ pub enum Doubt {
     Damaged,
     /// Row `on no class list` of `fields/flags`: A class list has numbers, but not the link's.
     Unlisted,
-    /// Row `listed for somebody else` of `fields/flags`: A class list gives the link's number to
+    /// Row `number to somebody else` of `fields/flags`: A class list gives the link's number to
     /// another student.
     ListedForAnother,
 }
