@@ -401,6 +401,25 @@ fn a_phone_has_one_or_the_other() {
 }
 
 #[test]
+fn a_phone_opens_the_broadcast_lab_with_it_unless_the_inboxes_or_the_picture_are_wanted() {
+    let phone = || {
+        let mut model = lesson(Lab::Broadcast, &[]);
+        apply(&mut model, Action::Page(Page::Window(Window::Form(Form::Narrow))));
+        model
+    };
+    let views = |model: &Model| (count(model, ".stage"), count(model, ".run-diagram"));
+    let mut model = phone();
+    assert_eq!(views(&model), (0, 1));
+    press(&mut model, "overtake");
+    assert_eq!(views(&model), (0, 1));
+    choose(&mut model, View::Picture);
+    assert_eq!(views(&model), (1, 0));
+    let mut model = phone();
+    play(&mut model, Action::Interventions(Make(vec![Choice::Manual(true)])));
+    assert_eq!(views(&model), (1, 0));
+}
+
+#[test]
 fn a_step_of_a_story_asks_for_it_and_shows_nothing_of_later_steps() {
     let file = "{ lockstep: 1, lab: 'paxos', choices: [{ at: 0, say: { en: 'One.' } },
         { at: '10ms', client: 'n1', propose: { value: 'X' } },

@@ -57,15 +57,16 @@ impl Drawing for Chats {
         Some(geometry::lane(layout, from, to, beside))
     }
 
+    fn prefers_diagram(&self) -> bool {
+        true
+    }
+
     fn first_config(&self) -> Option<LabConfig> {
         Some(config_in_rounds(Lab::Broadcast))
     }
 
     fn opening(&self, language: Language, _: &LabView) -> Option<String> {
-        Some(say!(
-            language,
-            "Each node shows its own copy of a chat. Post, and compare the copies."
-        ))
+        Some(say!(language, "The nodes share a chat. Post, and see when each node delivers."))
     }
 
     fn keys(&self, run: &Run, language: Language) -> Vec<Key> {

@@ -50,6 +50,11 @@ pub trait Drawing: Debug + Sync {
         &[]
     }
 
+    /// Tells whether free play on a phone opens with the diagram, and not with this picture.
+    fn prefers_diagram(&self) -> bool {
+        false
+    }
+
     /// Returns the headline above the stage, and a remark.
     fn head(&self, language: Language, lab: Lab, view: &LabView) -> (String, String) {
         let states = cards::states_in_words(language, lab, view.declared_nodes());

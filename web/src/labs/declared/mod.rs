@@ -84,6 +84,10 @@ impl<D: Drawing> LabStage for DeclaredPage<D> {
         self.1.fine_parts()
     }
 
+    fn prefers_diagram(&self) -> bool {
+        self.1.prefers_diagram()
+    }
+
     fn draws_liars(&self) -> bool {
         self.1.draws_liars()
     }

@@ -64,6 +64,11 @@ pub trait LabStage: Debug + Sync {
         &[]
     }
 
+    /// Tells whether free play on a phone, which has room for one view, opens with the diagram.
+    fn prefers_diagram(&self) -> bool {
+        false
+    }
+
     /// Tells whether the picture omits the link between two nodes, and the messages on it.
     fn omits(&self, _: &Layout, _: [usize; 2]) -> bool {
         false

@@ -5,7 +5,7 @@
 
 use lockstep_core::scenario::show::{Overlay, Show, View};
 
-use crate::shared::geometry::Form;
+use crate::shared::geometry::{Form, STAGES};
 use crate::shared::run::{Origin, Run};
 
 /// The choice for the open run.
@@ -67,6 +67,14 @@ impl Run {
         self.window.broad && self.window.form == Form::Wide && !self.is_told()
     }
 
+    /// Tells whether a phone shows the diagram where a larger window would show both.
+    fn has_diagram_for_both(&self) -> bool {
+        self.window.form == Form::Narrow
+            && !self.is_told()
+            && !self.scene.view.manual
+            && STAGES.of(self.scene.layout.lab).prefers_diagram()
+    }
+
     /// Tells whether the run can have a diagram.
     pub(crate) fn may_have_diagram(&self) -> bool {
         !self.window.has_columns
@@ -78,6 +86,7 @@ impl Run {
         let is_wanted = !self.window.cramped || view.or(preferred).is_some();
         match self.diagram_choice().view.filter(|_| self.may_have_diagram()) {
             Some(View::Both) if is_wanted && self.has_room_for_both() => View::Both,
+            Some(View::Both) if self.has_diagram_for_both() => View::Diagram,
             Some(View::Diagram) => View::Diagram,
             _ => View::Picture,
         }
