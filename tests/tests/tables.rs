@@ -241,7 +241,7 @@ fn each_choice_in_a_labs_table_can_be_made_there() {
         let config = match lab {
             Lab::Paxos => "log: true",
             Lab::Queue => "brokers: 4",
-            Lab::Code => "clients: 1",
+            Lab::Code => "challenge: 'raft-store'",
             _ => "",
         };
         // A row may show only a part of its choice.
