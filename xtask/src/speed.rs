@@ -23,7 +23,7 @@ use std::{fs, thread};
 /// build. `cargo xtask bench --budgets` measures them and prints this table.
 ///
 /// The two generals have no budget: their runs are over after a few steps.
-const BUDGETS: [(&str, u64, u64); 11] = [
+const BUDGETS: [(&str, u64, u64); 12] = [
     ("raft", 4_334, 2_347),
     ("locks", 6_997, 3_741),
     ("cache", 4_948, 2_999),
@@ -34,6 +34,7 @@ const BUDGETS: [(&str, u64, u64); 11] = [
     ("commit", 7_102, 3_414),
     ("pbft", 8_029, 3_750),
     ("quorums", 5_602, 3_240),
+    ("broadcast", 9_965, 4_233),
     (COMMITS, 71_609, 37_742),
 ];
 

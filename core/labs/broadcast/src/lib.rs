@@ -171,6 +171,7 @@ pub static MANIFEST: Manifest = Manifest {
     ],
     check_answer,
     quiz,
+    workload,
     ..Manifest::of(Lab::Broadcast)
 };
 
@@ -202,6 +203,14 @@ fn quiz(bug: u16, is_decoy: bool, config: &mut Config) {
         _ => Order::Causal,
     };
     config.parameters[usize::from(Parameter::Order)] = order as u64;
+}
+
+/// Sets up the benchmark: five nodes in causal order.
+fn workload(config: &mut LabConfig) {
+    config.servers = 5;
+    if let Some(own) = config.declared_mut() {
+        own.parameters[usize::from(Parameter::Order)] = Order::Causal as u64;
+    }
 }
 
 /// Reads a run's order.
