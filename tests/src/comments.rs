@@ -7,8 +7,9 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-/// The folders whose Rust files can have such comments.
-const FOLDERS: [&str; 3] = ["core", "web/src", "xtask/src"];
+/// The folders whose files of Rust and JavaScript can have such comments.
+const FOLDERS: [&str; 6] =
+    ["core", "web/src", "xtask/src", "tests/browser", "tests/tests", "tests/versus/src"];
 
 static ROW: LazyLock<Regex> = LazyLock::new(|| pattern(r"(?m)^Row (`.+?`) of `([\w/-]+)`:"));
 static TABLE: LazyLock<Regex> = LazyLock::new(|| pattern(r"(?m)^Table: `([\w/-]+)`\.$"));
@@ -21,7 +22,7 @@ fn pattern(text: &str) -> Regex {
     Regex::new(text).expect("it is valid")
 }
 
-/// A Rust file, as its lines of code with the comments above them.
+/// A source file, as its lines of code with the comments above them.
 #[derive(Debug)]
 pub struct File {
     /// Its path in the repository.
@@ -52,7 +53,7 @@ pub fn files() -> Vec<File> {
     while let Some(path) = open.pop() {
         if let Ok(entries) = root.join(&path).read_dir() {
             open.extend(entries.map(|entry| path.join(entry.expect("it is listed").file_name())));
-        } else if path.extension().is_some_and(|it| it == "rs") {
+        } else if path.extension().is_some_and(|it| it == "rs" || it == "mjs") {
             let text = fs::read_to_string(root.join(&path)).expect("it is text");
             files.push(File::new(path, &text));
         }

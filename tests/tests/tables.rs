@@ -172,26 +172,6 @@ fn tables(files: &[File]) -> BTreeMap<String, Rows> {
     tables
 }
 
-#[test]
-fn the_stored_tables_are_those_of_the_code_and_every_row_has_words_for_users() {
-    let tables = tables(&comments::files());
-    // A line for each row keeps the file's changes readable.
-    let table = |(name, rows): (&String, &Rows)| {
-        let rows = Vec::from_iter(rows.iter().map(|row| format!("    {}", json!(row))));
-        format!("  {}: [\n{}\n  ]", json!(name), rows.join(",\n"))
-    };
-    let text = format!("{{\n{}\n}}\n", Vec::from_iter(tables.iter().map(table)).join(",\n"));
-    if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {
-        fs::write(PATH, &text).unwrap();
-    }
-    let is_wrong = |row: &&Vec<String>| {
-        row[1].is_empty() || row.iter().any(|cell| cell.contains("[`") || cell.contains('|'))
-    };
-    let wrong = Vec::from_iter(tables.values().flatten().filter(is_wrong));
-    assert!(wrong.is_empty(), "these need a comment without `|` and rustdoc's links: {wrong:#?}");
-    assert!(fs::read_to_string(PATH).unwrap() == text, "run this test with LOCKSTEP_REGENERATE=1");
-}
-
 /// Lists the texts between backticks.
 fn quoted(cell: &str) -> impl Iterator<Item = &str> {
     cell.split('`').skip(1).step_by(2)
@@ -260,38 +240,17 @@ fn each_choice_in_a_labs_table_can_be_made_there() {
 }
 
 #[test]
-fn each_name_in_a_table_of_fields_is_in_the_code_of_its_crate_or_of_the_command_line() {
-    let letters = |text: &str| text.to_lowercase().replace(|it: char| !it.is_alphanumeric(), "");
-    let files = comments::files();
-    let code = Vec::from_iter(files.iter().map(|it| (&it.path, letters(&it.code()))));
-    for file in &files {
-        let own = file.path.ancestors().find(|it| it.ends_with("src")).unwrap_or(&file.path);
-        let near =
-            || code.iter().filter(|it| it.0.starts_with(own) || it.0.starts_with("core/src"));
-        for (table, [cell, _]) in file.marked_rows().iter().filter(|it| it.0.starts_with("fields/"))
-        {
-            // A name with a digit stands for a column of each item.
-            let names = quoted(cell).filter(|it| !it.contains(|it: char| it.is_ascii_digit()));
-            for name in names.filter_map(|it| it.split(':').next()?.rsplit('.').next()).map(letters)
-            {
-                assert!(near().any(|it| it.1.contains(&name)), "{table}: {cell}");
-            }
-        }
-    }
-}
-
-#[test]
 fn markers_make_rows_of_comments_variants_and_constants() {
     let text = "
-// Row `a` of `fields/x`: One
+// ROW `a` of `fields/x`: One
 // line.
-// Row `b`, `c` of `fields/x`: Two.
+// ROW `b`, `c` of `fields/x`: Two.
 //
 // No row.
 
 /// A list.
 ///
-/// Table: `kinds`.
+/// TABLE: `kinds`.
 #[derive(
     Clone,
 )]
@@ -304,10 +263,12 @@ enum Kind {
 
 /// The largest file.
 ///
-/// Table: `limits/x`.
+/// TABLE: `limits/x`.
 const MAX_BYTES: usize = 2 * 1_024 << 20;
 ";
-    let rows = File::new("a.rs".into(), text).marked_rows();
+    // This file is read for markers too.
+    let text = text.replace("ROW", "Row").replace("TABLE", "Table");
+    let rows = File::new("a.rs".into(), &text).marked_rows();
     let rows = Vec::from_iter(rows.iter().map(|(table, [name, text])| [&**table, name, text]));
     let expected = [
         ["fields/x", "`a`", "One line."],
@@ -317,4 +278,59 @@ const MAX_BYTES: usize = 2 * 1_024 << 20;
         ["limits/x", "The largest file.", "2,048 MiB"],
     ];
     assert_eq!(rows, expected);
+}
+
+/// These read the browser's benchmarks too, which the other steps of the suite ignore.
+mod docs {
+    use super::*;
+
+    #[test]
+    fn the_stored_tables_are_those_of_the_code_and_every_row_has_words_for_users() {
+        let tables = tables(&comments::files());
+        // A line for each row keeps the file's changes readable.
+        let table = |(name, rows): (&String, &Rows)| {
+            let rows = Vec::from_iter(rows.iter().map(|row| format!("    {}", json!(row))));
+            format!("  {}: [\n{}\n  ]", json!(name), rows.join(",\n"))
+        };
+        let text = format!("{{\n{}\n}}\n", Vec::from_iter(tables.iter().map(table)).join(",\n"));
+        if std::env::var_os("LOCKSTEP_REGENERATE").is_some() {
+            fs::write(PATH, &text).unwrap();
+        }
+        let is_wrong = |row: &&Vec<String>| {
+            row[1].is_empty() || row.iter().any(|cell| cell.contains("[`") || cell.contains('|'))
+        };
+        let wrong = Vec::from_iter(tables.values().flatten().filter(is_wrong));
+        assert!(
+            wrong.is_empty(),
+            "these need a comment without `|` and rustdoc's links: {wrong:#?}"
+        );
+        assert!(
+            fs::read_to_string(PATH).unwrap() == text,
+            "run this test with LOCKSTEP_REGENERATE=1"
+        );
+    }
+
+    #[test]
+    fn each_name_in_a_table_of_fields_is_in_the_code_of_its_crate_or_of_the_command_line() {
+        let letters =
+            |text: &str| text.to_lowercase().replace(|it: char| !it.is_alphanumeric(), "");
+        let files = comments::files();
+        let code = Vec::from_iter(files.iter().map(|it| (&it.path, letters(&it.code()))));
+        for file in &files {
+            let own = file.path.ancestors().find(|it| it.ends_with("src")).unwrap_or(&file.path);
+            let near =
+                || code.iter().filter(|it| it.0.starts_with(own) || it.0.starts_with("core/src"));
+            for (table, [cell, _]) in
+                file.marked_rows().iter().filter(|it| it.0.starts_with("fields/"))
+            {
+                // A name with a digit stands for a column of each item.
+                let names = quoted(cell).filter(|it| !it.contains(|it: char| it.is_ascii_digit()));
+                for name in
+                    names.filter_map(|it| it.split(':').next()?.rsplit('.').next()).map(letters)
+                {
+                    assert!(near().any(|it| it.1.contains(&name)), "{table}: {cell}");
+                }
+            }
+        }
+    }
 }

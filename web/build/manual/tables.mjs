@@ -41,5 +41,6 @@ export const withTables = (markdown, tables) =>
     if (kind === "tables" && sections.length > 0) return sections.join("\n");
     if (!tables[name]) throw new Error(`${directive} names no table of core/tables.json`);
     // A row that a constant gives begins with its description, and every other with a name.
-    return markdownOf(tables[name][0][0].startsWith("`") ? ["Name", "Meaning"] : ["Limit", "Value"], tables[name]);
+    const usual = tables[name][0][0].startsWith("`") ? ["Name", "Meaning"] : ["Limit", "Value"];
+    return markdownOf(name === "measurements" ? ["Measured by", "Result"] : usual, tables[name]);
   });
