@@ -1,7 +1,4 @@
 //! The names of months in the prefixes of syslog and `journalctl`, which follow the host's locale.
-//!
-//! They may be in Chinese, Japanese, Korean, Vietnamese, Indonesian, Malay, Turkish or most
-//! European languages.
 
 /// Each month's abbreviations in the GNU C library, in lower case and without a final dot: those of
 /// English, most other European languages, Turkish, Indonesian and Malay.

@@ -52,8 +52,7 @@ const COLUMNS: [&str; 20] = [
     "notes",
     // Row `source` of `fields/csv`: Where the hand-in was found.
     "source",
-    // Row `link` of `fields/csv`: The link that counts. Of a submission's versions in Teams, the
-    // last with a link is read.
+    // Row `link` of `fields/csv`: The link that counts.
     "link",
     // Row `columns` of `fields/csv`: For a table's row, the letters of the columns that it was read
     // from.

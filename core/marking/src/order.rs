@@ -1,7 +1,8 @@
 //! The order of two hand-ins in time. It is known only if every reading of their dates gives it.
 //!
-//! Times with zones are compared in UTC. Beside them, a time without a zone may be in any. A date
-//! without a time is any moment of its day.
+//! Row `2026-10-30` of `hand-in-dates`: A date without a time is any moment of its day.
+//! Row `2026-10-30 8:02 AM GMT+7` of `hand-in-dates`: Times with zones, such as `+07:00`, `Z` or
+//! `WIB`, are compared in UTC. Beside them, a time without a zone may be in any.
 
 use std::cmp::Ordering;
 

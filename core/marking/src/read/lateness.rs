@@ -3,7 +3,10 @@
 use super::column::Column;
 use super::heading::spaced_words;
 
+// Row `late`, `terlambat`, `zu spät`, `en retard`, `laat` of `late-statuses`: Late. The column's
+// other hand-ins are then on time.
 const LATE: [&str; 5] = [" late ", " terlambat ", " zu spät ", " en retard ", " laat "];
+// Row `not late`, `tidak terlambat`, `on time`, `tepat waktu` of `late-statuses`: On time.
 const ON_TIME: [&str; 4] = [" not late ", " tidak terlambat ", " on time ", " tepat waktu "];
 
 /// Returns the row of each status that tells whether its hand-in is late, and the answer.
@@ -22,8 +25,11 @@ pub(super) fn read(column: &Column, is_worksheet: bool) -> Vec<(usize, bool)> {
     told.into_iter().filter_map(|(row, is_late)| Some((row, is_late.or(default)?))).collect()
 }
 
-/// Tells whether Moodle has added a delay to a status, as in `Submitted - 2 days late`. Its other
-/// additions have no number, or have a date or a colon, in every language.
+/// Tells whether Moodle has added a delay to a status. Its other additions have no number, or have
+/// a date or a colon, in every language.
+///
+/// Row `Submitted - 2 days late` of `late-statuses`: Late, in any language of Moodle's grading
+/// worksheet.
 fn has_delay(status: &str) -> bool {
     status.split(" - ").skip(1).any(|part| {
         let digits = part.split(|letter: char| !letter.is_ascii_digit()).map(str::len).max();

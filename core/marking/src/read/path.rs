@@ -41,7 +41,8 @@ impl<'a> Owner<'a> {
         None
     }
 
-    /// Parses `Submitted files/Name/Assignment/Version N/filename`, as Microsoft Teams writes it.
+    /// Row `Submitted files/Name/Assignment/Version N/filename` of `course-archives`: Microsoft
+    /// Teams. The last version with a link counts.
     fn of_teams(path: &'a str) -> Option<Self> {
         let (_, inner) = path.split_once("Submitted files/")?;
         let [name, _, version, file] = inner.splitn(4, '/').collect::<Vec<_>>()[..] else {
@@ -76,15 +77,16 @@ impl<'a> Owner<'a> {
     }
 }
 
-/// Parses `Name_ID_assignsubmission_…`.
+/// Row `Name_ID_assignsubmission_…` of `course-archives`: Moodle, as a folder or a file.
 fn moodle(part: &str) -> Option<Parsed> {
     let (owner, _) = part.split_once("_assignsubmission_")?;
     let (name, id) = owner.rsplit_once('_').filter(|(_, id)| is_digits(id))?;
     Some((Student { id: Some(id.to_owned()), ..Student::named(name) }, None, owner.len()))
 }
 
-/// Parses `Assignment_username_attempt_TIME`, followed by `.txt` or `_filename`. The word before
-/// the time is in the course's language.
+/// Row `Assignment_username_attempt_TIME` of `course-archives`: Blackboard, followed by
+/// `_filename`, or by `.txt` for the receipt, which has the student's name. The word before the
+/// time is in the course's language.
 fn blackboard(part: &str) -> Option<Parsed> {
     let is_time = |text: &str| text.matches('-').count() == 5 && text.split('-').all(is_digits);
     let (start, stamp) = part.match_indices('_').find_map(|(at, _)| {
@@ -100,7 +102,8 @@ fn blackboard(part: &str) -> Option<Parsed> {
     Some((student, Some(time), start.len() + 1 + stamp.len()))
 }
 
-/// Parses `ID-ASSIGNMENT - Name - Time`, which is a folder or is followed by ` - filename`.
+/// Row `ID-ASSIGNMENT - Name - Time` of `course-archives`: Brightspace, as a folder, or followed by
+/// a hyphen between spaces and the file's name.
 fn brightspace(part: &str) -> Option<Parsed> {
     let (ids, rest) = part.split_once(" - ")?;
     let (id, _) = ids.split_once('-').filter(|(id, task)| is_digits(id) && is_digits(task))?;
@@ -111,12 +114,14 @@ fn brightspace(part: &str) -> Option<Parsed> {
     Some((student, time::parse(stamp).certain(), part.len() - rest.len() + stamp.len()))
 }
 
-/// Parses the folder `submission_ID`. The export's metadata names its students.
+/// Row `submission_ID` of `course-archives`: A folder of Gradescope. The export's
+/// `submission_metadata.yml` has the names, numbers and times.
 fn gradescope(part: &str) -> Option<Parsed> {
     is_digits(part.strip_prefix("submission_")?).then(|| (Student::named(part), None, part.len()))
 }
 
-/// Parses the folder `Surname, Name(username)`.
+/// Row `Surname, Name(username)` of `course-archives`: A folder of Sakai. Your comments and
+/// feedback in it are not taken for the student's.
 fn sakai(part: &str) -> Option<Parsed> {
     let (name, user) = part.strip_suffix(')')?.rsplit_once('(')?;
     let is_sakai =
@@ -125,7 +130,8 @@ fn sakai(part: &str) -> Option<Parsed> {
     is_sakai.then_some((student, None, part.len()))
 }
 
-/// Parses `nameID_question_QUESTION_FILE_filename`.
+/// Row `nameID_question_QUESTION_FILE_filename` of `course-archives`: An upload to a quiz in
+/// Canvas.
 fn canvas_quiz(part: &str) -> Option<Parsed> {
     let (owner, rest) = part.split_once("_question_")?;
     let name = owner.trim_end_matches(|letter: char| letter.is_ascii_digit());
@@ -136,8 +142,9 @@ fn canvas_quiz(part: &str) -> Option<Parsed> {
     is_canvas.then_some((student, None, owner.len()))
 }
 
-/// Parses `name_[LATE_]ID_`, or `[LATE_]anon_CODE_` under anonymous grading, followed by
-/// `text.html`, `link.html` or `FILE_filename`.
+/// Row `name_ID_`, `anon_CODE_` of `course-archives`: Canvas, followed by `FILE_filename`, or by
+/// `text.html` or `link.html`, whose title has the full name. The second form is that of anonymous
+/// grading. `LATE_` before or after the name marks a late hand-in.
 fn canvas(part: &str) -> Option<Parsed> {
     let without_late = |text| ["LATE_", "late_"].iter().find_map(|it| str::strip_prefix(text, it));
     let (name, rest) = without_late(part).unwrap_or(part).split_once('_')?;

@@ -1,8 +1,4 @@
 //! Chooses the reader of each file, and collects the submissions.
-//!
-//! In a course system's archive, names and numbers come from the files' names, the title of
-//! Canvas's pages, Blackboard's receipts and Gradescope's metadata. Of the versions in Teams, the
-//! last with a link counts.
 
 use std::collections::BTreeMap;
 

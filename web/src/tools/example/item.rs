@@ -1,14 +1,22 @@
 //! Reads the items of an example. They end at `;` or at a line's end.
 //!
-//! Letter case makes no difference, and `=`, `,`, `:` and brackets count as spaces, so that
-//! `N3: W(x, 42)` is `n3 w x 42`. The names and short forms of lecture notes are read too:
-//!
-//! | Form | Meaning |
-//! | --- | --- |
-//! | `S1: 1 1 4` | The terms of n1's log |
-//! | `T1: lock-S(A)` | c1 asks for a shared lock |
-//! | `R1, W1, R3` or `r1(x) w2(x)` | A schedule. Without a key, an operation is about x |
-//! | `n3 w x 42`, in a lab with a store | A request to that server |
+//! Row `N3: W(x, 42)` of `example-forms`: The same as `n3 w x 42`. Letter case makes no difference,
+//! and `=`, `,`, `:` and brackets count as spaces.
+//! Row `S1`, `P1`, `T1` of `example-forms`: The first two stand for n1, and the last for c1.
+//! Row `r`, `read`, `get`, `load`, `PrRd` of `example-forms`: A read.
+//! Row `w`, `write`, `put`, `store`, `PrWr` of `example-forms`: A write. Without a value, it writes
+//! its item's number.
+//! Row `n1 reads x`, `n1 crashes`, `n2 times out` of `example-forms`: The same as `n1 read x`,
+//! `crash n1` and `timeout n2`.
+//! Row `n3 w x 42` of `example-forms`: In Raft, quorums and PBFT, a request to that server.
+//! Row `S1: 1 1 4` of `example-forms`: In Raft, the terms of n1's log.
+//! Row `T1: lock-S(A)`, `T1: unlock(A)` of `example-forms`: c1 asks for a shared lock on A, or
+//! releases it. `lock-X` asks for an exclusive one.
+//! Row `R1, W1, R3`, `r1(x) w2(x)` of `example-forms`: A schedule of reads and writes, in one line.
+//! Each number is a client's, or a server's if the run has no clients. Without a key, an operation
+//! is about x.
+//! Row `S1(A) X2(B) U1(A)` of `example-forms`: A schedule of a shared lock, an exclusive lock and a
+//! release.
 
 use lockstep_core::format::word::shortened;
 use lockstep_core::lab::machine::AnyRequest;

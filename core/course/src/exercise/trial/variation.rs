@@ -1,8 +1,15 @@
 //! The ways in which an exercise could vary, from the widest to the narrowest.
 //!
-//! Roles vary if the set-up or the goal names a node; times, if there is set-up after the earliest
-//! move; a value, if a request writes it and the goal expects it. The trial takes the first
-//! variation in which the solution works for all its students.
+//! The trial takes the first variation in which the solution works for all its students.
+//!
+//! Row `roles` of `trial-variation`: Nodes of one kind are shuffled if the set-up or the goal names
+//! one of them.
+//! Row `delay` of `trial-variation`: Times vary by up to 1 s if there is set-up from the earliest
+//! move on, except by hand.
+//! Row `value` of `trial-variation`: A number varies if a request carries it and the goal expects
+//! it after `is`.
+//! Row `common_seed` of `trial-variation`: The seed is the first to stop varying if your solution
+//! fails in a variant.
 
 use std::mem::discriminant;
 

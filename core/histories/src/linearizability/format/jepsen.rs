@@ -1,20 +1,19 @@
-//! The reader of Jepsen's histories. It accepts three files:
+//! The reader of Jepsen's histories. [`json_events`](super::json_events) converts those in JSON.
 //!
-//! - `jepsen.log`, one event a line, among other lines
-//!   (`jepsen.print` was `jepsen.util` before 0.3.12):
-//!
-//!   ```text
-//!   INFO  jepsen.util - 4   :invoke :read   nil
-//!   INFO  jepsen.util - 4   :ok     :read   3
-//!   INFO  jepsen.util - 1   :invoke :cas    [1 2]
-//!   INFO  jepsen.util - 1   :fail   :cas    [1 2]   :not-leader
-//!   INFO  jepsen.util - 0   :info   :write  4       Connection reset
-//!   ```
-//!
-//! - `history.txt`, the same lines without the logger's prefix;
-//! - `history.edn`, maps (`{:process 4, :type :invoke, :f :read, :value nil}`) or records with the
-//!   same fields (`#jepsen.history.Op{…}`), one after the other or in a vector; or the same
-//!   [as JSON](super::json_events).
+//! Row `INFO jepsen.util - 3 :invoke :write 5` of `jepsen-events`: A line of `jepsen.log`. From
+//! Jepsen 0.3.12 on, the logger is `jepsen.print`. If either logs events, the lines of other
+//! loggers are ignored, even if they look like events.
+//! Row `3 :invoke :write 5` of `jepsen-events`: A line of `history.txt`. As in the log, anything
+//! after the value, such as an error, is ignored.
+//! Row `{:process 3, :type :invoke, :f :write, :value 5}` of `jepsen-events`: An event of
+//! `history.edn`, which may also be a record, `#jepsen.history.Op{…}`. Events stand one after the
+//! other or in a vector. Without `:value`, the value is `nil`, unless a misspelt field stands in
+//! its place.
+//! Row `{"process": 3, "type": "invoke", "f": "write", "value": 5}` of `jepsen-events`: The same as
+//! JSON, one after the other or in a list. `--format json` reads it too.
+//! Row `3 :ok :write 6` of `jepsen-events`: A write's value comes from its `:ok` event if that has
+//! one, and otherwise from its call.
+//! Row `##Inf`, `##NaN` of `jepsen-events`: These are values like any other.
 //!
 //! Times are positions in the file, because Jepsen writes events in the order in which they
 //! happened. Events of the nemesis, Jepsen's fault injector, are skipped. After an `:info` (outcome
@@ -25,12 +24,6 @@
 //! `jepsen.independent` tests many objects at once. Each value is then a pair of a key and the
 //! usual value: `["a" nil]`, `["a" 3]`, `["a" [1 2]]`. If each value has a version, as in the etcd
 //! test, the versions are stripped (`versions`).
-//!
-//! A write's value comes from its `:ok` event if that has one, and otherwise from its call. Values
-//! may be anything, `##Inf` and `##NaN` included, and whatever follows the value is ignored. An
-//! event without `:value` has the value `nil`, unless a misspelt field stands in its place. In a
-//! log with events of `jepsen.util` or `jepsen.print`, lines of other loggers are ignored, even if
-//! they look like events.
 
 mod line;
 mod log;

@@ -1,8 +1,11 @@
 //! Faults that follow an event of the code. Most bugs of consensus need two rare events to
 //! coincide, which faults at random times seldom achieve.
 //!
-//! For example, a second server's timer fires when a candidate appears. A follower reboots when its
-//! term has risen, and a leader is cut off when it is new or its log has grown.
+//! Row `election`, `raft-store` of `challenge-faults`: Faults aimed at the fields that you show. A
+//! second server's timer fires when a candidate appears, and a follower reboots when its term has
+//! risen. A leader is cut off when it is new or its log has grown.
+//! Row `register`, `one-decision` of `challenge-faults`: Slow rounds: a second round's message
+//! reaches only one server in time.
 
 use lockstep_framework::lab::Choice;
 use lockstep_framework::lab::faults::{LabRun, Rng};

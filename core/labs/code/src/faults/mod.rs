@@ -11,9 +11,7 @@
 //! - `scripts`: the short runs with which a part of a course's lab begins;
 //! - `stage`: the steps from which those are written.
 //!
-//! In `register` and `one-decision`, a period can also have slow rounds: a second round's message
-//! reaches only one server in time. With three servers or more, and except in `blank`, half of the
-//! runs set the servers' clocks apart.
+//! With three servers or more, and except in `blank`, half of the runs set their clocks apart.
 //!
 //! After a period everything is repaired, except that the *most important server* may stay down.
 //! That is usually the leader, or else the server that answered last or sent the most messages.

@@ -1,7 +1,11 @@
 //! The faults with which some runs open. Each defeats a shortcut that the periods would let pass.
 //!
-//! Such a fault lasts for up to 30 s. In `one-decision`, a few runs open with one server or client
-//! absent.
+//! Row `one-decision` of `challenge-faults`: One run in six opens with a server or client down,
+//! while the others decide.
+//! Row `exactly-once` of `challenge-faults`: One run in 50 holds an early request for 12 to 30 s,
+//! so that it arrives long after its repeat.
+//! Row `echo`, `broadcast`, `causal-order` of `challenge-faults`: One run in 50 opens with a server
+//! cut off for 12 to 30 s.
 
 use lockstep_framework::lab::Choice;
 use lockstep_framework::lab::faults::LabRun;

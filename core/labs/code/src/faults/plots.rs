@@ -1,11 +1,14 @@
 //! Plots: sequences of faults that chance would seldom produce.
 //!
-//! - A *bridge* splits the servers into two sides, which both reach one more server. All majorities
-//!   then meet in that server, and it may reboot after it has answered.
-//! - A *siege* cuts the most important server off until the others have done the work without it.
-//!   No timeout tells that from its death.
-//! - A *comeback* deposes a leader that has entries on only a minority, and lets it lead again once
-//!   it has lost them. It is then cut off from all but one server.
+//! Row `register`, `election`, `one-decision`, `raft-store` of `challenge-faults`: A bridge splits
+//! the servers into two sides, which both reach one more server. All majorities then meet in that
+//! server. Except in `register`, it may reboot after it has answered.
+//! Row `broadcast`, `register`, `election`, `one-decision`, `raft-store` of `challenge-faults`: A
+//! siege cuts the most important server off until the others have done the work without it, for up
+//! to 6 s more. No timeout tells that from its death.
+//! Row `election`, `raft-store` of `challenge-faults`: A comeback deposes a leader that has entries
+//! on only a minority, and lets it lead again once it has lost them. It is then cut off from a
+//! majority.
 //!
 //! While a plot lasts, no other fault crashes a server or cuts a link.
 

@@ -1,6 +1,7 @@
 //! Replies from an earlier term or round.
 //!
-//! A reply is held until its receiver sends another message of the type that it answers, and in a
+//! Row `blank`, `register`, `election`, `one-decision`, `raft-store` of `challenge-faults`: An old
+//! reply is held until its receiver sends another message of the type that it answers, and in a
 //! higher term if the receiver shows one. So a vote arrives when its candidate stands again, and an
 //! acknowledgement when its leader leads again, whatever the program calls them.
 

@@ -1,17 +1,20 @@
 //! Takes a line of etcd's log apart: its prefix, its time, its message and its fields.
 //!
-//! | Form | Example |
-//! | --- | --- |
-//! | JSON (3.4 and later) | `{"level":"info","ts":"2026-03-04T09:15:00.060Z","msg":"…"}` |
-//! | Console (3.5 and later) | time, level, caller, message and JSON fields, between tabs |
-//! | Text | `2026-03-04 09:15:00.060123 I \| raft: …` |
-//! | Raft's text (3.4) | `raft2026/03/04 09:15:00 INFO: …` |
-//! | TiDB's PD (3.0 and later) | `[2026/03/04 09:15:00.060 +08:00] [INFO] [raft.go:771] ["…"]` |
-//! | Raft's text in older PDs | `2026/03/04 09:15:00.060 raft.go:857: [info] …` |
-//! | Text written to journald | `Mar 04 09:15:00 host etcd[7]: …` |
-//!
-//! Raft's text in etcd 3.4 has whole seconds. Each such line is placed at the earliest time that
-//! the lines before it allow.
+//! Row `{"level":"info","ts":"2026-03-04T09:15:00.060Z","msg":"…"}` of `etcd-lines`: JSON, from
+//! etcd 3.4 on.
+//! Row `2026-03-04T09:15:00.060Z info raft.go:771 … {…}` of `etcd-lines`: The console form, from
+//! etcd 3.5 on: time, level, caller, message and JSON fields, between tabs.
+//! Row `2026-03-04 09:15:00.060123 I …` of `etcd-lines`: The text form. A vertical bar follows the
+//! level, and then the package and its message, as in `raft: …`.
+//! Row `raft2026/03/04 09:15:00 INFO: …` of `etcd-lines`: Raft's text in etcd 3.4. It has whole
+//! seconds, so each line is placed at the earliest time that the lines before it allow.
+//! Row `[2026/03/04 09:15:00.060 +08:00] [INFO] [raft.go:771] ["…"]` of `etcd-lines`: TiDB's PD,
+//! from 3.0 on.
+//! Row `2026/03/04 09:15:00.060 raft.go:857: [info] …` of `etcd-lines`: Raft's text in older
+//! versions of PD.
+//! Row `Mar 04 09:15:00 host etcd[7]: …` of `etcd-lines`: Text written to journald. Its month may
+//! be in Chinese, Japanese, Korean, Vietnamese, Indonesian, Malay, Turkish or most European
+//! languages.
 
 use std::borrow::Cow;
 

@@ -3,8 +3,12 @@
 //! A date keeps all readings that its text allows, and its column decides among them. Each word and
 //! number must be accounted for: otherwise the date is a guess, and decides no mark.
 //!
-//! If several readings remain, the date is not shown. `2026-02-11` in a column with `30/10/2026` is
-//! a guess too, because a spreadsheet may have swapped its day and month.
+//! Row `01/02/2026`, `26-10-30` of `hand-in-dates`: The day, the month or the year may come first,
+//! and the column's other dates decide. If several readings remain, the date is not shown.
+//! Row `2026-02-11` of `hand-in-dates`: In a column with `30/10/2026`, this is a guess and is not
+//! shown, because a spreadsheet may have swapped its day and month.
+//! Row `Senin, 12 Oktober 2026, 08:02` of `hand-in-dates`: Months, weekdays and periods of the day
+//! are understood. A date with an unknown word is a guess, and is not shown.
 //!
 //! `tokens` splits a text into numbers and the words of `words.txt`, and `stamp` reads those.
 

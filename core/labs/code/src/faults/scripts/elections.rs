@@ -1,4 +1,4 @@
-//! The scripts of part A (Raft §5.2): a lasting leader, and leaders that are cut off.
+//! The scripts of part A (Raft §5.2).
 
 use lockstep_kernel::time::SECOND_US;
 
@@ -7,12 +7,13 @@ use super::{Script, Stage, script};
 pub(super) const SCRIPTS: &[Script] =
     &[script(3, quiet), script(3, lost_leader), script(5, changing_majorities)];
 
-/// Lets a leader last without any fault.
+/// Row `0` of `go-scripts`: Part A: lets a leader last without any fault.
 fn quiet(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.last()
 }
 
-/// Replaces a leader that is cut off, lets it return, and then leaves each server alone.
+/// Row `1` of `go-scripts`: Part A: replaces a leader that is cut off, lets it return, and then
+/// leaves each server alone.
 fn lost_leader(stage: &mut Stage<'_, '_>) -> Option<()> {
     let first = stage.elect()?;
     stage.cut_off(&[first]);
@@ -28,7 +29,8 @@ fn lost_leader(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.elect().map(drop)
 }
 
-/// Cuts off each leader, together with one follower or with none. Two of five are no majority.
+/// Row `2` of `go-scripts`: Part A: cuts off each leader, together with one follower or with none.
+/// Two of five are no majority.
 fn changing_majorities(stage: &mut Stage<'_, '_>) -> Option<()> {
     for round in 0..4 {
         let leader = stage.elect()?;

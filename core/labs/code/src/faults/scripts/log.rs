@@ -1,5 +1,4 @@
-//! The scripts of part B (Raft §5.3 and §5.4): idle servers, outdated candidates, and figures 7 and
-//! 8 of the paper.
+//! The scripts of part B (Raft §5.3 and §5.4).
 
 use lockstep_kernel::time::{MILLISECOND_US as MS, SECOND_US};
 
@@ -13,7 +12,8 @@ pub(super) const SCRIPTS: &[Script] = &[
     script(5, figure_7),
 ];
 
-/// Offers commands to all servers without any fault, and then leaves them idle.
+/// Row `6` of `go-scripts`: Part B: offers commands to all servers without any fault, and then
+/// leaves them idle.
 fn quiet(stage: &mut Stage<'_, '_>) -> Option<()> {
     let leader = stage.agree(1)?;
     stage.agree(1)?;
@@ -25,7 +25,8 @@ fn quiet(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Lets a cut-off leader return with a log that is longer but older. It must not win (§5.4.1).
+/// Row `7` of `go-scripts`: Part B: lets a cut-off leader return with a log that is longer but
+/// older. It must not win (§5.4.1).
 fn long_tail(stage: &mut Stage<'_, '_>) -> Option<()> {
     let first = stage.agree(1)?;
     stage.cut_off(&[first]);
@@ -38,7 +39,8 @@ fn long_tail(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Lets a follower stand that has missed entries of its last term. It must not win (§5.4.1).
+/// Row `8` of `go-scripts`: Part B: lets a follower stand that has missed entries of its last term.
+/// It must not win (§5.4.1).
 fn short_log(stage: &mut Stage<'_, '_>) -> Option<()> {
     let leader = stage.agree(1)?;
     let [absent, present] = stage.others(leader);
@@ -57,7 +59,8 @@ fn short_log(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Puts an earlier term's entry on a majority, and then overwrites it (§5.4.2, figure 8).
+/// Row `9` of `go-scripts`: Part B: puts an earlier term's entry on a majority, and then overwrites
+/// it (§5.4.2, figure 8).
 fn figure_8(stage: &mut Stage<'_, '_>) -> Option<()> {
     let first = stage.agree(1)?;
     stage.cut_off(&[first]);
@@ -75,8 +78,8 @@ fn figure_8(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Leaves leader after leader with one follower and new entries, so that the logs miss entries and
-/// have extra ones of several terms (§5.3, figure 7).
+/// Row `10` of `go-scripts`: Part B: leaves leader after leader with one follower and new entries,
+/// so that the logs miss entries and have extra ones of several terms (§5.3, figure 7).
 fn figure_7(stage: &mut Stage<'_, '_>) -> Option<()> {
     let mut leader = stage.agree(1)?;
     for tail in [6, 3, 8] {

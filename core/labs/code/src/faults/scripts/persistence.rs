@@ -1,5 +1,4 @@
-//! The scripts of part C (Raft, figure 2): restarts, old calls and replies, and logs that are 200
-//! entries apart.
+//! The scripts of part C: crashes, and messages that come late (Raft, figure 2).
 
 use lockstep_framework::lab::Choice;
 use lockstep_kernel::time::{MILLISECOND_US as MS, SECOND_US};
@@ -18,7 +17,7 @@ pub(super) const SCRIPTS: &[Script] = &[
 /// The time in which a leader has sent a new entry, even if it waits for its next heartbeat.
 const SENDING_US: u64 = 220 * MS;
 
-/// Restarts all servers at once, and then the leader alone.
+/// Row `14` of `go-scripts`: Part C: restarts all servers at once, and then the leader alone.
 fn power_failures(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(2)?;
     stage.reboot(stage.all().iter())?;
@@ -29,8 +28,8 @@ fn power_failures(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Leaves committed entries on only one running server, which has just restarted: first on the
-/// follower, and then on the leader.
+/// Row `15` of `go-scripts`: Part C: leaves committed entries on only one running server, which has
+/// just restarted: first on the follower, and then on the leader.
 fn only_holder(stage: &mut Stage<'_, '_>) -> Option<()> {
     for is_leader_kept in [false, true] {
         let leader = stage.agree(1)?;
@@ -48,7 +47,8 @@ fn only_holder(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Asks a server for its vote by two candidates of one term, with a restart in between (§5.2).
+/// Row `16` of `go-scripts`: Part C: asks a server for its vote by two candidates of one term, with
+/// a restart in between (§5.2).
 fn second_vote(stage: &mut Stage<'_, '_>) -> Option<()> {
     let (mut held, mut candidates) = (Vec::new(), Vec::new());
     stage.all().iter().take(2).for_each(|node| stage.faults.fire(stage.run, node, None, MS));
@@ -76,8 +76,8 @@ fn second_vote(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Gives a follower an old call after newer ones, just before the leader is cut off. Only a
-/// conflict may remove entries (§5.3).
+/// Row `17` of `go-scripts`: Part C: gives a follower an old call after newer ones, just before the
+/// leader is cut off. Only a conflict may remove entries (§5.3).
 fn late_call(stage: &mut Stage<'_, '_>) -> Option<()> {
     let leader = stage.agree(1)?;
     let [absent, follower] = stage.others(leader);
@@ -93,8 +93,8 @@ fn late_call(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Gives a leader replies to old calls after its log has grown. They say nothing of the new
-/// entries, which the next leader overwrites.
+/// Row `18` of `go-scripts`: Part C: gives a leader replies to old calls after its log has grown.
+/// They say nothing of the new entries, which the next leader overwrites.
 fn late_reply(stage: &mut Stage<'_, '_>) -> Option<()> {
     let leader = stage.agree(1)?;
     let [absent, follower] = stage.others(leader);
@@ -111,7 +111,8 @@ fn late_reply(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Makes a new leader find where a log that is far from its own begins to differ (§5.3).
+/// Row `19` of `go-scripts`: Part C: makes a new leader find where a log that is far from its own
+/// begins to differ (§5.3).
 fn far_apart(stage: &mut Stage<'_, '_>) -> Option<()> {
     let first = stage.agree(1)?;
     stage.cut_off(&[first]);

@@ -1,4 +1,4 @@
-//! The scripts of part D (Raft §7): restarts, followers behind a snapshot, and late snapshots.
+//! The scripts of part D (Raft §7).
 //!
 //! The adapter takes a snapshot after every seventh entry, and needs 120 ms for it. That is longer
 //! than the course's service takes, so that a leader's snapshot can arrive in between.
@@ -21,8 +21,8 @@ pub(super) const SCRIPTS: &[Script] = &[
 /// A time in which a leader sends a heartbeat. The course allows ten in a second.
 const HEARTBEAT_US: u64 = 110 * MS;
 
-/// Fills the log without any fault, and then restarts all servers twice. The second start needs a
-/// snapshot that later saves have kept.
+/// Row `26` of `go-scripts`: Part D: fills the log without any fault, and then restarts all servers
+/// twice. The second start needs a snapshot that later saves have kept.
 fn growing_log(stage: &mut Stage<'_, '_>) -> Option<()> {
     for _ in 0..22 {
         stage.agree(5)?;
@@ -35,8 +35,8 @@ fn growing_log(stage: &mut Stage<'_, '_>) -> Option<()> {
     Some(())
 }
 
-/// Leaves two followers behind a snapshot. One gets it from the leader, restarts with it, and then
-/// stands to pass it on to the other.
+/// Row `27` of `go-scripts`: Part D: leaves two followers behind a snapshot. One gets it from the
+/// leader, restarts with it, and then stands to pass it on to the other.
 fn behind_a_snapshot(stage: &mut Stage<'_, '_>) -> Option<()> {
     let leader = stage.agree(1)?;
     let [early, late, rival, _] = stage.others(leader);
@@ -53,8 +53,8 @@ fn behind_a_snapshot(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Lets a cut-off leader return with a tail that reaches beyond the new leader's snapshot, and then
-/// a follower that was down while the snapshots were taken.
+/// Row `28` of `go-scripts`: Part D: lets a cut-off leader return with a tail that reaches beyond
+/// the new leader's snapshot, and then a follower that was down while the snapshots were taken.
 fn overtaken_tail(stage: &mut Stage<'_, '_>) -> Option<()> {
     let first = stage.agree(1)?;
     stage.cut_off(&[first]);
@@ -98,7 +98,8 @@ fn commit_without(
     Some(held)
 }
 
-/// Gives a follower entries and a snapshot that its own later snapshots cover.
+/// Row `29` of `go-scripts`: Part D: gives a follower entries and a snapshot that its own later
+/// snapshots cover.
 fn late_snapshot(stage: &mut Stage<'_, '_>) -> Option<()> {
     let leader = stage.agree(3)?;
     let [follower] = stage.others(leader);
@@ -110,8 +111,8 @@ fn late_snapshot(stage: &mut Stage<'_, '_>) -> Option<()> {
     stage.agree(1).map(drop)
 }
 
-/// Gives a follower entries and then snapshots in quick succession, so that those come while its
-/// service is busy with a snapshot of its own.
+/// Row `30` of `go-scripts`: Part D: gives a follower entries and then snapshots in quick
+/// succession, so that those come while its service is busy with a snapshot of its own.
 fn busy_service(stage: &mut Stage<'_, '_>) -> Option<()> {
     let leader = stage.agree(3)?;
     let [follower] = stage.others(leader);
