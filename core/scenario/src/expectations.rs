@@ -8,20 +8,33 @@
 //! An excuse must not hide a failure that the release reported. So the failure of a check that the
 //! release had counts, unless the run is in a known gap of the old check.
 //!
-//! - The failure of a check that the release did not have is excused.
-//! - An expected failure may be missing if the check has been relaxed, or has a newer assumption.
-//! - Any other verdict is excused if a change of the check, a newer assumption, overdue work, a
-//!   lost request or a lasting deadlock explains it.
-//! - A changed check that fails at the very moment at which the run ends always counts, because the
-//!   run was saved to show that failure.
+//! Row `fails` of `excused-verdicts`: The release did not have the check.
 //!
-//! An old run keeps three allowances of its release. With any `expect` list, later checks that the
-//! list does not name may fail. Captions count only up to the cursor. Choices and captions after
-//! `until` give only a warning.
+//! Row `fails` of `excused-verdicts`: The release's check could not fail in that situation, such as
+//! `liveness` with a paused server in engine 3. A changed check that fails at the very moment at
+//! which the run ends always counts, because the run was saved to show that failure.
 //!
-//! A caption that expects `check NAME` follows the same rules, in the page too, except that no
-//! failure is excused in it. In a run of engine 1 or 2, a caption may also expect the answer that
-//! this engine gave to its query.
+//! Row `holds` of `excused-verdicts`: A failure is expected, and the check has been relaxed. Or
+//! another verdict is expected, and the check now judges more runs.
+//!
+//! Row `assumption void` of `excused-verdicts`: The assumption is newer than the release, or the
+//! check is now void in more runs. Unless a failure is expected, overdue work, a lost request or a
+//! lasting deadlock that the release overlooked is an excuse too.
+//!
+//! Row `not reached` of `excused-verdicts`: The check has been relaxed. Unless a failure is
+//! expected, it is also an excuse that the check now needs evidence, or that the release overlooked
+//! overdue work, a lost request or a lasting deadlock.
+//!
+//! Row `expect` of `older-files`: With any list, checks that were added later may fail, unless the
+//! list names them.
+//!
+//! Row `cursor` of `older-files`: Captions count only up to the cursor.
+//!
+//! Row `until` of `older-files`: Choices and captions after it give only a warning.
+//!
+//! Row `say` of `older-files`: A caption that expects `check NAME` has the same excuses, in the
+//! page too, except that no failure is excused. In a run of engine 1 or 2, a caption may also
+//! expect the answer that this engine gave to its query.
 
 use lockstep_framework::check::{Check, Kind, Verdict};
 use lockstep_framework::lab::linearizability::BUDGET;

@@ -1,10 +1,17 @@
 //! Keeps the marks of hand-ins from released versions, although checks have become stricter.
 //!
-//! A goal may ask that no check fails, or that one holds. A student who reached it in a release
-//! still does: a failure in a [gap](crate::releases::Gap) of the old check does not count against
-//! the goal, and nor does a check that no longer holds for lack of inspections, or over unjudged
-//! work: lost requests or a lasting deadlock. A goal may also ask that a check is void, which
-//! releases up to engine 7 granted for any node's fault during overdue work.
+//! A student who reached a goal in a release still does. The failures that a release could not
+//! report are those in a [gap](crate::releases::Gap) of the old check.
+//!
+//! Row `never failure` of `older-files`: A failure that the release could not report does not count
+//! against this goal.
+//!
+//! Row `check NAME is holds` of `older-files`: A failure that the release could not report does not
+//! count against this goal. It is also met by a check that has only stopped inspecting the run, or
+//! has only lost requests or a lasting deadlock against it.
+//!
+//! Row `check NAME is assumption void` of `older-files`: Up to engine 7, this goal is met if any
+//! node's fault coincides with the overdue work.
 
 use lockstep_framework::analysis::condition::{Fact, Relation};
 use lockstep_framework::analysis::walk::Glance;

@@ -66,7 +66,8 @@ pub enum Assumption {
     /// they hear from a leader.
     CheckQuorumOff,
     /// A clock jumped or drifted beyond the allowed bound, or a timer was fired early, which has
-    /// the same effect on the node that relies on it.
+    /// the same effect on the node that relies on it. The progress checks of Raft and the locks
+    /// apply again once no clock drifts, and each clock that was set back has made up for that.
     ClocksStray,
     /// The network loses or reorders so many messages that the protocol may never make progress.
     NetworkLossy,

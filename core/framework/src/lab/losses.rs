@@ -7,15 +7,20 @@
 //!
 //! A *loss* is a series of requests that one client gives up without an answer between them.
 //!
-//! - A loss that no fault explains makes the verdict "not reached" for the rest of the run. A pause
-//!   of up to a tenth of the longest timeout explains nothing.
-//! - A loss that only a longer pause explains voids `requests_answered` for 15 s. The other checks
-//!   tolerate a paused server.
-//! - A loss whose client has waited for ten timeouts in all, or 15 s, voids the check until that
-//!   client's next answer, or an intervention other than a brief pause.
-//! - A client's third loss, each within 15 s of the one before, voids the check whatever explains
-//!   them, or makes it "not reached" if no fault does. That lasts until 15 s after the last, or ten
-//!   timeouts after the faults and interventions have ended.
+//! Row `not reached` of `lost-requests`: No fault explains the loss. A brief pause, of up to a
+//! tenth of the longest timeout, explains nothing. The verdict lasts for the rest of the run.
+//!
+//! Row `assumption void` of `lost-requests`: Only a longer pause explains the loss. The verdict
+//! lasts for 15 s, and concerns only `requests_answered`, because the other checks tolerate a
+//! paused server.
+//!
+//! Row `assumption void`, `not reached` of `lost-requests`: The client has waited for ten timeouts
+//! in all, or 15 s. The verdict lasts until that client's next answer, or an intervention other
+//! than a brief pause.
+//!
+//! Row `assumption void`, `not reached` of `lost-requests`: The loss is a client's third, each
+//! within 15 s of the one before, whatever explains them. The verdict lasts until 15 s after the
+//! last, or ten timeouts after the faults and interventions have ended.
 
 use lockstep_kernel::node_set::NodeSet;
 use lockstep_kernel::process::NodeId;

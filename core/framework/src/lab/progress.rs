@@ -12,52 +12,61 @@
 //!
 //! # Overdue work and outages
 //!
-//! Outside the detectors, work is overdue after 15 s at the latest. A request is timed from when
-//! its client begins it, not while it queues behind that client's earlier requests.
+//! Outside the detectors, work is overdue after 15 s at the latest.
 //!
-//! - **Raft**, after ten election timeouts: a client gets no answer. In an outage, no leader
-//!   exchanges messages with a majority that follows it.
-//! - **Declared labs**, after ten of the lab's longest timeouts: a client gets no answer, a
-//!   proposer learns no value, a participant is in doubt, or a running replica lacks a copy or a
-//!   post. In an outage of the key-value store, a fault lasts that the checks do not judge, and no
-//!   client has been answered under it.
-//! - **Locks**, after ten request timeouts: a client's call or access gets no answer. The outage is
-//!   Raft's.
-//! - **Cache**, after the deadline of `answered`, at most 10 s: an operation waits. In an outage, a
-//!   fault that the checks do not judge, or a lossy or very slow network, lasts, and no miss is
-//!   served.
-//! - **Queue**, after twice the time between two inspections: a put or an acknowledgement gets no
-//!   answer, a message is not delivered under a fault or to idle consumers, or a fault keeps one of
-//!   the first 64 waiting messages from its brokers. In an outage, a fault or a hung disk lasts,
-//!   and no put is answered.
-//! - **Detectors**, after the length of a fault-free period: an opinion is wrong, and faults have
-//!   kept it from being checked.
-//! - **Shop**, after twice the deadline of `shipped_in_time`: an order is sold and not shipped, or
-//!   waits at a running shop. In an outage, a hung disk or more faults than the shop survives last,
-//!   and no parcel leaves.
+//! Row `raft` of `overdue-work`: A client has had no answer for ten election timeouts. In an
+//! outage, no leader exchanges messages with a majority that follows it.
 //!
-//! A correct protocol can let a client wait 15 s for a lock, or leave a message undelivered for
-//! that long. Such a wait therefore keeps only `clients_agree` or `delivered_again` from holding. A
-//! message that is delivered again and again is reported, but changes no verdict. A deadlock that
-//! has stood for 15 s keeps `deadlock_broken` from holding.
+//! Row `paxos`, `pbft`, `quorums`, `commit`, `broadcast`, `code` of `overdue-work`: For ten of the
+//! lab's longest timeouts, a client has had no answer, a proposer has learned no value, a
+//! participant has been in doubt, or a running replica has lacked a copy or a post. In an outage of
+//! the key-value store, a fault lasts that the checks do not judge, and no client has been answered
+//! under it.
+//!
+//! Row `locks` of `overdue-work`: A client's call or access has had no answer for ten request
+//! timeouts. The outage is Raft's.
+//!
+//! Row `locks` of `overdue-work`: A client has waited 15 s for a lock, which a correct protocol
+//! allows, so this affects only `clients_agree`. A deadlock that has stood for 15 s keeps
+//! `deadlock_broken` from holding.
+//!
+//! Row `cache` of `overdue-work`: An operation has waited for the deadline of `answered`, or for
+//! 10 s. In an outage, no miss is served under a lasting fault that the checks do not judge, or on
+//! a lossy or very slow network.
+//!
+//! Row `queue` of `overdue-work`: For twice the time between two inspections, a put or an
+//! acknowledgement has had no answer, a message has not been delivered under a fault or to idle
+//! consumers, or a fault has kept one of the first 64 waiting messages from its brokers. In an
+//! outage, a fault or a hung disk lasts, and no put is answered.
+//!
+//! Row `queue` of `overdue-work`: A message has not been delivered for 15 s, which a correct
+//! protocol allows, so this affects only `delivered_again`. A message that is delivered again and
+//! again is reported, but changes no verdict.
+//!
+//! Row `detectors` of `overdue-work`: An opinion is wrong, and faults have kept it from being
+//! checked for the length of a fault-free period.
+//!
+//! Row `system` of `overdue-work`: For twice the deadline of `shipped_in_time`, an order has been
+//! sold and not shipped, or has waited at a running shop. In an outage, a hung disk or more faults
+//! than the shop survives last, and no parcel leaves.
 //!
 //! # Inspections
 //!
-//! These checks stop holding after 15 s without an inspection, or later if the run's timeouts make
+//! A check stops holding after 15 s without an inspection, or later if the run's timeouts make
 //! inspections rarer. That affects no other check.
 //!
-//! - `leader_stays`, `change_finished` and `all_apply` need a settled Raft cluster, on a network
-//!   that is fast enough and loses and reorders nothing.
-//! - `clients_agree`, `dead_freed` and `session_kept` need a fault-free period, and a leader that
-//!   has applied what its log held at the previous inspection.
-//! - `in_place` needs a fault-free period without a ring change, in which overload excuses no
-//!   message.
-//! - `commits_unhindered` needs a transaction that begins when all nodes are up, and when lost or
-//!   late messages, cuts and pauses are 15 s past. Nor does it hold for 15 s after an abort that
-//!   only pauses can explain.
+//! Row `leader_stays`, `change_finished`, `all_apply` of `inspections`: A settled Raft cluster, on
+//! a network that is fast enough and loses and reorders nothing.
 //!
-//! The progress checks of Raft and the locks apply again once no clock drifts, and each clock that
-//! was set back has made up for that.
+//! Row `clients_agree`, `dead_freed`, `session_kept` of `inspections`: A fault-free period, and a
+//! leader that has applied what its log held at the previous inspection.
+//!
+//! Row `in_place` of `inspections`: A fault-free period without a ring change, in which overload
+//! excuses no message.
+//!
+//! Row `commits_unhindered` of `inspections`: A transaction that begins when all nodes are up, and
+//! when lost or late messages, cuts and pauses are 15 s past. Nor does the check hold for 15 s
+//! after an abort that only pauses can explain.
 
 use lockstep_kernel::process::NodeId;
 use lockstep_kernel::world::World;

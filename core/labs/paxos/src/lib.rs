@@ -159,22 +159,26 @@ declare! {
         Heartbeat = TimerRole::Heartbeat,
     }
     /// A kind of message between servers.
+    ///
+    /// Table: `paxos-messages`.
     MessageKind: Label<Shape> {
-        /// Phase 1a.
+        /// Phase 1a: a proposer asks for a promise, which covers all slots from `first_slot` on.
         Prepare = Label::new("prepare", Shape::Diamond),
-        /// Phase 1b.
+        /// Phase 1b: an acceptor promises the ballot, and reports its last votes.
         Promise = Label::new("promise", Shape::TickedDiamond),
-        /// Phase 2a.
+        /// Phase 2a: a proposer asks for a vote. With a log, `prefix` says up to which slot the
+        /// leader knows every chosen value.
         Accept = Label::new("accept", Shape::Arrow),
-        /// Phase 2b.
+        /// Phase 2b: an acceptor has voted.
         Accepted = Label::new("accepted", Shape::Tick),
         /// The refusal of a ballot.
         Nack = Label::new("nack", Shape::Cross),
-        /// Chosen values.
+        /// Chosen values. A single decree's proposer sends this once to all. It is also the answer
+        /// to `fetch`.
         Chosen = Label::new("chosen", Shape::Page),
-        /// A leader's heartbeat.
+        /// A leader's heartbeat. It carries `prefix` too.
         Heartbeat = Label::new("heartbeat", Shape::Dot),
-        /// A request for chosen values.
+        /// A follower asks for chosen values that it has missed.
         Fetch = Label::new("fetch", Shape::Bowl),
     }
     /// The state of a server.

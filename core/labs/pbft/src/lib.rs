@@ -158,26 +158,30 @@ declare! {
         Resend = TimerRole::Retransmission,
     }
     /// A kind of message.
+    ///
+    /// Table: `pbft-messages`.
     MessageKind: Label<Shape> {
-        /// A client's request, from the client or relayed by a backup.
+        /// A client's request, from the client or relayed by a backup (section 4.1).
         Request = Label::new("request", Shape::Arrow),
-        /// The primary assigns a number to a request.
+        /// The primary assigns a number to a request (section 4.2).
         PrePrepare = Label::new("pre_prepare", Shape::Envelope),
         /// A backup has accepted the assignment.
         Prepare = Label::new("prepare", Shape::Diamond),
-        /// A replica knows that a quorum has accepted it.
+        /// A replica knows that a quorum has accepted the assignment.
         Commit = Label::new("commit", Shape::TickedDiamond),
-        /// A result.
+        /// A replica's result, for the client.
         Reply = Label::new("reply", Shape::Tick),
-        /// A client's read that is not to be ordered.
+        /// A client's read that is not to be ordered (section 5.1).
         FastRead = Label::new("fast_read", Shape::Bowl),
-        /// The digest of a replica's state.
+        /// The digest of a replica's state. Once a quorum has confirmed it, the checkpoint is
+        /// stable, and replaces the log up to its number (section 4.3).
         Checkpoint = Label::new("checkpoint", Shape::Slab),
-        /// A replica has left its view.
+        /// A replica has left its view (section 4.4).
         ViewChange = Label::new("view_change", Shape::Chevron),
         /// A primary begins its view.
         NewView = Label::new("new_view", Shape::Hexagon),
-        /// A replica that is waiting says how far it has come.
+        /// A replica has waited without progress, and says how far it has come. Its peers answer
+        /// with what it lacks.
         Status = Label::new("status", Shape::Dot),
         /// A stable checkpoint with its state.
         State = Label::new("state_transfer", Shape::Boxes),

@@ -149,24 +149,26 @@ declare! {
         AntiEntropy = TimerRole::Heartbeat,
     }
     /// A kind of message.
+    ///
+    /// Table: `quorums-messages`.
     MessageKind: Label<Shape> {
-        /// A client's request.
+        /// A client's `get`, or its `put` with the version vector that it has last read.
         Request = Label::new("client_request", Shape::Envelope),
-        /// The coordinator's answer.
+        /// The coordinator's answer, with the object that was read or written.
         Answer = Label::new("client_answer", Shape::Slip),
         /// The coordinator's question for a copy.
         Query = Label::new("query", Shape::Diamond),
-        /// A copy.
+        /// A server's copy, in answer to `query`.
         Reply = Label::new("reply", Shape::TickedDiamond),
-        /// A write or a write-back.
+        /// A write or a write-back for a replica, or a hint for a fallback.
         Store = Label::new("store", Shape::Arrow),
-        /// Its acknowledgement.
+        /// The acknowledgement of `store`, sent after the sync.
         Stored = Label::new("stored", Shape::Tick),
         /// A hint on the way to its replica.
         Handoff = Label::new("handoff", Shape::Boxes),
-        /// Its acknowledgement.
+        /// The acknowledgement of `handoff`.
         HandedOff = Label::new("handed_off", Shape::TickedBoxes),
-        /// All copies of a replica.
+        /// All copies of a replica, sent by anti-entropy.
         AntiEntropy = Label::new("copies", Shape::Dot),
     }
     /// The state of a server.

@@ -2,18 +2,30 @@
 //!
 //! A reason counts only if it explains that order's wait. It must lie in a layer that the order
 //! waits for, and one that repeats itself must have done so in the second half of the wait.
-//! While the order waits for a lock, the layers that other clients wait for count too, because the
-//! lock's holder may be stuck there. These are the reasons:
 //!
-//! - Locks: without check quorum, a removed server campaigns, and the members have entered a new
-//!   term.
-//! - Locks: the leader commits, but its log has more uncommitted entries than one message holds
-//!   plus one for each node.
-//! - Cache: an assumption of the cache is broken.
-//! - Queue: the keeper has lost its disk, or the order's own message is a dead letter.
-//! - Queue: the order's message is stored, and a message that the user has put with `work`, `fails`
-//!   or `kills` is unfinished.
-//! - Queue: the order's message is stored, `late_acks` is off, and a message was processed again.
+//! Row `check_quorum_off` of `recovery-excuses`: Locks: without `check_quorum`, a removed server
+//! campaigns, and the members have entered a new term in the second half of the wait.
+//!
+//! Row `overloaded` of `recovery-excuses`: Locks: the leader has committed in the second half of
+//! the wait, but its log has more uncommitted entries than one message holds plus one for each
+//! node.
+//!
+//! Row `links_disorderly`, `nodes_failed`, `connection_broken` of `recovery-excuses`: Cache: its
+//! assumption about links or nodes is violated.
+//!
+//! Row `clocks_stray`, `leases_switched` of `recovery-excuses`: Cache: its assumption about leases
+//! is violated.
+//!
+//! Row `disks_destroyed` of `recovery-excuses`: Queue: the keeper has lost its disk, and has then
+//! used a ring number twice.
+//!
+//! Row `dead_letter` of `recovery-excuses`: Queue: the order's own message is a dead letter.
+//!
+//! Row `other_work` of `recovery-excuses`: Queue: the order's message is stored, and a message that
+//! you have put with `work`, `fails` or `kills` is unfinished.
+//!
+//! Row `timeouts_tight` of `recovery-excuses`: Queue: the order's message is stored, `late_acks` is
+//! off, and a message was processed again in the second half of the wait.
 
 use lockstep_cache::checks::{CacheCheck, CacheMonitor};
 use lockstep_framework::check::outage::{all_nodes, first_broken};

@@ -14,6 +14,8 @@ use crate::protocol::post::Post;
 use crate::protocol::till::Till;
 
 /// A stage of an order.
+///
+/// Table: `order-stages`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
 pub enum Stage {
     /// The shop acquires a lock, or backs off before it retries.

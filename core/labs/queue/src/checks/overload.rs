@@ -4,12 +4,15 @@
 //! can keep it so for good. But only work that waits in its inbox or among its copies is late for
 //! that reason. Deliveries and answers take no service time, so all other work is due as usual.
 //!
-//! - `delivered_again` excuses a message that has not reached its owner, or whose owner waits for a
-//!   handover.
-//! - `in_place` excuses a message that a broker is still copying, while a broker is saturated or
-//!   the copies advance.
-//! - `clients_answered` excuses a put that waits for a broker's service, and a put or an
-//!   acknowledgement whose message is being copied.
+//! Row `delivered_again` of `overload-excuses`: A message that has not reached its owner, or whose
+//! owner waits for a handover.
+//!
+//! Row `in_place` of `overload-excuses`: A message that a broker is still copying, while a broker
+//! was busy throughout the last second or the copies advance.
+//!
+//! Row `clients_answered` of `overload-excuses`: A put that waits for a broker's service, and a put
+//! or an acknowledgement whose message is being copied. After a ring change, any put or
+//! acknowledgement.
 
 use lockstep_kernel::process::{NodeId, Process};
 use lockstep_kernel::time::SECOND_US;

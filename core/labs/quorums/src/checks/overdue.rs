@@ -2,17 +2,12 @@
 //! form. The [liveness checks](super::progress) judge only fault-free periods, so they need this
 //! record to stop holding after an earlier one.
 //!
-//! Neither check holds while its work is overdue, whatever the fault and whether or not a client
-//! waits. Work is overdue once its condition has lasted for ten times the longer of
-//! `replica_timeout` and `anti_entropy`, or for 15 s.
+//! The comments of the two checks say when their work is overdue. These cases add to them:
 //!
-//! For `replicas_converge`, a replica that is up and not paused lacks a write that a running server
-//! holds, or an acknowledged one. Or such replicas have disagreed on a key ever since some time
-//! during a fault.
-//!
-//! For `quorum_answers`, no server reaches both R and W servers that may count. A server behind a
-//! link that loses half of its messages, or with a hung disk, is left out of that count unless a
-//! write is acknowledged.
+//! Row `quorums` of `overdue-work`: Work of `replicas_converge` is also overdue if running replicas
+//! have disagreed on a key for ten timeouts, ever since some time during a fault. For
+//! `quorum_answers`, a server with a hung disk, or behind a link that loses half of its messages,
+//! counts as unreachable unless a write is acknowledged.
 
 use lockstep_framework::lab::declared::Observed;
 use lockstep_kernel::node_set::NodeSet;

@@ -2,21 +2,39 @@
 //!
 //! A *plain* order locks an item, reads its price, sells it and sends the message. It must be
 //! shipped or refused as sold out within [`DEADLINE_US`] of its start or of the last fault,
-//! whichever is later. Longer timeouts extend the deadline. The guarantee needs settings close to
-//! the defaults, and is suspended while
+//! whichever is later. Longer timeouts extend the deadline.
 //!
-//! - more than a minority of the machines is stopped, or any other node;
-//! - two of the remaining nodes have no route, not even a [detour](lockstep_kernel::detour);
-//! - a link, a clock, a disk or a setting is worse than the default;
-//! - a client runs another kind of script, which may hold a lock indefinitely.
+//! The guarantee is suspended while an assumption is violated, and an order that misses its
+//! deadline meanwhile makes the check void, with that reason. The deadline applies again once the
+//! messages and timers that a fault has delayed are due. A route may be a
+//! [detour](lockstep_kernel::detour), and other scripts matter because they may hold a lock
+//! indefinitely.
 //!
-//! An order that misses its deadline meanwhile makes the check void, with that reason.
-//! So does an order that is behind more than eight others, or whose message is stored only on
-//! stopped brokers.
+//! Row `settings_changed` of `deadline-assumptions`: The settings are not close to the defaults, or
+//! the late order was open while one changed. Once you have instructed a Raft server directly, this
+//! lasts for the rest of the run.
 //!
-//! The deadline applies again once the messages and timers that a fault has delayed are due. An
-//! order that was open while a setting changed stays exempt. The check is not applicable for good
-//! once a disk was destroyed, or the user has instructed a Raft server or a node of the queue.
+//! Row `network_lossy`, `network_slow` of `deadline-assumptions`: A link is worse than the default.
+//!
+//! Row `clocks_stray`, `disks_slow` of `deadline-assumptions`: A clock drifts, or a disk is slow or
+//! hung.
+//!
+//! Row `too_many_faults` of `deadline-assumptions`: Anything other than a minority of the machines
+//! is stopped, or all brokers that store the late order's message are.
+//!
+//! Row `no_route` of `deadline-assumptions`: Two of the remaining nodes have no route to each
+//! other, not even a detour.
+//!
+//! Row `other_work` of `deadline-assumptions`: A client runs a script that is not a plain order, or
+//! an order is behind more than 8 others. Once you have instructed a node of the queue directly,
+//! this lasts for the rest of the run.
+//!
+//! Row `dead_letter` of `deadline-assumptions`: The late order's message is a dead letter.
+//!
+//! Row `manual` of `deadline-assumptions`: The run is in manual mode.
+//!
+//! Row `disks_destroyed` of `deadline-assumptions`: A disk was destroyed. This lasts for the rest
+//! of the run.
 
 use lockstep_cache::protocol::processor::Processor;
 use lockstep_framework::check::outage::hung;
