@@ -2,7 +2,8 @@
 // on its link, with none of its chunks loaded. A benchmark, not a test.
 // usage: node comparison-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
 //
-// Measured: the first verdicts after 0.25 s (target: 1 s), and all seeds after 2.9 s.
+// Row `comparison-figures.mjs` of `measurements`: A comparison of protocols shows its first
+// verdicts after 0.25 s (target: 1 s), and all 100 seeds after 2.9 s.
 
 import { chromium } from "playwright-core";
 

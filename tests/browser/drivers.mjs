@@ -53,10 +53,12 @@ const withFirefox = (use) => {
 };
 
 // WebKitGTK 2.50 stops the page at random when it compiles WebAssembly in the background: see docs/figures.md.
-// The page stopped in none of 53 runs without the compilers, and in none of 138 in Chromium. The
-// fault also shows in a module without Lockstep, as a trap, a crash or a wrong number. Apple's
+// The fault also shows in a module without Lockstep, as a trap, a crash or a wrong number. Apple's
 // systems pause threads without signals, and the code for ARM keeps no values below the stack
 // pointer.
+//
+// Row `browsers.test.mjs` of `measurements`: The page stopped in none of 53 runs in WebKitGTK
+// without its compilers for WebAssembly, and in none of 138 in Chromium.
 const INTERPRETER_ONLY = { JSC_useBBQJIT: "0", JSC_useOMGJIT: "0" };
 const FOREGROUND_COMPILERS = { JSC_useConcurrentJIT: "0" };
 

@@ -139,6 +139,8 @@ test("on a phone turned sideways, the picture stands beside the moves", () =>
     assert.match(await page.locator(".made-moves").innerText(), /^0\.310 s: n2/);
   }));
 
+// Row `exercise.test.mjs` of `measurements`: Solving `blocked-by-hand` by keyboard takes 27 key
+// presses, from its task to Check (target: at most 30).
 test("blocked-by-hand takes at most 30 keys, and a guess leaves the focus on Next", () =>
   withPage({ width: 1280, height: 720, fresh: true }, async (page) => {
     let keys = 0;

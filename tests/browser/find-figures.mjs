@@ -2,9 +2,11 @@
 // of the first. Where the page has a search, the topic is typed first; an older page has only the list.
 // usage: node find-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
 //
-// Measured: 0.3 screens at worst, of four topics. In a single trial, the first three results had
-// the right story for 27 of 30 public questions (target: 27), in each of two sets that were not
-// used for tuning. Those verdicts are model-labelled.
+// Row `find-figures.mjs` of `measurements`: After a topic is typed into the search, the matching
+// story ends at most 0.3 screens from the top, for four topics.
+// Row `#find` of `measurements`: In a single trial, the first three results had the right story for
+// 27 of 30 public questions (target: 27). This holds for each of two sets that were not used for
+// tuning. The verdicts are model-labelled.
 
 import { chromium } from "playwright-core";
 

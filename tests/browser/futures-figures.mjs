@@ -3,10 +3,12 @@
 // Chromium's own throttle leaves workers alone, so a slower processor is a browser that is stopped for most of the time.
 // usage: node futures-figures.mjs ADDRESS-OF-THE-PAGE [TIMES-SLOWER] [PATH-OF-CHROMIUM]
 //
-// Measured in six stories, at normal speed and then four times slower:
-// - The first curve and its jump: 0.19 to 0.67 s (target: 1 s); 1.1 to 2.5 s (target: 3 s).
-// - All futures of that curve: 0.25 to 1.35 s; 1.5 to 4.6 s.
-// - The longest frame: 26 to 80 ms; 230 to 430 ms.
+// Row `futures-figures.mjs` of `measurements`: In six stories, all futures of the first curve
+// finish in 0.25 to 1.35 s, and the longest frame meanwhile takes 26 to 80 ms. The first curve's
+// target is 1 s.
+// Row `futures-figures.mjs` of `measurements`: On a processor that is four times slower, the first
+// curve of futures shows after 1.1 to 2.5 s (target: 3 s). All its futures finish in 1.5 to 4.6 s,
+// and the longest frame takes 230 to 430 ms.
 
 import { readFile } from "node:fs/promises";
 import { chromium } from "playwright-core";

@@ -1,14 +1,17 @@
 // Measures the test of Go programs in the page, from opening the file. This is a benchmark, not a test.
 // usage: node go-figures.mjs ADDRESS-OF-THE-PAGE FILE.wasm…
 //
-// Memory is the peak of the page's process, with its web workers (target: 500 MB). It includes the
-// page, the compiled code and up to 128 MB of keyframes. Measured once on the slow machine:
-// - One round of a solution of about median speed, two runs at a time: 17 s (target: 60 s), 459 MB.
-// - Until one of nine bugs is found: 6 to 24 s (target: 120 s), 463 to 516 MB.
+// Memory is the peak of the page's process, with its web workers. It includes the page, the
+// compiled code and up to 128 MB of keyframes. The programs are the public solutions of MIT 6.5840
+// in docs/figures.md, from 2021 to 2026, and are not in the repository. They build unedited. The
+// results were measured once. The round made two runs at a time.
 //
-// The programs are the public solutions of MIT 6.5840 in docs/figures.md, from 2021 to 2026, and
-// are not in the repository. They build unedited. The five that fail do so within the seeds 0 to
-// 49, and each of their 11 failed runs leads to a wrong line (model-labelled).
+// Row `go-figures.mjs` of `measurements`: One round of a Go Raft of about median speed takes 459 MB
+// in the page (target: 500 MB). The round's target is 60 s.
+// Row `go-figures.mjs` of `measurements`: On the slow machine, the page finds each of nine bugs in
+// a Go Raft after 6 to 24 s (target: 120 s). It takes 463 MB or more until then.
+// Row `go-figures.mjs` of `measurements`: In a single trial, the public Go solutions that fail did
+// so within the seeds 0 to 49. Each of their 11 failed runs led to a wrong line (model-labelled).
 
 import { readFileSync } from "node:fs";
 import { chromium } from "playwright-core";

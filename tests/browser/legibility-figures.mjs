@@ -3,9 +3,9 @@
 // of the room that headline and buttons leave in it. Stories that the page cannot open are left out: it may be an older one.
 // usage: node legibility-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
 //
-// Measured: the laboratory's smallest text has 11.6 px (target: 11 px), and a lab's median picture
-// covers 75 to 90 % of its card. In stories, `every_step_can_be_read` requires 11 px on a phone (10
-// px in the whole system), and 14 px at a desk.
+// Row `legibility-figures.mjs` of `measurements`: At 1280 × 720, the smallest text in the
+// laboratory's pictures has 11.6 px (target: 11 px). At 1440 × 900, a lab's median picture covers
+// 75 to 90 % of its card.
 
 import { chromium } from "playwright-core";
 import { STORIES, eachMoment, eachStep, measure, openStory } from "./legibility.mjs";

@@ -5,18 +5,19 @@
 // TASK is that name, or the link that this command prints.
 // usage: node marking-figures.mjs ADDRESS-OF-THE-PAGE PATH-OF-LOCKSTEP TASK class.zip [PATH-OF-CHROMIUM]
 //
-// For 300 hand-ins of an exercise, the targets are 20 s in the page and 5 s on the command line.
-// `two-leaders` takes 1.9 and 0.3 s, and `shipped-twice` 2.4 and 0.3 s. For a set of ten problems,
-// the page takes 41 s (target: 2 min).
+// The exercises are `two-leaders` and `shipped-twice`. A list, `5-sets` or `20-sets`, has five
+// problems in each set. The tests' build was measured once.
 //
-// For a list, ten times the hand-ins should take at most 13 times as long, the main thread less CPU
-// time than the web worker, and the page's process less than 400 MB. Measured:
-// - 30 of `5-sets`: 1.7 s, with 0.4 CPU s in the main thread and 1.1 in the worker, and 260 MB.
-// - 300 of `5-sets`: 8.9 s, with 2.6 and 6.7 CPU s, and 319 MB.
-// - 300 of `20-sets`: 20.6 s, with 3.5 and 18.2 CPU s, and 337 MB.
-//
-// Measured once, the tests' build of `lockstep mark` takes 1.6 CPU s for 300 hand-ins of 20 own
-// questions (target: 30 s), and 17.1 s for 3,000.
+// Row `marking-figures.mjs` of `measurements`: The command line marks 300 hand-ins of an exercise
+// in 0.3 s (target: 5 s). The page marks 300 hand-ins of ten problems in 41 s (target: 2 min).
+// Row `marking-figures.mjs` of `measurements`: The page marks 30 hand-ins of a list of five problem
+// sets in 1.7 s, and 300 in 8.9 s (target: 13 times as long). With 20 sets, 300 take 20.6 s. The
+// peak memory is 260, 319 and 337 MB (target: 400 MB).
+// Row `marking-figures.mjs` of `measurements`: Marking 30 or 300 hand-ins of five problem sets, or
+// 300 of 20 sets, takes 0.4, 2.6 and 3.5 CPU s in the main thread. The web worker takes 1.1, 6.7
+// and 18.2 CPU s (target: more than the main thread).
+// Row `lockstep mark` of `measurements`: The tests' build marks 300 hand-ins of 20 own questions in
+// 1.6 CPU s (target: 30 s), and 3,000 in 17.1 CPU s (target: 13 times as long).
 
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";

@@ -2,8 +2,9 @@
 // This is a benchmark, not a test.
 // usage: node playground-figures.mjs ADDRESS-OF-THE-PAGE [MINUTES-OF-IDLE-PLAY] [PATH-OF-CHROMIUM]
 //
-// Measured over five taps on each lab's first key: a median of 18 to 21 ms, and at most 35 ms
-// (target: 100 ms). While a move plays, the median frame takes 2.2 to 3.0 ms (target: 16 ms).
+// Row `playground-figures.mjs` of `measurements`: In free play, a tap on a lab's first button
+// reaches its frame in a median of 18 to 21 ms, and at most 35 ms (target: 100 ms). While the move
+// plays, the median frame takes 2.2 to 3.0 ms (target: 16 ms).
 
 import { chromium } from "playwright-core";
 

@@ -2,11 +2,14 @@
 // the page's process takes at most. A benchmark, not a test. It needs Linux.
 // usage: node recording-figures.mjs ADDRESS-OF-THE-PAGE PATH-OF-LOCKSTEP [PATH-OF-CHROMIUM]
 //
-// The memory includes the web worker. Measured in the page, and then with `lockstep trace`:
-// - Three etcd logs of 10 MB together: 0.87 s and 314 MB; 0.06 s.
-// - The same with 100 MB: 1.86 s and 366 MB (targets: 5 s and 500 MB); 0.50 s.
-// - A history of 10,000 operations: 0.84 s (target: 2 s) and 299 MB; 0.17 s.
-// - One of 100,000 operations: 3.36 s and 411 MB; 1.64 s.
+// The memory includes the web worker.
+//
+// Row `recording-figures.mjs` of `measurements`: The page opens three etcd logs of 10 MB together
+// in 0.87 s, with 314 MB of memory. Logs of 100 MB take 366 MB (targets: 500 MB and 5 s).
+// `lockstep trace` takes 0.06 and 0.50 s.
+// Row `recording-figures.mjs` of `measurements`: The page opens a history of 10,000 operations in
+// 0.84 s (target: 2 s), with 299 MB of memory. One of 100,000 takes 411 MB. `lockstep trace` takes
+// 0.17 and 1.64 s.
 
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

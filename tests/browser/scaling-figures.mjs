@@ -3,16 +3,20 @@
 // the end the memory: WebAssembly's, which never shrinks, plus the JavaScript heap. A benchmark, not a test.
 // usage: node scaling-figures.mjs ADDRESS-OF-THE-PAGE [LAB,LAB,…|all] [SHORT-RUN-IN-SECONDS] [PATH-OF-CHROMIUM]
 //
-// Measured once: at 3,000 s, opening a run at its end takes 1.9 to 5.0 s, its metrics 8.7 to 18.6
-// s, and a search 7.5 to 12.3 s. For tabs, seeking and playing, the ratio to 300 s is at most 2.9.
-// These are the other ratios (target: 13), and the memory (target: 400 MB):
+// The results were measured once.
 //
-// | Lab       | Opening | Metrics | Search | Memory |
-// | raft      | 4.9     | 13.6    | 13.0   | 152 MB |
-// | locks     | 9.2     | 15.0    | 11.9   | 352 MB |
-// | cache     | 8.8     | 15.9    | 10.1   | 329 MB |
-// | queue     | 8.3     | 11.4    | 15.0   | 238 MB |
-// | detectors | 6.1     | 8.1     | 12.5   | 30 MB  |
+// Row `scaling-figures.mjs` of `measurements`: For a run of 3,000 s, the page takes 1.9 to 5.0 s to
+// open it at its end, 8.7 to 18.6 s for its metrics, and 7.5 to 12.3 s for a search. Tabs, seeking
+// and playing take at most 2.9 times as long as at 300 s (target: 13).
+// Row `scaling-figures.mjs` of `measurements`: Opening a run of 3,000 s, relative to one of 300 s
+// (target: 13): `raft` 4.9, `locks` 9.2, `cache` 8.8, `queue` 8.3, `detectors` 6.1.
+// Row `scaling-figures.mjs` of `measurements`: Metrics of a run of 3,000 s, relative to one of
+// 300 s (target: 13): `raft` 13.6, `locks` 15.0, `queue` 11.4, `detectors` 8.1. `cache` is the
+// worst.
+// Row `scaling-figures.mjs` of `measurements`: A search in a run of 3,000 s, relative to one of
+// 300 s (target: 13): `raft` 13.0, `locks` 11.9, `cache` 10.1, `queue` 15.0, `detectors` 12.5.
+// Row `scaling-figures.mjs` of `measurements`: The page's memory for a run of 3,000 s (target:
+// 400 MB): `raft` 152 MB, `locks` 352 MB, `cache` 329 MB, `queue` 238 MB, `detectors` 30 MB.
 
 import { readdir, readFile } from "node:fs/promises";
 import { chromium } from "playwright-core";

@@ -2,9 +2,9 @@
 // This is a benchmark, not a test.
 // usage: node story-page-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
 //
-// Measured at 1.6 Mbit/s and 150 ms, for `split-vote` and `lock-paused-client`: the page shows its
-// picture after 0.9 and 0.8 s, and is live after 5.4 and 6.5 s. The `#story=` link shows its
-// picture and is live after 5.1 and 6.2 s. The page should be live within 1 s of the link.
+// Row `story-page-figures.mjs` of `measurements`: At 1.6 Mbit/s and 150 ms, the `#story=` links of
+// `split-vote` and `lock-paused-client` are drawn and live after 5.1 and 6.2 s. Their static pages
+// are live after 5.4 and 6.5 s (target: within 1 s of the link).
 
 import { chromium } from "playwright-core";
 

@@ -1,12 +1,14 @@
 // Measures the time from a tap, and from its undo, to the end of the frame that shows it. This is a benchmark, not a test.
 // usage: node tap-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
 //
-// It times 20 clicks in a run that is played by hand. The target is 100 ms. The medians, and then
-// the longest times:
-// - Raft, new: 43 to 51 ms; 78 to 83 ms.
-// - Raft, after 600 s with four busy clients: 33 to 63 ms; 64 to 84 ms.
-// - The whole system, after 2 s: 51 ms; 92 ms.
-// - Undo in these three: 30 to 63 ms; 38 to 86 ms.
+// It times 20 clicks in a run that is played by hand.
+//
+// Row `tap-figures.mjs` of `measurements`: By hand in a new Raft run, a tap reaches its frame in a
+// median of 43 to 51 ms, and at most 83 ms (target: 100 ms). After 600 s with four busy clients, it
+// takes 33 to 63 ms, and at most 84 ms.
+// Row `tap-figures.mjs` of `measurements`: By hand in the whole system, a tap reaches its frame in
+// a median of 51 ms (target: 100 ms). Undo takes a median of 30 to 63 ms there and in Raft, and at
+// most 86 ms.
 
 import { chromium } from "playwright-core";
 

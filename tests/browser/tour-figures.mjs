@@ -2,9 +2,11 @@
 // their addresses, and from the demo's button on the first page. A benchmark, not a test.
 // usage: node tour-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
 //
-// The connection has 4 Mbit/s and 50 ms per request, and the host sends gzip. Measured: 1.8 s from
-// the button, and 3.8 s from either address (target: 3 s). An address has to download the first
-// chunk, the viewer and five labs.
+// The host sends gzip. An address has to download the first chunk, the viewer and five labs.
+//
+// Row `tour-figures.mjs` of `measurements`: At 4 Mbit/s and 50 ms per request, the demo is drawn
+// 1.8 s after a tap on its button on the first page (target: 3 s). By its address, the tour takes
+// as long as the demo.
 
 import { chromium } from "playwright-core";
 

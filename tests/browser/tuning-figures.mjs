@@ -2,8 +2,8 @@
 // worker's startup. A benchmark, not a test.
 // usage: node tuning-figures.mjs ADDRESS-OF-THE-PAGE [PATH-OF-CHROMIUM]
 //
-// Measured in four scenarios: the first points after 0.24 to 0.46 s (target: 1 s), and the Pareto
-// front on fresh seeds after 1.5 to 2.9 s (target: 15 s).
+// Row `tuning-figures.mjs` of `measurements`: In four scenarios, the search for better settings
+// shows its first points after 0.24 to 0.46 s (target: 1 s). The target for its verdict is 15 s.
 
 import { chromium } from "playwright-core";
 

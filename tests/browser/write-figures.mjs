@@ -2,10 +2,10 @@
 // usage: node write-figures.mjs ADDRESS-OF-THE-PAGE FILE.js...
 // The environment variable LOCKSTEP_CHROMIUM names another browser than Debian's.
 //
-// The 36 s of docs/figures.md are for tests/challenges/raft-store/right-handlers.js, measured once.
-// `lockstep challenge` with `compiled-engine` should take at most 1.5 times as long; its 28 s are
-// for the development profile on two threads. The interpreter's factor of 12 is for a Raft of 148
-// lines, in version 1 of the test.
+// The times of docs/figures.md are for tests/challenges/raft-store/right-handlers.js, measured
+// once. `lockstep challenge` with `compiled-engine` should take at most 1.5 times as long as the
+// page, and was measured in the development profile on two threads. The interpreter's factor is for
+// a Raft of 148 lines, in version 1 of the test.
 
 import { readFile } from "node:fs/promises";
 import { chromium } from "playwright-core";

@@ -5,8 +5,9 @@
 //! for each check of a challenge is tried, and those that name one of their moments. With
 //! `LOCKSTEP_ALL` all are. The step `compiled` makes the long samples of the right solutions.
 //!
-//! In the trial of docs/figures.md with bugs from public reports, the moments of 6 of 10 failures
-//! led to the faulty lines, and those of 2 did partly. These verdicts are model-labelled.
+//! Row `lockstep challenge` of `measurements`: In the single trial with bugs from public reports,
+//! the moments of 6 of 10 failures led to the faulty lines, and those of 2 did partly. The verdicts
+//! are model-labelled.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;

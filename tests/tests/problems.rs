@@ -158,27 +158,17 @@ mod long {
             .unwrap_or(right)
     }
 
-    /// Situations that differ only in the nodes' names count as different. Of 200 seeds:
+    /// Situations that differ only in the nodes' names count as different.
     ///
-    /// | Kind | Different situations | Seeds for which the best fixed answer is right |
-    /// | --- | --- | --- |
-    /// | `raft-vote` | 200 | 28 |
-    /// | `raft-win` | 199 | 21 |
-    /// | `raft-append` | 197 | 70 |
-    /// | `raft-commit` | 197 | 79 |
-    /// | `linearizable` | 195 | 93 |
-    /// | `lock-request` | 174 | 80 |
-    /// | `mesi-access` | 46 | 21 |
-    /// | `paxos-value` | 199 | 76 |
-    /// | `commit-timeout` | 105 | 90 |
-    /// | `quorum-read` | 197 | 45 |
-    /// | `clock-stamp` | 200 | 5 |
-    /// | `concurrent` | 200 | 10 |
-    /// | `consistent-cut` | 200 | 42 |
-    /// | `bus-accesses` | 151 | 12 |
-    /// | `pbft-phase` | 163 | 93 |
-    /// | `commit-restart` | 22 | 80 |
-    /// | `two-writers` | 171 | 70 |
+    /// Row `problems::long` of `measurements`: Different situations in 200 seeds of a problem: 200
+    /// for `raft-vote`, `clock-stamp`, `concurrent` and `consistent-cut`; 199 for `raft-win` and
+    /// `paxos-value`; 197 for `raft-append`, `raft-commit` and `quorum-read`. `linearizable` has
+    /// 195, `lock-request` 174, `two-writers` 171, `pbft-phase` 163 and `bus-accesses` 151.
+    /// Row `problems::long` of `measurements`: Seeds of 200 for which a problem's best fixed answer
+    /// is right (target: at most 100): `commit-timeout` 90, `commit-restart` 80, `lock-request` 80,
+    /// `raft-commit` 79, `paxos-value` 76, `raft-append` 70, `two-writers` 70, `quorum-read` 45,
+    /// `consistent-cut` 42, `raft-vote` 28, `raft-win` 21, `mesi-access` 21, `bus-accesses` 12,
+    /// `concurrent` 10, `clock-stamp` 5. `linearizable` and `pbft-phase` have the most.
     #[test]
     #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
     fn the_card_agrees_no_check_fails_and_no_fixed_answer_does_well() {
@@ -322,20 +312,12 @@ mod long {
     }
 
     /// Tries the answers that differ from the right one by a tap. An answer is not played if it is
-    /// too cautious, or if its run shows no harm. Kinds that ask about the past play none. In 24
-    /// seeds:
+    /// too cautious, or if its run shows no harm. Kinds that ask about the past play none.
     ///
-    /// | Kind | Wrong answers that are played |
-    /// | --- | --- |
-    /// | `raft-vote` | 8 of 138 |
-    /// | `raft-win` | 58 of 144 |
-    /// | `raft-append` | 48 of 159 |
-    /// | `raft-commit` | 20 of 110 |
-    /// | `lock-request` | 22 of 48 |
-    /// | `mesi-access` | 19 of 406 |
-    /// | `paxos-value` | 32 of 48 |
-    /// | `commit-timeout` | 36 of 48 |
-    /// | `quorum-read` | 45 of 72 |
+    /// Row `problems::long` of `measurements`: Answers that are wrong by one tap and are played as
+    /// a run, in 24 seeds of a problem: `raft-vote` 8 of 138, `raft-win` 58 of 144, `raft-append`
+    /// 48 of 159, `raft-commit` 20 of 110, `lock-request` 22 of 48, `mesi-access` 19 of 406,
+    /// `paxos-value` 32 of 48, `commit-timeout` 36 of 48, `quorum-read` 45 of 72.
     #[test]
     #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
     fn every_wrong_answer_has_a_lesson_whose_run_replays() {

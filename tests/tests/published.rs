@@ -148,7 +148,8 @@ fn every_published_link_opens_to_its_digest() {
     }
 }
 
-/// Without its captions, the link has 68 characters.
+/// Row `published::` of `measurements`: The link of `first-election`, without its captions, has 68
+/// characters (target: at most 80). The target for a scenario with 50 choices is 600.
 #[test]
 fn the_first_elections_link_is_short() {
     let scenario = story!("first-election").scenario();

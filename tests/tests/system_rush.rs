@@ -114,9 +114,10 @@ fn random_faults_in_a_rush_expose_the_bugs_that_need_one() {
 mod long {
     use super::*;
 
-    /// Measures three simulated seconds, on 40 seeds in a long sample. Those ship about 44 orders a
-    /// second, take a lock in 10.3 to 11.4 ms (median), and have 86 to 87 % cache hits. No backlog
-    /// of messages, lock waiters or unshipped orders exceeds 4.
+    /// Measures three simulated seconds, on 40 seeds in a long sample.
+    ///
+    /// Row `a_rush_meets` of `measurements`: In 40 seeds of the whole system's rush, no backlog of
+    /// messages, lock waiters or unshipped orders exceeds 4 (target: no growth).
     #[test]
     #[expect(clippy::print_stdout, reason = "the figures are for people to read")]
     fn a_rush_meets_three_targets_without_a_backlog() {

@@ -225,13 +225,6 @@ fn failover_us(features: SettingValues, seed: u64) -> [u64; 2] {
     }
 }
 
-/// The medians, and in brackets the 90th percentiles:
-///
-/// | Timeouts | A follower suspects the leader | A new leader is elected |
-/// | --- | --- | --- |
-/// | Fixed | 160 ms (202) | 187 ms (256) |
-/// | Fixed, with `pre_vote` | 161 ms (203) | 206 ms (261) |
-/// | Tuned | 37 ms (46) | 89 ms (194) |
 #[test]
 fn a_crash_is_noticed_in_a_third_of_the_time_and_the_outage_is_a_quarter_shorter() {
     const SEEDS: usize = 1_000;

@@ -7,16 +7,13 @@
 //! figures are medians, and a ratio is the median of the ratios of all pairs. *Other steps* in the
 //! output means that the two sides did not do the same work.
 //!
-//! Measured work per CPU second. WebAssembly is optimised for size, as in the page, and runs in
-//! Node. A random run has about 4,000 steps.
+//! WebAssembly is optimised for size, as in the page, and runs in Node.
 //!
-//! | Work | Raft | Locks | Cache |
-//! | --- | --- | --- | --- |
-//! | Steps, native | 3.3 M | 1.3 M | 2.6 M |
-//! | Steps, WebAssembly | 1.7 M | 0.49 M | 1.1 M |
-//! | Commits, native | 206,000 | | |
-//! | Commits, WebAssembly | 129,000 | | |
-//! | Random runs, native (target: 500) | 800 | 430 | 420 |
+//! Row `cargo xtask bench --against` of `measurements`: Steps per CPU second, natively and in
+//! WebAssembly: `raft` 3.3 M and 1.7 M, `locks` 1.3 M and 0.49 M, `cache` 2.6 M and 1.1 M.
+//! Row `cargo xtask bench --against` of `measurements`: Raft makes 206,000 commits per CPU second
+//! natively, and 129,000 in WebAssembly. Natively, it makes 800 random runs of about 4,000 steps
+//! per CPU second (target: 500).
 
 use crate::shell::{cargo, command, find, output, root, run, target_folder, timed};
 use crate::tools;

@@ -4,46 +4,42 @@
 //! because the machine may be busy. [`versus`] is separate because it needs more tools and another
 //! build.
 //!
-//! Steps per second, with the digest. In each row, the latest sample is the lowest:
+//! Steps per second include the digest. A lab's speed relative to Raft is from
+//! `lockstep bench --lab LAB --steps 1000000`, in turn with `--lab raft`. Single rounds vary by a
+//! third, so compare versions by their instructions. The detectors have a heartbeat every 100 ms,
+//! and delays of 5 to 15 ms.
 //!
-//! | Workload | With all checks (target: 3 M) | Without checks |
-//! | --- | --- | --- |
-//! | Raft, five servers under load | 3.2 to 4.5 M | 3.5 to 5.3 M |
-//! | Raft, with every setting on | 2.9 to 3.8 M | |
-//! | Eight caches under a Zipf workload | 2.2 to 3.2 M | 3.0 to 4.3 M |
-//!
-//! Steps per CPU second relative to Raft, from `lockstep bench --lab LAB --steps 1000000` in turn
-//! with `--lab raft`. Single rounds vary by a third, so compare versions by their instructions.
-//!
-//! | Lab | Result | Target |
-//! | --- | --- | --- |
-//! | `locks` | 0.48 to 0.51 | 0.5 |
-//! | `queue`, five brokers and eight clients | 0.48 to 0.57 | 0.5 |
-//! | `system`, three machines and a busy shop | 0.23 to 0.50 | 0.4 |
-//! | `paxos`, five servers with a log | 0.46 to 0.52 | 0.5 |
-//! | `commit` | 0.56 to 0.70 | 0.5 |
-//! | `pbft`, five replicas | 0.58 to 0.69 | 0.4 |
-//! | `quorums`, five replicas | 0.67 to 0.88 | 0.5 |
-//!
-//! Further results of `lockstep bench`:
-//!
-//! - A seek within a million steps takes 1.0 ms natively (p99). In WebAssembly, that run takes 32
-//!   MB, which is also the target.
-//! - With one and two servers down, the 99.9th percentile of an election is 1.43 and 2.68 s.
-//!   Ongaro's dissertation has 1.5 and 3 s.
-//! - On a hash ring of 1,000 nodes with 1 and 1,000 points each, the standard deviation of a share
-//!   is 1.016 and 0.0297. Lamping and Veach have 0.998 and 0.0316.
-//! - A fifth broker moves 19.7 % of the messages with a ring, 19.8 % with jump hash, and 79.8 %
-//!   with modulo. In theory, it moves 20, 20 and 80 %.
-//! - The detectors have a heartbeat every 100 ms, and delays of 5 to 15 ms. At 0.5, 1, 2, 3, 4 and
-//!   5 % loss, φ with threshold 8 has 195, 373, 657, 345, 93 and 91 false suspicions an hour. The
-//!   formula gives 180, 355, 645, 350, 85 and 90.
-//! - One wait with deadlock detection takes 1.9, 3.1 and 4.8 µs among 100, 1,000 and 10,000
-//!   clients. One message of the queue takes 155, 19, 23 and 79 µs with 100, 1,000, 10,000 and
-//!   100,000 waiting. Both should be nearly constant, which the last figure misses.
-//! - The exhaustive search of three caches, one home, one line and two values visits 264,114 states
-//!   for MSI, 416,948 for MESI, and 91,738 for MESI on the bus. Two lines that compete for one slot
-//!   have 188,195. Two caches with a crash or a lost lease at any moment have 434,696.
+//! Row `lockstep bench` of `measurements`: Without checks, five Raft servers under load make 3.5 to
+//! 5.3 M steps per second, and eight caches under a Zipf workload 3.0 to 4.3 M. The latest sample
+//! is the lowest.
+//! Row `lockstep bench` of `measurements`: With all checks, the best earlier samples have 4.5 M
+//! steps per second for Raft, 3.8 M for Raft with every setting, and 3.2 M for eight caches
+//! (target: 3 M).
+//! Row `lockstep bench --lab` of `measurements`: Steps per CPU second relative to Raft (target:
+//! 0.5): `locks` 0.48 to 0.51, `queue` with five brokers and eight clients 0.48 to 0.57, `paxos`
+//! with five servers and a log 0.46 to 0.52, `commit` 0.56 to 0.70. With five replicas, `quorums`
+//! has 0.67 to 0.88, and `pbft` 0.58 to 0.69 (target: 0.4).
+//! Row `cargo xtask bench` of `measurements`: A seek within a million steps takes 1.0 ms natively
+//! (p99; target: 5 ms). In WebAssembly, that run takes 32 MB (target: 32 MB).
+//! Row `lockstep bench` of `measurements`: With one and two of five Raft servers down, the 99.9th
+//! percentile of an election is 1.43 and 2.68 s. Ongaro's dissertation has 1.5 and 3 s.
+//! Row `lockstep bench` of `measurements`: On a hash ring of 1,000 nodes with 1 and 1,000 points
+//! each, the standard deviation of a share is 1.016 and 0.0297. Lamping and Veach have 0.998 and
+//! 0.0316.
+//! Row `lockstep bench` of `measurements`: A fifth broker moves 19.7 % of the queue's messages with
+//! a ring, 19.8 % with jump hash, and 79.8 % with modulo. In theory, it moves 20, 20 and 80 %.
+//! Row `lockstep bench` of `measurements`: At 0.5, 1, 2, 3, 4 and 5 % loss, the φ detector with
+//! threshold 8 has 195, 373, 657, 345, 93 and 91 false suspicions an hour. The formula gives 180,
+//! 355, 645, 350, 85 and 90.
+//! Row `lockstep bench` of `measurements`: One wait for a lock with deadlock detection takes 1.9,
+//! 3.1 and 4.8 µs of real time among 100, 1,000 and 10,000 clients (target: nearly constant).
+//! Row `lockstep bench` of `measurements`: One message of the queue takes 155, 19, 23 and 79 µs of
+//! real time with 100, 1,000, 10,000 and 100,000 waiting. The last misses the target of a nearly
+//! constant time.
+//! Row `lockstep bench` of `measurements`: The exhaustive search of three caches, one home, one
+//! line and two values visits 264,114 states for MSI, 416,948 for MESI, and 91,738 for MESI on the
+//! bus. Two lines that compete for one slot have 188,195. Two caches with a crash or a lost lease
+//! at any moment have the most.
 
 use crate::command_line::Build;
 use crate::page::Variant;

@@ -5,10 +5,15 @@
 //! since a busy machine changes those far less than the wall clock.
 //! Output is discarded. A missed target is marked, but is not an error.
 //!
-//! docs/figures.md has the main results. Other load on the machine changes a ratio by up to a
-//! third. In the tests' build, the long `run` takes 348 MB for `paxos` and 221 MB for `pbft`;
-//! `quorums` has not been measured. A crash of 10 s makes a short `run` take 0.5 to 1.07 times as
-//! long.
+//! Other load on the machine changes a ratio by up to a third.
+//!
+//! Row `cargo xtask bench --scaling` of `measurements`: In the tests' build, a `run` of 3,000 s
+//! takes 348 MB for `paxos` and 221 MB for `pbft` (target: 400 MB). `quorums` has not been
+//! measured.
+//! Row `cargo xtask bench --scaling` of `measurements`: A crash of 10 s makes a `run` of 300 s take
+//! 0.5 to 1.07 times as long (target: 2).
+//! Row `lockstep run` of `measurements`: The queue with three producers takes about 10 times as
+//! long for 3,000 s as for 300 s (target: 13).
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -124,7 +124,9 @@ const RECORDINGS: &str = "recordings";
 const WORKER: &str = "worker";
 
 /// The lab that is made of other labs and loads them first. Shared code is counted with those.
-/// Together they take over 700 KB with Brotli, and have no budget.
+///
+/// Row `cargo xtask size` of `measurements`: Opening the whole system, with the four labs that it
+/// builds on, downloads over 700 KB with Brotli. It has no budget.
 const COMPOSED: &str = "system";
 
 const SERVICE_WORKER: &str = "service-worker.js";

@@ -81,6 +81,8 @@ fn judge(seed: u64, steps: u64) -> Advice {
 mod long {
     use super::*;
 
+    /// Row `tuning::generated` of `measurements`: For 31 of 100 generated scenarios, the search for
+    /// better settings finds only a trade-off.
     #[test]
     fn no_recommendation_does_worse_than_the_users_own_setting() {
         let (count, steps) = if is_long_sample() { (100, DEFAULT_STEPS) } else { (2, 1) };

@@ -1,24 +1,17 @@
 //! Runs all labs with random faults.
 //!
-//! A false alarm that is found gets fixed, and the count is then repeated on other seeds. These
-//! runs of `lockstep random` had none:
+//! A false alarm that is found gets fixed, and the count is then repeated on other seeds.
 //!
-//! | Lab | `--from` | `--seeds` |
-//! | --- | --- | --- |
-//! | `raft` | 54000000 | 20000 |
-//! | `queue` | 108800000 | 20000 |
-//! | `system` | 108200000 | 5000 |
-//! | `system`, with `--rush` | 53000000 | 1640 |
-//! | `broadcast` | 53000000 | 100000 |
-//! | Each other lab | 53000000 | 20000 |
-//!
-//! In 20,000 runs of `system` from 53000000, `shop_recovers` holds in 84 % (target: 80 %), and
-//! `shipped_in_time` in 30 %. With `--lab pbft --liars 2 --from 1`, honest replicas disagree in 38
-//! of 1,000 runs (target: at least one).
-//!
-//! With `--from 1 --bug all`, the hardest bug takes 1,300 seeds in `raft`, 1,219 in `pbft`, 384 in
-//! `quorums`, 229 in `locks`, 99 in `commit`, 93 in `broadcast`, 87 in `paxos`, 57 in `queue`, and
-//! at most 8 in each other lab.
+//! Row `lockstep random` of `measurements`: Runs without a false alarm: 20,000 of `raft` from seed
+//! 54000000, 20,000 of `queue` from 108800000, and 5,000 of `system` from 108200000. From 53000000,
+//! there are 1,640 of `system` with `--rush`, 100,000 of `broadcast`, and 20,000 of each other lab.
+//! Row `lockstep random` of `measurements`: In 20,000 runs of `system` from seed 53000000,
+//! `shop_recovers` holds in 84 % (target: 80 %), and `shipped_in_time` in 30 %.
+//! Row `lockstep random` of `measurements`: With `--lab pbft --liars 2 --from 1`, honest replicas
+//! disagree in 38 of 1,000 runs (target: at least one).
+//! Row `lockstep random` of `measurements`: Seeds until `--from 1 --bug all` detects a lab's
+//! hardest planted bug (target: 10,000): `raft` 1,300, `pbft` 1,219, `quorums` 384, `locks` 229,
+//! `commit` 99, `broadcast` 93, `paxos` 87, `queue` 57. Each other lab takes at most 8.
 
 use super::Extent;
 use crate::command_line::Build;

@@ -271,6 +271,8 @@ fn mesi_asks_once_for_a_private_line_and_msi_twice() {
     }
 }
 
+/// Row `the_usual_workload_hits` of `measurements`: In the story `cache-read-mostly`, 89 % of the
+/// accesses hit (target: 85 to 95 %).
 #[test]
 fn the_usual_workload_hits_in_85_to_95_of_100_accesses() {
     let session = played(story!("cache-read-mostly"));

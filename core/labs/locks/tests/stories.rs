@@ -288,6 +288,9 @@ fn a_phantom_has_somebody_aborted_who_was_in_no_deadlock() {
 }
 
 /// From asking to having, leader known, on the default network. The figure that was promised.
+///
+/// Row `a_free_lock_is_granted_within` of `measurements`: In the story `lock-free`, acquiring a
+/// free lock takes a median of 18 ms (target: 10 to 50 ms).
 #[test]
 fn a_free_lock_is_granted_within_10_to_50_milliseconds() {
     let metrics = locks(&played(story!("lock-free"))).metrics;

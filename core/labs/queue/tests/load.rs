@@ -116,6 +116,10 @@ fn a_load_with_too_many_groups_or_in_another_lab_is_refused_by_name() {
 mod long {
     use super::*;
 
+    /// Row `each_broker_finishes` of `measurements`: In 40 seeds of the queue's load test, at most
+    /// 84 messages are unfinished at a time (target: no growth).
+    /// Row `lockstep run` of `measurements`: In the tests' build, 30 s of the queue's load test
+    /// take 390 MB (target: 400 MB), and 7.8 times the CPU time of 3 s (target: 13).
     #[test]
     #[expect(clippy::print_stdout, reason = "the figures are for people to read")]
     fn each_broker_finishes_a_thousand_messages_a_second() {
@@ -150,6 +154,9 @@ mod long {
         }
     }
 
+    /// Row `saturated_brokers` of `measurements`: Under overload, three brokers of the queue finish
+    /// 4,455 messages a second, and five 7,288. The targets are within 10 % of the formula's 4,531
+    /// and 7,250, and 1.4 times as many with five.
     #[test]
     #[expect(clippy::print_stdout, reason = "the figures are for people to read")]
     fn saturated_brokers_reach_the_limit_that_their_service_time_gives() {
@@ -185,6 +192,9 @@ mod long {
         assert!(five * 10 >= three * 14, "{three}, {five}");
     }
 
+    /// Row `a_fourth_broker_relieves` of `measurements`: At 125 % of the load test's load, the
+    /// queue's median time from put to done is 41 ms. A fourth broker lowers it to 20 ms (target:
+    /// by over a third).
     #[test]
     #[expect(clippy::print_stdout, reason = "the figures are for people to read")]
     fn a_fourth_broker_relieves_three_at_once() {

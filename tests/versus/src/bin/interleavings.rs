@@ -9,8 +9,10 @@
 //! is timed with symmetry as well, which is how it is used. Seconds are those that the
 //! processor gave.
 //!
-//! For MSI, ours visits 172,000 to 455,000 states a second, and `stateright` 144,000 to 416,000.
-//! docs/figures.md has MESI. Each range spans two samples, and ours was the faster in both.
+//! Each range of results spans two samples.
+//!
+//! Row `interleavings` of `measurements`: For MSI, the exhaustive search visits 172,000 to 455,000
+//! states per second, and `stateright` 144,000 to 416,000. Lockstep was the faster in both samples.
 
 use std::io::{self, Write};
 

@@ -89,6 +89,9 @@ mod long {
         assert!(early.is_empty(), "{early:#?}");
     }
 
+    /// Row `a_first_figure` of `measurements`: On a phone, a chapter's first figure opens with up
+    /// to 20 labels (target: at most 20), and the median figure with 17 (target: at most 25). No
+    /// label is below 13 px.
     #[test]
     #[expect(clippy::print_stdout, reason = "`--nocapture` shows the counts")]
     fn a_first_figure_opens_with_20_labels_of_13_pixels_and_the_median_has_25() {

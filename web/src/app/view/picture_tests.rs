@@ -229,6 +229,9 @@ pub(super) fn missing_nodes(model: &Model, caption: &str, picture: &mut Item) ->
 mod long {
     use super::*;
 
+    /// Row `every_step_can_be_read` of `measurements`: No step of a story has cropped or
+    /// overlapping text. Its text has at least 11 px on a phone (10 px in the whole system), and
+    /// 14 px at a desk.
     #[test]
     fn every_step_can_be_read_on_a_small_phone() {
         check(SMALL_PHONE);

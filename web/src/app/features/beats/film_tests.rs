@@ -168,6 +168,9 @@ fn untruth(model: &Model, line: &str, beat: &Beat, events: &[Event]) -> Option<&
     })
 }
 
+/// Row `film_tests` of `measurements`: While a move plays, each wave of messages is named for at
+/// least 0.8 s, and each line stands for at least 0.12 s a word. In the buttons' first moves, at
+/// most one line in ten only names sender, message and receiver.
 #[test]
 fn every_key_of_every_lab_can_be_followed() {
     let (mut faults, mut lines) = (Vec::new(), Vec::new());
