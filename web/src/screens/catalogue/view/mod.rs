@@ -107,7 +107,7 @@ fn head(find: &Find, text: &str, page: &Page<Action>) -> Html {
                         spellcheck="false"
                         maxlength={LONGEST_SEARCH.to_string()}
                         // Translators: Each example must find a story in your language.
-                        placeholder={tr!(language, "Search: deadlock, split brain …")}
+                        placeholder={tr!(language, "Search: deadlock, twice, split brain …")}
                         value={text.to_owned()}
                         {oninput}
                     />

@@ -216,7 +216,7 @@ fn news(teach: &Teach, page: &Page<Action>, address: &str) -> Html {
 /// Draws the field and the buttons that add an item, and the total.
 fn adding(teach: &Teach, page: &Page<Action>) -> Html {
     let (language, (text, found)) = (page.language, &teach.search);
-    let label = tr!(language, "Add a chapter, story or exercise, or paste a link");
+    let label = tr!(language, "Add a chapter, story, exercise or link");
     let total: Points = teach.list().tasks().map(|(_, item)| item.points).sum();
     let result = |(index, target): (usize, &Target)| {
         html! {
