@@ -68,21 +68,33 @@ async function showTextOf(address) {
   document.querySelector("main").replaceWith(other.querySelector("main"));
 }
 
-test("every chapter has its first picture on a phone's first screen, and is accessible", () =>
+// Measures each figure from its top to the end of its last button.
+const heightsWithButtons = () =>
+  [...document.querySelectorAll(".chapter-figure:not(.chapter-task)")].map((figure) => {
+    const ends = [...figure.querySelectorAll(".still :is(button, .button)")].map((it) => it.getBoundingClientRect().bottom);
+    return Math.max(...ends) - figure.getBoundingClientRect().top;
+  });
+
+test("every chapter has its first picture on a phone's first screen, fits each figure with its buttons, and is accessible", () =>
   withOwnPage(PHONE, async (page) => {
     // The first screen is that of the stills, which the program would replace while they are measured.
     await saveData(page);
-    const faults = [];
+    const [faults, tooHigh] = [[], []];
     for (const address of new Set([...LOADED, ...PAGES])) {
       await (LOADED.includes(address) ? page.goto(address) : page.evaluate(showTextOf, address));
       const { y, height } = await shown(firstFigure(page), ".stage").boundingBox();
       // A translation may be longer.
-      const share = (await page.locator("html").getAttribute("lang")) === "en" ? 1 : 0.75;
+      const isEnglish = (await page.locator("html").getAttribute("lang")) === "en";
+      const share = isEnglish ? 1 : 0.75;
+      const heights = isEnglish ? await page.evaluate(heightsWithButtons) : [];
+      tooHigh.push(...heights.flatMap((it, index) => (it > PHONE.height ? [[address, index + 1]] : [])));
       if (y + height * share > PHONE.height) faults.push(`${address}: ${y} + ${height}`);
       if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) faults.push(`${address} scrolls sideways`);
       if (LOADED.includes(address)) await assertAccessible(page);
     }
     assert.deepEqual(faults, []);
+    // Each of this figure's three answers needs a row.
+    assert.deepEqual(tooHigh, [[pageOf("paxos"), 2]]);
   }));
 
 test("without scripts, a figure is a picture with all its captions", () =>

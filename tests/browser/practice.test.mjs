@@ -126,4 +126,10 @@ test("on a phone, each kind of problem shows its whole picture, with targets of 
     const { height } = await page.locator(".practice-owner", { hasText: "2301140011" }).boundingBox();
     assert.ok(height <= 44, `the student's number leaves the room to the problem, but takes ${height} pixels`);
     for (const cell of await page.locator(".problem-cell").all()) await assertInSight(page, cell);
+
+    await page.setViewportSize({ width: 320, height: 568 });
+    await page.evaluate(() => (location.hash = "#problem=mesi-access&seed=37"));
+    await page.locator(".problem-cell", { hasText: "GetM" }).waitFor();
+    const cutOff = (all) => all.filter((it) => it.scrollHeight > it.clientHeight + 1 || it.scrollWidth > it.clientWidth + 1).map((it) => it.textContent);
+    assert.deepEqual(await page.locator(".problem-texts, .problem-cell").evaluateAll(cutOff), [], "the smallest phone shows whole texts");
   }));
