@@ -48,7 +48,7 @@ pub(crate) fn name(language: Language, session: &Session, choices: &[Choice]) ->
         _ if let [one @ Choice::Operate { .. }, other] = choices
             && one.nodes() != other.nodes() =>
         {
-            language.clauses(&[one, other].map(|it| language.choice_label(names, it)))
+            language.clauses([one, other].map(|it| language.choice_label(names, it)))
         }
         Some(&Choice::Instruct { instruction, operand, .. })
             if let Some(Instruction::Reconfigure { voters, .. }) =

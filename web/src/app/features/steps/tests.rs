@@ -512,7 +512,7 @@ fn the_frames_of_a_comparison_grow_with_the_number_of_steps_and_no_faster() {
 fn proposers_without_random_waits_choose_nothing() {
     let model = &mut opened(Lab::Paxos);
     tap(model, &["duel"]);
-    assert_eq!(Rendered::of(model).text(".lesson-steps li"), "1 n1 wants X and n2 wants Y");
+    assert_eq!(Rendered::of(model).text(".lesson-steps li"), "1 n1 wants X, n2 wants Y");
     assert_says(&set(model, "backoff", 0), "With “Random waits”: ");
     assert_says(&headline(model), "stops a lower one. No value is chosen so far.");
 }
