@@ -158,6 +158,8 @@ fn a_file_or_a_history_that_was_not_judged_exits_with_3() {
         ("n2.jsonl", &quoted, 3),
         ("history.txt", unfit, 3),
         ("README.md", "Two nodes.\n", 0),
+        ("plot.png", "PNG\r\n\0\0\0\rIHDR\0\0\u{1}\n", 0),
+        ("n2.log", "PNG\r\n\0\0\0\rIHDR\0\0\u{1}\n", 3),
         ("empty.log", "", 0),
     ] {
         let folder = folder_of("unjudged", &[("n1.jsonl", &leader("n1")), (name, text)]);

@@ -113,7 +113,7 @@ fn is_unread(source: &Source) -> bool {
     match &source.skipped {
         None => source.has_trailer || source.cut_off.is_some() && source.may_be_whole,
         Some(Cause::Empty) => false,
-        Some(Cause::UnknownFormat) => {
+        Some(Cause::UnknownFormat | Cause::NotText) => {
             !DOCUMENT_ENDINGS.iter().any(|it| ending.eq_ignore_ascii_case(it))
         }
         Some(_) => true,
