@@ -39,7 +39,7 @@ fn keys_are_drawn_only_for_free_play() {
 
 #[test]
 fn an_embedded_page_has_the_keys_of_labs_with_actions_of_their_own() {
-    for lab in [Lab::Locks, Lab::Commit] {
+    for lab in [Lab::Locks, Lab::Commit, Lab::Broadcast] {
         let mut model = opened(lab);
         model.run.window.embed = Embed::of_query("?embed&controls=act");
         assert_eq!(count(&model, ".move-keys button"), keys(&model).len(), "{lab:?}");

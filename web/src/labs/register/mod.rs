@@ -22,7 +22,7 @@ use crate::labs::declared::RequestForm;
 use crate::labs::detectors::update::Regard;
 use crate::labs::door::{Door, Variable};
 use crate::labs::locks::update::Ordered;
-use crate::labs::plan::Plan;
+use crate::labs::plan::{LeadUp, Plan};
 use crate::labs::queue::update::Deal;
 use crate::labs::shelf::Shelf;
 use crate::labs::side_panel::SidePanel;
@@ -227,7 +227,11 @@ pub enum Action {
 impl Action {
     /// Tells whether the action only makes a move or lets it end, as an embedded page may allow.
     pub(crate) const fn is_move(&self) -> bool {
-        matches!(self, Self::Script(Ordered::Key(..) | Ordered::Abort))
+        matches!(
+            self,
+            Self::Script(Ordered::Key(..) | Ordered::Abort)
+                | Self::Plan(Plan { lead_up: LeadUp::Move(_), .. })
+        )
     }
 }
 
