@@ -70,7 +70,7 @@ for (const [way, enter] of Object.entries(WAYS)) {
     test(`on a phone, from ${way}: ${lesson}${lab === "Paxos" ? " @quick" : ""}`, () =>
       withPage(phone, async (page) => {
         await enter(page, lab);
-        await page.locator(`.stage[data-lab=${lab.toLowerCase()}]`).waitFor();
+        await page.locator(lab === "Broadcast" ? ".run-diagram.alone" : `.stage[data-lab=${lab.toLowerCase()}]`).waitFor();
         for (const tap of taps) {
           await rest(page);
           await tap(page);
